@@ -1,4 +1,5 @@
 import EngineAPI
+import EngineHost
 import GraphEngine
 import Server
 import Workbench
@@ -49,10 +50,11 @@ extension BoltHandler {
       // Outside a transaction, a new query discards the unread results of earlier ones.
       if transaction == nil { results = [:] }
       request.options = if let transaction { transaction } else { try queryOptions(options) }
+      let start = nanoseconds
       session.run(request: request) { [unowned self] response in
         connection.client.wakeMilliseconds = nil
         switch response {
-        case .success(let outcome): begin(outcome)
+        case .success(let outcome): begin(outcome, since: start)
         case .failure(let error): fail(error)
         }
       }
@@ -66,15 +68,24 @@ extension BoltHandler {
     }
   }
 
+  private var nanoseconds: UInt64 {
+    connection.client.workbench.clock.stopwatch.monotonicNanoseconds
+  }
+
+  private func milliseconds(since start: UInt64) -> [UInt8] {
+    PackStreamWriter.encoded(.int64(Int64((nanoseconds &- start) / 1_000_000)))
+  }
+
   /// Responds to RUN with the column names. The client fetches the rows with PULL.
-  private func begin(_ outcome: Outcome) {
-    guard let result = BoltResult(outcome) else {
+  private func begin(_ outcome: Outcome, since start: UInt64) {
+    guard var result = BoltResult(outcome) else {
       return fail(
         EngineError("unsupported", .unsupported, "this statement is available only at the prompt"))
     }
+    result.availableNanoseconds = nanoseconds
     lastResult += 1
     results[lastResult] = result
-    var fields = [("fields", result.columns), ("t_first", PackStreamWriter.encoded(.int64(0)))]
+    var fields = [("fields", result.columns), ("t_first", milliseconds(since: start))]
     if transaction != nil { fields.append(("qid", PackStreamWriter.encoded(.int64(lastResult)))) }
     succeed(PackStreamWriter.map(adding: fields))
   }
@@ -91,7 +102,7 @@ extension BoltHandler {
       return succeed(PackStreamWriter.encoded(["has_more": true]))
     }
     var fields = [
-      ("t_last", PackStreamWriter.encoded(.int64(0))),
+      ("t_last", milliseconds(since: result.availableNanoseconds)),
       ("db", PackStreamWriter.encoded(.text("neo4j"))),
     ]
     if transaction == nil { fields.append(("bookmark", bookmark)) }

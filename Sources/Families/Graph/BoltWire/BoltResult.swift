@@ -8,6 +8,8 @@ struct BoltResult {
   let summary: [UInt8]
   /// The column names, as an encoded list.
   let columns: [UInt8]
+  /// When the client could start to fetch the rows.
+  var availableNanoseconds: UInt64 = 0
 
   /// - Returns: nil unless the engine's reply consists of columns, rows and a summary.
   init?(_ outcome: Outcome) {

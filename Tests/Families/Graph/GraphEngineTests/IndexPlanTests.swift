@@ -81,6 +81,69 @@ import Testing
     ]
   }
 
+  private static func relationshipQuery(_ random: inout SeededRandom) -> String {
+    let key = Gen.oneOf(&random, ["v", "w", "k"])
+    let pattern = Gen.oneOf(
+      &random,
+      [
+        "(a)-[n:R]->(b)", "(a)<-[n:R]-(b)", "(a)-[n:R]-(b)", "(a)-[n:R]-(a), (b {i: 0})",
+        "(a:B)-[n:R]->(b)", "(a)-[n:R {k: 1}]-()-[:R {k: 1}]-(b)", "(a)-[n:R|S]->(b)",
+        "p = (a)-[n:R]->(b)", "(a {i: 1}), ()-[n:R {k: a.i}]->(b)",
+      ])
+    let clause = Gen.oneOf(&random, ["MATCH", "MATCH", "OPTIONAL MATCH"])
+    return "\(clause) \(pattern) WHERE \(condition(on: key, &random)) RETURN n.i, a.i, b.i;"
+  }
+
+  /// A second database runs the writes without indexes, so seeks in writes are compared too.
+  @Test func `relationship index plans agree with expansions`() {
+    forAll(seeds: 1) { random in
+      let databases = try [true, false].map { usesIndexes in
+        let database = try GraphDatabase(
+          Environment(time: VirtualClock(), disk: MemoryDisk(), interrupt: InterruptFlag(), seed: 1)
+        )
+        database.choices = PlannerChoices(usesIndexes: usesIndexes)
+        return database
+      }
+      let sessions = databases.map { GraphSession(name: "main", $0) }
+      let rows = (0..<Effort.size(short: 300, long: 1500)).map { id in
+        let values = ["v", "w", "k"].map { Self.value(of: $0, &random) }.joined(separator: ", ")
+        return "[\(id), \(values), \(random.below(30)), \(random.below(30))]"
+      }
+      var writes =
+        ["v", "w", "k"].map { "CREATE INDEX FOR ()-[n:R]-() ON (n.\($0));" } + [
+          "UNWIND range(0, 29) AS i CREATE (:A {i: i});", "MATCH (a:A) WHERE a.i % 3 = 0 SET a:B;",
+          "UNWIND [\(rows.joined(separator: ", "))] AS r MATCH (a:A {i: r[4]}), (b:A {i: r[5]}) "
+            + "CREATE (a)-[:R {i: r[0], v: r[1], w: r[2], k: r[3]}]->(b), (a)-[:S {k: 1}]->(b);",
+        ]
+      var seekCount = 0
+      for round in 0..<3 {
+        for write in writes {
+          for session in sessions { _ = try session.execute(write) }
+        }
+        for _ in 0..<Effort.size(short: 30, long: 60) {
+          let query = Self.relationshipQuery(&random)
+          let found = try databases.map { try Rows.sorted(query, in: $0) }
+          guard found[0] == found[1] else {
+            return "\(query)\nA scan returns \(found[1].count) rows, an index \(found[0].count)"
+          }
+          let lines = databases[0].lastQuery?.plan.lines ?? []
+          seekCount += lines.count { $0.operation.contains("RelationshipIndexSeek") }
+        }
+        writes = [
+          "MATCH ()-[n:R]->() WHERE 0 <= n.v < 40 SET n.v = n.v + 10;",
+          "MATCH ()-[n:R {k: \(round)}]->() SET n.k = n.k + 1, n.w = null;",
+          "MATCH ()-[n:R]-() WHERE n.v < \(round * 10 - 120) DELETE n;",
+          "MATCH (a)-[n:R {k: -1}]->(b) CREATE (b)-[:R {i: -n.i, k: -1}]->(a);",
+          "MERGE ()-[:R {k: 9}]->();", "MATCH (a {i: \(round + 5)}) DETACH DELETE a;",
+          ":begin", "MATCH ()-[n:R {k: -2}]->() SET n.v = 7;",
+          "MATCH ()-[n:R {k: 3}]->() DELETE n;",
+          ":rollback",
+        ]
+      }
+      return seekCount > 10 ? nil : "only \(seekCount) plans used a relationship index"
+    }
+  }
+
   @Test func `index plans agree with a label scan`() {
     forAll(seeds: 1) { random in
       let database = try GraphDatabase(

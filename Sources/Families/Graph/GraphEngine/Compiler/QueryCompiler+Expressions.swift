@@ -211,8 +211,12 @@ extension QueryCompiler {
     if isProfiling {
       let evaluate = compiled.evaluate
       return CompiledExpression(.any) { (frame) throws(EngineError) in
-        try frame.context.step()
-        return try Entities.property(name, key, of: try evaluate(frame), frame)
+        let owner = try evaluate(frame)
+        switch owner {
+        case .node, .relationship: try frame.context.step()
+        default: break
+        }
+        return try Entities.property(name, key, of: owner, frame)
       }
     }
     if case .variable = owner.kind, case .node = compiled.type,

@@ -13,7 +13,7 @@ extension QueryCompiler {
     next.add(load.variable, slot: slot, type: load.hasHeaders ? .map : .list)
     next.add(Scope.csvVariable(of: "linenumber"), slot: lineSlot, type: .integer)
     next.add(Scope.csvVariable(of: "file"), slot: fileSlot, type: .text)
-    addLine("LoadCSV", load.variable, 1000)
+    addLine("LoadCSV", load.variable, estimatedRows * 1000)
     let stage = rowStage { (frame, next) throws(EngineError) in
       let url = try address.evaluate(frame)
       let file = Self.doublingEscapedQuotes(
@@ -23,7 +23,7 @@ extension QueryCompiler {
       let names = load.hasHeaders ? reader.names() : []
       var lineNumber: Int64 = load.hasHeaders ? 1 : 0
       while let fields = reader.next() {
-        try frame.context.step()
+        try frame.context.compute()
         if reader.hasOpenQuote { break }
         let cells = fields.map {
           $0.value.isEmpty && !$0.isQuoted ? GraphValue.null : .text($0.value)

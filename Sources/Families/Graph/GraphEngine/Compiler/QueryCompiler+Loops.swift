@@ -84,7 +84,7 @@ extension QueryCompiler {
       guard let values = try elements(frame) else { return .null }
       var results: [GraphValue] = []
       for value in values {
-        try frame.context.step()
+        try frame.context.compute()
         frame.slots[slot] = value
         if let condition, !(try condition(frame)) { continue }
         try frame.context.append(try result?(frame) ?? value, to: &results)
@@ -109,7 +109,7 @@ extension QueryCompiler {
       guard let values = try elements(frame) else { return .null }
       var (trueCount, unknownCount) = (0, 0)
       for value in values {
-        try frame.context.step()
+        try frame.context.compute()
         frame.slots[slot] = value
         switch try test?.evaluate(frame) ?? .boolean(true) {
         case .boolean(true): trueCount += 1
@@ -150,7 +150,7 @@ extension QueryCompiler {
       guard let values = try elements(frame) else { return .null }
       frame.slots[total] = try initial.evaluate(frame)
       for (index, value) in values.enumerated() {
-        try frame.context.step()
+        try frame.context.compute()
         frame.slots[slot] = value
         frame.slots[total] = try result.evaluate(frame)
         // Check the accumulator periodically, because only `reduce` can nest a value without bound.

@@ -27,11 +27,17 @@ extension QueryCompiler {
     let condition = try call.condition.map { (part) throws(EngineError) in
       try filter(part, in: next)
     }
-    addLine("ProcedureCall", call.name, 10)
     let hasRows = !procedure.columns.isEmpty
+    addLine("ProcedureCall", call.name, estimatedRows * (hasRows ? Self.assumedListLength : 1))
+    let tuningKeys = IneffectiveSettings.keys(ofProcedure: call.name)
     let stage = rowStage { (frame, next) throws(EngineError) in
       let values = try arguments.map { (argument) throws(EngineError) in
         try frame.context.admit(try argument(frame))
+      }
+      if !tuningKeys.isEmpty, case .map(let configuration)? = values.last {
+        for key in tuningKeys where configuration[key] != nil {
+          frame.context.session?.ineffectiveSettings.add(key)
+        }
       }
       var wantsMore = true
       try procedure.run(try procedure.arguments(from: values), frame) { (row) throws(EngineError) in
@@ -57,7 +63,8 @@ extension QueryCompiler {
       return procedure
     }
     throw .procedure(
-      "There is no procedure with the name `\(call.name)` registered for this database instance",
+      "There is no procedure with the name `\(call.name)` registered for this database instance"
+        + MissingFeature.remark(about: call.name),
       at: call.span, hint: NearestName.hint(call.name, among: GraphProcedure.all.keys.sorted()))
   }
 

@@ -1,13 +1,12 @@
 import EngineAPI
 
 extension QueryCompiler {
-  /// Wraps stages to count their rows and database hits for a plan line, unless others do.
+  /// Wraps stages to count their rows and database hits for a plan line.
   /// - Parameter line: nil for the most recent one.
   func metered(_ stages: [Stage], as line: Int? = nil) -> [Stage] {
     let line = line ?? plan.count - 1
-    guard isProfiling, line >= 0, !stages.isEmpty, meteredLines.insert(line).inserted else {
-      return stages
-    }
+    // A subquery in an expression has no lines. Its hits count for the enclosing operator.
+    guard isProfiling, !isInExpression else { return stages }
     return [
       { next in
         let counted = Flow(
@@ -42,11 +41,13 @@ extension QueryContext {
   /// - Returns: the previous current line, or -1 if there was none.
   func enter(_ line: Int) -> Int {
     let before = currentLine
+    let hitCount =
+      stepCount - computationCount + transaction.counts.named.reduce(0) { $0 + $1.count }
     if before >= 0 {
       while work.count <= before { work.append(StepWork()) }
-      work[before].hitCount += stepCount - countedSteps
+      work[before].hitCount += max(0, hitCount - countedHits)
     }
-    countedSteps = stepCount
+    countedHits = hitCount
     currentLine = line
     return before
   }

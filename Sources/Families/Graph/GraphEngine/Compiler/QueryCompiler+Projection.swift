@@ -31,9 +31,7 @@ extension QueryCompiler {
     let (stages, next, columns) =
       isGrouping
       ? try grouped(items, projection, in: scope) : try plain(items, projection, in: scope)
-    addLine(
-      projection.isReturn ? "ProduceResults" : "Projection",
-      items.map(\.name).joined(separator: ", "))
+    if projection.isReturn, items.isEmpty { addLine("EmptyResult", "", 0) }
     return (stages, next, projection.isReturn && !items.isEmpty ? columns : nil)
   }
 
@@ -101,7 +99,12 @@ extension QueryCompiler {
         return try next(frame)
       }
     ]
-    if projection.isDistinct { stages.append(distinct(columns.map(\.slot))) }
+    let names = items.map(\.name).joined(separator: ", ")
+    if projection.isDistinct {
+      stages = distinctLine(columns, after: stages)
+    } else if !projection.isReturn || items.contains(where: \.redefinesName) {
+      stages = line("Projection", names, stages)
+    }
     let replace: (Expression) -> Expression? = { expression in
       // In `RETURN DISTINCT n.name ORDER BY n.name`, the sort key refers to the projected column.
       projection.isDistinct
@@ -112,6 +115,12 @@ extension QueryCompiler {
     let kept = columns.map(\.slot) + position.map(\.slot)
     stages += try tail(projection, in: both, keeping: kept, replace)
     return (stages, next, columns)
+  }
+
+  private func distinctLine(_ columns: [CompiledQuery.Column], after stages: [Stage]) -> [Stage] {
+    line(
+      "Distinct", columns.map(\.name).joined(separator: ", "), rows: estimatedRows * 0.95,
+      stages + [distinct(columns.map(\.slot))])
   }
 
   func distinct(_ slots: [Int]) -> Stage {
@@ -127,108 +136,6 @@ extension QueryCompiler {
           try frame.context.grow(tableOf: seen.count, rowSizeBytes: 32 + 24 * slots.count)
           return try next.push(frame)
         }, finish: next.finish)
-    }
-  }
-
-  // MARK: - ORDER BY, SKIP, LIMIT and WHERE
-
-  private func tail(
-    _ projection: Projection, in scope: Scope, keeping slots: [Int],
-    _ replace: (Expression) -> Expression?
-  ) throws(EngineError) -> [Stage] {
-    var stages: [Stage] = []
-    let skip = try rowNumber(projection.skip, "SKIP")
-    let limit = try rowNumber(projection.limit, "LIMIT")
-    var kept = slots
-    let condition = try projection.condition.map { (condition) throws(EngineError) in
-      // A name that the clause redefines refers to its new value.
-      let redefined = Set(projection.items.filter(\.redefinesName).map(\.name))
-      let condition = condition.replacing { part in
-        guard let column = replace(part) else { return nil }
-        return part.hasAggregate || part.freeVariables.isDisjoint(with: redefined) ? column : nil
-      }
-      kept += condition.freeVariables.sorted().compactMap { scope[$0]?.slot }
-        .filter { !kept.contains($0) }
-      return try filter(condition, in: scope)
-    }
-    if !projection.order.isEmpty {
-      let keys = try projection.order.map { (item) throws(EngineError) in
-        let expression = item.expression.replacing { part in
-          // In `WITH a AS b, b AS a ORDER BY a`, `a` refers to the projected column.
-          if case .variable(let name) = part.kind,
-            projection.items.contains(where: { $0.name == name })
-          {
-            return part
-          }
-          return replace(part)
-        }
-        if expression.hasAggregate {
-          throw .syntax(
-            "Invalid use of aggregating function in this context", at: item.expression.span)
-        }
-        return SortKey(
-          evaluate: try compile(expression, in: scope).evaluate, isDescending: item.isDescending)
-      }
-      addLine("Sort")
-      stages += metered([Sorting.stage(keys, keeping: kept, skip: skip, limit: limit)])
-    } else if skip != nil || limit != nil {
-      stages.append(Self.pagination(skip: skip, limit: limit))
-    }
-    if let condition {
-      addLine("Filter")
-      stages += metered([
-        rowStage { (frame, next) throws(EngineError) in
-          try condition(frame) ? try next(frame) : true
-        }
-      ])
-    }
-    return stages
-  }
-
-  /// Compiles the row count of SKIP or LIMIT, which must not depend on any variable.
-  func rowNumber(
-    _ expression: Expression?, _ word: String, _ expected: String = "a non-negative",
-    isValid: @escaping (Int64) -> Bool = { $0 >= 0 }
-  ) throws(EngineError) -> RowNumber? {
-    guard let expression else { return nil }
-    guard expression.freeVariables.isEmpty else {
-      throw .syntax("It is not allowed to refer to variables in \(word)", at: expression.span)
-    }
-    let message = "Invalid input for \(word): expected \(expected) integer"
-    if case .integer(let number) = expression.kind, !isValid(number) {
-      throw .syntax(message, at: expression.span)
-    }
-    let compiled = try compile(expression, in: Scope())
-    guard compiled.type.mayBe(.integer) else { throw .syntax(message, at: expression.span) }
-    return { (frame) throws(EngineError) in
-      guard case .integer(let number) = try compiled.evaluate(frame), isValid(number) else {
-        throw .syntax(message, at: expression.span)
-      }
-      return Int(clamping: number)
-    }
-  }
-
-  typealias RowNumber = (Frame) throws(EngineError) -> Int
-
-  static func pagination(skip: RowNumber?, limit: RowNumber?) -> Stage {
-    { next in
-      var bounds: (skip: Int, limit: Int)?
-      var count = 0
-      return Flow(
-        push: { (frame) throws(EngineError) in
-          if bounds == nil { bounds = (try skip?(frame) ?? 0, try limit?(frame) ?? .max) }
-          guard let (skip, limit) = bounds else { return false }
-          count += 1
-          if count <= skip { return true }
-          guard count - skip <= limit else { return false }
-          guard try next.push(frame) else { return false }
-          return count - skip < limit
-        },
-        finish: { (frame) throws(EngineError) in
-          // Report an invalid SKIP or LIMIT even if there are no rows.
-          if bounds == nil { _ = (try skip?(frame), try limit?(frame)) }
-          try next.finish(frame)
-        })
     }
   }
 
@@ -277,7 +184,8 @@ extension QueryCompiler {
       next.addColumn(item.name, slot: slot, type: compiled.type)
       both.addColumn(item.name, slot: slot, type: compiled.type)
     }
-    addLine("EagerAggregation")
+    let groupCount = keys.isEmpty ? runCount : (estimatedRows * runCount).squareRoot()
+    addLine("EagerAggregation", items.map(\.name).joined(separator: ", "), groupCount)
     var stages = metered([
       Grouping.stage(
         keys: keys.map { groupingKey($0.hidden, $0.evaluate, in: scope) },
@@ -287,7 +195,7 @@ extension QueryCompiler {
         return try next(frame)
       },
     ])
-    if projection.isDistinct { stages.append(distinct(columns.map(\.slot))) }
+    if projection.isDistinct { stages += distinctLine(columns, after: []) }
     for item in projection.order {
       _ = try afterGrouping(item.expression, replace, in: both, scope)
     }

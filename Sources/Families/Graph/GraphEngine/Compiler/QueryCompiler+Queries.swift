@@ -1,10 +1,6 @@
 import EngineAPI
 
 extension QueryCompiler {
-  func addLine(_ operation: String, _ details: String = "", _ rows: Double = 1) {
-    plan.append(PlanLine(operation: operation, details: details, estimatedRows: rows))
-  }
-
   func sourceText(of span: CypherSpan) -> String {
     String(
       decoding: source[min(span.start, source.count)..<min(span.end, source.count)], as: UTF8.self
@@ -35,15 +31,28 @@ extension QueryCompiler {
     }
     var parts: [CompiledQuery] = []
     var ends = [plan.count]
+    let (input, outerRunCount) = (estimatedRows, runCount)
+    defer { runCount = outerRunCount }
+    var total = 0.0
     for part in query.parts {
+      (estimatedRows, runCount) = (input, input)
       parts.append(try self.part(part, in: try scope(part), isSubquery))
       ends.append(plan.count)
+      total += estimatedRows
     }
-    guard parts.count > 1 else { return parts[0] }
-    branches.append(
-      PlanBranch(lines: ends[0]..<plan.count, subplans: zip(ends, ends.dropFirst()).map { $0..<$1 })
-    )
-    return try union(parts, query, at: query.parts[1].span)
+    var whole = parts[0]
+    if parts.count > 1 {
+      whole = try union(parts, query, at: query.parts[1].span)
+      whole.stages = line("Union", query.keepsDuplicates ? "ALL" : "", rows: total, whole.stages)
+      branches.append(
+        PlanBranch(
+          lines: ends[0]..<plan.count, operatorLine: plan.count - 1,
+          subplans: zip(ends, ends.dropFirst()).map { $0..<$1 }))
+    }
+    if !isSubquery, let columns = whole.columns {
+      whole.stages += line("ProduceResults", columns.map(\.name).joined(separator: ", "), [])
+    }
+    return whole
   }
 
   private func part(_ part: Query.Part, in scope: Scope, _ isSubquery: Bool) throws(EngineError)
@@ -57,48 +66,19 @@ extension QueryCompiler {
     for (index, clause) in part.clauses.enumerated() {
       try checkDepth()
       if order.needsBarrier(before: clause, footprint(of: clause, in: scope)) {
-        stages.append(barrier(keeping: scope.variables.map(\.slot)))
-        addLine("Eager")
+        stages += line("Eager", "", [barrier(keeping: scope.variables.map(\.slot))])
       }
-
-      let lineCount = plan.count
       let following = part.clauses.dropFirst(index + 1).first
-      let (more, next, returned) = try compile(clause, before: following, in: scope)
-      addBranches(of: clause, from: lineCount)
-      // A MATCH meters each of its steps itself.
-      let isMatch = if case .match = clause { true } else { false }
-      var counted = isMatch || plan.count == lineCount ? more : metered(more)
-      // These lines precede their subplans, and produce the clause's rows.
-      for line in plan.indices.dropFirst(lineCount).prefix(2)
-      where ["Optional", "Apply"].contains(plan[line].operation) {
-        counted = metered(counted, as: line)
-      }
-      stages += counted
+      let followsMatch = if index > 0, case .match = part.clauses[index - 1] { true } else { false }
+      let (more, next, returned) = try compile(
+        clause, before: following, followsMatch: followsMatch, in: scope)
+      stages += more
       scope = next
       columns = returned
     }
     return CompiledQuery(
       stages: guardingStack(stages), columns: columns, slotCount: slotCount,
       isWriting: part.clauses.contains(where: \.isWriting))
-  }
-
-  /// Records the nesting of the plan lines that a clause has added.
-  private func addBranches(of clause: Clause, from start: Int) {
-    let end = plan.count
-    func add(at line: Int) {
-      branches.append(PlanBranch(lines: line..<end, operatorLine: line, subplans: [line + 1..<end]))
-    }
-    switch clause {
-    case .match(let match) where match.isOptional: add(at: start)
-    case .forEach: add(at: start)
-    case .subquery(let call):
-      if call.isOptional { add(at: start + 1) }
-      add(at: start)
-    case .merge:
-      branches.append(
-        PlanBranch(lines: start..<end, operatorLine: end - 1, subplans: [start..<end - 1]))
-    default: break
-    }
   }
 
   /// Validates the order of the clauses in a query part.
@@ -240,38 +220,48 @@ extension QueryCompiler {
     stages: [Stage], scope: Scope, columns: [CompiledQuery.Column]?
   )
 
-  private func compile(_ clause: Clause, before following: Clause?, in scope: Scope)
+  private func compile(
+    _ clause: Clause, before following: Clause?, followsMatch: Bool, in scope: Scope
+  )
     throws(EngineError) -> CompiledClause
   {
     switch clause {
-    case .match(let match): return try self.match(match, before: following, in: scope)
+    case .match(let match):
+      return try self.match(match, before: following, followsMatch: followsMatch, in: scope)
     case .unwind(let list, let variable, let span):
       return try unwind(list, variable, span, in: scope)
     case .project(let projection): return try project(projection, in: scope)
     case .call(let call):
       let (stages, next, columns) = try self.call(call, in: scope)
-      guard call.isOptional else { return (stages, next, columns) }
+      guard call.isOptional else { return (metered(stages), next, columns) }
       let yielded = next.variables.filter { scope[$0.name] == nil }
-      return ([optional(stages, yielded.map(\.slot))], next, columns)
+      return (metered([optional(stages, yielded.map(\.slot))]), next, columns)
     case .subquery(let call): return try subqueryClause(call, in: scope)
-    case .loadCSV(let load): return try loadCSV(load, in: scope)
+    case .loadCSV(let load):
+      let (stages, next, columns) = try loadCSV(load, in: scope)
+      return (metered(stages), next, columns)
     case .create, .merge, .set, .remove, .delete, .forEach:
       let (stages, scope) = try write(clause, in: scope)
       return (stages, scope, nil)
     }
   }
 
-  private func match(_ match: Match, before following: Clause?, in scope: Scope) throws(EngineError)
+  private func match(_ match: Match, before following: Clause?, followsMatch: Bool, in scope: Scope)
+    throws(EngineError)
     -> CompiledClause
   {
+    let (start, input) = (plan.count, estimatedRows)
     if match.isOptional { addLine("Optional") }
     let (matching, next, newSlots) = try self.match(
       match.patterns, where: match.condition, hints: match.hints, in: scope,
       byBatches: !match.isOptional && !isInExpression,
-      order: match.isOptional ? nil : WantedOrder(of: following))
+      order: match.isOptional ? nil : WantedOrder(of: following),
+      followsMatch: followsMatch && !match.isOptional)
     let stages = reportsReads ? matching + [Self.reportingReads(of: newSlots)] : matching
     guard match.isOptional else { return (stages, next, nil) }
-    return ([optional(stages, newSlots)], next, nil)
+    return (
+      endBranch(at: start, rows: max(input, estimatedRows), [optional(stages, newSlots)]), next, nil
+    )
   }
 
   /// Implements OPTIONAL MATCH: a row without a match is passed on with nulls in the new slots.
@@ -306,20 +296,20 @@ extension QueryCompiler {
     let slot = makeSlot()
     var next = scope
     next.add(variable, slot: slot, type: elements.type == .relationships ? .relationship : .any)
-    addLine("Unwind", variable, 10)
+    addLine("Unwind", variable, estimatedRows * list.estimatedLength)
     let stage = rowStage { (frame, next) throws(EngineError) in
       let value = try elements.evaluate(frame)
       if value.isNull { return true }
       // A non-list value is treated as a one-element list.
       let values = if case .list(let values) = value.unpacked { values } else { [value] }
       for value in values {
-        try frame.context.step()
+        try frame.context.compute()
         frame.slots[slot] = value
         guard try next(frame) else { return false }
       }
       return true
     }
-    return ([stage], next, nil)
+    return (metered([stage]), next, nil)
   }
 }
 

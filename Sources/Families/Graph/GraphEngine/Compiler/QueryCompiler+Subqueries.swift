@@ -126,9 +126,9 @@ extension QueryCompiler {
   /// Runs `body` without adding plan lines, since operators inside an expression are not shown in
   /// the plan.
   func withoutPlan<Result>(_ body: () throws(EngineError) -> Result) throws(EngineError) -> Result {
-    let saved = (plan, branches, isInExpression)
+    let saved = (plan, branches, isInExpression, estimatedRows)
     isInExpression = true
-    defer { (plan, branches, isInExpression) = saved }
+    defer { (plan, branches, isInExpression, estimatedRows) = saved }
     return try body()
   }
 }

@@ -3,8 +3,9 @@ import EngineAPI
 /// `CALL { … }`: a subquery that runs once for each incoming row.
 extension QueryCompiler {
   func subqueryClause(_ call: SubqueryCall, in scope: Scope) throws(EngineError) -> CompiledClause {
-    if call.isOptional { addLine("Optional") }
+    let (start, input) = (plan.count, estimatedRows)
     addLine("Apply")
+    if call.isOptional { addLine("Optional") }
     var compiled = try query(call.query, isSubquery: true) { (part) throws(EngineError) in
       try checkEnd(of: part)
       let names =
@@ -24,8 +25,15 @@ extension QueryCompiler {
       }
       next.add(column.name, slot: column.slot, type: .any)
     }
-    if call.isOptional { compiled.stages = [optional([Self.each(running: compiled)], slots)] }
-    guard let parts = call.transactions else { return ([Self.each(running: compiled)], next, nil) }
+    var rows = compiled.columns == nil ? input : estimatedRows
+    if call.isOptional {
+      rows = max(input, rows)
+      let stage = optional([Self.each(running: compiled)], slots)
+      compiled.stages = endBranch(at: start + 1, rows: rows, [stage])
+    }
+    guard let parts = call.transactions else {
+      return (endBranch(at: start, rows: rows, [Self.each(running: compiled)]), next, nil)
+    }
     if let name = parts.statusVariable {
       guard next[name] == nil else {
         throw .syntax("Variable `\(name)` already declared", at: call.span)
@@ -34,7 +42,7 @@ extension QueryCompiler {
     }
     let status = parts.statusVariable.flatMap { next[$0]?.slot }
     let stage = try inTransactions(compiled, parts, keeping: scope, returning: slots, status)
-    return ([stage], next, nil)
+    return (endBranch(at: start, rows: rows, [stage]), next, nil)
   }
 
   /// Runs a subquery for each row.

@@ -18,8 +18,10 @@ final class QueryCompiler {
   let choices: PlannerChoices
   /// Whether rows and database hits are counted for each plan step (PROFILE).
   let isProfiling: Bool
-  /// The plan lines whose rows a stage counts.
-  var meteredLines: Set<Int> = []
+  /// The estimated number of rows at the point of the query that is being compiled.
+  var estimatedRows = 1.0
+  /// The estimated number of times that the subquery being compiled runs.
+  var runCount = 1.0
   private(set) var slotCount = 0
   /// The plan lines that EXPLAIN shows.
   var plan: [PlanLine] = []
@@ -129,15 +131,14 @@ struct PlanLine: Equatable, Sendable {
 struct PlanBranch {
   /// The plan lines of the operator and of its subplans.
   var lines: Range<Int>
-  /// The operator's own line; nil for `Union`, which has none.
-  var operatorLine: Int?
+  var operatorLine: Int
   var subplans: [Range<Int>]
 }
 
 /// The PROFILE counters of one plan operator.
 struct StepWork: Equatable, Sendable {
   var rowCount = 0
-  /// Database hits: the number of nodes, relationships and properties accessed.
+  /// Database hits: the number of nodes, relationships, labels and properties read or written.
   var hitCount = 0
 }
 

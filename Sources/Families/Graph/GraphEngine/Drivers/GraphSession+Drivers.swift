@@ -37,16 +37,33 @@ extension GraphSession {
   }
 
   /// The result of EXPLAIN, formatted for the prompt or for a driver.
-  func outcome(of plan: PlanViewModel) -> Outcome {
-    packedForm == nil ? .plan(plan.figure()) : PackStreamResult(plan: plan).outcome
+  func outcome(of plan: PlanViewModel, _ branches: [PlanBranch] = []) -> Outcome {
+    packedForm == nil
+      ? .plan(plan.figure()) : PackStreamResult(plan: plan, branches: branches).outcome
   }
 
   func outcome(of effect: SchemaChange.Effect, plan: PlanViewModel?) -> Outcome {
     guard packedForm != nil else {
-      return plan.map { .plan($0.figure()) } ?? .tag(effect.message, notices: [])
+      return plan.map { .plan($0.figure()) }
+        ?? .tag(effect.message, notices: ineffectiveSettings.takeNotices())
     }
     let counts = effect.counterName.map { [($0, 1)] } ?? []
-    return PackStreamResult(kind: .schema, counts: counts, plan: plan).outcome
+    return PackStreamResult(
+      kind: .schema, counts: counts,
+      notifications: GraphQueryResult.visible(settingNotifications(), hiding: hiddenNotifications),
+      plan: plan
+    ).outcome
+  }
+
+  /// Takes the notices about settings without effect, as notifications.
+  func settingNotifications() -> [GraphValue] {
+    ineffectiveSettings.takeNotices().map { notice in
+      .map([
+        "code": .text("Neo.ClientNotification.Statement.RuntimeUnsupportedWarning"),
+        "title": .text("A setting has no effect."), "description": .text(notice),
+        "severity": .text("INFORMATION"), "category": .text("UNSUPPORTED"),
+      ])
+    }
   }
 }
 
@@ -54,7 +71,7 @@ extension GraphQueryResult {
   /// Encodes the result for a driver, with its notifications and the plan if one was requested.
   func packed(
     _ query: CompiledQuery, _ queryNotifications: [GraphValue], hiding hidden: [String],
-    plan: PlanViewModel?
+    plan: PlanViewModel?, branches: [PlanBranch]
   ) -> Outcome {
     let kind: PackStreamResult.Kind =
       !query.isWriting ? .reading : query.columns == nil ? .writing : .readingAndWriting
@@ -65,14 +82,18 @@ extension GraphQueryResult {
         "description": .text(notice), "severity": .text("WARNING"), "category": .text("GENERIC"),
       ])
     }
-    let notifications = (queryNotifications + warnings).filter { notification in
+    return PackStreamResult(
+      columns: query.columns?.map(\.name) ?? [], rows: packedRows, kind: kind, counts: counts.named,
+      notifications: Self.visible(queryNotifications + warnings, hiding: hidden), plan: plan,
+      branches: branches
+    ).outcome
+  }
+
+  static func visible(_ notifications: [GraphValue], hiding hidden: [String]) -> [GraphValue] {
+    notifications.filter { notification in
       !["severity", "category"].contains {
         hidden.contains(ValueText.plain(GraphMap(notification)[$0] ?? .null))
       }
     }
-    return PackStreamResult(
-      columns: query.columns?.map(\.name) ?? [], rows: packedRows, kind: kind, counts: counts.named,
-      notifications: notifications, plan: plan
-    ).outcome
   }
 }

@@ -23,6 +23,7 @@ struct PackStreamResult {
   var counts: [(name: String, count: Int)] = []
   var notifications: [GraphValue] = []
   var plan: PlanViewModel?
+  var branches: [PlanBranch] = []
 
   var outcome: Outcome {
     func packed(_ value: GraphValue) -> Reply {
@@ -44,7 +45,7 @@ struct PackStreamResult {
         .map(GraphMap(entries: stats + [.init(name: "contains-updates", value: .boolean(true))])))
     }
     if !notifications.isEmpty { summary.set("notifications", .list(notifications)) }
-    if let plan, let tree = Self.tree(of: plan.lines[...]) {
+    if let plan, let tree = Self.tree(of: plan.lines[...], branches[...]) {
       let isProfiled = plan.lines.contains { $0.work != nil }
       summary.set(isProfiled ? "profile" : "plan", tree)
     }
@@ -52,17 +53,26 @@ struct PackStreamResult {
   }
 
   /// Converts plan lines to a tree of operators whose root is the last step.
-  private static func tree(of lines: ArraySlice<PlanLine>) -> GraphValue? {
-    var top: GraphValue?
-    var index = lines.startIndex
-    while index < lines.endIndex {
-      let line = lines[index]
-      let rest = lines[(index + 1)...]
-      let end = rest.firstIndex { $0.depth <= line.depth } ?? lines.endIndex
-      top = step(line, [top, tree(of: rest[..<end])].compactMap { $0 })
-      index = end
+  private static func tree(of lines: ArraySlice<PlanLine>, _ branches: ArraySlice<PlanBranch>)
+    -> GraphValue?
+  {
+    var operators: [(line: PlanLine, subplans: [GraphValue])] = []
+    var (end, branches) = (lines.endIndex, branches)
+    while end > lines.startIndex {
+      while let last = branches.last, last.lines.upperBound > end { branches.removeLast() }
+      guard let branch = branches.last, branch.lines.upperBound == end else {
+        end -= 1
+        operators.append((lines[end], []))
+        continue
+      }
+      branches.removeLast()
+      let subplans = branch.subplans.compactMap { tree(of: lines[$0], branches) }
+      operators.append((lines[branch.operatorLine], subplans))
+      end = branch.lines.lowerBound
     }
-    return top
+    return operators.reversed().reduce(nil) { (input: GraphValue?, next) in
+      step(next.line, (input.map { [$0] } ?? []) + next.subplans)
+    }
   }
 
   private static func step(_ line: PlanLine, _ children: [GraphValue]) -> GraphValue {

@@ -46,6 +46,8 @@ final class QueryContext {
   var notices: [String] = []
   /// The number of work steps so far, used to poll the budget periodically.
   private(set) var stepCount = 0
+  /// The number of those steps that did not access the graph.
+  private(set) var computationCount = 0
   /// The PROFILE counters for each plan line.
   var work: [StepWork] = []
   var scans: [ScanProgress] = []
@@ -57,7 +59,7 @@ final class QueryContext {
   /// it.
   var firstUsedNode: UInt32?
   var currentLine = -1
-  var countedSteps = 0
+  var countedHits = 0
   /// The input files of the statement, which the shell has already opened.
   let files: StatementFiles
   /// The status of the cluster's servers, if the query reads it.
@@ -104,6 +106,18 @@ final class QueryContext {
     if stepCount & 0xFFF == 0 {
       try poll(taking: StatementBudget.batchSizeBytes + transaction.undoSizeBytes)
     }
+  }
+
+  /// A step that is not a database hit, such as one for an element of a list.
+  @inline(__always)
+  func compute() throws(EngineError) {
+    computationCount &+= 1
+    try step()
+  }
+
+  /// The time that has passed in this statement. A replay gets the same readings.
+  var elapsedMilliseconds: Int64 {
+    session?.database.environment.time.readElapsedMilliseconds() ?? 0
   }
 
   /// Checks the value size limit and the memory budget for a value of `sizeBytes`.

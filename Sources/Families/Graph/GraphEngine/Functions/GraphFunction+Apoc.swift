@@ -41,12 +41,12 @@ extension GraphFunction {
   ) throws(EngineError) -> GraphValue {
     let (known, seen) = (ValueTable(columnCount: 1), ValueTable(columnCount: 1))
     for value in others {
-      try context.step()
+      try context.compute()
       _ = known.insert(value)
     }
     var kept: [GraphValue] = []
     for value in values {
-      try context.step()
+      try context.compute()
       guard known.contains(value) == isKept, seen.insert(value) else { continue }
       kept.append(value)
     }

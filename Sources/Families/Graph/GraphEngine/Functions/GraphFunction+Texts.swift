@@ -92,7 +92,7 @@ extension GraphFunction {
         for case .text(let separator) in separators {
           var shorter: [GraphValue] = []
           for case .text(let part) in parts {
-            try frame.context.step()
+            try frame.context.compute()
             for piece in try Texts.split(part, at: separator, frame.context) {
               try frame.context.append(piece, to: &shorter)
             }

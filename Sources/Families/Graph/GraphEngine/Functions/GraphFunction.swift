@@ -125,7 +125,8 @@ extension QueryCompiler {
     guard let function = GraphFunction.all[name.lowercased()] else {
       let names = GraphFunction.all.values.map(\.name).sorted() + Aggregation.names.sorted()
       throw .syntax(
-        "Unknown function '\(name)'", at: span, hint: NearestName.hint(name, among: names))
+        "Unknown function '\(name)'" + MissingFeature.remark(about: name), at: span,
+        hint: NearestName.hint(name, among: names))
     }
     guard function.argumentCount.contains(arguments.count) else {
       let wanted = function.argumentCount

@@ -14,8 +14,8 @@ struct OperatorTreeViewModel: ViewModel {
     var depth = 0
     /// Whether this is the top operator of a subplan.
     var startsSubplan = false
-    /// The planner's estimate; nil except for scans, seeks and expansions.
-    var estimatedRows: Int?
+    /// The planner's estimate.
+    var estimatedRows: Int
     /// How far the scan got; nil for other operators, and if the query has not run.
     var scan: ScanProgress?
   }
@@ -47,9 +47,7 @@ struct OperatorTreeViewModel: ViewModel {
         continue
       }
       branches.removeLast()
-      operators.append(
-        branch.operatorLine.map { Self.makeOperator(at: $0, of: plan, depth: depth) }
-          ?? Operator(name: "Union", depth: depth))
+      operators.append(Self.makeOperator(at: branch.operatorLine, of: plan, depth: depth))
       for subplan in branch.subplans { add(subplan, of: plan, branches, depth: depth + 1) }
       end = branch.lines.lowerBound
     }
@@ -58,10 +56,9 @@ struct OperatorTreeViewModel: ViewModel {
 
   private static func makeOperator(at index: Int, of plan: PlanViewModel, depth: Int) -> Operator {
     let line = plan.lines[index]
-    let isEstimated = ["Scan", "Seek", "(All)", "(Into)"].contains { line.operation.hasSuffix($0) }
     return Operator(
       name: line.operation, details: line.details, depth: depth,
-      estimatedRows: isEstimated ? Int(min(1e15, max(0, line.estimatedRows)).rounded()) : nil,
+      estimatedRows: Int(min(1e15, max(0, line.estimatedRows)).rounded()),
       scan: plan.scans?.first { $0.slot == line.scanSlot })
   }
 
@@ -88,7 +85,7 @@ struct OperatorTreeViewModel: ViewModel {
       let trunks = String(repeating: "│ ", count: step.depth - (step.startsSubplan ? 1 : 0))
       return FigureTable.Row(styled: [
         "\(trunks + (step.startsSubplan ? "├─●" : "●"), .dim) \(step.name, .accent)",
-        FigureText(step.details), FigureText(step.estimatedRows.map { "\($0)" } ?? ""),
+        FigureText(step.details), FigureText("\(step.estimatedRows)"),
         FigureText(step.scan.map { "\($0.readCount) of \($0.nodeCount)" } ?? ""),
       ])
     }
@@ -102,9 +99,7 @@ struct OperatorTreeViewModel: ViewModel {
           "scanned", alignsRight: true, isOptional: true,
           meaning: "the nodes that the scan read, out of those that it could have read"),
       ], rows: rows)
-    let note =
-      "Loupe has its own planner. Unlike Neo4j, it has no separate Limit, Distinct or "
-      + "CartesianProduct operator."
+    let note = "Loupe has its own planner, so Neo4j may choose other operators."
     return .panel(
       Figure.Panel(
         title: "plan", subject: "cypher",

@@ -12,7 +12,8 @@ struct PlanViewModel: ViewModel {
 
   /// The first scan whose nodes are filtered.
   var filteredScan: PlanLine? {
-    zip(lines, lines.dropFirst()).first { $0.scanSlot != nil && $1.operation == "Filter" }?.0
+    let lines = lines.filter { !["CartesianProduct", "Projection"].contains($0.operation) }
+    return zip(lines, lines.dropFirst()).first { $0.scanSlot != nil && $1.operation == "Filter" }?.0
   }
 
   var claim: Claim? {

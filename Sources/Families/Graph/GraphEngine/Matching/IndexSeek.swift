@@ -19,6 +19,11 @@ struct IndexSeek {
   var index: Int
   var bounds: Bounds
   var words: String
+  /// Whether the bounds depend on the row.
+  var isCorrelated = false
+
+  /// The end of the operator's name in a plan.
+  var operatorName: String { isOrdered ? "IndexSeekByRange" : "IndexSeek" }
 
   /// Whether it reads the entries in the order of their values.
   var isOrdered: Bool {
@@ -28,7 +33,8 @@ struct IndexSeek {
     }
   }
 
-  /// A ``NodeFinder``. Only an equality is exact; the other conditions remain as filters.
+  /// A ``NodeFinder``, which finds relationships in an index of those. Only an equality is exact;
+  /// the other conditions remain as filters.
   func run(_ frame: Frame, _ take: (UInt32) throws(EngineError) -> Bool) throws(EngineError) -> Bool
   {
     switch bounds {
@@ -64,9 +70,12 @@ struct IndexSeek {
       return try found.forEach(take)
     }
     let key = store.indexes[index].keys[0]
-    return try found.forEach { (node) throws(EngineError) in
-      let isEqual = store.nodeProperties[Int(node)].find(key)?.pointee.isSame(as: wanted) == true
-      return isEqual ? try take(node) : true
+    let isForRelationships = store.indexes[index].definition.isForRelationships
+    return try found.forEach { (number) throws(EngineError) in
+      let properties =
+        isForRelationships
+        ? store.relationshipProperties[Int(number)] : store.nodeProperties[Int(number)]
+      return properties.find(key)?.pointee.isSame(as: wanted) == true ? try take(number) : true
     }
   }
 

@@ -85,7 +85,25 @@ extension MatchPlanner {
     return limits
   }
 
-  func bounds(of found: FoundSeek, on node: Int) throws(EngineError) -> IndexSeek {
+  /// The estimated number of entries that a seek finds.
+  func estimate(of seek: FoundSeek) -> Double {
+    let count = Double(statistics.count(of: .entries(seek.index)))
+    let perValue = count / max(1, Double(statistics.count(of: .values(seek.index))))
+    switch seek.operation {
+    case .equal: return perValue
+    case .oneOf: return min(count, perValue * seek.value.estimatedLength)
+    case .prefix, .compared: return count * graph.conditions[seek.condition].expression.selectivity
+    }
+  }
+
+  /// Compiles a seek for the node or the relationship named `variable`.
+  func compiled(_ found: FoundSeek, on variable: String) throws(EngineError) -> IndexSeek {
+    var seek = try bounds(of: found, on: variable)
+    seek.isCorrelated = !found.value.freeVariables.isEmpty
+    return seek
+  }
+
+  private func bounds(of found: FoundSeek, on variable: String) throws(EngineError) -> IndexSeek {
     let value = try compile(found.value, graph.scope)
     let name = store.indexes[found.index].definition.labels[0] + "(" + found.key + ")"
     switch found.operation {
@@ -96,7 +114,7 @@ extension MatchPlanner {
     case .compared(let operation):
       var (lower, upper): (IndexSeek.Bound?, IndexSeek.Bound?)
       for condition in graph.conditions {
-        for limit in limits(in: condition.expression, of: graph.nodes[node].name)
+        for limit in limits(in: condition.expression, of: variable)
         where limit.key == found.key {
           let bound = IndexSeek.Bound(
             value: try compile(limit.value, graph.scope),

@@ -23,6 +23,8 @@ struct MatchPlanner {
   private(set) var knownNodes: Set<Int> = []
   private var doneEdges: Set<Int> = []
   private var doneConditions: Set<Int> = []
+  /// The conditions that a seek's estimate already accounts for, although they remain as filters.
+  private var soughtConditions: Set<Int> = []
   private var donePaths: Set<Int> = []
   private var rows = 1.0
   private var random: SeededRandom
@@ -49,7 +51,8 @@ struct MatchPlanner {
       if let edge = nextEdge(from: knownNodes, done: doneEdges) {
         try take(edge)
       } else {
-        try start(at: bestStart())
+        let node = bestStart()
+        if try !startAtEdge(insteadOf: node) { try start(at: node) }
       }
       addReadySteps()
     }
@@ -76,7 +79,7 @@ struct MatchPlanner {
     for (index, condition) in graph.conditions.enumerated()
     where !doneConditions.contains(index) && condition.slots.isSubset(of: known) {
       doneConditions.insert(index)
-      rows *= selectivity(of: condition.expression)
+      if !soughtConditions.contains(index) { rows *= condition.expression.selectivity }
       add(.filter(index))
     }
   }
@@ -100,7 +103,7 @@ struct MatchPlanner {
     if !bothKnown, edge.pattern.length == nil, let found = seek(for: far),
       case .equal = found.operation, found.value.isRepeatable
     {
-      let seek = try bounds(of: found, on: far)
+      let seek = try compiled(found, on: graph.nodes[far].name)
       graph.edges[index].farSeek = seek
     }
     rows *= bothKnown ? min(1, degree(of: index, from: from) / 10) : degree(of: index, from: from)
@@ -147,15 +150,7 @@ struct MatchPlanner {
   private func fraction(of node: Int) -> Double {
     let labels = count(of: node) / max(1, Double(statistics.count(of: .nodes)))
     let tests = graph.conditions.filter { $0.slots == [graph.nodes[node].slot] }
-    return tests.reduce(min(1, labels)) { $0 * selectivity(of: $1.expression) }
-  }
-
-  private func selectivity(of expression: Expression) -> Double {
-    switch expression.kind {
-    case .hasLabels: 0.5
-    case .comparison(_, let others): others.first?.operation == .equal ? 0.1 : 0.4
-    default: 0.5
-    }
+    return tests.reduce(min(1, labels)) { $0 * $1.expression.selectivity }
   }
 
   /// The average number of relationships, or paths, that an edge matches per source node.
@@ -196,10 +191,10 @@ struct MatchPlanner {
 
   /// Marks the hint that requests this access as followed.
   /// - Returns: whether there is such a hint.
-  private mutating func follow(_ access: PlannerHint.Access, on node: Int) -> Bool {
-    let name = graph.nodes[node].name
-    defer { unusedHints.removeAll { $0.variable == name && $0.access == access } }
-    return hints(for: node).contains(access)
+  private mutating func follow(_ access: PlannerHint.Access, on variable: String) -> Bool {
+    let count = unusedHints.count
+    unusedHints.removeAll { $0.variable == variable && $0.access == access }
+    return unusedHints.count < count
   }
 
   private func startRows(_ node: Int) -> Double {
@@ -214,11 +209,17 @@ struct MatchPlanner {
 
   /// The estimated total rows of all steps of the greedy plan that starts at `node`.
   private mutating func costOfStarting(at node: Int) -> Double {
-    var (known, done) = (knownNodes.union([node]), doneEdges)
-    var rows = startRows(node)
-    var total = rows
+    let rows = startRows(node)
     let tests = graph.conditions.filter { $0.slots == [graph.nodes[node].slot] }
-    rows *= tests.reduce(1) { $0 * selectivity(of: $1.expression) }
+    let passing = rows * tests.reduce(1) { $0 * $1.expression.selectivity }
+    return costOfExpanding(passing, from: [node], done: doneEdges, total: rows)
+  }
+
+  /// Adds to `total` the estimated rows of the greedy expansions from some nodes.
+  private mutating func costOfExpanding(
+    _ rows: Double, from nodes: [Int], done: Set<Int>, total: Double
+  ) -> Double {
+    var (known, done, rows, total) = (knownNodes.union(nodes), done, rows, total)
     while let edge = nextEdge(from: known, done: done) {
       rows *= cost(of: edge, known)
       total += rows
@@ -226,6 +227,52 @@ struct MatchPlanner {
       known.formUnion([graph.edges[edge].start, graph.edges[edge].end])
     }
     return total
+  }
+
+  /// Starts at a relationship index if a hint asks for it, or if that is cheaper than `node`.
+  /// - Returns: whether it did.
+  private mutating func startAtEdge(insteadOf node: Int) throws(EngineError) -> Bool {
+    var best: (edge: Int, seek: FoundSeek, cost: Double)?
+    for (index, edge) in graph.edges.enumerated() {
+      for seek in seeks(forEdge: index) {
+        let rows = estimate(of: seek, onEdge: index)
+        let cost =
+          best?.cost != -1 && follows(seek, on: edge.name)
+          ? -1
+          : costOfExpanding(
+            rows, from: [edge.start, edge.end], done: doneEdges.union([index]), total: rows)
+        if cost < best?.cost ?? .infinity { best = (index, seek, cost) }
+      }
+    }
+    guard let (index, seek, cost) = best else { return false }
+    if cost >= 0 {
+      guard hints(for: node).isEmpty, cost < costOfStarting(at: node) else { return false }
+      for open in graph.nodes.indices where !knownNodes.contains(open) {
+        if try numberSeek(for: open) != nil { return false }
+      }
+    }
+    let edge = graph.edges[index]
+    let evaluated = try compiled(seek, on: edge.name)
+    use(seek, rows: estimate(of: seek, onEdge: index))
+    doneEdges.insert(index)
+    knownNodes.formUnion([edge.start, edge.end])
+    add(.startAtEdge(edge: index, evaluated))
+    return true
+  }
+
+  /// Accounts for a seek's condition. Only an equality needs no filter afterward.
+  private mutating func use(_ seek: FoundSeek, rows found: Double) {
+    if case .equal = seek.operation { doneConditions.insert(seek.condition) }
+    soughtConditions.insert(seek.condition)
+    rows *= found
+  }
+
+  /// Marks the hint that requests a seek as followed, and returns whether there is one.
+  private mutating func follows(_ seek: FoundSeek, on variable: String) -> Bool {
+    let label = store.indexes[seek.index].definition.labels[0]
+    return [nil, .range].contains {
+      follow(.index($0, label: label, keys: [seek.key]), on: variable)
+    }
   }
 
   /// Drops the filter for a label that the scan or seek already guarantees.
@@ -241,22 +288,18 @@ struct MatchPlanner {
   private mutating func start(at node: Int) throws(EngineError) {
     // A seek can't use the node that it is about to find, as in `n.a = n.b`.
     defer { knownNodes.insert(node) }
-    let labels = graph.nodes[node].labels.flatMap(\.required)
-    if let label = labels.first(where: { follow(.scan(label: $0), on: node) }) {
+    let (name, labels) = (graph.nodes[node].name, graph.nodes[node].labels.flatMap(\.required))
+    if let label = labels.first(where: { follow(.scan(label: $0), on: name) }) {
       return try scan(node, label)
     }
-    let hinted = seeks(for: node).first { seek in
-      let label = store.indexes[seek.index].definition.labels[0]
-      return [nil, .range].contains { follow(.index($0, label: label, keys: [seek.key]), on: node) }
-    }
+    let hinted = seeks(for: node).first { follows($0, on: name) }
     if hinted == nil, let number = try numberSeek(for: node) {
       return add(.start(node: node, .seekNumber(number)))
     }
     if let found = hinted ?? seek(for: node) {
-      let evaluated = try bounds(of: found, on: node)
+      let evaluated = try compiled(found, on: name)
       skipTest(of: store.indexes[found.index].definition.labels[0], on: node)
-      if case .equal = found.operation { doneConditions.insert(found.condition) }
-      rows *= 2
+      use(found, rows: estimate(of: found))
       return add(.start(node: node, .seek(evaluated)))
     }
     try scan(

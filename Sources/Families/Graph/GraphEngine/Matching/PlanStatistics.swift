@@ -8,6 +8,8 @@ final class PlanStatistics {
     case nodes, relationships
     case label(String)
     case type(String)
+    /// The entries of the index at a position, and its distinct values.
+    case entries(Int), values(Int)
   }
 
   private let store: GraphStore
@@ -44,6 +46,8 @@ final class PlanStatistics {
     case .nodes: return store.nodeCount
     case .relationships: return store.relationshipCount
     case .label(let name): return store.scan(of: name)?.count ?? 0
+    case .entries(let index): return store.indexes[index].entries.count
+    case .values(let index): return store.indexes[index].entries.usedCount
     case .type(let name):
       guard let number = store.types.number(of: name), number < store.countOfType.count else {
         return 0

@@ -2,10 +2,12 @@ import EngineAPI
 
 extension QueryCompiler {
   /// Compiles a MATCH into the stages that match its patterns for each incoming row.
+  /// - Parameter followsMatch: whether the incoming rows come from another MATCH.
   /// - Returns: the stages, the scope for later clauses, and the newly filled slots.
   func match(
     _ patterns: [PathPattern], where condition: Expression?, hints: [PlannerHint] = [],
-    in scope: Scope, byBatches: Bool = false, order: WantedOrder? = nil
+    in scope: Scope, byBatches: Bool = false, order: WantedOrder? = nil,
+    followsMatch: Bool = false
   ) throws(EngineError) -> (stages: [Stage], scope: Scope, newSlots: [Int]) {
     if let selected = patterns.first(where: \.isSelective) {
       guard patterns.count == 1 else {
@@ -27,34 +29,60 @@ extension QueryCompiler {
     planner.incomingRows = plan.suffix(16).map(\.estimatedRows).max() ?? 1
     try planner.plan(budget)
     graph = planner.graph
-    var stages = try warnings(about: planner.unusedHints, in: graph.scope)
-    var used: [PatternGraph.Edge] = []
     var ordered: OrderedScan?
     if let order, hints.isEmpty { ordered = try orderedScan(for: order, planner.steps, of: graph) }
+    let stages =
+      try warnings(about: planner.unusedHints, in: graph.scope)
+      + self.stages(of: planner, ordered, byBatches: byBatches, followsMatch: followsMatch)
+    return (stages, graph.visibleScope, graph.newSlots)
+  }
+
+  /// Compiles the steps that the planner chose, and adds their plan lines.
+  private func stages(
+    of planner: MatchPlanner, _ ordered: OrderedScan?, byBatches: Bool, followsMatch: Bool
+  ) throws(EngineError) -> [Stage] {
+    let (graph, input) = (planner.graph, estimatedRows)
     let batches = byBatches && ordered == nil ? try self.batches(planner.steps, of: graph) : nil
-    if let batches { stages.append(batches.stage) }
+    var stages = batches.map { [$0.stage] } ?? []
+    var used: [PatternGraph.Edge] = []
+    var hasMatches = followsMatch
+    /// The first line and the variables of the right side of a Cartesian product.
+    var product: (line: Int, names: Set<String>)?
+    func endProduct() {
+      guard let start = product?.line else { return }
+      stages += line("CartesianProduct", "", [])
+      let last = plan.count - 1
+      branches.append(
+        PlanBranch(lines: start..<last + 1, operatorLine: last, subplans: [start..<last]))
+      product = nil
+    }
     for (index, step) in planner.steps.enumerated() {
-      let lineCount = plan.count
+      if let names = product?.names, !step.filters(only: names, graph) { endProduct() }
+      let (lineCount, rows) = (plan.count, input * planner.estimates[index])
+      if hasMatches, let names = step.independentVariables(graph) { product = (lineCount, names) }
       if index == 0, let ordered, case .start(let node, _) = step {
-        note(ordered, planner.estimates[index])
+        note(ordered, rows)
         let find: NodeFinder = { (frame, take) throws(EngineError) in try ordered.run(frame, take) }
         stages += metered([Self.rows(of: find, into: graph.nodes[node].slot)])
-        continue
-      }
-      note(step, of: graph, planner.estimates[index])
-      if index >= batches?.stepCount ?? 0 {
-        let stage = try stage(for: step, of: graph, after: used)
-        stages += plan.count > lineCount ? metered([stage]) : [stage]
+      } else {
+        note(step, of: graph, rows)
+        if index >= batches?.stepCount ?? 0 {
+          let stage = try stage(for: step, of: graph, after: used)
+          stages += plan.count > lineCount ? metered([stage]) : [stage]
+        }
       }
       switch step {
       // As in Neo4j, the path of a `shortestPath(…)` may share relationships with other patterns.
-      case .expand(let edge, _, _), .ends(let edge):
+      case .expand(let edge, _, _), .ends(let edge), .startAtEdge(let edge, _):
         used.append(graph.edges[edge])
+        hasMatches = true
+      case .start: hasMatches = true
       default: break
       }
     }
+    endProduct()
     if let ordered { stages.append(ordered.counting) }
-    return (stages, graph.visibleScope, graph.newSlots)
+    return stages
   }
 
   /// As in Neo4j, a hint that the planner cannot follow is a warning and not an error.
@@ -75,7 +103,7 @@ extension QueryCompiler {
       scan.seek?.words ?? "\(store.indexes[scan.index].definition.labels[0])(\(scan.order.key))"
     let directions = scan.order.passes.map { $0 ? "DESC" : "ASC" }.joined(separator: ", ")
     addLine(
-      scan.seek == nil ? "NodeIndexScan" : "NodeIndexSeek",
+      "Node" + (scan.seek?.operatorName ?? "IndexScan"),
       "(\(scan.order.variable)) \(words) \(directions)", rows)
   }
 
@@ -92,8 +120,15 @@ extension QueryCompiler {
       addLine("NodeByLabelScan", "(\(node(index)):\(ValueText.name(label)))", rows)
       plan[plan.count - 1].scanSlot = graph.nodes[index].slot
     case .start(let index, .seek(let seek)):
-      addLine("NodeIndexSeek", "(\(node(index))) \(seek.words)", rows)
+      addLine("Node" + seek.operatorName, "(\(node(index))) \(seek.words)", rows)
     case .start(let index, .seekNumber): addLine("NodeByIdSeek", "(\(node(index)))", rows)
+    case .startAtEdge(let index, let seek):
+      let edge = graph.edges[index]
+      let (direction, name) = (edge.pattern.direction, edge.name.hasPrefix(" ") ? "" : edge.name)
+      let arrow = (direction == .left ? "<" : "") + "-[\(name)]-" + (direction == .right ? ">" : "")
+      addLine(
+        (direction == .either ? "Undirected" : "Directed") + "Relationship" + seek.operatorName,
+        "(\(node(edge.start)))\(arrow)(\(node(edge.end))) \(seek.words)", rows)
     case .expand(let edge, let from, let isInto):
       let pattern = graph.edges[edge].pattern
       let far = graph.edges[edge].start == from ? graph.edges[edge].end : graph.edges[edge].start
@@ -148,6 +183,12 @@ extension QueryCompiler {
         frame.slots[slot] = value(frame)
         return try next(frame)
       }
+    case .startAtEdge(let index, let seek):
+      let edge = graph.edges[index]
+      let parts = [
+        Self.rows(of: seek, intoRelationship: edge.slot), ends(edge, of: graph, after: used),
+      ]
+      return { Flow.through(parts, to: $0) }
     case .ends(let edge): return ends(graph.edges[edge], of: graph, after: used)
     case .shortest(let edge, let known): return try shortest(edge, of: graph, bound: known)
     case .expand(let edge, let from, let isInto) where graph.edges[edge].pattern.group != nil:

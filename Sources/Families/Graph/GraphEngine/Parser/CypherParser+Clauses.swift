@@ -344,6 +344,7 @@ extension CypherParser {
   /// Parses the options after `CALL { … } IN`. They may come in any order, each at most once.
   private mutating func transactionBatching() throws(EngineError) -> TransactionBatching {
     var parts = TransactionBatching()
+    if !isAt("TRANSACTIONS") { ineffectiveSettings.append("CONCURRENT") }
     if !isAt("TRANSACTIONS"), !take("CONCURRENT") {
       parts.concurrency = try expression()
       try expect("CONCURRENT")

@@ -11,6 +11,17 @@ extension CypherParser {
     "replan": ["force", "skip"], "inferSchemaParts": ["off", "most_selective_label"],
   ]
 
+  /// Parses options whose `CYPHER` is missing, because the prompt took it for the family's name.
+  mutating func optionsAfterFamilyName() throws(EngineError) {
+    let isVersion = token.kind == .integer && token(ahead: 1).kind == .name
+    let isOption =
+      isAtSymbol("=", ahead: 1)
+      && Self.queryOptions.contains {
+        $0.key.lowercased() == String(decoding: text(of: token), as: UTF8.self).lowercased()
+      }
+    if isVersion || isOption { try checkQueryOptions() }
+  }
+
   /// Parses the query prefixes, in any order: `EXPLAIN`, `PROFILE`, `CYPHER 5 runtime=slotted`.
   mutating func queryPrefix() throws(EngineError) -> GraphStatement.Mode {
     // Neo4j Browser's prefix for a query that manages its own transactions.
@@ -26,6 +37,7 @@ extension CypherParser {
         // Neo4j 4's hint for saving memory during a load, which older guides still use.
         index += 2
         try expect("COMMIT")
+        ineffectiveSettings.append("USING PERIODIC COMMIT")
         if token.kind == .integer { index += 1 }
       } else {
         return mode
@@ -38,7 +50,9 @@ extension CypherParser {
       let version = String(decoding: text(of: token), as: UTF8.self)
       guard version == "5" else {
         throw .syntax(
-          "\(version) is not a valid option for cypher version. Valid options are: 5",
+          "\(version) is not a valid option for cypher version. Valid options are: 5"
+            + (version == "25"
+              ? ". Cypher 25 needs Neo4j 2025, and Loupe implements Neo4j 5." : ""),
           at: token.span)
       }
       index += 1
@@ -48,6 +62,7 @@ extension CypherParser {
       let name = try expectName()
       index += 1
       given.set(name, .text(try expectName()))
+      ineffectiveSettings.append("CYPHER " + name)
     }
     let unknown: Options.UnknownKey = { .argument("Unsupported options: \($0)") }
     try Options.read(.map(given), of: "CYPHER", ignoringCase: true, unknownKey: unknown) {

@@ -2,7 +2,9 @@ import EngineAPI
 
 extension CypherParser {
   /// Parses a complete statement with an optional trailing `;`.
-  mutating func statement() throws(EngineError) -> GraphStatement {
+  /// - Parameter isVerbatim: false if the prompt may have removed a leading `CYPHER`.
+  mutating func statement(isVerbatim: Bool = false) throws(EngineError) -> GraphStatement {
+    if !isVerbatim { try optionsAfterFamilyName() }
     while takeSymbol(";") {}
     let statement = try anyStatement()
     _ = takeSymbol(";")

@@ -14,6 +14,8 @@ struct CypherParser {
   private let deadEnds = DeadEnds()
   /// Set inside `[x IN list | x]`, where `|` ends the expression instead of separating labels.
   var barEndsExpression = false
+  /// The statement's tuning options that Loupe accepts without effect.
+  var ineffectiveSettings: [String] = []
 
   init(_ text: [UInt8], _ meter: StackMeter) throws(EngineError) {
     self.text = text

@@ -96,7 +96,6 @@ struct AlgorithmProcedure: Sendable {
   }
 
   private func procedure(_ mode: Mode) -> GraphProcedure {
-    // The clock does not advance during a statement, so all durations are 0.
     var counters = ["preProcessingMillis", "computeMillis", "postProcessingMillis"]
     let written = output == .pairs ? "relationshipsWritten" : "nodePropertiesWritten"
     if mode != .stats { counters += ["\(mode)Millis", written] }
@@ -106,8 +105,16 @@ struct AlgorithmProcedure: Sendable {
       parameters: [.text("graphName"), .map("configuration")],
       columns: mode == .stream ? columns : summaryColumns, isWriting: mode == .write
     ) { (arguments, frame, emit) throws(EngineError) in
+      var (durations, start) = (GraphMap(), frame.context.elapsedMilliseconds)
+      func endPhase(_ name: String) {
+        let now = frame.context.elapsedMilliseconds
+        durations.set(name + "Millis", .integer(now - start))
+        start = now
+      }
       let (graph, settings, computation) = try prepare(mode, arguments, frame.context)
+      endPhase("preProcessing")
       var result = try computation(graph, frame.context)
+      endPhase("compute")
       if settings.sizeMin > 1 {
         let sizes = result.rows.reduce(into: [[UInt8]: Int]()) { $0[$1[1].key, default: 0] += 1 }
         result.rows.removeAll { sizes[$0[1].key, default: 0] < settings.sizeMin }
@@ -120,10 +127,12 @@ struct AlgorithmProcedure: Sendable {
       case .mutate: try mutate(arguments[0], with: result, settings, frame.context.projections)
       case .write: try write(result, settings, frame.context)
       }
+      endPhase("\(mode)")
       var values = result.statistics()
+      endPhase("postProcessing")
       values.set(written, .count(result.rows.count))
       values.set("configuration", arguments[1])
-      _ = try emit(summaryColumns.map { values[$0.name] ?? .integer(0) })
+      _ = try emit(summaryColumns.map { values[$0.name] ?? durations[$0.name] ?? .null })
     }
   }
 

@@ -27,6 +27,7 @@ struct BatchIteration {
   private var batches = (total: 0, failed: 0)
   private var rows = (total: 0, failed: 0)
   private var retryCount = 0
+  private var seconds: Int64 = 0
   private var errors = GraphMap()
 
   init(_ options: Options) throws(EngineError) {
@@ -58,6 +59,8 @@ struct BatchIteration {
     var rest = try query.maps(parameters, context)[...]
     // A failed batch is rolled back, and earlier changes must survive that.
     try context.transaction.commitBatchIfAutoCommit()
+    let start = context.elapsedMilliseconds
+    defer { seconds = (context.elapsedMilliseconds - start) / 1000 }
     while !rest.isEmpty {
       let batch = Array(rest.prefix(batchSize))
       rest = rest.dropFirst(batchSize)
@@ -108,7 +111,8 @@ struct BatchIteration {
       ])
     }
     return [
-      .count(batches.total), .count(rows.total), .integer(0), .count(rows.total - rows.failed),
+      .count(batches.total), .count(rows.total), .integer(seconds),
+      .count(rows.total - rows.failed),
       .count(rows.failed), .count(batches.failed), .count(retryCount), .map(errors), tally(batches),
       tally(rows), .boolean(false),
     ]

@@ -26,13 +26,15 @@ extension GraphProcedure {
     }
     let projection = try NativeProjection(
       nodes: arguments[1], relationships: arguments[2], arguments[3])
+    let start = frame.context.elapsedMilliseconds
     var graph = try projection.load(frame.context)
+    let duration = GraphValue.integer(frame.context.elapsedMilliseconds - start)
     let literals = arguments.map(GraphWriter.literal).joined(separator: ", ")
     graph.origin = ("CALL gds.graph.project(\(literals));", frame.store.version)
     frame.context.projections.graphs[name] = graph
     _ = try emit(
       projection.description
-        + [arguments[0], .count(graph.nodes.count), .count(graph.relationshipCount), .integer(0)])
+        + [arguments[0], .count(graph.nodes.count), .count(graph.relationshipCount), duration])
   }
 
   private static let graphColumns: [Column] = [
@@ -129,6 +131,7 @@ extension GraphProcedure {
       try names(arguments[1]), try graph.indexes(labeled: try names(arguments[2]))
     )
     var count = 0
+    let start = frame.context.elapsedMilliseconds
     for name in keys {
       let (values, key) = (try graph.values(of: name), frame.store.keys.intern(name))
       for index in indexes where !values[index].isNull {
@@ -137,7 +140,10 @@ extension GraphProcedure {
         count += 1
       }
     }
-    _ = try emit([arguments[0], .texts(keys), .count(count), .integer(0)])
+    _ = try emit([
+      arguments[0], .texts(keys), .count(count),
+      .integer(frame.context.elapsedMilliseconds - start),
+    ])
   }
 
   private static let writeRelationships = GraphProcedure(
@@ -156,6 +162,7 @@ extension GraphProcedure {
     try checkWriting(arguments[3], of: "gds.graph.relationship.write")
     let name = ValueText.plain(arguments[2])
     var count = 0
+    let start = frame.context.elapsedMilliseconds
     for set in try graph.relationships(typed: [ValueText.plain(arguments[1])]) {
       let values = name.isEmpty ? nil : try set.values(of: name)
       for (offset, link) in set.links.enumerated() {
@@ -171,7 +178,7 @@ extension GraphProcedure {
     }
     _ = try emit([
       arguments[0], arguments[1], name.isEmpty ? .null : arguments[2], .count(count),
-      .count(name.isEmpty ? 0 : count), .integer(0),
+      .count(name.isEmpty ? 0 : count), .integer(frame.context.elapsedMilliseconds - start),
     ])
   }
 }

@@ -33,13 +33,16 @@ extension GraphProcedure {
       }
       let given = try Lists.values(of: arguments[2]) ?? []
       var count: Int64 = 0
+      let start = frame.context.elapsedMilliseconds
       for entity in given.isEmpty ? all(frame.store) : given {
         try frame.context.step()
         if try rename(entity, names.0, names.1, frame) { count += 1 }
       }
       let none = GraphValue.integer(0)
       _ = try emit([
-        .integer(count > 0 ? 1 : 0), .integer(count), none, .integer(count), none, none, none,
+        .integer(count > 0 ? 1 : 0), .integer(count),
+        .integer((frame.context.elapsedMilliseconds - start) / 1000), .integer(count), none, none,
+        none,
         .map(GraphMap()),
       ])
     }

@@ -15,7 +15,7 @@ struct NestedQuery {
     do throws(EngineError) {
       if context.meter.isExhausted { throw .tooDeep() }
       var parser = try CypherParser(source, context.meter)
-      guard case .query(let query, .run) = try parser.statement() else {
+      guard case .query(let query, .run) = try parser.statement(isVerbatim: true) else {
         throw .unsupported("running a schema or transaction command inside a query")
       }
       let compiler = QueryCompiler(

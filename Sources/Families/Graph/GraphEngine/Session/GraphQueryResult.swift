@@ -7,7 +7,7 @@ struct GraphQueryResult {
   let counts: GraphTransaction.Counts
   /// The rows encoded as PackStream for a driver, used instead of `batch`.
   let packedRows: [UInt8]
-  let notices: [String]
+  var notices: [String]
   /// The nodes, relationships and paths in the result, for graph visualization.
   private let entities: [GraphValue]
   private let store: GraphStore

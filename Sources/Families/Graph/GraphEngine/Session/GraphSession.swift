@@ -32,6 +32,7 @@ final class GraphSession: Session {
   var queryDeadlineMilliseconds: Int64?
   /// The severities and categories of the notifications that a driver does not want.
   var hiddenNotifications: [String] = []
+  var ineffectiveSettings = IneffectiveSettings()
   /// The error for the next statement, after the transaction was rolled back from outside.
   var pendingError: EngineError?
   /// The text of the running query, if it does not write to the graph.
@@ -103,13 +104,15 @@ final class GraphSession: Session {
   }
 
   private func dispatch(_ text: [UInt8], _ parameters: GraphMap) throws(EngineError) -> Outcome {
+    if !ineffectiveSettings.used.isEmpty { ineffectiveSettings.used = [] }
     if packedForm == nil, let command = ShellCommand(text) { return try run(command) }
     if database.choices == PlannerChoices(), let plan = database.plans.plan(for: text) {
       return try run(plan, .run, text, parameters)
     }
     var parser = try CypherParser(
       text, StackMeter(sizeBytes: database.environment.stackSizeBytes))
-    let statement = try parser.statement()
+    let statement = try parser.statement(isVerbatim: packedForm != nil)
+    for name in parser.ineffectiveSettings { ineffectiveSettings.add(name) }
     if packedForm != nil, [.begin, .commit, .rollBack].contains(statement) {
       throw .syntax(
         "Invalid input: a query was expected", hint: "Use the driver's transaction API.")
@@ -190,7 +193,7 @@ final class GraphSession: Session {
     if mode == .explain {
       last?.plan = viewModel
       database.lastQuery = (viewModel, compiler.branches)
-      return outcome(of: viewModel)
+      return outcome(of: viewModel, compiler.branches)
     }
     let plan = PlanCache.Plan(
       compiled, compiler, viewModel, notifications: QueryNotification.all(in: query))
@@ -209,7 +212,7 @@ final class GraphSession: Session {
     if plan.readsServers, let replication = database.replication, replication.servers == nil {
       return .blocked(waitsFor: nil)
     }
-    let result: GraphQueryResult
+    var result: GraphQueryResult
     work = []
     let remarks =
       packedForm == nil ? [] : plan.notifications.filter { $0.applies(to: database.store) }
@@ -229,10 +232,11 @@ final class GraphSession: Session {
     let profile = mode == .profile ? last?.plan?.with(work) : nil
     if packedForm != nil {
       return result.packed(
-        plan.query, remarks.map { $0.notification(in: text) }, hiding: hiddenNotifications,
-        plan: profile)
+        plan.query, remarks.map { $0.notification(in: text) } + settingNotifications(),
+        hiding: hiddenNotifications, plan: profile, branches: plan.branches)
     }
     if let profile { return .plan(profile.figure()) }
+    result.notices += ineffectiveSettings.takeNotices()
     return result.outcome
   }
 
@@ -334,6 +338,7 @@ final class GraphSession: Session {
     let options = try command.options.map { (map) throws(EngineError) in
       try value(of: map, parameters)
     }
+    if let options { ineffectiveSettings.add(indexOptions: options) }
     let (changes, effect) = try SchemaChange(
       store: database.store, schema: schema, command: command, name: name, options: options
     ).result()

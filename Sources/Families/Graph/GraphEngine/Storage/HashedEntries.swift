@@ -42,7 +42,8 @@ struct HashedEntries {
   }
 
   private var slots = ContiguousArray(repeating: Slot(hash: 0, number: 0, usage: .free), count: 16)
-  private var usedCount = 0
+  /// The number of distinct hashes.
+  private(set) var usedCount = 0
   private var lists: [NumberList<UInt32>] = []
   private var freeLists: [UInt32] = []
   /// The number of indexed entities.

@@ -5,6 +5,7 @@ extension QueryCompiler {
   func merge(_ merge: Merge, in scope: Scope) throws(EngineError) -> ([Stage], Scope) {
     let pattern = merge.pattern
     try checkMerged(pattern, in: scope)
+    let (start, input) = (plan.count, estimatedRows)
     let (found, matchScope, newSlots) = try match([pattern], where: nil, in: scope)
     // When MERGE creates an undirected relationship, it points from left to right.
     var directed = pattern
@@ -23,7 +24,10 @@ extension QueryCompiler {
     let onCreate = try set(merge.onCreate, in: matchScope)
     let checkBefore = try nullCheck(of: pattern, in: scope) { $0.isDisjoint(with: created) }
     let checkAfter = try nullCheck(of: pattern, in: createScope) { !$0.isDisjoint(with: created) }
-    addLine("Merge")
+    addLine("Merge", "", max(input, estimatedRows))
+    let last = plan.count - 1
+    branches.append(
+      PlanBranch(lines: start..<last + 1, operatorLine: last, subplans: [start..<last]))
     let stage: Stage = { next in
       Flow(
         push: { (frame) throws(EngineError) in
@@ -53,7 +57,7 @@ extension QueryCompiler {
           return true
         }, finish: next.finish)
     }
-    return ([stage], matchScope)
+    return (metered([stage]), matchScope)
   }
 
   private func checkMerged(_ pattern: PathPattern, in scope: Scope) throws(EngineError) {

@@ -7,23 +7,23 @@ extension QueryCompiler {
     case .create(let patterns):
       try refuseConditions(in: patterns, "CREATE")
       let (create, next) = try create(patterns, in: scope)
-      addLine("Create")
-      return ([Self.each(create)], next)
+      return (line("Create", "", [Self.each(create)]), next)
     case .merge(let merge):
       try refuseConditions(in: [merge.pattern], "MERGE")
       return try self.merge(merge, in: scope)
     case .set(let items):
-      addLine("SetProperties")
-      return ([Self.each(try set(items, in: scope))], scope)
+      return (line("SetProperties", "", [Self.each(try set(items, in: scope))]), scope)
     case .remove(let items):
-      addLine("RemoveProperties")
-      return ([Self.each(try remove(items, in: scope))], scope)
+      return (line("RemoveProperties", "", [Self.each(try remove(items, in: scope))]), scope)
     case .delete(let expressions, let isDetaching):
-      addLine(isDetaching ? "DetachDelete" : "Delete")
-      return ([try delete(expressions, isDetaching, in: scope)], scope)
+      let stage = try delete(expressions, isDetaching, in: scope)
+      return (line(isDetaching ? "DetachDelete" : "Delete", "", [stage]), scope)
     case .forEach(let variable, let list, let clauses):
+      let (start, input) = (plan.count, estimatedRows)
       addLine("Foreach")
-      return ([Self.each(try forEach(variable, list, clauses, in: scope))], scope)
+      estimatedRows *= list.estimatedLength
+      let change = try forEach(variable, list, clauses, in: scope)
+      return (endBranch(at: start, rows: input, [Self.each(change)]), scope)
     default: preconditionFailure("the caller has checked the clause")
     }
   }
@@ -123,7 +123,7 @@ extension QueryCompiler {
     var order = ClauseOrder(separatesAll: choices.separatesClauses)
     for clause in clauses {
       if order.needsBarrier(before: clause, footprint(of: clause, in: inner)) {
-        stages.append(barrier(keeping: inner.variables.map(\.slot)))
+        stages += line("Eager", "", [barrier(keeping: inner.variables.map(\.slot))])
       }
       let (more, next) = try write(clause, in: inner)
       stages += more
@@ -131,7 +131,7 @@ extension QueryCompiler {
     }
     return { (frame) throws(EngineError) in
       for value in try Lists.values(of: try elements.evaluate(frame)) ?? [] {
-        try frame.context.step()
+        try frame.context.compute()
         frame.slots[slot] = value
         let flow = Flow.through(
           stages,

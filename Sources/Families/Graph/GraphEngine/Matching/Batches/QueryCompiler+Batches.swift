@@ -49,7 +49,7 @@ extension QueryCompiler {
     case .expand(let edge, _, _):
       graph.edges[edge].pattern.length == nil && graph.edges[edge].pattern.group == nil
         && graph.edges[edge].filter == nil
-    case .ends, .shortest, .path: false
+    case .startAtEdge, .ends, .shortest, .path: false
     }
   }
 
@@ -64,7 +64,7 @@ extension QueryCompiler {
       let far = graph.nodes[edge.start == from ? edge.end : edge.start]
       return [.init(slot: edge.slot, isNode: false)]
         + (isInto ? [] : [.init(slot: far.slot, isNode: true)])
-    case .ends, .shortest, .filter, .path: return []
+    case .startAtEdge, .ends, .shortest, .filter, .path: return []
     }
   }
 
@@ -102,7 +102,7 @@ extension QueryCompiler {
         where edge.mayShareRelationships(with: graph.edges[other]) {
           needed.insert(graph.edges[other].slot)
         }
-      case .start(_, .scan), .ends, .shortest, .path: break
+      case .start(_, .scan), .startAtEdge, .ends, .shortest, .path: break
       }
     }
     return result.reversed()
@@ -146,7 +146,7 @@ extension QueryCompiler {
     case .expand(let edge, let from, let isInto):
       return expansion(
         graph.edges[edge], from: from, isInto: isInto, input, columns, of: graph, after: used)
-    case .ends, .shortest, .filter, .path: return { $0 }
+    case .startAtEdge, .ends, .shortest, .filter, .path: return { $0 }
     }
   }
 
