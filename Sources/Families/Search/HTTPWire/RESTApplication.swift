@@ -8,6 +8,9 @@ struct RESTApplication: HTTPApplication {
   /// The media type that clients of version 8 and later accept, and expect in the response.
   private static let compatibleType = "application/vnd.elasticsearch+"
 
+  /// Clients limit the number and the size of headers.
+  private static let warningCountMax = 20
+
   func respond(
     to request: HTTPRequest, body: [UInt8], on connection: Connection,
     send: @escaping (HTTPResponse) -> Void
@@ -27,7 +30,10 @@ struct RESTApplication: HTTPApplication {
       session.run(
         request: parsed,
         recordedAs: .text(Array("\(request.method) \(request.target)\n".utf8) + body)
-      ) { finish(Self.response(for: $0)) }
+      ) { [warnings = parsed.ineffectiveSettingWarnings] in
+        let response = Self.response(for: $0)
+        send(Self.framed(response, for: request, warnings: response.status == 200 ? warnings : []))
+      }
     } catch { finish(Self.response(for: .failure(error))) }
   }
 
@@ -68,7 +74,9 @@ struct RESTApplication: HTTPApplication {
       ])
   }
 
-  private static func framed(_ response: Response, for request: HTTPRequest?) -> HTTPResponse {
+  private static func framed(
+    _ response: Response, for request: HTTPRequest?, warnings: [String] = []
+  ) -> HTTPResponse {
     var type = response.contentType
     if response.isJSON, let accepted = request?.headers["accept"],
       accepted.hasPrefix(compatibleType)
@@ -78,9 +86,13 @@ struct RESTApplication: HTTPApplication {
       type = "application/json; charset=UTF-8"
     }
     // Elastic's clients reject a server that omits the first header.
-    return HTTPResponse(
-      status: response.status,
-      headers: [("X-elastic-product", "Elasticsearch"), ("content-type", type)], body: response.body
-    )
+    var headers = [("X-elastic-product", "Elasticsearch"), ("content-type", type)]
+    for warning in warnings.prefix(warningCountMax) {
+      // A setting's name comes from the client, and must not end the quoted text or the header.
+      let text = warning.utf8.prefix(300).filter { 0x20..<0x7F ~= $0 && !"\"\\".utf8.contains($0) }
+      headers.append(
+        ("Warning", "299 Elasticsearch-7.10.2-loupe \"\(String(decoding: text, as: UTF8.self))\""))
+    }
+    return HTTPResponse(status: response.status, headers: headers, body: response.body)
   }
 }

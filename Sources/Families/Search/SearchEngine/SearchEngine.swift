@@ -35,6 +35,9 @@ final class SearchEngine {
   var lastIndexUUID: String?
   var lastFieldName: String?
 
+  /// The indices that were loaded from the disk, for `_recovery`.
+  private(set) var loadedUUIDs: Set<String> = []
+
   init(_ environment: Environment) throws(EngineError) {
     self.environment = environment
     random = environment.random(for: "search")
@@ -43,6 +46,7 @@ final class SearchEngine {
       (catalog, log) = try Catalog.open(
         on: environment.disk, now: environment.time.nowMilliseconds, environment.budget)
     } catch { throw error.engineError }
+    loadedUUIDs = Set(catalog.indices.values.map(\.uuid))
     catalog.refresh(now: now, environment.budget)
   }
 
@@ -235,6 +239,10 @@ struct CursorTable {
   var owner = ""
 
   var ids: [String] { cursors.keys.sorted() }
+
+  func count(on index: SearchIndex) -> Int {
+    cursors.values.count { $0.indices.contains { $0.index.uuid == index.uuid } }
+  }
 
   mutating func add(_ cursor: Cursor) -> String {
     let id = Base64.text(of: Array("loupe-cursor-\(next)\(owner)".utf8))

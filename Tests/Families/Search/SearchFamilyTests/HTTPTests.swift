@@ -47,6 +47,17 @@ struct HTTPTests {
     #expect(response.contains("content-type: \(type)\r\n"), "\(response)")
   }
 
+  @Test func `a setting without effect causes a warning header`() {
+    let body = #"{"settings":{"codec":"default","number_of_replicas":0,"merge.a\r\nb":1}}"#
+    let head = "PUT /a HTTP/1.1\r\nContent-Type: application/json\r\nContent-Length: "
+    let response = harness().send(head + "\(body.utf8.count)\r\n\r\n" + body, from: 1)
+    let warnings = response.split(separator: "\r\n").filter { $0.hasPrefix("Warning: 299 ") }
+    #expect(
+      warnings.map { $0.drop { $0 != "[" }.prefix { $0 != " " } } == [
+        "[index.codec]", "[index.merge.ab]",
+      ], "\(response)")
+  }
+
   @Test func sendsNoBodyForHead() {
     let response = harness().send("HEAD /nope HTTP/1.1\r\n\r\n", from: 1)
     #expect(response.hasPrefix("HTTP/1.1 404 Not Found\r\n") && response.hasSuffix("\r\n\r\n"))

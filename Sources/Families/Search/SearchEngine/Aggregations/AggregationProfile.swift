@@ -88,23 +88,23 @@ final class AggregationProfile {
     return .object(members)
   }
 
-  /// The `profile` section of a response. Indices are searched sequentially, so each one reports
-  /// the total time.
-  func json(_ runner: SearchRunner, searchNanoseconds: UInt64) -> JSON {
-    let shards = runner.targets.map { target -> JSON in
-      let query: JSON = [
-        "type": .string(target.plan.typeName),
-        "description": .string(runner.request.query.serialized()),
-        "time_in_nanos": .int(searchNanoseconds),
-        "breakdown": [
-          "next_doc": .int(searchNanoseconds), "next_doc_count": .int(runner.totalCount),
-        ],
-      ]
+  /// The `profile` section of a response. One collector serves all indices, so each one reports its
+  /// total time.
+  func json(_ runner: SearchRunner, _ call: Call, searchNanoseconds: UInt64) throws(SearchError)
+    -> JSON
+  {
+    let shards = try runner.targets.map { (target) throws(SearchError) -> JSON in
+      let start = call.nanoseconds
+      let rewritten = try LuceneQuery(
+        runner.request.query, filter: target.aliasFilter, target.index, target.readers,
+        call.context, as: .rewritten)
+      let rewriteTime = JSON.int(call.nanoseconds &- start)
+      let query = try rewritten.profile(over: target.readers, call.context)
       return [
-        "id": .string("[\(ClusterNames.nodeID)][\(target.index.name)][0]"),
+        "id": .string("[\(call.nodeID)][\(target.index.name)][0]"),
         "searches": [
           [
-            "query": [query], "rewrite_time": 0,
+            "query": [query], "rewrite_time": rewriteTime,
             "collector": [
               [
                 "name": "SimpleTopScoreDocCollector", "reason": "search_top_hits",
@@ -116,25 +116,5 @@ final class AggregationProfile {
       ]
     }
     return ["shards": .array(shards)]
-  }
-}
-
-extension Plan {
-  /// The name of the corresponding query class in Lucene.
-  var typeName: String {
-    switch self {
-    case .all: "MatchAllDocsQuery"
-    case .nothing: "MatchNoDocsQuery"
-    case .term: "TermQuery"
-    case .phrase: "PhraseQuery"
-    case .filter, .constant: "ConstantScoreQuery"
-    case .bool: "BooleanQuery"
-    case .best: "DisjunctionMaxQuery"
-    case .boosting: "BoostingQuery"
-    case .scored: "FunctionScoreQuery"
-    case .nested: "ToParentBlockJoinQuery"
-    case .precomputed: "KnnFloatVectorQuery"
-    case .leaf: "SpanQuery"
-    }
   }
 }

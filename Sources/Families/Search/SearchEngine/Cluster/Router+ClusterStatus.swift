@@ -3,12 +3,10 @@ import EngineAPI
 /// The status endpoints of a cluster, and the endpoints that a cluster rejects.
 extension Router {
   static let clusterStatusRoutes: [(String, Handler)] = [
-    ("GET /_cluster/health", clusterHealth), ("GET /_cluster/health/:index", clusterHealth),
     ("GET /_cluster/state", clusterState), ("GET /_cluster/state/:metric", clusterState),
     ("GET /_cluster/state/:metric/:index", clusterState), ("GET /_cluster/stats", statsOfCluster),
     ("GET /_nodes", nodesInfo), ("GET /_nodes/:nodes", nodesInfo),
     ("GET /_nodes/:nodes/:metric", nodesInfo),
-    ("GET,POST /_cluster/allocation/explain", explainAllocation),
     ("PUT,POST /:index/_clone/:target", refuse), ("PUT,POST /:index/_shrink/:target", refuse),
     ("PUT,POST /:index/_split/:target", refuse), ("GET /_recovery", refuse),
     ("GET /:index/_recovery", refuse), ("PUT,POST /_enrich/policy/:name/_execute", refuse),
@@ -21,7 +19,12 @@ extension Router {
     throw .unsupported("[\(name ?? "")] in a cluster")
   }
 
-  static func clusterView(_ call: Call) -> ClusterView { call.distributed?.view ?? ClusterView() }
+  static func clusterView(_ call: Call) -> ClusterView {
+    if call.catalog.access != nil { return call.distributed?.view ?? ClusterView() }
+    let address = call.request.serverAddress ?? "127.0.0.1:9200"
+    let host = address[..<(address.lastIndex(of: ":") ?? address.endIndex)]
+    return ClusterView(singleNode: call.catalog, host: host.filter { $0 != "[" && $0 != "]" })
+  }
 
   /// The routing tables of the indices in the request path, including hidden and closed ones.
   static func routedIndices(_ call: Call) throws(SearchError) -> [IndexRouting] {
@@ -31,7 +34,7 @@ extension Router {
     }
   }
 
-  private static func clusterHealth(_ call: Call) throws(SearchError) -> Response {
+  static func clusterHealth(_ call: Call) throws(SearchError) -> Response {
     let (view, indices) = (clusterView(call), try routedIndices(call))
     let health = view.state.health(of: indices.map(\.name))
     let nodeCount = view.state.members.count
@@ -139,7 +142,7 @@ extension Router {
     try call.acceptNodeOptions()
     let state = clusterView(call).state
     let indices = call.catalog.indices.sorted { $0.key < $1.key }.map(\.value)
-    let count = indices.flatMap(\.copies).filter(\.isPrimary).reduce(0) { $0 + $1.visibleCount }
+    let count = indices.flatMap(\.copies).filter(\.isPrimary).reduce(0) { $0 + $1.liveCount }
     return Response(
       status: 200,
       [
@@ -148,59 +151,5 @@ extension Router {
         "indices": ["count": .int(indices.count), "docs": ["count": .int(count)]],
         "nodes": ["count": ["total": .int(state.members.count)]],
       ])
-  }
-
-  private static func explainAllocation(_ call: Call) throws(SearchError) -> Response {
-    try call.url.hint(.flag, "include_disk_info", "include_yes_decisions")
-    let state = clusterView(call).state
-    let (name, number, isPrimary) = try Options.read(
-      try call.body(), of: .object("cluster/allocation/explain")
-    ) { (body) throws(SearchError) in
-      try body.unsupported("current_node")
-      return (try body.text("index"), try body.int("shard"), try body.flag("primary"))
-    }
-    if let name, state.indices[name] == nil { throw .noIndex(name) }
-    for index in state.sortedIndices where name ?? index.name == index.name {
-      for shard in index.shards where number ?? shard.id.number == shard.id.number {
-        let rows = Self.rows(of: shard, in: index).filter {
-          (isPrimary ?? $0.isPrimary) == $0.isPrimary
-        }
-        guard let row = rows.first(where: { $0.node == nil }) ?? (name == nil ? nil : rows.first)
-        else { continue }
-        var json: JSON = [
-          "index": .string(index.name), "shard": .int(shard.id.number),
-          "primary": .bool(row.isPrimary), "current_state": .string(row.state.lowercased()),
-        ]
-        if let node = row.node {
-          json.set(
-            "current_node", ["id": nodeID(node), "name": .string(ClusterNames.name(of: node))])
-        } else {
-          let (decision, reason) = unassignedReason(to: shard, isPrimary: row.isPrimary)
-          json.set("can_allocate", .string(decision))
-          json.set("allocate_explanation", .string("cannot allocate because " + reason))
-        }
-        return Response(status: 200, json)
-      }
-    }
-    throw .illegalArgument(
-      "unable to find any \(name == nil ? "unassigned" : "such") shards to explain")
-  }
-
-  private static func unassignedReason(to shard: ShardRouting, isPrimary: Bool) -> (String, String)
-  {
-    if isPrimary, !shard.inSync.isEmpty {
-      return (
-        "no_valid_shard_copy",
-        "a previous copy of the primary shard existed but can no longer be found on the nodes in "
-          + "the cluster"
-      )
-    }
-    guard shard.primary?.isStarted == true, !shard.departed.isEmpty else {
-      return ("no", "allocation is not permitted to any of the nodes")
-    }
-    return (
-      "allocation_delayed",
-      "the cluster is still waiting for the departed node holding a replica to rejoin"
-    )
   }
 }

@@ -41,6 +41,9 @@ package struct ShardRouting: Equatable, Sendable {
   /// The number of assigned copies, excluding relocation targets.
   var assignedCount: Int { copies.count(where: { $0.source == nil }) }
 
+  /// Whether a copy is known to be unassigned because its node left.
+  var hasLostNode: Bool { !departed.isEmpty || inSync.contains { copy(on: $0) == nil } }
+
   package func copy(on node: Int) -> Copy? { copies.first { $0.node == node } }
 
   /// The copy's state as shown by `_cat/shards`.

@@ -110,7 +110,9 @@ final class SearchError: Error {
   }
 
   static func unsupported(_ what: String) -> SearchError {
-    SearchError("unsupported_operation_exception", "\(what) is not supported", status: 501)
+    SearchError(
+      "unsupported_operation_exception",
+      "\(what) is not supported" + MissingFeature.remark(about: what), status: 501)
   }
 
   /// A version or sequence number conflict.

@@ -172,6 +172,20 @@ struct Setting {
     try check(given, clusterSettings, clusterHintGroups + ["cluster.blocks."])
   }
 
+  /// The names of the settings that are accepted without effect, in order.
+  static func ineffectiveNames(in settings: IndexSettings, ofCluster: Bool) -> [String] {
+    settings.values.filter { name, value in
+      guard value != .null else { return false }
+      guard ofCluster else {
+        return hints.contains { $0.name == name } || indexHintGroups.contains(where: name.hasPrefix)
+      }
+      // `cluster.metadata` is for the user's own notes.
+      return clusterHintGroups.contains(where: name.hasPrefix)
+        && !name.hasPrefix("cluster.metadata.")
+        && !clusterSettings.contains { $0.name == name }
+    }.keys.sorted()
+  }
+
   /// The defaults of the settings that have no value.
   static func defaults(_ known: [Setting], except values: IndexSettings) -> IndexSettings {
     var defaults = IndexSettings()

@@ -63,7 +63,7 @@ struct SearchRecord {
 
   private mutating func addScoring(of plan: Plan) {
     switch plan {
-    case .all, .nothing, .filter, .constant: break
+    case .all, .nothing, .filter, .constant, .labeled: break
     case .term(let term):
       if scoring == .constant { scoring = .bm25 }
       if terms.count < Self.termCountMax { terms.append(term) }

@@ -76,6 +76,7 @@ struct PlanRunner {
       var inner = self
       inner.scope = path
       return nested(path, try inner.run(plan), mode, factor)
+    case .labeled(let plan, _): return try run(plan)
     case .precomputed(let matches): return matches[segment.number] ?? Matches()
     }
   }

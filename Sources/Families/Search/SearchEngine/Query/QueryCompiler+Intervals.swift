@@ -25,7 +25,7 @@ extension QueryCompiler {
     }
     let (groups, widthMin) = (source.groups(includesExcluded: true), source.widthMin)
     let budget = context.budget
-    return .leaf(description: "intervals(\(name))") { (reader) throws(SearchError) in
+    let leaf = Plan.leaf(description: "intervals(\(name))") { (reader) throws(SearchError) in
       let matches = try TermGroup.matches(of: groups, in: reader.segment, budget) { _, positions in
         let frequency = source.intervals(positions).reduce(0) {
           $0 + 1 / Float(max(1, $1.width - widthMin + 1))
@@ -35,6 +35,9 @@ extension QueryCompiler {
       if let fault = scope.failure.firstError { throw fault }
       return matches
     }
+    return described(
+      leaf, "IntervalQuery", "intervals(\(groups.map(Self.text).joined(separator: ", ")))",
+      boost: boost)
   }
 
   private func rule(_ json: JSON, _ scope: IntervalScope) throws(SearchError) -> IntervalSource {

@@ -74,10 +74,12 @@ extension QueryCompiler {
           "[prefix] queries",
           " For optimised prefix queries on text fields please enable [index_prefixes].")
       }
-      return .prefix(text, ignoresCase: query.ignoresCase)
+      return TermPattern.prefix(text, ignoresCase: query.ignoresCase).labeled(
+        "PrefixQuery", text + "*")
     case .wildcard:
       try checkExpensive("[wildcard] queries")
-      return .wildcard(text, ignoresCase: query.ignoresCase)
+      return TermPattern.wildcard(text, ignoresCase: query.ignoresCase).labeled(
+        "WildcardQuery", text)
     case .regexp:
       try checkExpensive("[regexp] queries")
       let limit = index.settings.int("index.max_regex_length", 1000)
@@ -91,7 +93,8 @@ extension QueryCompiler {
       var flags = query.flags
       flags.set("case_insensitive", .bool(query.ignoresCase))
       do throws(SearchError) {
-        return .regexp(try Pattern(term: text, flags), context.budget)
+        return TermPattern.regexp(try Pattern(term: text, flags), context.budget).labeled(
+          "RegexpQuery", "/\(text)/")
       } catch { throw queryError(error) }
     }
   }
@@ -105,14 +108,28 @@ extension QueryCompiler {
     addHighlightTerm(.pattern(pattern), in: field.name, boost: boost)
     if case .constant = rewrite ?? .constant {
       let budget = context.budget
-      return filter(boost) { (reader) throws(SearchError) in
+      let plan = filter(boost) { (reader) throws(SearchError) in
         guard let terms = reader.segment.fields[field.name]?.terms else { return [] }
         return terms.documents(
           of: try pattern.numbers(in: terms, budget), documentCount: reader.segment.count)
       }
+      return described(plan, as: pattern, in: field, boost: boost)
     }
     let found = try terms(matching: pattern, in: field.name, countMax: Self.clauseCountMax + 1)
-    return try rewritten(found.map { ($0, 1) }, in: field, rewrite ?? .constant, boost)
+    let plan = try rewritten(found.map { ($0, 1) }, in: field, rewrite ?? .constant, boost)
+    return describedForm == .parsed ? described(plan, as: pattern, in: field, boost: boost) : plan
+  }
+
+  private func described(_ plan: Plan, as pattern: TermPattern, in field: Field, boost: Float)
+    -> Plan
+  {
+    described(plan, pattern.label.type, "\(field.name):\(pattern.label.text)", boost: boost)
+  }
+
+  /// Adds the scores of the terms that a query expands to. Lucene shows that as a Boolean query.
+  func sum(of plans: [Plan]) -> Plan {
+    if describedForm != nil, plans.count > 1 { return .bool(.init(should: plans)) }
+    return .best(of: plans, others: 1) ?? .nothing
   }
 
   /// - Parameter terms: the terms, best first, each with its share of the boost.
@@ -131,7 +148,7 @@ extension QueryCompiler {
       if case .topBoosts = rewrite { return .constant(plan, score: boost * max(0, share)) }
       return plan
     }
-    return .best(of: plans, others: 1) ?? .nothing
+    return sum(of: plans)
   }
 
   /// - Returns: nil if the field is not mapped.
@@ -183,7 +200,9 @@ extension QueryCompiler {
     let sorted = near.sorted {
       $0.share == $1.share ? $0.bytes.lexicographicallyPrecedes($1.bytes) : $0.share > $1.share
     }
-    return try rewritten(sorted, in: field, rewrite, boost)
+    let plan = try rewritten(sorted, in: field, rewrite, boost)
+    guard describedForm == .parsed else { return plan }
+    return described(plan, as: fuzziness.pattern(for: word), in: field, boost: boost)
   }
 
   // Normalization.

@@ -52,7 +52,9 @@ extension QueryCompiler {
     if bounds.low == nil, bounds.high == nil { return try exists(name, boost: boost) }
     if name == "_seq_no" {
       let range = try numberRange(bounds, try Field(name, .long, .object([])))
-      return stored(boost) { range?.contains($0.sequenceNumber) ?? false }
+      return stored(Self.text(bounds, in: name), boost) {
+        range?.contains($0.sequenceNumber) ?? false
+      }
     }
     if ["_id", "_index"].contains(name) {
       throw queryError(
@@ -60,7 +62,11 @@ extension QueryCompiler {
     }
     guard let field = mapping.field(name) else { return .nothing }
     try checkIndexed(field)
-    if field.type.isRange { return try rangeField(field, bounds, boost) }
+    if field.type.isRange {
+      return described(
+        try rangeField(field, bounds, boost), "RangeFieldQuery", Self.text(bounds, in: field.name),
+        boost: boost)
+    }
     if field.type.isNumeric {
       return try numberRange(bounds, field).map {
         numbers(field, $0.lowerBound, $0.upperBound, boost)
@@ -78,7 +84,10 @@ extension QueryCompiler {
       !term.lexicographicallyPrecedes(low) && high.map(term.lexicographicallyPrecedes) != false
     }
     addHighlightTerm(.pattern(pattern), in: field.name, boost: boost)
-    return termRange(field, from: low, to: high, includesEnd: false, boost)
+    return described(
+      termRange(field, from: low, to: high, includesEnd: false, boost),
+      field.type == .ip ? "PointRangeQuery" : "TermRangeQuery", Self.text(bounds, in: field.name),
+      boost: boost)
   }
 
   private func term(_ bound: JSON?, _ field: Field) throws(SearchError) -> [UInt8]? {
@@ -159,11 +168,15 @@ extension QueryCompiler {
     return overflows ? nil : next
   }
 
-  func numbers(_ field: Field, _ low: Int64, _ high: Int64, _ boost: Float) -> Plan {
+  func numbers(_ field: Field, _ low: Int64, _ high: Int64, _ boost: Float, score: Float? = nil)
+    -> Plan
+  {
     let budget = context.budget
-    return filter(boost) { (reader) throws(SearchError) in
+    let plan = filter(score ?? boost) { (reader) throws(SearchError) in
       try reader.segment.fields[field.name]?.numberIndex(budget)?.documents(in: low...high) ?? []
     }
+    let type = field.type == .boolean ? "TermQuery" : "PointRangeQuery"
+    return described(plan, type, Self.text(from: low, to: high, in: field), boost: boost)
   }
 
   /// Compares the ranges that a field holds with the range of a query.

@@ -45,7 +45,8 @@ extension QueryCompiler {
     let weight = norms.weight(boost, terms.reduce(0) { $0 + idf(of: $1, in: field) })
     let (groups, budget) = (query.groups(includesExcluded: true), context.budget)
     let words = terms.prefix(8).map { String(decoding: $0, as: UTF8.self) }.joined(separator: " ")
-    return .leaf(description: "spans(\(field.name):\(words))") { (reader) throws(SearchError) in
+    let leaf = Plan.leaf(description: "spans(\(field.name):\(words))") {
+      (reader) throws(SearchError) in
       guard let lengths = reader.segment.fields[field.name].map(norms.lengths) else {
         return Matches()
       }
@@ -54,6 +55,7 @@ extension QueryCompiler {
         return frequency > 0 ? weight * norms.saturation(frequency, lengths, document) : nil
       }
     }
+    return described(leaf, "SpanQuery", Self.text(query), boost: boost)
   }
 
   private func span(_ kind: String, _ body: JSON) throws(SearchError) -> LabeledSpan {

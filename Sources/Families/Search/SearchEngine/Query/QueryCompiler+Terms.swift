@@ -36,7 +36,9 @@ extension QueryCompiler {
     let plans = try values.map { (value) throws(SearchError) in
       try term(value, in: name, boost: 1)
     }
-    return .constant(.bool(.init(should: plans, minimum: 1)), score: boost)
+    return described(
+      .constant(.bool(.init(should: plans, minimum: 1)), score: boost), "TermInSetQuery",
+      "\(name):(\(values.compactMap(\.text).sorted().joined(separator: " ")))", boost: boost)
   }
 
   /// Fetches the terms from a field of another document (a terms lookup).
@@ -69,7 +71,10 @@ extension QueryCompiler {
         return Double(counts.score(at: position)) >= least.rounded(.down) ? document : nil
       }
     }
-    return .bool(.init(must: [.bool(.init(should: plans, minimum: 1))], filter: [enough]))
+    return .bool(
+      .init(
+        must: [.bool(.init(should: plans, minimum: 1))],
+        filter: [described(enough, "CoveringQuery", "minimum_should_match(\(name))")]))
   }
 
   /// The number of terms that a document needs to match a `terms_set` query; nil if it cannot
@@ -117,7 +122,9 @@ extension QueryCompiler {
       guard let (first, last) = text.contains("/") ? IPAddress.range(of: text) : single else {
         throw queryError(.illegalArgument("'\(text)' is not an IP string literal."))
       }
-      return termRange(field, from: first, to: last, boost)
+      return described(
+        termRange(field, from: first, to: last, boost), "PointRangeQuery",
+        "\(field.name):[\(IPAddress.text(of: first)) TO \(IPAddress.text(of: last))]", boost: boost)
     }
     guard field.type.isText || field.type.isKeyword, let text = value.text else {
       throw queryError(
@@ -128,7 +135,8 @@ extension QueryCompiler {
     if ignoresCase {
       let wanted = TermPattern.lowercased(bytes)
       return try multiTerm(
-        TermPattern { TermPattern.lowercased($0) == wanted }, in: field, boost: boost)
+        TermPattern { TermPattern.lowercased($0) == wanted }.labeled("AutomatonQuery", text),
+        in: field, boost: boost)
     }
     addHighlightTerm(.term(bytes), in: field.name, boost: boost)
     return scored(bytes, in: field, boost: boost)
@@ -143,7 +151,8 @@ extension QueryCompiler {
     }
     if field.type.isInteger, let exact = value.double, exact != exact.rounded() { return .nothing }
     let isRanked = field.type == .boolean && field.isIndexed
-    return numbers(field, number, number, isRanked ? score(ofFlag: number, field, boost) : boost)
+    return numbers(
+      field, number, number, boost, score: isRanked ? score(ofFlag: number, field, boost) : nil)
   }
 
   func checkIndexed(_ field: Field) throws(SearchError) {
@@ -162,20 +171,23 @@ extension QueryCompiler {
     case "_index":
       let isMeant = Glob(text).matches(index.name) || index.aliases[text] != nil
       return isMeant ? .all(score: boost) : .nothing
-    case "_seq_no": return stored(boost) { $0.sequenceNumber == Int64(text) }
+    case "_seq_no": return stored("\(name):\(text)", boost) { $0.sequenceNumber == Int64(text) }
     case "_type": return text == "_doc" ? .all(score: boost) : .nothing
-    case "_routing": return stored(boost) { $0.routing == text }
-    case "_ignored": return stored(boost) { $0.ignored.contains(text) }
+    case "_routing": return stored("\(name):\(text)", boost) { $0.routing == text }
+    case "_ignored": return stored("\(name):\(text)", boost) { $0.ignored.contains(text) }
     case "_field_names": return try exists(text, boost: boost)
     default: return nil
     }
   }
 
-  func stored(_ boost: Float, _ isWanted: @escaping (StoredDocument) -> Bool) -> Plan {
-    filter(boost) { reader in
+  func stored(_ text: String, _ boost: Float, _ isWanted: @escaping (StoredDocument) -> Bool)
+    -> Plan
+  {
+    let plan = filter(boost) { reader in
       reader.segment.stored.indices.filter { reader.segment.stored[$0].map(isWanted) ?? false }
         .map { UInt32($0) }
     }
+    return described(plan, "ConstantScoreQuery", text, boost: boost)
   }
 
   func ids(_ options: Options, _ boost: Float) throws(SearchError) -> Plan {
@@ -186,7 +198,10 @@ extension QueryCompiler {
   }
 
   func identifiers(_ ids: [String], _ boost: Float) -> Plan {
-    filter(boost) { reader in ids.compactMap { reader.segment.numbersByID[$0] }.sorted().unique }
+    let plan = filter(boost) { reader in
+      ids.compactMap { reader.segment.numbersByID[$0] }.sorted().unique
+    }
+    return described(plan, "TermInSetQuery", "_id:(\(ids.joined(separator: " ")))", boost: boost)
   }
 
   func exists(_ options: Options, _ boost: Float) throws(SearchError) -> Plan {
@@ -199,18 +214,20 @@ extension QueryCompiler {
 
   func exists(_ name: String, boost: Float) throws(SearchError) -> Plan {
     switch name {
-    case "_routing": return stored(boost) { $0.routing != nil }
-    case "_ignored": return stored(boost) { !$0.ignored.isEmpty }
+    case "_routing": return stored("\(name):*", boost) { $0.routing != nil }
+    case "_ignored": return stored("\(name):*", boost) { !$0.ignored.isEmpty }
     case "_index", "_id", "_type", "_seq_no", "_version": return .all(score: boost)
     case "_source": throw shardError("The _source field is not searchable")
     default: break
     }
     let names = mapping.names(matching: mapping.objects[name] == nil ? name : name + ".*")
       .map { mapping.field($0)?.name ?? $0 }
-    return filter(boost) { reader in
+    let plan = filter(boost) { reader in
       let lists = names.compactMap { reader.segment.fields[$0]?.documents }
       return Matches.union(lists.map { Matches($0) }, documentCount: reader.segment.count).documents
     }
+    return described(
+      plan, "ConstantScoreQuery", "ConstantScore(FieldExistsQuery [field=\(name)])", boost: boost)
   }
 }
 

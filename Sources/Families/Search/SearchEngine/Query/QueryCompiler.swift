@@ -15,6 +15,8 @@ final class QueryCompiler {
   /// The nested path being searched; nil for root documents.
   var scope: String?
   var clauseCount = 0
+  /// Set if the plan is compiled to be shown as a ``LuceneQuery``.
+  var describedForm: LuceneQuery.Form?
   /// The cached scoring statistics of each field.
   var fieldWeights: [String: (documentCount: Int, norms: LengthWeights)] = [:]
   /// The first terms that were looked up, for views.
@@ -79,7 +81,7 @@ final class QueryCompiler {
   private static let unsupportedKinds: Set<String> = [
     "field_masking_span", "span_field_masking", "shape", "geo_polygon", "geo_grid",
     "combined_fields", "sparse_vector", "text_expansion", "semantic", "weighted_tokens", "rule",
-    "common", "type",
+    "common", "type", "neural", "neural_sparse", "hybrid",
   ]
 
   static var names: [String] { (Array(factories.keys) + fieldFactories.keys + spanKinds).sorted() }
@@ -89,7 +91,7 @@ final class QueryCompiler {
     try clause(json) { (kind, body) throws(SearchError) in
       if let maker = Self.factories[kind] {
         return try Options.read(body, of: .query(kind)) { (options) throws(SearchError) in
-          try labeled(options, boost, maker(self))
+          described(try labeled(options, boost, maker(self)), kind: kind, body)
         }
       }
       guard let maker = Self.fieldFactories[kind] else { return try spanQuery(kind, body, boost) }
@@ -100,7 +102,7 @@ final class QueryCompiler {
         return try labeled(outer, boost) { (_, boost) throws(SearchError) in
           try Options.read(json, of: .query(kind)) { (options) throws(SearchError) in
             try labeled(options, boost) { (options, boost) throws(SearchError) in
-              try maker.make(self)(name, options, boost)
+              described(try maker.make(self)(name, options, boost), kind: kind, body, field: name)
             }
           }
         }

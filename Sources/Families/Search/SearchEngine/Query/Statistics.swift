@@ -58,10 +58,13 @@ extension QueryCompiler {
   func scored(_ bytes: [UInt8], in field: Field, boost: Float, frequency: Int? = nil) -> Plan {
     let norms = weights(of: field).norms
     let rarity = idf(of: bytes, in: field, frequency: frequency)
-    guard rarity > 0 else { return .nothing }
-    return .term(
-      ScoredTerm(
-        field: field.name, bytes: bytes, weight: norms.weight(boost, rarity), norms: norms))
+    let plan: Plan =
+      rarity > 0
+      ? .term(
+        ScoredTerm(
+          field: field.name, bytes: bytes, weight: norms.weight(boost, rarity), norms: norms))
+      : .nothing
+    return described(plan, "TermQuery", "\(field.name):\(Self.text(bytes))", boost: boost)
   }
 
   /// `true` and `false` are terms in Elasticsearch, so the rarer one scores higher.
@@ -83,6 +86,15 @@ extension QueryCompiler {
   /// Scores synonyms as one term: their frequencies are added, and the most common one determines
   /// the IDF.
   func scored(synonyms: [[UInt8]], in field: Field, boost: Float) -> Plan {
+    var words: String {
+      synonyms.map { "\(field.name):\(Self.text($0))" }.sorted().joined(separator: " ")
+    }
+    return described(
+      plan(synonyms: synonyms, in: field, boost: boost), "SynonymQuery", "Synonym(\(words))",
+      boost: boost)
+  }
+
+  private func plan(synonyms: [[UInt8]], in field: Field, boost: Float) -> Plan {
     let norms = weights(of: field).norms
     let rarities = synonyms.map { idf(of: $0, in: field) }
     guard let rarity = rarities.filter({ $0 > 0 }).min() else { return .nothing }
@@ -103,10 +115,12 @@ extension QueryCompiler {
   func scored(_ slots: [ScoredPhrase.Slot], in field: Field, slop: Int, boost: Float) -> Plan {
     let norms = weights(of: field).norms
     let rarity = slots.flatMap(\.terms).reduce(0) { $0 + self.idf(of: $1, in: field) }
-    return .phrase(
+    let plan = Plan.phrase(
       ScoredPhrase(
         field: field.name, slots: slots, slop: slop, weight: norms.weight(boost, rarity),
         norms: norms))
+    return described(
+      plan, "PhraseQuery", Self.text(slots, in: field.name, slop: slop), boost: boost)
   }
 
   /// The distinct terms of all segments within the automaton's edit distance, closest first.

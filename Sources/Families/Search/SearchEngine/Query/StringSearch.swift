@@ -110,7 +110,9 @@ struct StringSearch {
       return compiler.scored(synonyms: part.terms, in: field, boost: boost)
     }
     let prefixes = try last.terms.map { (term) throws(SearchError) in
-      try compiler.multiTerm(TermPattern(startingWith: term, nil), in: field, rewrite, boost: boost)
+      try compiler.multiTerm(
+        TermPattern(startingWith: term, nil).labeled("PrefixQuery", QueryCompiler.text(term) + "*"),
+        in: field, rewrite, boost: boost)
     }
     if plans.isEmpty, prefixes.count == 1 { return prefixes[0] }
     plans.append(.best(prefixes, others: 1))

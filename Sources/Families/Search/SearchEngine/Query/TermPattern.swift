@@ -12,6 +12,15 @@ struct TermPattern {
   /// The part of the query's boost that a matching term gets, which ranks highlighted fragments.
   var share: ([UInt8]) -> Float = { _ in 1 }
 
+  /// The class of Lucene's query, and its text without the field.
+  private(set) var label = (type: "MultiTermQuery", text: "")
+
+  func labeled(_ type: String, _ text: String) -> TermPattern {
+    var pattern = self
+    pattern.label = (type, text)
+    return pattern
+  }
+
   init(startingWith prefix: [UInt8] = [], _ test: Test?) {
     (self.prefix, self.test) = (prefix, test)
   }
@@ -131,6 +140,7 @@ struct Fuzziness {
     let automaton = automaton(for: word)
     var pattern = TermPattern { automaton.distance(to: $0) != nil }
     pattern.share = { max(0, automaton.similarity(to: $0, at: automaton.distance(to: $0) ?? 0)) }
-    return pattern
+    let edits = distance(forLength: QueryCompiler.text(word).unicodeScalars.count)
+    return pattern.labeled("FuzzyQuery", "\(QueryCompiler.text(word))~\(edits)")
   }
 }

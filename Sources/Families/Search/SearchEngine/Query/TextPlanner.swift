@@ -108,11 +108,15 @@ struct TextPlanner {
         }
         compiler.addHighlightTerm(.term(term), in: field.name, boost: boost)
         let frequency = compiler.frequency(of: term, in: field.name)
-        if frequency > 0 { found.append((term, field, boost, frequency)) }
+        if frequency > 0 || compiler.describedForm != nil {
+          found.append((term, field, boost, frequency))
+        }
       }
     }
     let ranks = Set(found.map(\.frequency)).sorted(by: >)
-    let termCountMin = found.map { compiler.statistics(of: $0.field).termCount }.min() ?? 0
+    let termCountMin =
+      found.filter { $0.frequency > 0 }.map { compiler.statistics(of: $0.field).termCount }.min()
+      ?? 0
     let blended = found.map { term, field, boost, frequency in
       let raised = ranks[0] + (ranks.firstIndex(of: frequency) ?? 0)
       let limit = min(termCountMin, compiler.weights(of: field).documentCount)
@@ -133,6 +137,7 @@ struct TextPlanner {
               + "of type [\(field.type.rawValue)]"))
       }
       if slots.count > 1 { try compiler.checkPositions(field, "PhraseQuery") }
+      var written = slots
       var slots = slots
       var groups = slots.map { TermGroup(field.name, $0.terms) }
       if hasPrefix, let last = slots.indices.last {
@@ -144,11 +149,17 @@ struct TextPlanner {
       let span = SpanQuery.near(
         groups.map { .terms($0) }, slop: slop + holeCount, isOrdered: slop == 0)
       compiler.addHighlightTerm(.span(span), in: field.name, boost: boost)
-      guard slots.count == 1 else {
-        return compiler.scored(slots, in: field, slop: slop, boost: boost)
+      let plan =
+        slots.count == 1
+        ? compiler.sum(of: slots[0].terms.map { compiler.scored($0, in: field, boost: boost) })
+        : compiler.scored(slots, in: field, slop: slop, boost: boost)
+      guard hasPrefix, compiler.describedForm == .parsed, let last = written.indices.last else {
+        return plan
       }
-      let plans = slots[0].terms.map { compiler.scored($0, in: field, boost: boost) }
-      return .best(of: plans, others: 1) ?? .nothing
+      written[last].terms = written[last].terms.map { $0 + "*".utf8 }
+      return compiler.described(
+        plan, "MultiPhrasePrefixQuery", QueryCompiler.text(written, in: field.name, slop: slop),
+        boost: boost)
     }
   }
 

@@ -7,15 +7,15 @@ extension Router {
     ("GET /_cat", catHelp), ("GET /_cat/count", catCount), ("GET /_cat/count/:index", catCount),
     ("GET /_cat/indices", catIndices), ("GET /_cat/indices/:index", catIndices),
     ("GET /_cat/aliases", catAliases), ("GET /_cat/aliases/:name", catAliases),
-    ("GET /_cat/health", catHealth), ("GET /_cat/shards", catShards),
-    ("GET /_cat/shards/:index", catShards), ("GET /_cat/nodes", catNodes),
+    ("GET /_cat/nodes", catNodes),
     ("GET /_cat/segments", catSegments), ("GET /_cat/segments/:index", catSegments),
     ("GET /_cat/templates", catTemplates), ("GET /_cat/templates/:name", catTemplates),
   ]
 
   private static func catHelp(_ call: Call) -> Response {
-    var lines = catRoutes.map { $0.0.dropFirst(4) }.filter { !$0.contains(":") && $0 != "/_cat" }
-    if call.distributed != nil { lines += ["/_cat/master", "/_cat/allocation"] }
+    let lines = (catRoutes + routingCatRoutes).map { $0.0.dropFirst(4) }.filter {
+      !$0.contains(":") && $0 != "/_cat"
+    }
     let text = (["=^.^="] + lines).map { $0 + "\n" }.joined()
     return Response(status: 200, contentType: "text/plain", body: Array(text.utf8))
   }
@@ -47,7 +47,7 @@ extension Router {
       let copies = index.copies
       let readers = copies.filter(\.isPrimary).flatMap(\.readers)
       let size = readers.reduce(0) { $0 + $1.segment.sizeBytes }
-      let count = readers.reduce(0) { $0 + $1.rootCount }
+      let count = readers.reduce(0) { $0 + $1.live.count }
       let deleted = readers.reduce(0) { $0 + $1.segment.count - $1.live.count }
       let health =
         call.distributed?.view.state.health(of: [index.name]).status
@@ -105,47 +105,6 @@ extension Router {
     ).response(call)
   }
 
-  private static func catHealth(_ call: Call) throws(SearchError) -> Response {
-    let (epoch, time) = clock(call)
-    let indices = call.catalog.indices.values
-    let shards = indices.reduce(0) { $0 + $1.shardCount }
-    let missing = indices.reduce(0) { $0 + $1.shardCount * $1.replicaCount }
-    return try CatTable(
-      columns: [
-        .init("epoch", "t,time", "seconds since 1970-01-01 00:00:00"),
-        .init("timestamp", "ts", "time in HH:MM:SS"), .init("cluster", "cl", "cluster name"),
-        .init("status", "st", "health status"), .init("node.total", "nt", "total number of nodes"),
-        .init("shards", "t,sh", "total number of shards"),
-        .init("unassign", "u", "number of unassigned shards"),
-      ],
-      rows: [
-        [
-          epoch, time, ClusterNames.cluster, missing == 0 ? "green" : "yellow", "1", "\(shards)",
-          "\(missing)",
-        ]
-      ]
-    ).response(call)
-  }
-
-  private static func catShards(_ call: Call) throws(SearchError) -> Response {
-    let indices = try call.searchedIndices(call.arguments["index"]).map(\.index)
-    let rows = indices.flatMap { index in
-      (0..<index.shardCount).map { shard in
-        [
-          index.name, "\(shard)", "p", "STARTED", shard == 0 ? "\(index.visibleCount)" : "0",
-          ClusterNames.node,
-        ]
-      }
-    }
-    return try CatTable(
-      columns: [
-        .init("index", "i,idx", "index name"), .init("shard", "s,sh", "shard name"),
-        .init("prirep", "p,pr", "primary or replica"), .init("state", "st", "shard state"),
-        .init("docs", "d,dc", "number of docs in shard"), .init("node", "n", "name of node"),
-      ], rows: rows
-    ).response(call)
-  }
-
   private static func catNodes(_ call: Call) throws(SearchError) -> Response {
     try CatTable(
       columns: [
@@ -160,7 +119,8 @@ extension Router {
       resolved.index.copies.flatMap { copy in
         copy.readers.map { reader -> [String] in
           [
-            resolved.index.name, "\(copy.shard)", copy.isPrimary ? "p" : "r",
+            resolved.index.name, resolved.index.sharesSegments ? "" : "\(copy.shard)",
+            copy.isPrimary ? "p" : "r",
             "_\(reader.segment.number)", "\(reader.live.count)",
             "\(reader.segment.count - reader.live.count)", "\(reader.segment.sizeBytes)",
           ]

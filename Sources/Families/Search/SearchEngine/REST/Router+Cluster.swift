@@ -3,7 +3,9 @@ import RegularExpressions
 
 extension Router {
   static let clusterRoutes: [(String, Handler)] = [
-    ("GET /", root), ("GET /_cluster/health", health), ("GET /_cluster/health/:index", health),
+    ("GET /", root), ("GET /_cluster/health", clusterHealth),
+    ("GET /_cluster/health/:index", clusterHealth),
+    ("GET,POST /_cluster/allocation/explain", explainAllocation),
     ("GET /_cluster/settings", settings), ("PUT /_cluster/settings", changeSettings),
     ("GET /_cluster/state", state), ("GET /_cluster/state/:metric", state),
     ("GET /_cluster/state/:metric/:index", state), ("GET /_cluster/stats", clusterStats),
@@ -27,58 +29,6 @@ extension Router {
           "minimum_index_compatibility_version": "6.0.0-beta1",
         ], "tagline": "You Know, for Search",
       ])
-  }
-
-  private static func health(_ call: Call) throws(SearchError) -> Response {
-    let request = try HealthRequest(call)
-    let indices = try call.namedIndices(or: .init(closed: true, hidden: true))
-    func members(_ indices: [SearchIndex]) -> [JSON.Member] {
-      let shards = indices.reduce(0) { $0 + $1.shardCount }
-      let copies = indices.reduce(0) { $0 + $1.shardCount * $1.replicaCount }
-      // A single node cannot host replicas, so any replica makes the status yellow.
-      return [
-        .init("status", copies == 0 ? "green" : "yellow"),
-        .init("active_primary_shards", .int(shards)), .init("active_shards", .int(shards)),
-        .init("relocating_shards", 0), .init("initializing_shards", 0),
-        .init("unassigned_shards", .int(copies)),
-      ]
-    }
-    let own = members(indices)
-    let isLate = try !request.isMet(
-      status: own[0].value == "green" ? .green : .yellow, activeCount: own[1].value.int ?? 0,
-      nodeCount: 1)
-    let active = own[1].value.double ?? 0
-    let total = active + (own[5].value.double ?? 0)
-    var topLevelMembers: [JSON.Member] = [
-      .init("cluster_name", .string(ClusterNames.cluster)), own[0],
-      .init("timed_out", .bool(isLate)),
-      .init("number_of_nodes", 1), .init("number_of_data_nodes", 1),
-    ]
-    topLevelMembers += own.dropFirst()
-    topLevelMembers += [
-      .init("delayed_unassigned_shards", 0), .init("number_of_pending_tasks", 0),
-      .init("number_of_in_flight_fetch", 0), .init("task_max_waiting_in_queue_millis", 0),
-      .init("active_shards_percent_as_number", .double(total == 0 ? 100 : 100 * active / total)),
-    ]
-    let level = request.level
-    if level != "cluster" {
-      let parts = indices.map { index in
-        var inner: [JSON.Member] = [
-          .init("number_of_shards", .int(index.shardCount)),
-          .init("number_of_replicas", .int(index.replicaCount)),
-        ]
-        inner += members([index])
-        if level == "shards" {
-          let shards = (0..<index.shardCount).map {
-            JSON.Member("\($0)", ["status": "green", "primary_active": true, "active_shards": 1])
-          }
-          inner.append(.init("shards", .object(shards)))
-        }
-        return JSON.Member(index.name, .object(inner))
-      }
-      topLevelMembers.append(.init("indices", .object(parts)))
-    }
-    return Response(status: isLate ? 408 : 200, .object(topLevelMembers))
   }
 
   // Cluster settings.
@@ -203,7 +153,7 @@ extension Router {
         "status": indices.allSatisfy { $0.replicaCount == 0 } ? "green" : "yellow",
         "indices": [
           "count": .int(indices.count),
-          "docs": ["count": .int(indices.reduce(0) { $0 + $1.visibleCount })],
+          "docs": ["count": .int(indices.flatMap(\.copies).reduce(0) { $0 + $1.liveCount })],
         ], "nodes": ["count": ["total": 1]],
       ])
   }

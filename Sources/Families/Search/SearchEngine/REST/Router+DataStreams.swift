@@ -66,7 +66,7 @@ extension Router {
     return Response(
       status: 200,
       [
-        "_shards": ["total": .int(streams.count), "successful": .int(streams.count), "failed": 0],
+        "_shards": shards(streams.flatMap(\.indices).compactMap { call.catalog.indices[$0] }),
         "data_stream_count": .int(streams.count),
         "backing_indices": .int(streams.reduce(0) { $0 + $1.indices.count }),
         "total_store_size_bytes": .int(total), "data_streams": .array(list),

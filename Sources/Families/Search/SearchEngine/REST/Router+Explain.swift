@@ -34,7 +34,8 @@ extension Router {
     }
     guard !wanted.isEmpty else { throw .validation("multi term vectors: no documents requested") }
     let documents = try wanted.map { (request) throws(SearchError) in
-      try TermVectors(request, call).json(took: 0)
+      let beginning = call.nanoseconds
+      return try TermVectors(request, call).json(took: call.milliseconds(since: beginning))
     }
     return Response(status: 200, ["docs": .array(documents)])
   }

@@ -13,7 +13,7 @@ extension Router {
     ("GET /_recovery", recovery), ("GET /:index/_recovery", recovery),
   ]
 
-  private static func shards(_ indices: [SearchIndex], _ kind: ShardRequest.Kind = .stats)
+  static func shards(_ indices: [SearchIndex], _ kind: ShardRequest.Kind = .stats)
     -> JSON
   {
     let count = indices.reduce(0) { $0 + $1.shardCount * ($1.replicaCount + 1) }
@@ -79,7 +79,7 @@ extension Router {
     // Loupe has no caches.
     let cache: JSON = ["memory_size_in_bytes": 0, "evictions": 0, "hit_count": 0, "miss_count": 0]
     return [
-      "docs": ["count": sum(\.visibleCount), "deleted": deleted],
+      "docs": ["count": sum(\.liveCount), "deleted": deleted],
       "store": ["size_in_bytes": sum(\.sizeBytes)],
       "indexing": [
         "index_total": sum(\.operations.indexed), "delete_total": sum(\.operations.deleted),
@@ -89,7 +89,7 @@ extension Router {
         "missing_total": sum(\.operations.missedGets),
       ],
       "segments": ["count": sum(\.readers.count)], "refresh": ["total": sum(\.refreshCount)],
-      "merges": ["total": sum(\.mergeCount)], "search": ["open_contexts": 0],
+      "merges": ["total": sum(\.mergeCount)], "search": .object([]),
       "query_cache": cache, "request_cache": cache,
       "fielddata": ["memory_size_in_bytes": 0, "evictions": 0],
     ]
@@ -124,16 +124,31 @@ extension Router {
       try call.url.unsupported("include_segment_file_sizes")
     }
     let indices = try openIndices(call)
-    func shown(_ copies: [ShardReply]) -> JSON {
-      .object(numbers(copies).members.filter { sections?.contains($0.name) ?? true })
+    func selected(_ all: JSON) -> JSON {
+      .object(all.members.filter { sections?.contains($0.name) ?? true })
     }
-    func both(_ copies: [ShardReply]) -> JSON {
-      ["primaries": shown(copies.filter(\.isPrimary)), "total": shown(copies)]
+    func both(_ indices: [SearchIndex]) -> JSON {
+      let copies = indices.flatMap(\.copies)
+      var (primaries, total) = (numbers(copies.filter(\.isPrimary)), numbers(copies))
+      // In a cluster, other nodes hold scrolls too.
+      if call.catalog.access == nil {
+        let count = indices.reduce(0) { $0 + $1.shardCount * call.engine.cursors.count(on: $1) }
+        primaries.set("search", ["open_contexts": .int(count)])
+        total = primaries
+      }
+      return ["primaries": selected(primaries), "total": selected(total)]
     }
-    var json: JSON = ["_shards": shards(indices), "_all": both(indices.flatMap(\.copies))]
+    var json: JSON = ["_shards": shards(indices), "_all": both(indices)]
     let members = indices.map { index in
-      var own = JSON.object([.init("uuid", .string(index.uuid))] + both(index.copies).members)
-      if level == "shards" { own.set("shards", byShard(index) { shown([$0]) }) }
+      var own = JSON.object([.init("uuid", .string(index.uuid))] + both([index]).members)
+      if level == "shards", index.sharesSegments {
+        let shards = index.routedCounts.enumerated().map {
+          JSON.Member("\($0.offset)", [selected(["docs": ["count": .int($0.element)]])])
+        }
+        own.set("shards", .object(shards))
+      } else if level == "shards" {
+        own.set("shards", byShard(index) { selected(numbers([$0])) })
+      }
       return JSON.Member(index.name, own)
     }
     if level != "cluster" { json.set("indices", .object(members)) }
@@ -177,8 +192,10 @@ extension Router {
     let indices = try call.namedIndices(or: .init(closed: true))
     // Recovery finishes before the first request, so none is ever active.
     let members = (try call.url.flag("active_only") == true ? [] : indices).map { index in
+      let type: JSON =
+        call.engine.loadedUUIDs.contains(index.uuid) ? "EXISTING_STORE" : "EMPTY_STORE"
       let shards = (0..<index.shardCount).map { number -> JSON in
-        ["id": .int(number), "type": "EMPTY_STORE", "stage": "DONE", "primary": true]
+        ["id": .int(number), "type": type, "stage": "DONE", "primary": true]
       }
       return JSON.Member(index.name, ["shards": .array(shards)])
     }

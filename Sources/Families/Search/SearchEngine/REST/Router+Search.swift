@@ -216,21 +216,25 @@ extension Router {
 
   private static func validate(_ call: Call) throws(SearchError) -> Response {
     let indices = try call.searchedIndices(call.arguments["index"])
-    let wantsWords = try call.url.flag("explain") == true
-    try call.url.hint(.flag, "all_shards")
-    if try call.url.flag("rewrite") == true { try call.url.unsupported("rewrite") }
+    let rewrites = try call.url.flag("rewrite") == true
+    let wantsWords = try call.url.flag("explain") == true || rewrites
+    let listsShards = try call.url.flag("all_shards") == true
     var members: [JSON.Member] = [.init("_shards", SearchAction.shards(indices))]
     do throws(SearchError) {
       let request = try queryRequest(call)
       var explanations: [JSON] = []
       for resolved in indices {
-        let compiler = QueryCompiler(resolved.index, resolved.index.readers, call.context)
-        _ = try compiler.compile(request.query)
-        let words = request.body["query"]?.serialized() ?? "*:*"
-        explanations.append(
-          [
-            "index": .string(resolved.index.name), "valid": true, "explanation": .string(words),
-          ])
+        let index = resolved.index
+        let query = try LuceneQuery(
+          request.query, filter: resolved.filter, index, index.readers, call.context,
+          as: rewrites ? .rewritten : .parsed)
+        for shard in 0..<(listsShards ? index.shardCount : 1) {
+          var json: JSON = ["index": .string(index.name)]
+          if listsShards { json.set("shard", .int(shard)) }
+          json.set("valid", true)
+          json.set("explanation", .string(query.text))
+          explanations.append(json)
+        }
       }
       members.append(.init("valid", true))
       if wantsWords { members.append(.init("explanations", .array(explanations))) }

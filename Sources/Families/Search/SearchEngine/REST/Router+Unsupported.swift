@@ -12,7 +12,7 @@ extension Router {
     "_search_shards", "_profiling", "_dangling", "_text_structure", "_features", "hot_threads",
     "painless", "thread_pool", "fielddata", "nodeattrs", "plugins", "repositories", "snapshots",
     "pending_tasks", "transforms", "_shard_stores", "_upgrade", "synced",
-    "_reload_search_analyzers", "_tasks",
+    "_reload_search_analyzers", "_tasks", "_plugins", "_opendistro", "_health_report",
   ]
 
   /// - Returns: nil if the endpoint is not a known Elasticsearch endpoint either.
@@ -21,6 +21,7 @@ extension Router {
     guard let name else { return nil }
     let hint = unsupportedHints[name].map { "; see \($0)" } ?? ""
     return SearchError(
-      "unsupported_operation_exception", "[\(name)] is not supported" + hint, status: 501)
+      "unsupported_operation_exception",
+      "[\(name)] is not supported" + hint + MissingFeature.remark(about: "[\(name)]"), status: 501)
   }
 }

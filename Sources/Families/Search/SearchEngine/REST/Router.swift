@@ -15,12 +15,13 @@ struct Router: Sendable {
 
   static let shared = Router(
     documentRoutes + bulkRoutes + searchRoutes + indexRoutes + maintenanceRoutes + copyRoutes
-      + aliasRoutes + byQueryRoutes + clusterRoutes + catRoutes + templateRoutes + dataStreamRoutes
+      + aliasRoutes + byQueryRoutes + clusterRoutes + catRoutes + routingCatRoutes + templateRoutes
+      + dataStreamRoutes
       + lifecycleRoutes + ingestRoutes + enrichRoutes + searchTemplateRoutes + languageRoutes
       + evaluationRoutes + typedRoutes)
 
   /// The routes that take precedence on a node of a cluster.
-  static let clustered = Router(clusterStatusRoutes + clusterCatRoutes)
+  static let clustered = Router(clusterStatusRoutes + [("GET /_cat/nodes", nodeTable)])
 
   /// - Parameter list: patterns such as `GET,POST /:index/_search`, with their handlers. The first
   ///   match wins.
@@ -80,7 +81,12 @@ enum ClusterNames {
   static let node = "loupe"
   static let nodeID = "loupeloupeloupeloupeAA"
 
-  static func name(of node: Int) -> String { "n\(node + 1)" }
+  /// The number of the only node in a routing table without a cluster.
+  static let singleNode = -1
 
-  static func id(of node: Int) -> String { "loupeloupeloupeloupe" + name(of: node) }
+  static func name(of node: Int) -> String { node == singleNode ? Self.node : "n\(node + 1)" }
+
+  static func id(of node: Int) -> String {
+    node == singleNode ? nodeID : "loupeloupeloupeloupe" + name(of: node)
+  }
 }

@@ -46,7 +46,7 @@ struct Explanation: Equatable {
     case .scored: return Explanation(value: score, description: "function score")
     case .boosting: return Explanation(value: score, description: "boosting query")
     case .precomputed: return Explanation(value: score, description: "precomputed score")
-    case .nothing, .filter, .constant:
+    case .nothing, .filter, .constant, .labeled:
       return Explanation(value: score, description: "ConstantScore")
     }
   }

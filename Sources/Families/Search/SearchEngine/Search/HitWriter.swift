@@ -154,7 +154,10 @@ final class HitWriter {
         hit.rescoredBy.contains(index)
           ? try Explanation.of(plan, hit.document, reader, planRunner) : nil)
     }
-    let origin = target.index.origin(of: reader.segment)
+    var origin = target.index.origin(of: reader.segment)
+    if target.index.sharesSegments {
+      origin.shard = target.shard(of: hit.document, in: reader.segment)
+    }
     return [
       .init("_shard", .string("[\(target.index.name)][\(origin.shard)]")),
       .init("_node", .string(origin.nodeID)), .init("_explanation", explanation.json),

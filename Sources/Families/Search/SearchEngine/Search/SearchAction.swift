@@ -141,7 +141,7 @@ struct SearchAction {
     }
     if request.isProfiled {
       call.context.profile = nil
-      members.append(.init("profile", profile.json(runner, searchNanoseconds: length)))
+      members.append(.init("profile", try profile.json(runner, call, searchNanoseconds: length)))
     }
     members[0].value = call.milliseconds(since: beginning)
     return (.object(members), page)

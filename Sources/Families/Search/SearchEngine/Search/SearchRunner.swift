@@ -95,7 +95,7 @@ final class SearchRunner {
     }
     return SearchTarget(
       index: index, readers: readers, compiler: compiler, plan: plan,
-      shards: request.transport.shards(of: resolved))
+      shards: request.transport.shards(of: resolved), aliasFilter: resolved.filter)
   }
 
   /// A request is checked even if there is no index to search.

@@ -1,4 +1,5 @@
 import Containers
+import EngineAPI
 
 /// One index of a search, with its segment readers and the query plan compiled for it.
 struct SearchTarget {
@@ -8,6 +9,8 @@ struct SearchTarget {
   let plan: Plan
   /// The shards that `routing` and `preference` select; nil for all.
   let shards: Set<Int>?
+  /// The filter of the alias through which the index is searched.
+  var aliasFilter: JSON?
 
   func shard(of document: UInt32, in segment: Segment) -> Int {
     guard index.shardCount > 1, let stored = segment.stored[Int(document)] else { return 0 }
