@@ -198,7 +198,7 @@ extension RelationBuilder {
         relation: relation.id,
         keys: key.columns.map { attribute in
           IndexDefinition.Key(
-            attribute: attribute, bound: .column(attribute, relation.columns[attribute].type),
+            attribute: attribute, bound: indexKey(ofColumn: attribute),
             isDescending: false, nullsFirst: false)
         }, isUnique: true)
       index.isConstraint = true

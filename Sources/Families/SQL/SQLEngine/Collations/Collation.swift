@@ -83,6 +83,9 @@ extension TypeID {
   /// Whether text of this type is compared by a ``sortKey(of:)`` instead of its own bytes.
   var hasSortKeys: Bool { isCollated || self == .citext || self == .vector }
 
+  /// Whether text of this type is compared in a way that a domain's ID does not imply.
+  var hasOwnTextOrder: Bool { hasSortKeys || self == .bpchar }
+
   /// The cheapest ID with the same equality. A deterministic collation equates only equal bytes.
   var forEquality: TypeID {
     guard isCollated, rules.isDeterministic else { return self }

@@ -41,6 +41,8 @@ final class PlanNode {
 
   var projection: Projection? { operation as? Projection }
 
+  var isIndexScan: Bool { operation is IndexScan || operation is IndexOnlyScan }
+
   /// The node's EXPLAIN label, such as `Seq Scan on t`.
   var label: String { detail.label }
 

@@ -20,8 +20,9 @@ struct PrefixRange {
     _ condition: BoundExpression, at position: Int, _ key: IndexDefinition.Key,
     _ table: ScannedTable
   ) {
+    let searched = key.searchedType(table.session).collated(key.storedType.collation)
     guard let (subject, pattern, syntax) = condition.patternMatch, table.isKey(subject, key),
-      [.text, .varchar, .bpchar, .name].contains(key.storedType.comparedAs),
+      [.text, .varchar, .bpchar, .name].contains(searched.comparedAs),
       table.isKnownAtStart(pattern)
     else { return nil }
     let isPadded = key.bound.type.id == .bpchar
@@ -99,5 +100,11 @@ extension IndexDefinition.Key {
   var storedType: SQLType {
     hasPatternClass && bound.type.collation?.rules.isDeterministic == true
       ? bound.type.collated(nil) : bound.type
+  }
+
+  /// The type of the values that the key can be searched for: its own, or a domain's base type.
+  func searchedType(_ session: SQLSession) -> SQLType {
+    let base = session.access.baseType(of: bound.type)
+    return base.id.hasOwnTextOrder ? bound.type : base.collated(bound.type.collation)
   }
 }

@@ -52,8 +52,11 @@ struct ScannedTable {
   }
 
   func isKey(_ expression: BoundExpression, _ key: IndexDefinition.Key) -> Bool {
-    let plain = expression.withoutRelabeling
+    var plain = expression.withoutRelabeling
     if let attribute = key.attribute {
+      if case .cast(let operand, let type, _) = plain, isRelabeling(operand.type, to: type, key) {
+        plain = operand
+      }
       guard case .column(let id, _) = plain else { return false }
       return attributes[id] == attribute
     }
@@ -61,11 +64,20 @@ struct ScannedTable {
     return byAttribute(plain).matches(key.bound.withoutRelabeling)
   }
 
+  /// Whether a cast only turns a domain into the type by which the key is sorted.
+  private func isRelabeling(_ domain: SQLType, to type: SQLType, _ key: IndexDefinition.Key) -> Bool
+  {
+    let base = session.access.baseType(of: domain)
+    return base.id != domain.id && base.id == key.searchedType(session).id
+      && (type.modifier == SQLType.noModifier || type.modifier == base.modifier)
+      && (type.id == base.id || [type.id, base.id].allSatisfy { $0 == .text || $0 == .varchar })
+  }
+
   /// Whether a value is compatible with the key's type and is known before the scan starts.
   private func isUsable(_ value: BoundExpression, _ type: TypeID, _ key: IndexDefinition.Key)
     -> Bool
   {
-    Self.areKeyCompatible(type, key.bound.type.id) && isKnownAtStart(value)
+    Self.areKeyCompatible(type, key.searchedType(session).id) && isKnownAtStart(value)
   }
 
   /// Whether a value can be computed once, before the scan starts.

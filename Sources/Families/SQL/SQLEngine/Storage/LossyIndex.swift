@@ -53,10 +53,11 @@ extension IndexDefinition {
     let classNames = keys.map { session.operatorClasses.operatorClass(of: $0, in: self)?.name }
     guard method == "gin" else {
       return BlockRangeIndex(
-        types: keys.map(\.bound.type.comparedAs), classNames: classNames,
+        types: keys.map { $0.searchedType(session).comparedAs }, classNames: classNames,
         pagesPerRange: pagesPerRange)
     }
     return InvertedIndex(
-      classes: zip(keys, classNames).map { InvertedClass(named: $1, for: $0.bound.type) })
+      classes: zip(keys, classNames).map { InvertedClass(named: $1, for: $0.searchedType(session)) }
+    )
   }
 }
