@@ -167,6 +167,7 @@ extension Binder {
     for (name, attribute, type) in Self.systemColumns {
       let id = newColumn()
       outputs.append(TableScan.Output(id: id, attribute: attribute))
+      columnNames[id] = (table.alias, name)
       table.systemColumns.append(SourceColumn(name: name, expression: .column(id, type)))
     }
     let version = newColumn()

@@ -57,7 +57,8 @@ struct IndexBuilder {
     tree.lossy = lossy
     buildPages(of: index, tree, relation, heap, entries)
     if isNew, !isRecovery, heap.versionCount > 0 {
-      heap.layout.storeStatistics(heap.layout.census(session.database.transactions))
+      let own = session.transaction?.id
+      heap.layout.storeStatistics(heap.layout.census(session.database.transactions, own: own))
     }
     if !index.exclusion.isEmpty, !isRecovery { try requireExclusion(index, relation, heap) }
   }

@@ -137,6 +137,7 @@ struct TableCommands {
     session.catalogEditor.put(.relation(relation))
     session.types.makeRowType(relation)
     session.rewriter.append(rows, to: relation)
+    session.database.heaps[relation.heap]?.usage.insertCount += rows.count
     return session.tag(table.withData ? "SELECT \(rows.count)" : tagText)
   }
 
@@ -198,15 +199,17 @@ struct TableCommands {
     // As in PostgreSQL, an older snapshot sees the old rows after a concurrent refresh, and the new
     // ones otherwise.
     let rewriter = session.rewriter
+    var counts = (inserted: rows.count, deleted: 0)
     if statement.isConcurrent {
-      relation.heap = try rewriter.copy(rewriter.neededVersions(of: relation), of: relation)
-      rewriter.deleteRows(of: relation)
-      rewriter.append(rows, to: relation)
+      relation.heap = try rewriter.copyWithPages(of: relation)
+      counts = try rewriter.applyDifference(to: rows, in: relation)
     } else {
       relation.heap = session.database.newHeap(isTemporary: relation.isTemporary)
       rewriter.appendFrozen(rows, to: relation)
     }
     session.catalogEditor.put(.relation(relation))
+    session.database.heaps[relation.heap]?.usage.insertCount += counts.inserted
+    session.database.heaps[relation.heap]?.usage.deleteCount += counts.deleted
     try rewriter.replaceIndexes(of: relation)
     return session.tag("REFRESH MATERIALIZED VIEW")
   }

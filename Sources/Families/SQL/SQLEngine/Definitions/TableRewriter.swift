@@ -64,13 +64,46 @@ struct TableRewriter {
     return id
   }
 
-  /// Deletes the current rows of a heap that is not yet visible to other transactions.
-  func deleteRows(of relation: Relation) {
+  /// Copies a table's row versions to a new heap, where they keep their pages.
+  /// - Returns: the new heap.
+  func copyWithPages(of relation: Relation) throws(EngineError) -> ObjectID {
+    let versions = neededVersions(of: relation)
+    let id = try copy(versions, of: relation)
+    if let old = session.database.heaps[relation.heap], let new = session.database.heaps[id] {
+      new.layout.inherit(old.layout, copied: versions, shape: HeapShape(relation, session))
+    }
+    return id
+  }
+
+  /// Makes `rows` the current rows of a heap that is not yet visible to other transactions. The
+  /// rows that it already has are not written again.
+  func applyDifference(to rows: Batch, in relation: Relation) throws(EngineError)
+    -> (inserted: Int, deleted: Int)
+  {
     guard let heap = session.database.heaps[relation.heap], let transaction = session.transaction
-    else { return }
+    else { return (0, 0) }
+    func image(_ value: (Int) -> SQLValue) -> [UInt8] {
+      var bytes: [UInt8] = []
+      for column in rows.columns.indices { ValueCodec.append(value(column), to: &bytes) }
+      return bytes
+    }
+    let context = session.plainContext()
+    var unmatched: [[UInt8]: [Int]] = [:]
     for slot in 0..<heap.versionCount where heap.version(slot).xmax == TransactionManager.none {
+      try context.checkInterrupt(atRow: slot)
+      unmatched[image { heap.value(slot, $0) }, default: []].append(slot)
+    }
+    var added: [Int] = []
+    for row in 0..<rows.count {
+      try context.checkInterrupt(atRow: row)
+      if unmatched[image { rows.columns[$0][row] }]?.popLast() == nil { added.append(row) }
+    }
+    let deleted = unmatched.values.joined().sorted()
+    for slot in deleted {
       heap.markDeleted(slot, by: transaction.writerID, command: transaction.commandID)
     }
+    append(rows.gathering(added), to: relation)
+    return (added.count, deleted.count)
   }
 
   /// Rebuilds a table's indexes in new storage, so that a rollback restores the old ones.

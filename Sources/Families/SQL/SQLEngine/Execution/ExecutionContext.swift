@@ -17,6 +17,8 @@ final class ExecutionContext {
   var work = WorkCounts()
   /// The number of index lookups so far, which ``PageReader`` samples by.
   var lookupCount = 0
+  /// The number of rows that a LIMIT wants from the index scan that is about to open.
+  var wantedRowCount: Int?
   lazy var deadVersions = DeadVersions(session.engine)
   /// Per-node instrumentation; nil unless the plan is being measured.
   var meter: PlanMeter?

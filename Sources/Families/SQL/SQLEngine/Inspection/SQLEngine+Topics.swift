@@ -58,6 +58,10 @@ extension SQLEngine {
       guard let definition = try indexOrDefault(arguments.first) else {
         return NoTableViewModel(view: isSplit ? "split" : "btree", table: lastWrittenTable?.name)
       }
+      // Earlier releases accepted every index here.
+      if definition.isLossy {
+        return try lossyIndexView(method: definition.method, arguments.first)
+      }
       if isSplit { return try SplitViewModel(self, definition) }
       return try BTreeViewModel(self, definition)
     case "sql.gin": return try lossyIndexView(method: "gin", arguments.first)
@@ -146,6 +150,10 @@ extension SQLEngine {
         && (parts.count < 2 || database.catalog.schemaName(relation.schema) == parts[0])
     }
     if let found = tables.first(where: { isAtPrompt($0.id) }) ?? tables.first { return found }
+    if (try? index(named: name)) != nil {
+      throw EngineError(
+        "view", .usage, "'\(name)' is an index, not a table", hint: "\\view sql.btree \(name)")
+    }
     let names = database.catalog.relations.filter { $0.kind == .table }.map(\.name)
     throw EngineError(
       "view", .reference, "there is no table '\(name)'",

@@ -7,24 +7,26 @@ struct AnalyzeCommand {
 
   /// Samples the named tables, or all tables if none is named.
   func analyze(_ statement: AnalyzeStatement) throws(EngineError) {
+    let skipsLocked = try statement.options.last { $0.name.text == "skip_locked" }?.flag() ?? false
+    func isWanted(_ relation: Relation) -> Bool {
+      let (command, warns) = (VacuumCommand(session: session), !statement.tables.isEmpty)
+      return command.mayMaintain(relation, "analyze")
+        && !(skipsLocked && command.skips(relation, "analyze", .shareUpdateExclusive, warns: warns))
+    }
     guard !statement.tables.isEmpty else {
       for relation in session.names.relations
-      where session.database.heaps[relation.heap] != nil
-        && VacuumCommand(session: session).mayMaintain(relation, "analyze")
-      {
+      where session.database.heaps[relation.heap] != nil && isWanted(relation) {
         sample(relation, of: nil)
       }
       return
     }
     for target in statement.tables {
       let relation = try session.names.relation(named: target.table)
-      guard VacuumCommand(session: session).mayMaintain(relation, "analyze") else { continue }
-      var attributes: Set<Int>?
-      for column in target.columns {
-        let attribute = try relation.existingAttribute(column)
-        attributes = (attributes ?? []).union([attribute])
+      guard isWanted(relation) else { continue }
+      for column in target.columns { _ = try relation.existingAttribute(column) }
+      for leaf in VacuumCommand(session: session).leaves(of: relation, target.columns) {
+        sample(leaf.relation, of: leaf.attributes)
       }
-      sample(relation, of: attributes)
     }
   }
 
@@ -32,7 +34,7 @@ struct AnalyzeCommand {
   func sample(_ relation: Relation, of attributes: Set<Int>?) {
     guard let heap = session.database.heaps[relation.heap] else { return }
     heap.usage.analyzeCount += 1
-    heap.layout.noteAnalyzed(session.database.transactions)
+    heap.layout.noteAnalyzed(session.database.transactions, by: session.transaction?.id)
     session.database.storeIndexStatistics(of: relation, in: session.catalog, session.engine)
     let fresh = TableSampler(
       relation: relation, heap: heap, visibility: session.visibility(),

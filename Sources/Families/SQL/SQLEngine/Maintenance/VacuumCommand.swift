@@ -4,7 +4,7 @@ import SQLSyntax
 /// Runs the VACUUM statement. ``Vacuum`` removes the dead row versions of each table.
 struct VacuumCommand {
   private static let ignoredOptions = [
-    "skip_locked", "freeze", "disable_page_skipping", "process_toast", "parallel",
+    "freeze", "disable_page_skipping", "process_toast", "parallel",
   ]
 
   let session: SQLSession
@@ -19,7 +19,7 @@ struct VacuumCommand {
     var targets: [(relation: Relation, attributes: Set<Int>?)] = []
     for target in statement.tables {
       let relation = try session.names.relation(named: target.table)
-      guard session.database.heaps[relation.heap] != nil else {
+      guard session.database.heaps[relation.heap] != nil || relation.isPartitioned else {
         session.notices.append(
           "WARNING:  skipping \"\(relation.name)\" --- cannot vacuum non-tables or special "
             + "system tables"
@@ -30,34 +30,55 @@ struct VacuumCommand {
       for column in target.columns where relation.attribute(named: column.text) == nil {
         throw .undefinedColumn(column.text, of: relation.name, at: column.span)
       }
-      let attributes = target.columns.compactMap { relation.attribute(named: $0.text) }
-      targets.append((relation, attributes.isEmpty ? nil : Set(attributes)))
-      let partitions = relation.isPartitioned ? session.catalog.hierarchy(of: relation.id) : []
-      targets += partitions.filter { $0.id != relation.id }.map { ($0, nil) }
+      targets += leaves(of: relation, target.columns)
     }
     if statement.tables.isEmpty {
       targets = session.names.relations.filter {
         session.database.heaps[$0.heap] != nil && $0.heap != 0 && mayMaintain($0, "vacuum")
       }.map { ($0, nil) }
     }
-    for target in targets {
-      try session.lock(target.relation.id, isFull ? .accessExclusive : .shareUpdateExclusive)
+    let mode: LockMode = isFull ? .accessExclusive : .shareUpdateExclusive
+    if try flag("skip_locked") == true {
+      targets.removeAll { skips($0.relation, "vacuum", mode, warns: !statement.tables.isEmpty) }
     }
+    for target in targets { try session.lock(target.relation.id, mode) }
     for (relation, attributes) in targets {
       var options = PageVacuum.Options(for: relation)
       (options.cleansIndexes, options.owner) = (try flag("index_cleanup"), session.number)
       options.truncates = try flag("truncate") ?? options.truncates
-      if isFull, !relation.isPartitioned {
+      if isFull {
         try ClusterCommand(session: session).rewrite(
           relation, isVerbose: try flag("verbose") == true)
       } else if var vacuum = Vacuum(relation, session.database) {
         vacuum.run(session.engine, options)
+        if !relation.isTemporary { session.database.log.hasMaintenance = true }
         if try flag("verbose") == true { session.notices.append(vacuum.report.text) }
       }
       guard analyzes, let current = session.catalog.relation(relation.id) else { continue }
       AnalyzeCommand(session: session).sample(current, of: attributes)
     }
     return session.tag("VACUUM")
+  }
+
+  /// A table, or the partitions that store its rows, each with the attributes of the named columns.
+  func leaves(of relation: Relation, _ columns: [Identifier])
+    -> [(relation: Relation, attributes: Set<Int>?)]
+  {
+    let tables = relation.isPartitioned ? session.catalog.hierarchy(of: relation.id) : [relation]
+    return tables.filter { !$0.isPartitioned }.map { table in
+      (table, columns.isEmpty ? nil : Set(columns.compactMap { table.attribute(named: $0.text) }))
+    }
+  }
+
+  /// SKIP_LOCKED: whether another session holds a conflicting lock on a table.
+  func skips(_ relation: Relation, _ word: String, _ mode: LockMode, warns: Bool) -> Bool {
+    let lock = session.database.locks.states[.relation(relation.id)]
+    guard lock?.blockers(of: mode, owner: session.number).isEmpty == false else { return false }
+    if warns {
+      session.notices.append(
+        "WARNING:  skipping \(word) of \"\(relation.name)\" --- lock not available")
+    }
+    return true
   }
 
   /// Whether the current role may VACUUM or ANALYZE a table. Emits a warning if not.

@@ -12,7 +12,7 @@ extension SQLEngine {
   /// - Throws: if the disk write fails. The transaction has then been rolled back.
   func makeDurable(_ transaction: Transaction, of session: SQLSession) throws(EngineError) {
     let log = database.log
-    guard log.isWriting(transaction.id) || log.hasAdvancedSequences || log.hasStatistics else {
+    guard log.isWriting(transaction.id) || log.hasAdvancedSequences || log.hasMaintenance else {
       return
     }
     try append(.commit, transaction, of: session, session.durability)
@@ -44,7 +44,7 @@ extension SQLEngine {
   ) throws(EngineError) {
     let log = database.log
     let isWriting = log.isWriting(transaction.id)
-    log.hasStatistics = false
+    log.hasMaintenance = false
     let moved = log.advancedSequences
     let start = log.bufferedRunStart(of: transaction.id) ?? log.log?.endLSN ?? 0
     log.appendSequences(database.sequences)

@@ -141,7 +141,7 @@ extension TransactionLog {
     scratch.append(number: found.heap)
     StatisticsCodec.append(found, to: &scratch)
     end(isChange: false)
-    hasStatistics = true
+    hasMaintenance = true
   }
 
   func empty(heap: ObjectID) {

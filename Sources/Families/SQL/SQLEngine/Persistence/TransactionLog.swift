@@ -49,8 +49,8 @@ final class TransactionLog {
   private var runStartLSN: WriteAheadLog.LSN = 0
   /// Sequences that have advanced since they were last logged.
   private(set) var advancedSequences: Set<ObjectID> = []
-  /// Whether ANALYZE has logged statistics that the next commit must make durable.
-  var hasStatistics = false
+  /// Whether ANALYZE or VACUUM has logged records that the next commit must make durable.
+  var hasMaintenance = false
   /// The number of commits that have been acknowledged but not yet synced.
   private(set) var unsyncedCommitCount = 0
   /// The number of commit records since the last checkpoint. `lostCommitCount` counts those that a

@@ -296,6 +296,11 @@ final class HeapPage {
     return allVisibleBelow != 0
   }
 
+  /// The newest transaction that has inserted a version; nil unless ``isAllLive(_:)``.
+  func newestInserter(_ manager: TransactionManager) -> TransactionID? {
+    isAllLive(manager) ? allVisibleBelow - 1 : nil
+  }
+
   private func updateAllVisibleHint(_ manager: TransactionManager) {
     var newest: TransactionID = 0
     var last: TransactionID = 0

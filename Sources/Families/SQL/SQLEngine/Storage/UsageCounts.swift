@@ -16,6 +16,8 @@ struct UsageCounts: Equatable, Sendable {
   var scanCount = 0
   /// Row versions that scans visited.
   var rowCount = 0
+  /// Rows fetched from the table: for an index by its plain scans, for a table by bitmap scans.
+  var fetchCount = 0
   /// Rows written, including those of transactions that were rolled back.
   var insertCount = 0
   var updateCount = 0

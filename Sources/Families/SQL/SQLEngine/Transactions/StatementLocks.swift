@@ -36,7 +36,8 @@ struct StatementLocks {
       try session.cursors.requireUnused(refresh.name, by: "REFRESH MATERIALIZED VIEW")
     case .vacuum(let vacuum):
       let isFull = try vacuum.options.last { $0.name.text == "full" }?.flag() ?? false
-      for table in vacuum.tables {
+      let skipsLocked = try vacuum.options.last { $0.name.text == "skip_locked" }?.flag() ?? false
+      for table in vacuum.tables where !skipsLocked {
         try lock(table.table, isFull ? .accessExclusive : .shareUpdateExclusive)
       }
     case .createTable(let create): try takeLocks(for: create)

@@ -32,7 +32,7 @@ struct TypeLayout {
   }
 
   /// The type itself, unless it is a domain.
-  private var base: TypeLayout { info.isDomain ? inner?.base ?? self : self }
+  var base: TypeLayout { info.isDomain ? inner?.base ?? self : self }
 
   private var isContainer: Bool { !info.id.isVector && !info.isDomain && inner != nil }
 

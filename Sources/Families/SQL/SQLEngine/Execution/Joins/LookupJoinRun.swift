@@ -62,7 +62,9 @@ final class LookupJoinRun {
     // Charge the lookups to the inner node, not to the join.
     var (lookups, pages) = (WorkCounts(), PageReader(heap, context))
     let buffersBefore = context.session.database.bufferUsage
+    var fetchCount = 0
     defer {
+      index.usage.fetchCount += fetchCount
       context.work = context.work + lookups
       context.meter?.add(
         join.inner, work: lookups, buffers: context.session.database.bufferUsage - buffersBefore)
@@ -86,6 +88,7 @@ final class LookupJoinRun {
       for version in found where heap.isVisible(version, to: visibility) {
         progress.pairs.lefts.append(row)
         progress.pairs.rights.append(version)
+        fetchCount += 1
         if needsOne { break }
       }
       guard progress.pairs.lefts.count >= pairCountMax else { continue }

@@ -5,9 +5,20 @@ import SQLSyntax
 struct Limit: PlanOperator {
   let input: PlanNode
   let limit: CompiledLimit
+  /// Whether the rows come straight from an index scan, which can then read only as many.
+  private let readsIndex: Bool
+
+  init(input: PlanNode, limit: CompiledLimit) {
+    (self.input, self.limit) = (input, limit)
+    var source = input
+    while source.projection != nil, let below = source.inputs.first { source = below }
+    readsIndex = source.isIndexScan
+  }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     var (skip, left) = try limit.offsetAndLimit(context)
+    if let left, readsIndex { context.wantedRowCount = min(skip, 1024) + min(left, 1024) }
+    defer { context.wantedRowCount = nil }
     let stream = try input.open(context)
     return BatchStream { () throws(EngineError) in
       while left != 0, let batch = try stream.next() {

@@ -25,6 +25,7 @@ struct BitmapHeapScan: PlanOperator {
       context.work.heapBlocks += blockCount
     }
     versions.removeAll { $0 >= heap.versionCount || !context.visibility.sees(heap.version($0)) }
+    heap.usage.fetchCount += versions.count
     var next = 0
     return BatchStream { () throws(EngineError) in
       while next < versions.count {

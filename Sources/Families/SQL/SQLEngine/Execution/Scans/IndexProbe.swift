@@ -28,6 +28,8 @@ struct IndexScanRange {
 struct IndexProbe {
   let storage: ObjectID
   let isBackward: Bool
+  /// Whether it looks up one value of a unique key.
+  let isUnique: Bool
   private let equal: [(value: any Evaluator, isArray: Bool)]
   private let bounds: [(values: [any Evaluator], isStart: Bool, isInclusive: Bool)]
   private let excludesNulls: Bool
@@ -35,7 +37,7 @@ struct IndexProbe {
 
   init(_ path: IndexPath, _ compiler: ExpressionCompiler) throws(EngineError) {
     storage = path.index.storage
-    isBackward = path.isBackward
+    (isBackward, isUnique) = (path.isBackward, path.isUnique)
     excludesNulls = path.excludesNulls || !path.bounds.isEmpty
     var equal: [(value: any Evaluator, isArray: Bool)] = []
     for term in path.equal {

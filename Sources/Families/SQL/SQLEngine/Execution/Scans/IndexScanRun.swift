@@ -9,13 +9,14 @@ final class IndexScanRun {
   private let index: BTreeIndex
   private let storage: ObjectID
   private let isBackward: Bool
+  private let isUnique: Bool
   private let context: ExecutionContext
   private let reads: SerializableReads?
   private var ranges: ArraySlice<IndexScanRange>
   /// The next key and the end key of the current index range.
   private var from: TreeKey?
   private var end: TreeKey?
-  private var batchSize = initialBatchSize
+  private var batchSize: Int
   private var pages: PageReader
   /// Whether ``pages`` has descended the index for the current range.
   private var hasDescended = false
@@ -23,11 +24,13 @@ final class IndexScanRun {
   init?(_ probe: IndexProbe, _ heap: Heap, _ context: ExecutionContext) throws(EngineError) {
     guard let index = context.session.database.indexes[probe.storage] else { return nil }
     self.heap = heap
+    batchSize = max(1, min(context.wantedRowCount ?? .max, Self.initialBatchSize))
+    context.wantedRowCount = nil
     self.index = index
     self.context = context
     storage = probe.storage
     pages = PageReader(heap, context)
-    isBackward = probe.isBackward
+    (isBackward, isUnique) = (probe.isBackward, probe.isUnique)
     ranges = try probe.ranges(context)[...]
     reads = SerializableReads(context)
     index.usage.scanCount += 1
@@ -43,9 +46,10 @@ final class IndexScanRun {
         ? index.collectDescending(below: from, downTo: end, limit: limit, into: &found)
         : index.collect(from: from, to: end, limit: limit, into: &found)
       context.work.countLookup(in: index, found: found)
-      pages.fetch(found)
+      if isUnique { _ = pages.fetch(unique: found) } else { pages.fetch(found) }
       try recordReads(found)
       found.removeAll { !isVisible($0) }
+      index.usage.fetchCount += found.count
       return found
     }
   }
@@ -61,6 +65,7 @@ final class IndexScanRun {
       context.work.countEntries(in: index, count: found.count)
       let fetchCount = pages.checkVisibility(of: found)
       context.work.heapFetches += fetchCount
+      index.usage.fetchCount += fetchCount
       if reads != nil { try recordReads(found.map(\.version)) }
       found.removeAll { !isVisible($0.version) }
       return found

@@ -110,7 +110,7 @@ final class KeyedRow {
     context.work.countLookup(in: tree, found: found)
     var pages = PageReader(heap, context)
     pages.read(tree)
-    pages.fetch(found)
+    tree.usage.fetchCount += pages.fetch(unique: found) ? 1 : 0
     return found
   }
 

@@ -41,6 +41,7 @@ struct NearestScan: PlanOperator {
     return BatchStream { [filter] () throws(EngineError) in
       while var versions = try rounds.nextVersions(context) {
         context.work.countLookup(in: tree, found: versions)
+        tree.usage.fetchCount += versions.count
         versions.removeAll { !context.visibility.sees(heap.version($0)) }
         if versions.isEmpty { continue }
         let batch = reader.batch(of: versions)

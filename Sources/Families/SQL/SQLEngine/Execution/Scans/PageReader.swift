@@ -8,17 +8,18 @@ struct PageReader {
   static let exactLookupCountMax = 1000
   static let sampleInterval = 32
 
+  private let heap: Heap
   private let layout: HeapLayout
   private let context: ExecutionContext
   /// The heap page and the leaf that the scan holds. Staying on them is no new access.
   private var block = -1
   private var leaf: Int?
-  private var hasPostingLists = false
+  private var mergedVersionCount = 0
   private var ringCount = 0
   private var weight = 1
 
   init(_ heap: Heap, _ context: ExecutionContext) {
-    layout = heap.layout
+    (self.heap, layout) = (heap, heap.layout)
     self.context = context
   }
 
@@ -55,7 +56,7 @@ struct PageReader {
     }
     guard let leaf else { return }
     pages.noteScan(ofLeaf: leaf)
-    hasPostingLists = pages.fills[leaf].postingSizeBytesMax > 0
+    mergedVersionCount = pages.fills[leaf].mergedVersionCount
   }
 
   private mutating func sample() {
@@ -72,6 +73,18 @@ struct PageReader {
     for version in versions {
       if let number = layout.locations[version]?.block { visit(number, for: version) }
     }
+  }
+
+  /// Visits the pages of a unique key's versions, from the newest to the one that the statement
+  /// sees. PostgreSQL has pruned or marked most older ones.
+  /// - Returns: whether the statement sees one.
+  mutating func fetch(unique versions: [Int]) -> Bool {
+    let visits = weight > 0 || layout.hintedCount > 0
+    for version in versions.reversed() {
+      if visits, let number = layout.locations[version]?.block { visit(number, for: version) }
+      if heap.isVisible(version, to: context.visibility) { return true }
+    }
+    return false
   }
 
   /// Visits each page of a bitmap once.
@@ -105,8 +118,9 @@ struct PageReader {
         layout.endsChain(line, context.visibility.manager)
       else { continue }
       count += 1
-      let hasNext = index + 1 < entries.count
-      let isInList = hasPostingLists && hasNext && entries[index + 1].hasKey(of: entry)
+      let isInList =
+        index + 1 < entries.count && entries[index + 1].version < mergedVersionCount
+        && entries[index + 1].hasKey(of: entry)
       if line.state == .dead || line.isEnded, !isInList,
         context.deadVersions.contains(layout.header(of: entry.version))
       {

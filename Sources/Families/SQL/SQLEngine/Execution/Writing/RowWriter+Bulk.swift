@@ -40,11 +40,12 @@ extension RowWriter {
       heap.layout.insert(columns, as: versions)
       heap.usage.insertCount += count
       let engine = context.session.engine
-      for (tree, keys) in keys {
-        for var key in keys {
-          key.version += versions.lowerBound
-          tree.insert(key)
-          tree.pages?.insert(key, isUpdate: false, engine)
+      for case (let tree, var keys) in keys {
+        for index in keys.indices { keys[index].version += versions.lowerBound }
+        if let pages = tree.pages {
+          pages.insert(keys, engine)
+        } else {
+          for key in keys { tree.insert(key) }
         }
       }
       for (version, keys) in zip(versions, others) {

@@ -66,7 +66,7 @@ struct PageImage {
     bytes.put(next.block >> 16 | (next.block & 0xFFFF) << 16 | next.offset << 32, at: 12, size: 6)
     let second = [
       (line.link != 0, 0x4000), (line.isHeapOnly, 0x8000), (!isWhole, Self.withoutData),
-      (line.isEnded && header.next == line.version, 0x2000),
+      (line.isEnded && changesKey(line.version, to: header.next), 0x2000),
     ]
     bytes.put(second.reduce(columns.count) { $0 | ($1.0 ? $1.1 : 0) }, at: 18, size: 2)
     let (inserter, deleter) = (transactions.status(of: xmin), transactions.status(of: xmax))
@@ -82,6 +82,15 @@ struct PageImage {
       bytes[23 + attribute / 8] |= 1 << UInt8(attribute % 8)
     }
     return bytes + (isWhole ? data ?? [] : [])
+  }
+
+  /// Whether a version was deleted, or replaced by one with another unique key.
+  private func changesKey(_ version: Int, to next: Int) -> Bool {
+    guard next != version else { return true }
+    guard !heap.layout.header(of: next).isRemoved else { return false }
+    return RowClaims.Table(relation, session).keyColumns.contains {
+      !heap.value(version, $0).isIdentical(to: heap.value(next, $0))
+    }
   }
 
   private func data(_ row: [SQLValue], _ columns: [ColumnLayout]) -> [UInt8]? {

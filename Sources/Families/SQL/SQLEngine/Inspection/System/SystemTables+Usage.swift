@@ -24,7 +24,7 @@ extension SystemTables {
     ) { reader in
       indexRows(reader) {
         let usage = reader.session.usage(of: $0)
-        return [usage.scanCount, usage.rowCount, usage.rowCount]
+        return [usage.scanCount, usage.rowCount, usage.fetchCount]
       }
     },
     usage(
@@ -99,7 +99,7 @@ extension SystemTables {
     return joinedRow(
       [
         .int(usage.scanCount), .int(usage.rowCount), reader.indexTotal(of: table, \.scanCount),
-        reader.indexTotal(of: table, \.rowCount),
+        reader.indexTotal(of: table, \.fetchCount, plus: usage.fetchCount),
       ], counts.map { .int($0) }, vacuums.map { $0.lastMicroseconds.map { .int($0) } ?? .null },
       [
         known?.isRequested == true ? sampled : .null, known?.isRequested == false ? sampled : .null,
@@ -114,9 +114,11 @@ extension CatalogReader {
   }
 
   /// Null for a table without indexes.
-  fileprivate func indexTotal(of table: Relation, _ count: (UsageCounts) -> Int) -> SQLValue {
+  fileprivate func indexTotal(of table: Relation, _ count: (UsageCounts) -> Int, plus own: Int = 0)
+    -> SQLValue
+  {
     guard !table.indexes.isEmpty else { return .null }
-    return .int(table.indexes.map { count(session.usage(of: $0)) }.reduce(0, +))
+    return .int(table.indexes.map { count(session.usage(of: $0)) }.reduce(own, +))
   }
 }
 

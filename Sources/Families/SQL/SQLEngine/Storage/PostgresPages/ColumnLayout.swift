@@ -4,16 +4,24 @@ import EngineAPI
 /// compress them or move them out of line.
 ///
 /// **Source:** PostgreSQL 15, manual, "Database Page Layout"; `numeric.c`, `array.h` and `jsonb.h`.
-/// **Differs:** the sizes of ranges, composite values and the types that Loupe keeps as text (such
-/// as `tsvector`) are estimates.
+/// **Differs:** the sizes of multiranges, composite values and most types that Loupe keeps as text
+/// are estimates.
 struct ColumnLayout: Equatable, Sendable {
   /// The letters of `pg_attribute.attstorage`.
   enum Storage: UInt8 { case plain = 0x70, external = 0x65, extended = 0x78, main = 0x6D }
+
+  /// The types whose size does not follow from a value alone.
+  enum Form: UInt8 {
+    case general, address, textVector
+    /// A range of int4 or date.
+    case shortRange
+  }
 
   /// The size of every value; 0 for a variable-length type.
   var fixedSizeBytes: Int
   var alignmentBytes: Int
   var storage: Storage
+  var form = Form.general
 
   /// The longest value, without its header, that gets a header of one byte instead of four.
   static let shortValueSizeBytesMax = 126
@@ -22,7 +30,37 @@ struct ColumnLayout: Equatable, Sendable {
 
   /// A value's size without its header.
   func dataSizeBytes(of value: SQLValue) -> Int {
-    isVariable ? Self.dataSizeBytes(of: value) : fixedSizeBytes
+    guard isVariable else { return fixedSizeBytes }
+    switch (form, value) {
+    case (.address, .text(let stored)): return 2 + NetworkAddress(stored: stored).address.count
+    case (.textVector, .text(let text)): return Self.dataSizeBytes(ofTextVector: text)
+    case (.shortRange, .range(let range)):
+      return 5 + 4 * [range.lower, range.upper].count { $0 != nil }
+    default: return Self.dataSizeBytes(of: value)
+    }
+  }
+
+  /// A count, four bytes for each lexeme, and then each lexeme with its aligned list of positions.
+  /// - Parameter text: the stored form, such as `'bear':2,5 'danc':1A`.
+  private static func dataSizeBytes(ofTextVector text: [UInt8]) -> Int {
+    var (wordCount, end, index, isQuoted) = (0, 0, 0, false)
+    while index < text.count {
+      let byte = text[index]
+      index += 1
+      if isQuoted {
+        let isSpecial = byte == UInt8(ascii: "'") || byte == UInt8(ascii: "\\")
+        let isDoubled = isSpecial && index < text.count && text[index] == byte
+        if isDoubled { index += 1 }
+        if isSpecial, !isDoubled { isQuoted = false } else { end += 1 }
+      } else if byte == UInt8(ascii: "'") {
+        (isQuoted, wordCount) = (true, wordCount + 1)
+      } else if byte == UInt8(ascii: ":") {
+        end = end.aligned(to: 2) + 4
+      } else if byte == UInt8(ascii: ",") {
+        end += 2
+      }
+    }
+    return 4 + 4 * wordCount + end
   }
 
   /// The size in a tuple of an uncompressed value with this much data.
@@ -134,6 +172,12 @@ extension ColumnLayout {
     let alignments = ["c": 1, "s": 2, "i": 4, "d": 8]
     fixedSizeBytes = max(0, type?.length ?? 0)
     alignmentBytes = alignments[type?.alignment ?? "i"] ?? 4
+    switch type?.base.info.id {
+    case .inet?, .cidr?: form = .address
+    case .tsvector?: form = .textVector
+    case .int4range?, .daterange?: form = .shortRange
+    default: break
+    }
     self.storage =
       switch storage {
       case .plain: .plain

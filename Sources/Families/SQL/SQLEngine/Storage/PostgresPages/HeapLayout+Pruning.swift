@@ -61,6 +61,7 @@ extension HeapLayout {
     var needsRecord = false
     for number in range where !blocks[number].isAllVisible {
       needsRecord = needsRecord || blocks[number].pruneHint != TransactionManager.none
+      if blocks[number].runCount > 0, isAllLive(blocks[number].run, dead.transactions) { continue }
       for version in blocks[number].run where dead.contains(header(of: version)) {
         found.append(version)
       }

@@ -12,13 +12,18 @@ extension HeapLayout {
     var deadLinePageCount = 0
   }
 
-  func census(_ transactions: TransactionManager) -> Census {
+  /// - Parameter own: an open transaction whose changes count as committed.
+  func census(_ transactions: TransactionManager, own: TransactionID? = nil) -> Census {
     var census = Census()
+    func isOwn(_ id: TransactionID) -> Bool {
+      own != nil && id != TransactionManager.none && transactions.status(of: id) == .running
+        && transactions.topLevelID(of: id) == own
+    }
     func count(_ version: Int) {
       let header = header(of: version)
-      if header.isDead(transactions) {
+      if header.isDead(transactions) || isOwn(header.xmax) {
         census.deadCount += 1
-      } else if transactions.status(of: header.xmin) == .committed {
+      } else if transactions.status(of: header.xmin) == .committed || isOwn(header.xmin) {
         census.liveCount += 1
       }
     }
@@ -38,7 +43,7 @@ extension HeapLayout {
     return census
   }
 
-  private func isAllLive(_ run: Range<Int>, _ transactions: TransactionManager) -> Bool {
+  func isAllLive(_ run: Range<Int>, _ transactions: TransactionManager) -> Bool {
     [run.lowerBound, run.upperBound - 1].allSatisfy {
       $0 < heap.versionCount && heap.pages[$0 / HeapPage.rowCountMax].isAllLive(transactions)
     }
@@ -61,10 +66,18 @@ extension HeapLayout {
       lastVisible = xmin
       return true
     }
+    func isOld(_ run: Range<Int>) -> Bool {
+      guard !run.isEmpty, isAllLive(run, dead.transactions) else { return false }
+      return [run.lowerBound, run.upperBound - 1].allSatisfy { version in
+        let newest =
+          heap.pages[version / HeapPage.rowCountMax].newestInserter(dead.transactions) ?? .max
+        return dead.isVisibleToAll(newest) && newest < dead.transactions.knownHorizon
+      }
+    }
     return IndexRanges(
       blocks.indices.filter { number in
         let block = blocks[number]
-        return !block.isAllVisible && block.run.allSatisfy(isVisible)
+        return !block.isAllVisible && (isOld(block.run) || block.run.allSatisfy(isVisible))
           && block.lines.allSatisfy { line in
             line.state == .normal
               ? !line.isEnded && isVisible(line.version) : line.state != .dead || removingDeadLines
@@ -103,8 +116,8 @@ extension HeapLayout {
     if new != statistics { commit(.statistics(new)) }
   }
 
-  func noteAnalyzed(_ transactions: TransactionManager) {
-    storeStatistics(census(transactions)) {
+  func noteAnalyzed(_ transactions: TransactionManager, by own: TransactionID? = nil) {
+    storeStatistics(census(transactions, own: own)) {
       ($0.deadCountOffset, $0.versionCountAtAnalyze) = (0, heap.versionCount)
     }
   }

@@ -28,10 +28,11 @@ extension HeapShape {
     let columns = try reader.list { (reader) throws(RecordError) in
       let (size, alignment) = (try reader.number(UInt16.self), try reader.byte())
       guard [1, 2, 4, 8].contains(alignment),
-        let storage = ColumnLayout.Storage(rawValue: try reader.byte())
+        let storage = ColumnLayout.Storage(rawValue: try reader.byte()),
+        let form = ColumnLayout.Form(rawValue: try reader.byte())
       else { throw reader.makeError("a column layout is invalid") }
       return ColumnLayout(
-        fixedSizeBytes: Int(size), alignmentBytes: Int(alignment), storage: storage)
+        fixedSizeBytes: Int(size), alignmentBytes: Int(alignment), storage: storage, form: form)
     }
     tuples = TupleLayout(columns: columns, toastTargetBytes: try reader.index())
     fillFactor = min(100, try reader.index())
@@ -41,7 +42,7 @@ extension HeapShape {
   func append(to bytes: inout [UInt8]) {
     bytes.append(list: tuples.columns) { bytes, column in
       bytes.append(count: column.fixedSizeBytes)
-      bytes += [UInt8(column.alignmentBytes), column.storage.rawValue]
+      bytes += [UInt8(column.alignmentBytes), column.storage.rawValue, column.form.rawValue]
     }
     bytes.append(count: tuples.toastTargetBytes)
     bytes.append(count: fillFactor)
@@ -79,6 +80,8 @@ extension ColumnLayout {
       }
     }
     switch vector.storage {
+    case _ where form != .general:
+      for row in ends.indices { advance(&ends[row], past: vector[row]) }
     case .texts(let arena) where isVariable:
       add { Int(arena.ends[$0] &- ($0 == 0 ? 0 : arena.ends[$0 &- 1])) }
     case .decimals(let values, let scale): add { Self.numericSizeBytes(values[$0], scale: scale) }

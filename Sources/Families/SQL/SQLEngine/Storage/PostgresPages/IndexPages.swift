@@ -19,6 +19,8 @@ final class IndexPages {
     var wasScanned = false
     /// The limit with which duplicates were last merged; 0 if they have not been.
     var postingSizeBytesMax = 0
+    /// The heap's version count at that time. Later entries are in no posting list.
+    var mergedVersionCount = 0
   }
 
   /// The fill factor of internal pages, and of a leaf that holds only one key.
@@ -51,11 +53,13 @@ final class IndexPages {
     structure = IndexStructure(fanOut: max(2, fanOut), fileNode: storage)
     let postingMax = tuples.isUnique ? 0 : IndexTupleLayout.builtPostingSizeBytesMax
     let limit = tuples.fillSizeBytes
-    var fill = Fill(postingSizeBytesMax: postingMax)
+    let empty = Fill(
+      postingSizeBytesMax: postingMax, mergedVersionCount: postingMax > 0 ? heap.versionCount : 0)
+    var fill = empty
     tuples.forEachTuple(of: entries, in: heap, postingSizeBytesMax: postingMax) { tuple in
       if fill.entryCount > 0, fill.sizeBytes + tuple.sizeBytes > limit {
         fills.append(fill)
-        fill = Fill(postingSizeBytesMax: postingMax)
+        fill = empty
       }
       if fill.entryCount == 0 { structure.addLeaf(from: entries[tuple.entries.lowerBound]) }
       fill.sizeBytes += tuple.sizeBytes
@@ -164,6 +168,56 @@ final class IndexPages {
     makeRoom(inLeaf: position, entries, deadCount: deadCount, capacity: capacity)
   }
 
+  /// Adds a batch of new rows' entries to the tree, and accounts for them. Ascending unique keys of
+  /// one size are counted by leaf.
+  func insert(_ keys: [TreeKey], _ engine: SQLEngine) {
+    let size = tuples.fixedSizeBytes.map { $0.aligned(to: 8) + HeapBlock.linePointerSizeBytes }
+    guard let size, isAppend(keys) else {
+      for key in keys {
+        tree.insert(key)
+        insert(key, isUpdate: false, engine)
+      }
+      return
+    }
+    var done = 0
+    while done < keys.count {
+      let last = fills.count - 1
+      let room = max(0, IndexTupleLayout.capacityBytes - fills[last].sizeBytes) / size
+      let end = min(keys.count, done + room)
+      for index in done..<end { tree.insert(keys[index]) }
+      descend(to: keys[done], weight: end - done)
+      file.markDirty(structure.leaves[last].block)
+      fills[last].sizeBytes += (end - done) * size
+      fills[last].entryCount += end - done
+      guard end < keys.count else { return }
+      tree.insert(keys[end])
+      done = end + 1
+      // The split needs no look at the leaf if it has nothing to delete, and moves only new keys.
+      let keptCount = tuples.fillSizeBytes / size
+      let movedCount = fills[last].entryCount + 1 - keptCount
+      guard !fills[last].wasScanned, fills[last].sizeBytes == fills[last].entryCount * size,
+        keptCount > 0, movedCount > 0, movedCount <= done
+      else {
+        insert(keys[end], isUpdate: false, engine)
+        continue
+      }
+      descend(to: keys[end])
+      fills[last] = Fill(sizeBytes: keptCount * size, entryCount: keptCount)
+      addLeaf(
+        from: keys[done - movedCount], Fill(sizeBytes: movedCount * size, entryCount: movedCount))
+    }
+  }
+
+  /// Whether keys ascend from above all entries of a unique index.
+  private func isAppend(_ keys: [TreeKey]) -> Bool {
+    guard tuples.isUnique, !isStale, let first = keys.first, let last = structure.leaves.last,
+      last.lowest < first, tree.isEntirelyBelow(first)
+    else { return false }
+    return keys.withUnsafeBufferPointer { keys in
+      (1..<keys.count).allSatisfy { keys[$0 - 1] < keys[$0] && !keys[$0].hasKey(of: keys[$0 - 1]) }
+    }
+  }
+
   /// Counts the bytes of every leaf again if the model has missed changes.
   func refresh(_ engine: SQLEngine) {
     guard isStale else { return }
@@ -187,9 +241,11 @@ final class IndexPages {
     func scaled(_ amount: Int) -> Int { amount + amount * deadCount / max(1, entries.count) }
     let total = items.reduce(0) { $0 + $1.sizeBytes }
     func fill(_ sizeBytes: Int, _ entryCount: Int) -> Fill {
-      Fill(
-        sizeBytes: scaled(sizeBytes), entryCount: scaled(entryCount),
-        postingSizeBytesMax: items.count < entries.count ? IndexTupleLayout.postingSizeBytesMax : 0)
+      var fill = Fill(sizeBytes: scaled(sizeBytes), entryCount: scaled(entryCount))
+      guard items.count < entries.count else { return fill }
+      fill.postingSizeBytesMax = IndexTupleLayout.postingSizeBytesMax
+      fill.mergedVersionCount = heap.versionCount
+      return fill
     }
     fills[position] = fill(total, entries.count)
     guard scaled(total) > capacity, items.count > 1 else { return }
@@ -241,8 +297,9 @@ final class IndexPages {
       leaves.append(structure.leaves[position])
       let size = old.sizeBytes * min(count, old.entryCount) / max(1, old.entryCount)
       if count < old.entryCount { file.markDirty(structure.leaves[position].block) }
-      kept.append(
-        Fill(sizeBytes: size, entryCount: count, postingSizeBytesMax: old.postingSizeBytesMax))
+      var fill = old
+      (fill.sizeBytes, fill.entryCount, fill.wasScanned) = (size, count, false)
+      kept.append(fill)
     }
     guard !leaves.isEmpty else { return }
     leaves[0].lowest = .below([])

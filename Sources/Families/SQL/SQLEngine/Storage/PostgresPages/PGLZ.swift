@@ -13,7 +13,6 @@ enum PGLZ {
   private static let matchLengths = 3...273
   /// Compression gives up if this much output contains no match.
   private static let firstMatchSizeBytesMax = 1024
-  private static let bucketCount = 4096
 
   /// - Parameter sizeBytes: the size of the value whose content `bytes` represents.
   /// - Returns: nil unless compression saves at least a quarter.
@@ -26,18 +25,22 @@ enum PGLZ {
   }
 
   private static func outputSizeBytes(_ input: UnsafeBufferPointer<UInt8>) -> Int? {
+    let bucketCount = [128, 256, 512, 1024].first { input.count < $0 }.map { 4 * $0 } ?? 8192
+    func bucket(_ position: Int) -> Int {
+      hash(input, position) & (bucketCount - 1)
+    }
     var newest = [Int16](repeating: -1, count: bucketCount)
     var older = [Int16](repeating: -1, count: input.count)
     var (position, itemCount, sizeBytes, hasMatched) = (0, 0, 0, false)
     while position < input.count {
       if !hasMatched, sizeBytes + itemCount / 8 >= firstMatchSizeBytesMax { return nil }
-      let length = longestMatch(input, at: position, from: newest[bucket(input, position)], older)
+      let length = longestMatch(input, at: position, from: newest[bucket(position)], older)
       let isMatch = length >= matchLengths.lowerBound
       sizeBytes += isMatch ? (length > 17 ? 3 : 2) : 1
       itemCount += 1
       hasMatched = hasMatched || isMatch
       for _ in 0..<(isMatch ? length : 1) {
-        let bucket = bucket(input, position)
+        let bucket = bucket(position)
         older[position] = newest[bucket]
         newest[bucket] = Int16(truncatingIfNeeded: position)
         position += 1
@@ -52,11 +55,11 @@ enum PGLZ {
   ) -> Int {
     let limit = min(matchLengths.upperBound, input.count - position)
     var (candidate, best, goodLength) = (Int(first), 0, 128)
-    for _ in 0..<64 {
-      guard candidate >= 0, position - candidate < windowSizeBytes, best < goodLength else { break }
+    while candidate >= 0, position - candidate < windowSizeBytes {
       var length = 0
       while length < limit, input[candidate + length] == input[position + length] { length += 1 }
       best = max(best, length)
+      if best >= goodLength { break }
       goodLength -= goodLength / 10
       candidate = Int(older[candidate])
     }
@@ -64,10 +67,12 @@ enum PGLZ {
   }
 
   @inline(__always)
-  private static func bucket(_ input: UnsafeBufferPointer<UInt8>, _ position: Int) -> Int {
-    guard position + 4 <= input.count else { return Int(input[position]) }
+  private static func hash(_ input: UnsafeBufferPointer<UInt8>, _ position: Int) -> Int {
+    guard position + 4 <= input.count else { return Int(Int8(bitPattern: input[position])) }
     var hash = 0
-    for index in position..<(position + 4) { hash = hash << 2 ^ Int(input[index]) }
-    return hash & (bucketCount - 1)
+    for index in position..<(position + 4) {
+      hash = hash << 2 ^ Int(Int8(bitPattern: input[index]))
+    }
+    return hash
   }
 }
