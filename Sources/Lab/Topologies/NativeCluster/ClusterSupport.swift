@@ -119,6 +119,8 @@ package protocol ClusterConnection: AnyObject {
   /// Serves a frequent read-only request, so that the undo journal need not record it.
   func peek(_ statement: ClientStatement) throws(EngineError) -> Outcome?
   func why() -> (any ViewModel)?
+  /// See ``Session/takeNotices()``.
+  func takeNotices() -> [String]
   func close()
 }
 
@@ -126,4 +128,6 @@ extension ClusterConnection {
   package func peek(_ statement: ClientStatement) throws(EngineError) -> Outcome? { nil }
 
   package func why() -> (any ViewModel)? { local.why() }
+
+  package func takeNotices() -> [String] { [] }
 }

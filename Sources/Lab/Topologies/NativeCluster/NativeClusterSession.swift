@@ -108,6 +108,7 @@ final class NativeClusterSession: Session {
     let hasLeader = engine.model.status.nodes.values.contains(where: \.isLeader)
     return hasLeader ? why : ReplicatedExplanation(why, hasQuorum: false) ?? why
   }
+  func takeNotices() -> [String] { connection.takeNotices() }
   func whyRefused() -> (any ViewModel)? { connection.local.whyRefused() }
   var promptSupport: (any PromptSupport)? { connection.local.promptSupport }
   /// Import only turns files into statements, which this session then runs like any others.

@@ -61,6 +61,7 @@ final class LogShippingSession: Session {
     guard let why = last.session.why() else { return nil }
     return ReplicatedExplanation(why, hasQuorum: NodesViewModel(engine).spareCount >= 0) ?? why
   }
+  func takeNotices() -> [String] { last.session.takeNotices() }
   func whyRefused() -> (any ViewModel)? { last.session.whyRefused() }
   var promptSupport: (any PromptSupport)? { last.session.promptSupport }
   /// Import and export only generate statements, which this session then runs like any others.

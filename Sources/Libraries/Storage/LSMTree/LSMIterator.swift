@@ -39,6 +39,25 @@ public final class LSMIterator {
   /// The numbers of the tables that it may read from.
   public var tableNumbers: [UInt64] { state.pointee.tableNumbers }
 
+  /// The tables with a range tombstone within its bounds. Bloom filters do not cover those.
+  public var rangeTombstoneTableNumbers: [UInt64] {
+    guard version.hasRangeTombstones else { return [] }
+    let scope = state.pointee.scope
+    let (lower, upper) = (scope.lowerBound ?? [], scope.upperBound ?? [0xFF])
+    return version.tables.filter { $0.rangeTombstones.pieceCount(from: lower, to: upper) > 0 }
+      .map(\.number)
+  }
+
+  /// The number of range tombstones in a key range, by default within its bounds.
+  public func rangeTombstoneCount(from lower: [UInt8]? = nil, to upper: [UInt8]? = nil) -> Int {
+    let scope = state.pointee.scope
+    return scope.rangeTombstones.reduce(0) {
+      $0
+        + $1.pieceCount(
+          from: lower ?? scope.lowerBound ?? [], to: upper ?? scope.upperBound ?? [0xFF])
+    }
+  }
+
   /// Whether the iterator is positioned on an entry.
   public var isValid: Bool { state.pointee.isValid }
 

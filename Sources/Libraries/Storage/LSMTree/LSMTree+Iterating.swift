@@ -53,13 +53,14 @@ extension LSMTree {
     }
     var found: [RangeDelete] = []
     for (source, tombstones) in sources where !tombstones.isEmpty {
-      let first = found.count
+      var endingAt: [[UInt8]: [Int]] = [:]
       for tombstone in tombstones.clipped(from: lower, to: upper).all {
         let mark = tombstone.mark
-        let previousIndex = found[first...].firstIndex {
-          $0.end == tombstone.start && $0.sequence == mark.sequence
-            && $0.timestamp == mark.timestamp
+        let previousIndex = endingAt[tombstone.start]?.first {
+          found[$0].end == tombstone.start && found[$0].sequence == mark.sequence
+            && found[$0].timestamp == mark.timestamp
         }
+        endingAt[tombstone.end, default: []].append(previousIndex ?? found.count)
         if let previousIndex {
           found[previousIndex].end = tombstone.end
         } else {

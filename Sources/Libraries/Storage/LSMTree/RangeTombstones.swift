@@ -117,6 +117,20 @@ struct RangeTombstones: Equatable, Sendable {
     }
   }
 
+  /// The number of pieces that overlap `lower ..< upper`.
+  func pieceCount(from lower: [UInt8], to upper: [UInt8]) -> Int {
+    func countBefore(_ isBefore: (Piece) -> Bool) -> Int {
+      var (low, high) = (0, pieces.count)
+      while low < high {
+        let middle = (low + high) / 2
+        if isBefore(pieces[middle]) { low = middle + 1 } else { high = middle }
+      }
+      return low
+    }
+    let end = countBefore { compareBytes($0.start, upper) < 0 }
+    return max(0, end - countBefore { compareBytes($0.end, lower) <= 0 })
+  }
+
   /// The marks that cover `key`; empty if there are none.
   func marks(over key: UnsafeRawBufferPointer) -> [RangeMark] {
     var low = 0

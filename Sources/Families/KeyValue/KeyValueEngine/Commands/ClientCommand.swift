@@ -74,6 +74,7 @@ enum ClientCommand {
     case "no-evict":
       // Accepted without effect, because Loupe never evicts clients.
       guard call.count == 3, call.isWord(2, "on") || call.isWord(2, "off") else { throw .syntax }
+      if call.isWord(2, "on") { session.notices.names = ["NO-EVICT"] }
       return .ok
     case "help": return .array(helpLines.map(Reply.status))
     default: throw .unknownSubcommand(call[1], of: "client")

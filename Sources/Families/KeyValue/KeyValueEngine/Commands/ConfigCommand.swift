@@ -86,7 +86,8 @@ enum ConfigCommand {
         setting.name, get: { $0.inert[setting.name] ?? setting.value },
         set: { settings, word in
           if let fault = setting.validationError(in: word) { return fault }
-          settings.inert[setting.name] = word.text == setting.value ? nil : word.text
+          let text = setting.storedText(of: word)
+          settings.inert[setting.name] = text == setting.value ? nil : text
           return nil
         })
     }
@@ -227,7 +228,7 @@ enum ConfigCommand {
       }
     }
     let isReplicated = call.client.engine.delegate != nil
-    call.client.inertSettings = names.sorted().filter {
+    call.client.notices.names = names.sorted().filter {
       settings.inert[$0] != nil && !(isReplicated && ReplicationSetting(name: $0) != nil)
     }
     call.keyspace.settings.pointee = settings

@@ -3,7 +3,7 @@
 /// On a primary or a replica, ``ReplicationSetting`` takes precedence.
 enum InertSettings {
   enum Form {
-    case number, flag, text
+    case number, memory, flag, text
   }
 
   struct Setting: Sendable {
@@ -12,13 +12,27 @@ enum InertSettings {
     let value: String
 
     private var form: Form {
-      value == "yes" || value == "no" ? .flag : Int(value) == nil ? .text : .number
+      if Self.memorySizes.contains(name) { return .memory }
+      return value == "yes" || value == "no" ? .flag : Int(value) == nil ? .text : .number
+    }
+
+    private static let memorySizes = [
+      "active-defrag-ignore-bytes", "client-query-buffer-limit", "maxmemory-clients",
+      "repl-backlog-size",
+    ]
+
+    /// The form in which CONFIG GET returns a valid value.
+    func storedText(of word: Word) -> String {
+      form == .memory ? MemorySize.bytes(word).map(String.init) ?? word.text : word.text
     }
 
     /// - Returns: an error message if the value is invalid; otherwise nil.
     func validationError(in word: Word) -> String? {
       switch form {
       case .number: word.integer == nil ? "argument couldn't be parsed into an integer" : nil
+      case .memory:
+        word.integer == nil && MemorySize.bytes(word) == nil
+          ? "argument must be a memory value" : nil
       case .flag:
         ["yes", "no"].contains(word.text.lowercased()) ? nil : "argument must be 'yes' or 'no'"
       case .text: nil

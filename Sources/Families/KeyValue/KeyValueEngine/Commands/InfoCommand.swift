@@ -49,9 +49,10 @@ enum InfoCommand {
       return [
         "redis_version:\(ServerIdentity.version)", "redis_git_sha1:00000000", "redis_git_dirty:0",
         "redis_mode:standalone", "os:Loupe", "arch_bits:64",
-        "run_id:\(runID(call.keyspace.hashSeed))",
+        "run_id:\(runID(call.keyspace.hashSeed))", "tcp_port:0",
         "server_time_usec:\(call.now * 1000)", "uptime_in_seconds:\(uptime)",
-        "uptime_in_days:\(uptime / 86_400)", "configured_hz:\(inert["hz"] ?? "10")",
+        "uptime_in_days:\(uptime / 86_400)", "hz:\(inert["hz"] ?? "10")",
+        "configured_hz:\(inert["hz"] ?? "10")",
         "lru_clock:\(Keyspace.secondsClock(call.now))", "config_file:", "io_threads_active:0",
       ]
     case "clients":
@@ -128,7 +129,7 @@ enum InfoCommand {
     return [
       "loading:0", "async_loading:0",
       "rdb_changes_since_last_save:\(statistics.changeCount - statistics.changeCountAtSnapshot)",
-      "rdb_bgsave_in_progress:0", "rdb_last_save_time:\(statistics.lastSnapshotSeconds)",
+      "rdb_bgsave_in_progress:0", "rdb_last_save_time:\(statistics.lastSaveSeconds)",
       "rdb_last_bgsave_status:\(statistics.hasLastSaveFailed ? "err" : "ok")",
       "rdb_last_bgsave_time_sec:\(statistics.lastSnapshotDurationSeconds)",
       "rdb_current_bgsave_time_sec:-1", "aof_enabled:1", "aof_rewrite_in_progress:0",

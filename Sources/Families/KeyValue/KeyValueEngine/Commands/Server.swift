@@ -24,7 +24,7 @@ extension CommandTable {
         .array([.text(String(call.now / 1000)), .text(String(call.now % 1000 * 1000))])
       },
       Command("lastsave", 1, .fast, .none) { call in
-        .integer(call.keyspace.statistics.pointee.lastSnapshotSeconds)
+        .integer(call.keyspace.statistics.pointee.lastSaveSeconds)
       },
       Command("save", 1, [.admin, .notInTransaction], .none) { (call) throws(EngineError) in
         try call.client.engine.checkpoint()

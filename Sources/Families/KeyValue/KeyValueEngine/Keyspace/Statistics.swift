@@ -7,7 +7,9 @@ struct Statistics {
   /// ``changeCount`` at the last snapshot.
   var changeCountAtSnapshot = 0
   /// The Unix time of the last snapshot; 0 if there has been none.
-  var lastSnapshotSeconds: Int64 = 0
+  var lastSnapshotSeconds: Int64?
+  /// As in Redis, the data counts as saved at startup.
+  var lastSaveSeconds: Int64 { lastSnapshotSeconds ?? openedMilliseconds / 1000 }
   /// How long the last snapshot took; -1 if there has been none.
   var lastSnapshotDurationSeconds = -1
   var hasLastSaveFailed = false

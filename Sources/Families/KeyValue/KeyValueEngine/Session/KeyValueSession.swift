@@ -53,9 +53,7 @@ final class KeyValueSession: Session, PromptSupport, ImportExportSupport {
   /// Set by CLIENT TRACKING.
   var tracking: KeyTracking.Options?
   /// The settings without effect to which the last CONFIG SET gave a value other than the default.
-  var inertSettings: [String] = []
-  /// Those that the session has already been notified of.
-  private var reportedSettings: Set<String> = []
+  var notices = SettingNotices()
   var splitter = WordSplitter()
   /// The trace of the last command, for `\why`.
   var lastTrace = Trace()
@@ -215,13 +213,7 @@ final class KeyValueSession: Session, PromptSupport, ImportExportSupport {
     return try engine.execute(words, for: self)
   }
 
-  func takeNotices() -> [String] {
-    guard !inertSettings.isEmpty else { return [] }
-    defer { inertSettings = [] }
-    return inertSettings.filter { reportedSettings.insert($0).inserted }.map {
-      "\($0) is stored but has no effect in Loupe"
-    }
-  }
+  func takeNotices() -> [String] { notices.take() }
 
   /// Splits a statement into words, which are valid until the next split. Returns nil if there are
   /// none.

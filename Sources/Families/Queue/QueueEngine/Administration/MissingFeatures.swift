@@ -37,7 +37,9 @@ enum MissingFeatures {
   ]
 
   private static func sentence(_ name: String, is origin: String) -> String {
-    "\(name) is \(origin). Loupe follows RabbitMQ 3.10 and does not implement it."
+    let version =
+      origin.contains("later") || origin.hasSuffix("4") ? "follows RabbitMQ 3.10 and " : ""
+    return "\(name) is \(origin). Loupe \(version)does not implement it."
   }
 
   /// - Returns: nil if RabbitMQ does not have the command either.

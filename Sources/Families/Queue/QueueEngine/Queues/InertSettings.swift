@@ -29,14 +29,3 @@ enum InertSettings {
     keys.contains(key) && !honored.contains(value.string ?? "")
   }
 }
-
-extension QueueSession {
-  /// A notice for each setting without effect that this session has used for the first time.
-  func takeNotices() -> [String] {
-    guard !inertSettings.isEmpty else { return [] }
-    defer { inertSettings = [] }
-    return inertSettings.filter { reportedSettings.insert($0).inserted }.map {
-      "\($0) is stored but has no effect in Loupe"
-    }
-  }
-}

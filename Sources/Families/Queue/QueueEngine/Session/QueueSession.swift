@@ -16,9 +16,7 @@ final class QueueSession: Session {
   /// The tags of consumers on a real broker whose deliveries are shown without default-valued
   /// fields.
   var briefConsumers: Set<String> = []
-  /// The settings without effect that the last command used, and those already reported.
-  var inertSettings: [String] = []
-  var reportedSettings: Set<String> = []
+  private var notices = SettingNotices()
 
   init(name: String, engine: QueueEngine) {
     self.name = name
@@ -63,9 +61,11 @@ final class QueueSession: Session {
     let (words, attachment) = try Self.split(statement)
     engine.broker.inertSettings = []
     let outcome = try engine.execute(words, attachment: attachment, for: self)
-    if !engine.broker.inertSettings.isEmpty { inertSettings = engine.broker.inertSettings.sorted() }
+    if !engine.broker.inertSettings.isEmpty { notices.names = engine.broker.inertSettings.sorted() }
     return outcome
   }
+
+  func takeNotices() -> [String] { notices.take() }
 
   /// Splits a statement into the command's words and the attached file that follows it.
   static func split(_ statement: Span<UInt8>) throws(EngineError) -> ([[UInt8]], [UInt8]) {

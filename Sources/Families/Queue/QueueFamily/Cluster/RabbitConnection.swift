@@ -52,6 +52,8 @@ final class RabbitConnection: ClusterConnection {
 
   func why() -> (any ViewModel)? { session.why() }
 
+  func takeNotices() -> [String] { session.takeNotices() }
+
   func peek(_ statement: ClientStatement) throws(EngineError) -> Outcome? {
     guard statement.request == nil, model.nodes[target]?.broker != nil else { return nil }
     return try local.peek(words: statement.allWords)

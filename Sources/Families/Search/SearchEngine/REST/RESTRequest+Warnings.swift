@@ -1,8 +1,12 @@
 import EngineAPI
 
 extension RESTRequest {
-  /// A warning for each tuning setting in the body that is stored but has no effect.
   package var ineffectiveSettingWarnings: [String] {
+    ineffectiveSettings.map(SettingNotices.text(for:))
+  }
+
+  /// The tuning settings in the body that are stored but have no effect, each in brackets.
+  package var ineffectiveSettings: [String] {
     guard method == "PUT" || method == "POST", hasBody, let first = path.first else { return [] }
     let names: [String]
     if path == ["_cluster", "settings"] {
@@ -20,6 +24,6 @@ extension RESTRequest {
     } else {
       return []
     }
-    return names.map { "[\($0)] is stored but has no effect in Loupe" }
+    return names.map { "[\($0)]" }
   }
 }

@@ -12,8 +12,7 @@ final class SearchSession: Session {
   /// The last request without its body, for `\why`.
   private var last: Last?
 
-  /// The last request's settings that have no effect.
-  private var warnings: [String] = []
+  private var notices = SettingNotices()
 
   init(name: String, _ engine: SearchEngine) {
     self.name = name
@@ -62,7 +61,7 @@ final class SearchSession: Session {
   }
 
   func remember(_ request: RESTRequest, _ response: Response, _ search: SearchRecord?) {
-    warnings = response.status == 200 ? request.ineffectiveSettingWarnings : []
+    notices.names = response.status == 200 ? request.ineffectiveSettings : []
     var head = request
     head.body = []
     let kept = response.status >= 400 ? response : Response(status: response.status, body: [])
@@ -90,6 +89,8 @@ final class SearchSession: Session {
     return try RESTRequest(own, files)
   }
 
+  func takeNotices() -> [String] { notices.take() }
+
   func why() -> (any ViewModel)? {
     switch last {
     case nil: return nil
@@ -100,7 +101,6 @@ final class SearchSession: Session {
       let index = request.path.first.flatMap { engine.catalog.indices[$0] }
       var viewModel = RequestViewModel(
         request, response, pending: index.map { RefreshViewModel.Row($0, now: engine.now) })
-      if !warnings.isEmpty { viewModel.conclusion = warnings.joined(separator: "; ") }
       guard let search else { return viewModel }
       let isCount = request.path.last == "_count" && search.matchCount > 0
       if !isCount, let explained = try? engine.explain(search, id: nil) { return explained }

@@ -10,6 +10,7 @@ final class SearchConnection: ClusterConnection {
   private let fallback: any Session
   /// The last request, for `\why`.
   private var last: (node: Int, request: DistributedRequest, response: Response)?
+  private var notices = SettingNotices()
 
   init(_ client: ClusterClient, to model: SearchCluster) throws(EngineError) {
     (self.client, self.model) = (client, model)
@@ -24,13 +25,17 @@ final class SearchConnection: ClusterConnection {
 
   func execute(_ pending: PendingStatement) throws(EngineError) {
     last = nil
-    let request = DistributedRequest(try parse(pending.statement))
+    let parsed = try parse(pending.statement)
+    let request = DistributedRequest(parsed)
     let node = node
     pending.timeout = 150 * Ticks.second
     model.cluster.deliver(pending, to: node) { [weak self, model] in
       guard let process = model.nodes[node] else { return }
       let coordination = Coordination(request, on: process) { result in
-        if case .success(let response) = result { self?.last = (node, request, response) }
+        if case .success(let response) = result {
+          self?.last = (node, request, response)
+          self?.notices.names = response.status == 200 ? parsed.ineffectiveSettings : []
+        }
         pending.finish(result.map { Outcome.response($0) })
       }
       process.runDueLifecycles { coordination.start() }
@@ -45,6 +50,8 @@ final class SearchConnection: ClusterConnection {
   func why() -> (any ViewModel)? {
     last.flatMap { model.nodes[$0.node]?.catalog.why($0.request, $0.response) }
   }
+
+  func takeNotices() -> [String] { notices.take() }
 
   func close() { last = nil }
 }

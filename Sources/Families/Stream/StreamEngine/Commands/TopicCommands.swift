@@ -70,7 +70,7 @@ enum TopicCommands {
     return changes.filter { change in
       change.value != nil && idle.contains { $0.name == change.name }
     }
-    .map { "\($0.name) is stored but has no effect in Loupe" }
+    .map { SettingNotices.text(for: $0.name) }
   }
 
   private static func create(_ call: Call) throws(EngineError) -> Outcome {

@@ -183,14 +183,15 @@ package final class StorageNode {
     trace.access = partition == nil ? "partitions by their tokens" : "1 partition by its key"
     (trace.partitionCount, trace.lastPartition) = (partition == nil ? partitionCount : 1, partition)
     (trace.rowCount, trace.resultCount) = (rowCount, rowCount)
-    for iterator in iterators { trace.add(iterator.counters, iterator.tableNumbers) }
+    for iterator in iterators { trace.add(iterator) }
     trace.mergeCount = core.store.trees[table]?.mergeCount ?? 0
     if partition != nil {
-      core.store.trees[table]?.metrics.noteRead(sstableCount: trace.tableNumbers.count)
+      let tables = trace.tableNumbers.union(trace.rangeTombstoneTableNumbers)
+      core.store.trees[table]?.metrics.noteRead(sstableCount: tables.count)
     }
     core.store.trees[table]?.metrics.noteSlice(
       rowCount: slice.liveRowCount,
-      tombstoneCount: slice.tombstoneCount + trace.counters.coveredSteppedOver,
+      tombstoneCount: iterators.reduce(slice.tombstoneCount) { $0 + $1.rangeTombstoneCount() },
       now: core.environment.time.nowMilliseconds)
     core.activity.record(trace)
     core.activity.noteUse(of: table)

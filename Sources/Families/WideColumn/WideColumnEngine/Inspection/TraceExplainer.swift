@@ -45,7 +45,9 @@ struct TraceExplainer {
         let filter = filters?.first { $0.table == number }
         let isRead = trace.tableNumbers.contains(number)
         let verdict =
-          if let filter, trace.partitionCount == 1, !isRead {
+          if !isRead, trace.rangeTombstoneTableNumbers.contains(number) {
+            "no cells, but a range tombstone: applied"
+          } else if let filter, trace.partitionCount == 1, !isRead {
             filter.isInRange
               ? "bloom filter ✗: the partition is not there" : "outside its key range"
           } else if isRead, trace.partitionCount == 1, filter?.probes.isEmpty == false {

@@ -169,7 +169,10 @@ struct LocalNodetool {
   private func compact(_ trees: [TableTree]) throws(StorageError) -> String {
     var sstableCount: Int { trees.reduce(0) { $0 + $1.tree.tableNumbers.joined().count } }
     var purgedCount: Int { trees.reduce(0) { $0 + $1.tree.writeCounters.droppedTombstoneCount } }
-    let before = (sstables: sstableCount, purged: purgedCount)
+    var rangeCount: Int {
+      trees.flatMap(\.tree.tableSummaries).reduce(0) { $0 + $1.properties.rangeTombstoneCount }
+    }
+    let before = (sstables: sstableCount, purged: purgedCount, ranges: rangeCount)
     // As in Cassandra, the memtables are not flushed first.
     guard before.sstables > 0 else { return "no SSTables to compact; `nodetool flush` writes them" }
     for tree in trees.map(\.tree) {
@@ -178,8 +181,9 @@ struct LocalNodetool {
         if store.environment.interrupt.isSet { throw .interrupted }
       }
     }
+    let purged = purgedCount - before.purged + max(0, before.ranges - rangeCount)
     return "compacted \(counted(before.sstables, "SSTable")) into \(sstableCount), "
-      + "purged \(counted(purgedCount - before.purged, "tombstone"))"
+      + "purged \(counted(purged, "tombstone"))"
   }
 }
 

@@ -11,6 +11,7 @@ struct PartitionCensus {
   private(set) var tokens: Set<Int64> = []
   /// The tombstones and expired cells that are older than `gc_grace_seconds`.
   private(set) var droppableCount = 0
+  private(set) var rangeTombstoneCount = 0
   private(set) var filterSizeBytes = 0
 
   init(_ tree: LSMTree, now: Int64) throws(EngineError) {
@@ -18,6 +19,13 @@ struct PartitionCensus {
       guard let contents = tree.contents(ofTable: summary.number) else { continue }
       filterSizeBytes += contents.filterBitCount / 8
       try add(contents, of: tree, droppableBefore: now - tree.tombstoneGraceMilliseconds)
+    }
+    for delete in tree.rangeDeletes(from: [], to: [0xFF]) {
+      guard case .table = delete.source else { continue }
+      rangeTombstoneCount += 1
+      if delete.deletedAtMilliseconds <= now - tree.tombstoneGraceMilliseconds {
+        droppableCount += 1
+      }
     }
     tree.scanMemtable { entry in
       if let partition = KeyRange.partition(ofKey: entry.key) { tokens.insert(partition.token) }

@@ -99,7 +99,8 @@ struct TableReport {
     ]
     lines += perSlice("live cells", slices.map(\.rows))
     lines += perSlice("tombstones", slices.map(\.tombstones))
-    let droppable = fraction(census.droppableCount, of: census.cellCounts.sum)
+    let droppable = fraction(
+      census.droppableCount, of: census.cellCounts.sum + census.rangeTombstoneCount)
     return lines + ["Droppable tombstone ratio: \(droppable)"]
   }
 

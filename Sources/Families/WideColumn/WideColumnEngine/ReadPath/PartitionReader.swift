@@ -45,7 +45,12 @@ final class PartitionReader {
         table: table.id, scope: .partition(partition), ranges: ranges, rowLimit: limit)
     }
     if let iterator = cursor.iterator {
-      store.trees[table.id]?.metrics.noteRead(sstableCount: iterator.tableNumbers.count)
+      let tables = iterator.tableNumbers
+      let otherCount = iterator.rangeTombstoneTableNumbers.count { !tables.contains($0) }
+      store.trees[table.id]?.metrics.noteRead(sstableCount: tables.count + otherCount)
+      cursor.rangeTombstoneCount = rows?.reduce(0) {
+        $0 + iterator.rangeTombstoneCount(from: $1.lower, to: $1.upper)
+      }
     }
     return cursor
   }

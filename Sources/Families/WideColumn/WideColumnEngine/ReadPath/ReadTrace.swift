@@ -30,6 +30,8 @@ final class ReadTrace {
   var tableID: UInt32 = 0
   /// The numbers of the SSTables that the read could not skip.
   var tableNumbers: Set<UInt64> = []
+  /// The SSTables whose range tombstones the read applied, whatever their Bloom filters said.
+  var rangeTombstoneTableNumbers: Set<UInt64> = []
   /// The prefix of the last partition that was looked up; nil for a scan.
   var lastPartition: [UInt8]?
 }
@@ -53,16 +55,18 @@ extension ReadTrace {
 
   /// Adds the counters of a finished cursor.
   func add(_ cursor: CellCursor) {
-    if let iterator = cursor.iterator { add(iterator.counters, iterator.tableNumbers) }
+    if let iterator = cursor.iterator { add(iterator) }
   }
 
-  func add(_ more: ReadCounters, _ tables: [UInt64]) {
+  func add(_ iterator: LSMIterator) {
+    let more = iterator.counters
     counters.tombstonesSteppedOver += more.tombstonesSteppedOver
     counters.versionsSteppedOver += more.versionsSteppedOver
     counters.coveredSteppedOver += more.coveredSteppedOver
     counters.blocksFromCache += more.blocksFromCache
     counters.blocksFromDisk += more.blocksFromDisk
     counters.bloomNegatives += more.bloomNegatives
-    tableNumbers.formUnion(tables)
+    tableNumbers.formUnion(iterator.tableNumbers)
+    rangeTombstoneTableNumbers.formUnion(iterator.rangeTombstoneTableNumbers)
   }
 }

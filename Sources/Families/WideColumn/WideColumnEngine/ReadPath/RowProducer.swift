@@ -153,10 +153,11 @@ final class RowProducer {
   }
 
   private func noteSlice(_ cursor: CellCursor, rowCount: Int) {
-    guard let counters = cursor.iterator?.counters else { return }
+    guard let iterator = cursor.iterator else { return }
+    let rangeCount = cursor.rangeTombstoneCount ?? iterator.rangeTombstoneCount()
     partitionReader.store.trees[plan.table.id]?.metrics.noteSlice(
       rowCount: rowCount,
-      tombstoneCount: counters.tombstonesSteppedOver + counters.coveredSteppedOver, now: now)
+      tombstoneCount: iterator.counters.tombstonesSteppedOver + rangeCount, now: now)
   }
 
   private func leavePartition() {

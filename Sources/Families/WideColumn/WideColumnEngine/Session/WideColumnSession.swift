@@ -102,7 +102,7 @@ final class WideColumnSession: Session, PromptSupport, ImportExportSupport {
       _ = try engine.changeSchemaAndNotify(statement, context)
       lastTrace = .definition(context.summary)
       let inert = InertOptions.names(in: statement).filter { reportedOptions.insert($0).inserted }
-      return .tag("", notices: inert.map { "\($0) is stored but has no effect in Loupe" })
+      return .tag("", notices: inert.map(SettingNotices.text(for:)))
     }
   }
 

@@ -11,6 +11,8 @@ final class CellCursor {
 
   private let source: Source
   private let range: KeyRange
+  /// The number of range tombstones over the rows that will be read; nil if those are all rows.
+  var rangeTombstoneCount: Int?
 
   init(_ iterator: LSMIterator, _ range: KeyRange) {
     (source, self.range) = (.local(iterator), range)

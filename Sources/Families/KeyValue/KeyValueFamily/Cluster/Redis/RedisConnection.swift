@@ -43,6 +43,8 @@ final class RedisConnection: ClusterConnection {
   var local: any Session { moving.session }
   var session: (any ClusterNodeSession)? { moving.session as? any ClusterNodeSession }
 
+  func takeNotices() -> [String] { moving.session.takeNotices() }
+
   func close() {
     moving.close()
     isClosed = true
