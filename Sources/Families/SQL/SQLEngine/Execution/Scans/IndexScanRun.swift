@@ -46,9 +46,11 @@ final class IndexScanRun {
         ? index.collectDescending(below: from, downTo: end, limit: limit, into: &found)
         : index.collect(from: from, to: end, limit: limit, into: &found)
       context.work.countLookup(in: index, found: found)
-      if isUnique { _ = pages.fetch(unique: found) } else { pages.fetch(found) }
+      if !isUnique { pages.fetch(found) }
       try recordReads(found)
       found.removeAll { !isVisible($0) }
+      // PostgreSQL has pruned or marked most of a unique key's old versions.
+      if isUnique { pages.fetch(found) }
       index.usage.fetchCount += found.count
       return found
     }
