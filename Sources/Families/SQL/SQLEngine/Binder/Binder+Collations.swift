@@ -159,8 +159,8 @@ extension RelationBuilder {
     return bound
   }
 
-  /// A column as an index key. A domain over a type such as citext is cast to that type, so that the
-  /// index equates and sorts the same values.
+  /// A column as an index key. A domain over a type such as citext is cast to that type, so that
+  /// the index equates and sorts the same values.
   func indexKey(ofColumn attribute: Int) -> BoundExpression {
     let type = relation.columns[attribute].type
     let base = session.access.baseType(of: type)
