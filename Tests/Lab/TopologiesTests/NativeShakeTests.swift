@@ -26,6 +26,26 @@ import Testing
     #expect(report.breaks.filter(\.isGuaranteed) == [])
   }
 
+  @Test(arguments: ["stream", "stream min.insync.replicas=1", "stream nodes=1"])
+  func `a record on one broker is not guaranteed to last`(subject: String) throws {
+    let checks = try target(subject).expectations(hasSkew: false).checks
+    #expect(checks.first { $0.property == .durability }?.isGuaranteed == false)
+  }
+
+  @Test(arguments: ["sql sharded", "kv raft", "cql replicas async"])
+  func `a topology without a workload is refused`(subject: String) throws {
+    let words = subject.split(separator: " ").map(String.init)
+    let families = ReplicationScriptTests.families
+    let single = try #require(families.first { $0.name == words[0] })
+    let family = try Topology(parsing: Array(words.dropFirst())).replicating(single)
+    let engine = try family.open(
+      Environment(time: VirtualClock(), disk: MemoryDisk(), budget: budget, seed: 0))
+    let error = #expect(throws: EngineError.self) {
+      _ = try Shake.run(["1"], among: families, current: engine, budget)
+    }
+    #expect(error?.category == .unsupported)
+  }
+
   /// Each search starts at a seed that is known to lose a write.
   @Test(arguments: [
     ("sql async", 0), ("doc w=1", 7), ("stream acks=1", 2), ("stream unclean=on", 7),

@@ -10,7 +10,7 @@ package enum Shake {
   ]
 
   /// - Parameter current: the engine in use. If it is a ring or a native cluster, it is the default
-  ///   subject.
+  ///   subject. Another kind of cluster is refused.
   package static func run(
     _ arguments: [String], among families: [Family], current: (any Engine)?,
     _ budget: StatementBudget
@@ -24,6 +24,10 @@ package enum Shake {
         + settings
     } else if words.isEmpty, let native = current as? NativeClusterEngine {
       words = [native.cluster.family.name] + native.topology.settings
+    } else if words.isEmpty, current is any ClusterEngine {
+      throw EngineError(
+        "unsupported", .unsupported, "\\shake cannot test the current topology",
+        hint: "Name a family's own cluster or a protocol. " + choices(among: families))
     }
     guard let name = words.first, !Nemesis.subjects.contains(name) else {
       return try Nemesis.shake(arguments, seed: 0, budget.interrupt)

@@ -45,6 +45,10 @@ extension SetWorkload {
       lossReason = "with acks=1, a leader acknowledges a record before any follower has it"
     } else if isUnclean {
       lossReason = "an unclean election makes a replica the leader that lacks committed records"
+    } else if (minimum ?? 1) == 1 {
+      lossReason =
+        "with min.insync.replicas=1, a record can be only in one broker's page cache; "
+        + "unlike Kafka, Loupe keeps it through a power failure"
     }
   }
 }
