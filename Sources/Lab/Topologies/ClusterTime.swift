@@ -22,8 +22,8 @@ package struct ClusterTime {
     switch engine {
     case let ring as RingEngine: now = ring.cluster.network.now
     case let native as NativeClusterEngine: now = native.cluster.network.now
-    case let sharded as ShardedEngine: now = sharded.world.now
-    case let replicated as LogShippingEngine:
+    case let sharded as ShardedCluster: now = sharded.world.now
+    case let replicated as LogShippingCluster:
       let world = replicated.world
       (now, isRaft) = (world.now, true)
       untilEvent = world.nextEventTime.map { $0 - world.now }

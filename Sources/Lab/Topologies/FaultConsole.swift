@@ -100,7 +100,7 @@ final class FaultConsole: Session {
 
   private func align(_ words: ArraySlice<Substring>) throws(EngineError) -> Outcome {
     guard words.isEmpty else { throw .cluster("usage: \\align") }
-    guard let cluster = engine as? LogShippingEngine else {
+    guard let cluster = engine as? LogShippingCluster else {
       throw .cluster(
         "this topology has no election timers", hint: "`\\topology FAMILY raft` elects a leader.")
     }
@@ -131,8 +131,8 @@ final class FaultConsole: Session {
     return .view(name: "nodes", engine.nodes)
   }
 
-  private func sharded() throws(EngineError) -> ShardedEngine {
-    guard let cluster = engine as? ShardedEngine else {
+  private func sharded() throws(EngineError) -> ShardedCluster {
+    guard let cluster = engine as? ShardedCluster else {
       throw .cluster(
         "this command needs a sharded topology",
         hint: "`\\topology FAMILY sharded` distributes rows across shards.")

@@ -55,8 +55,8 @@ package struct ServedCluster {
           state: isMember ? Self.state(of: $0.id, in: network) : .stopped,
           generation: network.life(of: $0.id), hasLeft: $0.status == .left)
       }
-    case let replicated as LogShippingEngine: followsClock = replicated.wallClock.isFollowed
-    case let sharded as ShardedEngine: followsClock = sharded.wallClock.isFollowed
+    case let replicated as LogShippingCluster: followsClock = replicated.wallClock.isFollowed
+    case let sharded as ShardedCluster: followsClock = sharded.wallClock.isFollowed
     default: return nil
     }
   }
@@ -92,9 +92,9 @@ package struct ServedCluster {
     switch engine {
     case let native as NativeClusterEngine: configure(native.cluster.network)
     case let ring as RingEngine: configure(ring.cluster.network)
-    case let replicated as LogShippingEngine:
+    case let replicated as LogShippingCluster:
       replicated.wallClock.follow(followsClock ? replicated.environment.time : nil)
-    case let sharded as ShardedEngine:
+    case let sharded as ShardedCluster:
       sharded.wallClock.follow(followsClock ? sharded.environment.time : nil)
     default: break
     }

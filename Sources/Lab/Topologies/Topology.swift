@@ -155,7 +155,7 @@ public struct Topology: Equatable, Sendable {
             + "acknowledged")
       }
       replicated.open = { (environment) throws(EngineError) in
-        try LogShippingEngine(family, on: self, environment)
+        try LogShippingCluster(family, on: self, environment)
       }
     case .sharded:
       guard let support = family.support(ShardingSupport.self) else {
@@ -165,7 +165,7 @@ public struct Topology: Equatable, Sendable {
           hint: others.isEmpty ? nil : "Sharding is available for \(others).")
       }
       replicated.open = { (environment) throws(EngineError) in
-        try ShardedEngine(family, support, on: self, environment)
+        try ShardedCluster(family, support, on: self, environment)
       }
     case .quorum, .cluster:
       let support = try ringSupport(of: family, among: families)

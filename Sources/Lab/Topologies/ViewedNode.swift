@@ -72,7 +72,7 @@ package enum NodeViews {
     return switch experiment.start {
     case .copy: nil
     case .beforeLast: "the experiment repeats the last statement, which the whole cluster ran"
-    case .powerCut where engine is LogShippingEngine:
+    case .powerCut where engine is LogShippingCluster:
       "it describes the engine's own log, but here the replicated log makes writes durable"
     case .powerCut: nil
     }

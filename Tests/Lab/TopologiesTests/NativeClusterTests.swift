@@ -59,7 +59,7 @@ import Testing
 
   @Test(arguments: names)
   func `a cluster is freed after use`(name: String) throws {
-    weak var cluster: NativeCluster?
+    weak var cluster: Cluster?
     weak var model: AnyObject?
     weak var disk: MemoryDisk?
     do {
@@ -115,7 +115,7 @@ import Testing
     let single = try ClusterBench(subject.family, nil, disk: disk)
     try subject.fill(single)
     try single.host.closeEngine()
-    if let members { try disk.replace(LogShippingEngine.membersName, with: Array(members.utf8)) }
+    if let members { try disk.replace(LogShippingCluster.membersName, with: Array(members.utf8)) }
     let bench = try ClusterBench(subject.family, subject.kind, disk: MemoryDisk(try disk.image()))
     try bench.host.crash()
     #expect(try subject.numbers(in: bench) == [1, 2])

@@ -30,7 +30,7 @@ import WideColumnFamily
 
   @Test func `a node that was down for long catches up from a snapshot`() throws {
     let bench = try ClusterBench(keyValueFamily, "raft")
-    let engine = try #require(bench.host.engine as? LogShippingEngine)
+    let engine = try #require(bench.host.engine as? LogShippingCluster)
     engine.steps = StepStore(sizeBytesMax: 4096)
     _ = bench.run("\\stop n3")
     // Write more entries than the log retains.
@@ -49,7 +49,7 @@ import WideColumnFamily
   func `an interrupted advance leaves the clock unchanged`(topology: String) throws {
     let bench = try ClusterBench(keyValueFamily, topology)
     func time() -> Tick? {
-      (bench.host.engine as? LogShippingEngine)?.world.now
+      (bench.host.engine as? LogShippingCluster)?.world.now
         ?? (bench.host.engine as? RingEngine)?.cluster.network.now
     }
     _ = bench.run("SET a 1")

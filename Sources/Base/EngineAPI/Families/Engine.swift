@@ -3,6 +3,8 @@ public protocol Engine: AnyObject {
   /// Opens a session. Names must be unique among open sessions.
   /// - Throws: if the session limit is reached or the session is denied access.
   func openSession(named name: String) throws(EngineError) -> any Session
+  /// Opens a session for a client. Only a cluster needs more than its name.
+  func openSession(for client: ClientIdentity) throws(EngineError) -> any Session
   /// Runs time-driven work: wait timeouts, periodic syncs and expiry. Called before each statement,
   /// and when ``nextDeadlineMilliseconds`` is reached.
   func advance() throws(EngineError)
@@ -46,6 +48,10 @@ public protocol Engine: AnyObject {
 }
 
 extension Engine {
+  public func openSession(for client: ClientIdentity) throws(EngineError) -> any Session {
+    try openSession(named: client.name)
+  }
+
   public func advance() throws(EngineError) {}
 
   public var nextDeadlineMilliseconds: Int64? { nil }

@@ -20,7 +20,7 @@ final class ShardedDatabase {
     var error: EngineError?
   }
 
-  let cluster: ShardedEngine
+  let cluster: ShardedCluster
   /// Called after each statement.
   var observer: ((Event) -> Void)?
   private let budget: StatementBudget
@@ -43,7 +43,7 @@ final class ShardedDatabase {
     session.close()
     try standalone.close()
     let topology = try Topology(parsing: ["sharded", "nodes=\(shardCount)", "by=\(keys)"])
-    guard let cluster = try topology.replicating(family).open(environment) as? ShardedEngine
+    guard let cluster = try topology.replicating(family).open(environment) as? ShardedCluster
     else { throw missing }
     self.cluster = cluster
   }

@@ -33,7 +33,7 @@ struct ClientSessionState {
 }
 
 /// Moves client sessions between nodes.
-extension LogShippingEngine {
+extension LogShippingCluster {
   /// Returns a client's session on a node, first restoring its settings if it was on another node.
   /// - Throws: the lost-transaction error, once, if the session's transaction died with its node.
   func bindSession(of name: String, at node: Int) throws(EngineError) -> ReplicaMachine.BoundSession

@@ -3,13 +3,13 @@ import EngineAPI
 /// A client of one node (`kv@n2`, `kv/B@n2`), or of the current leader.
 final class LogShippingSession: Session {
   let name: String
-  private let engine: LogShippingEngine
+  private let engine: LogShippingCluster
   private let node: Int?
   /// The session that ran the last statement, used to find statement boundaries and for `\why`. Its
   /// node may have discarded its engine.
   private var last: ReplicaMachine.BoundSession
 
-  init(_ name: String, of engine: LogShippingEngine) throws(EngineError) {
+  init(_ name: String, of engine: LogShippingCluster) throws(EngineError) {
     (self.name, self.engine) = (name, engine)
     let parts = name.split(separator: "@", omittingEmptySubsequences: false)
     node = parts.count == 2 ? try engine.node(named: parts[1]) : nil

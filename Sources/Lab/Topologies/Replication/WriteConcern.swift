@@ -21,7 +21,7 @@ struct LogEntryID: Equatable, Sendable {
 }
 
 /// Waits for replicas to acknowledge reads and writes.
-extension LogShippingEngine {
+extension LogShippingCluster {
   /// A follower that is unresponsive for this long is no longer in sync, like a Kafka broker whose
   /// session expires.
   static let inSyncTimeout = 9 * Ticks.second

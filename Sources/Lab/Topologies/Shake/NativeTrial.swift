@@ -1,7 +1,7 @@
 import EngineAPI
 import Simulation
 
-/// One run of a schedule on a new ``NativeCluster``: faults and requests, then healing, and then a
+/// One run of a schedule on a new ``Cluster``: faults and requests, then healing, and then a
 /// last write and a read of the whole set.
 final class NativeTrial {
   /// The maximum number of client attempts after healing, spaced one failover time apart.
@@ -21,7 +21,7 @@ final class NativeTrial {
     (self.engine, self.workload, start) = (engine, workload, engine.cluster.network.now)
   }
 
-  private var cluster: NativeCluster { engine.cluster }
+  private var cluster: Cluster { engine.cluster }
   private var now: Tick { cluster.network.now - start }
 
   func run(_ schedule: ClusterSchedule, isRecorded: Bool) throws(EngineError) -> TrialResult {

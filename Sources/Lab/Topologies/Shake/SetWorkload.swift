@@ -1,7 +1,7 @@
 import EngineAPI
 import Simulation
 
-/// The statements with which `\shake` tests a ``NativeCluster``: clients add unique numbers to a
+/// The statements with which `\shake` tests a ``Cluster``: clients add unique numbers to a
 /// set, and read the whole set.
 ///
 /// **Source:** Jepsen's set workload.

@@ -21,7 +21,7 @@ package final class GatheringEngine {
   }
 }
 
-extension ShardedEngine {
+extension ShardedCluster {
   /// Opens a scratch engine over a private copy of the home shard's disk.
   package func gatheringEngine() throws(EngineError) -> GatheringEngine {
     let home = try homeShard()

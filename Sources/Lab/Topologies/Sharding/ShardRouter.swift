@@ -26,35 +26,35 @@ package protocol ShardRouter: AnyObject {
 
   /// Inspects the existing data when it is first sharded, while every shard still has a full copy.
   /// - Throws: `unsupported` if the data cannot be sharded.
-  func prepare(_ cluster: ShardedEngine) throws(EngineError)
+  func prepare(_ cluster: ShardedCluster) throws(EngineError)
   /// Called after a shard's engine has been opened.
-  func didStart(_ engine: any Engine, at node: Int, of cluster: ShardedEngine)
+  func didStart(_ engine: any Engine, at node: Int, of cluster: ShardedCluster)
   /// The router's own session for a client, which becomes ``ShardClient/routerSession``.
   /// - Returns: nil if the shards' sessions hold all of a client's state.
-  func openSession(named name: String, on cluster: ShardedEngine) throws(EngineError)
+  func openSession(named name: String, on cluster: ShardedCluster) throws(EngineError)
     -> (any Session)?
-  func execute(_ statement: ClientStatement, for client: ShardClient, on cluster: ShardedEngine)
+  func execute(_ statement: ClientStatement, for client: ShardClient, on cluster: ShardedCluster)
     throws(EngineError) -> Outcome
   /// Serves a read-only request, as ``Session/peek(request:)`` does.
   /// - Returns: nil if the request must be executed.
-  func peek(_ request: any Request, for client: ShardClient, on cluster: ShardedEngine)
+  func peek(_ request: any Request, for client: ShardClient, on cluster: ShardedCluster)
     throws(EngineError) -> Outcome?
   /// Checks whether a statement may be sent directly to one shard, bypassing the router.
   /// - Throws: the real system's error if it may not.
-  func checkDirect(_ statement: ClientStatement, at node: Int, of cluster: ShardedEngine)
+  func checkDirect(_ statement: ClientStatement, at node: Int, of cluster: ShardedCluster)
     throws(EngineError)
   /// The shard key of each of a shard's rows.
-  func keys(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> [ShardKey]
-  func rowCount(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> Int
+  func keys(at node: Int, of cluster: ShardedCluster) throws(EngineError) -> [ShardKey]
+  func rowCount(at node: Int, of cluster: ShardedCluster) throws(EngineError) -> Int
   /// Deletes the rows that the map assigns to other shards.
   /// - Returns: whether any rows were deleted.
   @discardableResult
-  func removeForeignRows(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> Bool
+  func removeForeignRows(at node: Int, of cluster: ShardedCluster) throws(EngineError) -> Bool
 
   /// - Throws: `unsupported` if the family cannot merge shards.
   func checkMerge() throws(EngineError)
   /// Adds all rows of `source` to those of `target`.
-  func addRows(of source: Int, to target: Int, of cluster: ShardedEngine) throws(EngineError)
+  func addRows(of source: Int, to target: Int, of cluster: ShardedCluster) throws(EngineError)
 
   // The remaining requirements are for families with cross-shard transactions.
 
@@ -69,21 +69,21 @@ package protocol ShardRouter: AnyObject {
   /// Invalidates cached table definitions after a possible schema change.
   func invalidateTables()
   /// Called after a new shard has taken over rows from another one.
-  func didReceiveRows(_ node: Int, of cluster: ShardedEngine) throws(EngineError)
+  func didReceiveRows(_ node: Int, of cluster: ShardedCluster) throws(EngineError)
 }
 
 extension ShardRouter {
   package var hasEqualSeeds: Bool { false }
   package var hasTransactions: Bool { false }
-  package func prepare(_ cluster: ShardedEngine) throws(EngineError) {}
-  package func didStart(_ engine: any Engine, at node: Int, of cluster: ShardedEngine) {}
-  package func openSession(named name: String, on cluster: ShardedEngine) throws(EngineError)
+  package func prepare(_ cluster: ShardedCluster) throws(EngineError) {}
+  package func didStart(_ engine: any Engine, at node: Int, of cluster: ShardedCluster) {}
+  package func openSession(named name: String, on cluster: ShardedCluster) throws(EngineError)
     -> (any Session)?
   { nil }
-  package func peek(_ request: any Request, for client: ShardClient, on cluster: ShardedEngine)
+  package func peek(_ request: any Request, for client: ShardClient, on cluster: ShardedCluster)
     throws(EngineError) -> Outcome?
   { nil }
-  package func rowCount(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> Int {
+  package func rowCount(at node: Int, of cluster: ShardedCluster) throws(EngineError) -> Int {
     try keys(at: node, of: cluster).count
   }
   package func checkMerge() throws(EngineError) {}
@@ -92,10 +92,10 @@ extension ShardRouter {
   package func seed(_ session: any Session, with seed: UInt64) {}
   package func prepareCommit(in session: any Session) throws(EngineError) {}
   package func invalidateTables() {}
-  package func didReceiveRows(_ node: Int, of cluster: ShardedEngine) throws(EngineError) {}
+  package func didReceiveRows(_ node: Int, of cluster: ShardedCluster) throws(EngineError) {}
 }
 
-extension ShardedEngine {
+extension ShardedCluster {
   private static let maintenanceSessionName = "(router)"
 
   /// The cluster's time, which includes the time that messages have taken.

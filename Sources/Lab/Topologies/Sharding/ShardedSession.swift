@@ -4,7 +4,7 @@ import Simulation
 /// A client of a sharded family, connected through the router or to one shard (`kv@n2`).
 final class ShardedSession: Session {
   let name: String
-  private let cluster: ShardedEngine
+  private let cluster: ShardedCluster
   private let client: ShardClient
   /// A session on some shard, possibly a stopped one, used to find statement boundaries and for the
   /// prompt.
@@ -13,7 +13,7 @@ final class ShardedSession: Session {
   /// engine.
   private var readerEngine: (any Engine)?
 
-  init(_ name: String, of cluster: ShardedEngine) throws(EngineError) {
+  init(_ name: String, of cluster: ShardedCluster) throws(EngineError) {
     (self.name, self.cluster) = (name, cluster)
     let parts = name.split(separator: "@", omittingEmptySubsequences: false)
     let node = parts.count == 2 ? try Fault.node(parts[1], nodeCount: cluster.nodeCount) : nil

@@ -1,7 +1,7 @@
 import EngineAPI
 import Simulation
 
-/// `\nodes` for a ``NativeCluster``. It has the properties of a ``NodesViewModel`` too, for
+/// `\nodes` for a ``Cluster``. It has the properties of a ``NodesViewModel`` too, for
 /// programs that read it as JSON.
 struct ClusterStatusViewModel: ViewModel {
   var family: String

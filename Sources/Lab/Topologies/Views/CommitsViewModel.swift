@@ -12,7 +12,7 @@ struct CommitsViewModel: ViewModel {
   var records: [CommitRecord]
   var now: Tick
 
-  init(_ cluster: ShardedEngine) {
+  init(_ cluster: ShardedCluster) {
     family = cluster.family.name
     records = cluster.commits.suffix(Self.shownCountMax)
     now = cluster.world.now

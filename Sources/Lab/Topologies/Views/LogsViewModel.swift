@@ -21,7 +21,7 @@ struct LogsViewModel: ViewModel {
   /// Nodes with an entry that differs from the committed one at its index.
   var divergedNodes: [String]
 
-  init(_ engine: LogShippingEngine) {
+  init(_ engine: LogShippingCluster) {
     let members = engine.present.nodes.map { engine.world.members[$0].node }
     family = engine.family.name
     nodes = engine.present.nodes.map { World<RaftNode>.name($0) }

@@ -30,7 +30,7 @@ struct NodesViewModel: ViewModel {
   /// With synchronous replication, the unreachable nodes that block writes; otherwise nil.
   var awaited: [String]?
 
-  init(_ engine: LogShippingEngine) {
+  init(_ engine: LogShippingCluster) {
     let (world, present) = (engine.world, engine.present.nodes)
     (family, topology) = (engine.family.name, engine.topology.summary(for: engine.family))
     time = Ticks.text(world.now)

@@ -51,7 +51,7 @@ struct RaftStateViewModel: ViewModel {
   var omittedMessageCount: Int
   var conclusion = ""
 
-  init(_ engine: LogShippingEngine) {
+  init(_ engine: LogShippingCluster) {
     let (world, present) = (engine.world, engine.present.nodes)
     let (name, overview) = (World<RaftNode>.name, NodesViewModel(engine))
     (family, timeNanoseconds, majority) = (engine.family.name, world.now, overview.majority)

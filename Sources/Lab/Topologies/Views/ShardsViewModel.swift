@@ -25,7 +25,7 @@ struct ShardsViewModel: ViewModel {
   var countsRows: Bool
 
   /// - Parameter countsRows: counting runs a query on each shard, which is too slow for a pane.
-  init(_ cluster: ShardedEngine, countsRows: Bool = true) {
+  init(_ cluster: ShardedCluster, countsRows: Bool = true) {
     self.countsRows = countsRows
     (family, topology) = (cluster.family.name, cluster.topology.summary(for: cluster.family))
     (time, epoch) = (Ticks.text(cluster.world.now), cluster.map.epoch)

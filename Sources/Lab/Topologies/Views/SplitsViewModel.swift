@@ -8,7 +8,7 @@ struct SplitsViewModel: ViewModel {
   /// Recent splits and merges, with the one in progress last.
   var splits: [ShardSplit]
 
-  init(_ cluster: ShardedEngine) {
+  init(_ cluster: ShardedCluster) {
     (family, now) = (cluster.family.name, cluster.world.now)
     splits = cluster.pastSplits + (cluster.split.map { [$0] } ?? [])
   }

@@ -12,7 +12,7 @@ import Topologies
 /// The shells run in a ``ClientEngine`` outside all nodes, so a session keeps its variables across
 /// a failover. With shards, every node also runs a `mongos` router.
 final class DocumentCluster: ClusterModel {
-  unowned let cluster: NativeCluster
+  unowned let cluster: Cluster
   let settings: DocumentClusterSettings
   /// The members that are running or paused, by node.
   private(set) var members: [Int: ReplicaMember] = [:]
@@ -21,7 +21,7 @@ final class DocumentCluster: ClusterModel {
   let catalog: ShardCatalog
   private(set) var shells: ShellHost?
 
-  init(_ cluster: NativeCluster) throws(EngineError) {
+  init(_ cluster: Cluster) throws(EngineError) {
     self.cluster = cluster
     settings = try DocumentClusterSettings(cluster.settings)
     catalog = try ShardCatalog(cluster, shardCount: settings.shardCount ?? 1)

@@ -20,8 +20,8 @@ struct DocumentClusterSettings {
     guard electionTimeout >= Ticks.second else {
       throw .cluster("election_timeout= must be at least 1s")
     }
-    guard nodeCount <= NativeCluster.nodeCountMax else {
-      throw .cluster("shards= times nodes= can be at most \(NativeCluster.nodeCountMax)")
+    guard nodeCount <= Cluster.nodeCountMax else {
+      throw .cluster("shards= times nodes= can be at most \(Cluster.nodeCountMax)")
     }
   }
 

@@ -40,7 +40,7 @@ final class DocumentRouter: ShardRouter {
 
   // MARK: - Clients
 
-  func openSession(named name: String, on cluster: ShardedEngine) throws(EngineError)
+  func openSession(named name: String, on cluster: ShardedCluster) throws(EngineError)
     -> (any Session)?
   {
     if engine == nil {
@@ -54,7 +54,7 @@ final class DocumentRouter: ShardRouter {
     return try engine?.openSession(named: name)
   }
 
-  func execute(_ statement: ClientStatement, for client: ShardClient, on cluster: ShardedEngine)
+  func execute(_ statement: ClientStatement, for client: ShardClient, on cluster: ShardedCluster)
     throws(EngineError) -> Outcome
   {
     guard let session = client.routerSession else { throw .cluster("the session is closed") }
@@ -66,7 +66,7 @@ final class DocumentRouter: ShardRouter {
   }
 
   /// A direct client runs its statement in the shard's own shell, which then refuses writes.
-  func checkDirect(_ statement: ClientStatement, at node: Int, of cluster: ShardedEngine)
+  func checkDirect(_ statement: ClientStatement, at node: Int, of cluster: ShardedCluster)
     throws(EngineError)
   {
     try cluster.documentShard(node).interceptOtherClients { (command) throws(EngineError) in
@@ -77,7 +77,7 @@ final class DocumentRouter: ShardRouter {
 
   // MARK: - Distributing and moving documents
 
-  func prepare(_ cluster: ShardedEngine) throws(EngineError) {
+  func prepare(_ cluster: ShardedCluster) throws(EngineError) {
     let home = try cluster.homeShard()
     let shard = try cluster.documentShard(home)
     for (namespace, key, collection) in try collections(at: home, cluster) {
@@ -91,7 +91,7 @@ final class DocumentRouter: ShardRouter {
     }
   }
 
-  func keys(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> [ShardKey] {
+  func keys(at node: Int, of cluster: ShardedCluster) throws(EngineError) -> [ShardKey] {
     let shard = try cluster.documentShard(node)
     var keys: [ShardKey] = []
     for (namespace, key, _) in try collections(at: node, cluster) {
@@ -100,7 +100,7 @@ final class DocumentRouter: ShardRouter {
     return keys
   }
 
-  func removeForeignRows(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> Bool {
+  func removeForeignRows(at node: Int, of cluster: ShardedCluster) throws(EngineError) -> Bool {
     let shard = try cluster.documentShard(node)
     var hasRemoved = false
     for (namespace, key, _) in try collections(at: node, cluster) {
@@ -113,7 +113,7 @@ final class DocumentRouter: ShardRouter {
     return hasRemoved
   }
 
-  func addRows(of source: Int, to target: Int, of cluster: ShardedEngine) throws(EngineError) {
+  func addRows(of source: Int, to target: Int, of cluster: ShardedCluster) throws(EngineError) {
     let (source, collections) = (
       try cluster.documentShard(source), try collections(at: source, cluster)
     )
@@ -128,7 +128,7 @@ final class DocumentRouter: ShardRouter {
   }
 
   /// The sharded collections of a shard, without views.
-  private func collections(at node: Int, _ cluster: ShardedEngine) throws(EngineError)
+  private func collections(at node: Int, _ cluster: ShardedCluster) throws(EngineError)
     -> [(Namespace, ShardKeyPattern, GatheredCollection)]
   {
     let shard = try cluster.documentShard(node)
@@ -141,7 +141,7 @@ final class DocumentRouter: ShardRouter {
   }
 }
 
-extension ShardedEngine {
+extension ShardedCluster {
   /// - Throws: if the shard is down.
   func documentShard(_ node: Int) throws(EngineError) -> DocumentShard {
     try DocumentShard(try maintenanceSession(at: node))

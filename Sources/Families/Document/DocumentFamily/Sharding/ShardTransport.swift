@@ -55,7 +55,7 @@ extension DocumentShard: ShardConnection {}
 /// The shards of `\topology doc sharded`, each a single node.
 struct SingleNodeShards: ShardTransport {
   let router: DocumentRouter
-  let cluster: ShardedEngine
+  let cluster: ShardedCluster
   /// The statement's client; nil outside a statement, when shards are called directly and no
   /// simulated time passes.
   let client: ShardClient?

@@ -16,13 +16,13 @@ import Topologies
 final class GraphCluster: ClusterModel {
   private static let electionTime = 20 * Ticks.millisecond
 
-  unowned let cluster: NativeCluster
+  unowned let cluster: Cluster
   let settings: GraphClusterSettings
   let raft: RaftGroup
   /// The nodes that are running or paused.
   private(set) var servers: [Int: GraphServer] = [:]
 
-  init(_ cluster: NativeCluster) throws(EngineError) {
+  init(_ cluster: Cluster) throws(EngineError) {
     self.cluster = cluster
     settings = try GraphClusterSettings(cluster.settings)
     raft = RaftGroup(

@@ -16,7 +16,7 @@ extension KeyValueRouter {
   /// - Returns: nil for a command that is not part of a transaction.
   func transact(
     _ command: CommandDescription, _ statement: ClientStatement, _ client: ShardClient,
-    _ cluster: ShardedEngine
+    _ cluster: ShardedCluster
   ) throws(EngineError) -> Outcome? {
     if command.name == "reset" { client.queue = nil }
     let isOpen = client.queue?.isOpen == true
@@ -43,7 +43,7 @@ extension KeyValueRouter {
 
   private func enqueue(
     _ command: CommandDescription, _ statement: ClientStatement, in queued: QueuedCommands,
-    at node: Int, _ client: ShardClient, _ cluster: ShardedEngine
+    at node: Int, _ client: ShardClient, _ cluster: ShardedCluster
   ) throws(EngineError) -> Outcome {
     do throws(EngineError) {
       if let name = command.name, Self.broadcast.contains(name) || Self.gathered.contains(name) {
@@ -64,7 +64,7 @@ extension KeyValueRouter {
 
   private func commit(
     _ queued: QueuedCommands, _ statement: ClientStatement, at node: Int, _ client: ShardClient,
-    _ cluster: ShardedEngine
+    _ cluster: ShardedCluster
   ) throws(EngineError) -> Outcome {
     let hasFailed = client.queue?.hasFailed == true
     client.queue = nil

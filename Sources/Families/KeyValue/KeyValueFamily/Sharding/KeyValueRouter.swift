@@ -20,7 +20,7 @@ final class KeyValueRouter: ShardRouter {
   private static let clientSettings: Set<String> = ["setname", "tracking", "reply", "no-evict"]
   private static let countPerDeletion = 1000
 
-  func prepare(_ cluster: ShardedEngine) throws(EngineError) {
+  func prepare(_ cluster: ShardedCluster) throws(EngineError) {
     let outcome = try cluster.maintenanceSession(at: try cluster.homeShard()).execute(
       "INFO keyspace")
     guard case .reply(let reply) = outcome, let text = reply.stringValue else { return }
@@ -35,7 +35,7 @@ final class KeyValueRouter: ShardRouter {
 
   // MARK: - Statements
 
-  func execute(_ statement: ClientStatement, for client: ShardClient, on cluster: ShardedEngine)
+  func execute(_ statement: ClientStatement, for client: ShardClient, on cluster: ShardedCluster)
     throws(EngineError) -> Outcome
   {
     let command = try describe(statement, cluster)
@@ -47,7 +47,7 @@ final class KeyValueRouter: ShardRouter {
     return try run(statement, at: node, client, cluster)
   }
 
-  private func describe(_ statement: ClientStatement, _ cluster: ShardedEngine) throws(EngineError)
+  private func describe(_ statement: ClientStatement, _ cluster: ShardedCluster) throws(EngineError)
     -> CommandDescription
   {
     let session = try maintenanceSession(at: try cluster.homeShard(), cluster)
@@ -55,7 +55,7 @@ final class KeyValueRouter: ShardRouter {
       ?? session.describe(words: statement.allWords)
   }
 
-  private func maintenanceSession(at node: Int, _ cluster: ShardedEngine) throws(EngineError)
+  private func maintenanceSession(at node: Int, _ cluster: ShardedCluster) throws(EngineError)
     -> any ClusterNodeSession
   {
     guard let session = try cluster.maintenanceSession(at: node) as? any ClusterNodeSession else {
@@ -66,7 +66,7 @@ final class KeyValueRouter: ShardRouter {
 
   /// Sets a shard's key ownership. Called again after a split, which changes it, and after a
   /// restart, which creates a new engine.
-  private func enterClusterMode(at node: Int, _ cluster: ShardedEngine) throws(EngineError) {
+  private func enterClusterMode(at node: Int, _ cluster: ShardedCluster) throws(EngineError) {
     let mode = ClusterMode { [map = cluster.map] name in
       let key = map.key(of: name)
       return map.shard(of: key) == node ? map.slot(of: key) : nil
@@ -75,7 +75,7 @@ final class KeyValueRouter: ShardRouter {
   }
 
   func run(
-    _ statement: ClientStatement, at node: Int, _ client: ShardClient, _ cluster: ShardedEngine
+    _ statement: ClientStatement, at node: Int, _ client: ShardClient, _ cluster: ShardedCluster
   ) throws(EngineError) -> Outcome {
     let replies = cluster.dispatch([node], statement.label, for: client) {
       (node) throws(EngineError) in
@@ -87,7 +87,7 @@ final class KeyValueRouter: ShardRouter {
 
   /// Subscribers are at the home shard. Any other shard relays its keyspace notifications, and the
   /// messages that its scripts and transactions publish.
-  func didStart(_ engine: any Engine, at node: Int, of cluster: ShardedEngine) {
+  func didStart(_ engine: any Engine, at node: Int, of cluster: ShardedCluster) {
     guard let engine = engine as? any PublishingEngine else { return }
     engine.relay = { [weak cluster] message, channel in
       guard let cluster, let home = try? cluster.homeShard(), home != node else { return }
@@ -101,12 +101,12 @@ final class KeyValueRouter: ShardRouter {
   }
 
   /// A shard's engine, or nil if the shard is not running.
-  private static func engine(at node: Int, _ cluster: ShardedEngine) -> (any PublishingEngine)? {
+  private static func engine(at node: Int, _ cluster: ShardedCluster) -> (any PublishingEngine)? {
     (try? cluster.running(at: node))?.engine as? any PublishingEngine
   }
 
   /// Runs a command that moves keys. To clients they have not changed, so it sends no notification.
-  private func move(_ words: [[UInt8]], at node: Int, _ cluster: ShardedEngine) throws(EngineError)
+  private func move(_ words: [[UInt8]], at node: Int, _ cluster: ShardedCluster) throws(EngineError)
   {
     let engine = Self.engine(at: node, cluster)
     let mask = engine?.notificationMask ?? 0
@@ -118,7 +118,7 @@ final class KeyValueRouter: ShardRouter {
   /// - Returns: nil for a command that one shard runs.
   private func runAtAllShards(
     _ command: CommandDescription, _ statement: ClientStatement, _ client: ShardClient,
-    _ cluster: ShardedEngine
+    _ cluster: ShardedCluster
   ) throws(EngineError) -> Outcome? {
     func outcomes() throws(EngineError) -> [Outcome] {
       client.route.reason = "the command has no key, so it runs on all shards"
@@ -155,7 +155,7 @@ final class KeyValueRouter: ShardRouter {
   }
 
   /// Scans one shard after the other. The last two digits of the cursor are the shard's number.
-  private func scan(_ words: [[UInt8]], _ client: ShardClient, _ cluster: ShardedEngine)
+  private func scan(_ words: [[UInt8]], _ client: ShardClient, _ cluster: ShardedCluster)
     throws(EngineError) -> Reply
   {
     let invalid = EngineError("ERR", .usage, "invalid cursor")
@@ -174,7 +174,7 @@ final class KeyValueRouter: ShardRouter {
     return .array([.text("\(new)"), parts[1]])
   }
 
-  private func clusterReply(_ command: [[UInt8]], _ cluster: ShardedEngine) throws(EngineError)
+  private func clusterReply(_ command: [[UInt8]], _ cluster: ShardedCluster) throws(EngineError)
     -> Reply
   {
     let words = command.map { String(decoding: $0, as: UTF8.self) }
@@ -196,7 +196,7 @@ final class KeyValueRouter: ShardRouter {
 
   /// The shard that owns some keys; nil if there are none.
   /// - Throws: `CROSSSLOT`.
-  func node(of keys: [[UInt8]], _ client: ShardClient, _ cluster: ShardedEngine)
+  func node(of keys: [[UInt8]], _ client: ShardClient, _ cluster: ShardedCluster)
     throws(EngineError) -> Int?
   {
     let map = cluster.map
@@ -217,7 +217,7 @@ final class KeyValueRouter: ShardRouter {
       hint: "Keys with the same hash tag share a slot: {ann}:cart {ann}:orders.")
   }
 
-  func checkDirect(_ statement: ClientStatement, at node: Int, of cluster: ShardedEngine)
+  func checkDirect(_ statement: ClientStatement, at node: Int, of cluster: ShardedCluster)
     throws(EngineError)
   {
     try enterClusterMode(at: node, cluster)
@@ -232,25 +232,25 @@ final class KeyValueRouter: ShardRouter {
     }
   }
 
-  func keys(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> [ShardKey] {
+  func keys(at node: Int, of cluster: ShardedCluster) throws(EngineError) -> [ShardKey] {
     try keyNames(at: node, cluster).map(cluster.map.key(of:))
   }
 
-  private func keyNames(at node: Int, _ cluster: ShardedEngine) throws(EngineError) -> [[UInt8]] {
+  private func keyNames(at node: Int, _ cluster: ShardedCluster) throws(EngineError) -> [[UInt8]] {
     guard case .reply(let reply) = try cluster.maintenanceSession(at: node).execute("KEYS *") else {
       return []
     }
     return reply.elements.compactMap { if case .bulk(let name) = $0 { name } else { nil } }
   }
 
-  func rowCount(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> Int {
+  func rowCount(at node: Int, of cluster: ShardedCluster) throws(EngineError) -> Int {
     guard case .reply(let reply) = try cluster.maintenanceSession(at: node).execute("DBSIZE") else {
       return 0
     }
     return Int(reply.count ?? 0)
   }
 
-  func removeForeignRows(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> Bool {
+  func removeForeignRows(at node: Int, of cluster: ShardedCluster) throws(EngineError) -> Bool {
     let foreign = try keyNames(at: node, cluster).filter {
       cluster.map.shard(of: cluster.map.key(of: $0)) != node
     }
@@ -261,7 +261,7 @@ final class KeyValueRouter: ShardRouter {
     return !foreign.isEmpty
   }
 
-  func addRows(of source: Int, to target: Int, of cluster: ShardedEngine) throws(EngineError) {
+  func addRows(of source: Int, to target: Int, of cluster: ShardedCluster) throws(EngineError) {
     let old = try cluster.maintenanceSession(at: source)
     for name in try keyNames(at: source, cluster) {
       guard case .reply(.bulk(let value)) = try old.execute(words: [Array("DUMP".utf8), name]),

@@ -16,14 +16,14 @@ import Topologies
 ///
 /// **Source:** RabbitMQ 3.10: Clustering Guide, Quorum Queues, Clustering and Network Partitions.
 final class RabbitCluster: ClusterModel {
-  unowned let cluster: NativeCluster
+  unowned let cluster: Cluster
   let pausesMinority: Bool
   /// The nodes with a running process.
   private(set) var nodes: [Int: RabbitNode] = [:]
   /// The Raft group of each quorum queue.
   private var groups: [String: RaftGroup] = [:]
 
-  init(_ cluster: NativeCluster) throws(EngineError) {
+  init(_ cluster: Cluster) throws(EngineError) {
     self.cluster = cluster
     pausesMinority = try Self.pausesMinority(cluster.settings)
   }

@@ -23,7 +23,7 @@ final class RabbitConnection: ClusterConnection {
   /// Whether the session is that of an AMQP client, which must log in again after a failure.
   private var isRemote = false
 
-  private var cluster: NativeCluster { model.cluster }
+  private var cluster: Cluster { model.cluster }
 
   init(_ client: ClusterClient, of model: RabbitCluster) throws(EngineError) {
     let node = client.node ?? model.defaultNode

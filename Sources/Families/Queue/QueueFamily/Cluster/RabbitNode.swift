@@ -60,7 +60,7 @@ final class RabbitNode {
   /// The number of uncommitted maintenance entries that leaders on this node have appended.
   var pendingMaintenanceCount = 0
 
-  var cluster: NativeCluster { model.cluster }
+  var cluster: Cluster { model.cluster }
   var network: ClusterNetwork { model.cluster.network }
   var machine: NodeMachine { cluster.nodes[id] }
 

@@ -36,9 +36,9 @@ final class LeaseStore {
   private var earlierNames: [String] = []
   private var reports: [Int: (position: TimelineHistory.Position, time: Tick)] = [:]
   private var vacantSince: Tick = 0
-  private unowned let cluster: NativeCluster
+  private unowned let cluster: Cluster
 
-  init(_ cluster: NativeCluster, leaseTime: Tick) throws(EngineError) {
+  init(_ cluster: Cluster, leaseTime: Tick) throws(EngineError) {
     (self.cluster, self.leaseTime) = (cluster, leaseTime)
     expiry = cluster.network.now + leaseTime
     let bytes: [UInt8]?

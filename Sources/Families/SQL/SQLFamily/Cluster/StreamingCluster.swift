@@ -24,7 +24,7 @@ final class StreamingCluster: ClusterModel {
     var discarded: [DiscardedTransaction]
   }
 
-  unowned let cluster: NativeCluster
+  unowned let cluster: Cluster
   let options: StreamingOptions
   /// Nil for manual failover.
   let store: LeaseStore?
@@ -35,7 +35,7 @@ final class StreamingCluster: ClusterModel {
   private var leaving: Int?
   private var connectionCount = 0
 
-  init(_ cluster: NativeCluster) throws(EngineError) {
+  init(_ cluster: Cluster) throws(EngineError) {
     let options = try StreamingOptions(cluster.settings)
     (self.cluster, self.options) = (cluster, options)
     if let leaseTime = options.leaseTime {

@@ -36,7 +36,7 @@ final class StreamingConnection: ClusterConnection {
     local = try database.engine.openSession(named: client.name)
   }
 
-  private var cluster: NativeCluster { model.cluster }
+  private var cluster: Cluster { model.cluster }
   private var server: StreamingServer? { model.servers.values.first { $0.database === database } }
 
   private var isInTransaction: Bool {

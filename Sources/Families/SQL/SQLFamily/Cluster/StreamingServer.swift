@@ -58,7 +58,7 @@ final class StreamingServer {
       model.cluster.environment(of: id, disk: disk), isStandby: file.isStandby)
   }
 
-  var cluster: NativeCluster { model.cluster }
+  var cluster: Cluster { model.cluster }
   var network: ClusterNetwork { model.cluster.network }
   var name: String { cluster.nodes[id].name }
   var isStandby: Bool { database.isStandby }

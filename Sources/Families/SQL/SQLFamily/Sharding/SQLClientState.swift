@@ -25,13 +25,13 @@ final class SQLClientState {
   var waitingSession: (any Session)?
 
   private unowned let client: ShardClient
-  private unowned let cluster: ShardedEngine
+  private unowned let cluster: ShardedCluster
 
-  private init(_ client: ShardClient, _ cluster: ShardedEngine) {
+  private init(_ client: ShardClient, _ cluster: ShardedCluster) {
     (self.client, self.cluster) = (client, cluster)
   }
 
-  static func of(_ client: ShardClient, _ cluster: ShardedEngine) -> SQLClientState {
+  static func of(_ client: ShardClient, _ cluster: ShardedCluster) -> SQLClientState {
     let state = client.routerState as? SQLClientState ?? SQLClientState(client, cluster)
     client.routerState = state
     return state

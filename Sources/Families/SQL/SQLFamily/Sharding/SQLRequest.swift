@@ -8,7 +8,7 @@ import Topologies
 struct SQLRequest {
   var statement: ClientStatement
   let client: ShardClient
-  let cluster: ShardedEngine
+  let cluster: ShardedCluster
   let router: SQLRouter
   let tables: SQLTables
   /// The formats in which a driver wants the result; nil if the router or the prompt reads it.

@@ -4,30 +4,30 @@ import Topologies
 
 /// The router's maintenance of each shard's rows and sequences.
 extension SQLRouter {
-  func maintenance(at node: Int, _ cluster: ShardedEngine) throws(EngineError)
+  func maintenance(at node: Int, _ cluster: ShardedCluster) throws(EngineError)
     -> SQLShardMaintenance
   {
     SQLShardMaintenance(try cluster.maintenanceSession(at: node))
   }
 
-  func prepare(_ cluster: ShardedEngine) throws(EngineError) {
+  func prepare(_ cluster: ShardedCluster) throws(EngineError) {
     try interleaveSequences(of: cluster)
   }
 
   /// Interleaves the shards' sequences, starting above the highest value that any shard has used.
-  func interleaveSequences(of cluster: ShardedEngine) throws(EngineError) {
+  func interleaveSequences(of cluster: ShardedCluster) throws(EngineError) {
     for node in cluster.serving where cluster.shards[node].running != nil {
       try interleaveSequences(at: node, cluster)
       try cluster.flush(node)
     }
   }
 
-  func didReceiveRows(_ node: Int, of cluster: ShardedEngine) throws(EngineError) {
+  func didReceiveRows(_ node: Int, of cluster: ShardedCluster) throws(EngineError) {
     try interleaveSequences(at: node, cluster)
   }
 
   /// Makes one shard's sequences generate values that no shard has used.
-  private func interleaveSequences(at node: Int, _ cluster: ShardedEngine) throws(EngineError) {
+  private func interleaveSequences(at node: Int, _ cluster: ShardedCluster) throws(EngineError) {
     let names = try tables(of: cluster).interleavedSequences
     guard !names.isEmpty else { return }
     var others: [SQLShardMaintenance.Sequence] = []
@@ -40,7 +40,7 @@ extension SQLRouter {
   /// Copies the state of the non-interleaved sequences from the home shard. Only that shard
   /// advances them for queries, but a statement that runs on all shards must get the same values on
   /// each.
-  func alignSequences(of cluster: ShardedEngine) throws(EngineError) {
+  func alignSequences(of cluster: ShardedCluster) throws(EngineError) {
     let (home, spaced) = (try cluster.homeShard(), try tables(of: cluster).interleavedSequences)
     let due = try maintenance(at: home, cluster).sequences().filter { !spaced.contains($0.name) }
     guard !due.isEmpty else { return }
@@ -50,7 +50,7 @@ extension SQLRouter {
     }
   }
 
-  func keys(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> [ShardKey] {
+  func keys(at node: Int, of cluster: ShardedCluster) throws(EngineError) -> [ShardKey] {
     let keeper = try cluster.maintenanceSession(at: node)
     var keys: [ShardKey] = []
     for table in try tables(of: cluster).shardedTables {
@@ -61,7 +61,7 @@ extension SQLRouter {
     return keys
   }
 
-  func rowCount(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> Int {
+  func rowCount(at node: Int, of cluster: ShardedCluster) throws(EngineError) -> Int {
     let keeper = try cluster.maintenanceSession(at: node)
     var count = 0
     for table in try tables(of: cluster).shardedTables {
@@ -71,12 +71,12 @@ extension SQLRouter {
     return count
   }
 
-  func removeForeignRows(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> Bool {
+  func removeForeignRows(at node: Int, of cluster: ShardedCluster) throws(EngineError) -> Bool {
     try maintenance(at: node, cluster)
       .removeForeignRows(of: try tables(of: cluster).shardedTables, at: node, cluster.map)
   }
 
-  func addRows(of source: Int, to target: Int, of cluster: ShardedEngine) throws(EngineError) {
+  func addRows(of source: Int, to target: Int, of cluster: ShardedCluster) throws(EngineError) {
     let (old, new) = (
       try cluster.maintenanceSession(at: source), try cluster.maintenanceSession(at: target)
     )

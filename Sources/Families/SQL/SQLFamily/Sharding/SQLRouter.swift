@@ -20,7 +20,7 @@ final class SQLRouter: ShardRouter {
 
   var hasTransactions: Bool { true }
 
-  func tables(of cluster: ShardedEngine) throws(EngineError) -> SQLTables {
+  func tables(of cluster: ShardedCluster) throws(EngineError) -> SQLTables {
     if let cachedTables { return cachedTables }
     let tables = try SQLTables(
       try cluster.maintenanceSession(at: try cluster.homeShard()), by: keys)
@@ -38,7 +38,7 @@ final class SQLRouter: ShardRouter {
 
   // MARK: - Statements
 
-  func execute(_ statement: ClientStatement, for client: ShardClient, on cluster: ShardedEngine)
+  func execute(_ statement: ClientStatement, for client: ShardClient, on cluster: ShardedCluster)
     throws(EngineError) -> Outcome
   {
     let state = SQLClientState.of(client, cluster)
@@ -122,7 +122,7 @@ final class SQLRouter: ShardRouter {
   }
 
   /// The tables as the client sees them, with its uncommitted DDL and its search path.
-  private func tables(for client: ShardClient, _ cluster: ShardedEngine) throws(EngineError)
+  private func tables(for client: ShardClient, _ cluster: ShardedCluster) throws(EngineError)
     -> SQLTables
   {
     var tables = try tables(of: cluster)
@@ -137,7 +137,7 @@ final class SQLRouter: ShardRouter {
   }
 
   /// A client connected directly to a shard can only read.
-  func checkDirect(_ statement: ClientStatement, at node: Int, of cluster: ShardedEngine)
+  func checkDirect(_ statement: ClientStatement, at node: Int, of cluster: ShardedCluster)
     throws(EngineError)
   {
     switch try SQLRequest.parse(statement) {

@@ -109,7 +109,7 @@ struct SQLShardMaintenance {
   func interleave(_ names: [String], at node: Int, after others: [Sequence] = [])
     throws(EngineError)
   {
-    let step = ShardedEngine.shardSlotCount
+    let step = ShardedCluster.shardSlotCount
     for sequence in try sequences() where names.contains(sequence.name) {
       let isSpaced = sequence.increment == step
       let before = (isSpaced ? sequence.start - 1 : sequence.start + step - 2) / step * step

@@ -18,14 +18,14 @@ import Topologies
 final class SearchCluster: ClusterModel {
   static let initialStateName = "initial-state"
 
-  unowned let cluster: NativeCluster
+  unowned let cluster: Cluster
   let raft: RaftGroup
   /// The running and paused nodes.
   private(set) var nodes: [Int: SearchNode] = [:]
   /// Serves the clients' sessions while no node is running.
   let emptyCatalog: NodeCatalog
 
-  init(_ cluster: NativeCluster) throws(EngineError) {
+  init(_ cluster: Cluster) throws(EngineError) {
     self.cluster = cluster
     raft = RaftGroup(
       "master election", on: cluster.network,
@@ -35,7 +35,7 @@ final class SearchCluster: ClusterModel {
     emptyCatalog = try Self.makeCatalog(on: 0, incarnation: 0, of: cluster)
   }
 
-  static func makeCatalog(on node: Int, incarnation: Int, of cluster: NativeCluster)
+  static func makeCatalog(on node: Int, incarnation: Int, of cluster: Cluster)
     throws(EngineError) -> NodeCatalog
   {
     try NodeCatalog(

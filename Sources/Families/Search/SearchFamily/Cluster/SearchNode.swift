@@ -49,7 +49,7 @@ final class SearchNode {
     catalog = try SearchCluster.makeCatalog(on: id, incarnation: number, of: model.cluster)
   }
 
-  var cluster: NativeCluster { model.cluster }
+  var cluster: Cluster { model.cluster }
   var isMember: Bool { state.members[id] == incarnation }
 
   func start() throws(EngineError) {

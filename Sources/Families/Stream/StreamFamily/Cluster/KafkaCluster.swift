@@ -21,7 +21,7 @@ final class KafkaCluster: ClusterModel {
   static let clientTimeout = 60 * Ticks.second
   private static let proposalTimeout = 3 * Ticks.second
 
-  unowned let cluster: NativeCluster
+  unowned let cluster: Cluster
   let network: ClusterNetwork
   /// The nodes that are not stopped.
   private(set) var nodes: [Int: KafkaNode] = [:]
@@ -48,7 +48,7 @@ final class KafkaCluster: ClusterModel {
     }
   }
 
-  init(_ cluster: NativeCluster) { (self.cluster, network) = (cluster, cluster.network) }
+  init(_ cluster: Cluster) { (self.cluster, network) = (cluster, cluster.network) }
 
   var sortedNodes: [KafkaNode] { nodes.keys.sorted().compactMap { nodes[$0] } }
 

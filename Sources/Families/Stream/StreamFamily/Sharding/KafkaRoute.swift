@@ -14,7 +14,7 @@ struct KafkaRoute {
   let request: KafkaRequest
   let router: StreamRouter
   let client: ShardClient
-  let cluster: ShardedEngine
+  let cluster: ShardedCluster
   let directory: any TopicDirectory
 
   func run() throws(EngineError) -> Outcome {

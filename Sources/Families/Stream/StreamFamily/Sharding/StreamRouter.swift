@@ -23,7 +23,7 @@ final class StreamRouter: ShardRouter {
 
   var hasEqualSeeds: Bool { true }
 
-  func execute(_ statement: ClientStatement, for client: ShardClient, on cluster: ShardedEngine)
+  func execute(_ statement: ClientStatement, for client: ShardClient, on cluster: ShardedCluster)
     throws(EngineError) -> Outcome
   {
     if let request = try Self.request(in: statement) {
@@ -70,7 +70,7 @@ final class StreamRouter: ShardRouter {
     return try KafkaRequest(storedWords: statement.allWords)
   }
 
-  private func describe(_ statement: ClientStatement, _ cluster: ShardedEngine) throws(EngineError)
+  private func describe(_ statement: ClientStatement, _ cluster: ShardedCluster) throws(EngineError)
     -> CommandDescription
   {
     let session = try keeper(at: try cluster.homeShard(), cluster)
@@ -78,7 +78,7 @@ final class StreamRouter: ShardRouter {
     return try session.describe(text: text)
   }
 
-  private func keeper(at node: Int, _ cluster: ShardedEngine) throws(EngineError)
+  private func keeper(at node: Int, _ cluster: ShardedCluster) throws(EngineError)
     -> any BrokerSession
   {
     guard let session = try cluster.maintenanceSession(at: node) as? any BrokerSession else {
@@ -89,7 +89,7 @@ final class StreamRouter: ShardRouter {
 
   /// Runs a statement at several brokers, with the same time at each.
   func run(
-    _ statement: ClientStatement, at nodes: [Int], _ client: ShardClient, _ cluster: ShardedEngine
+    _ statement: ClientStatement, at nodes: [Int], _ client: ShardClient, _ cluster: ShardedCluster
   ) throws(EngineError) -> [(node: Int, outcome: Outcome)] {
     let timeAndSeed = (
       try cluster.running(at: try cluster.homeShard()).clock.nowMilliseconds, cluster.nextSeed()
@@ -119,7 +119,7 @@ final class StreamRouter: ShardRouter {
   ///   partition.
   private func run(
     _ statement: ClientStatement, atOwnerOf partition: String?, _ client: ShardClient,
-    _ cluster: ShardedEngine
+    _ cluster: ShardedCluster
   ) throws(EngineError) -> Outcome {
     let node =
       if let partition { try owner(of: partition, cluster) } else { try cluster.homeShard() }
@@ -130,7 +130,7 @@ final class StreamRouter: ShardRouter {
 
   /// Reads from all brokers. The read does not wait if any broker returned records.
   private func read(
-    _ statement: ClientStatement, _ client: ShardClient, _ cluster: ShardedEngine
+    _ statement: ClientStatement, _ client: ShardClient, _ cluster: ShardedCluster
   ) throws(EngineError) -> Outcome {
     client.route.reason = "the partitions are spread over the brokers"
     let results = try run(statement, at: cluster.serving, client, cluster)
@@ -150,7 +150,7 @@ final class StreamRouter: ShardRouter {
 
   /// Merges the brokers' results. Rows about a partition come from its owner, and all other rows
   /// are the same on every broker.
-  private func merged(_ results: [(node: Int, outcome: Outcome)], _ cluster: ShardedEngine)
+  private func merged(_ results: [(node: Int, outcome: Outcome)], _ cluster: ShardedCluster)
     throws(EngineError) -> Outcome
   {
     guard case .records(let first)? = results.first?.outcome else { return results[0].outcome }
@@ -180,7 +180,7 @@ final class StreamRouter: ShardRouter {
 
   private func produce(
     _ command: CommandDescription, _ statement: ClientStatement, _ client: ShardClient,
-    _ cluster: ShardedEngine
+    _ cluster: ShardedCluster
   ) throws(EngineError) -> Outcome {
     let (home, topic) = (try keeper(at: try cluster.homeShard(), cluster), command.subject)
     var command = command
@@ -217,7 +217,7 @@ final class StreamRouter: ShardRouter {
   // Partitions.
 
   /// The broker of a partition. On first use, it goes to the broker with the fewest partitions.
-  func owner(of name: String, _ cluster: ShardedEngine) throws(EngineError) -> Int {
+  func owner(of name: String, _ cluster: ShardedCluster) throws(EngineError) -> Int {
     if let node = cluster.map.shardsByValue[name] { return node }
     let counts = cluster.serving.map { node in
       (count: cluster.map.shardsByValue.values.count { $0 == node }, node: node)
@@ -229,13 +229,13 @@ final class StreamRouter: ShardRouter {
   }
 
   /// Assigns a broker to each partition that has none.
-  func prepare(_ cluster: ShardedEngine) throws(EngineError) {
+  func prepare(_ cluster: ShardedCluster) throws(EngineError) {
     for (topic, number, _) in try keeper(at: try cluster.homeShard(), cluster).partitions {
       _ = try owner(of: "\(topic)/\(number)", cluster)
     }
   }
 
-  func checkDirect(_ statement: ClientStatement, at node: Int, of cluster: ShardedEngine)
+  func checkDirect(_ statement: ClientStatement, at node: Int, of cluster: ShardedCluster)
     throws(EngineError)
   {
     let command = try describe(statement, cluster)
@@ -249,11 +249,11 @@ final class StreamRouter: ShardRouter {
       hint: "`stream` without a node routes to the broker that owns the partition.")
   }
 
-  func keys(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> [ShardKey] {
+  func keys(at node: Int, of cluster: ShardedCluster) throws(EngineError) -> [ShardKey] {
     cluster.map.shardsByValue.filter { $0.value == node }.keys.sorted().map { ShardKey($0) }
   }
 
-  func rowCount(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> Int {
+  func rowCount(at node: Int, of cluster: ShardedCluster) throws(EngineError) -> Int {
     try keeper(at: node, cluster).partitions.reduce(0) { $0 + $1.offsets.count }
   }
 
@@ -266,11 +266,11 @@ final class StreamRouter: ShardRouter {
       hint: "`\\topology stream sharded nodes=2` starts a new cluster with two brokers.")
   }
 
-  func addRows(of source: Int, to target: Int, of cluster: ShardedEngine) throws(EngineError) {
+  func addRows(of source: Int, to target: Int, of cluster: ShardedCluster) throws(EngineError) {
     try checkMerge()
   }
 
-  func removeForeignRows(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> Bool {
+  func removeForeignRows(at node: Int, of cluster: ShardedCluster) throws(EngineError) -> Bool {
     let keeper = try keeper(at: node, cluster)
     var hasFound = false
     for (topic, number, offsets) in keeper.partitions

@@ -25,7 +25,7 @@ final class ShellStatement {
   private var hasTimedOut = false
 
   private var host: ShellHost { connection.host }
-  private var cluster: NativeCluster { host.model.cluster }
+  private var cluster: Cluster { host.model.cluster }
 
   init(_ pending: PendingStatement, of connection: DocumentConnection) {
     let (text, host) = (pending.statement.text, connection.host)

@@ -28,7 +28,7 @@ final class ShardCatalog {
   private var locks: [Lock] = []
   private var lockCount = 0
 
-  init(_ cluster: NativeCluster, shardCount: Int) throws(EngineError) {
+  init(_ cluster: Cluster, shardCount: Int) throws(EngineError) {
     (disk, network) = (cluster.sharedDisk, cluster.network)
     let bytes: [UInt8]?
     do throws(DiskError) { bytes = try disk.bytes(of: Self.fileName) } catch {

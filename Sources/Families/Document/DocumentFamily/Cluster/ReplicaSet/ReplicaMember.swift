@@ -82,7 +82,7 @@ final class ReplicaMember {
     (network, startTime, durable) = (cluster.network, cluster.network.now, store.last)
   }
 
-  static func openStore(_ id: Int, of cluster: NativeCluster) throws(EngineError) -> ReplicaStore {
+  static func openStore(_ id: Int, of cluster: Cluster) throws(EngineError) -> ReplicaStore {
     let disk = try cluster.nodes[id].dataDisk()
     let store = try ReplicaStore(cluster.environment(of: id, disk: disk))
     try store.sync()

@@ -58,7 +58,7 @@ final class ClusterBus {
 
   unowned let server: RedisServer
   /// The state of each peer, indexed by node.
-  var peers = [Peer](repeating: Peer(), count: NativeCluster.nodeCountMax)
+  var peers = [Peer](repeating: Peer(), count: Cluster.nodeCountMax)
   var election: Election?
   /// Set during CLUSTER FAILOVER, with the offset that this replica must reach first.
   var manualFailover: (end: Tick, offset: Int?)?

@@ -22,7 +22,7 @@ struct NodeConfiguration {
   var lastVoteEpoch = 0
   var monitored = (primary: 0, configEpoch: 0)
   /// The role of each node, indexed by node.
-  var roles = [ClusterRole](repeating: ClusterRole(), count: NativeCluster.nodeCountMax)
+  var roles = [ClusterRole](repeating: ClusterRole(), count: Cluster.nodeCountMax)
   var slots = SlotMap()
   /// The target of each slot that is leaving this node.
   var migrating: [Int: Int] = [:]

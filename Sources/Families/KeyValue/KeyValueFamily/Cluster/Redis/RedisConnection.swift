@@ -38,7 +38,7 @@ final class RedisConnection: ClusterConnection {
     moving = try MovingSession(client, in: server.node.engine, of: server.cluster)
   }
 
-  private var cluster: NativeCluster { deployment.cluster }
+  private var cluster: Cluster { deployment.cluster }
   private var network: ClusterNetwork { deployment.network }
   var local: any Session { moving.session }
   var session: (any ClusterNodeSession)? { moving.session as? any ClusterNodeSession }

@@ -8,11 +8,11 @@ import Topologies
 /// Each running node has a ``RedisServer``. The members that inspect all servers are for views and
 /// for clients that name no node. The servers themselves communicate only by messages.
 final class RedisDeployment: ClusterModel {
-  unowned let cluster: NativeCluster
+  unowned let cluster: Cluster
   let network: ClusterNetwork
   let options: RedisOptions
   /// The server of each node, or nil while the node is stopped.
-  private(set) var servers = [RedisServer?](repeating: nil, count: NativeCluster.nodeCountMax)
+  private(set) var servers = [RedisServer?](repeating: nil, count: Cluster.nodeCountMax)
   private(set) var isBootstrapped = false
   /// The database that each client has selected. Its sessions such as `@n2` follow it.
   var selectedDatabases: [String: Int] = [:]
@@ -22,7 +22,7 @@ final class RedisDeployment: ClusterModel {
   /// The last server that was stopped. Its engine serves the prompt while all nodes are down.
   private var lastStopped: RedisServer?
 
-  init(_ cluster: NativeCluster) throws(EngineError) {
+  init(_ cluster: Cluster) throws(EngineError) {
     (self.cluster, network) = (cluster, cluster.network)
     options = try RedisOptions(cluster.settings)
   }

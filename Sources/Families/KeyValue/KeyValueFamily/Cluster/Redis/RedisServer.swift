@@ -66,7 +66,7 @@ final class RedisServer {
   private var pausedWrites: [() -> Void] = []
   private var isRestoringSettings = true
 
-  var cluster: NativeCluster { deployment.cluster }
+  var cluster: Cluster { deployment.cluster }
   var network: ClusterNetwork { deployment.network }
   /// The node that this server replicates; nil for a primary.
   var primary: Int? { configuration.primary }

@@ -8,7 +8,7 @@ package final class MovingSession {
   package private(set) var engine: any Engine
   private let support: ReplicationSupport
 
-  package init(_ client: ClusterClient, in engine: any Engine, of cluster: NativeCluster)
+  package init(_ client: ClusterClient, in engine: any Engine, of cluster: Cluster)
     throws(EngineError)
   {
     (self.engine, support) = (engine, cluster.family.replication)

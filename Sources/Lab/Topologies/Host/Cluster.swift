@@ -11,7 +11,7 @@ import Simulation
 /// 1. All durable state is on the nodes' disks, which are parts of the environment's disk.
 /// 2. Links keep messages in order, as TCP does. They can still lose or duplicate them.
 /// 3. Only a client's own statement can be interrupted. Work between nodes runs to its end.
-package final class NativeCluster {
+package final class Cluster {
   /// The highest number of nodes, including those that have left.
   package static let nodeCountMax = 24
 

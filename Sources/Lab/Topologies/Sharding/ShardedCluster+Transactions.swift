@@ -2,7 +2,7 @@ import EngineAPI
 import Simulation
 
 /// Cross-shard transactions, using two-phase commit and the engines' own locks.
-extension ShardedEngine {
+extension ShardedCluster {
   private static let recordCountMax = 8
   /// How long a client waits for the shards to receive the commit decision.
   private static let decisionDeliveryTimeout = 100 * Ticks.millisecond

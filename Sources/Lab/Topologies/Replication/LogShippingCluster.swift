@@ -16,7 +16,7 @@ import Simulation
 /// 3. The environment's disk holds all committed and all acknowledged writes. It is synced, as a
 ///    Raft log is before a node responds, so it survives `\crash`.
 /// 4. A client's session is on one node at a time.
-final class LogShippingEngine: ClusterEngine {
+final class LogShippingCluster: ClusterEngine {
   /// The client timeout, in simulated time.
   static let clientTimeout = 5 * Ticks.second
   /// The maximum number of nodes over the cluster's lifetime, including those that have left.

@@ -1,7 +1,7 @@
 import EngineAPI
 import Simulation
 
-/// A client of a ``NativeCluster``. A name such as `B@n2` connects it to one node.
+/// A client of a ``Cluster``. A name such as `B@n2` connects it to one node.
 final class NativeClusterSession: Session {
   /// How long a served driver's statement may move the cluster ahead of the wall clock.
   private static let driverTimeout = 10 * Ticks.millisecond
@@ -12,7 +12,7 @@ final class NativeClusterSession: Session {
   private let engine: NativeClusterEngine
   private let client: ClusterClient
   private let connection: any ClusterConnection
-  private var cluster: NativeCluster { engine.cluster }
+  private var cluster: Cluster { engine.cluster }
 
   init(_ name: String, of engine: NativeClusterEngine) throws(EngineError) {
     (self.name, self.engine) = (name, engine)

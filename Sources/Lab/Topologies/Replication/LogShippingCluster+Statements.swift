@@ -7,7 +7,7 @@ struct MessageTrace: Equatable, Sendable {
   var lines: [Trace.Line] = []
 }
 
-extension LogShippingEngine {
+extension LogShippingCluster {
   /// The number of leaders that a client tries before it gives up.
   private static let leaderCountMax = 3
 
@@ -281,12 +281,12 @@ extension DiskOperation {
 private final class ReplicatedRows: RowSource {
   private let rows: any RowSource
   private let label: String
-  private let engine: LogShippingEngine
+  private let engine: LogShippingCluster
   private let leader: Int
   private let running: ReplicaMachine.Running
 
   init(
-    _ rows: any RowSource, _ label: String, of engine: LogShippingEngine, at leader: Int,
+    _ rows: any RowSource, _ label: String, of engine: LogShippingCluster, at leader: Int,
     _ running: ReplicaMachine.Running
   ) {
     (self.rows, self.label, self.engine) = (rows, label, engine)

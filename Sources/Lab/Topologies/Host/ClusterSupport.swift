@@ -17,18 +17,18 @@ package struct ClusterSupport: Sendable {
   /// The real system's port. Status commands show it unless the nodes have real ports.
   let port: Int
   let nodeCount: @Sendable (ClusterSettings) throws(EngineError) -> Int
-  let makeModel: @Sendable (NativeCluster) throws(EngineError) -> any ClusterModel
+  let makeModel: @Sendable (Cluster) throws(EngineError) -> any ClusterModel
 
   /// - Parameters:
   ///   - nodeCount: checks the settings, and returns the number of nodes of a new cluster.
   ///   - makeModel: must not retain the cluster, which owns the model.
   package init(
     port: Int, nodeCount: @escaping @Sendable (ClusterSettings) throws(EngineError) -> Int,
-    makeModel: @escaping @Sendable (NativeCluster) throws(EngineError) -> any ClusterModel
+    makeModel: @escaping @Sendable (Cluster) throws(EngineError) -> any ClusterModel
   ) { (self.port, self.nodeCount, self.makeModel) = (port, nodeCount, makeModel) }
 }
 
-/// The replication protocol of one real system, running on the nodes of a ``NativeCluster``.
+/// The replication protocol of one real system, running on the nodes of a ``Cluster``.
 ///
 /// A node's code may use only that node's memory and disk, and the messages that reach it. The
 /// members that describe the whole cluster are for views and for clients that name no node.

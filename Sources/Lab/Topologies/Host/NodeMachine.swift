@@ -1,7 +1,7 @@
 import EngineAPI
 import Simulation
 
-/// The machine of one node in a ``NativeCluster``: its disk and its clock.
+/// The machine of one node in a ``Cluster``: its disk and its clock.
 package final class NodeMachine: TimeSource {
   private static let generationName = "generation"
 

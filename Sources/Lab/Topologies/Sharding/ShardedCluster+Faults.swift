@@ -2,7 +2,7 @@ import EngineAPI
 import Simulation
 
 /// Shard crashes, restarts and lock waits.
-extension ShardedEngine {
+extension ShardedCluster {
   func apply(_ fault: Fault) throws(EngineError) {
     world.apply(fault)
     for node in shards.indices {

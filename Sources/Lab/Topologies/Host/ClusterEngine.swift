@@ -1,10 +1,10 @@
 import EngineAPI
 import Simulation
 
-/// A ``NativeCluster`` and its model as an `Engine`, so that the workbench can host, undo and fork
+/// A ``Cluster`` and its model as an `Engine`, so that the workbench can host, undo and fork
 /// it.
 package final class NativeClusterEngine: ClusterEngine {
-  package let cluster: NativeCluster
+  package let cluster: Cluster
   package let model: any ClusterModel
   let topology: Topology
   /// When the last statement started, and its messages.
@@ -14,7 +14,7 @@ package final class NativeClusterEngine: ClusterEngine {
     _ family: Family, _ support: ClusterSupport, _ settings: ClusterSettings, on topology: Topology,
     _ environment: Environment
   ) throws(EngineError) {
-    let cluster = NativeCluster(family, support, settings, environment)
+    let cluster = Cluster(family, support, settings, environment)
     (self.cluster, self.topology) = (cluster, topology)
     do throws(EngineError) {
       model = try cluster.uninterrupted { () throws(EngineError) in try cluster.open(support) }

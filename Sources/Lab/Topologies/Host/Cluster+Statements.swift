@@ -1,7 +1,7 @@
 import EngineAPI
 import Simulation
 
-extension NativeCluster {
+extension Cluster {
   /// Hands a client's statement to a node. It fails if the node is stopped or stops before the
   /// statement finishes, and it waits while the node is paused.
   /// - Parameter work: an error that it throws finishes the statement.

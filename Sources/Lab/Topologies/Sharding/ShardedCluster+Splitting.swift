@@ -1,7 +1,7 @@
 import EngineAPI
 import Simulation
 
-extension ShardedEngine {
+extension ShardedCluster {
   /// The bandwidth between two shards in bytes per second, set low so that a split is observable.
   private static let bandwidth = 128 << 10
   /// The cut-over, which blocks clients, starts once the remaining log can be sent within this

@@ -2,7 +2,7 @@ import EngineAPI
 import Simulation
 
 /// Applies committed log entries to the nodes' disks.
-extension LogShippingEngine {
+extension LogShippingCluster {
   /// The number of the ``DiskStep`` in a log entry; nil if the entry has none.
   func step(at index: Int, in log: RaftLog) -> Int? {
     if let entry = committed[index] { return entry.step }

@@ -2,7 +2,7 @@ import EngineAPI
 import Simulation
 
 /// Membership changes in a running cluster.
-extension LogShippingEngine {
+extension LogShippingCluster {
   private static let presentCountMax = 9
 
   var nodeCount: Int { (present.nodes.last ?? 0) + 1 }

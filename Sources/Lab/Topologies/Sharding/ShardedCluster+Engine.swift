@@ -2,7 +2,7 @@ import EngineAPI
 import Simulation
 
 /// The `Engine` conformance.
-extension ShardedEngine {
+extension ShardedCluster {
   package func openSession(named name: String) throws(EngineError) -> any Session {
     if name == ClusterCommand.sessionName { return FaultConsole(self) }
     return try ShardedSession(name, of: self)
@@ -108,7 +108,7 @@ extension ShardedEngine {
   }
 }
 
-extension ShardedEngine: NodeViewProvider {
+extension ShardedCluster: NodeViewProvider {
   var members: [Int] { serving }
 
   /// By default, views show the first shard that runs.

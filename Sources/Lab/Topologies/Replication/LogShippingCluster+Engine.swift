@@ -2,7 +2,7 @@ import EngineAPI
 import Simulation
 
 /// The `Engine` conformance.
-extension LogShippingEngine {
+extension LogShippingCluster {
   func openSession(named name: String) throws(EngineError) -> any Session {
     if name == ClusterCommand.sessionName { return FaultConsole(self) }
     return try LogShippingSession(name, of: self)
@@ -87,7 +87,7 @@ extension LogShippingEngine {
   var nodes: any ViewModel { NodesViewModel(self) }
 }
 
-extension LogShippingEngine: NodeViewProvider {
+extension LogShippingCluster: NodeViewProvider {
   var members: [Int] { present.nodes }
 
   /// By default, views show the leader.

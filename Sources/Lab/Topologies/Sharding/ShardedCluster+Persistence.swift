@@ -5,7 +5,7 @@ import Simulation
 ///
 ///     cluster   the map, the shards, unapplied commits, and the target of an unfinished move
 ///     n1.…      the files of the first shard
-extension ShardedEngine {
+extension ShardedCluster {
   private static let fileName = "cluster"
 
   /// A shard's branch of a transaction that was decided as committed but not yet applied there.

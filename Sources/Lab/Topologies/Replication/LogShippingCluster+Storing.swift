@@ -16,7 +16,7 @@ struct PersistedLog: Equatable, Sendable {
 ///
 ///     members   the numbers of the nodes, from 1: `[1,3,4]`; missing until one joins or leaves
 ///     …         the engine's files, with all committed and all acknowledged writes
-extension LogShippingEngine {
+extension LogShippingCluster {
   static let membersName = "members"
 
   /// - Returns: the engine's files, and the nodes unless they are those of the topology.

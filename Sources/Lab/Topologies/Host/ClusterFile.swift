@@ -1,7 +1,7 @@
 import EngineAPI
 import Simulation
 
-/// The file `@cluster`, which lists the nodes of a ``NativeCluster``:
+/// The file `@cluster`, which lists the nodes of a ``Cluster``:
 /// `{"version":1,"elapsed":0,"nodes":4,"left":[2]}`.
 ///
 /// The names of all of a cluster's files start with `@`. Other files belong to the single engine
@@ -23,7 +23,7 @@ struct ClusterFile {
     guard let bytes else { return nil }
     guard let json = try? JSON(parsing: bytes), json["version"]?.intValue == version,
       let elapsed = json["elapsed"]?.intValue, let count = json["nodes"]?.intValue,
-      (1...NativeCluster.nodeCountMax).contains(count), case .array(let left)? = json["left"]
+      (1...Cluster.nodeCountMax).contains(count), case .array(let left)? = json["left"]
     else {
       throw EngineError(
         "corruption", .corruption, "the file '\(name)' is damaged or from a newer release")
@@ -48,7 +48,7 @@ struct ClusterFile {
     do throws(DiskError) { image = try disk.contents() } catch { throw .device(error) }
     // A `replicas` cluster saved by an earlier release has this member list next to the engine's
     // files.
-    for name in [LogShippingEngine.membersName, LogShippingEngine.membersName + ".new"] {
+    for name in [LogShippingCluster.membersName, LogShippingCluster.membersName + ".new"] {
       image.files[name] = nil
     }
     return image

@@ -1,7 +1,7 @@
 import Simulation
 
 /// Shard statistics, for demos that report measurements.
-extension ShardedEngine {
+extension ShardedCluster {
   /// The simulated time since the cluster started.
   package var elapsedTime: Tick { world.now }
 

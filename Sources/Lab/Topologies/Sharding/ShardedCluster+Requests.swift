@@ -2,7 +2,7 @@ import EngineAPI
 import Simulation
 
 /// Sends client requests to shards and collects the results.
-extension ShardedEngine {
+extension ShardedCluster {
   /// The result from each shard of a request.
   package typealias ShardResults<Result> = [(node: Int, result: Swift.Result<Result, EngineError>)]
 
