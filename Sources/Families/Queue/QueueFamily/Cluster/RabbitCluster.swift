@@ -18,6 +18,7 @@ import Topologies
 final class RabbitCluster: ClusterModel {
   unowned let cluster: Cluster
   let pausesMinority: Bool
+  private let electionTimeout: Tick
   /// The nodes with a running process.
   private(set) var nodes: [Int: RabbitNode] = [:]
   /// The Raft group of each quorum queue.
@@ -26,6 +27,7 @@ final class RabbitCluster: ClusterModel {
   init(_ cluster: Cluster) throws(EngineError) {
     self.cluster = cluster
     pausesMinority = try Self.pausesMinority(cluster.settings)
+    electionTimeout = try cluster.settings.duration("failover_after") ?? 5 * Ticks.second
   }
 
   static func pausesMinority(_ settings: ClusterSettings) throws(EngineError) -> Bool {
@@ -141,7 +143,8 @@ final class RabbitCluster: ClusterModel {
     if let group = groups[queue.id] { return group }
     let group = RaftGroup(
       "queue \(name)", on: cluster.network, voters: NodeSet(queue.nodes),
-      electionTimeout: 4 * Ticks.second...6 * Ticks.second, heartbeatInterval: Ticks.second)
+      electionTimeout: electionTimeout * 4 / 5...electionTimeout * 6 / 5,
+      heartbeatInterval: min(Ticks.second, electionTimeout / 5))
     groups[queue.id] = group
     return group
   }

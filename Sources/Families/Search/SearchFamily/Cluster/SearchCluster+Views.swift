@@ -14,7 +14,8 @@ extension SearchCluster {
     guard !nodes.isEmpty else { return "no node is running" }
     guard master != nil else {
       if nodes.values.contains(where: { cluster.isRunning($0.id) && $0.master != nil }) {
-        return "the master is not responding; the other nodes detect that after 30 seconds"
+        return "the master is not responding; the other nodes detect that after "
+          + counted(faultTimeout / Ticks.second, "second")
       }
       return
         "there is no master, so writes are blocked; the remaining shard copies still serve reads"

@@ -20,6 +20,9 @@ final class SearchCluster: ClusterModel {
 
   unowned let cluster: Cluster
   let raft: RaftGroup
+  let faultTimeout: Tick
+  /// The time between a node's checks and retries.
+  let checkInterval: Tick
   /// The running and paused nodes.
   private(set) var nodes: [Int: SearchNode] = [:]
   /// Serves the clients' sessions while no node is running.
@@ -27,11 +30,12 @@ final class SearchCluster: ClusterModel {
 
   init(_ cluster: Cluster) throws(EngineError) {
     self.cluster = cluster
+    faultTimeout = try cluster.settings.duration("failover_after") ?? SearchNode.faultTimeout
+    checkInterval = min(Ticks.second, faultTimeout / 5)
     raft = RaftGroup(
       "master election", on: cluster.network,
       voters: NodeSet(count: try cluster.settings.nodeCount()),
-      electionTimeout: SearchNode.faultTimeout...SearchNode.faultTimeout + 3 * Ticks.second,
-      heartbeatInterval: Ticks.second)
+      electionTimeout: faultTimeout...faultTimeout * 11 / 10, heartbeatInterval: checkInterval)
     emptyCatalog = try Self.makeCatalog(on: 0, incarnation: 0, of: cluster)
   }
 

@@ -16,7 +16,7 @@ extension SearchNode {
   /// On the leader, returns whether a node has responded recently.
   func isResponsive(_ node: Int) -> Bool {
     node == id
-      || masterState.lastResponseAt[node].map { network.now - $0 < Self.faultTimeout } ?? false
+      || masterState.lastResponseAt[node].map { network.now - $0 < model.faultTimeout } ?? false
   }
 
   var hasQuorum: Bool {
@@ -103,7 +103,7 @@ extension SearchNode {
       masterState.lastResponseAt[node] = nil
       submit(MasterTask())
     } else if leader == node {
-      model.raft.suspectLeader(at: id, electionAfter: Self.faultTimeout)
+      model.raft.suspectLeader(at: id, electionAfter: model.faultTimeout)
       network.after(2 * Ticks.millisecond, on: id) { [self] in discover() }
     }
   }

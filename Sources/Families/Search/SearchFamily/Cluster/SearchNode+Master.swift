@@ -36,7 +36,8 @@ extension SearchNode {
     }
     // The previous master has already been silent for a whole timeout.
     if let previousLeader {
-      masterState.lastResponseAt[previousLeader] = network.now - Self.faultTimeout + Ticks.second
+      masterState.lastResponseAt[previousLeader] =
+        network.now - model.faultTimeout + model.checkInterval
     }
     let outer = network.activity
     network.activity = nil
@@ -45,7 +46,7 @@ extension SearchNode {
     masterState.tasks.append(MasterTask())
   }
 
-  /// Runs once a second on the leader.
+  /// Runs once per check interval on the leader.
   func runMasterChecks() {
     checkFollowers()
     guard master == id else { return runTasks() }

@@ -60,7 +60,7 @@ extension SearchNode {
     return Set(shard.inSync).union(recovered).subtracting([id]).sorted()
   }
 
-  /// Retries after a new cluster state, and once a second.
+  /// Retries after a new cluster state, and once per check interval.
   func resume(_ copy: ShardCopy) {
     guard let group = copy.group else { return }
     for replica in group.replicas.values { replica.isBackingOff = false }

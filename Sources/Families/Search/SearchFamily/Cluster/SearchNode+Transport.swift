@@ -67,9 +67,9 @@ extension SearchNode {
   }
 
   func retransmit() {
-    failCalls { network.now - $0.lastResponseAt >= Self.faultTimeout }
+    failCalls { network.now - $0.lastResponseAt >= model.faultTimeout }
     for number in calls.keys.sorted() {
-      guard let call = calls[number], network.now - call.sentAt >= Ticks.second / 2 else {
+      guard let call = calls[number], network.now - call.sentAt >= model.checkInterval / 2 else {
         continue
       }
       calls[number]?.sentAt = network.now

@@ -8,7 +8,7 @@ import Topologies
 /// Invariant: it uses its shard copies only once the cluster state lists this incarnation as a
 /// member. That state is newer than any that an earlier incarnation acted on.
 final class SearchNode {
-  /// How long a node may be silent: three checks with a timeout of 10 seconds each.
+  /// How long a node may be silent by default: three checks with a timeout of 10 seconds each.
   static let faultTimeout = 30 * Ticks.second
 
   let id: Int
@@ -57,7 +57,7 @@ final class SearchNode {
     try read(try machine.read(SearchCluster.initialStateName) ?? [], isSnapshot: true)
     try findFolders()
     try model.raft.start(id, machine: self, storage: try NodeLog("state", on: machine.disk))
-    network.every(Ticks.second, on: id) { [self] in tick() }
+    network.every(model.checkInterval, on: id) { [self] in tick() }
     network.after(10 * Ticks.millisecond, on: id) { [self] in discover() }
   }
 

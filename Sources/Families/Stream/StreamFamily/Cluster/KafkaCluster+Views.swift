@@ -49,7 +49,9 @@ extension KafkaCluster {
       configuration: "KRaft" + (cluster.settings.mode.map { ", \($0.rawValue)" } ?? ""),
       headings: [
         .init(
-          "registration", meaning: "a broker is fenced after 9 s without a heartbeat"),
+          "registration",
+          meaning: "a broker is fenced after \(sessionTimeout / Ticks.second) s without a heartbeat"
+        ),
         .init("leads", alignsRight: true, meaning: "how many partitions the broker leads"),
         .init("in sync", alignsRight: true, meaning: "how many of its replicas are in their ISR"),
         .init("coordinator", isOptional: true, meaning: "whether it coordinates consumer groups"),

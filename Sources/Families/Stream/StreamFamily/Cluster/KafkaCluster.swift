@@ -23,6 +23,7 @@ final class KafkaCluster: ClusterModel {
 
   unowned let cluster: Cluster
   let network: ClusterNetwork
+  let sessionTimeout: Tick
   /// The nodes that are not stopped.
   private(set) var nodes: [Int: KafkaNode] = [:]
   /// Created with the first node.
@@ -48,7 +49,13 @@ final class KafkaCluster: ClusterModel {
     }
   }
 
-  init(_ cluster: Cluster) { (self.cluster, network) = (cluster, cluster.network) }
+  init(_ cluster: Cluster) {
+    (self.cluster, network) = (cluster, cluster.network)
+    sessionTimeout = (try? cluster.settings.duration("failover_after")) ?? KafkaNode.sessionTimeout
+  }
+
+  /// `broker.heartbeat.interval.ms`. The controller quorum's timeouts scale with it.
+  var heartbeatInterval: Tick { min(2 * Ticks.second, sessionTimeout * 2 / 9) }
 
   var sortedNodes: [KafkaNode] { nodes.keys.sorted().compactMap { nodes[$0] } }
 
@@ -102,8 +109,8 @@ final class KafkaCluster: ClusterModel {
     // The timeouts are controller.quorum.fetch.timeout.ms and …election.timeout.ms.
     let quorum = RaftGroup(
       "controller quorum", on: network, voters: NodeSet(count: seed.brokers.count),
-      electionTimeout: (2 * Ticks.second)...(3 * Ticks.second),
-      heartbeatInterval: 500 * Ticks.millisecond)
+      electionTimeout: heartbeatInterval...heartbeatInterval * 3 / 2,
+      heartbeatInterval: heartbeatInterval / 4)
     shared = (gateway, quorum)
     return (gateway, quorum)
   }

@@ -11,10 +11,8 @@ final class KafkaNode: RaftStateMachine {
   /// The index of a committed record, and the reason if it was rejected.
   typealias Commit = (index: Int, error: EngineError?)
 
-  /// `broker.session.timeout.ms`
+  /// The default `broker.session.timeout.ms`.
   static let sessionTimeout = 9 * Ticks.second
-  /// `broker.heartbeat.interval.ms`
-  private static let heartbeatInterval = 2 * Ticks.second
   /// `leader.imbalance.check.interval.seconds`
   private static let rebalanceInterval = 300 * Ticks.second
   /// `replica.high.watermark.checkpoint.interval.ms`
@@ -71,7 +69,7 @@ final class KafkaNode: RaftStateMachine {
       node.sendISRRequest()
       node.superviseBrokers()
     }
-    repeating(Self.heartbeatInterval) { $0.sendHeartbeat() }
+    repeating(model.heartbeatInterval) { $0.sendHeartbeat() }
     repeating(Self.checkpointInterval) { $0.saveWatermarks() }
     repeating(Self.rebalanceInterval) { node in
       if node.isController, let record = node.metadata.rebalance { node.propose(record) }
@@ -201,7 +199,7 @@ final class KafkaNode: RaftStateMachine {
     guard isController else { return }
     for node in metadata.liveBrokers {
       let last = heartbeats[node] ?? network.now
-      let isExpired = network.now - last >= Self.sessionTimeout
+      let isExpired = network.now - last >= model.sessionTimeout
       heartbeats[node] = isExpired ? network.now : last
       if isExpired { propose(.fence(node)) }
     }
