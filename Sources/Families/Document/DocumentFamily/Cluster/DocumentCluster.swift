@@ -20,6 +20,8 @@ final class DocumentCluster: ClusterModel {
   private(set) var shardOfNode: [Int: Int] = [:]
   let catalog: ShardCatalog
   private(set) var shells: ShellHost?
+  /// By shard.
+  var audits: [Int: ReplicaSetAudit] = [:]
 
   init(_ cluster: Cluster) throws(EngineError) {
     self.cluster = cluster

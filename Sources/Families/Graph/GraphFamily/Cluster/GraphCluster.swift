@@ -21,6 +21,9 @@ final class GraphCluster: ClusterModel {
   let raft: RaftGroup
   /// The nodes that are running or paused.
   private(set) var servers: [Int: GraphServer] = [:]
+  /// The newest Raft entry that any server has applied, and its last transaction unless it came
+  /// from a snapshot. Only assertions use it.
+  var auditedEntry: (index: Int, lastID: Int?) = (0, nil)
 
   init(_ cluster: Cluster) throws(EngineError) {
     self.cluster = cluster

@@ -85,6 +85,7 @@ final class GraphServer: RaftStateMachine {
   ///   it.
   func replicate(_ commit: GraphCommit, of session: String, done: @escaping (EngineError?) -> Void)
   {
+    assert(isLeader && replica.committer == nil, "only a leader with no pending commit writes")
     replica.committer = session
     model.cluster.changes += 1
     model.raft.propose(commit.encoded, at: node, timeout: model.settings.failoverTimeout) {
@@ -132,12 +133,17 @@ final class GraphServer: RaftStateMachine {
   // MARK: - RaftStateMachine
 
   func apply(_ payload: [UInt8], at index: Int) {
-    update { () throws(EngineError) in try apply(try GraphCommit(decoding: payload)) }
+    update { () throws(EngineError) in
+      let commit = try GraphCommit(decoding: payload)
+      assert(recordEntry(commit, at: index), "all servers apply one chain of committed writes")
+      try apply(commit)
+    }
   }
 
   func snapshot() -> [UInt8] { replica.storeCopy().encoded }
 
   func restore(_ snapshot: [UInt8], at index: Int) {
+    assert(recordEntry(nil, at: index), "a snapshot has only committed transactions")
     update { () throws(EngineError) in try install(try GraphCommit(decoding: snapshot)) }
   }
 

@@ -72,6 +72,7 @@ struct DistributionLink {
     guard packet.echoedEpoch == epoch else { return arrival }
     if !isUp { (isUp, arrival.cameUp, arrival.needsReply) = (true, true, true) }
     lastReceived = now
+    assert(packet.receivedCount <= sentCount, "a peer acknowledges only this connection's messages")
     while acknowledgedCount < packet.receivedCount {
       acknowledgedCount += 1
       (unacknowledged[acknowledgedCount], stalledCount) = (nil, 0)

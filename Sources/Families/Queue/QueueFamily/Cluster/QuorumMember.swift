@@ -91,6 +91,9 @@ final class QuorumMember: RaftStateMachine {
     do throws(EngineError) {
       let effects = try replica.apply(payload)
       guard let node = leadingNode else { return }
+      assert(
+        node.model.isOnMajority(index, of: queue, in: group),
+        "a majority has an entry before the leader sends its results")
       for batch in effects.batches where node.isConnected(batch.node) {
         node.send(.events(queue: queue.id, batch), to: batch.node)
       }

@@ -13,6 +13,7 @@ import Topologies
 /// Invariants:
 /// 1. A publish to a quorum queue is confirmed only after a majority of its members has synced it.
 /// 2. A definition change is acknowledged only after all nodes believed to be running have it.
+/// 3. A quorum queue has at most one leader in a term.
 ///
 /// **Source:** RabbitMQ 3.10: Clustering Guide, Quorum Queues, Clustering and Network Partitions.
 final class RabbitCluster: ClusterModel {
@@ -23,6 +24,8 @@ final class RabbitCluster: ClusterModel {
   private(set) var nodes: [Int: RabbitNode] = [:]
   /// The Raft group of each quorum queue.
   private var groups: [String: RaftGroup] = [:]
+  /// The quorum queues of which no member has deleted its log, as Raft assumes. For assertions.
+  private(set) var intactQueues: Set<String> = []
 
   init(_ cluster: Cluster) throws(EngineError) {
     self.cluster = cluster
@@ -146,10 +149,12 @@ final class RabbitCluster: ClusterModel {
       electionTimeout: electionTimeout * 4 / 5...electionTimeout * 6 / 5,
       heartbeatInterval: min(Ticks.second, electionTimeout / 5))
     groups[queue.id] = group
+    intactQueues.insert(queue.id)
     return group
   }
 
   func removeGroupIfUnused(of queue: QueuePlacement) {
+    intactQueues.remove(queue.id)
     if nodes.values.allSatisfy({ $0.members[queue.id] == nil }) { groups[queue.id] = nil }
   }
 

@@ -57,6 +57,9 @@ extension RabbitNode {
     guard let broker, term >= leaders[queue]?.term ?? 0,
       let placement = broker.placement(of: queue)
     else { return }
+    assert(
+      leaders[queue]?.term != term || leaders[queue]?.node == leader
+        || !model.intactQueues.contains(queue), "a term has at most one leader")
     leaders[queue] = (leader, term)
     for command in broker.pendingCommands(for: queue) {
       send(.command(placement, command), to: leader)

@@ -29,10 +29,13 @@ final class LeaseStore {
   /// Nil between the expiry of a lease and the next promotion.
   private(set) var holder: Int? = 0
   private(set) var expiry: Tick
+  /// The newest confirmed commit under the current lease and standby names, and the nodes at that
+  /// time. Only assertions use it.
+  var auditedCommit: (position: TimelineHistory.Position, nodes: [Int])?
   private var lastHolder = 0
-  private var timeline = 1
+  private(set) var timeline = 1
   /// The last holder's `synchronous_standby_names`.
-  private var standbyNames = ""
+  private(set) var standbyNames = ""
   private var earlierNames: [String] = []
   private var reports: [Int: (position: TimelineHistory.Position, time: Tick)] = [:]
   private var vacantSince: Tick = 0
@@ -86,7 +89,7 @@ final class LeaseStore {
   private func adopt(_ names: String) {
     if !standbyNames.isEmpty { earlierNames.append(standbyNames) }
     earlierNames.removeAll { $0 == names }
-    standbyNames = names
+    (standbyNames, auditedCommit) = (names, nil)
   }
 
   /// Records that the current synchronous standbys have all commits from before the setting last

@@ -10,6 +10,9 @@ extension StreamingServer {
   func promote() throws(EngineError) {
     guard isStandby else { return }
     let timeline = try model.store?.grant(to: id, standbyNames: standbyNames) ?? history.current + 1
+    assert(
+      model.store == nil || model.servers.values.allSatisfy { $0.history.current < timeline },
+      "each lease starts a new timeline")
     let lsn = database.flushLSN
     network.note(
       "is promoted, and starts timeline \(timeline) at \(ReplicatedDatabase.text(ofLSN: lsn))",
@@ -51,7 +54,10 @@ extension StreamingServer {
       leader = holder
       try configure()
     }
-    if holder == nil, store.report(position, of: id) { try promote() }
+    assert(holder != nil || !receiver.isStreaming, "a candidate has stopped streaming")
+    guard holder == nil, store.report(position, of: id) else { return }
+    assert(hasConfirmedCommits, "an elected primary has every synchronous commit")
+    try promote()
   }
 
   private func maintainLease(in store: LeaseStore) throws(EngineError) {

@@ -118,6 +118,7 @@ extension StreamingServer {
     receiver.latestEndLSN = max(receiver.latestEndLSN, message.endLSN)
     database.retainedLSN = message.retainedLSN
     guard message.startLSN <= database.flushLSN else { return report(hasGap: true) }
+    assert(isStandby, "only a standby receives WAL")
     try database.receive(message.records)
     try replay()
     guard isAlive else { return }
@@ -133,6 +134,7 @@ extension StreamingServer {
   private func report(hasGap: Bool = false, isRoutine: Bool = false) {
     guard receiver.isStreaming, let upstream = receiver.upstream else { return }
     var update = status
+    assert(update.replayLSN <= update.flushLSN, "only flushed WAL is replayed")
     update.hasGap = hasGap
     send(isRoutine ? "heartbeat reply" : "StandbyStatusUpdate", to: upstream) {
       [update] (server) throws(EngineError) in server.receive(update)

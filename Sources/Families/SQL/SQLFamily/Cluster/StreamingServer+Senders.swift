@@ -96,6 +96,7 @@ extension StreamingServer {
       connection: sender.connection, history: history, startLSN: sender.sentLSN, records: records,
       endLSN: database.flushLSN, retainedLSN: database.retainedLSN)
     if let end = records.last?.endLSN {
+      assert(end <= database.flushLSN, "only flushed WAL is sent")
       sender.sentLSN = end
       if sender.sendTimes.count < Self.sendTimeCountMax, end > sender.sendTimes.last?.lsn ?? 0 {
         sender.sendTimes.append((end, network.now))
@@ -186,6 +187,9 @@ extension StreamingServer {
     if needed > 0, counting.count >= needed {
       let flushed = counting.map(\.flushLSN).sorted(by: >)[needed - 1]
       let replayed = counting.map(\.replayLSN).sorted(by: >)[needed - 1]
+      assert(
+        flushed <= confirmed.flushLSN || recordConfirmation(of: flushed),
+        "enough standbys have flushed a confirmed commit")
       confirmed = (max(confirmed.flushLSN, flushed), max(confirmed.replayLSN, replayed))
     }
     database.releaseCommits(where: isConfirmed)

@@ -6,6 +6,11 @@ import Topologies
 
 /// The PostgreSQL server on one node, from its start until it stops. Its extensions are the WAL
 /// senders, the WAL receiver, and the failover manager that runs beside it.
+///
+/// Invariants:
+/// 1. A server sends and replays only WAL that it has flushed.
+/// 2. Only a standby receives WAL.
+/// 3. An LSN is confirmed only after the required number of standbys has flushed it.
 final class StreamingServer {
   /// Work that a statement has requested, which runs after the statement ends.
   enum Deferred {

@@ -27,6 +27,7 @@ final class SearchCluster: ClusterModel {
   private(set) var nodes: [Int: SearchNode] = [:]
   /// Serves the clients' sessions while no node is running.
   let emptyCatalog: NodeCatalog
+  var audits: [ShardID: ShardAudit] = [:]
 
   init(_ cluster: Cluster) throws(EngineError) {
     self.cluster = cluster

@@ -137,6 +137,7 @@ extension SearchNode {
       for task in batch { task.done(true) }
       return
     }
+    assertCanPublish(next)
     next.version += 1
     masterState.isPublishing = true
     let record = Self.record(metadata, next, since: state)

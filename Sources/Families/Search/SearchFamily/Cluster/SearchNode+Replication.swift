@@ -26,6 +26,7 @@ extension SearchNode {
     _ respond: @escaping (ShardBatch?) -> Void
   ) {
     guard copy.group === group, let shard = state[batch.shard] else { return respond(nil) }
+    assert(isMember && group.term == shard.term, "a primary writes only in its own term")
     var batch = batch
     let before = copy.store.nextSequenceNumber
     let result = cluster.attempt(on: id) { () throws(EngineError) -> JSON? in
@@ -109,6 +110,9 @@ extension SearchNode {
       required.map { group.replicas[$0]?.matched ?? -1 }.min() ?? copy.store.nextSequenceNumber
     while let first = group.writes.first, first.end <= checkpoint {
       var write = group.writes.removeFirst()
+      assert(
+        recordAcknowledgment(upTo: write.end, in: shard),
+        "every in-sync copy has an acknowledged write")
       let count = write.targets.count(where: { group.replicas[$0]?.matched ?? -1 >= first.end })
       write.batch.setCopies(successful: 1 + count, failed: write.targets.count - count)
       write.respond(write.batch)

@@ -50,7 +50,10 @@ extension SearchNode {
         }
         guard let copy = copies[shard.id] else { continue }
         try copy.store.adopt(catalog)
-        if own.isPrimary, copy.group == nil { copy.group = ReplicationGroup(term: shard.term) }
+        if own.isPrimary, copy.group == nil {
+          assertCanBecomePrimary(copy, of: shard)
+          copy.group = ReplicationGroup(term: shard.term)
+        }
       }
     }
     for folder in unused.sorted() {
@@ -65,6 +68,7 @@ extension SearchNode {
     guard let own = state[request.shard]?.copy(on: id), own.isStarted,
       var reply = copies[request.shard]?.store.reply(request)
     else { return nil }
+    assert(isMember, "only a member serves reads")
     (reply.node, reply.isPrimary) = (id, own.isPrimary)
     return reply
   }

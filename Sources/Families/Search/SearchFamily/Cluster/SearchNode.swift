@@ -5,8 +5,11 @@ import Topologies
 
 /// The process of one node, from its start until it stops.
 ///
-/// Invariant: it uses its shard copies only once the cluster state lists this incarnation as a
-/// member. That state is newer than any that an earlier incarnation acted on.
+/// Invariants:
+/// 1. It uses its shard copies only once the cluster state lists this incarnation as a member. That
+///    state is newer than any that an earlier incarnation acted on.
+/// 2. A shard has at most one primary in a term.
+/// 3. A write is acknowledged only after every in-sync copy has it, so every later primary has it.
 final class SearchNode {
   /// How long a node may be silent by default: three checks with a timeout of 10 seconds each.
   static let faultTimeout = 30 * Ticks.second

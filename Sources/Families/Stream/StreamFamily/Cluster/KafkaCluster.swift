@@ -34,7 +34,7 @@ final class KafkaCluster: ClusterModel {
   var blocked: [String: (Result<Outcome, EngineError>) -> Void] = [:]
   /// The node that `\leave` is unregistering.
   var leavingNode: Int?
-  private var gatewayIndex = 0
+  private(set) var gatewayIndex = 0
   private var gatewayChangeCount = 0
   private var waiters: [Waiter] = []
   private var isSettling = false

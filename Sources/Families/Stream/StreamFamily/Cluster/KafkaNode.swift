@@ -6,6 +6,11 @@ import Topologies
 /// One process of a ``KafkaCluster``, from its start until it stops: a broker, a voter of the
 /// controller quorum, and the active controller while it leads that quorum.
 ///
+/// Invariants:
+/// 1. A node applies the metadata log in order.
+/// 2. A partition's leader is in its ISR, which is a subset of its replicas.
+/// 3. Every replica in the ISR has reached the leader's high watermark.
+///
 /// **Source:** KIP-631; Kafka's `BrokerLifecycleManager` and `BrokerHeartbeatManager`.
 final class KafkaNode: RaftStateMachine {
   /// The index of a committed record, and the reason if it was rejected.
@@ -93,6 +98,7 @@ final class KafkaNode: RaftStateMachine {
 
   private func saveWatermarks() {
     guard let bytes = broker.takeWatermarks() else { return }
+    assertInvariants()
     model.cluster.attempt(on: id) { () throws(EngineError) in
       try model.cluster.nodes[id].write(bytes, to: Self.watermarksName)
     }
@@ -121,6 +127,7 @@ final class KafkaNode: RaftStateMachine {
   }
 
   private func didApply(at index: Int) {
+    assert(index > appliedIndex, "metadata records are applied in order")
     appliedIndex = index
     model.publish(metadata, at: index)
     if isRegistered {
@@ -128,6 +135,7 @@ final class KafkaNode: RaftStateMachine {
       for leader in broker.leaders { sendFetch(to: leader) }
       if metadata.brokers[id]?.isFenced == true { sendHeartbeat() }
     }
+    assertInvariants()
     addVoter()
     model.settle()
   }

@@ -65,6 +65,7 @@ extension ReplicaMember {
 
   private func advanceCommitPoint(to point: OpTime) {
     guard point > store.commitPoint else { return }
+    assertCanCommit(point)
     attempt { () throws(EngineError) in try store.advanceCommitPoint(to: point) }
     // A driver's change stream looks for new events whenever this counter changes.
     if store.hasCursors, network.followsClock { model.cluster.changes += 1 }
@@ -120,6 +121,7 @@ extension ReplicaMember {
     guard let primary, !isPrimary else { return }
     lastFetchTime = network.now
     guard store.hasData else { return requestInitialSync() }
+    assert(isStopped || durable == store.last, "a secondary reports only a durable position")
     send("getMore, replSetUpdatePosition", to: primary) { $0.serve($1) }
   }
 
@@ -142,6 +144,7 @@ extension ReplicaMember {
       network.note("is too stale to catch up from the oplog", at: id)
       return requestInitialSync()
     }
+    assert(point >= store.commitPoint, "a rollback removes no committed entry")
     var count = 0
     let isRunning = attempt { () throws(EngineError) in
       let discarded = try store.rollBack(to: point)

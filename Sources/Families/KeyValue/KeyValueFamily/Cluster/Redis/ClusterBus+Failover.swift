@@ -67,6 +67,7 @@ extension ClusterBus {
     else { return false }
     (server.configuration.lastVoteEpoch, peers[claim.owner].voteTime) = (epoch, now)
     server.save()
+    assert(server.recordVote(in: epoch), "a primary votes once per epoch, and stores its vote")
     return true
   }
 

@@ -8,7 +8,7 @@ import Topologies
 ///     no PONG within the node timeout ─► PFAIL ─► most primaries agree ─► FAIL ─► election
 ///
 /// Invariants:
-/// 1. A slot changes its owner only for a claim with a higher config epoch, or by SETSLOT.
+/// 1. A claim takes a slot from a primary only if it has a higher config epoch.
 /// 2. A primary votes at most once in an epoch, and stores the vote before it sends it.
 ///
 /// **Source:** Redis documentation, "Redis cluster specification"; cluster.c in Redis 7.0.
@@ -233,6 +233,9 @@ final class ClusterBus {
     let epoch = max(claim.configEpoch, roles[claim.owner].configEpoch)
     server.configuration.roles[claim.owner].configEpoch = epoch
     let lost = taken.filter { $0.owner == shardPrimary }.map(\.slots)
+    assert(
+      taken.allSatisfy { roles[$0.owner].primary != nil || roles[$0.owner].configEpoch < epoch },
+      "a primary loses a slot only to a higher config epoch")
     for run in taken { server.configuration.slots.assign(run.slots, to: claim.owner) }
     didLose(lost, to: claim.owner)
   }

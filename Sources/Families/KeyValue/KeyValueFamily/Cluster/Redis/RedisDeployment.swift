@@ -14,6 +14,7 @@ final class RedisDeployment: ClusterModel {
   /// The server of each node, or nil while the node is stopped.
   private(set) var servers = [RedisServer?](repeating: nil, count: Cluster.nodeCountMax)
   private(set) var isBootstrapped = false
+  var audit = EpochAudit()
   /// The database that each client has selected. Its sessions such as `@n2` follow it.
   var selectedDatabases: [String: Int] = [:]
   /// The clients without a node, whose subscriptions survive the loss of a server.

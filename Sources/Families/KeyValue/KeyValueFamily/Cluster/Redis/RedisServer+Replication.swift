@@ -134,6 +134,7 @@ extension RedisServer {
   private func finishWait(_ waitID: Int) {
     guard let index = waits.firstIndex(where: { $0.id == waitID }) else { return }
     let wait = waits.remove(at: index)
+    assert(areAcknowledgmentsAccurate, "WAIT counts only offsets that replicas have reached")
     wait.done(.success(acknowledgedCount(of: wait.offset)))
   }
 
@@ -172,6 +173,7 @@ extension RedisServer {
 
   private func continueSync(on connection: Int, _ newID: String, _ entries: [Entry]) {
     guard establish(connection), let primary else { return }
+    assert(isPrefix(ofHistory: newID), "a partial resynchronization continues a shared history")
     if newID != history.id {
       history.shift(to: newID)
       disconnectReplicas()
@@ -222,6 +224,7 @@ extension RedisServer {
       }
       forward(entry)
     }
+    assert(isPrefix(ofHistory: historyID), "a replica is never ahead of its primary")
     if isAcknowledgmentDue { acknowledge(.request) }
     bus?.continueManualFailover()
   }

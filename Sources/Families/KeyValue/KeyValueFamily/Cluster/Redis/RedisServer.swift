@@ -13,6 +13,8 @@ import Topologies
 /// 1. A replica's data is its primary's data at the replica's offset.
 /// 2. The replication ID is not stored, so a restart always causes a full resynchronization, as it
 ///    does in Redis 7.0 with an append-only file.
+/// 3. WAIT counts only replicas that have reached the offset.
+/// 4. The stored epochs never decrease.
 final class RedisServer {
   /// A replica's connection, as its primary sees it.
   struct Replica {
@@ -113,6 +115,7 @@ final class RedisServer {
     guard !isStopped else { return }
     cluster.attempt(on: id) { () throws(EngineError) in
       try configuration.write(to: cluster.nodes[id])
+      assert(recordStoredEpochs(), "epochs never decrease, even across a restart")
     }
   }
 

@@ -47,6 +47,7 @@ struct ReplicationHistory {
   }
 
   mutating func append(_ entry: Entry, backlogSizeBytes: Int) {
+    assert(entry.offsets.lowerBound == offset, "the stream has no gaps or repeated entries")
     backlog.append(entry)
     offset = entry.offsets.upperBound
     while let first = backlog.first, offset - first.offsets.upperBound >= backlogSizeBytes {

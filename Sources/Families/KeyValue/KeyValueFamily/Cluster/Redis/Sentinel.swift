@@ -9,7 +9,7 @@ import Topologies
 ///       ─► a majority elects this sentinel for an epoch ─► promote a replica ─► +switch-master
 ///
 /// Invariants:
-/// 1. A sentinel votes at most once in an epoch, so each epoch has at most one new primary.
+/// 1. A sentinel votes at most once in an epoch, so each epoch has at most one elected leader.
 /// 2. The configuration with the highest epoch wins.
 ///
 /// **Source:** Redis documentation, "High availability with Redis Sentinel"; sentinel.c in Redis
@@ -243,6 +243,7 @@ final class Sentinel {
       (server.configuration.currentEpoch, server.configuration.lastVoteEpoch) = (epoch, epoch)
       vote = node
       server.save()
+      assert(server.recordVote(in: epoch), "a sentinel votes once per epoch, and stores its vote")
       nextAttempt = now + 2 * options.failoverTimeout + server.network.random.below(Ticks.second)
     }
     return vote == node && server.configuration.lastVoteEpoch == epoch
@@ -268,6 +269,7 @@ final class Sentinel {
       self.failover = nil
       return
     }
+    assert(server.recordElection(in: failover.epoch), "an epoch has at most one elected sentinel")
     server.note("sentinel: elected for epoch \(failover.epoch), selects n\(candidate + 1)")
     self.failover?.candidate = candidate
     promoteCandidate()

@@ -69,6 +69,7 @@ struct SlotMap: Equatable {
         runs.append(run)
       }
     }
+    assert(runs.reduce(0) { $0 + $1.slots.count } == Self.slotCount, "each slot has one owner")
   }
 
   /// Formats a slot range as `0-5460`, or as `7` for a single slot.
