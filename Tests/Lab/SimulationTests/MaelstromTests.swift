@@ -269,6 +269,10 @@ import Testing
       let back = message.json.flatMap(RaftMessage.init(json:))
       if back != message { Issue.record("\(message)") }
     }
+    for (level, index) in [(-1, 0), (65, 0), (1, 2), (1, -1)] {
+      let message = RingMessage.merkleHashes(MerkleRange(level: level, index: index), [1])
+      if RingMessage(json: message.json) != nil { Issue.record("outside the tree: \(message)") }
+    }
     let cells: [Cell] = [.set([1, 2]), .counter(added: [1, 2], taken: [0])]
     for cell in cells {
       let messages: [RingMessage] = [

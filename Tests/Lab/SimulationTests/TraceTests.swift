@@ -212,7 +212,7 @@ import Testing
       (0..<5).map { RingNode(id: $0, nodeCount: 5, options: options) },
       latency: .constant(Ticks.millisecond), seed: 1)
     world.start()
-    let order = world.members[0].node.ring.preferenceList(at: HashRing.position(ofKey: 0))
+    let order = world.members[0].node.preferenceList(of: 0)
     world.stop(order[2])
     _ = world.submit(order[0], for: .write(key: 0, value: 7))
     world.run(until: 90 * Ticks.millisecond)

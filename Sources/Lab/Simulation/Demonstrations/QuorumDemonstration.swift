@@ -39,8 +39,7 @@ private struct QuorumExperiment {
 
   /// The node that holds no replica of `key`, which serves as its coordinator.
   private func coordinator(of key: Int, _ world: World<RingNode>) -> Int {
-    let preferences = world.members[0].node.ring.preferenceList(at: HashRing.position(ofKey: key))
-    return preferences[replicaCount]
+    world.members[0].node.preferenceList(of: key)[replicaCount]
   }
 
   // Staleness by quorum size.

@@ -30,8 +30,8 @@ private struct RingExperiment {
   {
     var (movedCount, uselessCount) = (0, 0)
     for key in 0..<keyCount {
-      let position = HashRing.position(ofKey: key)
-      let (old, new) = (owner(position, settings[nodes]), owner(position, settings[nodes] + 1))
+      let hash = StableHash.hash(UInt64(key))
+      let (old, new) = (owner(hash, settings[nodes]), owner(hash, settings[nodes] + 1))
       guard old != new else { continue }
       movedCount += 1
       if new != settings[nodes] { uselessCount += 1 }
@@ -45,12 +45,12 @@ private struct RingExperiment {
   private func shareVariation(tokenCount: Int, count: Int) -> Double {
     var random = settings.random(for: "tokens")
     let squares = (0..<count).map { _ -> Double in
-      let ring = HashRing(nodes: 0..<10, tokenCountPerNode: tokenCount, seed: random.next())
-      let shares = ring.shares
-      return (0..<10).map { node in
-        let share = (shares[node] ?? 0) * 10 - 1
-        return share * share
-      }.mean
+      let ring = TokenRing(nodeCount: 10, randomTokensPerNode: tokenCount, seed: random.next())
+      var shares = [Double](repeating: 0, count: 10)
+      for (index, entry) in ring.entries.enumerated() {
+        shares[entry.node] += Double(ring.width(at: index)) / 0x1p64
+      }
+      return shares.map { $0 * 10 - 1 }.map { $0 * $0 }.mean
     }
     return squares.mean.squareRoot()
   }
@@ -68,13 +68,14 @@ private struct RingExperiment {
   func report() -> DemonstrationReport {
     let keyCount = settings.count(50_000, quick: 5000)
     var random = settings.random(for: "rings")
-    let small = HashRing(
-      nodes: 0..<settings[nodes], tokenCountPerNode: settings[tokens], seed: random.next())
-    let large = small.adding(settings[nodes])
+    let large = TokenRing(
+      nodeCount: settings[nodes] + 1, randomTokensPerNode: settings[tokens], seed: random.next())
+    let small = large.removing(settings[nodes])
     let moves = [
       move("hash modulo nodes", keyCount: keyCount) { Int($0 % UInt64($1)) },
-      move("token ring", keyCount: keyCount) { position, count in
-        (count == settings[nodes] ? small : large).owner(at: position)
+      move("token ring", keyCount: keyCount) { hash, count in
+        let ring = count == settings[nodes] ? small : large
+        return ring.entries[ring.index(of: TokenRing.token(ofHash: hash))].node
       },
       move("jump hash", keyCount: keyCount) { KeyPlacement.jump($0, nodeCount: $1) },
       move("rendezvous hashing", keyCount: keyCount) { KeyPlacement.rendezvous($0, nodeCount: $1) },
@@ -110,5 +111,36 @@ private struct RingExperiment {
       conclusion:
         "when a node joins, hash modulo nodes moves \(moves[0].movedShare.percent) of the "
         + "keys; a token ring moves only the \(moves[1].movedShare.percent) that the new node gets")
+  }
+}
+
+/// Alternatives to the token ring for mapping keys to nodes.
+enum KeyPlacement {
+  /// Jump consistent hash: needs no table and balances evenly, but nodes can be added or removed
+  /// only at the end.
+  ///
+  /// **Source:** J. Lamping, E. Veach, "A Fast, Minimal Memory, Consistent Hash Algorithm", 2014.
+  static func jump(_ key: UInt64, nodeCount: Int) -> Int {
+    var key = key
+    var (node, next) = (-1, 0)
+    while next < nodeCount {
+      node = next
+      key = key &* 2_862_933_555_777_941_757 &+ 1
+      next = Int(Double(node + 1) * (Double(1 << 31) / Double((key >> 33) + 1)))
+    }
+    return node
+  }
+
+  /// Rendezvous (highest random weight) hashing: the key goes to the node with the highest hash of
+  /// key and node.
+  ///
+  /// **Source:** D. G. Thaler, C. V. Ravishankar, 1998.
+  static func rendezvous(_ key: UInt64, nodeCount: Int) -> Int {
+    var best = (weight: UInt64(0), node: 0)
+    for node in 0..<nodeCount {
+      let weight = StableHash.hash(key, seed: UInt64(node) &+ 1)
+      if weight > best.weight { best = (weight, node) }
+    }
+    return best.node
   }
 }

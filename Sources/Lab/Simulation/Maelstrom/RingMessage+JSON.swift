@@ -30,6 +30,7 @@ extension RingMessage {
   init?(json: JSON) {
     guard case .array(let parts) = json, let name = parts.first?.stringValue else { return nil }
     let numbers = parts.dropFirst().map { $0.intValue ?? 0 }
+    var range: MerkleRange { MerkleRange(level: numbers[0], index: numbers[1]) }
     switch (name, parts.count) {
     case ("store", 4):
       guard let cell = Cell(json: parts[3]) else { return nil }
@@ -41,12 +42,11 @@ extension RingMessage {
       guard let cell = Cell(json: parts[3]) else { return nil }
       self = .hintedHandoff(hint: numbers[0], key: numbers[1], cell)
     case ("taken-over", 2): self = .hintedHandoffResponse(hint: numbers[0])
-    case ("compare", 4):
+    case ("compare", 4) where range.isValid:
       guard case .array(let hashes) = parts[3] else { return nil }
       self = .merkleHashes(
-        MerkleRange(level: numbers[0], index: numbers[1]),
-        hashes.compactMap { $0.stringValue.flatMap { UInt64($0, radix: 16) } })
-    case ("exchange", 5):
+        range, hashes.compactMap { $0.stringValue.flatMap { UInt64($0, radix: 16) } })
+    case ("exchange", 5) where range.isValid:
       guard case .array(let list) = parts[3] else { return nil }
       let cells = list.compactMap { pair -> KeyedCell? in
         guard case .array(let parts) = pair, parts.count == 2, let key = parts[0].intValue,
@@ -54,8 +54,7 @@ extension RingMessage {
         else { return nil }
         return KeyedCell(key: key, cell: cell)
       }
-      self = .syncRange(
-        MerkleRange(level: numbers[0], index: numbers[1]), cells, wantsResponse: parts[4] == true)
+      self = .syncRange(range, cells, wantsResponse: parts[4] == true)
     default: return nil
     }
   }

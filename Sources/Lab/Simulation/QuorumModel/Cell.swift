@@ -51,7 +51,7 @@ package enum Cell: Equatable, Sendable {
     return left.sorted { one, other in
       one.value != other.value
         ? one.value < other.value
-        : one.version.counts.lexicographicallyPrecedes(other.version.counts)
+        : one.version.counters.lexicographicallyPrecedes(other.version.counters)
     }
   }
 
@@ -100,7 +100,7 @@ package enum Cell: Equatable, Sendable {
     switch self {
     case .newest(let value, let time, let writer): [value, time, writer].forEach(mix)
     case .siblings(let siblings):
-      for sibling in siblings { (sibling.version.counts + [sibling.value]).forEach(mix) }
+      for sibling in siblings { (sibling.version.counters + [sibling.value]).forEach(mix) }
     case .counter(let added, let taken): (added + [-1] + taken).forEach(mix)
     case .set(let elements): elements.forEach(mix)
     }
@@ -121,9 +121,9 @@ extension Cell {
     case (.siblings, .write(_, let value)):
       var version = VersionVector()
       if case .siblings(let known)? = old {
-        for sibling in known { version = version.merged(with: sibling.version) }
+        for sibling in known { version.formUnion(sibling.version) }
       }
-      version.increment(node)
+      _ = version.advance(node)
       return .siblings([Sibling(value: value, version: version)])
     case (.counter, .add(_, let value)):
       var (added, taken): ([Int], [Int]) = ([], [])

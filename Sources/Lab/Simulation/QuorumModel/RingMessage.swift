@@ -41,7 +41,8 @@ extension Cell: CustomStringConvertible {
     switch self {
     case .newest(let value, let time, _): "v\(value) at \(Ticks.text(time))"
     case .siblings(let siblings):
-      siblings.map { "v\($0.value)\($0.version)" }.joined(separator: " and ")
+      siblings.map { "v\($0.value){\($0.version.labels.joined(separator: ", "))}" }
+        .joined(separator: " and ")
     case .counter(let added, let taken): "\(added.reduce(0, +) - taken.reduce(0, +))"
     case .set(let elements): counted(elements.count, "write")
     }

@@ -1,14 +1,40 @@
 import EngineAPI
 
+/// Identifies a Merkle tree node in a message. Level 0 covers the whole ring.
+package struct MerkleRange: Hashable, Sendable {
+  var level: Int
+  var index: Int
+
+  static let root = MerkleRange(level: 0, index: 0)
+
+  var isValid: Bool { 0...ValidationTree.depth ~= level && index >> level == 0 }
+  var children: [MerkleRange] { [0, 1].map { Self(level: level + 1, index: index * 2 + $0) } }
+
+  var leaves: Range<Int> {
+    let count = 1 << (ValidationTree.depth - level)
+    return index * count..<(index + 1) * count
+  }
+}
+
 extension RingNode {
-  /// The cells of the keys that both nodes replicate.
-  private func cells(sharedWith other: Int) -> [(key: Int, cell: Cell)] {
-    guard options.replicaCount < nodeCount else { return keyedCells }
-    return keyedCells.filter { entry in
-      let replicas = ring.preferenceList(at: HashRing.position(ofKey: entry.key))
-        .prefix(options.replicaCount)
+  /// The cells in a range that both nodes replicate.
+  private func cells(in range: MerkleRange, sharedWith other: Int) -> [(key: Int, cell: Cell)] {
+    keyedCells.filter { [leaves = range.leaves] key, _ in
+      guard leaves.contains(ValidationTree.leaf(of: Self.token(of: key))) else { return false }
+      guard options.replicaCount < nodeCount else { return true }
+      let replicas = preferenceList(of: key).prefix(options.replicaCount)
       return replicas.contains(id) && replicas.contains(other)
     }
+  }
+
+  /// The subtree of a range. Unlike in Dynamo, it is built on demand.
+  private func tree(of range: MerkleRange, sharedWith other: Int) -> ValidationTree {
+    let hashes = cells(in: range, sharedWith: other).map { key, cell in
+      (Self.token(of: key), cell.digest(ofKey: key))
+    }
+    var tree = ValidationTree()
+    for (token, hash) in hashes.sorted(by: <) { tree.add(token: token, hash: hash) }
+    return tree
   }
 
   /// Starts anti-entropy with a random peer by sending the root of the Merkle tree (§4.7).
@@ -23,7 +49,7 @@ extension RingNode {
 
   mutating func startAntiEntropy(with other: Int, _ effects: inout Changes) {
     hashCount += 1
-    let hash = MerkleTree.hash(of: .root, cells(sharedWith: other))
+    let hash = tree(of: .root, sharedWith: other).hash(of: MerkleRange.root.leaves)
     effects.send(.merkleHashes(.root, [hash]), to: other)
   }
 
@@ -31,33 +57,24 @@ extension RingNode {
   mutating func handleMerkleHashes(
     _ hashes: [UInt64], from first: MerkleRange, with other: Int, _ effects: inout Changes
   ) {
-    let shared = cells(sharedWith: other)
     for (offset, theirs) in hashes.enumerated() {
       let range = MerkleRange(level: first.level, index: first.index + offset)
-      guard MerkleTree.hash(of: range, shared) != theirs else { continue }
+      let tree = tree(of: range, sharedWith: other)
+      guard tree.hash(of: range.leaves) != theirs else { continue }
       guard range.level < options.treeDepth else {
         sendRange(range, to: other, wantsResponse: true, &effects)
         continue
       }
-      let left = range.firstChild
-      let right = MerkleRange(level: left.level, index: left.index + 1)
-      hashCount += 2
-      effects.send(
-        .merkleHashes(
-          left, [MerkleTree.hash(of: left, shared), MerkleTree.hash(of: right, shared)]),
-        to: other)
+      let children = range.children
+      hashCount += children.count
+      effects.send(.merkleHashes(children[0], children.map { tree.hash(of: $0.leaves) }), to: other)
     }
   }
 
   func sendRange(
     _ range: MerkleRange, to other: Int, wantsResponse: Bool, _ effects: inout Changes
   ) {
-    let cells = cells(sharedWith: other).filter { entry in
-      range.contains(HashRing.position(ofKey: entry.key))
-    }
-    effects.send(
-      .syncRange(
-        range, cells.map { .init(key: $0.key, cell: $0.cell) }, wantsResponse: wantsResponse),
-      to: other)
+    let cells = cells(in: range, sharedWith: other).map(RingMessage.KeyedCell.init)
+    effects.send(.syncRange(range, cells, wantsResponse: wantsResponse), to: other)
   }
 }

@@ -3,7 +3,7 @@ extension RingNode {
   /// waits for R or W responses (§4.5).
   package mutating func handle(_ request: ClientRequest, _ effects: inout Changes) {
     let key = request.command.key ?? 0
-    let preferenceList = ring.preferenceList(at: HashRing.position(ofKey: key))
+    let preferenceList = preferenceList(of: key)
     assert(NodeSet(preferenceList).count == preferenceList.count, "replicas are distinct (§4.3)")
     var replicas = Array(preferenceList.prefix(options.replicaCount))
     let quorum =
@@ -138,7 +138,7 @@ extension RingNode {
   /// Sloppy quorum: replaces each unresponsive replica with the next node of the preference list. A
   /// write carries a hint that names the intended replica (§4.6).
   private mutating func contactFallbacks(for request: PendingRequest, _ effects: inout Changes) {
-    let preferenceList = ring.preferenceList(at: HashRing.position(ofKey: request.key))
+    let preferenceList = preferenceList(of: request.key)
     let unresponsive = request.awaited.nodes
     let others = preferenceList.dropFirst(options.replicaCount + request.fallbackCount)
       .prefix(unresponsive.count)

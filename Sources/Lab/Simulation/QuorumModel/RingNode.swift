@@ -65,7 +65,7 @@ package struct RingNode: NodeLogic {
   let id: Int
   let nodeCount: Int
   let options: RingOptions
-  let ring: HashRing
+  private let ring: TokenRing
   /// The stored cells, indexed by key.
   private(set) var cells: [Cell?] = []
   package private(set) var hints: [Hint] = []
@@ -80,7 +80,7 @@ package struct RingNode: NodeLogic {
 
   package init(id: Int, nodeCount: Int, options: RingOptions) {
     (self.id, self.nodeCount, self.options) = (id, nodeCount, options)
-    ring = HashRing(nodes: 0..<nodeCount, tokenCountPerNode: options.tokenCountPerNode)
+    ring = TokenRing(nodeCount: nodeCount, randomTokensPerNode: options.tokenCountPerNode)
   }
 
   private init(_ other: RingNode) {
@@ -107,6 +107,15 @@ package struct RingNode: NodeLogic {
   }
 
   package static func summary(for message: RingMessage) -> String { message.summary }
+
+  static func token(of key: Int) -> Int64 {
+    TokenRing.token(ofHash: StableHash.hash(UInt64(truncatingIfNeeded: key)))
+  }
+
+  /// The first N nodes are the key's replicas, and the others are fallbacks (§4.3).
+  func preferenceList(of key: Int) -> [Int] {
+    ring.preferenceList(at: ring.index(of: Self.token(of: key)))
+  }
 
   // Cell storage.
 

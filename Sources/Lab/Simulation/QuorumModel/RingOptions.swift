@@ -14,7 +14,7 @@ package struct RingOptions: Equatable, Sendable {
   var usesReadRepair = true
   /// How often a node compares Merkle trees with a peer (§4.7), or nil for never.
   var antiEntropyInterval: Tick?
-  /// The Merkle tree has 2^`treeDepth` leaves.
+  /// The Merkle tree level at which replicas exchange cells, at most `ValidationTree.depth`.
   var treeDepth = 10
   /// Contacts only R or W random replicas, so the others miss the write.
   var contactsOnlyQuorum = false

@@ -66,8 +66,7 @@ enum RingSimulation {
   static func difference(in world: World<RingNode>) -> String? {
     let nodes = world.members.map(\.node)
     for key in 0..<(nodes.map(\.cells.count).max() ?? 0) {
-      let replicas = nodes[0].ring.preferenceList(at: HashRing.position(ofKey: key))
-        .prefix(nodes[0].options.replicaCount)
+      let replicas = nodes[0].preferenceList(of: key).prefix(nodes[0].options.replicaCount)
       guard let first = replicas.first else { continue }
       for other in replicas.dropFirst()
       where nodes[first].cell(of: key) != nodes[other].cell(of: key) {

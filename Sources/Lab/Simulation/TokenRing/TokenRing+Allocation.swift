@@ -1,11 +1,23 @@
 import EngineAPI
 
-/// Chooses tokens that balance the ring. They do not depend on the seed, so a key has the same
-/// replicas in every run.
-///
-/// **Differs:** Cassandra picks random tokens, or optimizes them for a given replication factor.
 extension TokenRing {
-  /// A new ring. Single tokens are evenly spaced, as an operator would set `initial_token`.
+  /// A ring of random tokens, as in Dynamo (§4.2).
+  init(nodeCount: Int, randomTokensPerNode: Int, seed: UInt64 = 0) {
+    let entries = (0..<nodeCount).flatMap { node in
+      let nodeSeed = StableHash.hash(UInt64(node + 1), seed: seed ^ 0x7269_6E67)
+      return (0..<randomTokensPerNode).map { number in
+        let hash = StableHash.hash(StableHash.hash(UInt64(number), seed: nodeSeed))
+        return Entry(token: Self.token(ofHash: hash), node: node)
+      }
+    }
+    self.init(entries, locations: Array(repeating: NodeLocation(), count: nodeCount))
+    assert(hasDistinctTokens, "tokens are distinct")
+  }
+
+  /// A balanced ring. Single tokens are evenly spaced, as an operator would set `initial_token`.
+  /// The tokens do not depend on the seed, so a key has the same replicas in every run.
+  ///
+  /// **Differs:** Cassandra picks random tokens, or optimizes them for a given replication factor.
   package init(locations: [NodeLocation], tokensPerNode: Int) {
     let count = locations.count * tokensPerNode
     let spacing = UInt64.max / UInt64(count) &+ (count.nonzeroBitCount == 1 ? 1 : 0)

@@ -47,7 +47,8 @@ package enum ReplicationStrategy: Equatable, Sendable {
 ///    the data center) if there are fewer. Asserted in ``replicas(at:_:)``.
 /// 4. Adding or removing a node moves no other node's token. `TokenRingTests` checks this.
 ///
-/// **Source:** Cassandra 4.0, `TokenMetadata`, `SimpleStrategy` and `NetworkTopologyStrategy`.
+/// **Source:** D. Karger et al., "Consistent Hashing and Random Trees", 1997;
+/// Cassandra 4.0, `TokenMetadata`, `SimpleStrategy` and `NetworkTopologyStrategy`.
 /// **Differs:** a ring is an immutable value, so a join or leave builds a second ring. Tokens are
 /// allocated deterministically (`TokenRing+Allocation`).
 package struct TokenRing: Equatable, Sendable {
@@ -78,6 +79,9 @@ package struct TokenRing: Equatable, Sendable {
   var hasDistinctTokens: Bool {
     zip(entries, entries.dropFirst()).allSatisfy { $0.0.token < $0.1.token }
   }
+
+  /// Maps unsigned hashes to tokens, preserving their order.
+  static func token(ofHash hash: UInt64) -> Int64 { Int64(bitPattern: hash) ^ .min }
 
   /// The index of the entry whose range contains a token. Past the last entry, the ring wraps.
   package func index(of token: Int64) -> Int {

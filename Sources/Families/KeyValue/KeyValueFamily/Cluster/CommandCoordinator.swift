@@ -1,5 +1,6 @@
 import EngineAPI
 import KeyValueEngine
+import Simulation
 import Topologies
 
 /// Runs one command on the ring: it reads the command's keys from R replicas, runs the command on

@@ -1,5 +1,6 @@
 import EngineAPI
 import KeyValueEngine
+import Simulation
 import Topologies
 
 /// Resolves the versions of a key according to the `merge=` setting.

@@ -1,5 +1,6 @@
 import EngineAPI
 import KeyValueEngine
+import Simulation
 import Topologies
 
 /// The stored form. Equal states have equal bytes, so replicas can compare digests.

@@ -1,43 +1,6 @@
 import EngineAPI
 import KeyValueEngine
-
-/// Identifies one write to a key by the replica that led it and that replica's write counter.
-struct Dot: Hashable {
-  var node: Int
-  var counter: Int
-}
-
-/// For each node, the number of its writes to one key that have been seen.
-struct VersionVector: Hashable {
-  /// The counter of each node, without trailing zeros.
-  private(set) var counters: [Int] = []
-
-  func contains(_ dot: Dot) -> Bool {
-    dot.node < counters.count && dot.counter <= counters[dot.node]
-  }
-
-  mutating func insert(_ dot: Dot) {
-    guard dot.counter > 0, !contains(dot) else { return }
-    while counters.count <= dot.node { counters.append(0) }
-    counters[dot.node] = dot.counter
-  }
-
-  mutating func formUnion(_ other: VersionVector) {
-    for (node, counter) in other.counters.enumerated() { insert(Dot(node: node, counter: counter)) }
-  }
-
-  mutating func advance(_ node: Int) -> Dot {
-    let dot = Dot(node: node, counter: (node < counters.count ? counters[node] : 0) + 1)
-    insert(dot)
-    return dot
-  }
-
-  /// The vector formatted as `[n1:2 n3:1]`.
-  var text: String {
-    let parts = counters.enumerated().filter { $1 > 0 }.map { "n\($0 + 1):\($1)" }
-    return "[\(parts.joined(separator: " "))]"
-  }
-}
+import Simulation
 
 /// A counter that each node changes only in its own slot, so that merging loses no update.
 ///

@@ -1,4 +1,5 @@
 import KeyValueEngine
+import Simulation
 
 /// The causal contexts of the conflicts that one session has seen. Dynamo returns a context with a
 /// read, and the client passes it to its next write. Redis commands have no argument for it, so the
