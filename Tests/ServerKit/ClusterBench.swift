@@ -37,6 +37,8 @@ package final class ClusterBench {
         budget: StatementBudget(interrupt: interrupt), seed: 1), disk: disk)
   }
 
+  package var model: (any ClusterModel)? { (host.engine as? ClusterEngine)?.model }
+
   /// Checks a golden script whose blocks each begin with `\topology FAMILY …`.
   package static func check(
     _ script: GoldenScript, among families: [Family],

@@ -188,7 +188,7 @@ private struct Comparison {
     _ = run("\\heal")
     for node in 1...3 { _ = run("\\start n\(node)") }
     // Gossip needs a few rounds to mark a node up, and hints follow after that.
-    _ = run(cluster.host.engine is RingEngine ? "\\advance 10s" : "\\advance 3s")
+    _ = run(cluster.model is RingCluster ? "\\advance 10s" : "\\advance 3s")
     for line in family.resolving { _ = run("serial: \(line)") }
   }
 

@@ -41,6 +41,57 @@ import Testing
     #expect(reports[0] == reports[1])
   }
 
+  private static let scripts: [(lines: [String], expected: String)] = [
+    // Every Raft group has the Raft tools.
+    (["\\topology cypher cluster", "\\align"], "neo4j: election timeout in"),
+    (["\\topology stream cluster", "\\view raft"], "controller quorum"),
+    (["\\topology search cluster", "\\stop n1", "\\view raft"], "no leader"),
+    (["\\topology queue cluster", "\\view raft"], "no Raft group yet"),
+    (
+      [
+        "\\topology queue cluster", "queue.declare a durable x-queue-type=quorum",
+        "queue.declare b durable x-queue-type=quorum", "\\view raft b",
+      ], "queue b"
+    ),
+    // A session's name has no meaning.
+    (
+      [
+        "\\topology kv sentinel", "kv/client1 SELECT 3", "kv/client1 SET a green",
+        "kv/client1@n2 GET a",
+      ], "green"
+    ),
+    (["\\topology sql patroni", "sql/cluster SELECT 6 * 111;"], "666"),
+    // All clusters share one clock.
+    (
+      [
+        "\\topology kv raft", "SET a 1 EX 900", "\\topology sql sharded", "\\advance 23s",
+        "kv TTL a",
+      ], "877"
+    ),
+    (
+      [
+        "\\topology kv quorum", "SET a 1 EX 900", "\\topology sql cluster", "\\advance 23s",
+        "\\undo", "kv TTL a",
+      ], "900"
+    ),
+    (
+      [
+        "kv SET a 1 EX 900", "\\topology sql cluster", "\\advance 23s", "\\topology kv sharded",
+        "TTL a",
+      ], "877"
+    ),
+    // One setting for the failover delay.
+    (["\\topology doc replicaset failover_after=1s", "\\stop n1", "\\advance 3s"], "term 2"),
+    (["\\topology cql cluster failover_after=5s", "\\stop n1", "\\advance 8s"], "marks n1 DOWN"),
+    (["\\topology kv raft failover_after=5s", "\\stop n1", "\\advance 3s"], "no events to report"),
+  ]
+
+  @Test(arguments: scripts)
+  func `all topologies have the same tools`(lines: [String], expected: String) throws {
+    let output = try run(["--seed", "1", "--clock", "virtual"] + lines.flatMap { ["-c", $0] })
+    #expect(output.contains(expected), "\(output)")
+  }
+
   @Test func `state that only views use does not keep a family from being sharded`() throws {
     let lines = [
       "topic create orders", "produce orders hello", "subscribe orders group=g", "unsubscribe",

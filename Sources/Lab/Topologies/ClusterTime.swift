@@ -7,11 +7,13 @@ package struct ClusterTime {
   package static let noEventsMessage = "no events to report"
 
   package var now: Tick
-  /// Whether the cluster runs Raft, whose timeouts are too short to follow in real time.
-  package var isRaft = false
-  /// How long until the next timer or message is due; only with Raft.
+  /// How far the nodes' clocks are ahead of the workbench's.
+  package var elapsed: Tick
+  /// Whether the cluster's timeouts are too short to follow in real time.
+  package var playsSlowly: Bool
+  /// How long until the next timer or message is due; only if ``playsSlowly``.
   package var untilEvent: Tick?
-  /// How long until the next message arrives; only with Raft.
+  /// How long until the next message arrives; only if ``playsSlowly``.
   package var untilArrival: Tick?
 
   /// `t=1.25 s`, as in the titles of views.
@@ -19,16 +21,11 @@ package struct ClusterTime {
 
   /// - Returns: nil for an engine on one node.
   package init?(_ engine: any Engine) {
-    switch engine {
-    case let ring as RingEngine: now = ring.cluster.network.now
-    case let native as NativeClusterEngine: now = native.cluster.network.now
-    case let sharded as ShardedCluster: now = sharded.world.now
-    case let replicated as LogShippingCluster:
-      let world = replicated.world
-      (now, isRaft) = (world.now, true)
-      untilEvent = world.nextEventTime.map { $0 - world.now }
-      untilArrival = world.flights(countMax: 1).first.map { $0.arrival - world.now }
-    default: return nil
-    }
+    guard let cluster = (engine as? ClusterEngine)?.cluster else { return nil }
+    let network = cluster.network
+    (now, elapsed, playsSlowly) = (network.now, network.elapsed, cluster.pacing.playsSlowly)
+    guard playsSlowly else { return }
+    untilEvent = network.nextEventTime.map { $0 - network.now }
+    untilArrival = network.flights.first.map { $0.arrival - network.now }
   }
 }

@@ -4,8 +4,18 @@ import Simulation
 /// The settings of `\topology FAMILY`: how a family runs on several nodes.
 public struct Topology: Equatable, Sendable {
   enum Kind: String, CaseIterable, Sendable {
-    case raft, replicas, quorum, cluster, sharded
+    case cluster, replicas, quorum, raft, sharded
   }
+
+  typealias ModelFactory = @Sendable (Cluster) throws(EngineError) -> any ClusterModel
+
+  /// The products' own words. Each is valid for the family whose ``ClusterSupport`` has it.
+  private static let products: [String: Kind] = [
+    "patroni": .replicas, "replicaset": .cluster, "sentinel": .replicas,
+  ]
+  /// The first words of a topology, starting with the real systems' designs.
+  static let names: [String] =
+    ["cluster"] + products.keys.sorted() + Kind.allCases.dropFirst().map(\.rawValue)
 
   /// When the `replicas` topology acknowledges a write.
   package enum Mode: String, CaseIterable, Sendable {
@@ -17,11 +27,13 @@ public struct Topology: Equatable, Sendable {
   }
 
   /// The keywords and settings offered by tab completion.
-  public static let words =
-    Kind.allCases.map(\.rawValue) + ["standalone"] + Mode.allCases.map(\.rawValue)
-    + ["nodes=3", "nodes=5", "by=", "range=", "list="]
-    + ["tokens=1", "dcs=2", "racks=3", "n=3", "r=1", "w=1", "hints=off", "hint_window=60s"]
-    + ["read_repair=off", "commitlog_sync=batch", "sloppy=off", "merge=siblings", "merge=crdt"]
+  public static let words: [String] =
+    names + ["standalone"] + Mode.allCases.map(\.rawValue)
+    + [
+      "nodes=3", "nodes=5", "failover_after=5s", "by=", "range=", "list=", "tokens=1", "dcs=2",
+      "racks=3", "n=3", "r=1", "w=1", "hints=off", "hint_window=60s", "read_repair=off",
+      "commitlog_sync=batch", "sloppy=off", "merge=siblings", "merge=crdt",
+    ]
   private static let nodeCounts = 1...9
 
   var kind: Kind
@@ -46,11 +58,10 @@ public struct Topology: Equatable, Sendable {
   /// Parses settings such as `raft nodes=5` or `replicas sync`.
   /// - Throws: `usage`.
   public init(parsing words: [String]) throws(EngineError) {
-    guard let name = words.first, let kind = Kind(rawValue: name) else {
-      let known = Kind.allCases.map(\.rawValue)
+    guard let name = words.first, let kind = Kind(rawValue: name) ?? Self.products[name] else {
       throw .cluster(
         "there is no topology '\(words.first ?? "")'",
-        hint: "Choose one of: \(known.joined(separator: ", ")), standalone.")
+        hint: "Choose one of: \(Self.names.joined(separator: ", ")), standalone.")
     }
     (self.kind, settings) = (kind, words)
     if kind == .cluster, (try? RingSettings(parsing: words.dropFirst(), of: name)) == nil {
@@ -72,7 +83,7 @@ public struct Topology: Equatable, Sendable {
         Self.nodeCounts.contains(count)
       {
         nodeCount = count
-      } else if kind == .replicas, word.contains("="), !word.hasPrefix("nodes=") {
+      } else if kind != .sharded, word.contains("="), !word.hasPrefix("nodes=") {
         familySettings = (familySettings + [word]).sorted()
       } else {
         throw .cluster(
@@ -111,9 +122,15 @@ public struct Topology: Equatable, Sendable {
     }
   }
 
-  func options(for replication: ReplicationSupport) -> RaftOptions {
+  func options(for replication: ReplicationSupport, _ settings: ClusterSettings) throws(EngineError)
+    -> RaftOptions
+  {
     var options = RaftOptions()
     options.announcesCommits = true
+    if let delay = try settings.failoverDelay(atLeast: 50 * Ticks.millisecond) {
+      options.electionTimeout = delay...2 * delay
+      options.heartbeatInterval = min(Ticks.second, delay / 3)
+    }
     guard kind == .replicas else { return options }
     options.reads = .local
     options.acknowledgement =
@@ -132,49 +149,57 @@ public struct Topology: Equatable, Sendable {
   public func replicating(_ family: Family, among families: [Family] = []) throws(EngineError)
     -> Family
   {
-    func names<Support>(with type: Support.Type) -> [String] {
-      families.filter { $0.support(type) != nil }.map(\.name).sorted()
-    }
+    let (own, makeModel) = try design(for: family, among: families)
     var replicated = family
-    if let support = family.support(ClusterSupport.self),
-      kind == .cluster || kind == .replicas && support.servesReplicas
-    {
-      let own = try ClusterSettings(settings, of: family.name, examples: support.settings)
+    replicated.open = { (environment) throws(EngineError) in
+      try ClusterEngine(Cluster(family, self, own, environment), makeModel)
+    }
+    return replicated
+  }
+
+  /// The family's own cluster, if this topology names it.
+  func clusterSupport(of family: Family) -> ClusterSupport? {
+    family.support(ClusterSupport.self).flatMap {
+      kind == .cluster || kind == .replicas && $0.servesReplicas ? $0 : nil
+    }
+  }
+
+  /// Checks the settings, and chooses the model.
+  func design(for family: Family, among families: [Family]) throws(EngineError)
+    -> (settings: ClusterSettings, makeModel: ModelFactory)
+  {
+    let word = settings[0]
+    guard word == name || family.support(ClusterSupport.self)?.productName == word else {
+      let owner = families.first { $0.support(ClusterSupport.self)?.productName == word }
+      throw .cluster(
+        "\(word) is a topology of \(owner?.name ?? "another family"), not of \(family.name)",
+        hint: "Try `\\topology \(family.name) cluster`.")
+    }
+    if let support = clusterSupport(of: family) {
+      let own = try ClusterSettings(self, of: family, examples: support.settings)
       _ = try support.nodeCount(own)
-      replicated.open = { (environment) throws(EngineError) in
-        try NativeClusterEngine(family, support, own, on: self, environment)
-      }
-      return replicated
+      return (own, support.model)
     }
     switch kind {
     case .raft, .replicas:
-      if let word = familySettings.first {
-        throw .cluster(
-          "\(family.name) replicas has no setting '\(word)'",
-          hint: "nodes=1 to nodes=9; async, semi, majority or sync sets when a write is "
-            + "acknowledged")
-      }
-      replicated.open = { (environment) throws(EngineError) in
-        try LogShippingCluster(family, on: self, environment)
-      }
+      let own = try ClusterSettings(self, of: family, examples: [])
+      _ = try options(for: family.replication, own)
+      return (own, { (cluster) throws(EngineError) in try LogShippingCluster(cluster) })
     case .sharded:
       guard let support = family.support(ShardingSupport.self) else {
-        let others = names(with: ShardingSupport.self).joined(separator: ", ")
+        let others = families.filter { $0.support(ShardingSupport.self) != nil }.map(\.name)
+          .sorted()
         throw EngineError(
           "unsupported", .unsupported, "\(family.name) does not support sharding",
-          hint: others.isEmpty ? nil : "Sharding is available for \(others).")
+          hint: others.isEmpty
+            ? nil : "Sharding is available for \(others.joined(separator: ", ")).")
       }
-      replicated.open = { (environment) throws(EngineError) in
-        try ShardedCluster(family, support, on: self, environment)
-      }
+      return (ClusterSettings(), { ShardedCluster($0, support) })
     case .quorum, .cluster:
       let support = try ringSupport(of: family, among: families)
       _ = try RingSettings(parsing: settings.dropFirst(), of: name)
-      replicated.open = { (environment) throws(EngineError) in
-        try RingEngine(family, support, on: self, environment)
-      }
+      return (ClusterSettings(), { RingCluster($0, support) })
     }
-    return replicated
   }
 
   private func ringSupport(of family: Family, among families: [Family]) throws(EngineError)
@@ -200,5 +225,5 @@ public struct Topology: Equatable, Sendable {
   }
 
   /// Whether an engine runs on several nodes.
-  public static func isReplicated(_ engine: any Engine) -> Bool { engine is any ClusterEngine }
+  public static func isReplicated(_ engine: any Engine) -> Bool { engine is ClusterEngine }
 }

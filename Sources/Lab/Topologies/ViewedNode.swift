@@ -1,37 +1,14 @@
 import EngineAPI
 import Simulation
 
-/// A cluster whose nodes can be viewed one at a time: `\view memtable @n2`.
-protocol NodeViewProvider: ClusterEngine {
-  /// The nodes that are part of the cluster, from 0.
-  var members: [Int] { get }
-  /// - Parameter node: nil for the node that views show by default.
-  /// - Throws: if the node is stopped or has left.
-  func viewedNode(_ node: Int?) throws(EngineError) -> ViewedNode
-  /// The engine of ``viewedNode(_:)``, which may be cheaper to get by itself.
-  func viewedEngine(_ node: Int?) throws(EngineError) -> any Engine
-}
-
-extension NodeViewProvider {
-  func viewedEngine(_ node: Int?) throws(EngineError) -> any Engine { try viewedNode(node).engine }
-
-  /// Takes a trailing `@n2` off the arguments of a view.
-  /// - Throws: `usage` if there is no such node.
-  func takeNode(from arguments: inout [String]) throws(EngineError) -> Int? {
-    guard let name = NodeViews.nodeName(in: arguments) else { return nil }
-    arguments.removeLast()
-    return try Fault.node(name, nodeCount: nodeCount)
-  }
-}
-
 /// The engine of one node, as a view or an experiment sees it.
-struct ViewedNode {
+package struct ViewedNode {
   var engine: any Engine
   var clock: StatementClock
   /// The sessions that are open in the engine.
-  var sessions: [any Session]
-  /// The disk that `\stop` crashes; nil if the node's writes are durable through a replicated log.
-  var disk: (any Disk)?
+  var sessions: [any Session] = []
+  /// The files that `\stop` would leave; nil if a replicated log makes the writes durable.
+  var dataAfterCrash: (() throws(EngineError) -> DiskImage)?
 }
 
 /// Helpers that the workbench uses to show and test the views of one node.
@@ -46,16 +23,15 @@ package enum NodeViews {
 
   /// The names of a cluster's nodes; none for another engine.
   package static func nodeNames(of engine: any Engine) -> [String] {
-    let count = (engine as? any ClusterEngine)?.nodeCount ?? 0
-    return ((engine as? any NodeViewProvider)?.members ?? Array(0..<count)).map { "n\($0 + 1)" }
+    ((engine as? ClusterEngine)?.model.memberNodes ?? []).map { "n\($0 + 1)" }
   }
 
   /// The engine that a view's arguments select, if `engine` is a cluster. It removes the `@n2`.
   package static func engine(in engine: any Engine, arguments: inout [String]) throws(EngineError)
     -> (any Engine)?
   {
-    guard let cluster = engine as? any NodeViewProvider else { return nil }
-    return try cluster.viewedEngine(try cluster.takeNode(from: &arguments))
+    guard let cluster = engine as? ClusterEngine else { return nil }
+    return try cluster.model.viewedNode(try cluster.takeNode(from: &arguments)).engine
   }
 
   /// The views of one node. A cluster has default panes of its own, so these are not among them.
@@ -66,15 +42,15 @@ package enum NodeViews {
   /// Why an experiment cannot run on one node of a cluster; nil if it can.
   package static func unsupportedReason(to experiment: Experiment, in engine: any Engine) -> String?
   {
-    guard engine is any NodeViewProvider else {
-      return "the experiment needs a single engine, and this topology cannot isolate a node"
-    }
-    return switch experiment.start {
+    switch experiment.start {
     case .copy: nil
     case .beforeLast: "the experiment repeats the last statement, which the whole cluster ran"
-    case .powerCut where engine is LogShippingCluster:
-      "it describes the engine's own log, but here the replicated log makes writes durable"
-    case .powerCut: nil
+    case .powerCut:
+      (try? (engine as? ClusterEngine)?.model.viewedNode(nil)).flatMap {
+        $0.dataAfterCrash != nil
+          ? nil
+          : "it describes the engine's own log, but here the replicated log makes writes durable"
+      }
     }
   }
 
@@ -86,14 +62,12 @@ package enum NodeViews {
     from cluster: any Engine, arguments: [String], as family: Family, isCrashed: Bool,
     in environment: Environment
   ) throws(EngineError) -> (engine: any Engine, sessionNames: [String]) {
-    guard let cluster = cluster as? any NodeViewProvider else { return (cluster, []) }
+    guard let cluster = cluster as? ClusterEngine else { return (cluster, []) }
     var arguments = arguments
-    var node = try cluster.viewedNode(try cluster.takeNode(from: &arguments))
-    if isCrashed, let disk = node.disk {
+    var node = try cluster.model.viewedNode(try cluster.takeNode(from: &arguments))
+    if isCrashed, let image = try node.dataAfterCrash?() {
       let clock = StatementClock(
         nowMilliseconds: node.clock.nowMilliseconds, stopwatch: environment.time)
-      let image: DiskImage
-      do throws(DiskError) { image = try disk.imageAfterCrash() } catch { throw .device(error) }
       let engine = try family.open(
         Environment(
           time: clock, disk: MemoryDisk(image), budget: environment.budget, seed: environment.seed,

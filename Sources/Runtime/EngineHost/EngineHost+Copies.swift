@@ -17,10 +17,10 @@ extension EngineHost {
     // crash.
     let sessions = hostedSessions.map { hosted in
       guard !hosted.isWaiting, let restoreStatements = hosted.session.restoreStatements else {
-        return UndoHistory.RestorableSession(name: hosted.name, restoreStatements: [])
+        return UndoHistory.RestorableSession(client: hosted.client, restoreStatements: [])
       }
       return UndoHistory.RestorableSession(
-        name: hosted.name, restoreStatements: restoreStatements,
+        client: hosted.client, restoreStatements: restoreStatements,
         savedState: hosted.session.savedState)
     }
     let seed = takeSeed()

@@ -117,7 +117,7 @@ extension EngineHost {
       }
       restorable.append(
         UndoHistory.RestorableSession(
-          name: hosted.name, restoreStatements: restoreStatements,
+          client: hosted.client, restoreStatements: restoreStatements,
           savedState: hosted.session.savedState))
     }
     return restorable

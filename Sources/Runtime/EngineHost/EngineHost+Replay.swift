@@ -48,7 +48,7 @@ extension EngineHost {
   }
 
   func restore(_ saved: UndoHistory.RestorableSession) throws(EngineError) {
-    let hosted = try addSession(saved.name, journal.number(ofSession: saved.name))
+    let hosted = try addSession(saved.client, journal.number(of: saved.client))
     for statement in saved.restoreStatements { _ = try hosted.session.execute(statement) }
     if !saved.savedState.isEmpty { try hosted.session.restore(saved.savedState) }
   }
@@ -56,20 +56,20 @@ extension EngineHost {
   private func replay(
     _ event: UndoHistory.Event, _ parameters: Parameters, _ elapsed: ElapsedTimes?
   ) throws(EngineError) {
-    let name = journal.sessionNames[event.session] ?? HostedSession.mainName
+    let client = journal.clients[event.session] ?? ClientIdentity(HostedSession.mainName)
     // Like a statement, a maintenance task runs the engine's timers first.
     if event.isStep, event.kind != .open, event.payload == .none { try? engine.advance() }
     switch event.kind {
     case .statement, .words:
-      try replayStatement(event, parameters, elapsed, in: try sessionForReplay(name))
-    case .open where event.isStep: _ = try? sessionForReplay(name)
-    case .open: _ = try sessionForReplay(name)
+      try replayStatement(event, parameters, elapsed, in: try sessionForReplay(client))
+    case .open where event.isStep: _ = try? sessionForReplay(client)
+    case .open: _ = try sessionForReplay(client)
     case .close:
-      if let hosted = existingSession(named: name) { remove(hosted) }
+      if let hosted = existingSession(named: client.name) { remove(hosted) }
     case .cancelWait:
-      existingSession(named: name)?.session.cancelWait()
-      existingSession(named: name)?.waitCount = 0
-    case .unblock: replayUnblock(event, elapsed, in: try sessionForReplay(name))
+      existingSession(named: client.name)?.session.cancelWait()
+      existingSession(named: client.name)?.waitCount = 0
+    case .unblock: replayUnblock(event, elapsed, in: try sessionForReplay(client))
     case .advance where event.skipsTimers: try? interleaving?.runTimers()
     case .advance: try? engine.advance()
     case .checkpoint: _ = try? engine.perform(.checkpoint)
@@ -81,9 +81,9 @@ extension EngineHost {
     _ = takeEngineFinishedWaits()
   }
 
-  private func sessionForReplay(_ name: String) throws(EngineError) -> HostedSession {
-    if let open = existingSession(named: name) { return open }
-    return try addSession(name, journal.number(ofSession: name))
+  private func sessionForReplay(_ client: ClientIdentity) throws(EngineError) -> HostedSession {
+    if let open = existingSession(named: client.name) { return open }
+    return try addSession(client, journal.number(of: client))
   }
 
   private func replayUnblock(

@@ -201,28 +201,35 @@ public final class EngineHost {
   /// - Throws: the engine's error if it rejects the session.
   public func hostedSession(named name: String) throws(EngineError) -> HostedSession {
     if let open = byName[name] { return open }
-    let number = journal.number(ofSession: name)
+    return try hostedSession(for: ClientIdentity(parsing: name))
+  }
+
+  /// Returns a client's session, opening it if necessary.
+  public func hostedSession(for client: ClientIdentity) throws(EngineError) -> HostedSession {
+    if let open = byName[client.name] { return open }
+    let number = journal.number(of: client)
     do throws(EngineError) {
-      let hosted = try addSession(name, number)
+      let hosted = try addSession(client, number)
       journal.record(.open, isStep: false, by: origin(number, isStep: false))
       return hosted
     } catch {
-      // A cluster has waited for a leader meanwhile, so a replay must repeat the attempt.
+      // A cluster may have opened a node's engine meanwhile, so a replay must repeat the attempt.
       if error.category != .usage {
         journal.record(.open, isStep: true, by: origin(number, isStep: true))
         journal.markLastIdle()
       }
-      journal.release(session: name)
+      journal.release(session: client.name)
       throw error
     }
   }
 
-  func addSession(_ name: String, _ number: Int) throws(EngineError) -> HostedSession {
+  func addSession(_ client: ClientIdentity, _ number: Int) throws(EngineError) -> HostedSession {
     let hosted = HostedSession(
-      name: name, session: try engine.openSession(named: name), host: self, journalNumber: number,
+      client: client, session: try engine.openSession(for: client), host: self,
+      journalNumber: number,
       interrupt: InterruptFlag.Holder(of: configuration.budget.interrupt))
     hostedSessions.append(hosted)
-    byName[name] = hosted
+    byName[client.name] = hosted
     return hosted
   }
 

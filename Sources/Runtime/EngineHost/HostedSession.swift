@@ -5,6 +5,7 @@ public final class HostedSession {
   /// The name of the default session.
   public static let mainName = "main"
 
+  public let client: ClientIdentity
   public let name: String
   /// The owning host while ``isOpen``. A host releases the sessions that it closes, so there is no
   /// cycle, and a session that is still referenced always has a host.
@@ -41,11 +42,11 @@ public final class HostedSession {
   public var listener: ((HostEvent) -> Void)?
 
   init(
-    name: String, session: any Session, host: EngineHost, journalNumber: Int,
+    client: ClientIdentity, session: any Session, host: EngineHost, journalNumber: Int,
     interrupt: InterruptFlag.Holder
   ) {
     self.interrupt = interrupt
-    self.name = name
+    (self.client, name) = (client, client.name)
     self.session = session
     self.host = host
     self.journalNumber = journalNumber

@@ -77,11 +77,7 @@ extension Workbench {
     }
     clearCachedState()
     switchTo(family: familyIndex)
-    // Opening a session waits for a leader. If completion opened it later, typing would end an
-    // election that the user is watching.
-    if ClusterTime(host.engine)?.isRaft == true {
-      _ = try? host.hostedSession(named: Self.mainSession)
-    }
+    try shareClusterTime(of: host, after: 0)
     didChangeCluster?()
     if !isInMemory, let previous, previous !== host { try previous.closeEngine() }
   }
@@ -142,13 +138,6 @@ extension Workbench {
     let replicated = families.indices.filter(isReplicated)
     guard replicated.count == 1 else { throw .noCluster(families[currentFamilyIndex].name) }
     return try host(replicated[0])
-  }
-
-  /// Runs a cluster command as a statement, so that it can be undone.
-  package func runClusterCommand(_ command: String) throws(EngineError) -> Outcome {
-    let host = try clusterHost()
-    let hosted = try host.hostedSession(named: ClusterCommand.sessionName)
-    return try host.execute(Array("\\\(command)".utf8).span, in: hosted)
   }
 
   /// A view of the cluster's nodes.

@@ -76,8 +76,7 @@ public final class Workbench {
   package var flows: [LiveFlow] = []
   /// External clients, in the order in which they connected.
   public internal(set) var clients: [Client] = []
-  /// The number of the newest client that has connected.
-  var lastClientNumber = 0
+  var hasHadClients = false
   /// Receives each client statement while a script is being recorded. The line is nil if the
   /// request has no text form.
   package var recordClient: ((_ label: String, _ line: String?) -> Void)?
@@ -232,7 +231,7 @@ public final class Workbench {
   public func hostedSession(family familyIndex: Int, session: String) throws(EngineError)
     -> HostedSession
   {
-    try hostedSession(named: session, at: try activeHost(familyIndex))
+    try hostedSession(for: ClientIdentity(parsing: session), at: try activeHost(familyIndex))
   }
 
   /// The session that receives lines without a family prefix.

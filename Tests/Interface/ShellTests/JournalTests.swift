@@ -165,7 +165,9 @@ import Testing
     host.close(try host.hostedSession(named: "C"))
     host.journal.discard("test")
     host.close(try host.hostedSession(named: "D"))
-    check(!host.journal.sessionNames.values.contains { $0 == "C" || $0 == "D" }, "no name is left")
+    check(
+      !host.journal.clients.values.map(\.name).contains { $0 == "C" || $0 == "D" },
+      "no name is left")
   }
 
   @Test func `names of closed sessions count toward the size of the history`() {
@@ -175,11 +177,11 @@ import Testing
       history.begin(
         image: DiskImage(), seed: 0, engineStatements: [], sessions: [], clock: clock, cause: nil)
       for name in (0..<count).lazy.map({ "\(image).\($0)" }) {
-        _ = history.number(ofSession: name)
+        _ = history.number(of: ClientIdentity(name))
         history.release(session: name)
       }
     }
-    checkEqual(history.sessionNames.count, 8 * count, "names")
+    checkEqual(history.clients.count, 8 * count, "names")
   }
 
   @Test func `undo is exact where images have been discarded`() throws {

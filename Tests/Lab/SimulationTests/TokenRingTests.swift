@@ -42,7 +42,7 @@ import Testing
   }
 
   @Test func `a Merkle tree finds one differing leaf with two hashes per level`() {
-    var (one, other) = (ValidationTree(), ValidationTree())
+    var (one, other) = (MerkleTree(), MerkleTree())
     for number in -500..<Int64(500) {
       one.add(token: number << 54, hash: StableHash.hash("\(number)"))
       other.add(token: number << 54, hash: StableHash.hash(number == 7 ? "changed" : "\(number)"))
@@ -52,6 +52,6 @@ import Testing
     let lower: Int64 = 7 << 54
     let upper: Int64 = lower + 1 << 49 - 1
     #expect(ranges == [lower...upper])
-    #expect(comparisonCount == 1 + 2 * ValidationTree.depth)
+    #expect(comparisonCount == 1 + 2 * MerkleTree.depth)
   }
 }

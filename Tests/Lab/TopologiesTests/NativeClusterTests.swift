@@ -23,8 +23,8 @@ import Testing
       family = try #require(ReplicationScriptTests.families.first { $0.name == name })
       let support = try #require(family.support(ClusterSupport.self))
       kind = support.servesReplicas ? "replicas" : "cluster"
-      let makeWorkload = try #require(support.makeWorkload)
-      workload = try makeWorkload(try ClusterSettings([kind], of: name, examples: []))
+      let settings = try ClusterSettings(try Topology(parsing: [kind]), of: family, examples: [])
+      workload = try #require(family.support(ShakeSupport.self)).set(settings)
     }
 
     /// A cluster with the workload's schema and the numbers 1 and 2.
@@ -67,7 +67,7 @@ import Testing
       let bench = try subject.filledCluster(on: memory)
       for line in ["\\stop n3", "\\start n3", "\\advance 2s"] { _ = bench.run(line) }
       _ = try subject.numbers(in: bench)
-      let engine = try #require(bench.host.engine as? NativeClusterEngine)
+      let engine = try #require(bench.host.engine as? ClusterEngine)
       (cluster, model, disk) = (engine.cluster, engine.model, memory)
       bench.host.dropSessions()
     }
@@ -99,7 +99,7 @@ import Testing
     try subject.run(subject.workload.add(3), bench)
     _ = bench.run("\\stop n1")
     try bench.undo(stepCount: 1, skipsIdle: true)
-    #expect((bench.host.engine as? NativeClusterEngine)?.cluster.isRunning(0) == true)
+    #expect((bench.host.engine as? ClusterEngine)?.cluster.isRunning(0) == true)
     try bench.undo(stepCount: 1, skipsIdle: true)
     _ = bench.run("\\advance 2s")
     #expect(try subject.numbers(in: bench) == [1, 2])

@@ -1,16 +1,18 @@
 import EngineAPI
+import EngineHost
+import ServerKit
 import TestKit
 import Testing
 
 @testable import Simulation
 @testable import Topologies
 
-/// Tests `\shake` on each family's native cluster.
+/// Tests `\shake` on the clusters with leaders or shards.
 @Suite struct NativeShakeTests {
   private let budget = StatementBudget(interrupt: InterruptFlag())
 
-  private func target(_ subject: String) throws -> any ShakeTarget {
-    try Shake.target(
+  private func target(_ subject: String) throws -> ShakeTarget {
+    try ShakeTarget(
       subject.split(separator: " ").map(String.init), among: ReplicationScriptTests.families, budget
     )
   }
@@ -28,22 +30,94 @@ import Testing
 
   @Test(arguments: ["stream", "stream min.insync.replicas=1", "stream nodes=1"])
   func `a record on one broker is not guaranteed to last`(subject: String) throws {
-    let checks = try target(subject).expectations(hasSkew: false).checks
+    let checks = try Shake.test(try target(subject), seeds: 0..<0, budget.interrupt).report.checks
     #expect(checks.first { $0.property == .durability }?.isGuaranteed == false)
   }
 
-  @Test(arguments: ["sql sharded", "kv raft", "cql replicas async"])
-  func `a topology without a workload is refused`(subject: String) throws {
-    let words = subject.split(separator: " ").map(String.init)
+  @Test(arguments: [
+    "sql raft workload=append", "sql sharded", "sql sharded range=1,2 workload=bank membership=on",
+    "sql patroni majority failover_after=3s workload=bank", "doc failover_after=1s workload=append",
+    "cypher failover_after=1s workload=bank", "kv sentinel failover_after=1s workload=append",
+    "kv raft membership=on", "cql replicas semi", "queue raft", "doc sharded", "kv sharded",
+    "stream sharded", "kv merge=siblings nodes=3",
+  ])
+  func `every kind of topology and workload keeps its guarantees`(subject: String) throws {
+    let (report, _) = try Shake.test(try target(subject), seeds: Effort.seeds(1), budget.interrupt)
+    #expect(report.totals.acknowledgedCount > 0)
+    #expect(report.breaks.filter(\.isGuaranteed) == [])
+  }
+
+  @Test(arguments: [
+    ("sql", "sharded by=customer", "", "sql sharded by=customer"),
+    ("kv", "raft", "\\join", "kv raft nodes=4"),
+    ("sql", "cluster sync", "", "sql cluster sync failover=manual"),
+    ("cql", "cluster", "CONSISTENCY ALL;", "cql level=all commitlog_sync=periodic nodes=3"),
+  ])
+  func `the current cluster is the default subject`(
+    name: String, topology: String, line: String, subject: String
+  ) throws {
     let families = ReplicationScriptTests.families
-    let single = try #require(families.first { $0.name == words[0] })
-    let family = try Topology(parsing: Array(words.dropFirst())).replicating(single)
-    let engine = try family.open(
-      Environment(time: VirtualClock(), disk: MemoryDisk(), budget: budget, seed: 0))
-    let error = #expect(throws: EngineError.self) {
-      _ = try Shake.run(["1"], among: families, current: engine, budget)
+    let bench = try ClusterBench(try #require(families.first { $0.name == name }), topology)
+    _ = bench.run(line)
+    let engine = try #require(bench.host.engine as? ClusterEngine)
+    let words = Shake.subject(of: engine, adding: [], among: families, budget)
+    #expect(try ShakeTarget(words, among: families, budget).subject.description == subject)
+  }
+
+  @Test func `a schedule file keeps joins, leaves and crashes during commits`() throws {
+    let schedule = try target("sql sharded membership=on").schedule(seed: 1)
+    let text = schedule.lines.joined(separator: "\n")
+    #expect(text.contains(" join") && text.contains(" leave n") && text.contains(" when "))
+    #expect(
+      try ClusterSchedule.parse(text, among: ReplicationScriptTests.families, budget)?.0 == schedule
+    )
+  }
+
+  @Test func `a client that waits forever is reported`() throws {
+    let target = try target("kv raft")
+    let (trial, clients) = try target.open(seed: 0)
+    trial.send(["BLPOP nothing 0"], to: nil, setup: [], take: { _, _ in }, fail: { _ in })
+    let quiet = ClusterSchedule(subject: target.subject, seed: 0, nodeCount: 3, clientCount: 0)
+    let violations = try trial.run(quiet, clients, isRecorded: false).violations
+    #expect(violations == [.responsiveness: "c1 never got a response to `BLPOP nothing 0`"])
+  }
+
+  @Test(arguments: ["cql", "kv raft", "sql sharded"])
+  func `a cluster is freed after its trial`(subject: String) throws {
+    weak var model: AnyObject?
+    do {
+      let target = try target(subject)
+      let (trial, clients) = try target.open(seed: 0)
+      model = trial.engine.model
+      _ = try trial.run(target.schedule(seed: 0), clients, isRecorded: false)
     }
-    #expect(error?.category == .unsupported)
+    #expect(model == nil)
+  }
+
+  @Test func `checkers find write skew, torn transactions and missing money`() {
+    typealias Entry = TransactionHistory.Entry
+    func history(_ entries: [Entry], final: [[Int]]) -> TransactionHistory {
+      let last = Entry(
+        operations: [.readList(key: 0), .readList(key: 1)], start: 2, end: 3, reads: final)
+      return TransactionHistory(entries: entries + [last])
+    }
+    let skewed = [0, 1].map {
+      Entry(
+        operations: [.readList(key: 1 - $0), .append(key: $0, element: $0)], start: 0, end: 1,
+        reads: [[]])
+    }
+    #expect(history(skewed, final: [[0], [1]]).appendViolations(at: .snapshot) == [:])
+    #expect(
+      history(skewed, final: [[0], [1]]).appendViolations(at: .serializable)[.isolation] != nil)
+    #expect(history(skewed, final: [[0], []]).appendViolations(at: .snapshot)[.durability] != nil)
+    let unknown = [
+      Entry(operations: [.append(key: 0, element: 1), .append(key: 1, element: 2)], start: 0)
+    ]
+    #expect(history(unknown, final: [[1], [2]]).appendViolations(at: .serializable) == [:])
+    #expect(history(unknown, final: [[], []]).appendViolations(at: .serializable) == [:])
+    #expect(history(unknown, final: [[1], []]).appendViolations(at: .perShard)[.atomicity] != nil)
+    #expect(history([], final: [[-5], [5]]).bankViolations == [:])
+    #expect(history([], final: [[-5], [0]]).bankViolations[.balance] != nil)
   }
 
   /// Each search starts at a seed that is known to lose a write.

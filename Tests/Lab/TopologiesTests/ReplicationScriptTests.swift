@@ -30,13 +30,13 @@ import WideColumnFamily
 
   @Test func `a node that was down for long catches up from a snapshot`() throws {
     let bench = try ClusterBench(keyValueFamily, "raft")
-    let engine = try #require(bench.host.engine as? LogShippingCluster)
+    let engine = try #require(bench.model as? LogShippingCluster)
     engine.steps = StepStore(sizeBytesMax: 4096)
     _ = bench.run("\\stop n3")
     // Write more entries than the log retains.
     for number in 0..<1500 { _ = bench.run("SET k\(number % 100) \(number)") }
     #expect(engine.steps.sizeBytes <= 4096)
-    #expect(engine.world.members[0].node.log.snapshotIndex > 0)
+    #expect(engine.raft[0].log.snapshotIndex > 0)
     for line in ["\\start n3", "\\advance 1s", "\\stop n1", "SET a 1", "\\start n1", "\\stop n2"] {
       _ = bench.run(line)
     }
@@ -48,10 +48,7 @@ import WideColumnFamily
   @Test(arguments: ["raft", "quorum"])
   func `an interrupted advance leaves the clock unchanged`(topology: String) throws {
     let bench = try ClusterBench(keyValueFamily, topology)
-    func time() -> Tick? {
-      (bench.host.engine as? LogShippingCluster)?.world.now
-        ?? (bench.host.engine as? RingEngine)?.cluster.network.now
-    }
+    func time() -> Tick? { ClusterTime(bench.host.engine)?.now }
     _ = bench.run("SET a 1")
     let before = time()
     bench.interrupt.set()

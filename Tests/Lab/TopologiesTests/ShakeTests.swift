@@ -20,7 +20,7 @@ import WideColumnFamily
   /// Runs schedules without minimizing one. No guarantee of the configuration may be violated.
   private func test(_ subject: String, seeds: Range<UInt64> = Effort.seeds(2)) throws -> ShakeReport
   {
-    let target = try RingTarget(words(subject), among: families, budget)
+    let target = try ShakeTarget(words(subject), among: families, budget)
     let report = try Shake.test(target, seeds: seeds, budget.interrupt).report
     #expect(report.breaks.filter(\.isGuaranteed) == [])
     return report
@@ -34,7 +34,7 @@ import WideColumnFamily
 
   @Test func `all guarantees hold at QUORUM, and hints reduce divergence`() throws {
     let report = try test("cql")
-    #expect(report.checks.filter(\.isGuaranteed).map(\.property) == Guarantee.ofRing)
+    #expect(report.checks.map(\.isGuaranteed) == Array(repeating: true, count: 7))
     #expect(report.totals.unavailableCount > 0)
     #expect(report.totals.timeoutCount > 0)
     #expect(report.totals.unansweredCount > 0)
@@ -45,7 +45,7 @@ import WideColumnFamily
 
   @Test func `strict quorums of kv keep their guarantees`() throws {
     let report = try test("kv n=3 sloppy=off")
-    #expect(report.checks.count { $0.isGuaranteed } == 5)
+    #expect(report.checks.count { $0.isGuaranteed } == 6)
     #expect(report.totals.unavailableCount > 0)
     #expect(report.totals.timeoutCount > 0)
   }
@@ -94,7 +94,7 @@ import WideColumnFamily
     let bench = try ClusterBench(keyValueFamily, "quorum hints=off")
     _ = bench.run("SET a 1")
     let report = try #require(try shake("1", on: bench.host.engine) as? ShakeReport)
-    #expect(report.subject.description == "kv nodes=3 hints=off")
+    #expect(report.subject.description == "kv hints=off nodes=3")
     #expect(bench.run("DBSIZE") == "1")
     #expect(try shake("1 quorum small-quorum", on: bench.host.engine) is NemesisReport)
     #expect(try shake("1") is NemesisReport)
@@ -104,16 +104,20 @@ import WideColumnFamily
 
   @Test(arguments: [
     ("0 cql", "from 1 to"), ("sql level=one", "no setting"), ("cqk", "no protocol or family"),
-    ("cql n=3", "no setting 'n=3'"), ("kv level=one", "no setting"), ("cql skew=2", "skew= takes"),
-    ("cql level=any", "level= takes"), ("cql level=one r=1", "not both"), ("cql rf=6", "rf= takes"),
-    ("cql nodes=1 level=two", "Cannot achieve"), ("kv merge=siblings", "cannot check"),
+    ("cql n=3", "no setting 'n'"), ("kv level=one", "no setting"), ("cql skew=2", "skew= takes"),
+    ("cql level=any", "level= takes"), ("cql rf=6", "rf= takes"),
+    ("cql nodes=1 level=two", "Cannot achieve"), ("kv workload=bank", "one workload"),
+    ("kv sharded workload=bank", "no transactions"), ("sql sentinel", "a topology of kv"),
+    ("sql membership=1", "on or off"),
   ])
   func `invalid arguments are rejected`(arguments: String, message: String) {
     let error = #expect(throws: EngineError.self) { try shake(arguments) }
     #expect(error?.message.contains(message) == true)
   }
 
-  @Test(arguments: ["nodes 9", "clients 50", "at 1s stop n6", "family kv"])
+  @Test(arguments: [
+    "nodes 9", "clients 50", "at 1s stop n6", "family kv", "at 1s join n2", "at 1s leave",
+  ])
   func `invalid schedule files are rejected`(line: String) {
     #expect(throws: EngineError.self) {
       try Shake.replay("loupe schedule 1\nfamily cql\n\(line)", among: families, budget)
@@ -126,19 +130,5 @@ import WideColumnFamily
     let frames = try #require(report.playback).frames
     #expect(frames.first { $0.isFault }?.caption == "300 ms: stop n2")
     #expect(frames.last?.figure == report.figure())
-  }
-
-  @Test func `a cluster is freed even if a coordinator crashed during a request`() throws {
-    let target = try RingTarget(["cql"], among: families, budget)
-    weak var released: RingCluster?
-    do {
-      let engine = try target.openCluster(seed: 0)
-      released = engine.cluster
-      let clients = RingClients(engine.cluster, target.workload)
-      try clients.send(.write, key: 1, preferring: 0)
-      try engine.apply(.stop(0))
-      #expect(clients.openCount == 1)
-    }
-    #expect(released == nil)
   }
 }

@@ -12,6 +12,7 @@ public var documentFamily: Family {
     .adding { mongoWire }
     .adding { ReplicationSupport.mongoDB }
     .adding { ClusterSupport.mongoDB }
+    .adding { ShakeSupport.mongoDB }
     .adding { ShardingSupport { DocumentRouter(by: $0) } }
     .adding { DocumentSample() as any SampleWriter }
     .adding {

@@ -11,6 +11,7 @@ public var graphFamily: Family {
     .adding { boltWire }
     .adding { ReplicationSupport.neo4j }
     .adding { ClusterSupport.neo4j }
+    .adding { ShakeSupport.neo4j }
     .adding { GraphSample() as any SampleWriter }
     .adding { shellSupport }
     .adding { faultSupport }

@@ -13,6 +13,7 @@ public var queueFamily: Family {
     .adding { managementService }
     .adding { ReplicationSupport.rabbitMQ }
     .adding { ClusterSupport.rabbitMQ }
+    .adding { ShakeSupport.rabbitMQ }
     .adding { QueueSample() as any SampleWriter }
     .adding { shellSupport }
 }

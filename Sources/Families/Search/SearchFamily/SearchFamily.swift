@@ -13,6 +13,7 @@ public var searchFamily: Family {
     .adding { SearchSample() as any SampleWriter }
     .adding { ChangeCaptureSupport(target: SearchTarget()) }
     .adding { ClusterSupport.search }
+    .adding { ShakeSupport.search }
     .adding { shellSupport }
 }
 

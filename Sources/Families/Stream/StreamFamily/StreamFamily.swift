@@ -12,6 +12,7 @@ public var streamFamily: Family {
     .adding { kafkaWire }
     .adding { ReplicationSupport.kafka }
     .adding { ClusterSupport.kafka }
+    .adding { ShakeSupport.kafka }
     .adding { ShardingSupport(assignsPartitions: true) { _ in StreamRouter() } }
     .adding { StreamSample() as any SampleWriter }
     .adding { ChangeCaptureSupport(log: { ChangeTopic(name: $0, source: $1) }) }

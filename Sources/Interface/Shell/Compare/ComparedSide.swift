@@ -93,7 +93,7 @@ final class ComparedSide {
   func select(family: Int, session: String) {
     let isServed = !session.contains("@") || workbench.isReplicated(family)
     workbench.switchTo(
-      family: family, session: isServed ? session : ClusterCommand.client(of: session))
+      family: family, session: isServed ? session : ClientIdentity(parsing: session).owner)
   }
 
   /// Synchronizes the history with the undo history after time travel.

@@ -11,7 +11,7 @@ extension MetaCommand {
   private static let topologyCommands: [MetaCommand] = [
     MetaCommand(
       name: "topology", group: .cluster,
-      syntax: "[FAMILY] cluster | replicas | raft | quorum | sharded | standalone …",
+      syntax: "[FAMILY] KIND [SETTING …]",
       summary: "run a family as a simulated cluster",
       details: [
         "`cluster` runs the kind of cluster that the real system runs, with its failures and "
@@ -19,19 +19,21 @@ extension MetaCommand {
           + "(kv), a token ring (cql), primaries and secondaries (cypher), primary and replica "
           + "shards (search), replicated partitions (stream), or classic and quorum queues "
           + "(queue). `nodes=` sets the number of nodes, and an unknown setting lists the others.",
-        "`replicas` is the same as `cluster` for doc, search and stream. For sql it adds "
-          + "automatic failover, and for kv it runs one primary with replicas. For cql, cypher "
-          + "and queue it is Loupe's own design with one leader. `async`, `semi`, `majority` or "
-          + "`sync` sets how many replicas a write waits for by default. Reads from a replica "
-          + "can be stale.",
-        "`raft` runs any family on a Raft log, for comparison. Failover never loses an "
-          + "acknowledged write.",
-        "`quorum` runs a leaderless token ring. For cql it is the same as `cluster`, and for kv "
-          + "it follows Dynamo. `\\view ring` shows the ring.",
+        "`patroni` is the sql cluster with automatic failover, `replicaset` is the doc cluster, "
+          + "and `sentinel` runs one kv primary with replicas and sentinels. `replicas` is another "
+          + "name for these three, and for the search and stream clusters. `quorum` is another "
+          + "name for the cql ring.",
+        "`failover_after=5s` sets how long a node is silent before the others replace it. "
+          + "`async`, `semi`, `majority` or `sync` sets how many replicas a write waits for by "
+          + "default.",
+        "The other kinds are Loupe's own designs, for comparison. `raft` runs any family on a Raft "
+          + "log, and never loses an acknowledged write. `replicas` for cql, cypher and queue has "
+          + "one leader, and followers whose reads can be stale. `quorum` for kv is a leaderless "
+          + "ring in the style of Dynamo.",
         "Ring settings: `tokens=` per node (16), `dcs=`, `racks=`, default levels `r=` and `w=`, "
           + "`hints=off`, `hint_window=60s`, `read_repair=off`. For cql: `commitlog_sync=batch`. "
           + "For kv: `n=` replicas, `sloppy=off`, and `merge=lww`, `siblings` or `crdt`.",
-        "`sharded` partitions the data across nodes and is available for sql, doc, kv and stream. "
+        "`sharded`, also Loupe's own, partitions the data of sql, doc, kv or stream across nodes. "
           + "`by=customer` sets the shard key. Data is sharded by hash unless you specify "
           + "`range=100,200` or `list=de+fr,us`. `\\split n1` moves half of n1's data to a "
           + "new shard, and `\\merge n1 n4` merges two shards into one. `\\why` "
@@ -114,7 +116,8 @@ extension MetaCommand {
       return try playDemonstration(name, Array(call.arguments.dropFirst()), call)
     },
     MetaCommand(
-      name: "shake", group: .cluster, syntax: "[COUNT] [FAMILY [SETTING …] | PROTOCOL [DEFECT]]",
+      name: "shake", group: .cluster,
+      syntax: "[COUNT] [FAMILY [KIND] [SETTING …] | PROTOCOL [DEFECT]]",
       summary: "test a cluster's guarantees under random faults",
       details: [
         "Each fault schedule cuts network links, crashes and pauses nodes, and drops and "
@@ -122,10 +125,13 @@ extension MetaCommand {
           + "messages while clients read and write. If a guarantee is violated, Loupe prints a "
           + "minimized schedule that reproduces the violation.",
         "With FAMILY, \\shake tests real engines in new in-memory clusters; your data is not "
-          + "affected. SETTING can be any setting of `\\topology FAMILY cluster`, or a client's "
-          + "setting such as w=1 (doc) or acks=1 (stream). If you omit both FAMILY and PROTOCOL, "
-          + "\\shake tests the current cluster's family and settings.",
-        "For cql, and for kv without `cluster` or `replicas`, the cluster is a token ring. You "
+          + "affected. KIND and SETTING are those of \\topology. SETTING can also be a client's "
+          + "setting, such as w=1 (doc) or acks=1 (stream). If you omit both FAMILY and PROTOCOL, "
+          + "\\shake tests the current cluster's topology and settings.",
+        "workload=bank runs transfers between accounts, and workload=append checks the isolation "
+          + "level; both need the transactions of sql, doc, kv or cypher. membership=on also adds "
+          + "and removes nodes. Every run checks that each client gets a response.",
+        "For cql and kv without a KIND, the cluster is a token ring. You "
           + "can then also set skew=DURATION, the maximum clock skew between nodes. cql also "
           + "takes level= and rf=, and defaults to nodes=5 rf=3 level=quorum "
           + "commitlog_sync=batch.",
@@ -137,6 +143,7 @@ extension MetaCommand {
       ],
       examples: [
         .init("\\shake doc w=1", "finds acknowledged writes that a failover rolled back"),
+        .init("\\shake sql sharded workload=bank", "finds reads that see half of a transfer"),
         .init("\\shake cql", "checks QUORUM and lightweight transactions"),
         .init("\\shake cql level=one", "finds stale reads"),
         .init("\\shake cql skew=2s", "finds writes lost to clock skew"),

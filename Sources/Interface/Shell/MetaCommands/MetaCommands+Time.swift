@@ -108,8 +108,8 @@ extension MetaCommand {
     summary: "move time forward, with or without a cluster",
     details: [
       "In a cluster, \\advance runs the simulation for up to an hour, as in `200ms` or `10s`, and "
-        + "shows what happened. It acts on the current family's cluster, or else on the only "
-        + "cluster that exists. `\\undo` reverts it.",
+        + "shows what happened. All clusters share one clock. It shows the current family's "
+        + "cluster, or else the only one that exists. `\\undo` reverts it.",
       "Without such a cluster, it advances the clock that all families share, and shows the new "
         + "time. DURATION is a number followed by ms, s, m, h or d. Events scheduled during that "
         + "interval, such as key expirations, are processed in order. `\\undo` does not set this "

@@ -115,7 +115,7 @@ extension Player {
     if let run, run.step == workbench.pastSteps(countMax: 1).steps.first?.number,
       run.duration + duration <= ClusterCommand.advanceMax
     {
-      outcome = try workbench.continueClusterCommand(command)
+      outcome = try workbench.runClusterCommand(command, continuesStep: true)
       self.run?.duration += duration
     } else {
       outcome = try workbench.runClusterCommand(command)

@@ -77,14 +77,14 @@ public final class Player {
 
   /// The speed while no message is about to arrive.
   func baseSpeed(at time: ClusterTime?) -> Double {
-    speed ?? (time?.isRaft == true && !isInLockstep ? Self.raftSpeed : 1)
+    speed ?? (time?.playsSlowly == true && !isInLockstep ? Self.raftSpeed : 1)
   }
 
   /// The speed while a message is about to arrive; nil if time does not slow down for it.
   func messageSpeed(at time: ClusterTime?) -> Double? {
     let base = baseSpeed(at: time)
     // At real-time speed or faster, the user is skipping ahead, so do not slow down.
-    guard slowsForMessages, !isInLockstep, base < 1, time?.isRaft == true else { return nil }
+    guard slowsForMessages, !isInLockstep, base < 1, time?.playsSlowly == true else { return nil }
     return base / Self.messageSlowdown
   }
 

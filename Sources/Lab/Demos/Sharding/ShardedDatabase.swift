@@ -21,6 +21,7 @@ final class ShardedDatabase {
   }
 
   let cluster: ShardedCluster
+  private let engine: any Engine
   /// Called after each statement.
   var observer: ((Event) -> Void)?
   private let budget: StatementBudget
@@ -43,7 +44,8 @@ final class ShardedDatabase {
     session.close()
     try standalone.close()
     let topology = try Topology(parsing: ["sharded", "nodes=\(shardCount)", "by=\(keys)"])
-    guard let cluster = try topology.replicating(family).open(environment) as? ShardedCluster
+    engine = try topology.replicating(family).open(environment)
+    guard let cluster = (engine as? ClusterEngine)?.model as? ShardedCluster
     else { throw missing }
     self.cluster = cluster
   }
@@ -94,7 +96,7 @@ final class ShardedDatabase {
   private func execute(_ statement: String, as client: String) throws(EngineError) -> [[String?]] {
     try budget.checkLimits()
     let session: any Session =
-      if let open = sessions[client] { open } else { try cluster.openSession(named: client) }
+      if let open = sessions[client] { open } else { try engine.openSession(named: client) }
     sessions[client] = session
     guard case .rows(let source) = try session.execute(statement) else { return [] }
     return try source.cellTexts()

@@ -1,7 +1,8 @@
 /// A schedule from which clients and faults can be removed.
 package protocol Shrinkable {
+  associatedtype Step
   var clientCount: Int { get set }
-  var steps: [Schedule.Step] { get set }
+  var steps: [Step] { get set }
 }
 
 /// Minimizes a failing schedule by delta debugging.

@@ -24,7 +24,7 @@ package final class Gossiper {
 
   package static let interval = Ticks.second
   /// Cassandra's `phi_convict_threshold`.
-  package static let phiMax = 8.0
+  package var phiMax = 8.0
   /// A longer gap between heartbeats is an outage, and does not count toward the mean.
   private static let intervalMax = 2 * Ticks.second
   /// A node that was itself paused for longer than this does not mark its peers down.
@@ -119,7 +119,7 @@ package final class Gossiper {
       exchange(node, with: down[random.below(down.count)])
     }
     for peer in live {
-      guard let phi = views[node][peer]?.phi(at: network.now), phi > Self.phiMax else { continue }
+      guard let phi = views[node][peer]?.phi(at: network.now), phi > phiMax else { continue }
       views[node][peer]?.downSinceMicroseconds = network.microseconds
       liveNodes[node].remove(peer)
       network.note("marks n\(peer + 1) DOWN (phi \(Math.format(phi, decimals: 1)))", at: node)

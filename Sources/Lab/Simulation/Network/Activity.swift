@@ -9,6 +9,7 @@ package final class Activity {
     package var line: Trace.Line {
       let location =
         switch kind {
+        case .arrival(let from, let to, _) where from == to: "client → n\(to + 1)"
         case .arrival(let from, let to, _): "n\(from + 1) → n\(to + 1)"
         case .loss(let from, let to, _): "n\(from + 1) ⇥ n\(to + 1)"
         case .remark(let node): "n\(node + 1)"

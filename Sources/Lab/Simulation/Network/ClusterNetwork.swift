@@ -24,7 +24,11 @@ package final class ClusterNetwork {
     /// restarted since.
     var life: Int?
     var message: (from: Int, verb: String, sent: Tick)?
+    var content: Any?
   }
+
+  /// A message that has not arrived yet, with the content that its sender attached for views.
+  package typealias Flight = (from: Int, to: Int, sent: Tick, arrival: Tick, content: Any?)
 
   private struct Machine {
     var state = State.stopped
@@ -51,6 +55,8 @@ package final class ClusterNetwork {
   package var tracesMessages = false
   /// The statement that messages and timers belong to. A job restores the one that scheduled it.
   package var activity: Activity?
+  /// While set, it records every event, whichever statement caused it.
+  package var observer: Activity?
 
   /// The nodes' ports under `loupe serve`, by node; empty otherwise.
   package var addresses: [NodeAddress] = []
@@ -118,8 +124,26 @@ package final class ClusterNetwork {
   // MARK: - Messages and timers
 
   /// Sends a message. It can be lost, and with `\duplicate` it can arrive twice.
-  package func send(_ verb: String, from: Int, to: Int, _ deliver: @escaping () -> Void) {
-    post(Job(work: deliver, activity: activity, node: to, message: (from, verb, now)))
+  package func send(
+    _ verb: String, from: Int, to: Int, content: Any? = nil, _ deliver: @escaping () -> Void
+  ) {
+    post(
+      Job(work: deliver, activity: activity, node: to, message: (from, verb, now), content: content)
+    )
+  }
+
+  package var nextEventTime: Tick? { events.first?.time }
+
+  /// The messages in flight, in the order of their arrival.
+  package var flights: [Flight] {
+    var (pending, flights) = (events, [Flight]())
+    while let event = pending.removeFirst() {
+      guard let job = jobs[event.slot], let message = job.message, let to = job.node else {
+        continue
+      }
+      flights.append((message.from, to, message.sent, event.time, job.content))
+    }
+    return flights
   }
 
   /// Sends a request, and a response if `handle` returns one. A sender that has restarted in the
@@ -183,10 +207,21 @@ package final class ClusterNetwork {
   /// Sets a timer.
   /// - Parameter node: nil for a timer that belongs to no node and always fires.
   package func after(_ delay: Tick, on node: Int?, _ work: @escaping () -> Void) {
-    let duration = node.map { machines[$0].clock.trueDuration(of: delay) } ?? delay
-    schedule(
-      Job(work: work, activity: activity, node: node, life: node.map(life(of:))), at: now + duration
-    )
+    at(deadline(after: delay, on: node), on: node, work)
+  }
+
+  /// When a delay on a node's clock, which may drift, ends.
+  func deadline(after delay: Tick, on node: Int?) -> Tick {
+    now + (node.map { machines[$0].clock.trueDuration(of: delay) } ?? delay)
+  }
+
+  package func at(_ time: Tick, on node: Int?, _ work: @escaping () -> Void) {
+    schedule(Job(work: work, activity: activity, node: node, life: node.map(life(of:))), at: time)
+  }
+
+  /// Records the arrival of a client's request.
+  package func noteRequest(_ text: String, at node: Int, sent: Tick) {
+    record(text, .arrival(from: node, to: node, sent: sent), activity)
   }
 
   /// Records an action of a node.
@@ -219,7 +254,7 @@ package final class ClusterNetwork {
 
   private func record(_ text: String, _ kind: Trace.Kind, _ activity: Activity?) {
     let event = Activity.Event(time: now, kind: kind, text: text)
-    activity?.record(event)
+    (observer ?? activity)?.record(event)
     guard trace.isEnabled else { return }
     if case .remark = kind {
       trace.record(event.line)

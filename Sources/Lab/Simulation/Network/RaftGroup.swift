@@ -20,33 +20,28 @@ package final class RaftGroup {
 
   /// A member's volatile state.
   final class Member {
-    var node: RaftNode
     let machine: any RaftStateMachine
     let storage: any RaftStorage
-    var effects = RaftNode.Changes()
+    /// The members as of the last stored record.
+    var storedMembers: NodeSet
     var appliedIndex = 0
     var isApplying = false
     /// The role and leader that were last reported to the state machine.
     var announced: [Int?] = []
-    /// For each timer, its deadline and the time of its pending network event.
-    var timers: [Int: (due: Tick?, wake: Tick?)] = [:]
-    /// The pending requests by number. A read has no log entry.
-    var requests: [Int: (entry: (index: Int, term: Int)?, done: (Verdict) -> Void)] = [:]
+    /// The pending requests by number.
+    var requests: [Int: (entry: (index: Int, term: Int), done: (Verdict) -> Void)] = [:]
     var loggedSizeBytes = 0
 
-    init(_ node: RaftNode, _ machine: any RaftStateMachine, _ storage: any RaftStorage) {
-      (self.node, self.machine, self.storage) = (node, machine, storage)
+    init(_ members: NodeSet, _ machine: any RaftStateMachine, _ storage: any RaftStorage) {
+      (storedMembers, self.machine, self.storage) = (members, machine, storage)
     }
   }
 
-  /// The prefix of the members' trace messages, such as `queue orders`.
-  package let name: String
+  package let nodes: ProtocolGroup<RaftNode>
   /// The log is not compacted while it is smaller than this.
   package var logSizeBytesMin = 1 << 20
   let network: ClusterNetwork
   var members: [Int: Member] = [:]
-  private var options = RaftOptions()
-  private let membership: Membership
   private var requestCount = 0
 
   /// - Parameter learners: members that receive the log and have no vote.
@@ -54,27 +49,32 @@ package final class RaftGroup {
     _ name: String, on network: ClusterNetwork, voters: NodeSet, learners: NodeSet = NodeSet(),
     electionTimeout: ClosedRange<Tick>, heartbeatInterval: Tick
   ) {
-    (self.name, self.network) = (name, network)
-    membership = Membership(voters: voters, learners: learners)
+    self.network = network
+    var options = RaftOptions()
+    let membership = Membership(voters: voters, learners: learners)
     (options.electionTimeout, options.heartbeatInterval) = (electionTimeout, heartbeatInterval)
     (options.announcesCommits, options.entryCountPerSnapshot) = (true, .max)
+    nodes = ProtocolGroup(name, on: network) { [options] in
+      RaftNode(id: $0, options: options, membership: membership)
+    }
+    nodes.label = \.name
+    nodes.store = { [weak self] in self?.store($1, of: $0) ?? false }
+    nodes.didStep = { [weak self] in self?.didStep($0, replies: $1) }
   }
 
   /// The protocol state of a member; nil while it is stopped.
-  package subscript(node: Int) -> RaftNode? { members[node]?.node }
+  package subscript(node: Int) -> RaftNode? { members[node] == nil ? nil : nodes[node] }
 
   /// The leader with the highest term. Nodes cannot know this, so use it only for views and for
   /// choosing a client's node.
   package var leader: Int? {
-    members.filter { $0.value.node.isLeader }.max {
-      $0.value.node.currentTerm < $1.value.node.currentTerm
-    }?.key
+    members.keys.filter { nodes[$0].isLeader }.max { nodes[$0].currentTerm < nodes[$1].currentTerm }
   }
 
   /// Whether a member leads and has applied all entries of earlier terms.
   package func isReadyLeader(_ node: Int) -> Bool {
-    guard let member = members[node], member.node.isLeader else { return false }
-    return member.node.log.term(at: member.appliedIndex) == member.node.currentTerm
+    guard let member = members[node], nodes[node].isLeader else { return false }
+    return nodes[node].log.term(at: member.appliedIndex) == nodes[node].currentTerm
   }
 
   /// Starts a member, and applies the stored entries that it knows to be committed.
@@ -82,24 +82,26 @@ package final class RaftGroup {
     throws(EngineError)
   {
     let stored = try StoredRaftState(storage.takeRecords())
-    let member = Member(
-      RaftNode(id: node, options: options, membership: membership), machine, storage)
-    member.effects.random = SeededRandom(seed: network.random.next())
+    nodes.reset(node, random: SeededRandom(seed: network.random.next()))
+    let member = Member(nodes[node].membership.members, machine, storage)
     member.loggedSizeBytes = stored.loggedSizeBytes
     members[node] = member
-    step(node) { raft, effects in
+    nodes.step(node) { raft, effects in
       raft.start(from: stored.records, &effects)
       raft.advanceCommitIndex(to: min(stored.commitIndex, raft.log.lastIndex), &effects)
     }
   }
 
   /// Discards a member's memory. Its pending requests are never completed.
-  package func stop(_ node: Int) { members[node] = nil }
+  package func stop(_ node: Int) {
+    members[node] = nil
+    nodes.stop(node)
+  }
 
   /// Starts an election now, without waiting for a timeout. The members vote even if they still
   /// follow a leader.
   package func campaign(_ node: Int) {
-    step(node) { raft, effects in
+    nodes.step(node) { raft, effects in
       guard !raft.isLeader, raft.membership.isVoter(node) else { return }
       raft.startElection(isTransfer: true, &effects)
     }
@@ -108,7 +110,7 @@ package final class RaftGroup {
   /// Notifies a follower that its leader is gone, as a closed connection does. Its election timeout
   /// then expires after `delay`, and it no longer ignores other candidates.
   package func suspectLeader(at node: Int, electionAfter delay: Tick) {
-    step(node) { raft, effects in
+    nodes.step(node) { raft, effects in
       guard raft.role == .follower else { return }
       raft.leader = nil
       effects.setTimer(RaftNode.electionTimer, after: delay)
@@ -117,7 +119,7 @@ package final class RaftGroup {
 
   /// Has no effect unless `node` leads and the successor has its whole log.
   package func transferLeadership(from node: Int, to successor: Int) {
-    step(node) { raft, effects in raft.transferLeadership(to: successor, &effects) }
+    nodes.step(node) { raft, effects in raft.transferLeadership(to: successor, &effects) }
   }
 
   /// Appends an entry at a leader. Any other member refuses it. `done` can run before this returns.
@@ -132,25 +134,20 @@ package final class RaftGroup {
     request(change.steps.count == 1 ? .change(change) : nil, at: node, timeout: timeout, done)
   }
 
-  /// Confirms with a majority that a member still leads, for a linearizable read (ReadIndex).
-  package func confirmLeadership(of node: Int, timeout: Tick, done: @escaping (Bool) -> Void) {
-    request(.read(key: 0), at: node, timeout: timeout) { done($0 != .refused && $0 != .unknown) }
-  }
-
   private func request(
     _ command: Command?, at node: Int, timeout: Tick, _ done: @escaping (Verdict) -> Void
   ) {
-    guard let command, let member = members[node], member.node.isLeader else {
+    guard let command, let member = members[node], nodes[node].isLeader else {
       return done(.refused)
     }
     requestCount += 1
     let number = requestCount
-    let entry = (index: member.node.log.lastIndex + 1, term: member.node.currentTerm)
-    member.requests[number] = (command.isRead ? nil : entry, done)
+    let entry = (index: nodes[node].log.lastIndex + 1, term: nodes[node].currentTerm)
+    member.requests[number] = (entry, done)
     network.after(timeout, on: node) { [weak member] in
       member?.requests.removeValue(forKey: number)?.done(.unknown)
     }
-    step(node) { raft, effects in
+    nodes.step(node) { raft, effects in
       raft.handle(ClientRequest(number: number, command: command), &effects)
     }
   }

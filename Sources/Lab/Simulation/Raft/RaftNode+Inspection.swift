@@ -5,33 +5,33 @@ extension RaftNode {
   }
 }
 
-extension World where Node == RaftNode {
+extension ProtocolGroup where Node == RaftNode {
+  /// The running leader with the highest term. Nodes cannot know this.
+  package var leader: Int? {
+    nodes.filter { state(of: $0) == .running && self[$0].isLeader }
+      .max { self[$0].currentTerm < self[$1].currentTerm }
+  }
+
   /// The time left on a node's election timer, and the timeout that it counts down from. Nil for a
-  /// leader, which uses that timer to check its quorum, and for a stopped node.
+  /// leader, which uses that timer to check its quorum, and for a node that is not running.
   package func electionTimer(of node: Int) -> (remaining: Tick, timeout: Tick)? {
-    let member = members[node]
-    guard member.state != .stopped, !member.node.isLeader else { return nil }
-    let deadline = member.timers.deadline(of: RaftNode.electionTimer) ?? now
-    return (deadline - now, member.node.electionTimeout)
+    guard state(of: node) == .running, !self[node].isLeader else { return nil }
+    return timeLeft(RaftNode.electionTimer, on: node).map { ($0, self[node].electionTimeout) }
   }
 
   /// The time until a leader sends its next heartbeat.
   package func timeToHeartbeat(of node: Int) -> Tick? {
-    members[node].timers.deadline(of: RaftNode.heartbeatTimer).map { $0 - now }
+    timeLeft(RaftNode.heartbeatTimer, on: node)
   }
 
   /// Makes the election timers of all running nodes expire together with the earliest one.
-  /// - Returns: the nodes whose timers were aligned.
-  package mutating func alignElectionTimers() -> [Int] {
-    let nodes = members.indices.filter {
-      members[$0].state == .running && !members[$0].node.isLeader
+  /// - Returns: nil if no timer is running.
+  package func alignElectionTimers() -> (nodes: [Int], delay: Tick)? {
+    let followers = nodes.filter { electionTimer(of: $0) != nil }
+    guard let delay = followers.compactMap({ electionTimer(of: $0)?.remaining }).min() else {
+      return nil
     }
-    guard let delay = nodes.compactMap({ electionTimer(of: $0)?.remaining }).min() else {
-      return []
-    }
-    for node in nodes {
-      step(node) { _, effects in effects.setTimer(RaftNode.electionTimer, after: delay) }
-    }
-    return nodes
+    for node in followers { set(RaftNode.electionTimer, to: network.now + delay, on: node) }
+    return (followers, delay)
   }
 }

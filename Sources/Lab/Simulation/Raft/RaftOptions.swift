@@ -40,7 +40,7 @@ package struct RaftOptions: Equatable, Sendable {
     case readsUnconfirmed = "stale-reads"
   }
 
-  var electionTimeout = 150 * Ticks.millisecond...300 * Ticks.millisecond
+  package var electionTimeout = 150 * Ticks.millisecond...300 * Ticks.millisecond
   package var heartbeatInterval = 50 * Ticks.millisecond
   /// Pre-vote keeps a node that rejoins after a partition from deposing the leader (thesis §9.6).
   var usesPreVote = true

@@ -72,11 +72,6 @@ struct Timers: Sendable {
   /// The time of each timer's scheduled event.
   private var events: [Tick] = []
 
-  /// Nil if the timer is not set.
-  func deadline(of timer: Int) -> Tick? {
-    timer < deadlines.count && deadlines[timer] != Self.never ? deadlines[timer] : nil
-  }
-
   /// - Parameter deadline: nil cancels the timer.
   /// - Returns: the time of the event that the caller must schedule; nil if none is needed.
   mutating func set(_ timer: Int, to deadline: Tick?) -> Tick? {

@@ -29,16 +29,6 @@ package struct World<Node: NodeLogic>: Sendable {
     var senderIncarnation: Int
   }
 
-  /// A message between two nodes that has not arrived yet.
-  package struct Flight: Sendable {
-    package var sender: Int
-    package var receiver: Int
-    package var message: Node.Message
-    /// The send time. It is in the future while the sender waits for its disk.
-    package var departure: Tick
-    package var arrival: Tick
-  }
-
   /// The outcome of processing one event.
   package enum StepResult: Equatable, Sendable {
     /// A node handled the event.
@@ -86,11 +76,7 @@ package struct World<Node: NodeLogic>: Sendable {
   // MARK: - Time
 
   /// Processes the next event.
-  ///
-  /// Swift specializes generic code only within its module. The attributes give `Topologies` a
-  /// specialized event loop for each node type that it uses.
   /// - Returns: nil if no event is due by `end`, in which case the clock advances to `end`.
-  @_specialize(where Node == RaftNode) @_specialize(where Node == CommitNode)
   package mutating func next(until end: Tick) -> StepResult? {
     guard let first = events.first, first.time <= end, let event = events.removeFirst() else {
       now = max(now, end)
@@ -126,25 +112,6 @@ package struct World<Node: NodeLogic>: Sendable {
     events.insert(
       Event(
         time: max(time, now), sequence: sequence, slot: slot, node: Int32(node), kind: kind))
-  }
-
-  package var nextEventTime: Tick? { events.first?.time }
-
-  /// The messages in flight, in the order of their arrival.
-  package func flights(countMax: Int) -> [Flight] {
-    var (pending, flights) = (events, [Flight]())
-    while flights.count < countMax, let event = pending.removeFirst() {
-      guard event.kind == .envelope, let envelope = envelopes[event.slot],
-        let sender = envelope.sender,
-        case .message(let message) = envelope.content,
-        members[sender].hasSent(at: envelope.departure, inIncarnation: envelope.senderIncarnation)
-      else { continue }
-      flights.append(
-        Flight(
-          sender: sender, receiver: envelope.receiver, message: message,
-          departure: envelope.departure, arrival: event.time))
-    }
-    return flights
   }
 
   // MARK: - Clients

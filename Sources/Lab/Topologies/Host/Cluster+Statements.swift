@@ -2,6 +2,11 @@ import EngineAPI
 import Simulation
 
 extension Cluster {
+  typealias EngineWait = (
+    engine: ObjectIdentifier, session: String, pending: PendingStatement, done: Completion<Outcome>
+  )
+  typealias Condition = (deadline: Tick, holds: () -> Bool, done: (Bool) -> Void)
+
   /// Hands a client's statement to a node. It fails if the node is stopped or stops before the
   /// statement finishes, and it waits while the node is paused.
   /// - Parameter work: an error that it throws finishes the statement.
@@ -29,20 +34,69 @@ extension Cluster {
     _ pending: PendingStatement, as statement: ClientStatement? = nil, in session: any Session,
     of engine: any Engine, done: @escaping Completion<Outcome>
   ) {
-    let wasDeferred = environment.interrupt.setDeferred(false)
-    let result = Result { () throws(EngineError) in
+    let result = interruptibly { () throws(EngineError) in
       try engine.advance()
-      return try (statement ?? pending.statement).run(in: session)
-    }.flatMap(fetched)
-    environment.interrupt.setDeferred(true)
-    defer { environment.interrupt.setDeferred(wasDeferred) }
-    guard case .success(.blocked(let other)) = result else { return done(result) }
+      return try fetched(try (statement ?? pending.statement).run(in: session)).get()
+    }
+    guard case .success(.blocked(let other)) = result else { return uninterrupted { done(result) } }
+    block(pending, on: other, in: session, of: engine, done: done)
+  }
+
+  /// Suspends a statement until its wait inside an engine ends.
+  func block(
+    _ pending: PendingStatement, on other: String?, in session: any Session, of engine: any Engine,
+    done: @escaping Completion<Outcome>
+  ) {
     let (id, name) = (ObjectIdentifier(engine), session.name)
-    engineWaits.append((id, name, done))
+    engineWaits.append((id, name, pending, done))
     (pending.timeout, pending.waitsFor) = (0, other)
     pending.onCancel = { [unowned self] in
       engineWaits.removeAll { $0.engine == id && $0.session == name }
       withExtendedLifetime(engine) { session.cancelWait() }
+    }
+  }
+
+  /// Calls `done` as soon as a condition holds, or with false after a timeout.
+  func when(_ holds: @escaping () -> Bool, within timeout: Tick, done: @escaping (Bool) -> Void) {
+    guard !holds() else { return done(true) }
+    conditions.append((network.now + timeout, holds, done))
+    network.after(timeout, on: nil) {}
+  }
+
+  /// Runs the network until every ``when(_:within:done:)`` has ended.
+  func awaitConditions() {
+    while !conditions.isEmpty { wait(atMost: Ticks.second) { conditions.isEmpty } }
+  }
+
+  /// Resumes the statements whose waits have ended, and passes on pushes.
+  func collectEvents() {
+    model?.collectEvents()
+    while let index = conditions.firstIndex(where: { $0.deadline <= network.now || $0.holds() }) {
+      let condition = conditions.remove(at: index)
+      condition.done(condition.holds())
+      model?.collectEvents()
+    }
+  }
+
+  func collectEngineEvents() {
+    var hasFound = true
+    while hasFound, let model {
+      hasFound = false
+      for node in nodes {
+        guard let engine = model.engine(of: node.id), !engine.events.isEmpty else { continue }
+        hasFound = true
+        for event in engine.events.take() { deliver(event, from: ObjectIdentifier(engine)) }
+      }
+    }
+  }
+
+  private func deliver(_ event: EngineEvent, from engine: ObjectIdentifier) {
+    switch event {
+    case .finished(let wait):
+      let index = engineWaits.firstIndex { $0.engine == engine && $0.session == wait.session }
+      if let index { engineWaits.remove(at: index).done(wait.result.flatMap(fetched)) }
+    case .pushed(let push, let session): events.append(push, to: session)
+    case .dropped: break
     }
   }
 
@@ -82,6 +136,13 @@ extension Cluster {
         return isDone()
       }
     }
+  }
+
+  /// Runs a client's own work.
+  func interruptibly(_ work: () throws(EngineError) -> Outcome) -> Result<Outcome, EngineError> {
+    let wasDeferred = environment.interrupt.setDeferred(false)
+    defer { environment.interrupt.setDeferred(wasDeferred) }
+    return Result(catching: work)
   }
 
   func uninterrupted<Value>(_ work: () throws(EngineError) -> Value) throws(EngineError) -> Value {

@@ -1,36 +1,59 @@
 import EngineAPI
 import Simulation
 
-/// The machines and the network of a cluster whose protocol a family supplies.
+/// The machines and the network of every topology. A ``ClusterModel`` supplies the protocol.
 ///
-///     NativeClusterSession ─► ClusterConnection ─► ClusterModel ─► engines on NodeMachines
-///                                               ▲ ▼
-///                                          ClusterNetwork
+///     ClusterSession ─► ClusterConnection ─► ClusterModel ─► engines on NodeMachines
+///                                                ▲ ▼
+///                                           ClusterNetwork
 ///
 /// Invariants:
-/// 1. All durable state is on the nodes' disks, which are parts of the environment's disk.
-/// 2. Links keep messages in order, as TCP does. They can still lose or duplicate them.
+/// 1. All durable state is on the environment's disk, of which the nodes' disks are parts.
+/// 2. A stopped node has no engine, and no statement waits for it as its client's node.
 /// 3. Only a client's own statement can be interrupted. Work between nodes runs to its end.
 package final class Cluster {
+  /// How far a statement or a command moves time besides its own waits.
+  struct Pacing {
+    /// How long the remaining messages of a statement, and of a command, get to arrive.
+    var afterStatement = 5 * Ticks.millisecond
+    var afterCommand = 20 * Ticks.millisecond
+    /// Whether a served driver waits in real time. If not, time skips ahead, as at the prompt.
+    var blocksDrivers = true
+    /// Whether `\view messages` lists everything that happened during a statement.
+    var listsAllMessages = false
+    /// Whether `\play` starts in slow motion, because the timeouts are too short to follow.
+    var playsSlowly = false
+
+    /// Leaves messages in flight, so that a user can follow them with `\step`.
+    static let stepwise = Pacing(
+      afterStatement: 0, afterCommand: 0, blocksDrivers: false, listsAllMessages: true)
+  }
+
   /// The highest number of nodes, including those that have left.
-  package static let nodeCountMax = 24
+  package static let nodeCountMax = ClusterNetwork.nodeCountMax
 
   package let family: Family
   package let settings: ClusterSettings
   package let network: ClusterNetwork
   /// Includes the nodes that have left.
-  package private(set) var nodes: [NodeMachine] = []
+  package internal(set) var nodes: [NodeMachine] = []
   /// The events for clients' sessions.
   package var events = EventQueue()
   /// Faults and writes so far. The model increases it for each statement that changes something,
   /// because `\undo` steps over the others.
   package var changes = 0
   let environment: Environment
-  private let port: Int
-  private var storedModel: (any ClusterModel)?
+  let topology: Topology
+  var pacing = Pacing()
+  /// Whether `loupe serve` gives each node a port.
+  var hasNodePorts = true
+  /// The port that status commands show unless the nodes have real ones.
+  var port = 0
+  var model: (any ClusterModel)?
   var pending: [PendingStatement] = []
-  /// Statements that are blocked inside an engine, by the engine and the session's name.
-  var engineWaits: [(engine: ObjectIdentifier, session: String, done: Completion<Outcome>)] = []
+  /// Statements that are blocked inside an engine.
+  var engineWaits: [EngineWait] = []
+  var conditions: [Condition] = []
   private var seedCount: UInt64 = 0
 
   /// Storage for a service that runs beside the nodes and never fails, such as a lease store.
@@ -38,57 +61,20 @@ package final class Cluster {
     "\(ClusterFile.prefix)shared-", of: environment.disk)
 
   init(
-    _ family: Family, _ support: ClusterSupport, _ settings: ClusterSettings,
-    _ environment: Environment
+    _ family: Family, _ topology: Topology, _ settings: ClusterSettings, _ environment: Environment
   ) {
-    (self.family, self.settings, self.environment) = (family, settings, environment)
-    port = support.port
+    (self.family, self.topology) = (family, topology)
+    (self.settings, self.environment) = (settings, environment)
     network = ClusterNetwork(time: environment.time, seed: environment.seed)
-    network.links.keepsOrder = true
-  }
-
-  /// Starts the stored cluster, or a new one from the single engine on the disk.
-  func open(_ support: ClusterSupport) throws(EngineError) -> any ClusterModel {
-    let stored = try ClusterFile.read(from: environment.disk)
-    let count = try support.nodeCount(settings)
-    network.elapsed = stored?.elapsed ?? 0
-    for _ in 0..<(stored?.nodeCount ?? count) { addNode() }
-    for node in nodes { node.hasLeft = stored?.left.contains(node.id) == true }
-    let standalone = stored == nil ? try ClusterFile.standaloneFiles(on: environment.disk) : nil
-    let model = try support.makeModel(self)
-    storedModel = model
-    if let standalone {
-      try model.load(standalone)
-      for node in nodes { try sync(node) }
-      try save()
-    }
-    try ClusterFile.removeFiles(ofCluster: false, from: environment.disk)
-    for node in present { try start(node.id) }
-    try model.bootstrap()
-    return model
-  }
-
-  /// Makes the files of a node that is not running durable.
-  private func sync(_ node: NodeMachine) throws(EngineError) {
-    do throws(DiskError) {
-      for name in try node.disk.names() { try node.disk.open(name, create: false).sync() }
-      try node.disk.syncNames()
-    } catch { throw .device(error) }
   }
 
   /// Breaks the reference cycles through pending work.
   func shutDown() {
     for statement in pending { (statement.done, statement.onCancel) = (nil, nil) }
     for node in nodes { node.detachEngines() }
-    for node in nodes where network.state(of: node.id) != .stopped { storedModel?.stop(node.id) }
-    (pending, engineWaits, storedModel) = ([], [], nil)
+    model?.release()
+    (pending, engineWaits, conditions, model) = ([], [], [], nil)
     network.shutDown()
-  }
-
-  func save() throws(EngineError) {
-    try ClusterFile(
-      elapsed: network.elapsed, nodeCount: nodes.count, left: nodes.filter(\.hasLeft).map(\.id)
-    ).write(to: environment.disk)
   }
 
   // MARK: - Nodes
@@ -125,9 +111,12 @@ package final class Cluster {
   package func environment(of node: Int, disk: any Disk) -> Environment {
     seedCount += 1
     let salt = "\(node) \(seedCount) \(network.microseconds) \(openedSizeBytes)"
-    return Environment(
-      time: nodes[node], disk: disk, budget: environment.budget,
-      seed: StableHash.hash(salt, seed: environment.seed), callDepthMax: environment.callDepthMax)
+    return environment(nodes[node], disk, seed: StableHash.hash(salt, seed: environment.seed))
+  }
+
+  func environment(_ time: any TimeSource, _ disk: any Disk, seed: UInt64) -> Environment {
+    Environment(
+      time: time, disk: disk, budget: budget, seed: seed, callDepthMax: environment.callDepthMax)
   }
 
   /// Distinguishes a reopened cluster from its earlier runs even if the clock and the seed are the
@@ -136,9 +125,22 @@ package final class Cluster {
     $0 + ((try? environment.disk.open($1, create: false).sizeBytes) ?? 0)
   }
 
-  private func addNode() {
-    nodes.append(
-      NodeMachine(nodes.count, of: environment.disk, network, stopwatch: environment.time))
+  /// Adds a stopped node.
+  /// - Parameter prefix: the start of its files' names, which is part of a model's stored format.
+  func addNode(prefix: String? = nil) throws(EngineError) -> NodeMachine {
+    let id = nodes.count
+    guard id < Self.nodeCountMax else {
+      throw .cluster("a cluster can have at most \(Self.nodeCountMax) nodes, including former ones")
+    }
+    let disk = FolderDisk(prefix ?? "\(ClusterFile.prefix)n\(id + 1)-", of: environment.disk)
+    nodes.append(NodeMachine(id, disk: disk, network, stopwatch: environment.time))
+    return nodes[id]
+  }
+
+  /// Stops a node permanently.
+  func remove(_ node: Int) throws(EngineError) {
+    try apply(.stop(node))
+    nodes[node].hasLeft = true
   }
 
   // MARK: - Faults
@@ -153,12 +155,12 @@ package final class Cluster {
     case .start(let node) where network.state(of: node) == .stopped: try start(node)
     default: network.apply(fault)
     }
-    storedModel?.didApply(fault)
+    model?.didApply(fault)
   }
 
-  private func start(_ node: Int) throws(EngineError) {
+  func start(_ node: Int) throws(EngineError) {
     network.apply(.start(node))
-    do throws(EngineError) { try storedModel?.start(node) } catch {
+    do throws(EngineError) { try model?.start(node) } catch {
       try stop(node, because: error)
       throw error
     }
@@ -166,11 +168,12 @@ package final class Cluster {
   }
 
   private func stop(_ node: Int, because error: EngineError?) throws(EngineError) {
-    let engines = storedModel?.engines(of: node).map { ObjectIdentifier($0) } ?? []
-    engineWaits.removeAll { engines.contains($0.engine) }
+    let engines = model?.engines(of: node).map { ObjectIdentifier($0) } ?? []
     network.apply(.stop(node))
     nodes[node].detachEngines()
-    storedModel?.stop(node)
+    model?.stop(node)
+    assert(model?.engine(of: node) == nil, "a stopped node has no engine")
+    engineWaits.removeAll { engines.contains($0.engine) }
     dropConnections(to: node, with: error)
     do throws(DiskError) { try nodes[node].disk.crash() } catch { throw .device(error) }
   }
@@ -192,70 +195,13 @@ package final class Cluster {
     guard network.state(of: node) != .stopped else { return }
     network.note("crashes: \(error.message)", at: node)
     try? stop(node, because: error)
-    storedModel?.didApply(.stop(node))
+    model?.didApply(.stop(node))
   }
 
   func advanceEngines(of node: Int) {
-    for engine in storedModel?.engines(of: node) ?? [] where isRunning(node) {
-      do throws(EngineError) { try engine.advance() } catch {
-        network.note("fails: \(error.message)", at: node)
-      }
-    }
-  }
-
-  func join(_ model: any ClusterModel) throws(EngineError) -> Int {
-    guard nodes.count < Self.nodeCountMax else {
-      throw .cluster("a cluster can have at most \(Self.nodeCountMax) nodes, including former ones")
-    }
-    addNode()
-    let node = nodes[nodes.count - 1]
-    do throws(EngineError) {
-      do throws(DiskError) { try node.disk.restore(DiskImage()) } catch { throw .device(error) }
-      try model.prepareToJoin(node.id)
-      try sync(node)
-    } catch {
-      nodes.removeLast()
-      throw error
-    }
-    try save()
-    try apply(.start(node.id))
-    return node.id
-  }
-
-  func leave(_ node: Int, _ model: any ClusterModel) throws(EngineError) {
-    _ = try presentNode(node)
-    guard present.count > 1 else { throw .cluster("the last node cannot leave the cluster") }
-    try model.prepareToLeave(node)
-    try apply(.stop(node))
-    nodes[node].hasLeft = true
-    try save()
-  }
-
-  // MARK: - Events
-
-  /// Completes the statements whose waits inside an engine have ended, and passes on pushes.
-  func collectEvents() {
-    var hasFound = true
-    while hasFound, let model = storedModel {
-      hasFound = false
-      for node in nodes {
-        guard let engine = model.engine(of: node.id), !engine.events.isEmpty else { continue }
-        hasFound = true
-        for event in engine.events.take() { deliver(event, from: engine) }
-      }
-    }
-  }
-
-  private func deliver(_ event: EngineEvent, from engine: any Engine) {
-    switch event {
-    case .finished(let wait):
-      let id = ObjectIdentifier(engine)
-      guard
-        let index = engineWaits.firstIndex(where: { $0.engine == id && $0.session == wait.session })
-      else { return }
-      engineWaits.remove(at: index).done(wait.result.flatMap(fetched))
-    case .pushed(let push, let session): events.append(push, to: session)
-    case .dropped: break
+    guard isRunning(node) else { return }
+    do throws(EngineError) { try model?.advanceEngines(of: node) } catch {
+      network.note("fails: \(error.message)", at: node)
     }
   }
 }

@@ -41,9 +41,8 @@ struct ClusterFile {
     { throw .device(error) }
   }
 
-  /// The files of the standalone engine. Leftovers of an incompletely created cluster are removed.
+  /// The files of the standalone engine.
   static func standaloneFiles(on disk: any Disk) throws(EngineError) -> DiskImage {
-    try removeFiles(ofCluster: true, from: disk)
     var image: DiskImage
     do throws(DiskError) { image = try disk.contents() } catch { throw .device(error) }
     // A `replicas` cluster saved by an earlier release has this member list next to the engine's
@@ -51,7 +50,7 @@ struct ClusterFile {
     for name in [LogShippingCluster.membersName, LogShippingCluster.membersName + ".new"] {
       image.files[name] = nil
     }
-    return image
+    return DiskImage(files: image.files.filter { !$0.key.hasPrefix(prefix) })
   }
 
   static func removeFiles(ofCluster: Bool, from disk: any Disk) throws(EngineError) {

@@ -1,24 +1,23 @@
 import EngineAPI
 import Simulation
 
-/// A client of a ``Cluster``. A name such as `B@n2` connects it to one node.
-final class NativeClusterSession: Session {
+/// A client of a ``Cluster``.
+final class ClusterSession: Session {
   /// How long a served driver's statement may move the cluster ahead of the wall clock.
   private static let driverTimeout = 10 * Ticks.millisecond
-  /// After a statement at the prompt, its remaining messages get this long to arrive.
-  private static let settlingTime = 5 * Ticks.millisecond
 
-  let name: String
-  private let engine: NativeClusterEngine
-  private let client: ClusterClient
+  var name: String { client.name }
+  private let engine: ClusterEngine
+  private let client: ClientIdentity
   private let connection: any ClusterConnection
   private var cluster: Cluster { engine.cluster }
 
-  init(_ name: String, of engine: NativeClusterEngine) throws(EngineError) {
-    (self.name, self.engine) = (name, engine)
-    let parts = name.split(separator: "@", omittingEmptySubsequences: false)
-    let node = parts.count == 2 ? try engine.cluster.node(named: parts[1]).id : nil
-    client = ClusterClient(name: name, node: node)
+  init(_ client: ClientIdentity, of engine: ClusterEngine) throws(EngineError) {
+    (self.client, self.engine) = (client, engine)
+    if let node = client.node {
+      let typed = client.name.drop { $0 != "@" }.dropFirst()
+      _ = try engine.cluster.node(named: node < 0 ? typed : "n\(node + 1)")
+    }
     connection = try engine.model.connect(client)
   }
 
@@ -48,11 +47,13 @@ final class NativeClusterSession: Session {
 
   /// Starts a statement and returns at once. The caller runs the network.
   @discardableResult
-  func submit(_ statement: ClientStatement, done: @escaping Completion<Outcome>)
+  func submit(
+    _ statement: ClientStatement, isConcurrent: Bool = true, done: @escaping Completion<Outcome>
+  )
     -> PendingStatement
   {
     let pending = PendingStatement(statement, of: client)
-    pending.done = done
+    (pending.done, pending.isConcurrent) = (done, isConcurrent)
     cluster.pending.removeAll(where: \.isFinished)
     cluster.pending.append(pending)
     cluster.uninterrupted {
@@ -64,18 +65,23 @@ final class NativeClusterSession: Session {
 
   private func execute(_ statement: ClientStatement) throws(EngineError) -> Outcome {
     let (network, activity) = (cluster.network, Activity())
-    let isLive = client.isDriver && network.followsClock
+    let isLive = client.isDriver && network.followsClock && cluster.pacing.blocksDrivers
     let start = network.now
     var result: Result<Outcome, EngineError>?
-    network.activity = activity
-    let pending = submit(statement) { result = $0 }
+    network.activity = cluster.pacing.listsAllMessages ? nil : activity
+    network.observer = cluster.pacing.listsAllMessages ? activity : nil
+    defer { network.observer = nil }
+    let pending = submit(statement, isConcurrent: false) { result = $0 }
     network.activity = nil
     engine.lastStatement = (start, activity)
     if result == nil {
       let timeout = isLive ? min(pending.timeout, Self.driverTimeout) : pending.timeout
       cluster.wait(atMost: timeout) { result != nil || pending.timeout == 0 }
     }
-    if !isLive { cluster.wait(atMost: Self.settlingTime) { activity.inFlightCount == 0 } }
+    cluster.awaitConditions()
+    if !isLive {
+      cluster.wait(atMost: cluster.pacing.afterStatement) { activity.inFlightCount == 0 }
+    }
     if let result { return try result.get() }
     pending.done = { [unowned cluster, name] in
       cluster.events.append(FinishedWait(session: name, result: $0))
@@ -84,6 +90,11 @@ final class NativeClusterSession: Session {
   }
 
   func cancelWait() {
+    cancelStatements()
+    cluster.awaitConditions()
+  }
+
+  private func cancelStatements() {
     cluster.uninterrupted {
       for pending in cluster.pending where pending.client.name == name { pending.cancel() }
       cluster.collectEvents()
@@ -91,27 +102,32 @@ final class NativeClusterSession: Session {
   }
 
   func close() {
-    cancelWait()
+    disconnect()
+    cluster.awaitConditions()
+  }
+
+  /// Closes the connection without waiting for the statements that this unblocks.
+  func disconnect() {
+    cancelStatements()
     cluster.uninterrupted {
       connection.close()
       cluster.collectEvents()
     }
   }
 
-  var restoreStatements: [String]? { connection.local.restoreStatements }
+  var restoreStatements: [String]? { connection.restoreStatements }
   var savedState: [UInt8] { connection.local.savedState }
   func restore(_ savedState: [UInt8]) throws(EngineError) {
     try connection.local.restore(savedState)
   }
   func why() -> (any ViewModel)? {
     guard let why = connection.why() else { return nil }
-    let hasLeader = engine.model.status.nodes.values.contains(where: \.isLeader)
-    return hasLeader ? why : ReplicatedExplanation(why, hasQuorum: false) ?? why
+    return engine.model.hasLeader ? why : ReplicatedExplanation(why, hasQuorum: false) ?? why
   }
   func takeNotices() -> [String] { connection.takeNotices() }
-  func whyRefused() -> (any ViewModel)? { connection.local.whyRefused() }
+  func whyRefused() -> (any ViewModel)? { connection.whyRefused() }
   var promptSupport: (any PromptSupport)? { connection.local.promptSupport }
   /// Import only turns files into statements, which this session then runs like any others.
   var importExport: (any ImportExportSupport)? { connection.local.importExport }
-  var statementPreparer: (any StatementPreparer)? { connection.local.statementPreparer }
+  var statementPreparer: (any StatementPreparer)? { connection.statementPreparer }
 }

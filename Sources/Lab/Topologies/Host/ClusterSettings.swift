@@ -4,17 +4,18 @@ import Simulation
 /// The settings after `\topology FAMILY cluster` or `replicas`, which the family interprets.
 package struct ClusterSettings: Equatable, Sendable {
   /// Whether the topology was named `replicas`.
-  package let isReplicas: Bool
+  package private(set) var isReplicas = false
   /// How many replicas a write waits for by default; nil for the real system's default.
   package private(set) var mode: Topology.Mode?
-  private var values: [String: String] = [:]
+  var values: [String: String] = [:]
 
-  /// - Parameters:
-  ///   - words: the kind of topology, and then the settings.
-  ///   - examples: one for each known setting besides `nodes=`.
-  init(_ words: [String], of family: String, examples: [String]) throws(EngineError) {
-    isReplicas = words.first == Topology.Kind.replicas.rawValue
-    let names = (["nodes"] + examples.map { String($0.prefix { $0 != "=" }) })
+  init() {}
+
+  /// - Parameter examples: one for each known setting besides `nodes=` and `failover_after=`.
+  init(_ topology: Topology, of family: Family, examples: [String]) throws(EngineError) {
+    isReplicas = topology.kind == .replicas
+    let words = topology.settings
+    let names = ["nodes", "failover_after"] + examples.map { String($0.prefix { $0 != "=" }) }
     let known = names.enumerated().filter { names.firstIndex(of: $1) == $0 }.map(\.element)
     for word in words.dropFirst().map({ $0.lowercased() }) {
       let name = String(word.prefix { $0 != "=" })
@@ -26,9 +27,11 @@ package struct ClusterSettings: Equatable, Sendable {
       } else if known.contains(name), name != word {
         values[name] = String(word.dropFirst(name.count + 1))
       } else {
+        let isOfWorkload = family.support(ShakeSupport.self)?.settingNames.contains(name) == true
         throw .cluster(
-          "\(family) \(words.first ?? "") has no setting '\(word)'",
-          hint: "Its settings are \(known.map { $0 + "=" }.joined(separator: ", ")).")
+          "\(family.name) \(words.first ?? "") has no setting '\(word)'",
+          hint: "Its settings are \(known.map { $0 + "=" }.joined(separator: ", "))."
+            + (isOfWorkload ? " Statements choose \(name); \\shake takes it for its own." : ""))
       }
     }
   }
@@ -54,6 +57,21 @@ package struct ClusterSettings: Equatable, Sendable {
       Ticks.parse($0).flatMap {
         (10 * Ticks.millisecond...ClusterCommand.advanceMax).contains($0) ? $0 : nil
       }
+    }
+  }
+
+  /// The value of `failover_after=`: how long a leader is silent before it is replaced.
+  /// - Parameter alias: the real system's name for the setting.
+  package func failoverDelay(
+    or alias: String? = nil, atLeast least: Tick = Ticks.second,
+    atMost most: Tick = 60 * Ticks.second
+  ) throws(EngineError) -> Tick? {
+    let names = ["failover_after", alias ?? ""].filter { values[$0] != nil }
+    guard let name = names.last else { return nil }
+    guard names.count == 1 else { throw .cluster("use either failover_after= or \(name)=") }
+    return try value(name, "a duration from \(Ticks.exactText(least)) to \(Ticks.exactText(most))")
+    {
+      Ticks.parse($0).flatMap { (least...most).contains($0) ? $0 : nil }
     }
   }
 

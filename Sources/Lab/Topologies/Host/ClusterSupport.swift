@@ -8,12 +8,8 @@ package struct ClusterSupport: Sendable {
   package var servesReplicas = false
   /// An example of each setting besides `nodes=`, such as `failover=auto`. Others are refused.
   package var settings: [String] = []
-  /// Examples of the settings that only `\shake` takes.
-  package var workloadSettings: [String] = []
-  /// Settings that apply under `\shake` unless the user gives another value.
-  package var workloadDefaults: [String] = []
-  /// The workload of `\shake`, which receives both kinds of settings.
-  package var makeWorkload: (@Sendable (ClusterSettings) throws(EngineError) -> SetWorkload)?
+  /// The product's own word for the design, such as `sentinel`.
+  package var productName: String?
   /// The real system's port. Status commands show it unless the nodes have real ports.
   let port: Int
   let nodeCount: @Sendable (ClusterSettings) throws(EngineError) -> Int
@@ -28,106 +24,107 @@ package struct ClusterSupport: Sendable {
   ) { (self.port, self.nodeCount, self.makeModel) = (port, nodeCount, makeModel) }
 }
 
-/// The replication protocol of one real system, running on the nodes of a ``Cluster``.
-///
-/// A node's code may use only that node's memory and disk, and the messages that reach it. The
-/// members that describe the whole cluster are for views and for clients that name no node.
-package protocol ClusterModel: AnyObject {
+/// The replication protocol of one real system. Its nodes are listed in a ``ClusterFile``.
+package protocol FamilyClusterModel: ClusterModel {
   /// Fills the nodes' disks of a new cluster. No node is running yet.
   /// - Parameter standalone: the files of a single engine; possibly none.
   func load(_ standalone: DiskImage) throws(EngineError)
-  /// Starts a node's process from its disk, after a crash too.
-  func start(_ node: Int) throws(EngineError)
-  /// Discards a node's memory without writing anything. Its disk then loses all unsynced writes.
-  func stop(_ node: Int)
   /// Called once all nodes of a new or reopened cluster have started. It should run the network
   /// until the cluster accepts clients, without waiting for election timeouts.
   func bootstrap() throws(EngineError)
-  /// Called after the links have changed or a node was stopped, paused or started.
-  func didApply(_ fault: Fault)
   /// Fills the disk of a node that `\join` adds. The node is started afterward.
   func prepareToJoin(_ node: Int) throws(EngineError)
   /// Removes a node from the protocol. The node is stopped afterward.
   func prepareToLeave(_ node: Int) throws(EngineError)
-
-  func connect(_ client: ClusterClient) throws(EngineError) -> any ClusterConnection
-  /// The node that serves clients and views that name none.
-  var defaultNode: Int { get }
-  /// Whether all writes go to one node at a time.
-  var hasSinglePrimary: Bool { get }
-  /// The node to which a proxy would send writes; nil during a failover.
-  var primaryNode: Int? { get }
-  /// A node's engine, for its views and events; nil while the node is stopped.
-  func engine(of node: Int) -> (any Engine)?
-  /// All open engines of a node, which are advanced, flushed and closed with it.
-  func engines(of node: Int) -> [any Engine]
-  /// Runs `\checkpoint`, `\flush` or `\compact` on a running node; nil if the node does not
-  /// participate.
-  func perform(_ task: MaintenanceTask, on node: Int) throws(EngineError) -> Outcome?
-
-  /// The contents of `\nodes`.
   var status: ClusterStatus { get }
-  /// The cluster's views, prefixed with the family's name. `\nodes` is the first pane.
-  var topics: [Topic] { get }
-  /// Builds a view. It must have no side effects.
+  /// Builds one of the ``ClusterModel/topics``.
   func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel
 }
 
-extension ClusterModel {
-  package var hasSinglePrimary: Bool { false }
-
-  package var primaryNode: Int? { nil }
-
-  package func didApply(_ fault: Fault) {}
-
-  package func prepareToJoin(_ node: Int) throws(EngineError) {
-    throw EngineError("unsupported", .unsupported, "this cluster cannot add nodes")
-  }
-
-  package func prepareToLeave(_ node: Int) throws(EngineError) {
-    throw EngineError("unsupported", .unsupported, "this cluster cannot remove nodes")
-  }
-
-  package func engines(of node: Int) -> [any Engine] { engine(of: node).map { [$0] } ?? [] }
-
-  package func perform(_ task: MaintenanceTask, on node: Int) throws(EngineError) -> Outcome? {
-    try engine(of: node)?.perform(task)
+extension ClusterSupport {
+  /// Adds the stored nodes or those of a new cluster, and creates the model.
+  func model(on cluster: Cluster) throws(EngineError) -> any ClusterModel {
+    let stored = try ClusterFile.read(from: cluster.environment.disk)
+    if stored == nil {
+      try ClusterFile.removeFiles(ofCluster: true, from: cluster.environment.disk)
+    }
+    (cluster.network.elapsed, cluster.port) = (stored?.elapsed ?? 0, port)
+    cluster.network.links.keepsOrder = true
+    let count = try nodeCount(cluster.settings)
+    for id in 0..<(stored?.nodeCount ?? count) {
+      try cluster.addNode().hasLeft = stored?.left.contains(id) == true
+    }
+    return try makeModel(cluster)
   }
 }
 
-/// A session at the prompt, a driver's connection, or a client of `\shake`.
-package struct ClusterClient: Sendable {
-  /// The session's name, such as `main`, `@n2`, `B@n2` or `client7@n2`.
-  package let name: String
-  /// The node that it is connected to; nil if it finds the right node itself, as a driver would.
-  package let node: Int?
-
-  /// Whether the session belongs to a program that is connected through a port.
-  package var isDriver: Bool {
-    name.hasPrefix("client") && name.dropFirst("client".count).first?.isNumber == true
+extension FamilyClusterModel {
+  package func open() throws(EngineError) {
+    let disk = cluster.environment.disk
+    if try ClusterFile.read(from: disk) == nil {
+      try load(try ClusterFile.standaloneFiles(on: disk))
+      for node in cluster.nodes { try node.sync() }
+      try save()
+    }
+    try ClusterFile.removeFiles(ofCluster: false, from: disk)
+    for node in cluster.present { try cluster.start(node.id) }
+    try bootstrap()
   }
-}
 
-/// The state of one client in a ``ClusterModel``.
-package protocol ClusterConnection: AnyObject {
-  /// A session of a real engine, for finding the end of a statement, completion and `\why`. It must
-  /// exist even while all nodes are down, and getting it must change nothing.
-  var local: any Session { get }
-  /// Starts a statement without running the network. The statement finishes in a callback,
-  /// immediately, or with an error thrown here.
-  func execute(_ pending: PendingStatement) throws(EngineError)
-  /// Serves a frequent read-only request, so that the undo journal need not record it.
-  func peek(_ statement: ClientStatement) throws(EngineError) -> Outcome?
-  func why() -> (any ViewModel)?
-  /// See ``Session/takeNotices()``.
-  func takeNotices() -> [String]
-  func close()
-}
+  package func save() throws(EngineError) {
+    try ClusterFile(
+      elapsed: cluster.network.elapsed, nodeCount: cluster.nodes.count,
+      left: cluster.nodes.filter(\.hasLeft).map(\.id)
+    ).write(to: cluster.environment.disk)
+  }
 
-extension ClusterConnection {
-  package func peek(_ statement: ClientStatement) throws(EngineError) -> Outcome? { nil }
+  package func join() throws(EngineError) {
+    let node = try cluster.addNode()
+    do throws(EngineError) {
+      do throws(DiskError) { try node.disk.restore(DiskImage()) } catch { throw .device(error) }
+      try prepareToJoin(node.id)
+      try node.sync()
+    } catch {
+      cluster.nodes.removeLast()
+      throw error
+    }
+    try save()
+    try cluster.apply(.start(node.id))
+  }
 
-  package func why() -> (any ViewModel)? { local.why() }
+  package func leave(_ node: Int) throws(EngineError) {
+    try prepareToLeave(node)
+    try cluster.remove(node)
+    try save()
+  }
 
-  package func takeNotices() -> [String] { [] }
+  /// Lets in-flight writes reach the replicas first.
+  package func close() throws(EngineError) {
+    cluster.wait(atMost: 200 * Ticks.millisecond) { false }
+    for engine in allEngines { try engine.close() }
+  }
+
+  package func release() {
+    for node in cluster.nodes where cluster.network.state(of: node.id) != .stopped { stop(node.id) }
+  }
+
+  package var unsyncedWrites: UnsyncedWrites { engine(of: defaultNode)?.unsyncedWrites ?? .none }
+  package var nodesView: any ViewModel { ClusterStatusViewModel(status, of: cluster) }
+  package var hasLeader: Bool { status.nodes.values.contains(where: \.isLeader) }
+
+  package func caption(of node: Int) -> FigureText {
+    status.nodes[node].map { FigureText($0.role, $0.isLeader ? .accent : .plain) } ?? ""
+  }
+
+  package func viewModel(of topic: String, arguments: [String], at node: Int?) throws(EngineError)
+    -> (any ViewModel)?
+  { topics.contains { $0.name == topic } ? try viewModel(of: topic, arguments: arguments) : nil }
+
+  package func viewedNode(_ node: Int?) throws(EngineError) -> ViewedNode {
+    let node = try cluster.presentNode(node ?? defaultNode)
+    guard let engine = engine(of: node.id) else { throw ReplicationErrors.down(node.id) }
+    return ViewedNode(
+      engine: engine, clock: StatementClock(nowMilliseconds: node.nowMilliseconds),
+      dataAfterCrash: node.dataAfterCrash)
+  }
 }

@@ -16,9 +16,9 @@ package final class NodeMachine: TimeSource {
   private let network: ClusterNetwork
   private let stopwatch: any TimeSource
 
-  init(_ id: Int, of disk: any Disk, _ network: ClusterNetwork, stopwatch: any TimeSource) {
+  init(_ id: Int, disk: FolderDisk, _ network: ClusterNetwork, stopwatch: any TimeSource) {
     (self.id, self.network, self.stopwatch) = (id, network, stopwatch)
-    self.disk = FolderDisk("\(ClusterFile.prefix)n\(id + 1)-", of: disk)
+    self.disk = disk
   }
 
   package var name: String { "n\(id + 1)" }
@@ -37,9 +37,20 @@ package final class NodeMachine: TimeSource {
   /// Disconnects all engines opened so far from the disk, before another one is opened.
   package func detachEngines() { engineEpoch += 1 }
 
+  /// Makes all files durable.
+  func sync() throws(EngineError) {
+    do throws(DiskError) {
+      for name in try disk.names() { try disk.open(name, create: false).sync() }
+      try disk.syncNames()
+    } catch { throw .device(error) }
+  }
+
   /// The contents of ``dataDisk()`` that would survive a crash.
   func dataAfterCrash() throws(EngineError) -> DiskImage {
-    let prefix = "data\(try generation())-"
+    try filesAfterCrash(withPrefix: "data\(try generation())-")
+  }
+
+  func filesAfterCrash(withPrefix prefix: String) throws(EngineError) -> DiskImage {
     do throws(DiskError) {
       let files = try disk.imageAfterCrash().files.filter { $0.key.hasPrefix(prefix) }
       return DiskImage(

@@ -8,7 +8,9 @@ import Simulation
 /// does not advance time, so its statement is blocked unless it finishes within milliseconds.
 package final class PendingStatement {
   package let statement: ClientStatement
-  package let client: ClusterClient
+  package let client: ClientIdentity
+  /// Whether other statements are in flight, so that this one should not run the network.
+  var isConcurrent = false
   /// How long the prompt lets the cluster run for this statement. Set it to 0 for a wait that only
   /// another client or command can end.
   package var timeout = 60 * Ticks.second
@@ -21,7 +23,7 @@ package final class PendingStatement {
   package private(set) var isFinished = false
   var done: Completion<Outcome>?
 
-  init(_ statement: ClientStatement, of client: ClusterClient) {
+  init(_ statement: ClientStatement, of client: ClientIdentity) {
     (self.statement, self.client) = (statement, client)
   }
 

@@ -10,6 +10,7 @@ struct ClientSessionState {
     var hasLostTransaction = false
   }
 
+  var identities: [String: ClientIdentity] = [:]
   /// The saved state of sessions that were moved off an engine or whose engine is gone, by name.
   var setups: [String: SessionSetup] = [:]
   /// The statements that initialized each node-pinned session, such as `B@n2`.
@@ -29,6 +30,7 @@ struct ClientSessionState {
 
   mutating func forget(_ name: String) {
     (setups[name], initialStatements[name], settings[name]) = (nil, nil, nil)
+    identities[name] = nil
   }
 }
 
@@ -36,11 +38,12 @@ struct ClientSessionState {
 extension LogShippingCluster {
   /// Returns a client's session on a node, first restoring its settings if it was on another node.
   /// - Throws: the lost-transaction error, once, if the session's transaction died with its node.
-  func bindSession(of name: String, at node: Int) throws(EngineError) -> ReplicaMachine.BoundSession
+  func bindSession(of client: ClientIdentity, at node: Int) throws(EngineError)
+    -> ReplicaMachine.BoundSession
   {
-    let inherited = inheritedStatements(of: name)
+    let (name, inherited) = (client.name, inheritedStatements(of: client))
     if inherited != nil, inherited != clients.initialStatements[name] { resetPinnedSession(name) }
-    let running = try engine(of: node)
+    let running = try running(on: node)
     if let session = running.sessions[name] {
       return ReplicaMachine.BoundSession(session: session, running: running)
     }
@@ -69,9 +72,9 @@ extension LogShippingCluster {
   }
 
   /// The statements that give a node-pinned session its client's settings; nil for an unpinned one.
-  private func inheritedStatements(of name: String) -> [String]? {
-    let client = ClusterCommand.client(of: name)
-    guard client != name else { return nil }
+  private func inheritedStatements(of identity: ClientIdentity) -> [String]? {
+    guard identity.node != nil else { return nil }
+    let (name, client) = (identity.name, identity.owner)
     let settings = clients.settings(of: client)
     if let session = machines.lazy.compactMap({ $0.running?.sessions[client] }).first {
       // A session has no restore statements while it is in a transaction.
@@ -119,12 +122,10 @@ extension LogShippingCluster {
   /// Discards a node's engine. Its sessions are saved for another engine, and their waits fail.
   func dropEngine(_ node: Int) {
     guard let running = machines[node].running else { return }
-    gatherEvents()
     machines[node].running = nil
-    for name in running.waiting.sorted() {
-      running.sessions[name]?.cancelWait()
-      gatheredEvents.append(
-        FinishedWait(session: name, result: .failure(ReplicationErrors.lostWait())))
+    for wait in cluster.engineWaits where wait.engine == ObjectIdentifier(running.engine) {
+      wait.pending.onCancel?()
+      wait.pending.fail(ReplicationErrors.lostWait())
     }
     for (name, session) in running.sessions.sorted(by: { $0.key < $1.key }) {
       clients.setups[name] = makeSetup(for: session)
@@ -135,41 +136,18 @@ extension LogShippingCluster {
   /// statements.
   func reconnectListeners(at leader: Int) {
     for (name, setup) in clients.setups.sorted(by: { $0.key < $1.key })
-    where !name.contains("@") && !setup.restoreStatements.isEmpty && !setup.hasLostTransaction {
+    where !setup.restoreStatements.isEmpty && !setup.hasLostTransaction {
+      guard let client = clients.identities[name], client.node == nil else { continue }
       // Any error is reported with the client's next statement.
-      _ = try? bindSession(of: name, at: leader)
+      _ = try? bindSession(of: client, at: leader)
     }
   }
 
   func close(_ name: String) {
     for machine in machines {
       machine.running?.sessions.removeValue(forKey: name)?.close()
-      machine.running?.waiting.remove(name)
     }
     clients.setups[name] = nil
     clients.initialStatements[name] = nil
-  }
-
-  // MARK: - Events
-
-  /// Moves pending events from the nodes' engines into `gatheredEvents`.
-  func gatherEvents() {
-    for machine in machines {
-      guard let running = machine.running, !running.engine.events.isEmpty else { continue }
-      let queue = running.engine.events
-      let isFirst = gatheredEvents.isEmpty
-      for event in running.engine.events.take() {
-        switch event {
-        case .finished(let wait):
-          running.waiting.remove(wait.session)
-          if !isFirst { gatheredEvents.append(wait) }
-        case .pushed(let push, let session):
-          if !isFirst { gatheredEvents.append(push, to: session) }
-        // The count of dropped events is carried over from only one engine at a time.
-        case .dropped: break
-        }
-      }
-      if isFirst { gatheredEvents = queue }
-    }
   }
 }

@@ -10,6 +10,14 @@ enum DiskOperation: Equatable, Sendable {
   case remove(String)
   case syncNames
 
+  /// Whether the operation changes stored data.
+  var isChange: Bool {
+    switch self {
+    case .write, .truncate, .rename, .remove: true
+    case .create, .sync, .syncNames: false
+    }
+  }
+
   fileprivate var changesNames: Bool {
     switch self {
     case .create, .rename, .remove: true

@@ -1,34 +1,25 @@
 import EngineAPI
 import Simulation
 
-/// The `Engine` conformance.
+/// The nodes' engines and views.
 extension LogShippingCluster {
-  func openSession(named name: String) throws(EngineError) -> any Session {
-    if name == ClusterCommand.sessionName { return FaultConsole(self) }
-    return try LogShippingSession(name, of: self)
+  var defaultNode: Int { raft.leader ?? memberNodes[0] }
+  var unsyncedWrites: UnsyncedWrites { .none }
+
+  func connect(_ client: ClientIdentity) throws(EngineError) -> any ClusterConnection {
+    try LogShippingConnection(client, to: self)
   }
 
-  var events: EventQueue {
-    get {
-      gatherEvents()
-      return gatheredEvents
-    }
-    set { gatheredEvents = newValue }
+  func engine(of node: Int) -> (any Engine)? { machines[node].running?.engine }
+
+  /// A follower's engine only reads.
+  func engines(of node: Int) -> [any Engine] {
+    machines[node].running.flatMap { $0.term == nil ? nil : [$0.engine] } ?? []
   }
 
-  var nextDeadlineMilliseconds: Int64? {
-    let own = availableEngine?.nextDeadlineMilliseconds.map { deadline in
-      deadline.subtractingReportingOverflow(leadMilliseconds).partialValue
-    }
-    return [own, wallClock.nextDeadlineMilliseconds].compactMap { $0 }.min()
+  func advanceEngines(of node: Int) throws(EngineError) {
+    if machines[node].running?.term != nil { try running(on: node).engine.advance() }
   }
-
-  var recovery: any ViewModel { nodes }
-
-  /// Statements cannot restore network faults, so the undo journal starts when the cluster does.
-  var restoreStatements: [String]? { nil }
-
-  var changeCount: Int? { changes }
 
   func flushBuffers() throws(EngineError) {
     if let failure = persisted.failure { throw .device(failure) }
@@ -38,9 +29,12 @@ extension LogShippingCluster {
 
   /// The leader does the work, and the followers receive the files that it writes.
   func perform(_ task: MaintenanceTask) throws(EngineError) -> Outcome {
-    let (leader, running) = try leadingEngine()
-    let outcome = try running.engine.perform(task)
-    guard try replicate("\(task)", from: leader) else {
+    let leader = try waitForLeader()
+    let outcome = try running(on: leader).engine.perform(task)
+    var isConfirmed: Result<Bool, EngineError>?
+    try replicate("\(task)", from: leader) { isConfirmed = $0 }
+    cluster.awaitConditions()
+    guard try isConfirmed?.get() == true else {
       throw replication.errors.uncertainRead()
     }
     return outcome
@@ -54,48 +48,39 @@ extension LogShippingCluster {
       Topic(
         "\(name).nodes", "each node's state, role and log position", pane: isRaft ? nil : 1),
       Topic(
-        "\(name).raft", "roles, election timers, logs and messages in flight",
+        "\(name).raft", RaftStateViewModel.summary,
         pane: isRaft ? 1 : nil),
       Topic("\(name).replication", "the logs of all nodes, entry by entry", pane: 2),
       Topic(
         "\(name).messages", "the messages that the last statement caused", pane: isRaft ? nil : 3),
-    ]
-      + (availableEngine?.topics ?? initialTopics).map { topic in
-        var topic = topic
-        topic.pane = nil
-        return topic
-      }
+    ] + initialTopics
   }
 
-  func arguments(of topic: String, after words: [String]) -> [String] {
-    availableEngine?.arguments(of: topic, after: words) ?? []
+  func viewModel(of topic: String, arguments: [String], at node: Int?) -> (any ViewModel)? {
+    topic == "\(family.name).replication" ? LogsViewModel(self) : nil
   }
 
-  /// Views have no side effects: time does not advance, so a leaderless cluster stays leaderless.
-  func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel {
-    var arguments = arguments
-    let node = try takeNode(from: &arguments)
-    switch topic {
-    case "\(family.name).nodes": return nodes
-    case "\(family.name).raft": return RaftStateViewModel(self)
-    case "\(family.name).replication": return LogsViewModel(self)
-    case "\(family.name).messages": return MessagesViewModel(family.name, messageTrace)
-    default: return try viewedNode(node).engine.viewModel(of: topic, arguments: arguments)
-    }
+  var raftGroups: [ProtocolGroup<RaftNode>]? { [raft] }
+
+  func caption(of node: Int) -> FigureText {
+    FigureText(raft[node].role.words, raft[node].isLeader ? .accent : .plain)
   }
 
-  var nodes: any ViewModel { NodesViewModel(self) }
-}
-
-extension LogShippingCluster: NodeViewProvider {
-  var members: [Int] { present.nodes }
+  var nodesView: any ViewModel {
+    var view = NodesViewModel(raft, in: cluster)
+    guard defaultWriteConcern == .allNodes else { return view }
+    view.awaited = memberNodes.filter {
+      !cluster.isRunning($0) || !network.areLinked(raft.leader ?? $0, $0)
+    }.map { "n\($0 + 1)" }
+    return view
+  }
 
   /// By default, views show the leader.
   func viewedNode(_ node: Int?) throws(EngineError) -> ViewedNode {
-    guard let node = node ?? world.leader else { throw ReplicationErrors.noLeader() }
-    guard present.contains(node) else { throw .cluster("n\(node + 1) has left the cluster") }
-    guard world.members[node].state != .stopped else { throw ReplicationErrors.down(node) }
-    let running = try machines[node].running == nil ? viewingEngine(of: node) : engine(of: node)
+    guard let node = node ?? raft.leader else { throw ReplicationErrors.noLeader() }
+    _ = try cluster.presentNode(node)
+    guard raft.state(of: node) != .stopped else { throw ReplicationErrors.down(node) }
+    let running = try machines[node].running == nil ? viewingEngine(of: node) : running(on: node)
     return ViewedNode(
       engine: running.engine, clock: running.clock, sessions: Array(running.sessions.values))
   }
@@ -103,7 +88,7 @@ extension LogShippingCluster: NodeViewProvider {
   /// An engine for a node that has none open. Statements never use it, because a view must not
   /// affect them. It is reused until the node's log changes, so that a pane is cheap to redraw.
   private func viewingEngine(of node: Int) throws(EngineError) -> ReplicaMachine.Running {
-    let (machine, raft) = (machines[node], world.members[node].node)
+    let (machine, raft) = (machines[node], self.raft[node])
     let key = [raft.currentTerm, raft.isLeader ? raft.log.lastIndex : -1, machine.appliedIndex]
     if let (known, running) = machine.viewed, known == key {
       set(running.clock, of: node)

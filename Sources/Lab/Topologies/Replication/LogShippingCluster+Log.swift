@@ -10,22 +10,24 @@ extension LogShippingCluster {
     return number
   }
 
-  /// Applies newly committed entries to the disks.
-  func catchUp() {
-    _ = world.takeReplies()
-    for node in present.nodes {
-      applyLog(node, to: world.members[node].node.lastApplied)
-      dropStaleEngine(of: node)
-    }
+  /// Applies the entries that a node's last step has committed.
+  func didStep(_ node: Int) {
+    let index = raft[node].lastApplied
+    defer { dropStaleEngine(of: node) }
+    guard machines[node].appliedIndex < index else { return }
+    committed.record(raft[node])
+    assert(
+      committed[index].map { $0.term == raft[node].log.term(at: index) } ?? true,
+      "all nodes apply the same entry at an index")
+    applyLog(node, to: index)
     persistCommitted()
-    let everywhere = present.nodes.map { machines[$0].appliedIndex }.min() ?? 0
+    let everywhere = memberNodes.map { machines[$0].appliedIndex }.min() ?? 0
     steps.release(everywhere: everywhere, committed: committed.lastIndex)
     committed.discard(upTo: min(persisted.index, max(everywhere, steps.releasedIndex)))
   }
 
   private func applyLog(_ node: Int, to index: Int) {
     let machine = machines[node]
-    guard machine.appliedIndex < index else { return }
     copyDiskIfTooStale(node)
     while machine.appliedIndex < index {
       machine.appliedIndex += 1
@@ -50,16 +52,15 @@ extension LogShippingCluster {
   }
 
   var newestMachine: ReplicaMachine? {
-    present.nodes.map { machines[$0] }.max { $0.appliedIndex < $1.appliedIndex }
+    memberNodes.map { machines[$0] }.max { $0.appliedIndex < $1.appliedIndex }
   }
 
-  /// Discards a node's engine if the node has stopped, has changed role or term, or has applied
-  /// newer entries.
+  /// Discards a node's engine if the node has changed role or term, or has applied newer entries.
   private func dropStaleEngine(of node: Int) {
-    let (machine, member) = (machines[node], world.members[node])
+    let (machine, member) = (machines[node], raft[node])
     guard let running = machine.running else { return }
-    let term = member.node.isLeader ? member.node.currentTerm : nil
+    let term = member.isLeader ? member.currentTerm : nil
     let isOld = term == nil && running.index < machine.appliedIndex && !machine.hasOpenTransaction
-    if member.state == .stopped || running.term != term || isOld { dropEngine(node) }
+    if running.term != term || isOld { dropEngine(node) }
   }
 }

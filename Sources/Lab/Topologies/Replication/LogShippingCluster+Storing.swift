@@ -27,13 +27,13 @@ extension LogShippingCluster {
     guard let file = image.files.removeValue(forKey: membersName) else { return (image, nil) }
     guard case .array(let elements)? = try? JSON(parsing: file.read(at: 0, count: file.count)),
       case let numbers = elements.map({ $0.intValue ?? 0 }), !numbers.isEmpty,
-      numbers.allSatisfy((1...nodeSlotCount).contains)
+      numbers.allSatisfy((1...Cluster.nodeCountMax).contains)
     else { throw EngineError("corruption", .corruption, "the file '\(membersName)' is damaged") }
     return (image, NodeSet(numbers.map { $0 - 1 }))
   }
 
   private var membersFile: [UInt8] {
-    Array(JSON.array(present.nodes.map { .int($0 + 1) }).serialized().utf8)
+    Array(JSON.array(memberNodes.map { .int($0 + 1) }).serialized().utf8)
   }
 
   func persistMembers() throws(EngineError) {
@@ -61,7 +61,7 @@ extension LogShippingCluster {
 
   /// Stores the entries that are about to be acknowledged although no majority has them yet.
   func persistAcknowledged(at leader: Int, upTo index: Int) {
-    let log = world.members[leader].node.log
+    let log = raft[leader].log
     // Raft's log matching property: logs that agree on an entry agree on all earlier entries.
     if let last = persisted.tail.last, log.term(at: persisted.index + persisted.tail.count) != last
     {
@@ -80,7 +80,7 @@ extension LogShippingCluster {
   func ensurePersisted() throws(EngineError) {
     guard persisted.failure != nil else { return }
     let acknowledged = persisted.index + persisted.tail.count
-    if let leader = world.leader {
+    if let leader = raft.leader {
       persistFullCopy(withLogOf: leader, upTo: acknowledged)
     } else if persisted.tail.isEmpty {
       persistFullCopy()
@@ -98,7 +98,7 @@ extension LogShippingCluster {
     var copied = PersistedLog(index: newest.appliedIndex)
     persist { (disk) throws(DiskError) in
       let copy = MemoryDisk(try newest.disk.image())
-      if let log = leader.map({ world.members[$0].node.log }) {
+      if let log = leader.map({ raft[$0].log }) {
         for next in stride(from: copied.index + 1, through: index, by: 1) {
           guard let term = log.term(at: next) else { break }
           try step(at: next, in: log).flatMap { steps[$0] }?.apply(to: copy)

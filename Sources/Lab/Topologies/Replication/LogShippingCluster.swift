@@ -6,131 +6,82 @@ import Simulation
 ///     statement ─► leader's engine ─► disk writes ─► Raft log ─► majority ─► result
 ///                                                       └──► followers' disks
 ///
-/// The nodes communicate over a simulated network, so the same statements always give the same
-/// result. Faults are statements too (``FaultConsole``), which makes `\undo`, `\fork` and
-/// `\prove` work as they do on a single engine.
-///
 /// Invariants:
 /// 1. A node's disk holds the committed entries, in log order.
 /// 2. The leader's engine reflects its whole log. A deposed leader's engine is discarded.
 /// 3. The environment's disk holds all committed and all acknowledged writes. It is synced, as a
 ///    Raft log is before a node responds, so it survives `\crash`.
 /// 4. A client's session is on one node at a time.
-final class LogShippingCluster: ClusterEngine {
-  /// The client timeout, in simulated time.
-  static let clientTimeout = 5 * Ticks.second
-  /// The maximum number of nodes over the cluster's lifetime, including those that have left.
-  static let nodeSlotCount = 16
-
+final class LogShippingCluster: ClusterModel {
+  unowned let cluster: Cluster
   let family: Family
   let replication: ReplicationSupport
   let topology: Topology
   let environment: Environment
-  /// The Raft simulation, with a slot for every node that may join later.
-  var world: World<RaftNode>
-  let machines: [ReplicaMachine]
-  /// The nodes that have joined and not left.
-  var present: NodeSet
+  let network: ClusterNetwork
+  let raft: ProtocolGroup<RaftNode>
+  var machines: [ReplicaMachine] = []
   var steps = StepStore()
   var committed = CommittedLog()
   var persisted = PersistedLog()
   var clients = ClientSessionState()
-  /// The number of faults and writes so far.
-  var changes = 0
-  /// The messages of the last statement, for `\view messages`.
-  var messageTrace = MessageTrace()
-  var wallClock = WallClockFollower()
-  /// The last request number. It counts down to avoid colliding with the world's, which count up.
-  private var requestNumber = 0
-  /// Events collected from the nodes' engines, including discarded ones, and not yet delivered.
-  var gatheredEvents = EventQueue()
+  private var requestCount = 0
+  /// The receivers of the Raft nodes' replies, by request number.
+  var requests: [Int: (CommandResult) -> Void] = [:]
   /// The views of the first leader's engine. They are listed while no engine is open.
   private(set) var initialTopics: [Topic] = []
 
-  init(_ family: Family, on topology: Topology, _ environment: Environment) throws(EngineError) {
-    (self.family, self.topology, self.environment) = (family, topology, environment)
-    replication = family.replication
+  init(_ cluster: Cluster) throws(EngineError) {
+    (self.cluster, family, topology) = (cluster, cluster.family, cluster.topology)
+    (environment, network, replication) = (cluster.environment, cluster.network, family.replication)
     let (image, members) = try Self.stored(on: environment.disk)
-    machines = (0..<Self.nodeSlotCount).map { _ in ReplicaMachine(image) }
     let voters = members ?? NodeSet(count: topology.nodeCount)
-    present = voters
-    let options = topology.options(for: replication)
-    world = World(
-      (0..<Self.nodeSlotCount).map { RaftNode(id: $0, voters: voters, options: options) },
-      latency: .uniform(Ticks.millisecond, 3 * Ticks.millisecond), seed: environment.seed)
-    world.trace.isEnabled = true
-    for node in voters.nodes { world.start(node) }
+    let options = try topology.options(for: replication, cluster.settings)
+    raft = ProtocolGroup(on: network) { RaftNode(id: $0, voters: voters, options: options) }
+    raft.didStep = { [unowned self] node, replies in
+      didStep(node)
+      for reply in replies { requests.removeValue(forKey: reply.request)?(reply.result) }
+    }
+    network.links.latency = .uniform(Ticks.millisecond, 3 * Ticks.millisecond)
+    (cluster.pacing, cluster.hasNodePorts) = (.stepwise, false)
+    cluster.pacing.playsSlowly = options.electionTimeout.lowerBound < Ticks.second
+    for node in 0...(voters.nodes.last ?? 0) {
+      try cluster.addNode().hasLeft = !voters.contains(node)
+      machines.append(ReplicaMachine(image))
+    }
+  }
+
+  func open() throws(EngineError) {
+    for node in memberNodes { try cluster.start(node) }
     // Start an election on the first voter, so that the initial leader is the lowest-numbered node.
-    world.step(voters.nodes.first ?? 0) { node, effects in
-      node.startElection(isTransfer: true, &effects)
-    }
-    drive(until: world.now + 100 * Ticks.millisecond)
-    catchUp()
-    initialTopics = try leadingEngine().running.engine.topics
+    raft.step(memberNodes[0]) { $0.startElection(isTransfer: true, &$1) }
+    cluster.wait(atMost: 100 * Ticks.millisecond) { false }
+    initialTopics = NodeViews.topics(of: try running(on: try waitForLeader()).engine)
   }
 
-  // MARK: - Time
+  func start(_ node: Int) { raft.start(node, seed: environment.seed) }
 
-  /// Runs the simulation until `end` or until the condition holds.
-  /// - Returns: whether the condition holds.
-  @discardableResult
-  func drive(until end: Tick, _ isDone: () -> Bool = { false }) -> Bool {
-    while !isDone() {
-      guard let result = world.next(until: end) else { return isDone() }
-      if case .step(let node) = result { committed.record(world.members[node].node) }
-    }
-    return true
+  func stop(_ node: Int) {
+    raft.stop(node)
+    dropEngine(node)
   }
 
-  func lines(after duration: Tick, countMax: Int) throws(EngineError) -> [Trace.Line] {
-    // Roll back on interrupt, because replay could not reproduce the partial progress.
-    let before = (world, committed)
-    world.trace.clearLines()
-    let end = world.now + duration
-    var eventCount = 0
-    while world.trace.lines.count < countMax, let result = world.next(until: end) {
-      if case .step(let node) = result { committed.record(world.members[node].node) }
-      eventCount += 1
-      if eventCount % 256 == 0, environment.budget.poll(taking: 0) != nil {
-        (world, committed) = before
-        throw .interrupted()
-      }
-    }
-    catchUp()
-    return world.trace.lines
-  }
-
-  /// Unless drivers are served, time between the nodes passes only on command or while a statement
-  /// waits, so that the user can inspect each state.
-  func advance() throws(EngineError) {
-    if let passed = wallClock.takeElapsedTime(on: environment.time) {
-      drive(until: world.now + passed)
-      world.trace.clearLines()
-      catchUp()
-    }
-    guard let leader = world.leader, let running = machines[leader].running else { return }
-    set(running.clock, of: leader)
-    try running.engine.advance()
-    replicateFinishedWaits()
-  }
-
-  /// How far the cluster's time is ahead of the environment's clock, due to elections and waits.
-  var leadMilliseconds: Int64 { Int64((world.now - wallClock.followed) / Ticks.millisecond) }
+  /// How long a client waits for a leader or for acknowledgments.
+  var clientTimeout: Tick { max(5 * Ticks.second, 3 * raft[0].options.electionTimeout.upperBound) }
 
   func set(_ clock: StatementClock, of node: Int) {
-    let error = world.members[node].clock.error(at: world.now)
-    clock.nowMilliseconds =
-      environment.time.nowMilliseconds + leadMilliseconds + Int64(error / Ticks.millisecond)
+    clock.nowMilliseconds = network.milliseconds(at: node)
   }
 
   /// Passes a request straight to the leader, so that no event can intervene between its engine's
   /// changes and their log entry.
-  /// - Returns: the request number, which identifies the reply.
-  func submit(_ node: Int, for command: Command) -> Int {
-    requestNumber -= 1
-    let request = ClientRequest(number: requestNumber, command: command)
-    world.step(node) { node, effects in node.handle(request, &effects) }
-    committed.record(world.members[node].node)
+  /// - Returns: its key in ``requests``.
+  @discardableResult
+  func submit(_ command: Command, at node: Int, reply: ((CommandResult) -> Void)? = nil) -> Int {
+    requestCount += 1
+    let request = ClientRequest(number: requestCount, command: command)
+    requests[request.number] = reply
+    raft.step(node) { $0.handle(request, &$1) }
     return request.number
   }
 
@@ -138,7 +89,7 @@ final class LogShippingCluster: ClusterEngine {
 
   /// Returns a node's engine, opening it if necessary. A leader's engine reflects its whole log,
   /// and a follower's only the committed entries.
-  func engine(of node: Int) throws(EngineError) -> ReplicaMachine.Running {
+  func running(on node: Int) throws(EngineError) -> ReplicaMachine.Running {
     let machine = machines[node]
     if let running = machine.running {
       set(running.clock, of: node)
@@ -146,13 +97,13 @@ final class LogShippingCluster: ClusterEngine {
     }
     let running = try openEngine(of: node)
     machine.running = running
-    if world.members[node].node.isLeader { reconnectListeners(at: node) }
+    if raft[node].isLeader { reconnectListeners(at: node) }
     return running
   }
 
   /// A new engine over a copy of a node's data.
   func openEngine(of node: Int) throws(EngineError) -> ReplicaMachine.Running {
-    let (machine, protocolNode) = (machines[node], world.members[node].node)
+    let (machine, protocolNode) = (machines[node], raft[node])
     if protocolNode.isLeader { copyDiskIfTooStale(node) }
     let copy: MemoryDisk
     do throws(DiskError) {
@@ -178,10 +129,8 @@ final class LogShippingCluster: ClusterEngine {
     let logPosition =
       UInt64(protocolNode.currentTerm) << 40 | UInt64(protocolNode.log.lastIndex) << 8
     let engine = try family.open(
-      Environment(
-        time: clock, disk: disk, budget: environment.budget,
-        seed: StableHash.hash(logPosition | UInt64(node), seed: environment.seed),
-        callDepthMax: environment.callDepthMax))
+      cluster.environment(
+        clock, disk, seed: StableHash.hash(logPosition | UInt64(node), seed: environment.seed)))
     let running = ReplicaMachine.Running(
       engine: engine, disk: disk, clock: clock, index: machines[node].appliedIndex,
       term: protocolNode.isLeader ? protocolNode.currentTerm : nil)
@@ -191,21 +140,8 @@ final class LogShippingCluster: ClusterEngine {
 
   /// Returns the leader, waiting for an election if necessary.
   func waitForLeader() throws(EngineError) -> Int {
-    drive(until: world.now + Self.clientTimeout) { world.leader != nil }
-    catchUp()
-    guard let leader = world.leader else { throw ReplicationErrors.noLeader() }
+    cluster.wait(atMost: clientTimeout) { raft.leader != nil }
+    guard let leader = raft.leader else { throw ReplicationErrors.noLeader() }
     return leader
-  }
-
-  /// The leader and its engine.
-  func leadingEngine() throws(EngineError) -> (node: Int, running: ReplicaMachine.Running) {
-    let leader = try waitForLeader()
-    return (leader, try engine(of: leader))
-  }
-
-  /// An open engine for views and completion, preferably the leader's.
-  var availableEngine: (any Engine)? {
-    if let leader = world.leader, let running = machines[leader].running { return running.engine }
-    return machines.lazy.compactMap(\.running).first?.engine
   }
 }

@@ -9,8 +9,6 @@ final class ReplicaMachine {
     let disk: RecordingDisk
     let clock: StatementClock
     var sessions: [String: any Session] = [:]
-    /// The names of the sessions that are blocked in a statement.
-    var waiting: Set<String> = []
     /// Disk operations that no statement caused, such as those of opening the engine. They are
     /// replicated with the next write.
     var pendingOperations: [DiskOperation] = []

@@ -26,21 +26,23 @@ extension LogShippingCluster {
   /// session expires.
   static let inSyncTimeout = 9 * Ticks.second
 
+  /// Whether followers serve reads, which can then be stale.
+  var readsOnFollowers: Bool { topology.kind == .replicas }
+
   /// The write concern of a statement that does not specify one.
   var defaultWriteConcern: WriteConcern {
-    guard topology.kind == .replicas else { return .majority }
+    guard readsOnFollowers else { return .majority }
     return switch topology.mode(for: replication) {
     case .asynchronous: .leader
-    case .semiSynchronous: .followers(min(1, topology.nodeCount - 1))
+    case .semiSynchronous: .followers(min(1, memberNodes.count - 1))
     case .synchronous: .allNodes
     case .majority: .majority
     }
   }
 
   func isConfirmed(_ entryID: LogEntryID, at leader: Int, as confirmation: WriteConcern) -> Bool {
-    let member = world.members[leader]
-    guard member.state == .running else { return false }
-    let node = member.node
+    guard cluster.isRunning(leader) else { return false }
+    let node = raft[leader]
     if confirmation == .majority {
       let term = committed[entryID.index]?.term ?? node.log.term(at: entryID.index)
       return node.commitIndex >= entryID.index && term == entryID.term
@@ -66,67 +68,127 @@ extension LogShippingCluster {
 
   /// The cluster's nodes as reported to engines, numbered from 1.
   func replicaNodes(with leader: Int) -> ReplicaNodes {
-    let node = world.members[leader].node
+    let node = raft[leader]
     let all = node.membership.members.nodes
     var nodes = ReplicaNodes(
       leader: leader + 1, all: all.map { $0 + 1 },
       inSync: all.filter { $0 == leader || isInSync($0, with: node) }.map { $0 + 1 })
-    if topology.kind == .replicas {
-      nodes.readable = all.filter { $0 != leader && world.members[$0].state == .running }
+    if readsOnFollowers {
+      nodes.readable = all.filter { $0 != leader && raft.state(of: $0) == .running }
         .map { $0 + 1 }
     }
     return nodes
   }
 
-  /// Waits until an entry satisfies all of the given write concerns.
-  /// - Returns: false on timeout.
-  func wait(
-    for entryID: LogEntryID, at leader: Int, as confirmations: [WriteConcern], atMost timeout: Tick
-  ) -> Bool {
-    drive(until: world.now + timeout) {
-      confirmations.allSatisfy { isConfirmed(entryID, at: leader, as: $0) }
+  /// Appends the leader's pending disk operations to its log.
+  /// - Returns: false if they change nothing.
+  func append(_ label: String, at leader: Int) throws(EngineError) -> Bool {
+    guard let running = machines[leader].running else { throw ReplicationErrors.down(leader) }
+    try running.engine.flushBuffers()
+    let operations = running.disk.takeOperations()
+    running.pendingOperations += operations
+    guard operations.contains(where: \.isChange) else { return false }
+    let index = raft[leader].log.lastIndex + 1
+    let number = steps.append(
+      DiskStep(label: label, operations: running.pendingOperations), at: index)
+    running.pendingOperations = []
+    cluster.changes += 1
+    submit(.step(number), at: leader)
+    guard raft[leader].log.lastIndex >= index else {
+      // A leader that is leaving the cluster appends nothing more.
+      dropEngine(leader)
+      throw ReplicationErrors.noLeader()
+    }
+    return true
+  }
+
+  /// Replicates a statement's writes, or confirms its read.
+  /// - Parameters:
+  ///   - isAboutData: whether the statement read data.
+  ///   - done: gets false if the statement wrote nothing and its read may be stale.
+  func replicate(
+    _ label: String, from leader: Int, _ demand: ReplicationRequirement? = nil,
+    isAboutData: Bool = true, done: @escaping Completion<Bool>
+  ) throws(EngineError) {
+    if try append(label, at: leader) { return confirmLog(of: leader, demand, done: done) }
+    // The statement may be the retry of a write that the nodes have but the disk lacks.
+    if isAboutData { try ensurePersisted() }
+    guard isAboutData, !readsOnFollowers || (demand?.readLevel ?? .local) != .local else {
+      return done(.success(true))
+    }
+    confirmRead(at: leader, mustBeNewest: demand?.readLevel != .majority) { done(.success($0)) }
+  }
+
+  /// Waits until the leader's last entry satisfies a write concern.
+  func confirmLog(
+    of leader: Int, _ demand: ReplicationRequirement?, done: @escaping Completion<Bool>
+  ) {
+    let entry = LogEntryID(index: raft[leader].log.lastIndex, term: raft[leader].currentTerm)
+    let nodeCount = raft[leader].membership.voters.count
+    var timeout = demand?.timeoutMilliseconds.map { $0 * Ticks.millisecond }
+    // `raft` needs a majority even if the statement requests less.
+    var concerns: [WriteConcern] = readsOnFollowers ? [] : [.majority]
+    switch demand?.requiredReplicas {
+    case nil: concerns.append(defaultWriteConcern)
+    case .majority?: concerns.append(.majority)
+    case .nodes(let count)?:
+      concerns.append(count <= 1 ? .leader : .followers(count - 1))
+      if count > nodeCount { timeout = 0 }
+    case .inSync(let least)?:
+      concerns.append(.inSync(atLeast: least))
+      timeout = timeout ?? 2 * Self.inSyncTimeout
+    }
+    func isMet() -> Bool { concerns.allSatisfy { isConfirmed(entry, at: leader, as: $0) } }
+    func finish(_ isMet: Bool) throws(EngineError) -> Bool {
+      guard isMet else {
+        throw replication.errors.unconfirmed(
+          demand, nodeCount: nodeCount, inSyncCount: replicaNodes(with: leader).inSync.count)
+      }
+      if !isConfirmed(entry, at: leader, as: .majority) {
+        try ensurePersisted()
+        persistAcknowledged(at: leader, upTo: entry.index)
+      }
+      try ensurePersisted()
+      assert(persisted.index + persisted.tail.count >= entry.index, "acknowledged writes are saved")
+      return true
+    }
+    cluster.when(isMet, within: timeout ?? clientTimeout) { isMet in
+      done(Result { () throws(EngineError) in try finish(isMet) })
     }
   }
 
   /// Confirms that the node is still the leader and that its log is committed. Otherwise a read
   /// could be stale or return writes that are later lost.
   /// - Parameter mustBeNewest: false if the read may miss a newer leader's writes.
-  func confirmRead(at leader: Int, mustBeNewest: Bool = true) -> Bool {
-    let before = world.members[leader].node
-    let request = submit(leader, for: .read(key: 0))
+  private func confirmRead(at leader: Int, mustBeNewest: Bool, done: @escaping (Bool) -> Void) {
+    let (term, round) = (raft[leader].currentTerm, raft[leader].round)
+    let lastIndex = raft[leader].log.lastIndex
     var hasReply = false
-    return drive(until: world.now + Self.clientTimeout) {
-      if !hasReply, !world.replies.isEmpty {
-        hasReply = world.takeReplies().contains { reply in
-          guard reply.request == request else { return false }
-          if case .refused = reply.result { return false }
-          return true
-        }
-      }
-      let node = world.members[leader].node
-      // With `replicas`, nodes serve reads locally, so also require a majority to acknowledge a
-      // later heartbeat.
+    let request = submit(.read(key: 0), at: leader) { if case .value = $0 { hasReply = true } }
+    func isCurrent() -> Bool {
+      let node = raft[leader]
+      // A node that reads locally replies at once, so a majority must confirm a later heartbeat.
       let isNewest =
-        topology.kind == .raft || !mustBeNewest
-        || node.membership.committed(\.round) > before.round
-      return hasReply && isNewest && node.currentTerm == before.currentTerm
-        && node.commitIndex >= before.log.lastIndex
+        !readsOnFollowers || !mustBeNewest || node.membership.committed(\.round) > round
+      return hasReply && isNewest && node.currentTerm == term && node.commitIndex >= lastIndex
+    }
+    cluster.when(isCurrent, within: clientTimeout) { [self] in
+      requests[request] = nil
+      done($0)
     }
   }
 
-  /// Waits until some number of followers have every write.
-  /// - Returns: how many do.
-  func waitForFollowers(_ count: Int, milliseconds: Int) throws(EngineError) -> Int {
-    let leader = try waitForLeader()
-    let node = world.members[leader].node
-    let entryID = LogEntryID(index: node.log.lastIndex, term: node.currentTerm)
+  /// Waits until some number of followers have every write, and reports how many do.
+  func waitForFollowers(
+    _ wait: ReplicationSupport.FollowerWait, of leader: Int, done: @escaping (Int) -> Void
+  ) {
+    let entry = LogEntryID(index: raft[leader].log.lastIndex, term: raft[leader].currentTerm)
     // A timeout of 0 means forever, which is capped at 60 seconds.
-    let timeout = milliseconds == 0 ? 60 * Ticks.second : milliseconds * Ticks.millisecond
-    _ = wait(for: entryID, at: leader, as: [.followers(count)], atMost: timeout)
-    catchUp()
-    let membership = world.members[leader].node.membership
-    return membership.members.nodes.count {
-      $0 != leader && (membership[$0]?.matchIndex ?? 0) >= entryID.index
+    let timeout = wait.milliseconds == 0 ? 60 * Ticks.second : wait.milliseconds * Ticks.millisecond
+    func isMet() -> Bool { isConfirmed(entry, at: leader, as: .followers(wait.followerCount)) }
+    cluster.when(isMet, within: timeout) { [raft] _ in
+      let all = raft[leader].membership
+      done(all.members.nodes.count { $0 != leader && all[$0]?.matchIndex ?? 0 >= entry.index })
     }
   }
 }

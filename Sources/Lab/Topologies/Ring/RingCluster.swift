@@ -25,7 +25,7 @@ import Simulation
 /// **Source:** DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store", 2007;
 /// Cassandra 4.0, `StorageProxy`. **Differs:** all nodes share one ``placement``, so they never
 /// disagree about the ring. Only their views of which nodes are up can differ.
-package final class RingCluster {
+package final class RingCluster: ClusterModel {
   /// Cassandra's `write_request_timeout_in_ms` and `read_request_timeout_in_ms`.
   package static let writeTimeout = 2 * Ticks.second
   package static let readTimeout = 5 * Ticks.second
@@ -35,6 +35,7 @@ package final class RingCluster {
   private static let settlingTime = 5 * Ticks.millisecond
   private static let recentWriteCountMax = 10
 
+  package unowned let cluster: Cluster
   package let family: Family
   package let settings: RingSettings
   package let environment: Environment
@@ -52,33 +53,28 @@ package final class RingCluster {
   package private(set) var recentWrites: [StatementRun] = []
   package private(set) var writeCount = 0
   /// Faults and other changes so far, for `\undo`.
-  package var changes = 0
+  package var changes: Int {
+    get { cluster.changes }
+    set { cluster.changes = newValue }
+  }
   let support: RingSupport
   let errors: ReplicationErrors
   let reference = NodeTime.Reference()
   var lastWriteStart: Tick?
   /// The trees that differed in the last repair of each table, for `\view merkle`.
   var repairedDifferences: [UInt32: [MerkleComparison]] = [:]
+  private var isOpen = false
 
-  init(
-    _ family: Family, _ support: RingSupport, _ settings: RingSettings, _ environment: Environment
-  )
-    throws(EngineError)
-  {
-    (self.family, self.support, self.settings) = (family, support, settings)
-    (self.environment, errors) = (environment, family.replication.errors)
-    database = support.makeDatabase(settings)
-    network = ClusterNetwork(time: environment.time, seed: environment.seed)
+  init(_ cluster: Cluster, _ support: RingSupport) {
+    (self.cluster, self.support, settings) = (cluster, support, cluster.topology.ring)
+    (family, environment, network) = (cluster.family, cluster.environment, cluster.network)
+    (errors, database) = (family.replication.errors, support.makeDatabase(settings))
     gossip = Gossiper(network, seed: environment.seed)
-    let stored = try RingFile.read(from: environment.disk)
-    let file = stored ?? Self.newRing(settings)
-    placement = Placement(file.ring(of: [.normal, .leaving]))
-    network.elapsed = file.elapsed
+    placement = Placement(TokenRing(locations: settings.locations, tokensPerNode: 1))
+    // With one heartbeat per second, phi grows by log10(e) in each second of silence.
+    if let delay = settings.failoverDelay { gossip.phiMax = Ticks.inMilliseconds(delay) / 2302.6 }
     network.links.crossDataCenterDelay = Self.dataCenterDistance
-    do throws(EngineError) { try open(file, isNew: stored == nil) } catch {
-      network.shutDown()
-      throw error
-    }
+    cluster.pacing = .init(afterStatement: 0, afterCommand: Self.settlingTime, blocksDrivers: false)
   }
 
   private static func newRing(_ settings: RingSettings) -> RingFile {
@@ -89,7 +85,10 @@ package final class RingCluster {
     return RingFile(elapsed: 0, nodes: nodes)
   }
 
-  private func open(_ file: RingFile, isNew: Bool) throws(EngineError) {
+  package func open() throws(EngineError) {
+    let stored = try RingFile.read(from: environment.disk)
+    let (file, isNew) = (stored ?? Self.newRing(settings), stored == nil)
+    (placement, network.elapsed) = (Placement(file.ring(of: [.normal, .leaving])), file.elapsed)
     var standalone = DiskImage()
     if isNew {
       do throws(DiskError) {
@@ -97,9 +96,11 @@ package final class RingCluster {
         try environment.disk.restore(DiskImage())
       } catch { throw .device(error) }
     }
-    for node in file.nodes { addMember(at: node.location, node.status) }
+    for node in file.nodes { try addMember(at: node.location, node.status) }
+    // Gossip begins with the peers that are running.
     for member in present { network.apply(.start(member.id)) }
-    for member in present { try startProcess(of: member) }
+    for member in present { try cluster.start(member.id) }
+    isOpen = true
     guard isNew else {
       try database.synchronize(self)
       return resumeMovement(of: file)
@@ -110,16 +111,20 @@ package final class RingCluster {
   }
 
   @discardableResult
-  func addMember(at location: NodeLocation, _ status: RingMember.Status) -> RingMember {
+  func addMember(at location: NodeLocation, _ status: RingMember.Status) throws(EngineError)
+    -> RingMember
+  {
     let id = members.count
+    let node = try cluster.addNode(prefix: "n\(id + 1)-")
+    node.hasLeft = status == .left
     let time = NodeTime(id, network, reference, stopwatch: environment.time)
-    members.append(RingMember(id, location, status, disk: environment.disk, time: time))
+    members.append(RingMember(id, location, status, disk: node.disk, time: time))
     network.links.dataCenters = members.map(\.location.dataCenter)
     if status != .left { gossip.add(id) }
     return members[id]
   }
 
-  func save() throws(EngineError) {
+  package func save() throws(EngineError) {
     let nodes = members.map { member in
       let ring = member.status == .joining ? movement?.future.ring : placement.ring
       return RingFile.Node(
@@ -141,25 +146,28 @@ package final class RingCluster {
   }
 
   func presentMember(_ node: Int) throws(EngineError) -> RingMember {
-    guard members[node].status != .left else {
-      throw .cluster("\(members[node].name) has left the cluster", hint: "\\nodes lists the nodes.")
-    }
-    return members[node]
+    members[try cluster.presentNode(node).id]
   }
 
   /// The coordinator of a client that names no node. Like a driver, it skips nodes that are down.
-  package var defaultCoordinator: Int {
-    let serving = members.lazy.filter { $0.status == .normal || $0.status == .leaving }
+  package var defaultNode: Int {
+    let serving = members.lazy.filter { self.acceptsClients(on: $0.id) }
     return (serving.first { self.isRunning($0.id) } ?? serving.first)?.id ?? 0
   }
 
   private func environment(time: any TimeSource, disk: any Disk, salt: String = "") -> Environment {
-    Environment(
-      time: time, disk: disk, budget: environment.budget,
-      seed: StableHash.hash(salt, seed: environment.seed), callDepthMax: environment.callDepthMax)
+    cluster.environment(time, disk, seed: StableHash.hash(salt, seed: environment.seed))
   }
 
-  func startProcess(of member: RingMember) throws(EngineError) {
+  /// Cassandra opens its client port only after a node has joined.
+  package func acceptsClients(on node: Int) -> Bool {
+    members[node].status == .normal || members[node].status == .leaving
+  }
+
+  package func engine(of node: Int) -> (any Engine)? { members[node].replica?.engine }
+
+  package func start(_ node: Int) throws(EngineError) {
+    let member = members[node]
     // Each node must generate different UUIDs, also across restarts.
     let salt =
       "\(member.name) \(network.life(of: member.id)) \(network.microseconds) \(reference.last)"
@@ -167,15 +175,15 @@ package final class RingCluster {
     let replica = try database.openReplica(
       member, environment(time: member.time, disk: disk, salt: salt), in: self)
     let store = try NodeStore(member.disk, time: member.time)
-    member.process = RingMember.Process(replica: replica, store: store, disk: disk)
+    member.process = RingMember.Process(replica: replica, store: store)
     (member.hintTargets, member.time.last) = (NodeSet(), 0)
     reference.last = max(reference.last, replica.lastTimestamp)
     gossip.start(member.id) { [self] in doPeriodicWork(on: member) }
+    if isOpen { try database.synchronize(self) }
   }
 
   private func doPeriodicWork(on member: RingMember) {
     attempt(on: member.id) { (process) throws(EngineError) in
-      try process.replica.engine.advance()
       if process.store.hasUnsyncedWrites { try member.sync() }
       try replayBatches(on: member, process.store)
     }
@@ -183,26 +191,19 @@ package final class RingCluster {
     database.didGossip(on: member, in: self)
   }
 
-  package func apply(_ fault: Fault) throws(EngineError) {
-    for node in fault.nodes { _ = try presentMember(node) }
-    switch fault {
-    case .stop(let node):
-      guard let process = members[node].process else { return }
-      members[node].lostRecordCount = process.replica.engine.unsyncedWrites.recordCount
-      members[node].process = nil
-      network.apply(fault)
-      do throws(DiskError) { try members[node].disk.crash() } catch { throw .device(error) }
-    case .start(let node) where members[node].process == nil:
-      network.apply(fault)
-      do throws(EngineError) {
-        try startProcess(of: members[node])
-        try database.synchronize(self)
-      } catch {
-        members[node].process = nil
-        network.apply(.stop(node))
-        throw error
-      }
-    default: network.apply(fault)
+  package func stop(_ node: Int) {
+    guard let process = members[node].process.take() else { return }
+    members[node].lostRecordCount = process.replica.engine.unsyncedWrites.recordCount
+  }
+
+  /// Lets in-flight updates reach a replica or become a hint first.
+  package func close() throws(EngineError) {
+    if let start = lastWriteStart {
+      network.wait(atMost: start + Self.writeTimeout - network.now) { false }
+    }
+    for process in members.compactMap(\.process) {
+      try process.replica.engine.close()
+      try process.store.close()
     }
   }
 
@@ -276,6 +277,10 @@ package final class RingCluster {
 
   // MARK: - Statements
 
+  package func connect(_ client: ClientIdentity) throws(EngineError) -> any ClusterConnection {
+    RingClient(try database.connect(client, to: self), of: self)
+  }
+
   func begin(_ label: String, at coordinator: Int, isBlocking: Bool) throws(EngineError)
     -> StatementRun
   {
@@ -287,7 +292,7 @@ package final class RingCluster {
         hint: "`\\advance 10s` lets it finish streaming.")
     }
     return StatementRun(
-      label, at: coordinator, Waiter(network, isBlocking: isBlocking), start: network.now)
+      label, at: coordinator, Waiter(cluster, isBlocking: isBlocking), start: network.now)
   }
 
   func finish(_ run: StatementRun) {

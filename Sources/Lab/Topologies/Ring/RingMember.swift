@@ -11,8 +11,6 @@ package final class RingMember {
   struct Process {
     let replica: any Replica
     let store: NodeStore
-    /// The files of the engine.
-    let disk: FolderDisk
   }
 
   package let id: Int
@@ -26,9 +24,9 @@ package final class RingMember {
   /// The targets to which hints are being delivered now.
   var hintTargets = NodeSet()
 
-  init(_ id: Int, _ location: NodeLocation, _ status: Status, disk: any Disk, time: NodeTime) {
+  init(_ id: Int, _ location: NodeLocation, _ status: Status, disk: FolderDisk, time: NodeTime) {
     (self.id, self.location, self.status, self.time) = (id, location, status, time)
-    self.disk = FolderDisk("n\(id + 1)-", of: disk)
+    self.disk = disk
   }
 
   package var name: String { "n\(id + 1)" }

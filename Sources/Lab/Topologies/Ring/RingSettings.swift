@@ -12,12 +12,14 @@ package struct RingSettings: Equatable, Sendable {
   /// The settings that every family accepts.
   static let commonNames = [
     "nodes", "tokens", "dcs", "racks", "r", "w", "hints", "hint_window", "read_repair",
+    "failover_after",
   ]
   private static let syntax = [
     "nodes": "1 to 9", "tokens": "1 to 256", "dcs": "1 to 3", "racks": "1 to 9", "n": "1 to 9",
     "r": "1 to 9", "w": "1 to 9", "hints": "on or off", "read_repair": "on or off",
     "sloppy": "on or off", "hint_window": "a duration, such as 60s",
     "merge": "lww, siblings or crdt", "commitlog_sync": "batch or periodic",
+    "failover_after": "a duration from 5s to 60s",
   ]
 
   package var nodeCount = 3
@@ -38,6 +40,8 @@ package struct RingSettings: Equatable, Sendable {
   package var merging = ConflictResolution.lastWriteWins
   /// Whether the commit log is synced on every write; nil to keep the standalone engine's setting.
   package var syncsEveryWrite: Bool?
+  /// How long a node is silent before gossip marks it down; nil for the default phi threshold.
+  var failoverDelay: Tick?
   /// The names of the settings that were given.
   var givenNames: [String] = []
 
@@ -84,6 +88,9 @@ package struct RingSettings: Equatable, Sendable {
     case ("hint_window", _, _):
       guard let duration = Ticks.parse(text) else { return false }
       hintWindow = duration
+    case ("failover_after", _, _):
+      failoverDelay = Ticks.parse(text)
+      return (5 * Ticks.second...60 * Ticks.second).contains(failoverDelay ?? 0)
     default: return false
     }
     return true

@@ -53,14 +53,17 @@ package protocol RingDatabase: AnyObject {
   func load(_ source: Environment, into cluster: RingCluster) throws(EngineError)
   /// Brings nodes that have just been opened up to the current schema.
   func synchronize(_ cluster: RingCluster) throws(EngineError)
-  func connect(named name: String, to cluster: RingCluster) throws(EngineError)
+  func connect(_ client: ClientIdentity, to cluster: RingCluster) throws(EngineError)
     -> any RingConnection
   /// Called each second on a running node, after its round of gossip.
   func didGossip(on member: RingMember, in cluster: RingCluster)
+  /// See ``ClusterModel/shakeSettings``.
+  func shakeSettings(_ cluster: RingCluster) -> [String]
 }
 
 extension RingDatabase {
   package func didGossip(on member: RingMember, in cluster: RingCluster) {}
+  package func shakeSettings(_ cluster: RingCluster) -> [String] { [] }
 }
 
 /// The ring's interface to the storage engine of one node.

@@ -18,6 +18,15 @@ struct ClusterSchedule: Shrinkable, Equatable, Sendable {
     var coordinator: Int
   }
 
+  /// A fault, or a cluster command such as `join`.
+  struct Step: Equatable, Sendable {
+    var time: Tick
+    var fault: Fault?
+    var command: String?
+
+    var text: String { "at \(Ticks.exactText(time)) \(fault?.description ?? command ?? "")" }
+  }
+
   /// The key of all conditional operations. The next keys are overwritten often, and each of the
   /// remaining ones is written once, so that no later write can hide its loss.
   static let conditionalKey = 0
@@ -26,15 +35,25 @@ struct ClusterSchedule: Shrinkable, Equatable, Sendable {
   /// Requests come in bursts, so that they overlap even in a long schedule.
   private static let burstCount = 9
   static let burstLength = 8 * Ticks.millisecond
-  private static let resolution = 100 * Ticks.microsecond
+  static let resolution = 100 * Ticks.microsecond
   private static let subjectPrefix = "family "
 
   var subject: ShakeSubject
   var seed: UInt64
   var nodeCount: Int
-  var clientCount: Int
-  var duration: Tick
-  var steps: [Schedule.Step] = []
+  var clientCount = 4
+  var duration = 2 * Ticks.second
+  /// In the order of time, with faults before commands.
+  var steps: [Step] = []
+
+  mutating func add(_ faults: [Schedule.Step]) {
+    for step in faults {
+      // A network of one node has no links to cut.
+      if case .partition(let groups) = step.fault, groups.count < 2 { continue }
+      steps.append(Step(time: step.time, fault: step.fault))
+    }
+    steps.sort { ($0.time, $0.fault == nil ? 1 : 0) < ($1.time, $1.fault == nil ? 1 : 0) }
+  }
 
   var hasSkew: Bool {
     steps.contains {
@@ -53,6 +72,23 @@ struct ClusterSchedule: Shrinkable, Equatable, Sendable {
     var random = random(stream: 0)
     let slotCount = duration / Ticks.millisecond + 1
     return (0..<Self.burstCount).map { _ in random.below(slotCount) * Ticks.millisecond }
+  }
+
+  /// In each burst, every client writes, and half of them also read. Half of the requests go
+  /// to a random node, as from a client with outdated routing.
+  func writesAndReads(isRouted: Bool) -> [(time: Tick, isRead: Bool, node: Int?)] {
+    var requests: [(time: Tick, isRead: Bool, node: Int?)] = []
+    for client in 0..<clientCount {
+      var random = random(stream: 2 + client)
+      for start in bursts {
+        for isRead in random.chance(1, in: 2) ? [false, true] : [false] {
+          let time = start + random.below(Self.burstLength * (isRead ? 2 : 1))
+          let node = random.chance(1, in: 2) ? random.below(nodeCount) : nil
+          requests.append((time, isRead, isRouted ? nil : node))
+        }
+      }
+    }
+    return requests
   }
 
   /// Two requests per client and burst.
@@ -80,64 +116,6 @@ struct ClusterSchedule: Shrinkable, Equatable, Sendable {
   }
 }
 
-// MARK: - Random schedules for a ring
-
-extension ClusterSchedule {
-  /// Most faults of ``FaultGenerator`` last less than a second. Stretched 8 times they outlast a
-  /// request's timeout, and stretched 60 times they let gossip mark nodes down.
-  private static let scales = [1, 1, 8, 60]
-  /// A long schedule ends with a partition of this length, so that requests become unavailable.
-  private static let outageLength = 30 * Ticks.second
-
-  init(for target: RingTarget, seed: UInt64) {
-    self.init(
-      subject: target.subject, seed: seed, nodeCount: target.nodeCount, clientCount: 4,
-      duration: 2 * Ticks.second)
-    var random = random(stream: 1)
-    let scale = Self.scales[random.below(Self.scales.count)]
-    var generator = FaultGenerator(nodeCount: nodeCount, duration: duration, seed: seed)
-    let general = generator.steps(meanPause: 400 * Ticks.millisecond)
-    duration *= scale
-    var all = general.map { Schedule.Step($0.time * scale, $0.fault) }
-    for start in bursts where random.chance(1, in: 3) { all += interruption(at: start, &random) }
-    if let start = bursts.max(), start > Self.outageLength, nodeCount > 2 {
-      let node = random.below(nodeCount)
-      let pair = [node, (node + 1 + random.below(nodeCount - 1)) % nodeCount].sorted()
-      let others = (0..<nodeCount).filter { !pair.contains($0) }
-      all += [.init(start - Self.outageLength, .partition([pair, others]))]
-    }
-    if random.chance(1, in: 4) {
-      all += powerFailure(at: (1 + random.below(duration / Ticks.millisecond)) * Ticks.millisecond)
-    }
-    // A network of one node has no links to cut.
-    all.removeAll { if case .partition(let groups) = $0.fault { groups.count < 2 } else { false } }
-    steps = skews(upTo: target.skew, &random) + all.sorted { $0.time < $1.time }
-  }
-
-  /// Crashes all nodes at once, and restarts them.
-  func powerFailure(at time: Tick) -> [Schedule.Step] {
-    (0..<nodeCount).map { .init(time, .stop($0)) }
-      + (0..<nodeCount).map { .init(time + 50 * Ticks.millisecond, .start($0)) }
-  }
-
-  /// Crashes or isolates one node in the middle of a burst, which leaves writes half done.
-  func interruption(at start: Tick, _ random: inout SeededRandom) -> [Schedule.Step] {
-    let node = random.below(nodeCount)
-    let slotCount = Self.burstLength / 2 / Self.resolution
-    let time = start + random.below(slotCount) * Self.resolution
-    let end = time + (1 + random.below(slotCount)) * Self.resolution
-    let others = (0..<nodeCount).filter { $0 != node }
-    return others.isEmpty || random.chance(1, in: 3)
-      ? [.init(time, .stop(node)), .init(end, .start(node))]
-      : [.init(time, .partition([[node], others])), .init(end, .heal)]
-  }
-
-  private func skews(upTo skew: Tick, _ random: inout SeededRandom) -> [Schedule.Step] {
-    guard skew > 0 else { return [] }
-    return (0..<nodeCount).map { .init(0, .skew($0, by: skew * random.below(11) / 10)) }
-  }
-}
-
 // MARK: - Files
 
 extension ClusterSchedule {
@@ -150,7 +128,7 @@ extension ClusterSchedule {
 
   /// - Returns: nil if the text names no family.
   static func parse(_ text: String, among families: [Family], _ budget: StatementBudget)
-    throws(EngineError) -> (ClusterSchedule, any ShakeTarget)?
+    throws(EngineError) -> (ClusterSchedule, ShakeTarget)?
   {
     var lines = text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
     guard let index = lines.firstIndex(where: { $0.hasPrefix(subjectPrefix) }) else { return nil }
@@ -160,16 +138,33 @@ extension ClusterSchedule {
         hint: "Put settings such as nodes=3 after the family's name.")
     }
     let words = lines[index].split(separator: " ").dropFirst().map(String.init)
-    let target = try Shake.target(words, among: families, budget)
+    let target = try ShakeTarget(words, among: families, budget)
     lines[index] = "nodes \(target.nodeCount)"
+    let commands = lines.map { Step(command: $0) }
+    for index in lines.indices where commands[index] != nil { lines[index] = "" }
     let read = try Schedule(parsing: lines.joined(separator: "\n"))
     guard read.clientCount <= clientCountMax else {
       throw .cluster("a schedule for a family can have at most \(clientCountMax) clients")
     }
-    let schedule = ClusterSchedule(
+    var schedule = ClusterSchedule(
       subject: target.subject, seed: read.seed, nodeCount: read.nodeCount,
       clientCount: read.clientCount, duration: read.duration,
-      steps: read.steps.sorted { $0.time < $1.time })
+      steps: commands.compactMap { $0 })
+    schedule.add(read.steps)
     return (schedule, target)
+  }
+}
+
+extension ClusterSchedule.Step {
+  /// - Returns: nil unless the line is a join, a leave or a crash during a commit.
+  fileprivate init?(command line: Substring) {
+    let words = line.split(separator: " ")
+    guard words.count > 2, words[0] == "at", let time = Ticks.parse(words[1]),
+      time <= ClusterCommand.advanceMax,
+      words.count == 3 || (try? Fault.node(words[3], nodeCount: Cluster.nodeCountMax)) != nil,
+      ["join 3", "leave 4", "stop when prepared 6", "stop when decided 6"]
+        .contains(([words[2]] + words.dropFirst(4)).joined(separator: " ") + " \(words.count)")
+    else { return nil }
+    self.init(time: time, command: words.dropFirst(2).joined(separator: " "))
   }
 }

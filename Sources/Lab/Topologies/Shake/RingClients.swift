@@ -2,59 +2,112 @@ import ConsistencyCheckers
 import EngineAPI
 import Simulation
 
-/// Sends the requests of a schedule to a cluster, and records the clients' history.
-final class RingClients {
-  private(set) var history = RingHistory()
-  private(set) var unavailableCount = 0
-  private(set) var timeoutCount = 0
+/// The clients of a ``RegisterWorkload``. After healing, hint delivery and repair, they read every
+/// key.
+final class RingClients: TrialClients {
+  unowned let trial: Trial
+  let cluster: RingCluster
+  let workload: RegisterWorkload
+  private var history = RingHistory()
+  private var totals = ShakeTotals()
   /// The first error that faults do not explain.
-  private(set) var failure: EngineError?
-  /// The requests that have had neither a result nor an error.
-  private(set) var openCount = 0
+  private var failure: EngineError?
   /// Marks the reads that follow as reads of the final state.
-  var isFinal = false
-
-  private let cluster: RingCluster
-  private let workload: RegisterWorkload
-  private let start: Tick
-  /// Sessions without a pending request, by coordinator: for plain and for serial statements.
-  private var idle: [[[RingSession]]]
-  private var sessionCount = 0
+  private var isFinal = false
   private var lastValue = 0
   /// The value that the next compare-and-set expects, which is the last one that a client saw.
   private var expectedValue = 0
 
-  /// The conditional key must already have the value 0.
-  init(_ cluster: RingCluster, _ workload: RegisterWorkload) {
-    (self.cluster, self.workload, start) = (cluster, workload, cluster.network.now)
-    idle = cluster.members.map { _ in [[], []] }
-    guard workload.conditional != nil else { return }
-    let index = history.begin(nil, on: ClusterSchedule.conditionalKey, at: 0, isFinal: false, 0)
-    history.end(index, as: .write(0), 0)
+  init(_ trial: Trial, _ workload: RegisterWorkload) throws(EngineError) {
+    guard let ring = trial.engine.model as? RingCluster else { throw .cluster("this needs a ring") }
+    (self.trial, cluster, self.workload) = (trial, ring, workload)
+    try trial.execute(workload.sessionSetup + workload.schema)
+    if let conditional = workload.conditional {
+      let key = ClusterSchedule.conditionalKey
+      try trial.execute(workload.sessionSetup + [conditional.create(key, 0)])
+      history.end(history.begin(nil, on: key, at: 0, isFinal: false, 0), as: .write(0), 0)
+    }
+    for member in ring.members { try member.sync() }
   }
 
-  private var now: Tick { cluster.network.now - start }
+  func requests(of schedule: ClusterSchedule) -> [(time: Tick, send: () -> Void)] {
+    schedule.requests(hasConditionals: workload.conditional != nil).map { request in
+      (request.time, { self.send(request.kind, key: request.key, preferring: request.coordinator) })
+    }
+  }
+
+  var operations: [Recording.Operation] { history.operations }
+
+  /// Waits for requests to time out, and for gossip, hints and streaming.
+  func awaitRecovery() {
+    trial.run(for: RingCluster.readTimeout + RingCluster.writeTimeout)
+    trial.run(for: 120 * Ticks.second) {
+      let members = cluster.present
+      return cluster.movement?.isFinished != false
+        && members.allSatisfy { member in
+          cluster.gossip.liveNodes[member.id].count == members.count
+            && members.allSatisfy { member.hintCount(for: $0.id) == 0 }
+        }
+    }
+  }
+
+  func check() throws(EngineError) -> TrialResult {
+    totals.divergentCount = try divergentCount()
+    // The nodes' primary ranges together cover the ring.
+    for table in cluster.database.tables {
+      for member in cluster.present {
+        let run = try cluster.begin("repair", at: member.id, isBlocking: true)
+        _ = try run.waiter.wait { cluster.repair(table, isPrimaryOnly: true, run, done: $0) }
+      }
+    }
+    let remainingCount = try divergentCount()
+    isFinal = true
+    for key in Set(history.entries.map(\.key)).sorted() {
+      send(key == ClusterSchedule.conditionalKey ? .serialRead : .read, key: key, preferring: 0)
+      trial.awaitResponses()
+    }
+    if let failure { throw failure }
+    var result = TrialResult(
+      totals: totals, operationCount: history.entries.count, violations: history.violations)
+    if remainingCount > 0 {
+      result.violations[.convergence] =
+        "replicas still differed in \(counted(remainingCount, "partition")) after repair"
+    }
+    return result
+  }
+
+  /// The number of partitions whose replicas do not all store the same cells.
+  private func divergentCount() throws(EngineError) -> Int {
+    var count = 0
+    for table in cluster.database.tables {
+      var copies: [[UInt8]: [Int: PartitionData]] = [:]
+      for member in cluster.members {
+        try member.replica?.forEachPartition(of: table.id) {
+          copies[$0.key, default: [:]][member.id] = $0
+        }
+      }
+      count += copies.values.count { byNode in
+        guard let token = byNode.values.first?.token else { return false }
+        return Set(cluster.placement.replicas(of: token, table.strategy).map { byNode[$0]?.cells })
+          .count > 1
+      }
+    }
+    return count
+  }
 
   /// Sends a request. Like a driver, it skips coordinators that are not running.
-  func send(_ kind: ClusterSchedule.Request.Kind, key: Int, preferring node: Int)
-    throws(EngineError)
-  {
-    let nodes = cluster.members.indices.map { (node + $0) % cluster.members.count }
-    guard let coordinator = nodes.first(where: cluster.isRunning) else { return }
+  private func send(_ kind: ClusterSchedule.Request.Kind, key: Int, preferring node: Int) {
+    let count = cluster.members.count
+    let nodes: [Int] = (node..<node + count).map { $0 % count }
+    let serving = nodes.first { cluster.acceptsClients(on: $0) && cluster.isRunning($0) }
+    guard let coordinator = serving else { return }
     let (text, action) = statement(kind, key: key)
-    let pool = kind == .serialRead ? 1 : 0
-    let session =
-      if let unused = idle[coordinator][pool].popLast() { unused } else {
-        try openSession(on: coordinator, isSerial: kind == .serialRead)
-      }
-    let index = history.begin(action, on: key, at: coordinator, isFinal: isFinal, now)
-    openCount += 1
-    session.submit(ClientStatement(Array(text.utf8))) { [self] result in
-      openCount -= 1
-      idle[coordinator][pool].append(session)
-      do throws(EngineError) {
-        history.end(index, as: try completed(action, by: try result.get(), key: key), now)
-      } catch { record(error, of: index, kind) }
+    let setup = kind == .serialRead ? workload.conditional?.readSetup ?? [] : workload.sessionSetup
+    let index = history.begin(action, on: key, at: coordinator, isFinal: isFinal, trial.now)
+    trial.send([text], to: coordinator, setup: setup) { [self] (outcome, _) throws(EngineError) in
+      history.end(index, as: try completed(action, by: outcome, key: key), trial.now)
+    } fail: { [self] in
+      record($0, of: index, kind)
     }
   }
 
@@ -93,24 +146,17 @@ final class RingClients {
   /// because an earlier attempt may have proposed its value.
   private func record(_ error: EngineError, of index: Int, _ kind: ClusterSchedule.Request.Kind) {
     if error.hint?.hasSuffix(RingCluster.notSentNote) == true {
-      unavailableCount += 1
-      if kind == .write { history.end(index, as: nil, now) }
+      totals.unavailableCount += 1
+      if kind == .write { history.end(index, as: nil, trial.now) }
     } else if [cluster.errors.unconfirmed.code, cluster.errors.unconfirmedRead.code].contains(
       error.code)
     {
-      timeoutCount += 1
+      totals.timeoutCount += 1
+    } else if [cluster.errors.lostTransactionCode, "unreachable"].contains(error.code) {
+      totals.unansweredCount += 1
     } else {
       failure = failure ?? error
     }
     if isFinal { failure = failure ?? error }
-  }
-
-  private func openSession(on node: Int, isSerial: Bool) throws(EngineError) -> RingSession {
-    sessionCount += 1
-    let session = try RingSession("c\(sessionCount)@n\(node + 1)", of: cluster)
-    for text in isSerial ? workload.conditional?.readSetup ?? [] : workload.sessionSetup {
-      _ = try ClientStatement(Array(text.utf8)).run(in: session)
-    }
-    return session
   }
 }

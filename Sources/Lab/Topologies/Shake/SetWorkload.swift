@@ -18,16 +18,18 @@ package struct SetWorkload {
   package var lossReason: String?
   /// Why a read can miss a write that was acknowledged earlier; nil if it must not.
   package var staleReason: String?
+  /// Where the real system guarantees less than the report says.
+  package var caveat: String?
   /// Whether reading removes the numbers, as from a queue. The set is then read only at the end.
   package var isReadDestructive = false
-  /// Whether a number can be stored twice, because a retry is not idempotent.
-  package var allowsDuplicates = false
   /// Whether each node can serve the final read, so that the nodes' results can be compared.
   package var isReadableOnEveryNode = false
+  /// Whether all requests go through a router, and none to a random node.
+  var isRouted = false
   /// The statements of the final read, if they differ from the others.
   package var finalRead: [String]?
   /// How long the cluster takes to replace a failed leader. Faults can last several times as long.
-  let failoverTime: Tick
+  var failoverTime: Tick
   /// The statements that add a number. They run in order, and the first error ends the addition.
   let add: (Int) -> [String]
   let read: [String]
@@ -35,10 +37,20 @@ package struct SetWorkload {
   let values: (Outcome) throws(EngineError) -> [Int]
 
   package init(
-    summary: String, failoverTime: Tick, add: @escaping (Int) -> [String], read: [String],
+    summary: String = "", failoverTime: Tick = 0, add: @escaping (Int) -> [String], read: [String],
     values: @escaping (Outcome) throws(EngineError) -> [Int]
   ) {
     (self.summary, self.failoverTime) = (summary, failoverTime)
     (self.add, self.read, self.values) = (add, read, values)
+  }
+}
+
+extension Outcome {
+  /// The integers in the first column of a result; empty if it has no rows.
+  package func numbers() throws(EngineError) -> [Int] {
+    guard case .rows(let rows) = self else { return [] }
+    return try rows.cellTexts().flatMap { row in
+      (row[0] ?? "").split { !$0.isNumber && $0 != "-" }.compactMap { Int($0) }
+    }
   }
 }

@@ -7,35 +7,22 @@ package enum Shake {
   /// Settings for completion.
   package static let words = [
     "level=one", "skew=2s", "commitlog_sync=periodic", "hints=off", "read_repair=off",
+    "workload=bank", "workload=append", "membership=on",
   ]
 
-  /// - Parameter current: the engine in use. If it is a ring or a native cluster, it is the default
-  ///   subject. Another kind of cluster is refused.
+  /// - Parameter current: the engine in use. If it is a cluster, it is the default subject.
   package static func run(
     _ arguments: [String], among families: [Family], current: (any Engine)?,
     _ budget: StatementBudget
   ) throws(EngineError) -> any ViewModel {
     var (count, words) = try Nemesis.count(in: arguments)
-    if words.isEmpty, let ring = current as? RingEngine {
-      let settings = ring.topology.settings.dropFirst()
-      let hasCount = ring.topology.ring.givenNames.contains("nodes")
-      words =
-        [ring.cluster.family.name] + (hasCount ? [] : ["nodes=\(ring.topology.nodeCount)"])
-        + settings
-    } else if words.isEmpty, let native = current as? NativeClusterEngine {
-      words = [native.cluster.family.name] + native.topology.settings
-    } else if words.isEmpty, current is any ClusterEngine {
-      throw EngineError(
-        "unsupported", .unsupported, "\\shake cannot test the current topology",
-        hint: "Name a family's own cluster or a protocol. " + choices(among: families))
+    if words.first?.contains("=") ?? true, let engine = current as? ClusterEngine {
+      words = subject(of: engine, adding: words, among: families, budget)
     }
     guard let name = words.first, !Nemesis.subjects.contains(name) else {
       return try Nemesis.shake(arguments, seed: 0, budget.interrupt)
     }
-    guard families.index(named: name) != nil else {
-      throw .cluster("there is no protocol or family '\(name)'", hint: choices(among: families))
-    }
-    let target = try target(words, among: families, budget)
+    let target = try ShakeTarget(words, among: families, budget)
     var (report, smallest) = try test(target, seeds: 0..<UInt64(count), budget.interrupt)
     if let guarantee = report.breaks.first?.property, let schedule = smallest[guarantee] {
       let (shortest, _) = Shrinking.shortest(schedule) {
@@ -47,30 +34,30 @@ package enum Shake {
     return report
   }
 
-  /// A family that has a ring and another cluster is tested on its ring, unless the second word is
-  /// `cluster` or `replicas`.
-  /// - Parameter words: a family's name, and settings.
-  static func target(_ words: [String], among families: [Family], _ budget: StatementBudget)
-    throws(EngineError) -> any ShakeTarget
-  {
-    let kinds = [Topology.Kind.cluster, .replicas].map(\.rawValue)
-    let family = words.first.flatMap(families.index(named:)).map { families[$0] }
-    var settings = words.dropFirst().map { $0.lowercased() }
-    let hasKind = settings.first.map(kinds.contains) == true
-    if let family, let support = family.support(ClusterSupport.self),
-      hasKind || family.support(ShakeSupport.self) == nil
-    {
-      return try NativeTarget(family, support, (hasKind ? [] : [kinds[0]]) + settings, budget)
+  /// The arguments that describe a running cluster. Of two values for a setting, the later counts.
+  static func subject(
+    of engine: ClusterEngine, adding extra: [String], among families: [Family],
+    _ budget: StatementBudget
+  ) -> [String] {
+    func words(_ more: [String]) -> [String] {
+      let all = engine.cluster.topology.settings + engine.model.shakeSettings + more
+      let names = all.map { $0.lowercased().prefix { $0 != "=" } + ($0.contains("=") ? "=" : "") }
+      return [engine.cluster.family.name]
+        + all.indices.filter { names.lastIndex(of: names[$0]) == $0 }.map { all[$0] }
     }
-    if settings.first == kinds[0] { settings.removeFirst() }
-    return try RingTarget(words.prefix(1) + settings, among: families, budget)
+    // After a join or leave, `nodes=` has changed, unless the other settings determine it.
+    let count = engine.model.memberNodes.count
+    let size = [[], ["nodes=\(count)"]].first {
+      (try? ShakeTarget(words($0), among: families, budget))?.nodeCount == count
+    }
+    return words((size ?? []) + extra)
   }
 
   /// - Returns: the report, and for each violated guarantee the schedule with the fewest faults.
-  static func test(_ target: any ShakeTarget, seeds: Range<UInt64>, _ interrupt: InterruptFlag)
+  static func test(_ target: ShakeTarget, seeds: Range<UInt64>, _ interrupt: InterruptFlag)
     throws(EngineError) -> (report: ShakeReport, smallest: [Guarantee: ClusterSchedule])
   {
-    var report = try emptyReport(on: target, hasSkew: target.hasSkew, isReplay: false)
+    var report = try target.emptyReport(for: target.schedule(seed: 0), isReplay: false)
     var smallest: [Guarantee: ClusterSchedule] = [:]
     for seed in seeds {
       let schedule = target.schedule(seed: seed)
@@ -90,7 +77,7 @@ package enum Shake {
     guard let (schedule, target) = try ClusterSchedule.parse(text, among: families, budget) else {
       return try Nemesis.replay(text)
     }
-    var report = try emptyReport(on: target, hasSkew: schedule.hasSkew, isReplay: true)
+    var report = try target.emptyReport(for: schedule, isReplay: true)
     let trial = try trial(schedule, on: target, budget.interrupt, isRecorded: true)
     report.add(trial, seed: schedule.seed)
     report.frames = trial.recording.map { recording in
@@ -99,25 +86,8 @@ package enum Shake {
     return report
   }
 
-  /// A hint that lists what can be tested.
-  static func choices(among families: [Family]) -> String {
-    let names = families.filter {
-      $0.support(ShakeSupport.self) != nil || $0.support(ClusterSupport.self) != nil
-    }.map(\.name).sorted()
-    return "Choose one of: \((names + Nemesis.subjects).joined(separator: ", "))."
-  }
-
-  private static func emptyReport(on target: any ShakeTarget, hasSkew: Bool, isReplay: Bool)
-    throws(EngineError) -> ShakeReport
-  {
-    let expectations = try target.expectations(hasSkew: hasSkew)
-    return ShakeReport(
-      subject: target.subject, configuration: expectations.summary, isReplay: isReplay,
-      checks: expectations.checks)
-  }
-
   private static func trial(
-    _ schedule: ClusterSchedule, on target: any ShakeTarget, _ interrupt: InterruptFlag,
+    _ schedule: ClusterSchedule, on target: ShakeTarget, _ interrupt: InterruptFlag,
     isRecorded: Bool = false
   ) throws(EngineError) -> TrialResult {
     guard !interrupt.isSet else { throw .interrupted() }

@@ -12,6 +12,9 @@ struct ShakeTotals: Equatable, Sendable {
   /// In a cluster with leaders: the requests that got an error, and the acknowledged writes.
   var failedCount = 0
   var acknowledgedCount = 0
+  /// The membership changes that the cluster accepted.
+  var joinCount = 0
+  var leaveCount = 0
 
   mutating func add(_ other: ShakeTotals) {
     unavailableCount += other.unavailableCount
@@ -20,6 +23,8 @@ struct ShakeTotals: Equatable, Sendable {
     divergentCount += other.divergentCount
     failedCount += other.failedCount
     acknowledgedCount += other.acknowledgedCount
+    joinCount += other.joinCount
+    leaveCount += other.leaveCount
   }
 }
 
@@ -55,6 +60,7 @@ struct ShakeReport: ViewModel {
   let configuration: String
   let isReplay: Bool
   var checks: [ShakeCheck]
+  var caveat: String?
   var runCount = 0
   var operationCount = 0
   var eventCount = 0
@@ -111,7 +117,7 @@ struct ShakeReport: ViewModel {
 
   private var totalsLines: [String] {
     let requests = counted(operationCount, "request")
-    guard subject.replication == Topology.Kind.quorum.rawValue else {
+    guard checks.contains(where: { $0.property == .convergence }) else {
       return [
         "\(requests): \(counted(totals.acknowledgedCount, "write")) acknowledged, "
           + "\(totals.failedCount) failed, \(totals.unansweredCount) got no response"
@@ -127,11 +133,16 @@ struct ShakeReport: ViewModel {
 
   func figure() -> Figure {
     var parts: [Figure] = ([configuration] + totalsLines).map { .text($0) }
+    if subject.settings.contains("membership=on") {
+      parts.append(
+        .text("\(counted(totals.joinCount, "join")), \(counted(totals.leaveCount, "leave"))"))
+    }
     parts.append(
       .table(
         FigureTable(
           [.init("check"), .init("guaranteed"), .init("result"), .init("runs", alignsRight: true)],
           rows: checks.map(\.row))))
+    if let caveat { parts.append(.text(caveat)) }
     for check in breaks {
       guard let seed = check.firstSeed, let witness = check.witness else { continue }
       parts.append(.text("\"\(check.property.title)\", seed \(seed): \(witness)."))

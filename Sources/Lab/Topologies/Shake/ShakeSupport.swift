@@ -1,19 +1,25 @@
 import EngineAPI
 
-/// A family's support for `\shake FAMILY`: statements that use its keys as integer registers.
+/// A family's workloads for `\shake`.
 package struct ShakeSupport: Sendable {
-  /// The names of the workload's own settings.
-  package var settingNames: [String] = []
-  /// Ring settings that apply unless the user gives another value.
-  package var ringDefaults: [String] = []
-  let makeWorkload:
-    @Sendable (RingSettings, [String: String]) throws(EngineError) -> RegisterWorkload
+  package typealias Maker<Workload> = @Sendable (ClusterSettings) throws(EngineError) -> Workload
 
-  /// - Parameter makeWorkload: also receives the values of the workload's own settings.
-  package init(
-    _ makeWorkload:
-      @escaping @Sendable (RingSettings, [String: String]) throws(EngineError) -> RegisterWorkload
-  ) { self.makeWorkload = makeWorkload }
+  /// The settings that only `\shake` takes, in the real system's own cluster.
+  package var settingNames: [String] = []
+  /// Settings that apply there when a family is named, unless the user gives another value.
+  package var defaults: [String] = []
+  /// The set workload, with the guarantees of the family's own cluster.
+  package var set: Maker<SetWorkload>
+  /// Replaces ``set`` in Loupe's own topologies.
+  package var plainSet: Maker<SetWorkload>?
+  /// The workload of a token ring; nil if these settings allow several values for a key.
+  package var registers:
+    (@Sendable (RingSettings, [String: String]) throws(EngineError) -> RegisterWorkload?)?
+  package var transactions: Maker<TransactionWorkload>?
+  /// Why a shard without replicas can lose an acknowledged write; nil if it must not.
+  package var shardLossReason: String?
+
+  package init(set: @escaping Maker<SetWorkload>) { self.set = set }
 }
 
 /// The statements that the clients of `\shake` send, and how to read their results.

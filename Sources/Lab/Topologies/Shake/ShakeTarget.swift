@@ -11,17 +11,128 @@ struct ShakeSubject: Equatable, Sendable, CustomStringConvertible {
   var description: String { ([family] + settings).joined(separator: " ") }
 }
 
-/// A family and settings that `\shake` tests. It builds a new cluster for each schedule.
-protocol ShakeTarget {
-  var subject: ShakeSubject { get }
-  var nodeCount: Int { get }
-  /// Whether its random schedules skew the clocks.
-  var hasSkew: Bool { get }
+/// A topology and a workload that `\shake` tests. It builds a new cluster for each schedule.
+struct ShakeTarget {
+  enum Workload {
+    case set(SetWorkload)
+    case registers(RegisterWorkload)
+    /// The set workload describes the configuration.
+    case transactions(TransactionWorkload, isBank: Bool, SetWorkload)
+  }
 
-  func schedule(seed: UInt64) -> ClusterSchedule
-  /// The configuration in one line, and its guarantees, with no violations yet.
-  func expectations(hasSkew: Bool) throws(EngineError) -> (summary: String, checks: [ShakeCheck])
-  func run(_ schedule: ClusterSchedule, isRecorded: Bool) throws(EngineError) -> TrialResult
+  let subject: ShakeSubject
+  let nodeCount: Int
+  let workload: Workload
+  /// The largest difference between two clocks.
+  private let skew: Tick
+  private let changesMembers: Bool
+  private let family: Family
+  private let topology: Topology
+  private let design: (settings: ClusterSettings, makeModel: Topology.ModelFactory)
+  private let budget: StatementBudget
+
+  /// - Parameter words: a family's name, a topology, and settings. The default topology is the
+  ///   family's ring, or else its cluster.
+  init(_ words: [String], among families: [Family], _ budget: StatementBudget) throws(EngineError) {
+    guard let family = words.first.flatMap(families.index(named:)).map({ families[$0] }),
+      let support = family.support(ShakeSupport.self)
+    else {
+      let names = families.filter { $0.support(ShakeSupport.self) != nil }.map(\.name).sorted()
+      throw .cluster(
+        "there is no protocol or family '\(words.first ?? "")'",
+        hint: "Choose one of: \((names + Nemesis.subjects).joined(separator: ", ")).")
+    }
+    (self.family, self.budget) = (family, budget)
+    var given = words.dropFirst().map { $0.lowercased() }
+    let ring = family.support(RingSupport.self)
+    var kind = ring == nil ? "cluster" : "quorum"
+    if let first = given.first, Topology.names.contains(first) { kind = given.removeFirst() }
+    if kind == "cluster", ring?.isNative == true { kind = "quorum" }
+    let (isRing, cluster) = (
+      kind == "quorum", try Topology(parsing: [kind]).clusterSupport(of: family)
+    )
+    subject = ShakeSubject(
+      replication: kind, family: family.name, settings: (isRing ? [] : [kind]) + given)
+    let isReal = cluster != nil || isRing && ring?.isNative == true
+    let ownNames =
+      ["workload", "membership"] + (isRing ? ["skew"] : []) + (isReal ? support.settingNames : [])
+    var (own, shared) = ([String: String](), isRing ? [kind, "nodes=5"] : [kind])
+    for word in (isReal ? support.defaults : []) + given {
+      let name = String(word.prefix { $0 != "=" })
+      if ownNames.contains(name) {
+        own[name] = String(word.dropFirst(name.count + 1))
+      } else {
+        shared.append(word)
+      }
+    }
+    do throws(EngineError) {
+      var topology = try Topology(parsing: shared)
+      topology.sharding.spread(column: "n", over: TransactionWorkload.keyStride)
+      (self.topology, design) = (topology, try topology.design(for: family, among: families))
+    } catch {
+      var error = error
+      error.hint = error.hint.map {
+        "\($0) \\shake also takes \(ownNames.joined(separator: "=, "))=."
+      }
+      throw error
+    }
+    var settings = design.settings
+    settings.values.merge(own) { $1 }
+    nodeCount = try cluster?.nodeCount(settings) ?? topology.nodeCount
+    changesMembers = try settings.choice("membership", of: ["on", "off"]) == "on"
+    guard let skew = Ticks.parse(own["skew"] ?? "0s"), skew <= ClusterCommand.advanceMax else {
+      throw .cluster("skew= takes a duration of up to an hour, such as 2s")
+    }
+    (self.skew, workload) = (skew, try support.workload(of: family, on: topology, settings))
+  }
+
+  func schedule(seed: UInt64) -> ClusterSchedule {
+    var schedule = ClusterSchedule(subject: subject, seed: seed, nodeCount: nodeCount)
+    switch workload {
+    case .set(let set) where skew == 0, .transactions(_, _, let set):
+      schedule.addLeaderFaults(failoverTime: set.failoverTime)
+    default: schedule.addRingFaults(skew: skew)
+    }
+    if case .transactions(let statements, _, _) = workload, statements.isolation == .perShard {
+      schedule.addCommitCrashes()
+    }
+    if changesMembers { schedule.addMembershipChanges() }
+    return schedule
+  }
+
+  /// A new cluster in memory with the workload's schema, and its clients.
+  func open(seed: UInt64) throws(EngineError) -> (Trial, any TrialClients) {
+    let environment = Environment(
+      time: VirtualClock(), disk: MemoryDisk(), budget: budget, seed: seed)
+    let cluster = Cluster(family, topology, design.settings, environment)
+    let trial = Trial(try ClusterEngine(cluster, design.makeModel))
+    switch workload {
+    case .set(let set): return (trial, try SetClients(trial, set))
+    case .registers(let registers): return (trial, try RingClients(trial, registers))
+    case .transactions(let statements, let isBank, let set):
+      return (trial, try TransactionClients(trial, statements, isBank: isBank, configuration: set))
+    }
+  }
+
+  /// A report with the configuration's guarantees under such a schedule, and no runs yet.
+  func emptyReport(for schedule: ClusterSchedule, isReplay: Bool) throws(EngineError) -> ShakeReport
+  {
+    let (trial, clients) = try open(seed: 0)
+    defer { withExtendedLifetime(trial) {} }
+    let (summary, reasons) = try clients.guarantees(under: schedule)
+    var report = ShakeReport(
+      subject: subject, configuration: summary, isReplay: isReplay,
+      checks: (reasons + [(.responsiveness, nil)]).map {
+        ShakeCheck(property: $0, isGuaranteed: $1 == nil, reason: $1)
+      })
+    if case .set(let set) = workload, set.lossReason == nil { report.caveat = set.caveat }
+    return report
+  }
+
+  func run(_ schedule: ClusterSchedule, isRecorded: Bool) throws(EngineError) -> TrialResult {
+    let (trial, clients) = try open(seed: schedule.seed)
+    return try trial.run(schedule, clients, isRecorded: isRecorded)
+  }
 }
 
 /// The results of one run of a schedule.

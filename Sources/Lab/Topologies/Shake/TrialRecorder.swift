@@ -4,17 +4,12 @@ import Simulation
 /// Records a schedule's run on a cluster of real engines, with times that count from its start.
 final class TrialRecorder {
   private let network: ClusterNetwork
-  private let nodeCount: Int
-  private let describe: (Int) -> FigureText
+  private let engine: ClusterEngine
   private let start: Tick
   private var recording: Recording
 
-  /// - Parameter describe: a node's state in a few words.
-  init(
-    _ title: String, _ network: ClusterNetwork, nodeCount: Int,
-    describe: @escaping (Int) -> FigureText
-  ) {
-    (self.network, self.nodeCount, self.describe) = (network, nodeCount, describe)
+  init(_ title: String, _ engine: ClusterEngine) {
+    (self.engine, network) = (engine, engine.cluster.network)
     (start, recording) = (network.now, Recording(title))
     network.trace.clearLines()
     (network.trace.isEnabled, network.tracesMessages) = (true, true)
@@ -25,6 +20,7 @@ final class TrialRecorder {
   func observe() {
     recording.record(network.trace.lines.map(shifted))
     network.trace.clearLines()
+    let nodeCount = engine.cluster.nodes.count
     for node in 0..<nodeCount {
       let status: Recording.NodeState.Status =
         switch network.state(of: node) {
@@ -34,7 +30,7 @@ final class TrialRecorder {
         }
       let unreachable = (0..<nodeCount).filter { network.links.isCut(from: node, to: $0) }
       recording.record(
-        .init(status, unreachable: unreachable, text: describe(node)), of: node,
+        .init(status, unreachable: unreachable, text: engine.model.caption(of: node)), of: node,
         at: network.now - start)
     }
   }

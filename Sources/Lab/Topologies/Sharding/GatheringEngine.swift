@@ -31,10 +31,7 @@ extension ShardedCluster {
     let clock = StatementClock(stopwatch: environment.time)
     set(clock, of: home)
     let disk = RecordingDisk(MemoryDisk(image))
-    let engine = try family.open(
-      Environment(
-        time: clock, disk: disk, budget: environment.budget, seed: nextSeed(),
-        callDepthMax: environment.callDepthMax))
+    let engine = try family.open(cluster.environment(clock, disk, seed: nextSeed()))
     return GatheringEngine(engine, disk, clock)
   }
 

@@ -72,8 +72,8 @@ package final class Shard {
   var branches: [TransactionBranch] = []
   var status: Status
 
-  init(_ number: Int, on disk: any Disk, _ status: Status) {
-    folder = FolderDisk("\(Self.prefix(of: number))", of: disk)
+  init(on folder: FolderDisk, _ status: Status) {
+    self.folder = folder
     self.disk = RecordingDisk(folder)
     self.status = status
   }

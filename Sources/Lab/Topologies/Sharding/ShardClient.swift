@@ -98,6 +98,8 @@ package final class ShardClient {
   package var queue: Queue?
   /// Whether the client's transaction was lost in a shard crash that has not been reported yet.
   var hasLostTransaction = false
+  /// The statement that waits on a shard.
+  var blocked: PendingStatement?
   /// The route of the last statement, for `\why`.
   package var route = Route()
   /// The router's state for this client. If it conforms to `StatementPreparer`, it handles the

@@ -98,17 +98,15 @@ extension ShardRouter {
 extension ShardedCluster {
   private static let maintenanceSessionName = "(router)"
 
-  /// The cluster's time, which includes the time that messages have taken.
-  package var nowMilliseconds: Int64 { environment.time.nowMilliseconds + leadMilliseconds }
+  /// The time on a correct clock.
+  package var nowMilliseconds: Int64 { network.microseconds / 1000 }
 
   /// The environment of an engine that belongs to the router and stores nothing.
   /// - Parameter clock: is replaced by the environment's clock.
   package func routerEnvironment(_ clock: inout StatementClock) -> Environment {
     clock = StatementClock(nowMilliseconds: nowMilliseconds, stopwatch: environment.time)
-    return Environment(
-      time: clock, disk: MemoryDisk(), budget: environment.budget,
-      seed: StableHash.hash("router", seed: environment.seed),
-      callDepthMax: environment.callDepthMax)
+    return cluster.environment(
+      clock, MemoryDisk(), seed: StableHash.hash("router", seed: environment.seed))
   }
 
   /// The router's internal session for maintaining a shard's rows.

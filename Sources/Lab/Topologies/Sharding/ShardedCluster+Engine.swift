@@ -1,47 +1,22 @@
 import EngineAPI
 import Simulation
 
-/// The `Engine` conformance.
+/// The shards' engines and views.
 extension ShardedCluster {
-  package func openSession(named name: String) throws(EngineError) -> any Session {
-    if name == ClusterCommand.sessionName { return FaultConsole(self) }
-    return try ShardedSession(name, of: self)
+  package var memberNodes: [Int] { serving }
+  package var defaultNode: Int { (try? homeShard()) ?? 0 }
+
+  package func connect(_ client: ClientIdentity) throws(EngineError) -> any ClusterConnection {
+    try ShardConnection(client, to: self)
   }
 
-  package var events: EventQueue {
-    get {
-      gatherEvents()
-      return gatheredEvents
-    }
-    set { gatheredEvents = newValue }
-  }
+  package func engine(of node: Int) -> (any Engine)? { shards[node].running?.engine }
 
-  package func advance() throws(EngineError) {
-    if let passed = wallClock.takeElapsedTime(on: environment.time) {
-      drive(until: world.now + passed) { false }
-      world.trace.clearLines()
-    }
-    for node in serving where shards[node].running != nil {
-      try running(at: node).engine.advance()
-    }
-  }
-
-  package var nextDeadlineMilliseconds: Int64? {
-    let own = serving.compactMap { shards[$0].running?.engine.nextDeadlineMilliseconds }.min()
-      .map { $0.subtractingReportingOverflow(leadMilliseconds).partialValue }
-    return [own, wallClock.nextDeadlineMilliseconds].compactMap { $0 }.min()
+  package func advanceEngines(of node: Int) throws(EngineError) {
+    if !isExecuting, shards[node].running != nil { try running(at: node).engine.advance() }
   }
 
   package func flushBuffers() throws(EngineError) { for node in serving { try flush(node) } }
-
-  package var unsyncedWrites: UnsyncedWrites {
-    serving.compactMap { shards[$0].running?.engine.unsyncedWrites }.reduce(
-      into: UnsyncedWrites.none
-    ) {
-      $0.recordCount += $1.recordCount
-      $0.sizeBytes += $1.sizeBytes
-    }
-  }
 
   package func close() throws(EngineError) {
     finishSplit()
@@ -49,11 +24,6 @@ extension ShardedCluster {
     // Save again, in case an earlier attempt failed with a disk error.
     try saveState()
   }
-
-  package var recovery: any ViewModel { nodes }
-  /// Statements cannot restore network faults, so the undo journal starts when the cluster does.
-  package var restoreStatements: [String]? { nil }
-  package var changeCount: Int? { changes }
 
   package func perform(_ task: MaintenanceTask) throws(EngineError) -> Outcome {
     var outcome: Outcome?
@@ -70,7 +40,9 @@ extension ShardedCluster {
 
   // MARK: - Views
 
-  var nodes: any ViewModel { ShardsViewModel(self) }
+  package var nodesView: any ViewModel { ShardsViewModel(self) }
+
+  package func caption(of node: Int) -> FigureText { FigureText(map.summary(for: node)) }
 
   package var topics: [Topic] {
     let name = family.name
@@ -83,36 +55,22 @@ extension ShardedCluster {
     let commits =
       router.hasTransactions
       ? [Topic("\(name).transactions", "two-phase commits and their locks", pane: 3)] : []
-    let first = serving.lazy.compactMap { self.shards[$0].running }.first
-    return own + commits + NodeViews.topics(of: first?.engine)
+    return own + commits
   }
 
-  package func arguments(of topic: String, after words: [String]) -> [String] {
-    serving.lazy.compactMap { self.shards[$0].running }.first?.engine
-      .arguments(of: topic, after: words) ?? []
-  }
-
-  package func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel
-  {
-    var arguments = arguments
-    let (name, node) = (family.name, try takeNode(from: &arguments))
+  package func viewModel(of topic: String, arguments: [String], at node: Int?) -> (any ViewModel)? {
+    let name = family.name
     switch topic {
-    case "\(name).nodes": return nodes
     case "\(name).shards": return ShardsViewModel(self, countsRows: false)
     case "\(name).splits": return SplitsViewModel(self)
-    case "\(name).messages": return MessagesViewModel(name, messageTrace)
     // If a node is given, show that engine's view of the same name instead.
     case "\(name).transactions" where node == nil: return CommitsViewModel(self)
-    default: return try viewedNode(node).engine.viewModel(of: topic, arguments: arguments)
+    default: return nil
     }
   }
-}
-
-extension ShardedCluster: NodeViewProvider {
-  var members: [Int] { serving }
 
   /// By default, views show the first shard that runs.
-  func viewedNode(_ node: Int?) throws(EngineError) -> ViewedNode {
+  package func viewedNode(_ node: Int?) throws(EngineError) -> ViewedNode {
     let node = if let node { node } else { try homeShard() }
     let shard = shards[node]
     guard shard.status != .staging else {
@@ -124,7 +82,9 @@ extension ShardedCluster: NodeViewProvider {
     set(running.clock, of: node)
     return ViewedNode(
       engine: running.engine, clock: running.clock,
-      sessions: Array(running.sessions.values) + shard.branches.compactMap(\.session),
-      disk: shard.folder)
+      sessions: Array(running.sessions.values) + shard.branches.compactMap(\.session)
+    ) { [machine = cluster.nodes[node]] () throws(EngineError) in
+      try machine.filesAfterCrash(withPrefix: "")
+    }
   }
 }

@@ -3,17 +3,11 @@ import Simulation
 
 /// Shard crashes, restarts and lock waits.
 extension ShardedCluster {
-  func apply(_ fault: Fault) throws(EngineError) {
-    world.apply(fault)
-    for node in shards.indices {
-      let isStopped = world.members[node].state == .stopped
-      if isStopped, shards[node].running != nil { crash(node) }
-      guard !isStopped, shards[node].running == nil, shards[node].status == .serving else {
-        continue
-      }
-      try start(node)
-      try removeMovedRows(from: node)
-    }
+  package func start(_ node: Int) throws(EngineError) {
+    commitNodes.start(node, seed: environment.seed)
+    guard shards[node].status == .serving else { return }
+    try openEngine(of: node)
+    try removeMovedRows(from: node)
   }
 
   /// Deletes rows that have moved to another shard, which reappear if a crash lost their deletion.
@@ -23,21 +17,48 @@ extension ShardedCluster {
     try flush(node)
   }
 
-  /// Arms a crash such as `\stop n1 when decided`.
-  func set(_ trap: CommitTrap) { self.trap = trap }
+  package func run(command words: [Substring]) throws(EngineError) -> Outcome? {
+    func node(_ index: Int) throws(EngineError) -> Int { try cluster.node(named: words[index]).id }
+    switch words.first {
+    case "split":
+      guard words.count == 2 || words.count == 4 && words[2] == "at" else {
+        throw .cluster("usage: \\split NODE [at KEY]")
+      }
+      try beginSplit(of: try node(1), at: words.count == 4 ? String(words[3]) : nil)
+    case "merge":
+      guard words.count == 3 else {
+        throw .cluster("usage: \\merge NODE NODE, which moves the second shard's rows to the first")
+      }
+      try beginMerge(of: try node(2), into: try node(1))
+    case "stop" where words.count == 4 && words[2] == "when":
+      guard let phase = CommitTrap.Phase(rawValue: String(words[3])) else {
+        throw .cluster("usage: \\stop NODE when prepared | decided")
+      }
+      trap = CommitTrap(node: try node(1), phase: phase)
+      changes += 1
+      return .tag(
+        "\(words[1]) will crash when the next transaction that it coordinates is \(phase)",
+        notices: [])
+    default: return nil
+    }
+    return .view(name: "splits", SplitsViewModel(self))
+  }
 
-  /// Simulates a power failure, which discards a shard's engine and its unsynced writes.
-  func crash(_ node: Int) {
+  /// `\start` also cancels a crash that has not happened yet.
+  package func didApply(_ fault: Fault) { if fault == .start(trap?.node ?? -1) { trap = nil } }
+
+  package func stop(_ node: Int) {
+    commitNodes.stop(node)
     guard let running = shards[node].running else { return }
-    gatherEvents()
+    collectEvents()
     shards[node].running = nil
     // Abort the split, because the copy may contain writes that the crash lost.
     if let split, split.involves(node) {
       abortSplit("n\(node + 1) went down")
     }
     for name in running.waiting.sorted() {
-      gatheredEvents.append(
-        FinishedWait(session: name, result: .failure(ReplicationErrors.lostWait())))
+      cancelWaits(of: name)
+      clients[name]?.blocked.take()?.fail(ReplicationErrors.lostWait())
     }
     for index in shards[node].branches.indices { shards[node].branches[index].session = nil }
     for client in clients.values.sorted(by: { $0.name < $1.name })
@@ -47,8 +68,7 @@ extension ShardedCluster {
       // The rollback cancels a wait on another shard, so that statement gets the error.
       if isWaiting(client) {
         cancelWaits(of: client.name)
-        gatheredEvents.append(
-          FinishedWait(session: client.name, result: .failure(ReplicationErrors.lostWait())))
+        client.blocked.take()?.fail(ReplicationErrors.lostWait())
       }
       rollBack(client)
       client.hasLostTransaction = true
@@ -56,28 +76,17 @@ extension ShardedCluster {
     for client in clients.values where client.queue?.node == node {
       (client.queue, client.hasLostTransaction) = (nil, true)
     }
-    // If the disk cannot discard its unsynced writes, they survive.
-    do throws(DiskError) { try shards[node].folder.crash() } catch {}
     _ = shards[node].disk.takeOperations()
   }
 
-  func lines(after duration: Tick, countMax: Int) throws(EngineError) -> [Trace.Line] {
-    world.trace.clearLines()
-    drive(until: world.now + duration) { world.trace.lines.count >= countMax }
-    // Let the engines run their timed work, such as Redis's periodic log sync.
-    try advance()
-    return world.trace.lines
-  }
-
   /// Adds a shard by splitting the busiest one.
-  func join() throws(EngineError) -> Int {
+  package func join() throws(EngineError) {
     let source = serving.max { (load.count(of: $0), $1) < (load.count(of: $1), $0) } ?? 0
     try beginSplit(of: source, at: nil)
-    return split?.target ?? source
   }
 
   /// Removes a shard by merging it into its neighbor.
-  func leave(_ node: Int) throws(EngineError) {
+  package func leave(_ node: Int) throws(EngineError) {
     guard let neighbor = map.neighbor(of: node) ?? serving.last(where: { $0 < node }) else {
       throw .cluster("n\(node + 1) is the only shard")
     }
@@ -87,7 +96,7 @@ extension ShardedCluster {
   // MARK: - Events
 
   /// Collects the engines' pending events and maps their session names to client names.
-  func gatherEvents() {
+  package func collectEvents() {
     for node in shards.indices {
       guard let running = shards[node].running, !running.engine.events.isEmpty else { continue }
       for event in running.engine.events.take() {
@@ -100,8 +109,8 @@ extension ShardedCluster {
           let hasFailed = if case .failure = wait.result { true } else { false }
           clients[client]?.transaction?.endWait(at: node, hasFailed: hasFailed)
           cancelWaits(of: client)
-          gatheredEvents.append(FinishedWait(session: client, result: wait.result))
-        case .pushed(let push, _): gatheredEvents.append(push, to: client)
+          clients[client]?.blocked.take()?.finish(wait.result)
+        case .pushed(let push, _): cluster.events.append(push, to: client)
         case .dropped: break
         }
       }

@@ -3,7 +3,7 @@ import Simulation
 /// Shard statistics, for demos that report measurements.
 extension ShardedCluster {
   /// The simulated time since the cluster started.
-  package var elapsedTime: Tick { world.now }
+  package var elapsedTime: Tick { network.now }
 
   package var twoPhaseCommitCount: Int { transactionCount }
 

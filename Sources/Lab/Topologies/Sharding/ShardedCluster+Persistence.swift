@@ -56,7 +56,7 @@ extension ShardedCluster {
   package func saveState() throws(EngineError) {
     let unappliedCommits = shards.indices.flatMap { node in
       shards[node].branches.filter { part in
-        world.members.contains { $0.node.outcomes[part.transaction] == .committed }
+        commitNodes.nodes.contains { commitNodes[$0].outcomes[part.transaction] == .committed }
       }.map { UnappliedCommit(node: node, statements: $0.statements) }
     }
     let json = JSON.object([
@@ -77,7 +77,7 @@ extension ShardedCluster {
     movingTo = kept.movingTo
     // Starting a shard can write to its files, after which their sizes prove nothing.
     if !kept.unappliedCommits.isEmpty { try saveState() }
-    for node in serving { try start(node) }
+    for node in serving { try openEngine(of: node) }
     while let unapplied = pendingCommits.first {
       let session = try replayedSession(unapplied.statements, as: "debt", at: unapplied.node)
       pendingCommits.removeFirst()

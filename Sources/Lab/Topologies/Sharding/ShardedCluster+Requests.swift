@@ -7,22 +7,12 @@ extension ShardedCluster {
   package typealias ShardResults<Result> = [(node: Int, result: Swift.Result<Result, EngineError>)]
 
   /// Runs the simulation until `end` or until the condition holds.
-  /// - Returns: whether the condition holds.
-  @discardableResult
-  func drive(until end: Tick, _ isDone: () -> Bool = { false }) -> Bool {
-    while !isDone() {
-      guard let result = world.next(until: end) else { return isDone() }
-      switch result {
-      case .step(let node): applyOutcomes(of: node)
-      case .wake: continueSplit()
-      case .reply, .nothing: break
-      }
-    }
-    return true
+  func drive(until end: Tick, _ isDone: () -> Bool = { false }) {
+    cluster.uninterrupted { network.wait(atMost: end - network.now, until: isDone) }
   }
 
   private func latency(to node: Int) -> Tick {
-    world.network.latency.draw(&world.random.network) + world.network.delays[node]
+    network.links.latency.draw(&network.random) + network.links.delays[node]
   }
 
   /// Runs `work` on several shards, concurrently in simulated time.
@@ -31,7 +21,7 @@ extension ShardedCluster {
     _ nodes: [Int], _ words: String, for client: ShardClient,
     _ work: (Int) throws(EngineError) -> Result
   ) -> ShardResults<Result> {
-    let start = world.now
+    let start = network.now
     let arrivals = nodes.map { (time: start + latency(to: $0), node: $0) }
       .sorted { ($0.time, $0.node) < ($1.time, $1.node) }
     var responses: ShardResults<Result> = []
@@ -41,12 +31,12 @@ extension ShardedCluster {
       waitForSplit(of: node)
       load.recordRequest(to: node)
       client.route.visits.append(.init(node: node, words: words))
-      traceRequest("client → n\(node + 1)", words, from: node, sent: start)
+      network.noteRequest(words, at: node, sent: start)
       do throws(EngineError) {
-        if world.members[node].state == .paused { drive(until: world.now + Self.clientTimeout) }
+        if network.state(of: node) == .paused { drive(until: network.now + Self.clientTimeout) }
         responses.append((node, .success(try work(node))))
       } catch { responses.append((node, .failure(error))) }
-      let back = world.now + latency(to: node)
+      let back = network.now + latency(to: node)
       end = max(end, back)
     }
     drive(until: end)
@@ -59,14 +49,6 @@ extension ShardedCluster {
     var results: [Result] = []
     for response in responses { results.append(try response.result.get()) }
     return results
-  }
-
-  private func traceRequest(_ location: String, _ words: String, from node: Int, sent: Tick) {
-    world.trace.record(
-      .init(
-        time: world.now, location: location, words: words,
-        kind: .arrival(from: node, to: node, sent: sent)
-      ))
   }
 
   // MARK: - Statements on one shard
@@ -136,16 +118,14 @@ extension ShardedCluster {
   func execute(_ statement: ClientStatement, for client: ShardClient) throws(EngineError)
     -> Outcome
   {
-    world.trace.clearLines()
-    messageTrace = MessageTrace(start: world.now)
+    let start = network.now
     // The shard map must not change while a statement is executing.
     isExecuting = true
     client.route = Route(statement: statement.label, shardCount: serving.count)
     defer {
       isExecuting = false
       continueSplit()
-      messageTrace.lines = world.trace.lines
-      client.route.duration = world.now - messageTrace.start
+      client.route.duration = network.now - start
     }
     if client.hasLostTransaction {
       client.hasLostTransaction = false

@@ -68,14 +68,14 @@ extension ShardedCluster {
     from source: Int, to target: Int, _ cut: ShardSplit.Cut, copying image: DiskImage
   ) {
     split = ShardSplit(
-      source: source, target: target, cut: cut, start: world.now,
-      due: world.now + duration(ofSizeBytes: image.sizeBytes), copiedSizeBytes: image.sizeBytes)
+      source: source, target: target, cut: cut, start: network.now,
+      due: network.now + duration(ofSizeBytes: image.sizeBytes), copiedSizeBytes: image.sizeBytes)
     wakeForSplit()
     changes += 1
   }
 
   private func wakeForSplit() {
-    if let split { world.wake(at: split.due, with: 0) }
+    if let split { network.at(split.due, on: nil) { [unowned self] in continueSplit() } }
   }
 
   private func cut(of source: Int, at key: String?) throws(EngineError) -> ShardSplit.Cut {
@@ -121,12 +121,12 @@ extension ShardedCluster {
 
   /// Advances the split to its next phase once the current one is over.
   func continueSplit() {
-    guard var split, world.now >= split.due else { return }
-    for node in [split.source, split.target] where world.members[node].state == .stopped {
+    guard var split, network.now >= split.due else { return }
+    for node in [split.source, split.target] where network.state(of: node) == .stopped {
       return abortSplit("n\(node + 1) went down")
     }
-    guard [split.source, split.target].allSatisfy({ world.members[$0].state == .running }) else {
-      self.split?.due = world.now + Self.retryInterval
+    guard [split.source, split.target].allSatisfy({ network.state(of: $0) == .running }) else {
+      self.split?.due = network.now + Self.retryInterval
       return wakeForSplit()
     }
     let size = split.captured.reduce(0) { $0 + $1.sizeBytes }
@@ -134,9 +134,9 @@ extension ShardedCluster {
     do throws(EngineError) {
       if rest > Self.pauseMax {
         try replay(&split)
-        (split.phase, split.due) = (.catchingUp, world.now + rest)
+        (split.phase, split.due) = (.catchingUp, network.now + rest)
       } else if case let clients = openClients(of: split), !clients.isEmpty {
-        (split.phase, split.due) = (.waiting(for: clients), world.now + Self.retryInterval)
+        (split.phase, split.due) = (.waiting(for: clients), network.now + Self.retryInterval)
       } else if isExecuting {
         // The split resumes as soon as the statement finishes.
         return
@@ -195,21 +195,22 @@ extension ShardedCluster {
     if split.cut == .all { try completeMerge(split) } else { try completeSplit(split) }
     movingTo = nil
     try saveState()
+    assert(
+      [split.source, split.target].allSatisfy { node in
+        ((try? router.keys(at: node, of: self)) ?? []).allSatisfy { map.shard(of: $0) == node }
+      }, "a row is stored only on the shard that owns its key")
     var past = split
-    (past.phase, past.end) = (.done, world.now + split.pause)
+    (past.phase, past.end) = (.done, network.now + split.pause)
     archive(past)
     load = ShardLoad()
-    world.trace.record(
-      .init(
-        time: world.now, location: "n\(split.target + 1)",
-        words:
-          "now owns \(map.summary(for: split.target)); clients waited \(Ticks.text(split.pause))",
-        kind: .remark(node: split.target)))
+    network.note(
+      "now owns \(map.summary(for: split.target)); clients waited \(Ticks.text(split.pause))",
+      at: split.target)
   }
 
   /// Completes a split: starts the new shard and reassigns its keys.
   private func completeSplit(_ split: ShardSplit) throws(EngineError) {
-    try start(split.target)
+    try openEngine(of: split.target)
     shards[split.target].status = .serving
     switch split.cut {
     case .from(let point): map.move(from: point, of: split.source, to: split.target)
@@ -254,21 +255,18 @@ extension ShardedCluster {
 
   func abortSplit(_ reason: String) {
     guard var past = split else { return }
-    (past.phase, past.end, past.captured) = (.givenUp(reason), world.now, [])
+    (past.phase, past.end, past.captured) = (.givenUp(reason), network.now, [])
     split = nil
     archive(past)
     if shards[past.target].status == .staging { removeShard(past.target) }
-    world.trace.record(
-      .init(
-        time: world.now, location: "n\(past.source + 1)", words: "keeps all its rows: \(reason)",
-        kind: .remark(node: past.source)))
+    network.note("keeps all its rows: \(reason)", at: past.source)
   }
 
   /// Lets a split or merge run to its end, unless an open transaction or a paused shard blocks it.
   func finishSplit() {
     var roundCount = 0
     while let due = split?.due, roundCount < Self.finishingRoundCountMax {
-      drive(until: max(due, world.now))
+      drive(until: max(due, network.now))
       continueSplit()
       roundCount += 1
     }
@@ -276,7 +274,7 @@ extension ShardedCluster {
 
   /// Delays a request that arrives during a cut-over until the cut-over ends.
   func waitForSplit(of node: Int) {
-    guard let last = pastSplits.last, last.involves(node), let end = last.end, world.now < end
+    guard let last = pastSplits.last, last.involves(node), let end = last.end, network.now < end
     else { return }
     drive(until: end)
   }

@@ -129,10 +129,10 @@ extension ShardedCluster {
           session: session, hasDDL: transaction.hasDDL))
     }
     recordCommit(number, client, coordinator, nodes)
-    world.step(coordinator) { node, effects in
+    decision = nil
+    commitNodes.step(coordinator) { node, effects in
       node.begin(number, among: NodeSet(nodes), &effects)
     }
-    applyOutcomes(of: coordinator)
     return try waitForDecision(number, coordinator, nodes)
   }
 
@@ -142,7 +142,7 @@ extension ShardedCluster {
     if commits.count == Self.recordCountMax { commits.removeFirst() }
     commits.append(
       CommitRecord(
-        number: number, client: client.name, coordinator: coordinator, start: world.now,
+        number: number, client: client.name, coordinator: coordinator, start: network.now,
         parts: nodes.map { .init(node: $0) }))
   }
 
@@ -151,24 +151,23 @@ extension ShardedCluster {
     throws(EngineError)
     -> [String]
   {
-    var result: CommandResult?
     commitFailure = nil
-    drive(until: world.now + Self.clientTimeout) {
-      result = world.replies.first { $0.request == number }?.result
-      return result != nil || world.members[coordinator].state == .stopped
+    drive(until: network.now + Self.clientTimeout) {
+      decision != nil || network.state(of: coordinator) == .stopped
     }
-    _ = world.takeReplies()
-    switch result {
+    switch decision {
     case .done?: break
     case nil: throw replication.errors.undecided(family.name, coordinator: coordinator)
     default:
       throw replication.errors.aborted(
-        missing: nodes.filter { world.members[$0].state != .running || isCut($0, coordinator) })
+        missing: nodes.filter {
+          network.state(of: $0) != .running || !network.areLinked($0, coordinator)
+        })
     }
     func waiting() -> [Int] {
       nodes.filter { node in shards[node].branches.contains { $0.transaction == number } }
     }
-    drive(until: world.now + Self.decisionDeliveryTimeout) { waiting().isEmpty }
+    drive(until: network.now + Self.decisionDeliveryTimeout) { waiting().isEmpty }
     if let failure = commitFailure.take() {
       throw EngineError(
         failure.code, .device, "transaction outcome unknown: \(failure.message)",
@@ -183,17 +182,11 @@ extension ShardedCluster {
     ]
   }
 
-  private func isCut(_ one: Int, _ other: Int) -> Bool {
-    one != other
-      && (world.network.isCut(from: one, to: other) || world.network.isCut(from: other, to: one))
-  }
-
   // MARK: - Applying decisions
 
   /// Applies to a shard's engine the outcomes that its protocol node has decided or received.
   func applyOutcomes(of node: Int) {
-    guard node < shards.count else { return }
-    let protocolNode = world.members[node].node
+    let protocolNode = commitNodes[node]
     for commitIndex in commits.indices {
       guard let part = commits[commitIndex].parts.firstIndex(where: { $0.node == node }) else {
         continue
@@ -203,7 +196,7 @@ extension ShardedCluster {
         protocolNode.inDoubt.contains(where: { $0.transaction == number })
           || protocolNode.outcomes[number] != nil
       {
-        commits[commitIndex].parts[part].promised = world.now
+        commits[commitIndex].parts[part].promised = network.now
       }
       if node == commits[commitIndex].coordinator, let outcome = protocolNode.outcomes[number] {
         commits[commitIndex].outcome = outcome
@@ -211,6 +204,13 @@ extension ShardedCluster {
     }
     for part in shards[node].branches {
       guard let outcome = protocolNode.outcomes[part.transaction] else { continue }
+      assert(
+        commitNodes.nodes.allSatisfy {
+          commitNodes[$0].outcomes[part.transaction] ?? outcome == outcome
+        },
+        "all shards reach the same outcome")
+      assert(
+        part.session != nil || engine(of: node) == nil, "a prepared transaction keeps its locks")
       shards[node].branches.removeAll { $0.transaction == part.transaction }
       finish(part, at: node, with: outcome)
     }
@@ -224,7 +224,7 @@ extension ShardedCluster {
       guard let index = commits[commitIndex].parts.firstIndex(where: { $0.node == node }) else {
         continue
       }
-      commits[commitIndex].parts[index].ended = world.now
+      commits[commitIndex].parts[index].ended = network.now
     }
     guard let session = part.session, let running = shards[node].running else { return }
     traceLongLockHold(of: part.transaction, at: node, with: outcome)
@@ -236,17 +236,12 @@ extension ShardedCluster {
         try flush(node)
       }
     } catch {
-      world.trace.record(
-        .init(
-          time: world.now, location: "n\(node + 1)",
-          words: "cannot finish T\(part.transaction): \(error)",
-          kind: .remark(node: node)))
+      network.note("cannot finish T\(part.transaction): \(error)", at: node)
       if outcome == .committed, error.category == .device {
         // The shard stops, as after a PANIC, and commits its part when it is started again.
         shards[node].branches.append(part)
         commitFailure = error
-        world.apply(.stop(node))
-        return crash(node)
+        return cluster.crash(node, because: error)
       }
     }
     running.release(session, to: part.client.flatMap { clients[$0]?.name })
@@ -257,14 +252,11 @@ extension ShardedCluster {
   private func traceLongLockHold(of number: Int, at node: Int, with outcome: CommitNode.Outcome) {
     guard let record = commits.first(where: { $0.number == number }),
       let promised = record.parts.first(where: { $0.node == node })?.promised,
-      world.now - promised > Self.decisionDeliveryTimeout
+      network.now - promised > Self.decisionDeliveryTimeout
     else { return }
-    world.trace.record(
-      .init(
-        time: world.now, location: "n\(node + 1)",
-        words:
-          "\(outcome == .committed ? "commits" : "rolls back") T\(number) after holding its "
-          + "locks for \(Ticks.text(world.now - promised))", kind: .remark(node: node)))
+    network.note(
+      "\(outcome == .committed ? "commits" : "rolls back") T\(number) after holding its "
+        + "locks for \(Ticks.text(network.now - promised))", at: node)
   }
 
   private func fireTrap(after node: Int) {
@@ -278,8 +270,7 @@ extension ShardedCluster {
       }
     guard isSprung else { return }
     self.trap = nil
-    world.apply(.stop(trap.node))
-    crash(trap.node)
+    try? cluster.apply(.stop(trap.node))
   }
 
   // MARK: - Recovery
@@ -287,7 +278,7 @@ extension ShardedCluster {
   /// Restores a restarted shard's prepared transactions and their locks. Unprepared ones are
   /// dropped.
   func recoverBranches(at node: Int) throws(EngineError) {
-    let protocolNode = world.members[node].node
+    let protocolNode = commitNodes[node]
     var parts: [Shard.TransactionBranch] = []
     for var part in shards[node].branches {
       let number = part.transaction

@@ -7,25 +7,27 @@ import Simulation
 ///                          └─ has no key ───► all shards ─► merged result
 ///
 /// A transaction that spans shards uses two-phase commit over a simulated network
-/// (``CommitNode``). Time is frozen between statements. Faults and splits are statements too
-/// (``FaultConsole``), so they can be undone.
+/// (``CommitNode``).
 ///
 /// Invariants:
 /// 1. A row is stored only on the shard that the map assigns to its key.
 /// 2. All files are on the environment's disk, with one name prefix per shard. That disk is what
 ///    survives a crash of the whole cluster.
 /// 3. A prepared transaction keeps its locks until it learns the outcome.
-package final class ShardedCluster: ClusterEngine {
+package final class ShardedCluster: ClusterModel {
   /// The client timeout, in simulated time.
   static let clientTimeout = 5 * Ticks.second
   package static let shardSlotCount = 16
 
+  package unowned let cluster: Cluster
+  let network: ClusterNetwork
   let family: Family
   let replication: ReplicationSupport
   let topology: Topology
   let environment: Environment
-  /// The two-phase commit simulation, with a slot for every shard that may be added later.
-  var world: World<CommitNode>
+  let commitNodes: ProtocolGroup<CommitNode>
+  /// The coordinator's reply for the latest transaction.
+  var decision: CommandResult?
   package private(set) var shards: [Shard] = []
   package var map: ShardMap
   package var load = ShardLoad()
@@ -49,11 +51,10 @@ package final class ShardedCluster: ClusterEngine {
   /// Finished splits and merges, oldest first.
   var pastSplits: [ShardSplit] = []
   /// The number of faults, writes and splits so far.
-  package var changes = 0
-  /// The messages of the last statement, for `\view messages`.
-  var messageTrace = MessageTrace()
-  var wallClock = WallClockFollower()
-  var gatheredEvents = EventQueue()
+  package var changes: Int {
+    get { cluster.changes }
+    set { cluster.changes = newValue }
+  }
   /// The wait-for graph that the shards have reported, by waiting client.
   var waits: [String: Wait] = [:]
   private var statementCount: UInt64 = 0
@@ -64,20 +65,24 @@ package final class ShardedCluster: ClusterEngine {
     var node: Int
   }
 
-  init(
-    _ family: Family, _ support: ShardingSupport, on topology: Topology, _ environment: Environment
-  ) throws(EngineError) {
-    (self.family, self.topology, self.environment) = (family, topology, environment)
-    replication = family.replication
+  init(_ cluster: Cluster, _ support: ShardingSupport) {
+    (self.cluster, family, topology) = (cluster, cluster.family, cluster.topology)
+    (environment, network, replication) = (cluster.environment, cluster.network, family.replication)
     map = topology.sharding.map(shardCount: topology.nodeCount, for: support)
-    world = World(
-      (0..<Self.shardSlotCount).map { CommitNode(shard: $0) },
-      latency: .uniform(Ticks.millisecond, 3 * Ticks.millisecond), seed: environment.seed)
-    world.trace.isEnabled = true
     router = support.makeRouter(topology.sharding.columns)
+    commitNodes = ProtocolGroup(on: network) { CommitNode(shard: $0) }
+    commitNodes.didStep = { [unowned self] node, replies in
+      for reply in replies where reply.request == transactionCount { decision = reply.result }
+      if engine(of: node) != nil { applyOutcomes(of: node) }
+    }
+    network.links.latency = .uniform(Ticks.millisecond, 3 * Ticks.millisecond)
+    (cluster.pacing, cluster.hasNodePorts) = (.stepwise, false)
+  }
+
+  package func open() throws(EngineError) {
     if let kept = try loadState() {
       map = kept.map
-      addShards(kept.serving)
+      try addShards(kept.serving)
       try recover(kept)
     } else {
       try distribute()
@@ -97,25 +102,22 @@ package final class ShardedCluster: ClusterEngine {
       }
       try environment.disk.restore(spread)
     } catch { throw .device(error) }
-    addShards(Array(0..<topology.nodeCount))
-    for node in serving { try start(node) }
+    try addShards(Array(0..<topology.nodeCount))
+    for node in serving { try openEngine(of: node) }
     try router.prepare(self)
     for node in serving { try router.removeForeignRows(at: node, of: self) }
     for node in serving { try flush(node) }
     // Otherwise a crash would bring back the rows that belong to other shards.
-    do throws(DiskError) {
-      for disk in shards.map(\.folder) {
-        for name in try disk.names() { try disk.open(name, create: false).sync() }
-        try disk.syncNames()
-      }
-    } catch { throw .device(error) }
+    for node in cluster.nodes { try node.sync() }
   }
 
-  private func addShards(_ numbers: [Int]) {
-    for number in 0...(numbers.max() ?? 0) {
-      let isThere = numbers.contains(number)
-      shards.append(Shard(number, on: environment.disk, isThere ? .serving : .removed))
-      if isThere { world.start(number) }
+  /// Starts the shards' nodes, but not yet their engines.
+  private func addShards(_ numbers: [Int]) throws(EngineError) {
+    for number in shards.count...(numbers.max() ?? 0) {
+      shards.append(Shard(on: try cluster.addNode(prefix: Shard.prefix(of: number)).disk, .removed))
+      guard numbers.contains(number) else { continue }
+      try cluster.start(number)
+      shards[number].status = .serving
     }
   }
 
@@ -125,9 +127,8 @@ package final class ShardedCluster: ClusterEngine {
     guard number < Self.shardSlotCount else {
       throw .cluster("a cluster can have at most \(Self.shardSlotCount) shards")
     }
-    let shard = Shard(number, on: environment.disk, .staging)
-    if number < shards.count { shards[number] = shard } else { shards.append(shard) }
-    world.start(number)
+    if number < shards.count { try cluster.apply(.start(number)) } else { try addShards([number]) }
+    shards[number] = Shard(on: cluster.nodes[number].disk, .staging)
     return number
   }
 
@@ -143,15 +144,13 @@ package final class ShardedCluster: ClusterEngine {
 
   // MARK: - Shards
 
-  var nodeCount: Int { shards.count }
-
   /// The shards that own data, including those whose nodes are down.
   package var serving: [Int] { shards.indices.filter { shards[$0].status == .serving } }
 
   /// The first running shard, which handles statements that need no sharded rows.
   package func homeShard() throws(EngineError) -> Int {
     let home = serving.first {
-      shards[$0].running != nil && world.members[$0].state == .running
+      shards[$0].running != nil && network.state(of: $0) == .running
     }
     guard let home else { throw ReplicationErrors.down(0) }
     return home
@@ -161,20 +160,15 @@ package final class ShardedCluster: ClusterEngine {
     if shards[node].status == .removed {
       throw .cluster("n\(node + 1) was merged into another shard")
     }
-    guard let running = shards[node].running, world.members[node].state == .running else {
+    guard let running = shards[node].running, network.state(of: node) == .running else {
       throw ReplicationErrors.down(node)
     }
     set(running.clock, of: node)
     return running
   }
 
-  /// How far the cluster's time is ahead of the environment's clock, due to message latency.
-  var leadMilliseconds: Int64 { Int64((world.now - wallClock.followed) / Ticks.millisecond) }
-
   func set(_ clock: StatementClock, of node: Int) {
-    let error = world.members[node].clock.error(at: world.now)
-    clock.nowMilliseconds =
-      environment.time.nowMilliseconds + leadMilliseconds + Int64(error / Ticks.millisecond)
+    clock.nowMilliseconds = network.milliseconds(at: node)
   }
 
   package func nextSeed() -> UInt64 {
@@ -183,15 +177,12 @@ package final class ShardedCluster: ClusterEngine {
   }
 
   /// Opens a shard's engine from its disk.
-  func start(_ node: Int) throws(EngineError) {
+  func openEngine(of node: Int) throws(EngineError) {
     let clock = StatementClock(stopwatch: environment.time)
     set(clock, of: node)
     let seed =
       router.hasEqualSeeds ? environment.seed : StableHash.hash(UInt64(node), seed: nextSeed())
-    let engine = try family.open(
-      Environment(
-        time: clock, disk: shards[node].disk, budget: environment.budget, seed: seed,
-        callDepthMax: environment.callDepthMax))
+    let engine = try family.open(cluster.environment(clock, shards[node].disk, seed: seed))
     shards[node].running = Shard.Running(engine: engine, clock: clock)
     router.didStart(engine, at: node, of: self)
     try recoverBranches(at: node)

@@ -49,6 +49,14 @@ package struct Sharding: Equatable, Sendable {
     return true
   }
 
+  /// Keeps the kind of partitioning and the number of shards, for other data: a column of small
+  /// integers, of which each shard gets `count`.
+  mutating func spread(column: String, over count: Int) {
+    if !columns.isEmpty || shardCount != nil { columns = [Column(table: nil, name: column)] }
+    bounds = bounds.indices.map { ShardKey("\(($0 + 1) * count)").point }
+    lists = lists.indices.map { shard in (0..<count).map { "\(shard * count + $0)" } }
+  }
+
   func map(shardCount: Int, for support: ShardingSupport) -> ShardMap {
     if support.assignsPartitions { return ShardMap() }
     if !bounds.isEmpty { return ShardMap(bounds: bounds) }

@@ -1,9 +1,7 @@
 import EngineAPI
 import Simulation
 
-extension NativeClusterEngine {
-  var nodes: any ViewModel { ClusterStatusViewModel(self) }
-
+extension ClusterEngine {
   private var anyEngine: (any Engine)? {
     model.engine(of: model.defaultNode)
       ?? cluster.nodes.lazy.compactMap { self.model.engine(of: $0.id) }.first
@@ -11,54 +9,53 @@ extension NativeClusterEngine {
 
   package var topics: [Topic] {
     let (name, own) = (cluster.family.name, model.topics)
-    let ownNames = own.map(\.name)
-    return [Topic("\(name).nodes", "each node's state, role and replication position", pane: 1)]
-      + own
-      + [
-        Topic(
-          "\(name).messages", "the messages between the nodes for the last statement",
-          pane: own.contains { $0.pane == 3 } ? nil : 3)
-      ] + NodeViews.topics(of: anyEngine).filter { !ownNames.contains($0.name) }
+    func undefined(_ topics: [Topic]) -> [Topic] {
+      topics.filter { topic in !own.contains { $0.name == topic.name } }
+    }
+    let nodes = Topic("\(name).nodes", "each node's state, role and replication position", pane: 1)
+    let raft = Topic("\(name).raft", RaftStateViewModel.summary, syntax: "[GROUP]")
+    let messages = Topic(
+      "\(name).messages", "the messages between the nodes for the last statement",
+      pane: own.contains { $0.pane == 3 } ? nil : 3)
+    let shared = model.raftGroups == nil ? [messages] : [raft, messages]
+    return undefined([nodes]) + own + undefined(shared + NodeViews.topics(of: anyEngine))
   }
 
   package func arguments(of topic: String, after words: [String]) -> [String] {
-    anyEngine?.arguments(of: topic, after: words) ?? []
+    model.arguments(of: topic, after: words) ?? anyEngine?.arguments(of: topic, after: words) ?? []
   }
 
   /// A single-node view shows the node in its last argument, `@n2`, or else the default node.
   package func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel
   {
     var arguments = arguments
-    let node = try takeNode(from: &arguments)
-    let name = cluster.family.name
-    if topic == "\(name).nodes" { return nodes }
-    if topic == "\(name).messages" {
-      let lines = lastStatement.activity.events.map(\.line)
-      return MessagesViewModel(name, MessageTrace(start: lastStatement.start, lines: lines))
+    let (name, node) = (cluster.family.name, try takeNode(from: &arguments))
+    if let own = try model.viewModel(of: topic, arguments: arguments, at: node) { return own }
+    switch topic {
+    case "\(name).nodes": return model.nodesView
+    case "\(name).messages":
+      return MessagesViewModel(name, lastStatement.activity, since: lastStatement.start)
+    case "\(name).raft": return try raftView(of: arguments.joined(separator: " "))
+    default: return try model.viewedNode(node).engine.viewModel(of: topic, arguments: arguments)
     }
-    guard !model.topics.contains(where: { $0.name == topic }) else {
-      return try model.viewModel(of: topic, arguments: arguments)
-    }
-    return try engine(of: node).engine.viewModel(of: topic, arguments: arguments)
   }
 
-  private func engine(of node: Int?) throws(EngineError) -> (node: NodeMachine, engine: any Engine)
-  {
-    let node = try cluster.presentNode(node ?? model.defaultNode)
-    guard let engine = model.engine(of: node.id) else { throw ReplicationErrors.down(node.id) }
-    return (node, engine)
+  /// - Parameter name: a group's name or its last words; empty for the first group.
+  private func raftView(of name: String) throws(EngineError) -> any ViewModel {
+    let groups = model.raftGroups ?? []
+    if let group = groups.first(where: { name.isEmpty || " \($0.name)".hasSuffix(" " + name) }) {
+      return RaftStateViewModel(group, in: cluster)
+    }
+    guard !name.isEmpty else { return RaftStateViewModel.Empty(family: cluster.family.name) }
+    let names = groups.map(\.name).joined(separator: ", ")
+    throw .cluster(
+      "there is no Raft group '\(name)'", hint: names.isEmpty ? nil : "The groups are: \(names).")
   }
-}
 
-extension NativeClusterEngine: NodeViewProvider {
-  var members: [Int] { cluster.present.map(\.id) }
-
-  func viewedEngine(_ node: Int?) throws(EngineError) -> any Engine { try engine(of: node).1 }
-
-  func viewedNode(_ node: Int?) throws(EngineError) -> ViewedNode {
-    let (node, engine) = try engine(of: node)
-    return ViewedNode(
-      engine: engine, clock: StatementClock(nowMilliseconds: node.nowMilliseconds), sessions: [],
-      disk: MemoryDisk(try node.dataAfterCrash()))
+  /// Takes a trailing `@n2` off the arguments of a view.
+  func takeNode(from arguments: inout [String]) throws(EngineError) -> Int? {
+    guard let name = NodeViews.nodeName(in: arguments) else { return nil }
+    arguments.removeLast()
+    return try Fault.node(name, nodeCount: cluster.nodes.count)
   }
 }

@@ -1,7 +1,7 @@
 import EngineAPI
 import Simulation
 
-/// `\nodes` for a ``Cluster``. It has the properties of a ``NodesViewModel`` too, for
+/// `\nodes` for a ``FamilyClusterModel``. It has the properties of a ``NodesViewModel`` too, for
 /// programs that read it as JSON.
 struct ClusterStatusViewModel: ViewModel {
   var family: String
@@ -16,10 +16,10 @@ struct ClusterStatusViewModel: ViewModel {
   var words: String
   var table: FigureTable
 
-  init(_ engine: NativeClusterEngine) {
-    let (status, network) = (engine.model.status, engine.cluster.network)
-    let present = engine.cluster.present.map(\.id)
-    (family, topology) = (engine.cluster.family.name, status.configuration)
+  init(_ status: ClusterStatus, of cluster: Cluster) {
+    let network = cluster.network
+    let present = cluster.present.map(\.id)
+    (family, topology) = (cluster.family.name, status.configuration)
     (time, words) = (Ticks.text(network.now), status.conclusion)
     hasLeader = status.nodes.values.contains(where: \.isLeader)
     rows = present.map { node in
@@ -31,14 +31,10 @@ struct ClusterStatusViewModel: ViewModel {
         cutOff: present.filter { !network.areLinked(node, $0) }.map { "n\($0 + 1)" },
         clockErrorMilliseconds: Int(network.skewMicroseconds(of: node) / 1000))
     }
-    let running = present.filter(engine.cluster.isRunning)
+    let running = present.filter(cluster.isRunning)
     majority = Quorum.size(of: present.count)
-    let chances = QuorumAnalysis(
-      majority: majority,
-      links: running.map { one in NodeSet(running.filter { network.areLinked(one, $0) }) },
-      nodes: running)
-    // The search is exponential in the number of nodes.
-    spareCount = running.count > 9 ? running.count - majority : chances.spareCount
+    let chances = QuorumAnalysis(majority: majority, nodes: running, network)
+    spareCount = chances.spareCount
     critical = chances.critical.map { "n\($0 + 1)" }
     table = Self.table(rows, present.map { status.nodes[$0] }, status.headings)
   }

@@ -15,7 +15,7 @@ struct CommitsViewModel: ViewModel {
   init(_ cluster: ShardedCluster) {
     family = cluster.family.name
     records = cluster.commits.suffix(Self.shownCountMax)
-    now = cluster.world.now
+    now = cluster.network.now
   }
 
   /// A shard that has voted yes and does not know the outcome.

@@ -34,9 +34,10 @@ struct GossipViewModel: ViewModel {
   var selected: String?
   /// Whether the outcome of gossip is predictable: no random loss, and no node about to leave.
   var isPredictable: Bool
+  var phiMax: Double
 
   init(_ cluster: RingCluster, observer: RingMember?) {
-    (family, selected) = (cluster.family.name, observer?.name)
+    (family, selected, phiMax) = (cluster.family.name, observer?.name, cluster.gossip.phiMax)
     isPredictable =
       cluster.hasReliableLinks && !cluster.present.contains { $0.status == .leaving }
     observers = cluster.present.map { member in
@@ -118,7 +119,10 @@ struct GossipViewModel: ViewModel {
     return .panel(
       Figure.Panel(
         title: "gossip", subject: family + (selected.map { "@\($0)" } ?? ""),
-        facts: ["a node is marked down when phi > \(Int(Gossiper.phiMax))"],
+        facts: [
+          "a node is marked down when phi > "
+            + Math.format(phiMax, decimals: phiMax == phiMax.rounded() ? 0 : 1)
+        ],
         body: observer.map(details) ?? matrix, claim: claim,
         keys: Figure.Key.nodeFaults + [.wait], participants: observers.map(\.name)))
   }

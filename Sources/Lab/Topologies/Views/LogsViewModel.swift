@@ -22,9 +22,9 @@ struct LogsViewModel: ViewModel {
   var divergedNodes: [String]
 
   init(_ engine: LogShippingCluster) {
-    let members = engine.present.nodes.map { engine.world.members[$0].node }
+    let members = engine.memberNodes.map { engine.raft[$0] }
     family = engine.family.name
-    nodes = engine.present.nodes.map { World<RaftNode>.name($0) }
+    nodes = engine.memberNodes.map { World<RaftNode>.name($0) }
     let last = members.map(\.log.lastIndex).max() ?? 0
     let first = max(1, last - Self.entryCountMax + 1)
     omittedCount = first - 1

@@ -48,7 +48,7 @@ struct MerkleViewModel: ViewModel {
     guard let shown = differing.max(by: { $0.leaves.count < $1.leaves.count }) ?? current.first
     else { return }
     nodes = subject.cluster.nameList(shown.nodes)
-    root = Self.branch(0..<1 << ValidationTree.depth, depth: 0, of: shown)
+    root = Self.branch(0..<1 << MerkleTree.depth, depth: 0, of: shown)
     (hashComparisonCount, rangeCount) = (shown.hashComparisonCount, shown.ranges.count)
     ranges = shown.ranges.prefix(Self.rangeCountMax).map {
       TokenRange(first: $0.lowerBound, last: $0.upperBound)
@@ -65,7 +65,7 @@ struct MerkleViewModel: ViewModel {
     for member in cluster.present {
       for group in cluster.repairGroups(of: table, on: member.id)
       where group.replicas.first == member.id {
-        var trees: [Int: ValidationTree] = [:]
+        var trees: [Int: MerkleTree] = [:]
         for node in group.replicas {
           let replica = cluster.members[node].replica
           trees[node] = try replica?.validationTree(of: table.id, in: group.ranges)
@@ -115,7 +115,7 @@ struct MerkleViewModel: ViewModel {
     let differs = branch.differingLeafCount > 0
     let hashes = branch.hashes.joined(separator: differs ? " ≠ " : " = ")
     guard branch.leafCount > 1 else {
-      let levels = ValidationTree.depth - depthShown
+      let levels = MerkleTree.depth - depthShown
       return FigureTree("leaf \(branch.firstLeaf), \(levels) levels down  \(hashes)", role: .bad)
     }
     var label = "leaves \(branch.firstLeaf)-\(branch.firstLeaf + branch.leafCount - 1)  \(hashes)"
@@ -135,7 +135,7 @@ struct MerkleViewModel: ViewModel {
       notes.append(.init("not shown", FigureText(text)))
     }
     let text =
-      "Loupe divides all tokens into \(1 << ValidationTree.depth) leaves. Cassandra sizes the tree "
+      "Loupe divides all tokens into \(1 << MerkleTree.depth) leaves. Cassandra sizes the tree "
       + "of each range by its number of partitions."
     return notes + [.init("leaves", FigureText(text, .dim))]
   }

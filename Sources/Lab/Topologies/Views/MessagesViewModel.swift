@@ -14,11 +14,12 @@ struct MessagesViewModel: ViewModel {
   var arrivalCount: Int
   var lossCount: Int
 
-  init(_ family: String, _ trace: MessageTrace) {
-    (self.family, start) = (family, trace.start)
+  init(_ family: String, _ activity: Activity?, since start: Tick) {
+    (self.family, self.start) = (family, start)
+    let events = activity?.events.map(\.line) ?? []
     // Heartbeats are noise, except for a Raft read, which sends nothing else.
-    let others = trace.lines.filter { !$0.words.hasPrefix("heartbeat") }
-    let all = others.isEmpty ? trace.lines : others
+    let others = events.filter { !$0.words.hasPrefix("heartbeat") }
+    let all = others.isEmpty ? events : others
     lines = Array(all.prefix(Self.lineCountMax))
     omittedCount = all.count - lines.count
     duration = max(0, (all.last?.time ?? start) - start)

@@ -30,40 +30,25 @@ struct NodesViewModel: ViewModel {
   /// With synchronous replication, the unreachable nodes that block writes; otherwise nil.
   var awaited: [String]?
 
-  init(_ engine: LogShippingCluster) {
-    let (world, present) = (engine.world, engine.present.nodes)
-    (family, topology) = (engine.family.name, engine.topology.summary(for: engine.family))
-    time = Ticks.text(world.now)
-    hasLeader = world.leader != nil
-    func reach(_ one: Int, _ other: Int) -> Bool {
-      !world.network.isCut(from: one, to: other) && !world.network.isCut(from: other, to: one)
-    }
+  init(_ raft: ProtocolGroup<RaftNode>, in cluster: Cluster) {
+    let (network, present) = (cluster.network, cluster.members(of: raft))
+    (family, topology) = (cluster.family.name, cluster.topology.summary(for: cluster.family))
+    (time, hasLeader) = (Ticks.text(network.now), raft.leader != nil)
     rows = present.map { number in
-      let member = world.members[number]
-      let cut = present.filter { $0 != number && !reach(number, $0) }
+      let (node, state) = (raft[number], raft.state(of: number))
       return Row(
-        name: World<RaftNode>.name(number), state: "\(member.state)",
-        role: member.state == .running ? member.node.role.words : "-",
-        term: member.node.currentTerm,
-        lastIndex: member.node.log.lastIndex, commitIndex: member.node.commitIndex,
-        cutOff: cut.map { World<RaftNode>.name($0) },
-        clockErrorMilliseconds: member.clock.error(at: world.now) / Ticks.millisecond)
+        name: "n\(number + 1)", state: "\(state)", role: state == .running ? node.role.words : "-",
+        term: node.currentTerm, lastIndex: node.log.lastIndex, commitIndex: node.commitIndex,
+        cutOff: present.filter { $0 != number && !network.areLinked(number, $0) }
+          .map { "n\($0 + 1)" },
+        clockErrorMilliseconds: Int(network.skewMicroseconds(of: number) / 1000))
     }
-    let newest = present.map { world.members[$0].node }.max { $0.lastApplied < $1.lastApplied }
+    let newest = present.map { raft[$0] }.max { $0.lastApplied < $1.lastApplied }
     let voters = newest?.membership.voters.nodes ?? present
-    let running = voters.filter { world.members[$0].state == .running }
     majority = Quorum.size(of: voters.count)
     let chances = QuorumAnalysis(
-      majority: majority, links: running.map { one in NodeSet(running.filter { reach(one, $0) }) },
-      nodes: running)
-    spareCount = chances.spareCount
-    critical = chances.critical.map { World<RaftNode>.name($0) }
-    if engine.topology.kind == .replicas, engine.defaultWriteConcern == .allNodes {
-      awaited = present.filter { node in
-        world.members[node].state != .running
-          || world.leader.map { !reach($0, node) } ?? false
-      }.map { World<RaftNode>.name($0) }
-    }
+      majority: majority, nodes: voters.filter { raft.state(of: $0) == .running }, network)
+    (spareCount, critical) = (chances.spareCount, chances.critical.map { "n\($0 + 1)" })
   }
 
   var words: String {
@@ -162,6 +147,11 @@ struct QuorumAnalysis {
   /// The running voters.
   let nodes: [Int]
 
+  init(majority: Int, nodes: [Int], _ network: ClusterNetwork) {
+    (self.majority, self.nodes) = (majority, nodes)
+    links = nodes.map { one in NodeSet(nodes.filter { network.areLinked(one, $0) }) }
+  }
+
   private func isPossible(without failed: NodeSet) -> Bool {
     zip(nodes, links).contains { node, reached in
       !failed.contains(node) && reached.nodes.count { !failed.contains($0) } >= majority
@@ -182,6 +172,10 @@ struct QuorumAnalysis {
 
   /// The number of arbitrary node failures tolerated; -1 if no leader can be elected now.
   var spareCount: Int {
+    // The search is exponential in the number of nodes.
+    guard nodes.count <= 9 else {
+      return isPossible(without: NodeSet()) ? nodes.count - majority : -1
+    }
     var count = -1
     while count + 1 < nodes.count, isPossible(withoutAny: count + 1) { count += 1 }
     return count
@@ -189,6 +183,12 @@ struct QuorumAnalysis {
 
   /// The nodes whose failure alone would prevent an election.
   var critical: [Int] { nodes.filter { !isPossible(without: NodeSet([$0])) } }
+}
+
+extension Cluster {
+  func members(of raft: ProtocolGroup<RaftNode>) -> [Int] {
+    raft.nodes.filter { $0 < nodes.count && !nodes[$0].hasLeft }
+  }
 }
 
 extension RaftNode.Role {

@@ -19,7 +19,8 @@ extension RaftStateViewModel {
       [.table(nodeTable), .notes(notes)] + (messages.isEmpty ? [] : [.table(messageTable)])
     return .panel(
       Figure.Panel(
-        title: "raft", subject: family, facts: facts, body: .stack(parts), claim: claim,
+        title: "raft", subject: group.isEmpty ? family : group, facts: facts, body: .stack(parts),
+        claim: claim,
         keys: keys, participants: nodes.map(\.name)))
   }
 

@@ -37,11 +37,22 @@ struct RaftStateViewModel: ViewModel {
     var isUndeliverable: Bool
   }
 
+  /// The view of a cluster that creates its groups on demand.
+  struct Empty: ViewModel {
+    static let words = "there is no Raft group yet; each quorum queue has one"
+    var family: String
+
+    func figure() -> Figure {
+      .panel(.init(title: "raft", subject: family, body: .text(Self.words), claim: nil))
+    }
+  }
+
+  static let summary = "roles, election timers, logs and messages in flight"
   static let entryCountMax = 6
   private static let messageCountMax = 12
-  private static let countedMessagesMax = 1000
 
   var family: String
+  var group: String
   var timeNanoseconds: Tick
   var leader: String?
   var majority: Int
@@ -51,42 +62,42 @@ struct RaftStateViewModel: ViewModel {
   var omittedMessageCount: Int
   var conclusion = ""
 
-  init(_ engine: LogShippingCluster) {
-    let (world, present) = (engine.world, engine.present.nodes)
-    let (name, overview) = (World<RaftNode>.name, NodesViewModel(engine))
-    (family, timeNanoseconds, majority) = (engine.family.name, world.now, overview.majority)
-    leader = world.leader.map(name)
+  init(_ raft: ProtocolGroup<RaftNode>, in cluster: Cluster) {
+    let (network, present) = (cluster.network, cluster.members(of: raft))
+    let (name, overview) = (World<RaftNode>.name, NodesViewModel(raft, in: cluster))
+    (family, timeNanoseconds, majority) = (cluster.family.name, network.now, overview.majority)
+    (group, leader) = (raft.name, raft.leader.map(name))
     let first = max(1, (overview.rows.map(\.lastIndex).max() ?? 0) - Self.entryCountMax + 1)
     firstIndex = first
     nodes = zip(present, overview.rows).map { number, row in
-      let (node, isRunning) = (world.members[number].node, row.state == "running")
-      let timer = isRunning ? world.electionTimer(of: number) : nil
+      let (node, isRunning) = (raft[number], row.state == "running")
+      let timer = raft.electionTimer(of: number)
       return Node(
         name: row.name, state: row.state, role: node.role.words, term: row.term,
         lastIndex: row.lastIndex, commitIndex: row.commitIndex,
         logTerms: stride(from: first, through: row.lastIndex, by: 1).map {
-          node.log.term(at: $0) ?? engine.committed[$0]?.term
+          node.log.term(at: $0)
         }, timerNanoseconds: timer?.remaining, timeoutNanoseconds: timer?.timeout,
-        heartbeatNanoseconds: isRunning ? world.timeToHeartbeat(of: number) : nil,
+        heartbeatNanoseconds: isRunning ? raft.timeToHeartbeat(of: number) : nil,
         votes: isRunning ? node.supporters.map(name) : [], cutOff: row.cutOff)
     }
-    let flights = world.flights(countMax: Self.countedMessagesMax)
+    let flights = raft.flights
     omittedMessageCount = max(0, flights.count - Self.messageCountMax)
-    messages = flights.prefix(Self.messageCountMax).map { flight in
-      let (elapsed, duration) = (world.now - flight.departure, flight.arrival - flight.departure)
+    messages = flights.prefix(Self.messageCountMax).map { flight, message in
+      let (elapsed, duration) = (network.now - flight.sent, flight.arrival - flight.sent)
       return Message(
-        sender: name(flight.sender), receiver: name(flight.receiver), name: flight.message.name,
-        fields: flight.message.fields,
+        sender: name(flight.from), receiver: name(flight.to), name: message.name,
+        fields: message.fields,
         progress: Double(max(0, elapsed)) / Double(max(1, duration)),
-        remainingNanoseconds: flight.arrival - world.now,
-        isUndeliverable: world.network.isCut(from: flight.sender, to: flight.receiver)
-          || world.members[flight.receiver].state == .stopped)
+        remainingNanoseconds: flight.arrival - network.now,
+        isUndeliverable: network.links.isCut(from: flight.from, to: flight.to)
+          || raft.state(of: flight.to) == .stopped)
     }
     conclusion =
       overview.spareCount < 0
       ? overview.words
       : electionWords(hasLeader: leader != nil)
-        ?? world.leader.map { replicationWords(world, leader: $0, present) } ?? overview.words
+        ?? raft.leader.map { replicationWords(raft, leader: $0, in: cluster) } ?? overview.words
   }
 
   var claim: Claim? { Claim(conclusion, .observation) }
@@ -123,11 +134,13 @@ struct RaftStateViewModel: ViewModel {
     }
   }
 
-  private func replicationWords(_ world: World<RaftNode>, leader: Int, _ present: [Int]) -> String {
-    let (leading, name) = (world.members[leader].node, World<RaftNode>.name)
+  private func replicationWords(_ raft: ProtocolGroup<RaftNode>, leader: Int, in cluster: Cluster)
+    -> String
+  {
+    let present = cluster.members(of: raft)
+    let (leading, name) = (raft[leader], World<RaftNode>.name)
     let reachedCount = present.count { node in
-      world.members[node].state == .running && !world.network.isCut(from: leader, to: node)
-        && !world.network.isCut(from: node, to: leader)
+      raft.state(of: node) == .running && cluster.network.areLinked(leader, node)
     }
     if reachedCount < majority {
       return "\(name(leader)) can reach only \(reachedCount) of the \(majority) nodes needed "
@@ -142,7 +155,7 @@ struct RaftStateViewModel: ViewModel {
         + counted(max(1, majority - count), "more acknowledgment")
     }
     for node in present {
-      let log = world.members[node].node.log
+      let log = raft[node].log
       let index = min(log.lastIndex, last)
       guard let own = log.term(at: index), let committed = leading.log.term(at: index),
         own != committed

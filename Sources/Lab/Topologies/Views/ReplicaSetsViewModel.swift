@@ -42,10 +42,12 @@ struct ReplicaSetsViewModel: ViewModel {
   /// The progress of the current or last join or leave.
   var movement: String?
 
-  init(_ engine: RingEngine) {
-    let (cluster, members) = (engine.cluster, engine.cluster.present)
+  init(_ cluster: RingCluster) {
+    let members = cluster.present
     let (network, writes) = (cluster.network, RecentWrites(cluster).writes)
-    (family, topology) = (cluster.family.name, engine.topology.summary(for: cluster.family))
+    (family, topology) = (
+      cluster.family.name, cluster.cluster.topology.summary(for: cluster.family)
+    )
     nodes = members.map(\.name)
     centres =
       cluster.settings.dataCenterCount == 1 ? [] : members.map { $0.location.dataCenter + 1 }

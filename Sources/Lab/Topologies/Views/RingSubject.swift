@@ -16,7 +16,7 @@ struct RingSubject {
       throw EngineError("view", .reference, "\(cluster.family.name) does not support this view")
     }
     (self.cluster, self.inspection, self.arguments) = (cluster, inspection, arguments)
-    coordinator = try cluster.presentMember(node ?? cluster.defaultCoordinator).id
+    coordinator = try cluster.presentMember(node ?? cluster.defaultNode).id
     (table, partition) = try inspection.locate(arguments, in: cluster)
   }
 

@@ -28,11 +28,11 @@ struct ShardsViewModel: ViewModel {
   init(_ cluster: ShardedCluster, countsRows: Bool = true) {
     self.countsRows = countsRows
     (family, topology) = (cluster.family.name, cluster.topology.summary(for: cluster.family))
-    (time, epoch) = (Ticks.text(cluster.world.now), cluster.map.epoch)
+    (time, epoch) = (Ticks.text(cluster.network.now), cluster.map.epoch)
     let load = cluster.load
     rows = cluster.shards.indices.filter { cluster.shards[$0].status != .removed }.map { node in
       let isStaging = cluster.shards[node].status == .staging
-      let state = "\(cluster.world.members[node].state)"
+      let state = "\(cluster.network.state(of: node))"
       return Row(
         name: "n\(node + 1)", state: isStaging ? "receiving rows" : state,
         has: isStaging ? "" : cluster.map.summary(for: node),

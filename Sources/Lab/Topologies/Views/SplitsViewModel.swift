@@ -9,7 +9,7 @@ struct SplitsViewModel: ViewModel {
   var splits: [ShardSplit]
 
   init(_ cluster: ShardedCluster) {
-    (family, now) = (cluster.family.name, cluster.world.now)
+    (family, now) = (cluster.family.name, cluster.network.now)
     splits = cluster.pastSplits + (cluster.split.map { [$0] } ?? [])
   }
 

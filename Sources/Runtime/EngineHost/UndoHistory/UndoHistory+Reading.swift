@@ -122,7 +122,7 @@ extension UndoHistory {
 
   /// The session that ran the step; nil for a workbench command.
   public func session(of undone: UndoneStep) -> String? {
-    firstEvent(of: undone).flatMap { sessionNames[$0.session] }
+    firstEvent(of: undone).flatMap { clients[$0.session]?.name }
   }
 
   private func firstEvent(of undone: UndoneStep) -> Event? {

@@ -88,7 +88,7 @@ extension UndoHistory {
       if mark.isStep,
         let event = event(at: .init(segment: mark.end.segment, event: mark.end.event - 1))
       {
-        let name = event.payload == .none ? nil : sessionNames[session]
+        let name = event.payload == .none ? nil : clients[session]?.name
         if name != ignored {
           return StepStart(text: event.description, session: name, isIdle: mark.isIdle)
         }

@@ -14,7 +14,7 @@ import EngineAPI
 /// The encoding of an event in a segment:
 ///
 ///     kind and flags   1 byte
-///     session          varint, a key of `sessionNames`
+///     session          varint, a key of `clients`
 ///     step             varint, see ``StepNumbers``
 ///     milliseconds     signed varint, delta from the previous event
 ///     payload          by kind: length and bytes, or a word count and the words
@@ -44,7 +44,8 @@ public struct UndoHistory {
 
   /// The information needed to restore a session.
   public struct RestorableSession: Equatable, Sendable {
-    public var name: String
+    public var client: ClientIdentity
+    public var name: String { client.name }
     public var restoreStatements: [String]
     /// The session's opaque state; see ``Session/savedState``.
     public var savedState: [UInt8] = []
@@ -76,7 +77,7 @@ public struct UndoHistory {
   }
 
   public private(set) var segments: [Segment] = []
-  public private(set) var sessionNames: [Int: String] = [:]
+  public private(set) var clients: [Int: ClientIdentity] = [:]
   /// The numbers of the open sessions, by name.
   private var sessionNumbers: [String: Int] = [:]
   private var nextSessionNumber = 0
@@ -138,10 +139,11 @@ public struct UndoHistory {
   }
 
   /// The number that identifies a session in events, assigned on first use.
-  mutating func number(ofSession name: String) -> Int {
+  mutating func number(of client: ClientIdentity) -> Int {
+    let name = client.name
     if let known = sessionNumbers[name] { return known }
     defer { nextSessionNumber += 1 }
-    (sessionNumbers[name], sessionNames[nextSessionNumber]) = (nextSessionNumber, name)
+    (sessionNumbers[name], clients[nextSessionNumber]) = (nextSessionNumber, client)
     return nextSessionNumber
   }
 
@@ -151,7 +153,7 @@ public struct UndoHistory {
     if isRecording {
       segments[segments.count - 1].closedSessions.append(number)
     } else {
-      sessionNames[number] = nil
+      clients[number] = nil
     }
   }
 
@@ -285,7 +287,7 @@ public struct UndoHistory {
   /// Discards the whole history. Nothing is recorded until the next segment begins.
   mutating func discard(_ reason: String) {
     lastDiscardedStep = newestStep ?? lastDiscardedStep
-    for number in segments.flatMap(\.closedSessions) { sessionNames[number] = nil }
+    for number in segments.flatMap(\.closedSessions) { clients[number] = nil }
     segments = []
     unavailableReason = reason
   }
@@ -320,7 +322,7 @@ public struct UndoHistory {
   private mutating func dropFirst() {
     repeat {
       let first = segments.removeFirst()
-      for number in first.closedSessions { sessionNames[number] = nil }
+      for number in first.closedSessions { clients[number] = nil }
       (lastDiscardedStep, spareBytes) = (first.newestStep ?? lastDiscardedStep, first.bytes)
     } while segments[0].image == nil
   }

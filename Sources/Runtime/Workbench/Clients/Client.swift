@@ -1,5 +1,6 @@
 import EngineAPI
 import EngineHost
+import Simulation
 import Topologies
 
 /// An external program connected to one family, with its sessions and statement statistics.
@@ -47,13 +48,6 @@ public final class Client {
   private var attachment: (engine: any Engine, generation: Int)?
 
   private static let statementSizeMax = 200
-  private static let sessionPrefix = "client"
-
-  /// The number of the client that a session is named after; nil for any other name.
-  static func number(ofSession name: String) -> Int? {
-    guard name.hasPrefix(sessionPrefix) else { return nil }
-    return Int(name.dropFirst(sessionPrefix.count).prefix { $0 != "." && $0 != "@" })
-  }
 
   /// Registers a new client with the workbench.
   /// - Parameter address: the client's address in display form.
@@ -63,7 +57,7 @@ public final class Client {
     (self.number, self.address, self.familyIndex) = (number, address, familyIndex)
     (self.node, self.workbench) = (node, workbench)
     workbench.clients.append(self)
-    workbench.lastClientNumber = max(workbench.lastClientNumber, number)
+    workbench.hasHadClients = true
     if let node, let cluster = workbench.servedCluster(of: familyIndex)?.cluster,
       node < cluster.nodes.count
     {
@@ -97,9 +91,12 @@ public final class Client {
 
   package var isNodePaused: Bool { nodeState == .paused }
 
-  /// `client7`, or `client7@n2` on the port of a node.
-  private func sessionName(_ suffix: String) -> String {
-    "\(Self.sessionPrefix)\(number)\(suffix)" + (node.map { "@n\($0 + 1)" } ?? "")
+  /// Its session is named `client7`, or `client7@n2` on the port of a node. If the user has a
+  /// session of that name, it is `client7'`.
+  private func identity(_ suffix: String, at host: EngineHost) -> ClientIdentity {
+    let own = ClientIdentity("client\(number)\(suffix)", kind: .driver(number), node: node)
+    guard host.existingSession(named: own.name)?.client.kind == .user else { return own }
+    return ClientIdentity("client\(number)'\(suffix)", kind: own.kind, node: node)
   }
 
   public var isWaiting: Bool { sessions.contains { $0.isWaiting } }
@@ -154,12 +151,11 @@ public final class Client {
   /// Returns one of the client's sessions, opening it if necessary. Most protocols use one per
   /// connection.
   public func session(named suffix: String = "") throws(EngineError) -> ClientSession {
-    let name = sessionName(suffix)
-    if let open = sessions.first(where: { $0.name == name && $0.copyName == copyName }) {
+    if let open = sessions.first(where: { $0.suffix == suffix && $0.copyName == copyName }) {
       return open
     }
     let host = try workbench.host(of: familyIndex, copy: copyName)
-    let session = try ClientSession(named: name, of: self, at: host)
+    let session = try ClientSession(identity(suffix, at: host), suffix, of: self, at: host)
     sessions.append(session)
     return session
   }
@@ -167,7 +163,7 @@ public final class Client {
   /// Whether the family's own data, rather than a copy, has a database of exactly this name.
   public func hasDatabase(named name: String) throws(EngineError) -> Bool {
     let host = try workbench.host(of: familyIndex, copy: nil)
-    let hosted = try workbench.hostedSession(named: sessionName(".lookup"), at: host)
+    let hosted = try workbench.hostedSession(for: identity(".lookup", at: host), at: host)
     defer { workbench.closeHostedSession(hosted) }
     let words = ["has", "database", name].map { Array($0.utf8) }
     guard case .value(.boolean(true))? = try hosted.session.peek(words: words) else {

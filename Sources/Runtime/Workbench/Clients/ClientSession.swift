@@ -10,6 +10,8 @@ public final class ClientSession {
   public typealias StatementResult = Result<Outcome, EngineError>
 
   public let name: String
+  /// Distinguishes the sessions of one client.
+  let suffix: String
   /// The name of the data copy that the session uses; nil for the original data.
   let copyName: String?
   private let client: Client
@@ -17,10 +19,12 @@ public final class ClientSession {
   private var hosted: HostedSession
   private var pendingCompletion: ((StatementResult) -> Void)?
 
-  init(named name: String, of client: Client, at host: EngineHost) throws(EngineError) {
-    (self.name, self.client, self.host) = (name, client, host)
+  init(_ identity: ClientIdentity, _ suffix: String, of client: Client, at host: EngineHost)
+    throws(EngineError)
+  {
+    (name, self.suffix, self.client, self.host) = (identity.name, suffix, client, host)
     copyName = client.copyName
-    hosted = try client.workbench.hostedSession(named: name, at: host)
+    hosted = try client.workbench.hostedSession(for: identity, at: host)
     listen()
   }
 

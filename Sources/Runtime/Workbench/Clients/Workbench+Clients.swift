@@ -65,13 +65,10 @@ extension Workbench {
   /// whose client has disconnected. They would otherwise keep their locks and exclusive queues,
   /// swallow messages, and continue blocked statements that no client is waiting for.
   public func closeAbandonedSessions() {
-    guard lastClientNumber > 0 else { return }
+    guard hasHadClients else { return }
     for client in clients { client.refreshSessions() }
     for host in liveHosts where !host.isBusy {
-      for hosted in host.hostedSessions where hosted.listener == nil {
-        guard let number = Client.number(ofSession: hosted.name), number > 0,
-          number <= lastClientNumber
-        else { continue }
+      for hosted in host.hostedSessions where hosted.listener == nil && hosted.client.isDriver {
         host.close(hosted)
       }
     }

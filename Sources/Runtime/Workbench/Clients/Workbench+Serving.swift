@@ -22,7 +22,6 @@ extension Workbench {
   {
     guard !host.isBusy else { return }
     let command = ServedCluster.command(addresses: addresses, followsClock: followsClock)
-    let hosted = try host.hostedSession(named: ClusterCommand.sessionName)
-    _ = try host.continueStep(with: Array("\\\(command)".utf8).span, in: hosted)
+    _ = try host.runClusterCommand(command, continuesStep: true)
   }
 }

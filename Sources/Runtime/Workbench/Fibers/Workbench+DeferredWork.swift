@@ -74,7 +74,7 @@ extension Workbench {
   }
 
   private func client(of hosted: HostedSession) -> Client? {
-    guard fiberScheduler != nil, let number = Client.number(ofSession: hosted.name) else {
+    guard fiberScheduler != nil, let number = hosted.client.driverNumber else {
       return nil
     }
     return clients.first { $0.number == number }

@@ -93,13 +93,15 @@ extension Workbench {
     return result
   }
 
-  /// The session with this name, opened as soon as the engine allows it.
-  func hostedSession(named name: String, at host: EngineHost) throws(EngineError) -> HostedSession {
-    if host.isBusy, host.existingSession(named: name) == nil {
+  /// A client's session, opened as soon as the engine allows it.
+  func hostedSession(for client: ClientIdentity, at host: EngineHost) throws(EngineError)
+    -> HostedSession
+  {
+    if host.isBusy, host.existingSession(named: client.name) == nil {
       try admit({ .open }, to: host, in: nil)
     }
     try waitForSessions(of: host)
-    return try host.hostedSession(named: name)
+    return try host.hostedSession(for: client)
   }
 
   /// Runs a statement, or computes rows of its result, so that it can be paused.

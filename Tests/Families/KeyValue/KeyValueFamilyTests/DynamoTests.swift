@@ -28,7 +28,7 @@ import Testing
   }
 
   private static func cluster(of bench: ClusterBench) throws -> RingCluster {
-    try #require(bench.host.engine as? RingEngine).cluster
+    try #require(bench.model as? RingCluster)
   }
 
   /// Each running node's keys and versions.
@@ -116,10 +116,10 @@ import Testing
   @Test(arguments: [("lww", "1"), ("crdt", "3")])
   func `concurrent increments each run once`(merging: String, total: String) throws {
     let bench = try ClusterBench(keyValueFamily, "quorum merge=\(merging)")
-    let cluster = try Self.cluster(of: bench)
+    let engine = try #require(bench.host.engine as? ClusterEngine)
     var successCount = 0
     for node in 1...3 {
-      try RingSession("c\(node)@n\(node)", of: cluster)
+      try ClusterSession(ClientIdentity("c", node: node - 1), of: engine)
         .submit(ClientStatement(Array("INCR a".utf8))) { result in
           if case .success = result { successCount += 1 }
         }

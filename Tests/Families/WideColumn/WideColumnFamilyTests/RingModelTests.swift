@@ -71,7 +71,7 @@ import WideColumnFamily
     for line in schema { _ = bench.run(line) }
     let keys = (0..<500).map(String.init).joined(separator: ", ")
     #expect(bench.run("UPDATE t SET v = 1 WHERE p IN (\(keys)) AND c = 0;") == "nothing")
-    return (bench, try #require(bench.host.engine as? RingEngine).cluster)
+    return (bench, try #require(bench.model as? RingCluster))
   }
 
   private static func partitionCounts(_ cluster: RingCluster) throws -> [Int] {

@@ -11,7 +11,7 @@ import Topologies
 ///
 /// The shells run in a ``ClientEngine`` outside all nodes, so a session keeps its variables across
 /// a failover. With shards, every node also runs a `mongos` router.
-final class DocumentCluster: ClusterModel {
+final class DocumentCluster: FamilyClusterModel {
   unowned let cluster: Cluster
   let settings: DocumentClusterSettings
   /// The members that are running or paused, by node.
@@ -152,7 +152,7 @@ final class DocumentCluster: ClusterModel {
 
   // MARK: - Clients
 
-  func connect(_ client: ClusterClient) throws(EngineError) -> any ClusterConnection {
+  func connect(_ client: ClientIdentity) throws(EngineError) -> any ClusterConnection {
     guard let shells else { throw .cluster("the cluster has not started") }
     return try DocumentConnection(client, shells)
   }

@@ -15,11 +15,10 @@ struct DocumentClusterSettings {
   init(_ settings: ClusterSettings) throws(EngineError) {
     memberCount = try settings.nodeCount()
     shardCount = try settings.number("shards", in: 1...8)
-    electionTimeout = try settings.duration("election_timeout") ?? 10 * Ticks.second
+    electionTimeout =
+      try settings.failoverDelay(or: "election_timeout", atMost: ClusterCommand.advanceMax) ?? 10
+      * Ticks.second
     mode = settings.mode ?? .majority
-    guard electionTimeout >= Ticks.second else {
-      throw .cluster("election_timeout= must be at least 1s")
-    }
     guard nodeCount <= Cluster.nodeCountMax else {
       throw .cluster("shards= times nodes= can be at most \(Cluster.nodeCountMax)")
     }
@@ -52,10 +51,18 @@ extension ClusterSupport {
       port: 27017,
       nodeCount: { (settings) throws(EngineError) in try DocumentClusterSettings(settings).nodeCount
       }, makeModel: { (cluster) throws(EngineError) in try DocumentCluster(cluster) })
-    support.servesReplicas = true
+    (support.servesReplicas, support.productName) = (true, "replicaset")
     support.settings = ["shards=2", "election_timeout=10s"]
-    support.workloadSettings = ["w=1", "read=linearizable"]
-    support.makeWorkload = { (settings) throws(EngineError) in try SetWorkload(mongoDB: settings) }
+    return support
+  }
+}
+
+extension ShakeSupport {
+  static var mongoDB: ShakeSupport {
+    var support = ShakeSupport(set: SetWorkload.init(mongoDB:))
+    (support.settingNames, support.transactions) = (["w", "read"], TransactionWorkload.mongoDB)
+    support.shardLossReason =
+      "without j: true, a write is acknowledged before its journal is synced"
     return support
   }
 }

@@ -50,6 +50,8 @@ extension GraphCluster {
         : "\(counted(count, "more primary", "more primaries")) can fail")
   }
 
+  var raftGroups: [ProtocolGroup<RaftNode>]? { [raft.nodes] }
+
   var topics: [Topic] {
     [
       Topic(

@@ -13,7 +13,7 @@ import Topologies
 ///
 /// **Source:** Neo4j 5 Operations Manual, "Clustering".
 /// **Differs:** there is no `system` database. Every server has the list of servers.
-final class GraphCluster: ClusterModel {
+final class GraphCluster: FamilyClusterModel {
   private static let electionTime = 20 * Ticks.millisecond
 
   unowned let cluster: Cluster
@@ -139,7 +139,7 @@ final class GraphCluster: ClusterModel {
     try GraphReplica(cluster.environment(of: node, disk: try cluster.nodes[node].dataDisk()))
   }
 
-  func connect(_ client: ClusterClient) throws(EngineError) -> any ClusterConnection {
+  func connect(_ client: ClientIdentity) throws(EngineError) -> any ClusterConnection {
     let node = client.node ?? defaultNode
     if let server = servers[node] { return GraphConnection(client, on: server.replica, of: self) }
     let empty = try GraphReplica(cluster.environment(of: node, disk: MemoryDisk()))

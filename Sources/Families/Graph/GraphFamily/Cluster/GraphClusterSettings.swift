@@ -36,7 +36,9 @@ struct GraphClusterSettings {
       throw .cluster("a new cluster can have at most \(Self.nodeCountMax) nodes")
     }
     (self.primaryCount, self.secondaryCount) = (primaryCount, secondaryCount)
-    failureDetection = try Self.duration("failure_detection", in: settings) ?? 20 * Ticks.second
+    failureDetection =
+      try settings.failoverDelay(or: "failure_detection", atLeast: 100 * Ticks.millisecond) ?? 20
+      * Ticks.second
     pullInterval = try Self.duration("pull_interval", in: settings) ?? Ticks.second
   }
 
@@ -76,20 +78,24 @@ extension ClusterSupport {
         return settings.primaryCount + settings.secondaryCount
       }, makeModel: { (cluster) throws(EngineError) in try GraphCluster(cluster) })
     support.settings = ["primaries=3", "secondaries=1", "failure_detection=1s", "pull_interval=5s"]
-    support.makeWorkload = { (words) throws(EngineError) in
+    return support
+  }
+}
+
+extension ShakeSupport {
+  static var neo4j: ShakeSupport {
+    var support = ShakeSupport { (words) throws(EngineError) in
       let settings = try GraphClusterSettings(words)
       var workload = SetWorkload(
         summary: GraphClusterSettings.summary(settings.primaryCount, settings.secondaryCount),
         failoverTime: settings.electionTimeout.upperBound,
         add: { ["CREATE (:Item {number: \($0)});"] }, read: ["MATCH (i:Item) RETURN i.number;"],
-        values: { (outcome) throws(EngineError) in
-          guard case .rows(let rows) = outcome else { return [] }
-          return try rows.cellTexts().compactMap { $0[0].flatMap { Int($0) } }
-        })
+        values: { (outcome) throws(EngineError) in try outcome.numbers() })
       workload.staleReason = "any server answers reads, and a bookmark covers only its own session"
       workload.isReadableOnEveryNode = true
       return workload
     }
+    support.transactions = { _ in .neo4j }
     return support
   }
 }

@@ -10,13 +10,13 @@ import Topologies
 /// A client that names no node routes as a `neo4j://` driver does: to the leader in write mode, and
 /// to the other servers in turn in read mode. A transaction stays on the server where it began.
 final class GraphConnection: ClusterConnection {
-  private let client: ClusterClient
+  private let client: ClientIdentity
   private unowned let model: GraphCluster
   private var session: ReplicaSession
   /// The node that ran the last statement.
   private var node: Int?
 
-  init(_ client: ClusterClient, on replica: GraphReplica, of model: GraphCluster) {
+  init(_ client: ClientIdentity, on replica: GraphReplica, of model: GraphCluster) {
     (self.client, self.model) = (client, model)
     session = ReplicaSession(name: client.name, on: replica)
   }

@@ -15,17 +15,16 @@ final class DynamoConnection: RingConnection {
   private var node: KeyValueNode
   private var session: any ClusterNodeSession
 
-  init(_ name: String, _ ring: DynamoRing, _ cluster: RingCluster) throws(EngineError) {
-    (self.name, self.ring, self.cluster) = (name, ring, cluster)
+  init(_ client: ClientIdentity, _ ring: DynamoRing, _ cluster: RingCluster) throws(EngineError) {
+    (self.name, self.ring, self.cluster) = (client.name, ring, cluster)
     resolver = try ring.resolver(cluster)
     // With all nodes down, the prompt still needs a session to find the end of a statement.
-    node = cluster.members[cluster.defaultCoordinator].replica?.dynamo.node ?? resolver.codec
+    node = cluster.members[cluster.defaultNode].replica?.dynamo.node ?? resolver.codec
     session = node.openSession(named: name)
-    let client = ClusterCommand.client(of: name)
-    if client == name {
+    if client.node == nil {
       ring.clientSettings[name] = { [weak self] in self?.session.restoreStatements }
     } else {
-      try apply(ring.clientSettings[client]?() ?? [])
+      try apply(ring.clientSettings[client.owner]?() ?? [])
     }
   }
 

@@ -107,10 +107,10 @@ final class DynamoRing: RingDatabase {
   /// Does nothing, because there is no schema to synchronize.
   func synchronize(_ cluster: RingCluster) {}
 
-  func connect(named name: String, to cluster: RingCluster) throws(EngineError)
+  func connect(_ client: ClientIdentity, to cluster: RingCluster) throws(EngineError)
     -> any RingConnection
   {
-    try DynamoConnection(name, self, cluster)
+    try DynamoConnection(client, self, cluster)
   }
 }
 
@@ -138,7 +138,7 @@ extension DynamoRing: RingInspection {
   func valueText(of partition: PartitionData, in cluster: RingCluster) -> String {
     guard !partition.cells.isEmpty else { return "no data" }
     do throws(EngineError) {
-      let now = cluster.members[cluster.defaultCoordinator].time.nowMilliseconds
+      let now = cluster.members[cluster.defaultNode].time.nowMilliseconds
       return try resolver(cluster).summary(of: try KeyState(partition.cells), at: now)
     } catch { return error.message }
   }

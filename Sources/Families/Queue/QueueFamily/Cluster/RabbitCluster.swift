@@ -16,7 +16,7 @@ import Topologies
 /// 3. A quorum queue has at most one leader in a term.
 ///
 /// **Source:** RabbitMQ 3.10: Clustering Guide, Quorum Queues, Clustering and Network Partitions.
-final class RabbitCluster: ClusterModel {
+final class RabbitCluster: FamilyClusterModel {
   unowned let cluster: Cluster
   let pausesMinority: Bool
   private let electionTimeout: Tick
@@ -111,7 +111,7 @@ final class RabbitCluster: ClusterModel {
       hint: "Loupe cannot move a queue or a quorum queue's member. Delete the queue first.")
   }
 
-  func connect(_ client: ClusterClient) throws(EngineError) -> any ClusterConnection {
+  func connect(_ client: ClientIdentity) throws(EngineError) -> any ClusterConnection {
     try RabbitConnection(client, of: self)
   }
 
@@ -151,6 +151,11 @@ final class RabbitCluster: ClusterModel {
     groups[queue.id] = group
     intactQueues.insert(queue.id)
     return group
+  }
+
+  var raftGroups: [ProtocolGroup<RaftNode>]? {
+    groups.sorted { ($0.value.nodes.name, $0.key) < ($1.value.nodes.name, $1.key) }.map(
+      \.value.nodes)
   }
 
   func removeGroupIfUnused(of queue: QueuePlacement) {

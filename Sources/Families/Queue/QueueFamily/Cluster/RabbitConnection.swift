@@ -14,7 +14,7 @@ final class RabbitConnection: ClusterConnection {
   /// How long a command at the prompt waits for its side effects on other nodes.
   private static let settlingTime = 20 * Ticks.millisecond
 
-  private let client: ClusterClient
+  private let client: ClientIdentity
   private unowned let model: RabbitCluster
   /// The broker that the session belongs to. It may have stopped.
   private var broker: NodeBroker
@@ -25,7 +25,7 @@ final class RabbitConnection: ClusterConnection {
 
   private var cluster: Cluster { model.cluster }
 
-  init(_ client: ClusterClient, of model: RabbitCluster) throws(EngineError) {
+  init(_ client: ClientIdentity, of model: RabbitCluster) throws(EngineError) {
     let node = client.node ?? model.defaultNode
     let broker: NodeBroker
     if let running = model.nodes[node]?.broker {

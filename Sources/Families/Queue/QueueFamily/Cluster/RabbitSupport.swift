@@ -14,12 +14,19 @@ extension ClusterSupport {
             hint: "Replication depends on the queue: declare it with x-queue-type=quorum.")
         }
         _ = try RabbitCluster.pausesMinority(settings)
+        _ = try settings.failoverDelay()
         return try settings.nodeCount()
       },
       makeModel: { (cluster) throws(EngineError) in try RabbitCluster(cluster) })
     support.settings = ["partition_handling=pause_minority"]
-    support.workloadSettings = ["type=quorum"]
-    support.makeWorkload = { (settings) throws(EngineError) in try workload(settings) }
+    return support
+  }
+}
+
+extension ShakeSupport {
+  static var rabbitMQ: ShakeSupport {
+    var support = ShakeSupport(set: workload)
+    support.settingNames = ["type"]
     return support
   }
 
@@ -31,7 +38,7 @@ extension ClusterSupport {
     var workload = SetWorkload(
       summary:
         "\(counted(nodeCount, "node")), a durable \(type) queue, publisher confirms\(handling)",
-      failoverTime: 6 * Ticks.second,
+      failoverTime: (try settings.failoverDelay() ?? 5 * Ticks.second) * 6 / 5,
       add: { ["confirm.select", "basic.publish \($0) routing_key=numbers persistent"] },
       read: ["rabbitmqadmin get queue=numbers count=1000000"],
       values: { outcome in

@@ -93,7 +93,9 @@ struct SavedSession {
     guard (1...Self.savedVersion).contains(version) else {
       throw reader.makeError("an unknown version")
     }
-    session.number = try reader.number()
+    // After a failover, another session may have this number, which identifies a lock's owner.
+    let number: Int = try reader.number()
+    if !session.engine.sessions.contains(where: { $0.number == number }) { session.number = number }
     // Skip the current user, which is restored with the settings.
     _ = try reader.text()
     var random = session.evaluation.random

@@ -14,7 +14,7 @@ import Topologies
 ///
 /// **Source:** PostgreSQL 15, manual, chapter 27 "High Availability, Load Balancing, and
 /// Replication".
-final class StreamingCluster: ClusterModel {
+final class StreamingCluster: FamilyClusterModel {
   static let port = 5432
 
   /// The transactions that a node discarded when it rejoined.
@@ -208,7 +208,7 @@ final class StreamingCluster: ClusterModel {
         + "See \\view replication.")
   }
 
-  func connect(_ client: ClusterClient) throws(EngineError) -> any ClusterConnection {
+  func connect(_ client: ClientIdentity) throws(EngineError) -> any ClusterConnection {
     try StreamingConnection(client, to: self)
   }
 
@@ -224,6 +224,8 @@ final class StreamingCluster: ClusterModel {
     defer { servers[node]?.didRunStatement() }
     return try engine(of: node)?.perform(task)
   }
+
+  var shakeSettings: [String] { store == nil ? ["failover=manual"] : [] }
 
   var topics: [Topic] {
     [

@@ -13,7 +13,7 @@ final class StreamingConnection: ClusterConnection {
     + "DETAIL:  The transaction has already committed locally, but might not have been replicated "
     + "to the standby."
 
-  private let client: ClusterClient
+  private let client: ClientIdentity
   private unowned let model: StreamingCluster
   /// The engine of ``local``. Its server may have stopped.
   private var database: ReplicatedDatabase
@@ -24,7 +24,7 @@ final class StreamingConnection: ClusterConnection {
   /// Ends the current statement's wait for standbys, and returns its result with a warning.
   private var cancelCommitWait: (() -> Result<Outcome, EngineError>)?
 
-  init(_ client: ClusterClient, to model: StreamingCluster) throws(EngineError) {
+  init(_ client: ClientIdentity, to model: StreamingCluster) throws(EngineError) {
     let database: ReplicatedDatabase
     if let server = model.servers[client.node ?? model.defaultNode] {
       database = server.database

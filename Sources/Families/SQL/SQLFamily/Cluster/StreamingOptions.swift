@@ -15,11 +15,12 @@ struct StreamingOptions {
   init(_ settings: ClusterSettings) throws(EngineError) {
     (nodeCount, mode) = (try settings.nodeCount(), settings.mode ?? .asynchronous)
     let failover = try settings.choice("failover", of: ["manual", "auto"])
-    let isAutomatic = failover.map { $0 == "auto" } ?? settings.isReplicas
-    let given = try settings.duration("ttl")
-    if let given {
-      guard isAutomatic else { throw .cluster("ttl= applies only with failover=auto") }
-      guard given >= 3 * Ticks.second else { throw .cluster("ttl= must be at least 3s") }
+    let given = try settings.failoverDelay(
+      or: "ttl", atLeast: 3 * Ticks.second, atMost: ClusterCommand.advanceMax)
+    let isAutomatic =
+      failover.map { $0 == "auto" } ?? (settings.isReplicas || settings["failover_after"] != nil)
+    guard isAutomatic || given == nil else {
+      throw .cluster("ttl= and failover_after= apply only with failover=auto")
     }
     leaseTime = isAutomatic ? given ?? Self.defaultLeaseTime : nil
   }
@@ -47,12 +48,18 @@ extension ClusterSupport {
       port: StreamingCluster.port,
       nodeCount: { (settings) throws(EngineError) in try StreamingOptions(settings).nodeCount },
       makeModel: { (cluster) throws(EngineError) in try StreamingCluster(cluster) })
-    support.servesReplicas = true
+    (support.servesReplicas, support.productName) = (true, "patroni")
     support.settings = ["failover=auto", "failover=manual", "ttl=10s"]
-    support.workloadSettings = ["synchronous_commit=local"]
-    // The workload's clients never promote a standby, so failover must be automatic.
-    support.workloadDefaults = ["failover=auto"]
-    support.makeWorkload = { (settings) throws(EngineError) in try .postgres(settings) }
+    return support
+  }
+}
+
+extension ShakeSupport {
+  static var postgres: ShakeSupport {
+    var support = ShakeSupport(set: SetWorkload.postgres)
+    support.transactions = { .postgres(isBank: $0["workload"] == "bank") }
+    // The workload's clients never promote a standby, so only automatic failover tests one.
+    (support.settingNames, support.defaults) = (["synchronous_commit"], ["failover=auto"])
     return support
   }
 }
@@ -67,10 +74,7 @@ extension SetWorkload {
         + (level.map { ", synchronous_commit=\($0)" } ?? ""),
       failoverTime: (options.leaseTime ?? 0) + 3 * Ticks.second,
       add: { ["INSERT INTO items VALUES (\($0));"] }, read: ["SELECT n FROM items;"],
-      values: { (outcome) throws(EngineError) in
-        guard case .rows(let rows) = outcome else { return [] }
-        return try rows.cellTexts().compactMap { row in row[0].flatMap { Int($0) } }
-      })
+      values: { (outcome) throws(EngineError) in try outcome.numbers() })
     workload.schema = ["CREATE TABLE items (n integer);"]
     workload.sessionSetup = level.map { ["SET synchronous_commit = \($0);"] } ?? []
     workload.isReadableOnEveryNode = true
@@ -78,7 +82,7 @@ extension SetWorkload {
     if level == "off" {
       workload.lossReason = "a commit is acknowledged before its WAL is flushed"
     } else if options.leaseTime != nil, options.nodeCount > 1,
-      options.mode == .asynchronous || level == "local"
+      options.mode == .asynchronous || level == "local" || level == "remote_write"
     {
       workload.lossReason = "a failover can promote a standby that lacks the latest commits"
     }

@@ -6,11 +6,21 @@ extension ClusterSupport {
   /// `\topology search cluster` and `replicas`.
   static var search: ClusterSupport {
     var support = ClusterSupport(
-      port: 9200, nodeCount: { (settings) throws(EngineError) in try settings.nodeCount() },
+      port: 9200,
+      nodeCount: { (settings) throws(EngineError) in
+        _ = try settings.failoverDelay()
+        return try settings.nodeCount()
+      },
       makeModel: { (cluster) throws(EngineError) in try SearchCluster(cluster) })
     support.servesReplicas = true
-    support.workloadSettings = ["shards=2", "replicas=1"]
-    support.makeWorkload = { (settings) throws(EngineError) in try workload(settings) }
+    return support
+  }
+}
+
+extension ShakeSupport {
+  static var search: ShakeSupport {
+    var support = ShakeSupport(set: workload)
+    support.settingNames = ["shards", "replicas"]
     return support
   }
 
@@ -22,7 +32,7 @@ extension ClusterSupport {
     var workload = SetWorkload(
       summary: "\(counted(nodeCount, "node")), \(counted(shardCount, "shard")), "
         + counted(replicaCount, "replica"),
-      failoverTime: SearchNode.faultTimeout + 5 * Ticks.second,
+      failoverTime: (try settings.failoverDelay() ?? SearchNode.faultTimeout) + 5 * Ticks.second,
       add: { ["PUT /numbers/_doc/\($0)?timeout=10s {\"n\": \($0)}"] },
       read: [
         "POST /numbers/_refresh",

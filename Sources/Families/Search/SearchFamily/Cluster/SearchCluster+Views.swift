@@ -61,6 +61,8 @@ extension SearchCluster {
       ], nodes: rows, conclusion: conclusion)
   }
 
+  var raftGroups: [ProtocolGroup<RaftNode>]? { [raft.nodes] }
+
   var topics: [Topic] {
     [
       Topic(

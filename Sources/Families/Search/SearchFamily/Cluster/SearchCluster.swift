@@ -15,7 +15,7 @@ import Topologies
 ///
 /// **Source:** Elasticsearch 7.10, "Reading and writing documents" and "Discovery and cluster
 /// formation". Differs: the masters run Raft instead of Elasticsearch's similar protocol.
-final class SearchCluster: ClusterModel {
+final class SearchCluster: FamilyClusterModel {
   static let initialStateName = "initial-state"
 
   unowned let cluster: Cluster
@@ -171,7 +171,7 @@ final class SearchCluster: ClusterModel {
     return running.max { rank($0) < rank($1) } ?? cluster.present.first?.id ?? 0
   }
 
-  func connect(_ client: ClusterClient) throws(EngineError) -> any ClusterConnection {
+  func connect(_ client: ClientIdentity) throws(EngineError) -> any ClusterConnection {
     try SearchConnection(client, to: self)
   }
 

@@ -6,13 +6,13 @@ import Topologies
 /// A client of a ``SearchCluster``. Any node can coordinate its requests.
 final class SearchConnection: ClusterConnection {
   private unowned let model: SearchCluster
-  private let client: ClusterClient
+  private let client: ClientIdentity
   private let fallback: any Session
   /// The last request, for `\why`.
   private var last: (node: Int, request: DistributedRequest, response: Response)?
   private var notices = SettingNotices()
 
-  init(_ client: ClusterClient, to model: SearchCluster) throws(EngineError) {
+  init(_ client: ClientIdentity, to model: SearchCluster) throws(EngineError) {
     (self.client, self.model) = (client, model)
     fallback = try model.emptyCatalog.asEngine.openSession(named: client.name)
   }

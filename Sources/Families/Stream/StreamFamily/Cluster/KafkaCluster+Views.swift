@@ -95,6 +95,8 @@ extension KafkaCluster {
     return "every partition has a leader, and all replicas are in sync"
   }
 
+  var raftGroups: [ProtocolGroup<RaftNode>]? { shared.map { [$0.quorum.nodes] } }
+
   var topics: [Topic] {
     let shared = (shared?.gateway.engine.topics ?? []).filter {
       Self.gatewayViews.contains($0.name)

@@ -15,7 +15,7 @@ import Topologies
 /// | `metadata-…` | the Raft log of ``MetadataRecord``s |
 /// | `incarnation` | how often the node has started, in decimal digits |
 /// | `replication-offset-checkpoint` | the high watermarks |
-final class KafkaCluster: ClusterModel {
+final class KafkaCluster: FamilyClusterModel {
   static let seedName = "bootstrap.checkpoint"
   /// `default.api.timeout.ms` and `max.block.ms`: how long a client retries.
   static let clientTimeout = 60 * Ticks.second
@@ -152,7 +152,7 @@ final class KafkaCluster: ClusterModel {
     settle()
   }
 
-  func connect(_ client: ClusterClient) throws(EngineError) -> any ClusterConnection {
+  func connect(_ client: ClientIdentity) throws(EngineError) -> any ClusterConnection {
     guard let gateway = shared?.gateway else { throw ReplicationErrors.down(defaultNode) }
     return KafkaConnection(client, of: self, gateway)
   }

@@ -6,11 +6,22 @@ extension ClusterSupport {
   /// Kafka in KRaft mode, with every node as both a broker and a controller.
   static var kafka: ClusterSupport {
     var support = ClusterSupport(
-      port: 9092, nodeCount: { (settings) throws(EngineError) in try settings.nodeCount() },
+      port: 9092,
+      nodeCount: { (settings) throws(EngineError) in
+        _ = try settings.failoverDelay()
+        return try settings.nodeCount()
+      },
       makeModel: { (cluster) throws(EngineError) in KafkaCluster(cluster) })
     support.servesReplicas = true
-    support.workloadSettings = ["acks=all", "acks=1", "min.insync.replicas=2", "unclean=on"]
-    support.makeWorkload = { (settings) throws(EngineError) in try SetWorkload(kafka: settings) }
+    return support
+  }
+}
+
+extension ShakeSupport {
+  static var kafka: ShakeSupport {
+    var support = ShakeSupport(set: SetWorkload.init(kafka:))
+    support.settingNames = ["acks", "min.insync.replicas", "unclean"]
+    support.shardLossReason = "a record can be only in its one broker's page cache"
     return support
   }
 }
@@ -27,7 +38,7 @@ extension SetWorkload {
     if isUnclean { options.append("unclean.leader.election.enable=true") }
     self.init(
       summary: ([counted(nodeCount, "broker"), "acks=\(acks)"] + options).joined(separator: ", "),
-      failoverTime: KafkaNode.sessionTimeout + 3 * Ticks.second,
+      failoverTime: (try settings.failoverDelay() ?? KafkaNode.sessionTimeout) + 3 * Ticks.second,
       add: { ["produce numbers partition=\($0 % 3) acks=\(acks) \($0)"] },
       read: ["consume numbers from=beginning"],
       values: { (outcome) throws(EngineError) in
@@ -41,6 +52,9 @@ extension SetWorkload {
     finalRead =
       (0..<3).map { "produce numbers partition=\($0) acks=all end" } + ["consume numbers"]
     staleReason = "a leader that is cut off serves consumers until it learns of its successor"
+    caveat =
+      "Kafka does not sync before it acknowledges, so it keeps a record only if some in-sync "
+      + "replica keeps its power. Loupe's brokers keep it either way."
     if acks == "1" {
       lossReason = "with acks=1, a leader acknowledges a record before any follower has it"
     } else if isUnclean {

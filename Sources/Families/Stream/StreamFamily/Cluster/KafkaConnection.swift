@@ -38,9 +38,9 @@ final class KafkaConnection: ClusterConnection {
   private unowned let model: KafkaCluster
   private let gateway: ClusterGateway
   private let session: GatewaySession
-  private let client: ClusterClient
+  private let client: ClientIdentity
 
-  init(_ client: ClusterClient, of model: KafkaCluster, _ gateway: ClusterGateway) {
+  init(_ client: ClientIdentity, of model: KafkaCluster, _ gateway: ClusterGateway) {
     self.model = model
     (self.client, self.gateway) = (client, gateway)
     session = GatewaySession(

@@ -15,8 +15,10 @@ final class CassandraConnection: RingConnection {
   private var settingsVersion = 0
   private var isSettingPossible = false
 
-  init(_ name: String, _ database: CassandraRing, _ cluster: RingCluster) throws(EngineError) {
-    (self.name, client) = (name, ClusterCommand.client(of: name))
+  init(_ identity: ClientIdentity, _ database: CassandraRing, _ cluster: RingCluster)
+    throws(EngineError)
+  {
+    (name, client) = (identity.name, identity.owner)
     (self.database, self.cluster) = (database, cluster)
     // With all nodes down, the prompt still needs a session to find the end of a statement.
     let running = cluster.members.lazy.compactMap { $0.replica as? CassandraReplica }.first

@@ -43,10 +43,24 @@ final class CassandraRing: RingDatabase {
     return replica
   }
 
-  func connect(named name: String, to cluster: RingCluster) throws(EngineError)
+  /// The main session's level, the lowest replication factor, and the nodes' commit log mode.
+  func shakeSettings(_ cluster: RingCluster) -> [String] {
+    let ring = cluster.settings
+    let level =
+      clientSettings["main"]?.settings.consistency?.rawValue.lowercased()
+      ?? (ring.readCount == nil && ring.writeCount == nil ? "one" : nil)
+    let factor = tables.map { min($0.strategy.factor, cluster.present.count) }.min()
+    let isSynced = cluster.members.contains { $0.replica?.syncsEveryWrite == true }
+    return [
+      level.map { "level=\($0)" }, factor.map { "rf=\(max(1, $0 / ring.dataCenterCount))" },
+      "commitlog_sync=\(ring.syncsEveryWrite ?? isSynced ? "batch" : "periodic")",
+    ].compactMap { $0 }
+  }
+
+  func connect(_ client: ClientIdentity, to cluster: RingCluster) throws(EngineError)
     -> any RingConnection
   {
-    try CassandraConnection(name, self, cluster)
+    try CassandraConnection(client, self, cluster)
   }
 
   func load(_ source: Environment, into cluster: RingCluster) throws(EngineError) {

@@ -5,7 +5,19 @@ import Topologies
 extension ShakeSupport {
   /// One row per register. Conditional operations are lightweight transactions and SERIAL reads.
   static var cassandra: ShakeSupport {
-    var support = ShakeSupport { (ring, settings) throws(EngineError) in
+    var support = ShakeSupport { _ in
+      var workload = SetWorkload(
+        add: { ["INSERT INTO shake.items (n) VALUES (\($0));"] },
+        read: ["SELECT n FROM shake.items;"],
+        values: { (outcome) throws(EngineError) in try outcome.numbers() })
+      workload.schema = [
+        "CREATE KEYSPACE shake WITH replication = {'class': 'SimpleStrategy', "
+          + "'replication_factor': 1};", "CREATE TABLE shake.items (n int PRIMARY KEY);",
+      ]
+      workload.isReadableOnEveryNode = true
+      return workload
+    }
+    support.registers = { (ring, settings) throws(EngineError) in
       var workload = RegisterWorkload(
         write: { "UPDATE shake.registers SET value = \($1) WHERE id = \($0);" },
         read: { "SELECT value FROM shake.registers WHERE id = \($0);" },
@@ -27,7 +39,7 @@ extension ShakeSupport {
       return workload
     }
     support.settingNames = ["level", "rf"]
-    support.ringDefaults = ["commitlog_sync=batch"]
+    support.defaults = ["commitlog_sync=batch"]
     return support
   }
 
@@ -55,10 +67,7 @@ extension ShakeSupport {
   private static func consistency(_ level: String?, _ ring: RingSettings) throws(EngineError)
     -> [String]
   {
-    guard ring.readCount == nil, ring.writeCount == nil else {
-      guard level == nil else { throw .cluster("use either level= or r= and w=, not both") }
-      return []
-    }
+    guard level != nil || ring.readCount == nil && ring.writeCount == nil else { return [] }
     let levels = [
       "one", "two", "three", "quorum", "all", "local_one", "local_quorum", "each_quorum",
     ]

@@ -115,7 +115,7 @@ final class ReferenceEngine {
 
   /// A client has the same settings at every node.
   private static func session(of operation: RecordedOperation) -> String {
-    ClusterCommand.client(of: operation.session)
+    ClientIdentity(parsing: operation.session).owner
   }
 }
 

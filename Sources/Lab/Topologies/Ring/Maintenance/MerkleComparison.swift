@@ -4,7 +4,7 @@ import Simulation
 /// The Merkle trees of two replicas over the same ranges, and the result of comparing them.
 struct MerkleComparison {
   let nodes: [Int]
-  let trees: [ValidationTree]
+  let trees: [MerkleTree]
   /// The indexes of the leaves that differ, in ascending order.
   let leaves: [Int]
   /// The tokens of those leaves that both nodes replicate.
@@ -14,14 +14,14 @@ struct MerkleComparison {
   var streams: [RangeStream] = []
 
   /// Compares each pair of replicas that has a tree.
-  static func all(in group: RingCluster.RepairGroup, _ trees: [Int: ValidationTree]) -> [Self] {
+  static func all(in group: RingCluster.RepairGroup, _ trees: [Int: MerkleTree]) -> [Self] {
     let replicas = group.replicas.compactMap { node in trees[node].map { (node: node, tree: $0) } }
     return replicas.enumerated().flatMap { index, one in
       replicas[(index + 1)...].map { other in
         let found = one.tree.differences(from: other.tree)
         return MerkleComparison(
           nodes: [one.node, other.node], trees: [one.tree, other.tree],
-          leaves: found.ranges.map { ValidationTree.leaf(of: $0.lowerBound) },
+          leaves: found.ranges.map { MerkleTree.leaf(of: $0.lowerBound) },
           ranges: intersection(found.ranges, group.ranges),
           hashComparisonCount: found.comparisonCount)
       }
@@ -41,9 +41,9 @@ struct MerkleComparison {
 
 extension Replica {
   func validationTree(of table: UInt32, in ranges: [ClosedRange<Int64>]) throws(EngineError)
-    -> ValidationTree
+    -> MerkleTree
   {
-    var tree = ValidationTree()
+    var tree = MerkleTree()
     try forEachPartition(of: table, in: ranges) { tree.add(token: $0.token, hash: $0.digest) }
     return tree
   }

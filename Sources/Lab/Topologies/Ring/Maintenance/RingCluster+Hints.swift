@@ -36,7 +36,7 @@ extension RingCluster {
   /// The current and pending replicas of an update.
   private func allReplicas(of update: PartitionData) -> [Int] {
     guard let table = database.table(update.table) else { return [] }
-    let plan = plan(table, token: update.token, at: .any, from: defaultCoordinator, isWrite: true)
+    let plan = plan(table, token: update.token, at: .any, from: defaultNode, isWrite: true)
     return plan.replicas + plan.pending
   }
 

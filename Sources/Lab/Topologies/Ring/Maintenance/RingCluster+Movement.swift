@@ -27,24 +27,20 @@ package final class RangeMovement {
 extension RingCluster {
   static let memberCountMax = 9
 
-  func join() throws(EngineError) -> Int {
+  package func join() throws(EngineError) {
     try checkNoMovement()
     guard present.count < Self.memberCountMax else {
       throw .cluster("a cluster can have at most \(Self.memberCountMax) nodes")
     }
-    guard members.count < ClusterNetwork.nodeCountMax else {
-      throw .cluster("a cluster can use at most \(ClusterNetwork.nodeCountMax) node names")
-    }
     let location = emptiestLocation
     let current = TokenRing(placement.ring.entries, locations: members.map(\.location))
     let future = Placement(current.adding(location, tokenCount: settings.tokensPerNode))
-    let member = addMember(at: location, .joining)
+    let member = try addMember(at: location, .joining)
     let movement = RangeMovement(of: member.id, isJoin: true, from: placement, to: future)
     self.movement = movement
     try save()
     begin(movement)
-    try apply(.start(member.id))
-    return member.id
+    try cluster.apply(.start(member.id))
   }
 
   var emptiestLocation: NodeLocation {
@@ -59,7 +55,7 @@ extension RingCluster {
 
   /// Decommissions a node. If it is stopped, other replicas stream its ranges, as with `nodetool
   /// removenode`. If it is still joining, the join is abandoned.
-  func leave(_ node: Int) throws(EngineError) {
+  package func leave(_ node: Int) throws(EngineError) {
     let member = try presentMember(node)
     if let movement, !movement.isFinished, movement.node == node {
       for stream in movement.streams { stream.isCanceled = true }
@@ -70,7 +66,6 @@ extension RingCluster {
       try save()
     }
     try checkNoMovement()
-    guard present.count > 1 else { throw .cluster("the last node cannot leave") }
     let current = TokenRing(placement.ring.entries, locations: members.map(\.location))
     let future = Placement(current.removing(node))
     for table in database.tables { try check(table, without: member, in: future) }
@@ -179,8 +174,8 @@ extension RingCluster {
   }
 
   private func remove(_ member: RingMember) throws(EngineError) {
-    (member.status, member.process) = (.left, nil)
-    network.apply(.stop(member.id))
+    member.status = .left
+    try cluster.remove(member.id)
     gossip.remove(member.id)
     try save()
     do throws(DiskError) { try member.disk.restore(DiskImage()) } catch { throw .device(error) }

@@ -78,14 +78,14 @@ extension RingCluster {
     _ done: @escaping Completion<RepairReport>
   ) {
     guard let group = groups.first else { return done(.success(report)) }
-    var (trees, isOpen) = ([Int: ValidationTree](), true)
+    var (trees, isOpen) = ([Int: MerkleTree](), true)
     for node in group.replicas {
       network.request(("VALIDATION_REQ", "VALIDATION_RSP"), from: run.coordinator, to: node) {
         [self] in
         attempt(on: node, run) { (process) throws(EngineError) in
           try process.replica.validationTree(of: table.id, in: group.ranges)
         }
-      } receive: { [self] (tree: ValidationTree) in
+      } receive: { [self] (tree: MerkleTree) in
         trees[node] = tree
         guard isOpen, trees.count == group.replicas.count else { return }
         isOpen = false
@@ -104,7 +104,7 @@ extension RingCluster {
   }
 
   private func synchronize(
-    _ group: RepairGroup, _ trees: [Int: ValidationTree], of table: RingTable,
+    _ group: RepairGroup, _ trees: [Int: MerkleTree], of table: RingTable,
     _ earlier: RepairReport,
     done: @escaping Completion<RepairReport>
   ) {

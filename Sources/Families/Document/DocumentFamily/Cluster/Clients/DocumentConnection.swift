@@ -11,14 +11,14 @@ final class DocumentConnection: ClusterConnection {
     case route(ShardRouteViewModel)
   }
 
-  let client: ClusterClient
+  let client: ClientIdentity
   let host: ShellHost
   let local: any Session
   var explanation: Explanation?
 
   private var model: DocumentCluster { host.model }
 
-  init(_ client: ClusterClient, _ host: ShellHost) throws(EngineError) {
+  init(_ client: ClientIdentity, _ host: ShellHost) throws(EngineError) {
     (self.client, self.host) = (client, host)
     local = try host.clients.engine.openSession(named: client.name)
   }

@@ -5,28 +5,17 @@ import Topologies
 
 /// Lets synchronous routing code send requests to shards that are replica sets.
 ///
-/// When the code needs a response that has not arrived, it is abandoned with an error. Once all
-/// outstanding responses are in, it runs again from the start, and its earlier requests return the
-/// recorded responses. The code must therefore depend only on this object, and wrap every other
-/// effect in ``once(_:)``.
+/// A ``Waiter`` runs the code again after each round of responses. The code must therefore depend
+/// only on this object, and wrap every other effect in ``once(_:)``.
 final class ShardExchange: ShardTransport {
-  /// A shard's response, and the documents that its update check saw.
-  private final class Call {
-    var response: MemberResponse?
-    var checked: [(old: BSONDocument?, new: BSONDocument)] = []
-  }
+  /// The documents that a shard's update check saw.
+  private typealias Checked = [(old: BSONDocument?, new: BSONDocument)]
 
   private let router: MongosCommand
   private let layouts: [ShardLayout]
   /// Collection definitions, cached because each attempt must make the same requests.
   private var definitions: [Namespace: GatheredCollection?] = [:]
-  private var calls: [Call] = []
-  private var position = 0
-  private var effects = (position: 0, count: 0)
-  private var isSuspended = false
-  /// Whether the current attempt has sent all the requests that it can.
-  private var isRoundComplete = false
-  private var resume: (() -> Void)?
+  private let waiter: Waiter
   /// The read concern that is added to each read.
   var readConcern: BSONValue?
   /// Whether a write fails if its write concern is not satisfied.
@@ -38,6 +27,7 @@ final class ShardExchange: ShardTransport {
 
   init(_ router: MongosCommand) {
     (self.router, layouts) = (router, router.model.catalog.layouts)
+    waiter = Waiter(router.model.cluster, isBlocking: false)
     readConcern = router.command["readConcern"]
   }
 
@@ -47,62 +37,40 @@ final class ShardExchange: ShardTransport {
     _ body: @escaping (ShardExchange) throws(EngineError) -> BSONDocument,
     done: @escaping (Result<BSONDocument, EngineError>) -> Void
   ) {
-    (position, effects.position, isSuspended, isRoundComplete) = (0, 0, false, false)
-    let result = Result { () throws(EngineError) in try body(self) }
-    guard isSuspended else { return done(result) }
-    // The pending requests keep the exchange alive, and are dropped if the router stops.
-    resume = { [unowned self] in run(body, done: done) }
-    // A request can fail without waiting.
-    if calls.allSatisfy({ $0.response != nil }) {
-      model.cluster.network.after(0, on: router.node) { [self] in resume.take()?() }
-    }
+    waiter.run({ (_) throws(EngineError) in try body(self) }, done: done)
   }
 
   /// Runs an effect in the first attempt that reaches it.
   func once(_ effect: () throws(EngineError) -> Void) throws(EngineError) {
-    guard !isSuspended else { throw ShellStatement.suspension }
-    effects.position += 1
-    guard effects.position > effects.count else { return }
-    effects.count += 1
-    try effect()
+    try waiter.wait { done in done(Result(catching: effect)) }
   }
 
   fileprivate func send(
     _ command: BSONDocument, in database: String, to shard: Int, _ mode: MemberRequest.Mode,
     check: DocumentShard.UpdateCheck?
   ) throws(EngineError) -> MemberResponse {
-    guard !isRoundComplete else { throw ShellStatement.suspension }
-    position += 1
-    if position <= calls.count, let response = calls[position - 1].response {
-      for (old, new) in calls[position - 1].checked { try? check?(old, new) }
-      if allowsPartialResults, mode == .fetch, response.error?.isUnavailable == true {
-        isPartial = true
-        return response
+    var isReplayed = true
+    let (response, checked): (MemberResponse, Checked) = try waiter.wait { done in
+      var (request, checked) = (router.request(command, in: database), Checked())
+      if let readConcern, command.isReadCommand {
+        request.command = command.setting("readConcern", readConcern)
       }
-      if let error = response.error ?? (throwsConcernErrors ? response.concernError : nil) {
-        throw error
+      (request.mode, isReplayed) = (mode, false)
+      if let check {
+        request.check = { (old, new) throws(EngineError) in
+          checked.append((old, new))
+          try check(old, new)
+        }
       }
-      return response
+      router.send(request, to: shard) { done(.success(($0, checked))) }
     }
-    let call = Call()
-    calls.append(call)
-    isSuspended = true
-    var request = router.request(command, in: database)
-    if let readConcern, command.isReadCommand {
-      request.command = command.setting("readConcern", readConcern)
+    for (old, new) in checked where isReplayed { try? check?(old, new) }
+    if allowsPartialResults, mode == .fetch, response.error?.isUnavailable == true {
+      isPartial = true
+    } else if let error = response.error ?? (throwsConcernErrors ? response.concernError : nil) {
+      throw error
     }
-    request.mode = mode
-    if let check {
-      request.check = { (old, new) throws(EngineError) in
-        call.checked.append((old, new))
-        try check(old, new)
-      }
-    }
-    router.send(request, to: shard) { [self] response in
-      call.response = response
-      if calls.allSatisfy({ $0.response != nil }) { resume.take()?() }
-    }
-    throw ShellStatement.suspension
+    return response
   }
 
   // MARK: - ShardTransport
@@ -154,16 +122,9 @@ final class ShardExchange: ShardTransport {
     _ shards: [Int], _ label: String,
     _ work: (any ShardConnection, Int) throws(EngineError) -> Output
   ) throws(EngineError) -> [Output] {
-    var results: [Result<Output, EngineError>] = []
-    for shard in shards {
-      let connection = Connection(exchange: self, shard: shard)
-      results.append(Result { () throws(EngineError) in try work(connection, shard) })
+    try waiter.gather(shards) { (shard) throws(EngineError) in
+      try work(Connection(exchange: self, shard: shard), shard)
     }
-    isRoundComplete = isSuspended
-    guard !isSuspended else { throw ShellStatement.suspension }
-    var outputs: [Output] = []
-    for result in results { outputs.append(try result.get()) }
-    return outputs
   }
 
   private struct Connection: ShardConnection {

@@ -23,7 +23,7 @@ final class RedisConnection: ClusterConnection {
     var isAsking = false
   }
 
-  private let client: ClusterClient
+  private let client: ClientIdentity
   unowned let deployment: RedisDeployment
   private let moving: MovingSession
   /// The server that has the session. It may have stopped.
@@ -33,7 +33,7 @@ final class RedisConnection: ClusterConnection {
   private var followedDatabase = 0
   private(set) var isClosed = false
 
-  init(_ client: ClusterClient, at server: RedisServer) throws(EngineError) {
+  init(_ client: ClientIdentity, at server: RedisServer) throws(EngineError) {
     (self.client, deployment, self.server) = (client, server.deployment, server)
     moving = try MovingSession(client, in: server.node.engine, of: server.cluster)
   }
@@ -248,7 +248,7 @@ final class RedisConnection: ClusterConnection {
   /// At the prompt, SELECT also applies to the client's sessions at named nodes.
   private func followSelectedDatabase() {
     guard client.node != nil, session?.queuedCommands == nil,
-      let database = deployment.selectedDatabases[ClusterCommand.client(of: client.name)],
+      let database = deployment.selectedDatabases[client.owner],
       database != followedDatabase
     else { return }
     followedDatabase = database

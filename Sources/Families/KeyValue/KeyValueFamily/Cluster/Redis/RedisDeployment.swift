@@ -7,7 +7,7 @@ import Topologies
 ///
 /// Each running node has a ``RedisServer``. The members that inspect all servers are for views and
 /// for clients that name no node. The servers themselves communicate only by messages.
-final class RedisDeployment: ClusterModel {
+final class RedisDeployment: FamilyClusterModel {
   unowned let cluster: Cluster
   let network: ClusterNetwork
   let options: RedisOptions
@@ -260,7 +260,7 @@ final class RedisDeployment: ClusterModel {
 
   func engine(of node: Int) -> (any Engine)? { servers[node]?.node.engine }
 
-  func connect(_ client: ClusterClient) throws(EngineError) -> any ClusterConnection {
+  func connect(_ client: ClientIdentity) throws(EngineError) -> any ClusterConnection {
     let home = client.node ?? defaultNode
     guard let server = servers[home] ?? servers.compactMap({ $0 }).first ?? lastStopped else {
       throw ReplicationErrors.down(home)

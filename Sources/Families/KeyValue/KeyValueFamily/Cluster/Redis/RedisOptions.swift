@@ -27,9 +27,14 @@ struct RedisOptions {
         "kv \(own) has no setting '\(name)'", hint: "It belongs to `\\topology kv \(other)`.")
     }
     mode = settings.mode ?? .asynchronous
-    downAfter = try Self.timeout("down_after", settings, standard: 30)
-    failoverTimeout = try Self.timeout("failover_timeout", settings, standard: 180)
-    nodeTimeout = try Self.timeout("node_timeout", settings, standard: 15)
+    let delay = try settings.failoverDelay(
+      or: settings.isReplicas ? "down_after" : "node_timeout", atLeast: 100 * Ticks.millisecond,
+      atMost: ClusterCommand.advanceMax)
+    (downAfter, nodeTimeout) = (delay ?? 30 * Ticks.second, delay ?? 15 * Ticks.second)
+    failoverTimeout = try settings.duration("failover_timeout") ?? 180 * Ticks.second
+    guard failoverTimeout >= 100 * Ticks.millisecond else {
+      throw .cluster("failover_timeout= must be at least 100ms")
+    }
     guard !settings.isReplicas else {
       let count = try settings.nodeCount()
       quorum = try settings.number("quorum", in: 1...count)
@@ -47,16 +52,6 @@ struct RedisOptions {
         hint: "Try `\\topology kv cluster shards=3 replicas=1`.")
     }
     (nodeCount, shardCount, quorum) = (count * size, count, nil)
-  }
-
-  private static func timeout(_ name: String, _ settings: ClusterSettings, standard seconds: Int)
-    throws(EngineError) -> Tick
-  {
-    guard let duration = try settings.duration(name) else { return seconds * Ticks.second }
-    guard duration >= 100 * Ticks.millisecond else {
-      throw .cluster("\(name)= must be at least 100ms")
-    }
-    return duration
   }
 
   /// The number of acknowledgments that a write waits for, given its primary's expected replica
@@ -82,13 +77,11 @@ extension ClusterSupport {
       port: 6379,
       nodeCount: { (settings) throws(EngineError) in try RedisOptions(settings).nodeCount },
       makeModel: { (cluster) throws(EngineError) in try RedisDeployment(cluster) })
-    support.servesReplicas = true
+    (support.servesReplicas, support.productName) = (true, "sentinel")
     support.settings = [
       "shards=3", "replicas=1", "node_timeout=5s", "down_after=5s", "failover_timeout=60s",
       "quorum=2",
     ]
-    support.workloadSettings = ["wait=1"]
-    support.makeWorkload = { (settings) throws(EngineError) in try SetWorkload(redis: settings) }
     return support
   }
 }
@@ -96,7 +89,7 @@ extension ClusterSupport {
 extension SetWorkload {
   /// SADD, followed by WAIT if `wait=` is set. An addition counts as acknowledged only if WAIT
   /// returns at least that number.
-  fileprivate init(redis settings: ClusterSettings) throws(EngineError) {
+  init(redis settings: ClusterSettings) throws(EngineError) {
     let options = try RedisOptions(settings)
     let replicaCount = options.nodeCount / (options.shardCount ?? 1) - 1
     let count = try settings.number("wait", in: 0...replicaCount) ?? 0

@@ -5,7 +5,7 @@ import EngineAPI
 ///
 /// Only the leaves that contain data are stored, with running sums, so the hash of any node takes
 /// two binary searches.
-package struct ValidationTree: Sendable {
+package struct MerkleTree: Sendable {
   /// The tree has 2^15 leaves.
   package static let depth = 15
 
@@ -42,7 +42,7 @@ package struct ValidationTree: Sendable {
 
   /// Compares two trees from the root, and descends only where the hashes differ.
   /// - Returns: the tokens of the leaves that differ, in ascending order.
-  package func differences(from other: ValidationTree) -> (
+  package func differences(from other: MerkleTree) -> (
     ranges: [ClosedRange<Int64>], comparisonCount: Int
   ) {
     var (ranges, comparisonCount) = ([ClosedRange<Int64>](), 0)

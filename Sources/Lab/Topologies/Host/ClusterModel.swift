@@ -1,0 +1,150 @@
+import EngineAPI
+import Simulation
+
+/// A replication or sharding protocol that runs on the nodes of a ``Cluster``.
+///
+/// A node's code may use only that node's memory and disk, and the messages that reach it. The
+/// members that describe the whole cluster are for views and for clients that name no node.
+package protocol ClusterModel: AnyObject {
+  /// The model's owner, which it must not retain.
+  var cluster: Cluster { get }
+
+  /// Starts the stored nodes, or new ones from the single engine on the cluster's disk.
+  func open() throws(EngineError)
+  /// Stores the elapsed cluster time, if the model's files have it.
+  func save() throws(EngineError)
+  /// Starts a node's process from its disk, after a crash too.
+  func start(_ node: Int) throws(EngineError)
+  /// Discards a node's memory without writing anything. Its disk then loses all unsynced writes.
+  func stop(_ node: Int)
+  /// Called after the links have changed or a node was stopped, paused or started.
+  func didApply(_ fault: Fault)
+  func join() throws(EngineError)
+  func leave(_ node: Int) throws(EngineError)
+  /// Runs a cluster command that only some models have; nil if this one does not.
+  func run(command words: [Substring]) throws(EngineError) -> Outcome?
+  /// Shuts down cleanly.
+  func close() throws(EngineError)
+  /// Breaks reference cycles when the cluster is freed. It must write nothing.
+  func release()
+
+  func connect(_ client: ClientIdentity) throws(EngineError) -> any ClusterConnection
+  /// The nodes that users see.
+  var memberNodes: [Int] { get }
+  /// The node that serves clients and views that name none.
+  var defaultNode: Int { get }
+  /// Whether a running node's port is open.
+  func acceptsClients(on node: Int) -> Bool
+  /// Whether all writes go to one node at a time.
+  var hasSinglePrimary: Bool { get }
+  /// The node to which a proxy would send writes; nil during a failover.
+  var primaryNode: Int? { get }
+
+  /// A node's engine, for its views and events; nil while the node is stopped.
+  func engine(of node: Int) -> (any Engine)?
+  /// The open engines of a node whose timers run.
+  func engines(of node: Int) -> [any Engine]
+  func advanceEngines(of node: Int) throws(EngineError)
+  /// Passes on the engines' finished waits and pushes.
+  func collectEvents()
+  func flushBuffers() throws(EngineError)
+  var unsyncedWrites: UnsyncedWrites { get }
+  /// Runs `\checkpoint`, `\flush` or `\compact`.
+  func perform(_ task: MaintenanceTask) throws(EngineError) -> Outcome
+  /// The same on one running node; nil if the node does not participate.
+  func perform(_ task: MaintenanceTask, on node: Int) throws(EngineError) -> Outcome?
+
+  /// The contents of `\nodes`.
+  var nodesView: any ViewModel { get }
+  /// Whether some node accepts writes.
+  var hasLeader: Bool { get }
+  /// A node's role or state in a few words, for a played schedule.
+  func caption(of node: Int) -> FigureText
+  /// The groups of `\view raft` and `\align`; nil if the protocol does not use Raft.
+  var raftGroups: [ProtocolGroup<RaftNode>]? { get }
+  /// The model's views, prefixed with the family's name. They can redefine those of every cluster.
+  var topics: [Topic] { get }
+  func arguments(of topic: String, after words: [String]) -> [String]?
+  /// Builds a view without side effects; nil leaves it to the cluster or to the node's engine.
+  func viewModel(of topic: String, arguments: [String], at node: Int?) throws(EngineError)
+    -> (any ViewModel)?
+  /// - Throws: if the node is stopped or has left.
+  func viewedNode(_ node: Int?) throws(EngineError) -> ViewedNode
+  /// The settings of `\shake` that describe this cluster, besides those of its `\topology`.
+  var shakeSettings: [String] { get }
+}
+
+extension ClusterModel {
+  package func save() throws(EngineError) {}
+  package func didApply(_ fault: Fault) {}
+  package func run(command words: [Substring]) throws(EngineError) -> Outcome? { nil }
+  package func release() {}
+  package var memberNodes: [Int] { cluster.present.map(\.id) }
+  package func acceptsClients(on node: Int) -> Bool { true }
+  package var hasSinglePrimary: Bool { false }
+  package var primaryNode: Int? { nil }
+  package func engines(of node: Int) -> [any Engine] { engine(of: node).map { [$0] } ?? [] }
+  package func collectEvents() { cluster.collectEngineEvents() }
+  package var raftGroups: [ProtocolGroup<RaftNode>]? { nil }
+  package func arguments(of topic: String, after words: [String]) -> [String]? { nil }
+  package var hasLeader: Bool { true }
+  package var shakeSettings: [String] { [] }
+
+  var allEngines: [any Engine] { cluster.nodes.flatMap { engines(of: $0.id) } }
+
+  package func advanceEngines(of node: Int) throws(EngineError) {
+    for engine in engines(of: node) where cluster.isRunning(node) { try engine.advance() }
+  }
+
+  package func flushBuffers() throws(EngineError) {
+    for engine in allEngines { try engine.flushBuffers() }
+  }
+
+  package var unsyncedWrites: UnsyncedWrites {
+    allEngines.map(\.unsyncedWrites).reduce(into: UnsyncedWrites.none) {
+      $0.recordCount += $1.recordCount
+      $0.sizeBytes += $1.sizeBytes
+    }
+  }
+
+  package func perform(_ task: MaintenanceTask) throws(EngineError) -> Outcome {
+    var shown: Outcome?
+    for node in memberNodes where cluster.isRunning(node) {
+      let outcome = try perform(task, on: node)
+      if shown == nil || node == defaultNode { shown = outcome ?? shown }
+    }
+    guard let shown else { throw ReplicationErrors.down(defaultNode) }
+    return shown
+  }
+
+  package func perform(_ task: MaintenanceTask, on node: Int) throws(EngineError) -> Outcome? {
+    try engine(of: node)?.perform(task)
+  }
+}
+
+/// The state of one client in a ``ClusterModel``.
+package protocol ClusterConnection: AnyObject {
+  /// A session of a real engine, for finding the end of a statement, completion and `\why`. It must
+  /// exist even while all nodes are down, and getting it must change nothing.
+  var local: any Session { get }
+  /// Starts a statement. It finishes in a callback, immediately, or with an error thrown here.
+  func execute(_ pending: PendingStatement) throws(EngineError)
+  /// Serves a frequent read-only request, so that the undo journal need not record it.
+  func peek(_ statement: ClientStatement) throws(EngineError) -> Outcome?
+  func why() -> (any ViewModel)?
+  func whyRefused() -> (any ViewModel)?
+  var restoreStatements: [String]? { get }
+  var statementPreparer: (any StatementPreparer)? { get }
+  /// See ``Session/takeNotices()``.
+  func takeNotices() -> [String]
+  func close()
+}
+
+extension ClusterConnection {
+  package func peek(_ statement: ClientStatement) throws(EngineError) -> Outcome? { nil }
+  package func why() -> (any ViewModel)? { local.why() }
+  package func whyRefused() -> (any ViewModel)? { local.whyRefused() }
+  package var restoreStatements: [String]? { local.restoreStatements }
+  package var statementPreparer: (any StatementPreparer)? { local.statementPreparer }
+  package func takeNotices() -> [String] { [] }
+}

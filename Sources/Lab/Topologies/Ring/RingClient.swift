@@ -1,0 +1,82 @@
+import EngineAPI
+import Simulation
+
+/// A client of a ring. Its node, if it names one, is its coordinator.
+final class RingClient: ClusterConnection {
+  private static let tracedEventCountMax = 40
+
+  private let cluster: RingCluster
+  private let connection: any RingConnection
+  /// The client's last statement, if it contacted replicas.
+  private var lastRun: StatementRun?
+
+  init(_ connection: any RingConnection, of cluster: RingCluster) {
+    (self.connection, self.cluster) = (connection, cluster)
+  }
+
+  var local: any Session { connection.local }
+
+  func execute(_ pending: PendingStatement) throws(EngineError) {
+    lastRun = nil
+    let run = try cluster.begin(
+      pending.statement.label, at: pending.client.node ?? cluster.defaultNode,
+      isBlocking: !pending.isConcurrent)
+    if pending.isConcurrent { pending.node = run.coordinator }
+    var isTraced = false
+    run.waiter.run { [self] (_) throws(EngineError) in
+      try cluster.cluster.interruptibly { () throws(EngineError) in
+        try attempt(pending.statement, run, &isTraced)
+      }.get()
+    } done: { [self] result in
+      cluster.finish(run)
+      if !pending.isConcurrent { cluster.settle(run.activity) }
+      if !run.operations.isEmpty { lastRun = run }
+      pending.finish(result.map { isTraced ? Self.adding(trace(of: run), to: $0) : $0 })
+    }
+  }
+
+  /// Reads all rows now, because fetching them advances the cluster, and `\undo` must replay that.
+  private func attempt(_ statement: ClientStatement, _ run: StatementRun, _ isTraced: inout Bool)
+    throws(EngineError) -> Outcome
+  {
+    let outer = cluster.network.activity
+    cluster.network.activity = run.activity
+    defer {
+      isTraced = connection.finish(run)
+      cluster.network.activity = outer
+    }
+    let outcome = try connection.execute(statement, run)
+    guard case .rows(let rows) = outcome else { return outcome }
+    return .rows(try FetchedRows(rows, cluster.environment.budget))
+  }
+
+  private func trace(of run: StatementRun) -> [String] {
+    var lines = run.activity.events.prefix(Self.tracedEventCountMax).map(\.line).map {
+      "Tracing: +\(Ticks.text($0.time - run.start)) \($0.location): \($0.words)"
+    }
+    let omittedCount = run.activity.events.count + run.activity.omittedCount - lines.count
+    if omittedCount > 0 { lines.append("Tracing: \(counted(omittedCount, "more event"))") }
+    guard !lines.isEmpty, let end = run.end else { return lines }
+    let coordinator = cluster.members[run.coordinator].name
+    return lines + ["Tracing: \(coordinator) responded after \(Ticks.text(end - run.start))"]
+  }
+
+  private static func adding(_ lines: [String], to outcome: Outcome) -> Outcome {
+    switch outcome {
+    case .tag(let text, let notices): return .tag(text, notices: notices + lines)
+    case .rows(let rows as FetchedRows): rows.notices += lines
+    default: break
+    }
+    return outcome
+  }
+
+  func close() { connection.close() }
+
+  func why() -> (any ViewModel)? {
+    guard let lastRun else { return connection.local.why() }
+    return QuorumViewModel(lastRun, in: cluster)
+  }
+  func whyRefused() -> (any ViewModel)? {
+    lastRun?.operations.last?.isSuccessful == false ? why() : connection.local.whyRefused()
+  }
+}

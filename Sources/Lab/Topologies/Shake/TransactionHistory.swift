@@ -1,0 +1,65 @@
+import ConsistencyCheckers
+import EngineAPI
+import Simulation
+
+/// The transactions of a ``TransactionWorkload`` and their results, and the checkers for them.
+///
+/// A transaction that failed may still have committed, so the final state decides its outcome.
+struct TransactionHistory {
+  struct Entry {
+    let operations: [TransactionWorkload.Operation]
+    let start: Tick
+    /// When the commit was acknowledged.
+    var end: Tick?
+    var reads: [[Int]] = []
+    var failure: String?
+
+    var name: String { "the transaction that began at \(Ticks.text(start))" }
+  }
+
+  /// The last entry reads every account after healing.
+  var entries: [Entry] = []
+
+  var bankViolations: [Guarantee: String] {
+    func imbalance(_ entry: Entry) -> String? {
+      let total = entry.reads.joined().reduce(0, +)
+      return entry.end == nil || total == 0
+        ? nil : "\(entry.name) read balances that add up to \(total) instead of 0"
+    }
+    var found: [Guarantee: String] = [:]
+    found[.balance] = entries.last.flatMap(imbalance)
+    found[.snapshotBalance] = entries.dropLast().compactMap(imbalance).first
+    return found
+  }
+
+  func appendViolations(at isolation: TransactionWorkload.Isolation) -> [Guarantee: String] {
+    let stored = Set((entries.last?.reads ?? []).joined())
+    var (found, history) = ([Guarantee: String](), ListTransactions())
+    for (index, entry) in entries.enumerated() {
+      var (steps, reads, isStored) = ([ListTransactions.Step](), entry.reads[...], [Bool]())
+      for operation in entry.operations {
+        if case .append(let key, let element) = operation {
+          steps.append(.append(key: key, element: element))
+          isStored.append(stored.contains(element))
+        } else if case .readList(let key) = operation, entry.end != nil, let list = reads.popFirst()
+        {
+          steps.append(.read(key: key, list))
+        }
+      }
+      if isStored.contains(false), entry.end != nil {
+        found[.durability] = "\(entry.name) committed, but an append of it is gone after healing"
+      }
+      if Set(isStored).count > 1 { found[.atomicity] = "only part of \(entry.name) was applied" }
+      let isCommitted = entry.end != nil || isStored.contains(true)
+      history.append(steps, isCommitted ? .committed : .aborted, by: index, start: 0, end: 1)
+    }
+    guard let anomalies = history.anomalies?.filter(isolation.forbids) else {
+      found[.isolation] = "the checker reached its search limit"
+      return found
+    }
+    if !anomalies.isEmpty {
+      found[.isolation] = "the history has these anomalies: \(anomalies.joined(separator: ", "))"
+    }
+    return found
+  }
+}

@@ -1,0 +1,173 @@
+import EngineAPI
+import Simulation
+
+/// The clients of one workload in a ``Trial``, with their history and its checkers.
+protocol TrialClients: AnyObject {
+  /// The configuration in one line, and for each check the reason why it may fail, if any.
+  func guarantees(under schedule: ClusterSchedule) throws(EngineError)
+    -> (summary: String, reasons: [(Guarantee, String?)])
+  func requests(of schedule: ClusterSchedule) -> [(time: Tick, send: () -> Void)]
+  /// Waits until a healed cluster has recovered.
+  func awaitRecovery()
+  var operations: [Recording.Operation] { get }
+  /// Reads the final state, and checks the history.
+  func check() throws(EngineError) -> TrialResult
+}
+
+/// One run of a schedule on a new cluster: faults and requests, then healing, and then the checks.
+final class Trial {
+  /// The maximum number of attempts after healing, spaced one failover time apart.
+  static let attemptCountMax = 20
+  /// How long after healing a client may still wait. Every system's own timeouts are shorter.
+  private static let responseTimeMax = 300 * Ticks.second
+
+  let engine: ClusterEngine
+  private var start: Tick = 0
+  private var idle: [(session: ClusterSession, node: Int?, setup: [String])] = []
+  private var busy: [(session: ClusterSession, statement: String)] = []
+  /// The clients' next actions. They run between events, never in the middle of a model's step.
+  private var ready: [() -> Void] = []
+  private var sessionCount = 0
+  private var totals = ShakeTotals()
+
+  init(_ engine: ClusterEngine) { self.engine = engine }
+
+  var cluster: Cluster { engine.cluster }
+  var now: Tick { cluster.network.now - start }
+
+  func run(_ schedule: ClusterSchedule, _ clients: any TrialClients, isRecorded: Bool)
+    throws(EngineError) -> TrialResult
+  {
+    defer { closeSessions() }
+    start = cluster.network.now
+    let recorder = isRecorded ? TrialRecorder("\(schedule.subject)", engine) : nil
+    var steps = schedule.steps[...]
+    func applySteps(until time: Tick) throws(EngineError) {
+      while let step = steps.first, step.time <= time {
+        run(for: step.time - now)
+        try apply(steps.removeFirst())
+        recorder?.observe()
+      }
+    }
+    for request in clients.requests(of: schedule).sorted(by: { $0.time < $1.time }) {
+      try applySteps(until: request.time)
+      run(for: request.time - now)
+      request.send()
+      recorder?.observe()
+    }
+    try applySteps(until: .max)
+    run(for: 100 * Ticks.millisecond)
+    try heal()
+    recorder?.observe()
+    clients.awaitRecovery()
+    let recording = recorder?.finish(with: clients.operations)
+    run(for: Self.responseTimeMax) { busy.isEmpty }
+    let waiting = busy.first.map { "\($0.session.name) never got a response to `\($0.statement)`" }
+    closeSessions()
+    var result = try clients.check()
+    (result.violations[.responsiveness], result.recording) = (waiting, recording)
+    result.eventCount = cluster.network.eventCount
+    result.totals.add(totals)
+    return result
+  }
+
+  /// Ends all faults, and starts all nodes.
+  private func heal() throws(EngineError) {
+    for fault in [.heal] + cluster.present.map({ Fault.start($0.id) }) {
+      try apply(.init(time: now, fault: fault))
+    }
+  }
+
+  /// A cluster may refuse a command. Like a careful operator, the trial removes no failed node.
+  private func apply(_ step: ClusterSchedule.Step) throws(EngineError) {
+    if let fault = step.fault, !fault.nodes.contains(where: { cluster.nodes[$0].hasLeft }) {
+      try cluster.uninterrupted { () throws(EngineError) in try cluster.apply(fault) }
+    }
+    guard let command = step.command else { return }
+    let words = command.split(separator: " ")
+    let node = words.dropFirst().first.flatMap { try? cluster.node(named: $0).id }
+    guard node.map(cluster.isRunning) ?? true, (try? FaultConsole(engine).execute(command)) != nil
+    else { return }
+    if words[0] == "join" { totals.joinCount += 1 }
+    if words[0] == "leave" { totals.leaveCount += 1 }
+  }
+
+  /// Runs the cluster and its clients.
+  func run(for duration: Tick, orUntil isDone: () -> Bool = { false }) {
+    let end = cluster.network.now + duration
+    while true {
+      cluster.run(until: end) { !ready.isEmpty || isDone() }
+      // A router's statement moves time itself. Other clients and faults get their turn then.
+      guard !ready.isEmpty, cluster.network.now <= end else { return }
+      ready.removeFirst()()
+    }
+  }
+
+  // MARK: - Clients
+
+  /// Runs statements in a new session, and waits for each.
+  func execute(_ statements: [String]) throws(EngineError) {
+    let session = try ClusterSession(ClientIdentity("setup"), of: engine)
+    defer { session.close() }
+    for statement in statements { _ = try session.execute(statement) }
+  }
+
+  /// Runs statements one after the other. After an error, the client closes its connection.
+  /// - Parameters:
+  ///   - setup: runs first in a new session.
+  ///   - take: reads a statement's result, and is told whether that was the last one.
+  func send(
+    _ statements: [String], to node: Int?, setup: [String],
+    take: @escaping (Outcome, _ isLast: Bool) throws(EngineError) -> Void,
+    fail: @escaping (EngineError) -> Void
+  ) {
+    let reused = idle.lastIndex { $0.node == node && $0.setup == setup }
+    let session: ClusterSession
+    do throws(EngineError) {
+      if reused == nil { sessionCount += 1 }
+      session =
+        if let reused { idle.remove(at: reused).session } else {
+          try ClusterSession(ClientIdentity("c\(sessionCount)", node: node), of: engine)
+        }
+    } catch { return fail(error) }
+    func proceed(_ remaining: ArraySlice<String>) {
+      guard let text = remaining.first else { return idle.append((session, node, setup)) }
+      busy.append((session, text))
+      session.submit(ClientStatement(Array(text.utf8))) { [self] result in
+        let taken = Result { () throws(EngineError) in
+          let outcome = try result.get()
+          if remaining.count <= statements.count { try take(outcome, remaining.count == 1) }
+        }
+        ready.append { [self] in
+          busy.removeAll { $0.session === session }
+          guard case .failure(let error) = taken else { return proceed(remaining.dropFirst()) }
+          fail(error)
+          session.disconnect()
+        }
+      }
+    }
+    proceed(((reused == nil ? setup : []) + statements)[...])
+  }
+
+  /// Waits for the requests in flight, and then disconnects all clients.
+  func awaitResponses() {
+    run(for: Self.responseTimeMax) { busy.isEmpty }
+    closeSessions()
+  }
+
+  /// Repeats a request in a healed cluster until it succeeds.
+  func retry(every pause: Tick, _ request: () -> Void, until hasSucceeded: () -> Bool) -> Bool {
+    for _ in 0..<Self.attemptCountMax {
+      request()
+      awaitResponses()
+      if hasSucceeded() { return true }
+      run(for: pause)
+    }
+    return false
+  }
+
+  private func closeSessions() {
+    for session in busy.map(\.session) + idle.map(\.session) { session.disconnect() }
+    (busy, idle, ready) = ([], [], [])
+  }
+}

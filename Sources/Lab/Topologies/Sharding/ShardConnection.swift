@@ -1,0 +1,74 @@
+import EngineAPI
+import Simulation
+
+/// A client of a sharded family, connected through the router or to one shard (`kv@n2`).
+final class ShardConnection: ClusterConnection {
+  private let name: String
+  private let cluster: ShardedCluster
+  private let client: ShardClient
+  /// A session on some shard, possibly a stopped one, used to find statement boundaries and for the
+  /// prompt.
+  private(set) var local: any Session
+  /// Keeps the engine of `local` alive after its shard stops, because a session does not own its
+  /// engine.
+  private var localEngine: (any Engine)?
+
+  init(_ identity: ClientIdentity, to cluster: ShardedCluster) throws(EngineError) {
+    (name, self.cluster) = (identity.name, cluster)
+    let node = identity.node
+    client = ShardClient(name: name, node: node)
+    cluster.clients[name] = client
+    let home = if let node { node } else { try cluster.homeShard() }
+    if node == nil {
+      client.routerSession = try cluster.router.openSession(named: name, on: cluster)
+    }
+    local =
+      if let own = client.routerSession { own } else { try cluster.session(of: client, at: home) }
+    localEngine = cluster.shards[home].running?.engine
+  }
+
+  func execute(_ pending: PendingStatement) {
+    let result = cluster.cluster.interruptibly { () throws(EngineError) in
+      try cluster.execute(pending.statement, for: client)
+    }
+    if client.routerSession == nil { renewLocal() }
+    guard case .success(.blocked(let holder)) = result else { return pending.finish(result) }
+    (pending.timeout, pending.waitsFor, client.blocked) = (0, holder, pending)
+    pending.onCancel = { [unowned cluster, name] in cluster.cancelWaits(of: name) }
+  }
+
+  /// Lookups in words concern databases and users, which the home shard stores.
+  func peek(_ statement: ClientStatement) throws(EngineError) -> Outcome? {
+    if let request = statement.request {
+      return try cluster.router.peek(request, for: client, on: cluster)
+    }
+    let node = if let node = client.node { node } else { try cluster.homeShard() }
+    return try cluster.session(of: client, at: node).peek(words: statement.allWords)
+  }
+
+  private func renewLocal() {
+    guard let node = client.route.nodes.first ?? cluster.serving.first,
+      let session = cluster.shards[node].running?.sessions[name]
+    else { return }
+    (local, localEngine) = (session, cluster.shards[node].running?.engine)
+  }
+
+  func close() {
+    cluster.rollBack(client)
+    client.routerSession?.close()
+    for shard in cluster.shards {
+      guard let session = shard.running?.sessions.removeValue(forKey: name) else { continue }
+      shard.running?.waiting.remove(name)
+      shard.running?.clients[session.name] = nil
+      session.close()
+    }
+    cluster.clients[name] = nil
+  }
+
+  /// Nil during a transaction, which spans shards and cannot be restored by statements.
+  var restoreStatements: [String]? { client.transaction == nil ? local.restoreStatements : nil }
+  func why() -> (any ViewModel)? { RouteViewModel(client.route, cluster.family.name) }
+  var statementPreparer: (any StatementPreparer)? {
+    client.routerState as? any StatementPreparer ?? local.statementPreparer
+  }
+}
