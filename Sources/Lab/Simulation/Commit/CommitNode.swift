@@ -62,7 +62,7 @@ package struct CommitNode: NodeLogic {
   }
 
   /// How long a coordinator waits for votes, and a participant for the decision.
-  static let timeout = 200 * Ticks.millisecond
+  package static let timeout = 200 * Ticks.millisecond
 
   let id: Int
   /// The participants of a client's write, each with one row that a transaction locks; nil if real
@@ -224,6 +224,12 @@ package struct CommitNode: NodeLogic {
     guard !lockQueue.isEmpty else { return }
     let next = lockQueue.removeFirst()
     handlePrepare(next.prepared, refusing: next.refusing, &effects)
+  }
+
+  /// A participant that has not voted may abort on its own, for example if Prepare was lost.
+  package mutating func abortIfUnprepared(_ transaction: Int, _ effects: inout Changes) {
+    guard !inDoubt.contains(where: { $0.transaction == transaction }) else { return }
+    recordOutcome(transaction, .aborted, &effects)
   }
 
   /// Responds to an in-doubt participant, if this node knows the outcome or may still abort.

@@ -32,6 +32,7 @@ final class ShardConnection: ClusterConnection {
       try cluster.execute(pending.statement, for: client)
     }
     if client.routerSession == nil { renewLocal() }
+    if !cluster.isWaiting(client) { client.blocked.take()?.cancel() }
     guard case .success(.blocked(let holder)) = result else { return pending.finish(result) }
     (pending.timeout, pending.waitsFor, client.blocked) = (0, holder, pending)
     pending.onCancel = { [unowned cluster, name] in cluster.cancelWaits(of: name) }

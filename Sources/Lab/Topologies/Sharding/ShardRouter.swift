@@ -66,6 +66,10 @@ package protocol ShardRouter: AnyObject {
   func seed(_ session: any Session, with seed: UInt64)
   /// Runs all checks that could fail a commit, because a shard cannot abort after it has voted yes.
   func prepareCommit(in session: any Session) throws(EngineError)
+  /// The name of the session that a blocked one is waiting for.
+  func lockHolder(for session: any Session) -> String?
+  /// Aborts a waiting client if it is in a deadlock, and returns its error.
+  func breakDeadlock(of client: ShardClient, on cluster: ShardedCluster) -> EngineError?
   /// Invalidates cached table definitions after a possible schema change.
   func invalidateTables()
   /// Called after a new shard has taken over rows from another one.
@@ -91,6 +95,10 @@ extension ShardRouter {
   package func statement(for outcome: CommitNode.Outcome) -> String { "" }
   package func seed(_ session: any Session, with seed: UInt64) {}
   package func prepareCommit(in session: any Session) throws(EngineError) {}
+  package func lockHolder(for session: any Session) -> String? { nil }
+  package func breakDeadlock(of client: ShardClient, on cluster: ShardedCluster) -> EngineError? {
+    nil
+  }
   package func invalidateTables() {}
   package func didReceiveRows(_ node: Int, of cluster: ShardedCluster) throws(EngineError) {}
 }

@@ -4,6 +4,7 @@ import Simulation
 /// Shard crashes, restarts and lock waits.
 extension ShardedCluster {
   package func start(_ node: Int) throws(EngineError) {
+    didApply(.start(node))
     commitNodes.start(node, seed: environment.seed)
     guard shards[node].status == .serving else { return }
     try openEngine(of: node)
@@ -50,7 +51,7 @@ extension ShardedCluster {
   package func stop(_ node: Int) {
     commitNodes.stop(node)
     guard let running = shards[node].running else { return }
-    collectEvents()
+    deliverEvents()
     shards[node].running = nil
     // Abort the split, because the copy may contain writes that the crash lost.
     if let split, split.involves(node) {
@@ -95,8 +96,25 @@ extension ShardedCluster {
 
   // MARK: - Events
 
-  /// Collects the engines' pending events and maps their session names to client names.
+  /// When a lock passes to another client, the waits for it can close a new cycle.
   package func collectEvents() {
+    deliverEvents()
+    for (name, wait) in waits.sorted(by: { $0.key < $1.key }) {
+      guard let running = shards[wait.node].running, let session = running.sessions[name],
+        let holder = router.lockHolder(for: session).flatMap({ running.clients[$0] })
+      else { continue }
+      waits[name]?.holder = holder
+    }
+    for name in waits.keys.sorted() {
+      guard let client = clients[name], let error = router.breakDeadlock(of: client, on: self)
+      else { continue }
+      client.blocked.take()?.fail(error)
+      return collectEvents()
+    }
+  }
+
+  /// Collects the engines' pending events and maps their session names to client names.
+  private func deliverEvents() {
     for node in shards.indices {
       guard let running = shards[node].running, !running.engine.events.isEmpty else { continue }
       for event in running.engine.events.take() {

@@ -127,6 +127,9 @@ extension ShardedCluster {
         Shard.TransactionBranch(
           transaction: number, client: client.name, statements: transaction.statements[node] ?? [],
           session: session, hasDDL: transaction.hasDDL))
+      network.after(CommitNode.timeout, on: node) { [commitNodes] in
+        commitNodes.step(node) { $0.abortIfUnprepared(number, &$1) }
+      }
     }
     recordCommit(number, client, coordinator, nodes)
     decision = nil

@@ -10,7 +10,7 @@ extension TransactionWorkload {
     return TransactionWorkload(
       .snapshot, schema: schema,
       statements: { operations, number, _ in
-        let fields = "txnNumber: NumberLong(\(number)), autocommit: false"
+        let fields = "txnNumber: \(number), autocommit: false"
         let start = ", startTransaction: true, readConcern: {level: 'snapshot'}"
         return operations.enumerated().map {
           "db.runCommand({\(command($1)), \(fields)\($0 == 0 ? start : "")})"

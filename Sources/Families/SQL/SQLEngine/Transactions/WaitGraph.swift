@@ -75,6 +75,10 @@ struct WaitGraph {
   }
 }
 
+extension SQLSession {
+  var lockHolder: String? { engine.blocker(of: self)?.name }
+}
+
 extension SQLEngine {
   /// The first session that blocks this one; nil if it is not blocked.
   func blocker(of session: SQLSession) -> SQLSession? {

@@ -278,28 +278,7 @@ struct SQLRequest {
       // noticing.
       return client.transaction == nil ? outcome : try outcome.materialized()
     }
-    guard let cycle = cluster.deadlock(of: client.name) else { return outcome }
-    abortForDeadlock()
-    throw EngineError(
-      .deadlockDetected, .conflict, "deadlock detected",
-      hint: "The router detected this deadlock, because it spans several shards.",
-      detail: cycle.joined(separator: "; ") + ".")
-  }
-
-  /// Aborts a deadlock victim back to its last savepoint, which releases the locks taken since
-  /// then.
-  private func abortForDeadlock() {
-    cluster.cancelWaits(of: client.name)
-    if let transaction = client.transaction, let savepoint = transaction.savepoints.last {
-      let back = ClientStatement(
-        Array("ROLLBACK TO SAVEPOINT \(Deparser.quoted(savepoint.name));".utf8))
-      _ = cluster.dispatch(transaction.nodes, back.label, for: client) {
-        (node) throws(EngineError) in try cluster.run(back, at: node, for: client)
-      }
-    } else {
-      cluster.rollBack(client)
-      client.transaction = ShardClient.Transaction(opening: [])
-    }
-    client.transaction?.hasFailed = true
+    if let error = router.breakDeadlock(of: client, on: cluster) { throw error }
+    return outcome
   }
 }

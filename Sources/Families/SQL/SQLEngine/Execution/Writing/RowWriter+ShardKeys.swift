@@ -3,6 +3,8 @@ import SQLSyntax
 
 /// A session on one shard of a sharded cluster.
 package protocol ShardSession: AnyObject {
+  /// The name of the session that this one is waiting for.
+  var lockHolder: String? { get }
   /// The shard key column of each table, by schema and table name.
   var shardKeys: [[String]: String] { get set }
 }
