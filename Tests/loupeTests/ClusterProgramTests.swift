@@ -80,6 +80,7 @@ import Testing
         "TTL a",
       ], "877"
     ),
+    (["\\topology kv raft", "\\topology sql raft", "\\step 2", "\\back"], "before: \\step 2"),
     // One setting for the failover delay.
     (["\\topology doc replicaset failover_after=1s", "\\stop n1", "\\advance 3s"], "term 2"),
     (["\\topology cql cluster failover_after=5s", "\\stop n1", "\\advance 8s"], "marks n1 DOWN"),

@@ -10,11 +10,8 @@ public enum ClusterCommand {
   /// The longest duration that `\advance` takes.
   package static let advanceMax = 3600 * Ticks.second
 
-  /// The command that keeps a cluster on another one's clock: it runs for a duration, and then
-  /// sets its clocks at least `elapsed` ahead of the workbench's.
-  package static func follow(_ duration: Tick, to elapsed: Tick) -> String {
-    "follow \(duration) \(elapsed)"
-  }
+  /// The command that puts a cluster's clocks this far ahead of the workbench's. No event runs.
+  package static func setClocks(ahead elapsed: Tick) -> String { "clocks \(elapsed)" }
 
   /// Every command with its syntax.
   public static let all: [(name: String, syntax: String, summary: String)] =
@@ -72,9 +69,8 @@ final class FaultConsole: Session {
         "this command needs a sharded topology",
         hint: "`\\topology FAMILY sharded` distributes rows across shards.")
     case ServedCluster.commandName[...]: try ServedCluster.run(words, on: cluster.network)
-    case "follow" where words.count == 3:
-      if let duration = Int(words[1]), duration > 0 { _ = try lines(after: duration) }
-      cluster.network.elapsed = max(cluster.network.elapsed, Int(words[2]) ?? 0)
+    case "clocks" where words.count == 2:
+      cluster.network.elapsed = Int(words[1]) ?? cluster.network.elapsed
       try engine.model.save()
     default:
       let fault = try Fault(parsing: bare, nodeCount: cluster.nodes.count)

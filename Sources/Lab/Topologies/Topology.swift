@@ -213,7 +213,7 @@ public struct Topology: Equatable, Sendable {
       throw EngineError(
         "unsupported", .unsupported, "\(family.name) does not support the \(name) topology",
         hint: (others.isEmpty ? "" : "It is available for \(others.joined(separator: " and ")). ")
-          + "Try `\\topology \(family.name) replicas`.")
+          + "Try `\\topology \(family.name) cluster`.")
     }
     let known = RingSettings.commonNames + support.settingNames
     if let name = ring.givenNames.first(where: { !known.contains($0) }) {

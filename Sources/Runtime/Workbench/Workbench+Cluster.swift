@@ -77,7 +77,7 @@ extension Workbench {
     }
     clearCachedState()
     switchTo(family: familyIndex)
-    try shareClusterTime(of: host, after: 0)
+    try alignClusterClocks()
     didChangeCluster?()
     if !isInMemory, let previous, previous !== host { try previous.closeEngine() }
   }

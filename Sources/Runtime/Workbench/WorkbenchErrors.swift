@@ -22,7 +22,7 @@ extension EngineError {
   package static func noCluster(_ family: String) -> EngineError {
     EngineError(
       "cluster", .usage, "\(family) runs on one node",
-      hint: "`\\topology \(family) raft` starts a three-node cluster.")
+      hint: "`\\topology \(family) cluster` starts a cluster.")
   }
 
   /// The error for a session that must finish its work before its data can move.

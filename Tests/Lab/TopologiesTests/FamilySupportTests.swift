@@ -23,7 +23,7 @@ import Testing
 
   @Test(arguments: [
     ("sharded", "Sharding is available for kv, sql."),
-    ("quorum", "It is available for kv. Try `\\topology queue replicas`."),
+    ("quorum", "It is available for kv. Try `\\topology queue cluster`."),
   ])
   func `a hint lists the families that support a topology`(kind: String, hint: String) {
     let error = #expect(throws: EngineError.self) {

@@ -1,5 +1,6 @@
 import EngineAPI
 import EngineHost
+import Simulation
 import Topologies
 
 extension Workbench {
@@ -18,26 +19,34 @@ extension Workbench {
     let host = try clusterHost()
     let before = host.clusterElapsed
     let outcome = try host.runClusterCommand(command, continuesStep: continuesStep)
-    if host.clusterElapsed > before {
-      try shareClusterTime(of: host, after: host.clusterElapsed - before, isNewStep: !continuesStep)
+    let duration = host.clusterElapsed - before
+    guard duration > 0 else { return outcome }
+    // The other clusters run for the same time, in the same step.
+    let wasDeferred = interrupt.setDeferred(true)
+    defer { interrupt.setDeferred(wasDeferred) }
+    for other in try clusterHosts() where other !== host {
+      if steps.name(of: steps.last) == nil { steps.rename(steps.last, to: "\\\(command)") }
+      steps.holdLast()
+      defer { steps.release() }
+      _ = try other.runClusterCommand(
+        "advance \(Ticks.exactText(min(duration, ClusterCommand.advanceMax)))",
+        continuesStep: continuesStep)
     }
+    try alignClusterClocks()
     return outcome
   }
 
-  /// Runs the other clusters for as long as one has just run, and sets all to the same clock.
-  func shareClusterTime(of source: EngineHost, after duration: Int, isNewStep: Bool = false)
-    throws(EngineError)
-  {
-    let hosts = try families.indices.filter(isReplicated).map(localHost)
-    let elapsed = hosts.map { $0.clusterElapsed + ($0 === source ? 0 : duration) }.max() ?? 0
-    let wasDeferred = interrupt.setDeferred(true)
-    defer { interrupt.setDeferred(wasDeferred) }
+  /// Sets the clocks of a cluster that started later to those of the others.
+  func alignClusterClocks() throws(EngineError) {
+    let hosts = try clusterHosts()
+    let elapsed = hosts.map(\.clusterElapsed).max() ?? 0
     for host in hosts where host.clusterElapsed < elapsed {
-      let command = ClusterCommand.follow(host === source ? 0 : duration, to: elapsed)
-      steps.holdLast()
-      defer { steps.release() }
-      _ = try host.runClusterCommand(command, continuesStep: !isNewStep || host === source)
+      _ = try host.runClusterCommand(ClusterCommand.setClocks(ahead: elapsed), continuesStep: true)
     }
+  }
+
+  private func clusterHosts() throws(EngineError) -> [EngineHost] {
+    try families.indices.filter(isReplicated).map(localHost)
   }
 }
 
