@@ -28,8 +28,8 @@ enum Guarantee: String, Sendable {
 }
 
 extension RingClients {
-  /// They follow from the requests that a healthy cluster makes for one write and one read, and not
-  /// from the results of the schedules.
+  /// They follow from the settings. A healthy cluster's requests supply only the defaults, so
+  /// that a coordinator that waits for too few replicas cannot excuse itself.
   func guarantees(under schedule: ClusterSchedule) throws(EngineError)
     -> (summary: String, reasons: [(Guarantee, String?)])
   {
@@ -42,11 +42,13 @@ extension RingClients {
     }
     let write = try request(.write, of: workload.write(0, 0))
     let read = try request(.read, of: workload.read(0))
-    let isDurable = cluster.members.allSatisfy { $0.replica?.syncsEveryWrite == true }
+    let isDurable =
+      cluster.settings.syncsEveryWrite
+      ?? cluster.members.allSatisfy { $0.replica?.syncsEveryWrite == true }
     let replicas = counted(write.plan.replicas.count, "replica")
     let summary =
       "\(counted(cluster.members.count, "node")), \(replicas), "
-      + "writes at \(write.plan.level.name), reads at \(read.plan.level.name), "
+      + "writes at \(level(of: write).name), reads at \(level(of: read).name), "
       + (write.plan.level.isSloppy ? "sloppy quorums, " : "")
       + (isDurable ? "fsync on every write" : "periodic fsync")
     let unsynced = isDurable ? nil : "a crash loses writes that are not yet synced to disk"
@@ -68,13 +70,22 @@ extension RingClients {
     return (summary, reasons.filter { $0.0 != .linearizability || workload.conditional != nil })
   }
 
+  private func level(of request: RingOperation) -> ConsistencyLevel {
+    let (ring, used) = (cluster.settings, request.plan.level)
+    let count = (request.kind == .write ? ring.writeCount : ring.readCount).map {
+      min($0, request.plan.replicas.count)
+    }
+    return workload.level ?? count.map { ring.isSloppy ?? used.isSloppy ? .sloppy($0) : .count($0) }
+      ?? used
+  }
+
   /// Whether two requests always share a responding node, whichever nodes coordinate them.
   private func alwaysOverlap(_ one: RingOperation, _ other: RingOperation) -> Bool {
     let nodes = cluster.members.indices
     func canSucceed(_ request: RingOperation, with responding: [Int]) -> Bool {
       nodes.contains { coordinator in
         cluster.plan(
-          request.plan.table, token: request.token, at: request.plan.level, from: coordinator,
+          request.plan.table, token: request.token, at: level(of: request), from: coordinator,
           isWrite: request.kind == .write
         ).requirement.isMet(by: NodeSet(responding))
       }

@@ -46,6 +46,8 @@ package struct RegisterWorkload {
   package var schema: [String] = []
   /// Statements that run in each new session.
   package var sessionSetup: [String] = []
+  /// The level that those statements request; nil for the ring's `r=` and `w=`.
+  package var level: ConsistencyLevel?
   package var conditional: Conditional?
   let write: (_ key: Int, _ value: Int) -> String
   let read: (_ key: Int) -> String

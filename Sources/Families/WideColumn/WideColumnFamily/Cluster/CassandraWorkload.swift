@@ -26,7 +26,8 @@ extension ShakeSupport {
         "CREATE KEYSPACE shake WITH replication = \(try replication(settings["rf"], ring));",
         "CREATE TABLE shake.registers (id int PRIMARY KEY, value int);",
       ]
-      workload.sessionSetup = try consistency(settings["level"], ring)
+      workload.level = try consistency(settings["level"], ring)
+      workload.sessionSetup = workload.level.map { ["CONSISTENCY \($0.name);"] } ?? []
       workload.conditional = RegisterWorkload.Conditional(
         readSetup: ["CONSISTENCY SERIAL;"],
         create: { "INSERT INTO shake.registers (id, value) VALUES (\($0), \($1)) IF NOT EXISTS;" },
@@ -65,15 +66,16 @@ extension ShakeSupport {
 
   /// A session that sets no level follows the ring's `r=` and `w=`.
   private static func consistency(_ level: String?, _ ring: RingSettings) throws(EngineError)
-    -> [String]
+    -> ConsistencyLevel?
   {
-    guard level != nil || ring.readCount == nil && ring.writeCount == nil else { return [] }
-    let levels = [
-      "one", "two", "three", "quorum", "all", "local_one", "local_quorum", "each_quorum",
+    guard level != nil || ring.readCount == nil && ring.writeCount == nil else { return nil }
+    let levels: [ConsistencyLevel] = [
+      .count(1), .count(2), .count(3), .quorum, .all, .localOne, .localQuorum, .eachQuorum,
     ]
-    guard levels.contains(level ?? "quorum") else {
-      throw .cluster("level= takes one of: \(levels.joined(separator: ", "))")
+    let (names, name) = (levels.map { $0.name.lowercased() }, level ?? "quorum")
+    guard let index = names.firstIndex(of: name) else {
+      throw .cluster("cannot test level \(name): level= takes \(names.joined(separator: ", "))")
     }
-    return ["CONSISTENCY \(level ?? "quorum");"]
+    return levels[index]
   }
 }
