@@ -64,6 +64,18 @@ import Testing
     #expect(try ShakeTarget(words, among: families, budget).subject.description == subject)
   }
 
+  @Test(arguments: [
+    ("kv raft", 161), ("cql replicas semi", 149), ("sql semi failover=manual", 119),
+    ("doc failover_after=2s", 101),
+  ])
+  func `a cluster recovers from faults during joins and leaves`(subject: String, seed: UInt64)
+    throws
+  {
+    let target = try target(subject + " membership=on")
+    let (report, _) = try Shake.test(target, seeds: seed..<seed + 1, budget.interrupt)
+    #expect(report.breaks.filter(\.isGuaranteed) == [])
+  }
+
   @Test func `a schedule file keeps joins, leaves and crashes during commits`() throws {
     let schedule = try target("sql sharded membership=on").schedule(seed: 1)
     let text = schedule.lines.joined(separator: "\n")

@@ -199,7 +199,7 @@ extension RaftNode {
   // Rules for all servers.
 
   /// Raises `commitIndex` and applies the newly committed entries in log order (§5.3).
-  mutating func advanceCommitIndex(to index: Int, _ effects: inout Changes) {
+  package mutating func advanceCommitIndex(to index: Int, _ effects: inout Changes) {
     guard index > commitIndex else { return }
     if lastApplied - log.snapshotIndex >= options.entryCountPerSnapshot { takeSnapshot(&effects) }
     commitIndex = index

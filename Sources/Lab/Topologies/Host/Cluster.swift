@@ -19,6 +19,8 @@ package final class Cluster {
     var afterCommand = 20 * Ticks.millisecond
     /// Whether a served driver waits in real time. If not, time skips ahead, as at the prompt.
     var blocksDrivers = true
+    /// The shortest sleep of an idle server. It catches up before each statement anyway.
+    var idleMilliseconds: Int64 = 0
     /// Whether `\view messages` lists everything that happened during a statement.
     var listsAllMessages = false
     /// Whether `\play` starts in slow motion, because the timeouts are too short to follow.
@@ -26,7 +28,8 @@ package final class Cluster {
 
     /// Leaves messages in flight, so that a user can follow them with `\step`.
     static let stepwise = Pacing(
-      afterStatement: 0, afterCommand: 0, blocksDrivers: false, listsAllMessages: true)
+      afterStatement: 0, afterCommand: 0, blocksDrivers: false, idleMilliseconds: 500,
+      listsAllMessages: true)
   }
 
   /// The highest number of nodes, including those that have left.

@@ -54,7 +54,10 @@ package final class ClusterEngine: Engine {
         $0 &- (node.nowMilliseconds - now)
       }
     }
-    return (deadlines + [cluster.network.nextDeadlineMilliseconds].compactMap { $0 }).min()
+    let event = cluster.network.nextDeadlineMilliseconds.map {
+      $0 + cluster.pacing.idleMilliseconds
+    }
+    return (deadlines + [event].compactMap { $0 }).min()
   }
 
   package func perform(_ task: MaintenanceTask) throws(EngineError) -> Outcome {

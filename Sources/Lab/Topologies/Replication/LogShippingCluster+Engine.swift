@@ -18,6 +18,7 @@ extension LogShippingCluster {
   }
 
   func advanceEngines(of node: Int) throws(EngineError) {
+    admitNodes(at: node)
     if machines[node].running?.term != nil { try running(on: node).engine.advance() }
   }
 

@@ -5,10 +5,6 @@ import Simulation
 extension LogShippingCluster {
   private static let presentCountMax = 9
 
-  /// Adds a node as a learner and promotes it to voter once it has caught up, so that it does not
-  /// delay commits.
-  ///
-  /// **Source:** D. Ongaro, "Consensus: Bridging Theory and Practice", 2014, 4.2.1.
   func join() throws(EngineError) {
     guard memberNodes.count < Self.presentCountMax else {
       throw .cluster("the cluster cannot add more nodes")
@@ -19,49 +15,59 @@ extension LogShippingCluster {
     copyDisk(to: node)
     try cluster.start(node)
     try persistMembers()
-    try commitMembershipChange(MembershipChange(learners: NodeSet([node])))
-    cluster.wait(atMost: clientTimeout) {
-      raft.leader.map { raft[$0].membership[node]?.matchIndex ?? 0 >= raft[$0].commitIndex }
-        ?? false
-    }
-    try commitMembershipChange(MembershipChange(voters: NodeSet([node])))
+    try awaitMembership(proposing: admitNodes) { raft[$0].membership.voters.contains(node) }
   }
 
-  /// Removes a node from the cluster, so that it no longer counts toward a majority.
-  func leave(_ node: Int) throws(EngineError) {
-    try commitMembershipChange(MembershipChange(removed: NodeSet([node])))
-    try cluster.remove(node)
-    // Wait for a leader that has the new membership, which may take an election.
-    cluster.wait(atMost: clientTimeout) {
-      raft.leader.map { !raft[$0].membership.members.contains(node) } ?? false
+  /// Lets a leader add a missing node as a learner, and promote it once it has caught up, so that
+  /// it does not delay commits. This also completes a join that timed out, or reverts a leave.
+  ///
+  /// **Source:** D. Ongaro, "Consensus: Bridging Theory and Practice", 2014, 4.2.1.
+  func admitNodes(at leader: Int) {
+    let membership = raft[leader].membership
+    guard raft[leader].isLeader,
+      let node = memberNodes.first(where: { $0 != leaving && !membership.voters.contains($0) })
+    else { return }
+    if !membership.members.contains(node) {
+      submit(.change(MembershipChange(learners: NodeSet([node]))), at: leader)
+    } else if membership[node]?.matchIndex ?? 0 >= raft[leader].commitIndex {
+      submit(.change(MembershipChange(voters: NodeSet([node]))), at: leader)
     }
+  }
+
+  /// Removes a node from the cluster, so that it no longer counts toward a majority. It stops only
+  /// once another leader has the new membership, because that election may need its vote.
+  func leave(_ node: Int) throws(EngineError) {
+    _ = try waitForLeader()
+    leaving = node
+    defer { leaving = nil }
+    try awaitMembership { leader in
+      guard raft[leader].membership.members.contains(node) else { return }
+      submit(.change(MembershipChange(removed: NodeSet([node]))), at: leader)
+    } until: { leader in
+      let voters = raft[leader].membership.voters.nodes
+      let informed = voters.filter {
+        !raft[$0].membership.members.contains(node)
+          && raft[$0].lastApplied == raft[leader].log.lastIndex
+      }
+      return leader != node && informed.contains(leader)
+        && informed.count >= Quorum.size(of: voters.count)
+    }
+    try cluster.remove(node)
     // Free the removed node's disk, which is never read again.
     try? machines[node].disk.restore(DiskImage())
     try persistMembers()
   }
 
-  /// Proposes a membership change and waits until it commits.
-  private func commitMembershipChange(_ change: MembershipChange) throws(EngineError) {
+  /// A leader refuses a change while an earlier one is uncommitted, so the proposal is repeated.
+  private func awaitMembership(proposing propose: (Int) -> Void, until isDone: (Int) -> Bool)
+    throws(EngineError)
+  {
     let end = network.now + clientTimeout
     while network.now < end {
-      let leader = try waitForLeader()
-      let node = raft[leader]
-      let entryID = LogEntryID(index: node.log.lastIndex + 1, term: node.currentTerm)
-      var isRefused = false
-      let request = submit(.change(change), at: leader) {
-        if case .refused = $0 { isRefused = true }
+      if let leader = raft.leader { propose(leader) }
+      if cluster.wait(atMost: 10 * Ticks.millisecond, until: { raft.leader.map(isDone) == true }) {
+        return
       }
-      requests[request] = nil
-      guard isRefused else {
-        // Watch the log rather than the reply, because a leader that removes itself steps down.
-        let isDone = cluster.wait(atMost: end - network.now) {
-          committed[entryID.index]?.term == entryID.term
-        }
-        if isDone { return }
-        throw ReplicationErrors.uncommittedMembershipChange()
-      }
-      // An earlier change, or the leader's first entry, has not committed yet. Retry.
-      cluster.wait(atMost: 50 * Ticks.millisecond) { false }
     }
     throw ReplicationErrors.uncommittedMembershipChange()
   }

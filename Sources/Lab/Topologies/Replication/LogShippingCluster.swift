@@ -25,6 +25,8 @@ final class LogShippingCluster: ClusterModel {
   var committed = CommittedLog()
   var persisted = PersistedLog()
   var clients = ClientSessionState()
+  /// The node that `\leave` is removing.
+  var leaving: Int?
   private var requestCount = 0
   /// The receivers of the Raft nodes' replies, by request number.
   var requests: [Int: (CommandResult) -> Void] = [:]
@@ -59,7 +61,13 @@ final class LogShippingCluster: ClusterModel {
     initialTopics = NodeViews.topics(of: try running(on: try waitForLeader()).engine)
   }
 
-  func start(_ node: Int) { raft.start(node, seed: environment.seed) }
+  func start(_ node: Int) {
+    let before = raft[node]
+    raft.start(node, seed: environment.seed)
+    // A node that forgot a committed removal would ask the removed node for its vote forever.
+    guard raft[node].membership.voters != before.membership.voters else { return }
+    raft.step(node) { $0.advanceCommitIndex(to: before.commitIndex, &$1) }
+  }
 
   func stop(_ node: Int) {
     raft.stop(node)

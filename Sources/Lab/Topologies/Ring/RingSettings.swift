@@ -19,7 +19,7 @@ package struct RingSettings: Equatable, Sendable {
     "r": "1 to 9", "w": "1 to 9", "hints": "on or off", "read_repair": "on or off",
     "sloppy": "on or off", "hint_window": "a duration, such as 60s",
     "merge": "lww, siblings or crdt", "commitlog_sync": "batch or periodic",
-    "failover_after": "a duration from 5s to 60s",
+    "failover_after": "a duration from 5s to 30s",
   ]
 
   package var nodeCount = 3
@@ -90,7 +90,7 @@ package struct RingSettings: Equatable, Sendable {
       hintWindow = duration
     case ("failover_after", _, _):
       failoverDelay = Ticks.parse(text)
-      return (5 * Ticks.second...60 * Ticks.second).contains(failoverDelay ?? 0)
+      return (5 * Ticks.second...30 * Ticks.second).contains(failoverDelay ?? 0)
     default: return false
     }
     return true

@@ -28,6 +28,8 @@ final class Trial {
   /// The clients' next actions. They run between events, never in the middle of a model's step.
   private var ready: [() -> Void] = []
   private var sessionCount = 0
+  /// A leave can fail halfway, so the operator repeats it after healing.
+  private var failedLeaves: [ClusterSchedule.Step] = []
   private var totals = ShakeTotals()
 
   init(_ engine: ClusterEngine) { self.engine = engine }
@@ -60,6 +62,10 @@ final class Trial {
     try heal()
     recorder?.observe()
     clients.awaitRecovery()
+    if !failedLeaves.isEmpty {
+      for step in failedLeaves { try apply(step) }
+      clients.awaitRecovery()
+    }
     let recording = recorder?.finish(with: clients.operations)
     run(for: Self.responseTimeMax) { busy.isEmpty }
     let waiting = busy.first.map { "\($0.session.name) never got a response to `\($0.statement)`" }
@@ -86,8 +92,11 @@ final class Trial {
     guard let command = step.command else { return }
     let words = command.split(separator: " ")
     let node = words.dropFirst().first.flatMap { try? cluster.node(named: $0).id }
-    guard node.map(cluster.isRunning) ?? true, (try? FaultConsole(engine).execute(command)) != nil
-    else { return }
+    guard node.map(cluster.isRunning) ?? true else { return }
+    guard (try? FaultConsole(engine).execute(command)) != nil else {
+      if words[0] == "leave" { failedLeaves.append(step) }
+      return
+    }
     if words[0] == "join" { totals.joinCount += 1 }
     if words[0] == "leave" { totals.leaveCount += 1 }
   }

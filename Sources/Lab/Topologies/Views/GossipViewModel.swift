@@ -97,7 +97,8 @@ struct GossipViewModel: ViewModel {
         "\(pair.observer) considers \(pair.peer.name) \(words)",
         shownBy: [viewStep(pair, isUp), .command("\\advance 60s"), viewStep(pair, staysUp)])
     }
-    guard let pair = pairs.last(where: { $0.observer == pairs[0].observer && $0.peer.phi < 3 })
+    guard
+      let pair = pairs.last(where: { $0.observer == pairs[0].observer && $0.peer.phi < phiMax - 5 })
     else { return nil }
     return Claim(
       "if \(pair.peer.name) stopped now, \(pair.observer) would still consider it up after 5 s, "

@@ -27,6 +27,8 @@ struct NodesViewModel: ViewModel {
   /// The size of a quorum.
   var majority: Int
   var hasLeader: Bool
+  /// Enough time for two election timeouts.
+  var electionSeconds: Int
   /// With synchronous replication, the unreachable nodes that block writes; otherwise nil.
   var awaited: [String]?
 
@@ -34,6 +36,7 @@ struct NodesViewModel: ViewModel {
     let (network, present) = (cluster.network, cluster.members(of: raft))
     (family, topology) = (cluster.family.name, cluster.topology.summary(for: cluster.family))
     (time, hasLeader) = (Ticks.text(network.now), raft.leader != nil)
+    electionSeconds = 2 * raft[0].options.electionTimeout.upperBound / Ticks.second + 1
     rows = present.map { number in
       let (node, state) = (raft[number], raft.state(of: number))
       return Row(
@@ -57,7 +60,7 @@ struct NodesViewModel: ViewModel {
       return "fewer than \(majority) nodes can reach each other, so no leader can be elected"
     }
     guard hasLeader else {
-      return "there is no leader; run \\advance 1s to let the nodes elect one"
+      return "there is no leader; run \\advance \(electionSeconds)s to let the nodes elect one"
     }
     if let awaited {
       return awaited.isEmpty

@@ -168,6 +168,13 @@ final class StreamingCluster: FamilyClusterModel {
           ? "Stop it and run SELECT pg_promote() on a standby first."
           : "A switchover needs a standby that has all of its WAL. See \\view replication.")
     }
+    if store == nil, old != nil,
+      let down = members.first(where: { $0.id != node && !cluster.isRunning($0.id) })
+    {
+      throw .cluster(
+        "n\(node + 1) cannot leave, because \(down.name) would not learn of the new primary",
+        hint: "Run \\start \(down.name) first.")
+    }
     try requireEnoughCopies(without: node)
     leaving = node
     // The node is stopped right after this, so it acknowledges nothing beyond the successor's WAL.

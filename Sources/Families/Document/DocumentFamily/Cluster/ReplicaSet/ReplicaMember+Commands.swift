@@ -179,13 +179,17 @@ extension ReplicaMember {
         .server(
           .unknownReplWriteConcern,
           "No write concern mode named '\(name)' found in replica set configuration"))
-    case .count(let count) where count > configuration.members.count:
-      done(.server(.unsatisfiableWriteConcern, "Not enough data-bearing nodes"))
     case .count(let count):
       let target = store.last
+      // A member can leave during the wait.
+      func isPossible() -> Bool { count <= configuration.members.count }
       wait(
-        until: { [self] in 1 + positions.values.count(where: { $0 >= target }) >= count },
-        needsPrimary: true, limits: limits, done: done)
+        until: { [self] in !isPossible() || 1 + positions.values.count { $0 >= target } >= count },
+        needsPrimary: true, limits: limits
+      ) {
+        done(
+          isPossible() ? $0 : .server(.unsatisfiableWriteConcern, "Not enough data-bearing nodes"))
+      }
     }
   }
 }

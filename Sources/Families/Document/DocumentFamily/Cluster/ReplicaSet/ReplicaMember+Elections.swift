@@ -209,6 +209,7 @@ extension ReplicaMember {
     )
     sendHeartbeats()
     replicate()
+    resumeWaiters()
   }
 
   /// Gives a vote to a new member that has finished its initial sync.
