@@ -66,7 +66,7 @@ import Testing
 
   @Test(arguments: [
     ("kv raft", 161), ("cql replicas semi", 149), ("sql semi failover=manual", 119),
-    ("doc failover_after=2s", 101),
+    ("doc failover_after=2s", 101), ("cql replicas semi", 373),
   ])
   func `a cluster recovers from faults during joins and leaves`(subject: String, seed: UInt64)
     throws

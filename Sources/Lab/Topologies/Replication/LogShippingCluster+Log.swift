@@ -15,7 +15,13 @@ extension LogShippingCluster {
     let index = raft[node].lastApplied
     defer { dropStaleEngine(of: node) }
     guard machines[node].appliedIndex < index else { return }
+    let known = committed.lastIndex
     committed.record(raft[node])
+    if (known..<committed.lastIndex).contains(where: {
+      committed[$0 + 1]?.isMembershipChange == true
+    }) {
+      lastIndexAtMembershipChange = raft[node].log.lastIndex
+    }
     assert(
       committed[index].map { $0.term == raft[node].log.term(at: index) } ?? true,
       "all nodes apply the same entry at an index")

@@ -27,6 +27,8 @@ final class LogShippingCluster: ClusterModel {
   var clients = ClientSessionState()
   /// The node that `\leave` is removing.
   var leaving: Int?
+  /// A node that has a later entry knows that the last membership change is committed.
+  var lastIndexAtMembershipChange = 0
   private var requestCount = 0
   /// The receivers of the Raft nodes' replies, by request number.
   var requests: [Int: (CommandResult) -> Void] = [:]

@@ -52,7 +52,12 @@ extension LogShippingCluster {
     let count = others.count { (node.membership[$0]?.matchIndex ?? 0) >= entryID.index }
     switch confirmation {
     case .leader, .majority: return true
-    case .followers(let needed): return count >= needed
+    case .followers(let needed):
+      // While some nodes may hold an election among other voters, only a commit is safe.
+      let isStable =
+        leaving == nil && node.commitIndex > lastIndexAtMembershipChange
+        && node.membership.voters == node.membership.members
+      return count >= needed && (needed == 0 || isStable || node.commitIndex >= entryID.index)
     case .allNodes: return count == others.count
     case .inSync(let least):
       let inSync = others.filter { isInSync($0, with: node) }
