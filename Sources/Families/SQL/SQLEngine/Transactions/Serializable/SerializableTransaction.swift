@@ -26,6 +26,9 @@ final class SerializableTransaction {
   var stage = Stage.running
   /// Whether the transaction has passed its pre-commit check.
   var isPrepared = false
+  /// The lowest commit sequence number that was possible at that check. A prepared transaction
+  /// cannot abort, so conflicts count it as committed from then on.
+  var prepareSequenceNumber: Int?
   /// Whether the transaction was prepared before a restart. Its conflicts are unknown, so any
   /// transaction that conflicts with it must abort.
   var isRecovered = false
@@ -57,6 +60,8 @@ final class SerializableTransaction {
   var commitSequenceNumber: Int? {
     if case .committed(let sequenceNumber) = stage { sequenceNumber } else { nil }
   }
+
+  var earliestCommit: Int? { prepareSequenceNumber ?? commitSequenceNumber }
 
   var isCommitted: Bool { commitSequenceNumber != nil }
 

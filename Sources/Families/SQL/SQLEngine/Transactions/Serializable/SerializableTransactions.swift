@@ -220,7 +220,7 @@ final class SerializableTransactions {
     if writer.isCommitted, writer.earliestWriterCommit != nil { return true }
     // The writer is the pivot: reader → writer → last.
     for last in writer.writers {
-      guard let sequenceNumber = last.commitSequenceNumber else { continue }
+      guard let sequenceNumber = last.earliestCommit else { continue }
       if !reader.committed(before: sequenceNumber), !writer.committed(before: sequenceNumber),
         !reader.isReadOnly || sequenceNumber <= reader.lastCommitBeforeSnapshot
       {
@@ -228,7 +228,7 @@ final class SerializableTransactions {
       }
     }
     // The reader is the pivot: first → reader → writer.
-    guard let sequenceNumber = writer.commitSequenceNumber, !reader.isReadOnly else { return false }
+    guard let sequenceNumber = writer.earliestCommit, !reader.isReadOnly else { return false }
     return reader.readers.contains { first in
       !first.isDoomed && !first.committed(before: sequenceNumber)
         && (!first.isReadOnly || first.lastCommitBeforeSnapshot >= sequenceNumber)
@@ -252,7 +252,7 @@ final class SerializableTransactions {
       }
       pivot.isDoomed = true
     }
-    transaction.isPrepared = true
+    (transaction.isPrepared, transaction.prepareSequenceNumber) = (true, clock + 1)
   }
 
   func commit(_ transaction: SerializableTransaction) {
@@ -264,7 +264,7 @@ final class SerializableTransactions {
       // commit.
       transaction.earliestWriterCommit =
         transaction.isRecovered
-        ? 0 : transaction.writers.compactMap(\.commitSequenceNumber).min()
+        ? 0 : transaction.writers.filter(\.isCommitted).compactMap(\.earliestCommit).min()
     }
     for writer in transaction.writers where writer.isCommitted {
       removeConflict(transaction, writer)
