@@ -13,11 +13,4 @@ import UnicodeText
       #expect(form.normalize(Array(text.utf8)) == Array(expected.utf8), "\(form) \(text)")
     }
   }
-
-  @Test func `only locales with the root collation are accepted`() {
-    let locales = [
-      "en", "de_AT", "pt-BR", "sv", "fr_CA", "en_US_POSIX", "de@collation=phonebook", "",
-    ]
-    #expect(locales.filter(CollationLocale.hasRootOrder) == ["en", "de_AT", "pt-BR"])
-  }
 }

@@ -62,7 +62,4 @@ extension LineSource {
     readStatement(
       prompt: prompt, continuationPrompt: continuationPrompt, assistant: assistant, idle: nil)
   }
-
-  /// Adds a statement that contains no secrets to the history.
-  public func addHistory(_ statement: String) { addHistory(statement, isSensitive: false) }
 }

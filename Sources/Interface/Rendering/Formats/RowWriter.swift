@@ -11,7 +11,6 @@ protocol RowWriter {
 }
 
 extension RowWriter {
-  mutating func begin(_ columns: [Column], sample: RowBatch?, to sink: inout LineSink) {}
   mutating func end(rowCount: Int, to sink: inout LineSink) {}
 
   /// Streams a source batch by batch in constant memory. Stops if the output is closed.

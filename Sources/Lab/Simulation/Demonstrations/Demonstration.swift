@@ -29,11 +29,6 @@ public struct Demonstration: Sendable {
     /// The value of one of the demo's parameters, for its story.
     package func value(of name: String) -> Int { values[name] ?? 0 }
 
-    /// Whether these parameters have their default values.
-    public func hasDefaults(_ parameters: Parameter...) -> Bool {
-      parameters.allSatisfy { self[$0] == $0.defaultValue }
-    }
-
     /// - Returns: the number of repetitions, which is `quick` in quick mode and `full` otherwise.
     public func count(_ full: Int, quick: Int) -> Int { isQuick ? quick : full }
 

@@ -181,7 +181,6 @@ struct SimulationRun<Node: NodeLogic>: Sendable {
     let drawn = world.random.clients.below(world.nodeCount)
     return switch workload.routing {
     case .sticky: client % world.nodeCount
-    case .anyNode: drawn
     case .node(let node): node
     case .front(let nodes): nodes.lowerBound + client % nodes.count
     case .writesAt(let node):

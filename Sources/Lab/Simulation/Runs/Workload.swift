@@ -3,8 +3,6 @@ struct Workload: Equatable, Sendable {
   enum Routing: Equatable, Sendable {
     /// Each client sticks to one node.
     case sticky
-    /// Each request goes to a random node, as with a client that has no sticky session.
-    case anyNode
     /// All clients use the given node.
     case node(Int)
     /// Each client sticks to one of the given front-end nodes.

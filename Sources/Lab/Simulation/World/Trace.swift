@@ -40,8 +40,6 @@ package struct Trace: Equatable, Sendable {
     hash = StableHash.hash(UInt64(event.time) ^ nodeAndKind << 40, seed: hash)
   }
 
-  mutating func mix(_ number: UInt64) { hash = StableHash.hash(number, seed: hash) }
-
   package mutating func record(_ line: Line) {
     guard isEnabled else { return }
     if lines.count == Self.lineCountMax { lines.removeFirst(Self.lineCountMax / 2) }

@@ -12,9 +12,6 @@ struct KeyRange: Equatable {
     self.upper = upper
   }
 
-  /// The range of all keys with the given prefix.
-  init(prefix: [UInt8]) { self.init(lower: prefix, upper: Self.successor(of: prefix)) }
-
   /// The exclusive upper bound of all keys with the given prefix.
   static func successor(of prefix: [UInt8]) -> [UInt8] {
     ByteSearch.upperBound(ofPrefix: prefix) ?? [0xFF]

@@ -116,10 +116,6 @@ private struct ZonedDateTime {
     self.zone = zone
   }
 
-  private func precedes(_ other: ZonedDateTime) -> Bool {
-    (day, nanoseconds) < (other.day, other.nanoseconds)
-  }
-
   func converted(to target: Temporal.Zone) -> ZonedDateTime {
     let (seconds, nanos) = Temporal.instant(day, nanoseconds, zone)
     let moved = Temporal.dateTime(unixSeconds: seconds, nanoseconds: nanos, zone: target)

@@ -63,8 +63,6 @@ struct Deque<Element> {
     return ring[slot(count)]
   }
 
-  mutating func removeAll() { self = Deque() }
-
   private mutating func grow() {
     var larger: [Element?] = []
     larger.reserveCapacity(max(8, ring.count * 2))

@@ -143,10 +143,6 @@ extension Binder {
   }
 }
 
-extension BoundExpression {
-  fileprivate var isParameter: Bool { if case .parameter = self { true } else { false } }
-}
-
 extension TypeInfo.Kind {
   var isPseudo: Bool { if case .pseudo = self { true } else { false } }
 }

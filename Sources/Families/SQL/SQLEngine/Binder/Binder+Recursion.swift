@@ -21,8 +21,7 @@ extension Binder {
     let extras = try RecursionExtras(item, columns, operation, self)
     commonTables.append(
       VisibleCommonTable(
-        name: name, index: index, columns: columns, isBindingRecursiveTerm: true,
-        hidden: extras.columns))
+        name: name, index: index, columns: columns, hidden: extras.columns))
     let step = try bindQuery(Query(operation.right), parent: level.parent, keepsUnknown: true)
     guard step.columns.count == base.columns.count else {
       throw .syntax("each UNION query must have the same number of columns", at: operation.span)

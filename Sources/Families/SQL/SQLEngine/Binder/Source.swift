@@ -125,8 +125,6 @@ struct VisibleCommonTable {
   var name: String
   var index: Int
   var columns: [PlanColumn]
-  /// Whether the CTE's recursive term is being bound.
-  var isBindingRecursiveTerm = false
   /// The columns added by SEARCH and CYCLE. The recursive term reads them but cannot name them.
   var hidden: [PlanColumn] = []
   /// Whether this is a data-modifying CTE without RETURNING.

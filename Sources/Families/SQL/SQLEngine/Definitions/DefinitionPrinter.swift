@@ -107,21 +107,4 @@ struct DefinitionPrinter {
     if !constraint.isValidated { text += " NOT VALID" }
     return text
   }
-
-  /// Whether a view is updatable.
-  func isUpdatable(_ relation: Relation) -> Bool {
-    let binder = Binder(session: session)
-    let name = QualifiedName(
-      schema: Identifier(session.catalog.schemaName(relation.schema)), Identifier(relation.name))
-    do throws(EngineError) {
-      return try !binder.writeTarget(name, .update).attributes.allSatisfy { $0 == nil }
-    } catch {
-      // A binding error means that the view is not updatable.
-      return false
-    }
-  }
-}
-
-extension Expression {
-  var isStar: Bool { if case .star = kind { true } else { false } }
 }

@@ -36,12 +36,6 @@ struct CQLParser {
     tokens = CQLLexer.tokens(of: text)
   }
 
-  /// Parses one statement, with an optional trailing `;`.
-  /// - Throws: `SyntaxException` with Cassandra's message and the source position.
-  static func parse(_ text: Span<UInt8>) throws(EngineError) -> ParsedStatement {
-    try parse(text.withUnsafeBufferPointer { Array($0) })
-  }
-
   /// Like ``parse(_:)-(Span<UInt8>)``, for an array.
   static func parse(_ text: [UInt8]) throws(EngineError) -> ParsedStatement {
     try CQLParser(text).parsed()

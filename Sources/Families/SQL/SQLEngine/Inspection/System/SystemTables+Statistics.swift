@@ -191,15 +191,6 @@ extension CatalogReader {
     }
   }
 
-  func indexes(of relation: Relation) -> [(IndexDefinition, BTreeIndex)] {
-    relation.indexes.compactMap { id in
-      guard let index = catalog.index(id), let tree = session.database.indexes[index.storage] else {
-        return nil
-      }
-      return (index, tree)
-    }
-  }
-
   func statistics(
     _ found: ColumnStatistics, of column: RelationColumn, _ relation: Relation, _ rows: Double
   ) -> [SQLValue] {
