@@ -9,11 +9,6 @@ struct PipeResult {
   var isBlocked = false
   var waitsFor: String?
 
-  init(outcomes: [UInt8] = [], error: JSON? = nil) {
-    self.outcomes = outcomes
-    self.error = error
-  }
-
   mutating func add(_ outcome: Outcome, _ budget: StatementBudget) throws(EngineError) {
     if outcomes.isEmpty { return try PipeResponse.write(outcome, to: &outcomes, budget: budget) }
     // Use a temporary buffer, so that a failure leaves neither partial output nor the comma.

@@ -41,11 +41,6 @@ struct PipeStatements {
   /// The byte offset of the most recently run statement.
   private(set) var lastStart = 0
 
-  init(text: [UInt8], parameters: Parameters) {
-    self.text = text
-    self.parameters = parameters
-  }
-
   /// The range of the next statement, nil after the last.
   mutating func next(in hostedSession: HostedSession) -> Range<Int>? {
     guard start < text.count else { return nil }

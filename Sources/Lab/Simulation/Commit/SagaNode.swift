@@ -28,10 +28,6 @@ struct SagaNode: NodeLogic {
   let isSoldOut: Bool
   private(set) var isBooked = false
 
-  init(id: Int, serviceCount: Int, isSoldOut: Bool) {
-    (self.id, self.serviceCount, self.isSoldOut) = (id, serviceCount, isSoldOut)
-  }
-
   mutating func start(from records: [Record], _ effects: inout Changes) {
     for record in records {
       if case .booked = record { isBooked = true } else { isBooked = false }

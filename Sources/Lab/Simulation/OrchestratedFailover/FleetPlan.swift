@@ -15,11 +15,6 @@ struct FleetPlan: Equatable, Sendable {
   var lentCount = 0
   let normallyDownCount: Double
 
-  init(shardCount: Int, missingCount: Int, normallyDownCount: Double) {
-    (self.shardCount, self.missingCount) = (shardCount, missingCount)
-    self.normallyDownCount = normallyDownCount
-  }
-
   var idleCountNeeded: Int { Int((1.5 * normallyDownCount).rounded(.up)) }
 
   mutating func add(_ count: Int) {

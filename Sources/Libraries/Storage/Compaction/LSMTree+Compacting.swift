@@ -7,11 +7,6 @@ struct CompactionWork {
   /// The lowest timestamp in the tables flushed since the compaction began.
   private(set) var newTimestampMin = Int64.max
 
-  init(plan: CompactionPlan, job: MergeJob) {
-    self.plan = plan
-    self.job = job
-  }
-
   mutating func note(newTimestampMin timestamp: Int64) {
     newTimestampMin = min(newTimestampMin, timestamp)
   }

@@ -19,17 +19,10 @@ struct CatalogEntry {
   var id: ObjectID
   var kind: Kind
   /// The containing schema, or the object that the entry belongs to and is dropped with; else 0.
-  var container: ObjectID
+  var container: ObjectID = 0
   var name: String
   var comment: String?
   private(set) var attributes: [String: [String]] = [:]
-
-  init(id: ObjectID, kind: Kind, container: ObjectID = 0, name: String) {
-    self.id = id
-    self.kind = kind
-    self.container = container
-    self.name = name
-  }
 
   /// The first value of an attribute; nil if it is not set.
   subscript(fact: String) -> String? {

@@ -28,12 +28,6 @@ enum TextFormat {
     var next = 0
     var result: [UInt8] = []
 
-    init(text: [UInt8], values: [SQLValue], types: [SQLType]) {
-      self.text = text
-      self.values = values
-      self.types = types
-    }
-
     mutating func run(_ context: inout EvaluationContext) throws(EngineError) -> [UInt8] {
       while offset < text.count {
         let byte = text[offset]

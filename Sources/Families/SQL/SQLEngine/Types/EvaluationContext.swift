@@ -15,8 +15,8 @@ struct EvaluationContext {
   /// The encoding of text within binary values; nil for UTF-8.
   var binaryEncoding: ClientEncoding?
   /// The generator for `random()`, which `setseed()` replaces.
-  var random: SeededRandom
-  var catalog: any CatalogAccess
+  var random = SeededRandom(seed: 0)
+  var catalog: any CatalogAccess = BuiltinCatalog()
   /// The notices that functions have raised, in order, until the session collects them.
   var notices: [String] = []
   /// A cache of recently used regular expressions.
@@ -27,16 +27,7 @@ struct EvaluationContext {
   var searches = SearchCache()
   /// The statement's time and memory limits, polled by functions that may run long or allocate a
   /// lot.
-  var budget: StatementBudget
-
-  init(
-    random: SeededRandom = SeededRandom(seed: 0), catalog: any CatalogAccess = BuiltinCatalog(),
-    budget: StatementBudget = StatementBudget(interrupt: InterruptFlag())
-  ) {
-    self.random = random
-    self.catalog = catalog
-    self.budget = budget
-  }
+  var budget = StatementBudget(interrupt: InterruptFlag())
 }
 
 /// The settings that affect the text input and output of values.

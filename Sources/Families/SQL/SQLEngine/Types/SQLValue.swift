@@ -56,15 +56,9 @@ struct BitString: Sendable, Equatable {
 
 /// An interval. Months, days and microseconds are stored separately, because their ratios vary.
 struct Interval: Sendable, Equatable {
-  var months: Int32
-  var days: Int32
-  var microseconds: Int64
-
-  init(months: Int32 = 0, days: Int32 = 0, microseconds: Int64 = 0) {
-    self.months = months
-    self.days = days
-    self.microseconds = microseconds
-  }
+  var months: Int32 = 0
+  var days: Int32 = 0
+  var microseconds: Int64 = 0
 }
 
 /// An array with any number of dimensions, in row-major order.

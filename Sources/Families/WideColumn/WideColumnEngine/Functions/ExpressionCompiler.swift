@@ -24,11 +24,6 @@ struct ExpressionCompiler {
   /// in the depth of nested calls.
   var knownTypes: [Range<Int>: CQLType?] = [:]
 
-  init(context: EvaluationContext, scope: SelectionScope?) {
-    self.context = context
-    self.scope = scope
-  }
-
   var keyspace: String? { scope?.keyspace ?? context.keyspace }
 
   /// Compiles a selector to a typed expression.
