@@ -66,12 +66,7 @@ struct LogIndex {
 
   /// The index of the first block that ends after `lsn`; the number of blocks if there is none.
   func firstBlock(endingAfter lsn: LSN) -> Int {
-    var (low, high) = (0, blocks.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if blocks[middle].range.upperBound > lsn { high = middle } else { low = middle + 1 }
-    }
-    return low
+    blocks.partitionPoint { $0.range.upperBound <= lsn }
   }
 }
 

@@ -215,15 +215,6 @@ extension LabelExpression {
   /// The labels or relationship types that affect whether this expression matches.
   fileprivate var touched: NameSet {
     // A negation such as `!A` can match an entity that has none of the listed names.
-    required.isEmpty && alternatives == nil ? .all : .some(names)
-  }
-
-  private var names: Set<String> {
-    switch self {
-    case .name(let name): [name]
-    case .and(let a, let b), .or(let a, let b): a.names.union(b.names)
-    case .not(let inner): inner.names
-    case .any: []
-    }
+    required.isEmpty && alternatives == nil ? .all : .some(Set(names))
   }
 }

@@ -101,7 +101,7 @@ private struct NotificationFinder {
 
 extension LabelExpression {
   /// All names that occur in the expression.
-  fileprivate var names: [String] {
+  var names: [String] {
     switch self {
     case .name(let name): [name]
     case .and(let a, let b), .or(let a, let b): a.names + b.names

@@ -21,10 +21,7 @@ final class BucketObject: HostObject {
   let className = "GridFSBucket"
 
   private static func this(_ call: Invocation) throws(ScriptError) -> BucketObject {
-    guard let bucket = call.this.object?.host as? BucketObject else {
-      throw call.realm.typeError("this method needs a GridFSBucket")
-    }
-    return bucket
+    try call.receiver(BucketObject.self, "a GridFSBucket")
   }
 
   private func upload(_ fileName: String, _ content: [UInt8], _ options: ScriptValue)

@@ -138,10 +138,7 @@ final class BulkObject: HostObject {
   // MARK: - Legacy Bulk API
 
   private static func this(_ call: Invocation) throws(ScriptError) -> BulkObject {
-    guard let bulk = call.this.object?.host as? BulkObject else {
-      throw call.realm.typeError("this method needs a bulk operation")
-    }
-    return bulk
+    try call.receiver(BulkObject.self, "a bulk operation")
   }
 
   /// Builds a method that queues an update or delete for the preceding `find(…)`.

@@ -28,10 +28,7 @@ final class CollectionObject: HostObject {
   }
 
   static func this(_ call: Invocation) throws(ScriptError) -> CollectionObject {
-    guard let collection = call.this.object?.host as? CollectionObject else {
-      throw call.realm.typeError("this method needs a collection")
-    }
-    return collection
+    try call.receiver(CollectionObject.self, "a collection")
   }
 
   /// Builds a method that runs a command whose first field is the collection name.

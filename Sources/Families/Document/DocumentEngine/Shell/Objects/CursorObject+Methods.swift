@@ -3,10 +3,7 @@ import JavaScript
 
 extension CursorObject {
   static func this(_ call: Invocation) throws(ScriptError) -> CursorObject {
-    guard let cursor = call.this.object?.host as? CursorObject else {
-      throw call.realm.typeError("this method needs a cursor")
-    }
-    return cursor
+    try call.receiver(CursorObject.self, "a cursor")
   }
 
   /// Builds a method that sets a query option and returns the cursor for chaining.

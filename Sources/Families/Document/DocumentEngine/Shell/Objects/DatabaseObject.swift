@@ -50,10 +50,7 @@ final class DatabaseObject: HostObject {
   }
 
   static func this(_ call: Invocation) throws(ScriptError) -> DatabaseObject {
-    guard let database = call.this.object?.host as? DatabaseObject else {
-      throw call.realm.typeError("this method needs a database")
-    }
-    return database
+    try call.receiver(DatabaseObject.self, "a database")
   }
 
   /// Builds a method that runs a command and returns the whole reply.

@@ -29,10 +29,7 @@ final class ConnectionObject: HostObject {
   }
 
   private static func this(_ call: Invocation) throws(ScriptError) -> ConnectionObject {
-    guard let connection = call.this.object?.host as? ConnectionObject else {
-      throw call.realm.typeError("this method needs a connection")
-    }
-    return connection
+    try call.receiver(ConnectionObject.self, "a connection")
   }
 
   static var methods: KeyValuePairs<String, NativeFunction> {
@@ -125,10 +122,7 @@ final class ExplainableObject: HostObject {
   let className = "Explainable"
 
   private static func this(_ call: Invocation) throws(ScriptError) -> ExplainableObject {
-    guard let receiver = call.this.object?.host as? ExplainableObject else {
-      throw call.realm.typeError("this method needs an explainable collection")
-    }
-    return receiver
+    try call.receiver(ExplainableObject.self, "an explainable collection")
   }
 
   /// The cursor methods that can follow `explain().find()`.
@@ -228,10 +222,7 @@ final class PlanCacheObject: HostObject {
   let className = "PlanCache"
 
   private static func this(_ call: Invocation) throws(ScriptError) -> CollectionObject {
-    guard let cache = call.this.object?.host as? PlanCacheObject else {
-      throw call.realm.typeError("this method needs a plan cache")
-    }
-    return cache.collection
+    try call.receiver(PlanCacheObject.self, "a plan cache").collection
   }
 
   static var methods: KeyValuePairs<String, NativeFunction> {
@@ -272,5 +263,16 @@ extension Shell {
       throw realm.unsupported("read preference tags are not supported")
     }
     return ["mode": .string(mode)]
+  }
+}
+
+extension Invocation {
+  /// The host object of `this`. The error for any other receiver names the `expected` one.
+  func receiver<Host: AnyObject>(_ type: Host.Type, _ expected: String) throws(ScriptError) -> Host
+  {
+    guard let host = this.object?.host as? Host else {
+      throw realm.typeError("this method needs \(expected)")
+    }
+    return host
   }
 }

@@ -10,10 +10,7 @@ final class ReplicaSetObject: HostObject {
   let className = "ReplicaSet"
 
   static func this(_ call: Invocation) throws(ScriptError) -> Shell {
-    guard let own = call.this.object?.host as? ReplicaSetObject else {
-      throw call.realm.typeError("this method needs rs")
-    }
-    return own.shell
+    try call.receiver(ReplicaSetObject.self, "rs").shell
   }
 
   private static func command(_ name: String, _ field: String? = nil) -> NativeFunction {

@@ -24,9 +24,7 @@ final class SessionObject: HostObject {
   func inspected(in realm: Realm) -> String? { "session \(connection.client.name)" }
 
   private static func this(_ call: Invocation) throws(ScriptError) -> SessionObject {
-    guard let session = call.this.object?.host as? SessionObject else {
-      throw call.realm.typeError("this method needs a session")
-    }
+    let session = try call.receiver(SessionObject.self, "a session")
     if session.hasEnded {
       throw session.shell.scriptError(
         EngineError("MongoExpiredSessionError", .usage, "Cannot use a session that has ended"),
