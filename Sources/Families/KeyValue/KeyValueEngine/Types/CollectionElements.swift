@@ -30,18 +30,4 @@ extension Entry {
     default: 0
     }
   }
-
-  /// Checks the invariants of a collection; for tests.
-  func checkCollectionInvariants() {
-    switch kind {
-    case .quickList: QuickList(payload: payload).checkInvariants()
-    case .integerSet: IntegerSet(payload: payload).checkInvariants()
-    case .packedHash: Listpack(payload: payload).checkInvariants()
-    case .tableSet, .tableHash: TableValue(payload: payload).table.pointee.checkInvariants()
-    case .expiringHash: ExpiringHash(payload: payload).checkInvariants()
-    case .packedSortedSet, .treeSortedSet: checkSortedSetInvariants()
-    case .stream: checkStreamInvariants()
-    default: break
-    }
-  }
 }

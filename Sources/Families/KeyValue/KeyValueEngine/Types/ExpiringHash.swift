@@ -72,13 +72,4 @@ struct ExpiringHash {
     Heap.chunkSize(of: Self.sizeBytes) - Heap.chunkSize(of: MemoryLayout<EntryTable>.size)
       + queue.count * 8
   }
-
-  /// Checks the invariants; for tests.
-  func checkInvariants() {
-    fields.table.pointee.checkInvariants()
-    queue.checkInvariants()
-    let count = fields.table.pointee.entries.count { $0.hasExpiry && queue.entries.contains($0) }
-    precondition(count == queue.count, "the queue holds the fields that have an expiry")
-    precondition(count > 0, "a hash without TTLs is a plain table")
-  }
 }

@@ -61,30 +61,6 @@ extension Entry {
     var position = scores.position(atRank: 0)
     repeat { body(position.entry.key, position.score) } while position.advance()
   }
-
-  /// Checks the invariants of a sorted set; for tests.
-  func checkSortedSetInvariants() {
-    precondition(sortedSetCount > 0, "a key holds no empty sorted set")
-    if kind == .treeSortedSet {
-      let set = TreeSortedSet.at(payload: payload)
-      set.pointee.members.checkInvariants()
-      set.pointee.scores.checkInvariants()
-      precondition(
-        set.pointee.members.count == set.pointee.scores.count,
-        "the table and the tree hold the same members")
-      set.pointee.members.forEach { precondition($0.kind == .score, "members have scores") }
-    }
-    var last: (member: [UInt8], score: Double)?
-    forEachScored { member, score in
-      precondition(!score.isNaN, "no score is NaN")
-      if let last {
-        let isBehind = withWord(last.member) { ScoreTree.compare($0, member) < 0 }
-        precondition(
-          last.score < score || last.score == score && isBehind, "members ascend")
-      }
-      last = (member.copied, score)
-    }
-  }
 }
 
 extension TreeSortedSet {

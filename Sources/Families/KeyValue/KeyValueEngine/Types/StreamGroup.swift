@@ -101,27 +101,6 @@ struct StreamGroup: Named {
     entry.free(heap)
     return true
   }
-
-  /// Checks the invariants; for tests.
-  func checkInvariants() {
-    pending.checkInvariants()
-    var total = 0
-    for index in 0..<consumers.count {
-      let consumer = consumers[index]
-      consumer.pointee.pending.checkInvariants()
-      total += consumer.pointee.pending.count
-      consumer.pointee.pending.forEach { id, entry in
-        precondition(entry.consumer == consumer, "a pending entry names its consumer")
-        precondition(pending.find(id) == entry, "a consumer's pending entry is its group's")
-      }
-      if index > 0 {
-        precondition(
-          consumers[index - 1].pointee.name.bytes.precedes(consumer.pointee.name.bytes),
-          "consumers ascend by name")
-      }
-    }
-    precondition(total == pending.count, "each pending entry has one consumer")
-  }
 }
 
 /// A consumer in a consumer group.
