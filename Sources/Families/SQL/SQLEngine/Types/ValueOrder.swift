@@ -42,12 +42,6 @@ enum ValueOrder {
     return Array(text[..<end])
   }
 
-  /// Normalizes a text so that equal values of the type have identical bytes.
-  static func comparable(_ text: [UInt8], as type: TypeID) -> [UInt8] {
-    let type = type.forEquality
-    return type.hasSortKeys ? type.sortKey(of: text) : type == .bpchar ? withoutPadding(text) : text
-  }
-
   private static func compareOthers(_ a: SQLValue, _ b: SQLValue) -> Int {
     switch (a, b) {
     case (.interval(let x), .interval(let y)):
@@ -106,44 +100,6 @@ enum ValueOrder {
     }
     return a.values.count - b.values.count
   }
-
-  /// Hashes a value for hash joins, aggregation and DISTINCT. Equal values have equal hashes.
-  static func hash(_ value: SQLValue, as type: TypeID, into hash: inout UInt64) {
-    func mix(_ word: UInt64) { hash = StableHash.hash(word, seed: hash) }
-    func mix(_ bytes: [UInt8]) { hash = StableHash.hash(bytes, seed: hash) }
-    switch value {
-    case .null: mix(0x9E37)
-    case .bool(let flag): mix(flag ? 1 : 0)
-    case .int(let number): mix(UInt64(bitPattern: number))
-    case .double(let number): mix(number == 0 ? 0 : number.isNaN ? 1 : number.bitPattern)
-    case .numeric(let number): mix(number.trimmed.text)
-    case .text(let text): mix(comparable(text, as: type))
-    case .interval(let span): mix(UInt64(truncatingIfNeeded: span.comparableSpan))
-    case .timetz(let time):
-      mix(UInt64(bitPattern: time.microseconds + Int64(time.zoneSecondsWest) * 1_000_000))
-    case .uuid(let uuid):
-      mix(uuid.high)
-      mix(uuid.low)
-    case .bits(let bits): mix(bits.bytes)
-    case .jsonb(let node): node.hash(into: &hash)
-    case .array(let array):
-      let type = type.ofElements(array.elementType)
-      for element in array.elements { self.hash(element, as: type, into: &hash) }
-    case .record(let record):
-      for (index, element) in record.values.enumerated() {
-        let type = index < record.fields.count ? record.fields[index].type.comparedAs : .none
-        self.hash(element, as: type, into: &hash)
-      }
-    case .range(let range): hashRange(range, into: &hash)
-    case .multirange(let ranges): for range in ranges { hashRange(range, into: &hash) }
-    }
-  }
-
-  private static func hashRange(_ range: SQLRange, into hash: inout UInt64) {
-    self.hash(range.lower ?? .null, as: range.boundOrder, into: &hash)
-    self.hash(range.upper ?? .null, as: range.boundOrder, into: &hash)
-    self.hash(.bool(range.isEmpty), as: .bool, into: &hash)
-  }
 }
 
 extension Interval {
@@ -193,22 +149,6 @@ extension JSONNode {
     case (.array(let x), _) where x.isEmpty: return -1
     case (_, .array(let y)) where y.isEmpty: return 1
     default: return a.rank - b.rank
-    }
-  }
-
-  func hash(into hash: inout UInt64) {
-    hash = StableHash.hash(UInt64(rank), seed: hash)
-    switch self {
-    case .null: break
-    case .bool(let flag): hash = StableHash.hash(flag ? 1 : 0, seed: hash)
-    case .number(let number): hash = StableHash.hash(number.trimmed.text, seed: hash)
-    case .string(let text): hash = StableHash.hash(text, seed: hash)
-    case .array(let elements): for element in elements { element.hash(into: &hash) }
-    case .object(let members):
-      for member in members {
-        hash = StableHash.hash(member.key, seed: hash)
-        member.value.hash(into: &hash)
-      }
     }
   }
 }
