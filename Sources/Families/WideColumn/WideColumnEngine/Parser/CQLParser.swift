@@ -36,7 +36,8 @@ struct CQLParser {
     tokens = CQLLexer.tokens(of: text)
   }
 
-  /// Like ``parse(_:)-(Span<UInt8>)``, for an array.
+  /// Parses one statement, with an optional trailing `;`.
+  /// - Throws: `SyntaxException` with Cassandra's message and the source position.
   static func parse(_ text: [UInt8]) throws(EngineError) -> ParsedStatement {
     try CQLParser(text).parsed()
   }
