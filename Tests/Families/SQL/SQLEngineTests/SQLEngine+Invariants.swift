@@ -1,5 +1,7 @@
 import EngineAPI
 
+@testable import SQLEngine
+
 /// The engine-wide invariants that must hold between statements.
 ///
 /// 1. The committed catalog satisfies ``Catalog/checkInvariants()``, as does the private catalog of

@@ -1,3 +1,5 @@
+@testable import SQLEngine
+
 /// Catalog invariants, which must hold between statements.
 ///
 /// 1. Names are unique within their namespace and schema, and each resolves to its object.
