@@ -235,7 +235,9 @@ let lab: [Target] = [
   module("Lab/ChangeCapture", uses: ["EngineAPI"]),
   module("Lab/ConsistencyCheckers", uses: ["Core"]),
   module("Lab/Demos", uses: ["ChangeCapture", "EngineAPI", "Simulation", "Topologies"]),
-  module("Lab/Labs", uses: ["ConsistencyCheckers", "EngineAPI", "JavaScript", "Simulation"]),
+  module(
+    "Lab/Labs",
+    uses: ["ConsistencyCheckers", "EngineAPI", "JavaScript", "Simulation", "Workbench"]),
   module("Lab/Simulation", uses: ["ConsistencyCheckers", "Containers", "EngineAPI"]),
   module("Lab/Topologies", uses: ["ConsistencyCheckers", "EngineAPI", "Simulation", "Storage"]),
 ]

@@ -81,6 +81,13 @@ extension Program {
     // If this server has no control socket, the child program must not inherit the path of a parent
     // server's socket.
     unsetenv(ControlSocket.variableName)
+    if let settings = options.shake {
+      let status = ShakeRunner(
+        gateway: gateway, options: options, words: arguments, output: output, errors: errors
+      ).run(settings)
+      close()
+      end(workbench, status)
+    }
     guard let child = ChildProgram(options.program, variables: gateway.variables) else {
       errors.write("loupe: \(options.program[0]): \(String(cString: strerror(errno)))\n")
       close()

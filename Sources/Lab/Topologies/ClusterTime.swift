@@ -10,6 +10,8 @@ package struct ClusterTime {
   package var now: Tick
   /// How far the nodes' clocks are ahead of the workbench's.
   package var elapsed: Tick
+  /// How far commands have moved time, with or without the nodes' clocks.
+  package var advanced: Tick
   /// Whether the cluster's timeouts are too short to follow in real time.
   package var playsSlowly: Bool
   /// How long until the next timer or message is due; only if ``playsSlowly``.
@@ -44,6 +46,7 @@ package struct ClusterTime {
     guard let cluster = (engine as? ClusterEngine)?.cluster else { return nil }
     network = cluster.network
     (now, elapsed, playsSlowly) = (network.now, network.elapsed, cluster.pacing.playsSlowly)
+    advanced = network.elapsed + network.skipped
     guard playsSlowly else { return }
     untilEvent = network.nextEventTime.map { $0 - network.now }
     untilArrival = network.flights.first.map { $0.arrival - network.now }

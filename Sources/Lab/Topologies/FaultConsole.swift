@@ -10,6 +10,9 @@ public enum ClusterCommand {
   /// The longest duration that `\advance` takes.
   package static let advanceMax = 3600 * Ticks.second
 
+  /// How long `\settle` waits by default.
+  static let settleLimit = 300 * Ticks.second
+
   /// The command that puts a cluster's clocks this far ahead of the workbench's. No event runs.
   package static func setClocks(ahead elapsed: Tick) -> String { "clocks \(elapsed)" }
 
@@ -23,7 +26,10 @@ public enum ClusterCommand {
 
   /// Every command with its syntax.
   public static let all: [(name: String, syntax: String, summary: String)] =
-    Fault.commands + [
+    Fault.commands.filter { $0.name != "stop" } + [
+      ("stop", "NODE [clean | kill | power]", "crash a node, or shut it down"),
+      ("disk", "NODE full | size SIZE | slow TIME | wipe | ok", "make a node's disk fail"),
+      ("settle", "[TIME]", "advance time until the cluster accepts writes and has caught up"),
       ("align", "", "make all Raft election timers expire at once to trigger a split vote"),
       ("join", "", "add a node and copy data to it"),
       ("leave", "NODE", "remove a node from the cluster permanently"),
@@ -45,8 +51,8 @@ final class FaultConsole: Session {
   static let stepCountMax = 1000
 
   let name = ClusterCommand.sessionName
-  private let engine: ClusterEngine
-  private var cluster: Cluster { engine.cluster }
+  let engine: ClusterEngine
+  var cluster: Cluster { engine.cluster }
 
   init(_ engine: ClusterEngine) { self.engine = engine }
 
@@ -54,13 +60,25 @@ final class FaultConsole: Session {
 
   func execute(_ statement: Span<UInt8>, parameters: Parameters) throws(EngineError) -> Outcome {
     let text = statement.withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
-    let bare = text.drop { $0 == "\\" }
-    let words = bare.split(whereSeparator: \.isWhitespace)
+    var words = text.drop { $0 == "\\" }.split(whereSeparator: \.isWhitespace)
+    for index in words.indices.dropFirst() where words[index - 1] != "at" {
+      words[index] = try cluster.resolvingRole(String(words[index]))[...]
+    }
     if let outcome = try engine.model.run(command: words) { return outcome }
     switch words.first {
     case "step": return try step(words.dropFirst())
     case "advance": return try advance(words.dropFirst())
     case "run" where words.count > 1: return try run(for: Int(words[1]) ?? 0, words)
+    case "settle": return try settle(words.dropFirst())
+    case "disk": return try disk(Array(words.dropFirst()))
+    case "partition" where words.contains("clients"): return try partitionClients(words.dropFirst())
+    case "stop" where words.count != 2 && !words.contains("when"): return try stop(words)
+    case "unplug" where words.count == 2:
+      cluster.network.unplugged.insert(try cluster.node(named: words[1]).id)
+      cluster.changes += 1
+    case "failover" where words.count == 2:
+      let node = try cluster.node(named: words[1]).id
+      _ = try traced { () throws(EngineError) in try cluster.failOver(from: node) }
     case "align": return try align(words.dropFirst())
     case "join":
       guard words.count == 1 else { throw .cluster("usage: \\join") }
@@ -82,7 +100,8 @@ final class FaultConsole: Session {
       cluster.network.elapsed = Int(words[1]) ?? cluster.network.elapsed
       try engine.model.save()
     default:
-      let fault = try Fault(parsing: bare, nodeCount: cluster.nodes.count)
+      let fault = try Fault(
+        parsing: words.joined(separator: " ")[...], nodeCount: cluster.nodes.count)
       for node in fault.nodes { _ = try cluster.presentNode(node) }
       return try change { () throws(EngineError) in try cluster.apply(fault) }
     }
@@ -90,7 +109,7 @@ final class FaultConsole: Session {
   }
 
   /// Changes the cluster, and gives the resulting messages a few milliseconds to arrive.
-  private func change(_ work: () throws(EngineError) -> Void) throws(EngineError) -> Outcome {
+  func change(_ work: () throws(EngineError) -> Void) throws(EngineError) -> Outcome {
     // Even a failed join alters the cluster.
     cluster.changes += 1
     do {
@@ -110,20 +129,51 @@ final class FaultConsole: Session {
   private func lines(after duration: Tick, countMax: Int? = nil, stopsAtEvent: Bool = false)
     throws(EngineError) -> [Trace.Line]
   {
-    if cluster.environment.interrupt.isSet { throw .interrupted() }
     let network = cluster.network
-    (network.trace.isEnabled, network.tracesMessages) = (true, countMax != nil)
-    defer { network.trace = Trace() }
     let (start, eventCount) = (network.now, network.history.eventCount)
-    cluster.run(until: start + duration) {
-      network.trace.lines.count >= countMax ?? .max
-        || stopsAtEvent && network.history.eventCount != eventCount
+    return try traced(listsMessages: countMax != nil) {
+      cluster.run(until: start + duration) {
+        network.trace.lines.count >= countMax ?? .max
+          || stopsAtEvent && network.history.eventCount != eventCount
+      }
+      if stopsAtEvent { cluster.run(until: start + Ticks.wholeMicroseconds(network.now - start)) }
     }
-    if stopsAtEvent { cluster.run(until: start + Ticks.wholeMicroseconds(network.now - start)) }
+  }
+
+  /// Runs work that moves time, and returns its trace.
+  private func traced(listsMessages: Bool = false, _ work: () throws(EngineError) -> Void)
+    throws(EngineError) -> [Trace.Line]
+  {
+    if cluster.environment.interrupt.isSet { throw .interrupted() }
+    let (network, skipped) = (cluster.network, cluster.network.skipped)
+    (network.trace.isEnabled, network.tracesMessages) = (true, listsMessages)
+    defer { network.trace = Trace() }
     cluster.changes += 1
+    try cluster.uninterrupted { () throws(EngineError) in
+      try work()
+      if network.skipped > skipped { try engine.model.didSkip(network.skipped - skipped) }
+    }
     try engine.advance()
     try engine.model.save()
     return network.trace.lines
+  }
+
+  private func settle(_ words: ArraySlice<Substring>) throws(EngineError) -> Outcome {
+    guard words.count < 2,
+      let limit = words.first.map({ Ticks.parse($0) }) ?? ClusterCommand.settleLimit,
+      limit <= ClusterCommand.advanceMax
+    else { throw .cluster("usage: \\settle [TIME], such as 30s, up to an hour") }
+    let start = cluster.network.now
+    var isSettled = false
+    let lines = try traced { isSettled = cluster.advance(atMost: limit) { engine.model.isSettled } }
+    guard isSettled else {
+      throw EngineError(
+        "timeout", .conflict, "the cluster did not settle within \(Ticks.exactText(limit))",
+        hint: engine.model.nodesView.claim.map { "Now, \($0.words)." })
+    }
+    let spent = cluster.network.now - start
+    let verdict = spent == 0 ? "the cluster is settled" : "settled after \(Ticks.text(spent))"
+    return .tag((lines.isEmpty ? "" : formatted(lines.suffix(20)) + "\n") + verdict, notices: [])
   }
 
   private func run(for duration: Tick, _ options: [Substring]) throws(EngineError) -> Outcome {

@@ -16,6 +16,10 @@ package final class FolderDisk: Disk {
   /// The files that this instance has opened. All others are durable.
   private var states: [String: SyncState] = [:]
 
+  /// The total size beyond which no file can grow; nil for no limit.
+  var capacityBytes: Int?
+  var didSync: (() -> Void)?
+
   package init(_ prefix: String, of disk: any Disk) { (self.prefix, self.disk) = (prefix, disk) }
 
   package func names() throws(DiskError) -> [String] {
@@ -24,7 +28,7 @@ package final class FolderDisk: Disk {
 
   package func open(_ name: String, create: Bool) throws(DiskError) -> any DiskFile {
     if let state = states[name] {
-      return TrackedFile(try disk.open(prefix + name, create: create), state)
+      return TrackedFile(try disk.open(prefix + name, create: create), name, state, self)
     }
     let state = SyncState()
     let file: any DiskFile
@@ -35,7 +39,18 @@ package final class FolderDisk: Disk {
     }
     state.syncedSizeBytes = try file.sizeBytes
     states[name] = state
-    return TrackedFile(file, state)
+    return TrackedFile(file, name, state, self)
+  }
+
+  fileprivate func requireSpace(toGrow file: any DiskFile, named name: String, to size: Int)
+    throws(DiskError)
+  {
+    guard let capacityBytes else { return }
+    var total = size - (try file.sizeBytes)
+    guard total > 0 else { return }
+    for name in try names() { total += try disk.open(prefix + name, create: false).sizeBytes }
+    guard total > capacityBytes else { return }
+    throw DiskError(.full, .write, file: name, reason: "No space left on device")
   }
 
   package func rename(_ name: String, to newName: String) throws(DiskError) {
@@ -108,9 +123,13 @@ private final class SyncState {
 
 private final class TrackedFile: DiskFile {
   private let file: any DiskFile
+  private let name: String
   private let state: SyncState
+  private let disk: FolderDisk
 
-  init(_ file: any DiskFile, _ state: SyncState) { (self.file, self.state) = (file, state) }
+  init(_ file: any DiskFile, _ name: String, _ state: SyncState, _ disk: FolderDisk) {
+    (self.file, self.name, self.state, self.disk) = (file, name, state, disk)
+  }
 
   var sizeBytes: Int { get throws(DiskError) { try file.sizeBytes } }
 
@@ -119,6 +138,7 @@ private final class TrackedFile: DiskFile {
   }
 
   func write(_ bytes: UnsafeRawBufferPointer, at offset: Int) throws(DiskError) {
+    try disk.requireSpace(toGrow: file, named: name, to: offset + bytes.count)
     state.isSynced = false
     try file.write(bytes, at: offset)
   }
@@ -132,6 +152,7 @@ private final class TrackedFile: DiskFile {
   func sync() throws(DiskError) {
     try file.sync()
     state.syncedSizeBytes = try file.sizeBytes
+    if !state.isSynced { disk.didSync?() }
     state.isSynced = true
   }
 }

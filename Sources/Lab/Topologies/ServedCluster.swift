@@ -10,6 +10,18 @@ package struct ServedCluster {
     /// Increases whenever the node's connections end.
     package var generation: Int
     package var hasLeft: Bool
+    /// If false, clients get no packet from the node, not even a reset of their connections.
+    package var isReachable: Bool
+  }
+
+  /// How a cluster's time relates to the workbench's clock.
+  package enum TimeMode: String {
+    /// Only commands move it, together with the nodes' clocks.
+    case virtual
+    /// Only commands move it, and the nodes' clocks stay with the workbench's.
+    case frozen
+    /// It also follows the workbench's clock.
+    case real
   }
 
   static let commandName = "serve"
@@ -23,7 +35,7 @@ package struct ServedCluster {
   package private(set) var hasSinglePrimary = false
   /// The primary node; nil during a failover.
   package private(set) var primary: Int?
-  package let followsClock: Bool
+  package let timeMode: TimeMode
   /// The words of its `\topology` command, if its nodes have ports.
   package private(set) var settings: [String] = []
 
@@ -32,33 +44,36 @@ package struct ServedCluster {
     self.engine = engine
     guard let engine = engine as? ClusterEngine else { return nil }
     let (cluster, model, network) = (engine.cluster, engine.model, engine.cluster.network)
-    followsClock = network.followsClock
+    timeMode = network.followsClock ? .real : network.holdsClocks ? .frozen : .virtual
     guard cluster.hasNodePorts else { return }
     (addresses, settings) = (network.addresses, cluster.topology.settings)
     hasSinglePrimary = model.hasSinglePrimary
     if hasSinglePrimary { primary = model.primaryNode }
     nodes = cluster.nodes.map {
-      Node(
-        state: model.acceptsClients(on: $0.id) ? network.state(of: $0.id) : .stopped,
-        generation: $0.connectionEpoch, hasLeft: $0.hasLeft)
+      let state = model.acceptsClients(on: $0.id) ? network.state(of: $0.id) : .stopped
+      return Node(
+        state: $0.isReachable ? state : .paused, generation: $0.connectionEpoch,
+        hasLeft: $0.hasLeft, isReachable: $0.isReachable)
     }
   }
 
   /// The cluster command that sets the addresses and starts or stops the clock. It changes no data,
   /// and it is a command so that the undo journal replays it.
-  package static func command(addresses: [NodeAddress], followsClock: Bool) -> String {
-    ([commandName, followsClock ? "real" : "virtual"] + addresses.map { "\($0.host) \($0.port)" })
+  package static func command(addresses: [NodeAddress], timeMode: TimeMode) -> String {
+    ([commandName, timeMode.rawValue] + addresses.map { "\($0.host) \($0.port)" })
       .joined(separator: " ")
   }
 
-  /// Runs ``command(addresses:followsClock:)``.
+  /// Runs ``command(addresses:timeMode:)``.
   static func run(_ words: [Substring], on network: ClusterNetwork) throws(EngineError) {
     let addresses = stride(from: 3, to: words.count, by: 2).compactMap { index in
       UInt16(words[index]).map { NodeAddress(host: String(words[index - 1]), port: Int($0)) }
     }
-    guard words.count == 2 + 2 * addresses.count, words[1] == "real" || words[1] == "virtual" else {
-      throw .cluster("usage: \(commandName) real|virtual [HOST PORT]…")
+    guard words.count == 2 + 2 * addresses.count, let mode = TimeMode(rawValue: String(words[1]))
+    else {
+      throw .cluster("usage: \(commandName) real|frozen|virtual [HOST PORT]…")
     }
-    (network.addresses, network.followsClock) = (addresses, words[1] == "real")
+    (network.addresses, network.followsClock) = (addresses, mode == .real)
+    network.holdsClocks = mode != .virtual
   }
 }

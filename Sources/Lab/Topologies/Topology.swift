@@ -144,15 +144,20 @@ public struct Topology: Equatable, Sendable {
   }
 
   /// Returns a version of `family` that runs on this topology.
-  /// - Parameter families: all available families, for the hint in the error.
+  /// - Parameters:
+  ///   - families: all available families, for the hint in the error.
+  ///   - epochs: the ``ClusterModel/epochs`` of an earlier cluster, which the new one exceeds.
   /// - Throws: `unsupported` if the family does not support this topology.
-  public func replicating(_ family: Family, among families: [Family] = []) throws(EngineError)
+  public func replicating(_ family: Family, among families: [Family] = [], after epochs: [Int] = [])
+    throws(EngineError)
     -> Family
   {
     let (own, makeModel) = try design(for: family, among: families)
     var replicated = family
     replicated.open = { (environment) throws(EngineError) in
-      try ClusterEngine(Cluster(family, self, own, environment), makeModel)
+      let cluster = Cluster(family, self, own, environment)
+      cluster.earlierEpochs = epochs
+      return try ClusterEngine(cluster, makeModel)
     }
     return replicated
   }

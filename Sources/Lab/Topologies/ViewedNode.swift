@@ -15,6 +15,7 @@ package struct ViewedNode {
 package enum NodeViews {
   /// `n2` if the last argument is `@n2`. Other words that start with `@` can be keys.
   package static func nodeName(in arguments: [String]) -> String? {
+    if let role = Cluster.roleNames.first(where: { arguments.last == "@\($0)" }) { return role }
     guard let last = arguments.last, last.hasPrefix("@n"), last.count > 2,
       last.utf8.dropFirst(2).allSatisfy(ASCII.isDigit)
     else { return nil }

@@ -128,7 +128,7 @@ public final class Connection {
     // The last delivery took the buffer, so reserve capacity to avoid repeated doubling.
     if output.capacity == 0, start < input.count { output.reserveCapacity(480) }
     if client.isLost, client.hasLostNode { end() }
-    while !isClosing, handler.isConcurrent || !client.isWaiting {
+    while !isClosing, client.heldRequest == nil, handler.isConcurrent || !client.isWaiting {
       let isFree = handler.resume()
       if client.isLost { end() }
       guard isFree, !isClosing, start < input.count else { break }
@@ -144,6 +144,12 @@ public final class Connection {
 
   /// Lets the protocol handler check whether a delayed response can be sent now.
   func pollPending() {
+    if let held = client.heldRequest, held.dueMilliseconds <= client.nowMilliseconds, !isFrozen,
+      !isInCall
+    {
+      client.heldRequest = nil
+      if !isClosing { call { _ in held.run() } }
+    }
     guard client.wakeMilliseconds != nil, !isClosing, !isFrozen, !isInCall else { return }
     call { $0.pollPending() }
     if client.wakeMilliseconds == nil { isReady = true }
@@ -159,7 +165,9 @@ public final class Connection {
       let now = now
       return end <= now ? 0 : Int((end - now + 999_999) / 1_000_000)
     }
-    guard let wake = client.wakeMilliseconds, !client.workbench.clock.isVirtual else { return nil }
+    guard let wake = client.heldRequest?.dueMilliseconds ?? client.wakeMilliseconds,
+      !client.workbench.clock.isVirtual
+    else { return nil }
     return max(0, Int(wake - client.nowMilliseconds))
   }
 
@@ -199,7 +207,8 @@ public final class Connection {
     client.hasLeft = true
     guard !isInCall else { return }
     let hasWork = client.isWaiting || isReady && !isFrozen
-    if hasWork, !isClosing, !client.isLost, handler?.disconnectRule == .finish { return }
+    let finishes = handler?.disconnectRule == .finish || client.heldRequest != nil
+    if hasWork, !isClosing, !client.isLost, finishes { return }
     (isClosing, isInCall) = (true, true)
     willClose(self)
     client.leave()

@@ -165,6 +165,11 @@ public final class ConnectionManager {
     do throws(EngineError) { try workbench.advanceDue() } catch { report(error) }
     deliverMissedCancels()
     processEvents()
+    defer {
+      do throws(EngineError) { while try workbench.runDueFailovers() { isBusy = true } } catch {
+        report(error)
+      }
+    }
     guard !activeConnections.isEmpty else { return [] }
     do throws(EngineError) { try workbench.flushBuffers() } catch { report(error) }
     var deliveries: [Delivery] = []
@@ -176,7 +181,9 @@ public final class ConnectionManager {
       connection.output = []
     }
     for connection in activeConnections {
-      connection.hasActivity = connection.hasOutput || connection.client.wakeMilliseconds != nil
+      connection.hasActivity =
+        connection.hasOutput || connection.client.wakeMilliseconds != nil
+        || connection.client.heldRequest != nil
     }
     activeConnections.removeAll { !$0.hasActivity }
     for delivery in deliveries where delivery.isLast {

@@ -10,7 +10,7 @@ extension Workbench {
   /// - Returns: message lines that say where the cluster's data is stored; empty without a folder.
   @discardableResult
   package func replicate(_ familyIndex: Int, on topology: Topology) throws(EngineError) -> String {
-    let family = try topology.replicating(families[familyIndex], among: families)
+    let family = try clusterFamily(familyIndex, on: topology)
     let current = try host(familyIndex)
     let source = isReplicated(familyIndex) ? slots[familyIndex].clusterSource ?? current : current
     if let hosted = source.unmovableSession { throw .unmovableSession(hosted) }
@@ -22,6 +22,23 @@ extension Workbench {
       to: MemoryDisk(), as: hostConfiguration(for: family, on: .memory), reseeds: false)
     try enterCluster(host, of: familyIndex, on: topology)
     return unsavedWarnings(of: [familyIndex])
+  }
+
+  /// The family on a new cluster, whose terms and IDs exceed those that clients have seen.
+  func clusterFamily(_ familyIndex: Int, on topology: Topology) throws(EngineError) -> Family {
+    noteEpochs(of: familyIndex)
+    return try topology.replicating(
+      families[familyIndex], among: families, after: clusterEpochs[familyIndex] ?? [])
+  }
+
+  func noteEpochs(of familyIndex: Int) {
+    guard hasHadClients,
+      let epochs = (slots[familyIndex].current?.engine as? ClusterEngine)?.model.epochs,
+      !epochs.isEmpty
+    else { return }
+    clusterEpochs[familyIndex] = zip(epochs, clusterEpochs[familyIndex] ?? epochs).map {
+      max($0, $1)
+    }
   }
 
   private func replicate(
@@ -106,6 +123,7 @@ extension Workbench {
   @discardableResult
   private func dropCluster(_ familyIndex: Int) -> Bool {
     let (isInside, cluster) = (isReplicated(familyIndex), slots[familyIndex].cluster)
+    noteEpochs(of: familyIndex)
     if let cluster { _ = slots[familyIndex].remove(cluster.name) }
     if isInside { _ = slots[familyIndex].select(slots[familyIndex].clusterOrigin) }
     clearCachedState()

@@ -48,7 +48,7 @@ public final class Workbench {
   public let clock: WorkbenchClock
   /// The resource limits for each statement, in every family.
   public let budget: StatementBudget
-  let options: Options
+  package let options: Options
   package var callDepthMax: Int { options.callDepthMax }
   let routing: RoutingTable
   package internal(set) var steps = StepNumbers()
@@ -87,6 +87,14 @@ public final class Workbench {
   package var recordClient: ((_ label: String, _ line: String?) -> Void)?
   /// The faults configured for clients.
   package var clientFaults: [ClientFault] = []
+  /// The clients whose nodes a fault is about to crash.
+  var failovers: [(client: Client, waitsForResult: Bool)] = []
+  /// The search for a failing schedule that `\trial` has started.
+  package var trial: ApplicationShake?
+  /// Records the clients' requests during a run of an ``ApplicationShake``.
+  var requestLog: RequestLog?
+  /// The ``ClusterModel/epochs`` of each family's earlier clusters, if there have been clients.
+  var clusterEpochs: [Int: [Int]] = [:]
   /// Pauses long statements; nil unless clients are served.
   public internal(set) var fiberScheduler: FiberScheduler?
   /// The last ``servedCluster(of:)`` of each family, reused while one of its statements is paused.
@@ -236,7 +244,14 @@ public final class Workbench {
   public func hostedSession(family familyIndex: Int, session: String) throws(EngineError)
     -> HostedSession
   {
-    try hostedSession(for: ClientIdentity(parsing: session), at: try activeHost(familyIndex))
+    let host = try activeHost(familyIndex)
+    var client = ClientIdentity(parsing: session)
+    if client.node == -1, let cluster = (host.engine as? ClusterEngine)?.cluster {
+      let owner = session.prefix { $0 != "@" }
+      let node = try cluster.resolvingRole(String(session.dropFirst(owner.count + 1)))
+      client = ClientIdentity(parsing: "\(owner)@\(node)")
+    }
+    return try hostedSession(for: client, at: host)
   }
 
   /// The session that receives lines without a family prefix.

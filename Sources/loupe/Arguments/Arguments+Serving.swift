@@ -1,3 +1,4 @@
+import Workbench
 import EngineAPI
 import Server
 
@@ -25,6 +26,16 @@ extension Arguments {
     case .addresses: printsAddresses = true
     case .certificate: certificatePath = value
     case .key: keyPath = value
+    case .checkCommand: checkCommand = value
+    case .shake, .faults, .replay:
+      shake = shake ?? ApplicationShake.Settings(runCount: 1)
+      if kind == .faults { shake?.faults = value }
+      if kind == .replay { shake?.replay = value }
+      guard kind == .shake else { return }
+      guard let count = Int(value), count > 0 else {
+        throw UsageError(message: "\(name) needs a number of runs")
+      }
+      shake?.runCount = count
     default: break
     }
   }
@@ -42,6 +53,22 @@ extension Arguments {
             + "--control, --wait and --addresses.")
       }
       switch option.kind {
+      case .shake, .replay:
+        guard !program.isEmpty else {
+          throw UsageError(message: "\(name) works only with `serve -- PROGRAM`")
+        }
+        guard directory == nil else {
+          throw UsageError(
+            message: "\(name) resets the data, so it cannot use a data folder",
+            hint: "Load the data with -f or -c.")
+        }
+        if option.kind == .shake, shake?.replay != nil {
+          throw UsageError(message: "use either --shake or --replay")
+        }
+      case .faults where !given.contains { $0.kind == .shake }:
+        throw UsageError(message: "\(name) works only with --shake")
+      case .checkCommand where shake == nil:
+        throw UsageError(message: "with serve, \(name) needs --shake or --replay")
       case .advertise where command != .serve:
         throw UsageError(message: "\(name) works only with serve")
       case .controlPath where command != .serve && command != .control:

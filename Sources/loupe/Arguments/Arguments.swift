@@ -1,3 +1,4 @@
+import Workbench
 import Compression
 import EngineAPI
 import Lessons
@@ -73,6 +74,10 @@ struct Arguments: Equatable {
   var serverAddress: String?
   /// The child program that `serve` runs. The server stops when it exits.
   var program: [String] = []
+  /// Set by `--shake` or `--replay`.
+  var shake: ApplicationShake.Settings?
+  /// The shell command that judges each run.
+  var checkCommand: String?
   /// The commands that `control` sends.
   var controlCommands: [String] = []
   /// The lessons to run, for `learn` and `test`.
@@ -134,7 +139,7 @@ struct Arguments: Equatable {
         }
         readsOptions = false
       } else if readsOptions, word.hasPrefix("-"), word.count > 1 {
-        given.append(try readOption(word, &rest))
+        given.append(try readOption(word, &rest, isServing: positionals.first == "serve"))
       } else {
         positionals.append(word)
       }
@@ -276,13 +281,17 @@ struct Arguments: Equatable {
 
   // Option parsing.
 
-  private mutating func readOption(_ word: String, _ rest: inout ArraySlice<String>)
+  private mutating func readOption(
+    _ word: String, _ rest: inout ArraySlice<String>, isServing: Bool
+  )
     throws(UsageError)
     -> Usage.Option
   {
     let parts = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
     let name = String(parts[0])
-    guard let option = Usage.options.first(where: { $0.names.contains(name) }) else {
+    // `--check` takes a value only after `serve`.
+    let named = Usage.options.filter { $0.names.contains(name) }
+    guard let option = isServing ? named.last : named.first else {
       let known = Usage.options.flatMap(\.names)
       throw UsageError(
         message: "there is no option '\(name)'",
@@ -307,7 +316,8 @@ struct Arguments: Equatable {
     case .family: family = value
     case .format: format = value
     case .workspace: directory = value
-    case .port, .listen, .advertise, .controlPath, .wait, .addresses, .certificate, .key:
+    case .port, .listen, .advertise, .controlPath, .wait, .addresses, .certificate, .key, .shake,
+      .faults, .replay, .checkCommand:
       try setServerOption(kind, name, value)
     case .connect: serverAddress = value
     case .keepGoing: keepsGoing = true

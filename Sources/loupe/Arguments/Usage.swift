@@ -25,6 +25,7 @@ enum Usage {
 
   struct Option: Sendable {
     enum Kind: Sendable {
+      case shake, faults, replay, checkCommand
       case text, file, family, format, seed, clock, keepGoing, timeout, set, noHistory, workspace,
         memory, port, listen, advertise, controlPath, wait, addresses, certificate, key, connect,
         update, strict, verbose, junit, report, publish, handIn, noPanes,
@@ -76,6 +77,10 @@ enum Usage {
     Option(
       ["--advertise"], value: "HOST", .advertise,
       "with serve: outside host, or FAMILY=N for a port"),
+    Option(["--shake"], value: "N", .shake, "with serve: run PROGRAM N times under faults"),
+    Option(
+      ["--faults"], value: "LIST", .faults, "with --shake: drop, drop-after, error, failover, …"),
+    Option(["--replay"], value: "FAULTS", .replay, "with serve: run PROGRAM under these faults"),
     Option(["--control"], value: "PATH", .controlPath, "with serve or control: the control socket"),
     Option(["--wait"], .wait, "with control: wait until the server is ready"),
     Option(["--addresses"], .addresses, "with control: print the addresses as JSON"),
@@ -96,6 +101,8 @@ enum Usage {
     Option(["--pace"], value: "human", .pace, "with run: play a lesson at typing speed"),
     Option(["--cast"], value: "FILE", .cast, "with run: record a lesson as an asciicast"),
     Option(["--check"], .check, "with demo: exit with status 4 on unexpected results"),
+    Option(
+      ["--check"], value: "COMMAND", .checkCommand, "with --shake or --replay: judge each run"),
     Option(["--explain"], .explain, "with histories: show a diagram of each violation"),
     Option(
       ["--workload"], value: "NAME", .workload, "with maelstrom: echo, lin-kv, kafka, …"),

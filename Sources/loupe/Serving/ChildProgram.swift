@@ -8,15 +8,35 @@
 struct ChildProgram {
   private let identifier: pid_t
 
+  /// - Parameter output: a file for all of its output. It then has no input, and leads a process
+  ///   group.
   /// - Returns: nil, with `errno` set, if the program cannot be started.
-  init?(_ words: [String], variables: [(name: String, value: String)]) {
+  init?(_ words: [String], variables: [(name: String, value: String)], output: Int32? = nil) {
     for (name, value) in variables { setenv(name, value, 1) }
     var arguments: [UnsafeMutablePointer<CChar>?] = words.map { strdup($0) }
     defer { for argument in arguments { free(argument) } }
     arguments.append(nil)
+    #if canImport(Glibc)
+      var (actions, attributes) = (posix_spawn_file_actions_t(), posix_spawnattr_t())
+    #else
+      var (actions, attributes): (posix_spawn_file_actions_t?, posix_spawnattr_t?) = (nil, nil)
+    #endif
+    posix_spawn_file_actions_init(&actions)
+    posix_spawnattr_init(&attributes)
+    defer {
+      posix_spawn_file_actions_destroy(&actions)
+      posix_spawnattr_destroy(&attributes)
+    }
+    if let output {
+      posix_spawn_file_actions_addopen(&actions, STDIN_FILENO, "/dev/null", O_RDONLY, 0)
+      for stream in [STDOUT_FILENO, STDERR_FILENO] {
+        posix_spawn_file_actions_adddup2(&actions, output, stream)
+      }
+      posix_spawnattr_setflags(&attributes, Int16(POSIX_SPAWN_SETPGROUP))
+    }
     var child: pid_t = 0
     let status = StackLimit.withInherited {
-      posix_spawnp(&child, words[0], nil, nil, arguments, environ)
+      posix_spawnp(&child, words[0], &actions, &attributes, arguments, environ)
     }
     guard status == 0 else {
       errno = status
@@ -35,4 +55,7 @@ struct ChildProgram {
 
   /// Forwards a termination request to the program as SIGTERM.
   func terminate() { kill(identifier, SIGTERM) }
+
+  /// Ends the processes of the group that the program leads.
+  func killGroup() { kill(-identifier, SIGKILL) }
 }

@@ -20,7 +20,7 @@ extension Gateway {
 
   /// Makes cluster time follow the wall clock from now on, unless the clock is virtual.
   func startClusterTime() {
-    runsClusterTime = !workbench.clock.isVirtual
+    runsClusterTime = true
     syncWithClusters()
   }
 
@@ -63,9 +63,11 @@ extension Gateway {
       warn("no further port for \(family.service.family)'s cluster: \(error.reason)")
     }
     let addresses = family.discoveryAddresses(count: cluster.nodes.count, at: advertisedHost)
-    guard cluster.addresses != addresses || cluster.followsClock != runsClusterTime else { return }
+    let mode: ServedCluster.TimeMode =
+      workbench.clock.isVirtual ? .virtual : runsClusterTime ? .real : .frozen
+    guard cluster.addresses != addresses || cluster.timeMode != mode else { return }
     do throws(EngineError) {
-      try workbench.announce(addresses, followsClock: runsClusterTime, to: owner)
+      try workbench.announce(addresses, timeMode: mode, to: owner)
     } catch { warn(error.message) }
   }
 }

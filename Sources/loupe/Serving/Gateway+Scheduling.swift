@@ -34,7 +34,8 @@ extension Gateway {
   }
 
   /// Serves until the process is signaled to stop or `isDone` returns true.
-  func run(until isDone: @escaping () -> Bool = { false }) {
+  /// - Parameter pollMilliseconds: the longest time between two calls of `isDone`.
+  func run(pollMilliseconds: Int? = nil, until isDone: @escaping () -> Bool = { false }) {
     ownsMainLoop = true
     func shouldStop() -> Bool { Signals.shutdown.isSet || Signals.interrupt.isFinal || isDone() }
     while !shouldStop() {
@@ -46,7 +47,8 @@ extension Gateway {
       fibers.start { [self] in
         let count = fibers.suspensionCount
         while fibers.suspensionCount == count, !shouldStop() {
-          waitForEvents(millisecondsToDeadline)
+          waitForEvents(
+            millisecondsToDeadline.map { min($0, pollMilliseconds ?? $0) } ?? pollMilliseconds)
           servePending()
         }
       }

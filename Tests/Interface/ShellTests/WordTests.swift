@@ -51,7 +51,7 @@ import Testing
 
   @Test func `durations and timestamps are parsed`() {
     for (text, expected) in Self.durations {
-      check("\(Duration.milliseconds(text[...]) ?? -1)", "\(expected ?? -1)", text)
+      check("\(DurationText.milliseconds(text[...]) ?? -1)", "\(expected ?? -1)", text)
     }
     for (milliseconds, expected) in [
       (0, "1970-01-01T00:00:00.000Z"), (951_782_400_123, "2000-02-29T00:00:00.123Z"),

@@ -42,7 +42,8 @@ private let shellSupport: ShellSupport = {
   return shell
 }()
 
-private let faultSupport = FaultSupport(messages: [
-  "112": "WriteConflict", "189": "node is not in primary or recovering state",
-  "11600": "interrupted at shutdown",
-])
+private let faultSupport = FaultSupport(
+  messages: [
+    "112": "WriteConflict", "189": "node is not in primary or recovering state",
+    "11600": "interrupted at shutdown",
+  ], retryableCode: { _ in "HostUnreachable" })

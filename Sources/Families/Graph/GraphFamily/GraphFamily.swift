@@ -34,7 +34,8 @@ private let shellSupport: ShellSupport = {
   return shell
 }()
 
-private let faultSupport = FaultSupport(messages: [
-  "Neo.TransientError.Transaction.DeadlockDetected":
-    "ForsetiClient can't acquire the lock because another transaction holds it"
-])
+private let faultSupport = FaultSupport(
+  messages: [
+    "Neo.TransientError.Transaction.DeadlockDetected":
+      "ForsetiClient can't acquire the lock because another transaction holds it"
+  ], retryableCode: { _ in "Neo.TransientError.Transaction.DeadlockDetected" })

@@ -20,7 +20,7 @@ extension KeyValueEngine {
 
   /// The background fsync. A failure is recorded, causes the next write to be rejected, and is
   /// retried.
-  private func syncPeriodically(_ now: Int64) {
+  func syncPeriodically(_ now: Int64) {
     do throws(StorageError) {
       store.log?.lastSyncMilliseconds = now
       try repairLog()

@@ -39,10 +39,11 @@ private let shellSupport: ShellSupport = {
   return shell
 }()
 
-private let faultSupport = FaultSupport(messages: [
-  "LOADING": "LOADING Redis is loading the dataset in memory",
-  "BUSY":
-    "BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE.",
-  "OOM": "OOM command not allowed when used memory > 'maxmemory'.",
-  "READONLY": "READONLY You can't write against a read only replica.",
-])
+private let faultSupport = FaultSupport(
+  messages: [
+    "LOADING": "LOADING Redis is loading the dataset in memory",
+    "BUSY":
+      "BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE.",
+    "OOM": "OOM command not allowed when used memory > 'maxmemory'.",
+    "READONLY": "READONLY You can't write against a read only replica.",
+  ], retryableCode: { $0 == "exec" ? nil : "LOADING" })

@@ -17,6 +17,7 @@ public var queueFamily: Family {
     .adding { ShakeSupport.rabbitMQ }
     .adding { QueueSample() as any SampleWriter }
     .adding { shellSupport }
+    .adding { faultSupport }
 }
 
 private let shellSupport: ShellSupport = {
@@ -28,3 +29,9 @@ private let shellSupport: ShellSupport = {
   ]
   return shell
 }()
+
+/// AMQP's hard errors close the connection, and the others only the channel.
+private let faultSupport = FaultSupport(
+  messages: ["320": "CONNECTION_FORCED - broker forced connection closure with reason 'shutdown'"],
+  fatalCodes: ["320", "402", "501", "502", "503", "504", "505", "506", "530", "540", "541"],
+  retryableCode: { $0.contains(".") ? "320" : nil })

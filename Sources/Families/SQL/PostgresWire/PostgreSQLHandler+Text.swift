@@ -33,6 +33,10 @@ extension PostgreSQLHandler {
     }
     guard !connection.isClosing else { return }
     write(notices: error.notices)
+    guard error.scope != .connection else {
+      MessageWriter.write(error, severity: "FATAL", to: &connection.output)
+      return connection.end()
+    }
     MessageWriter.write(error, in: text, encoding: encoding, to: &connection.output)
   }
 

@@ -50,14 +50,19 @@ private let shellSupport: ShellSupport = {
   return shell
 }()
 
-private let faultSupport = FaultSupport(messages: [
-  SQLState.serializationFailure.rawValue: "could not serialize access due to concurrent update",
-  SQLState.deadlockDetected.rawValue: "deadlock detected",
-  SQLState.uniqueViolation.rawValue: "duplicate key value violates unique constraint",
-  SQLState.tooManyConnections.rawValue: "sorry, too many clients already",
-  SQLState.queryCanceled.rawValue: "canceling statement due to statement timeout",
-  SQLState.adminShutdown.rawValue: "terminating connection due to administrator command",
-]) { error, request in
+private let faultSupport = FaultSupport(
+  messages: [
+    SQLState.serializationFailure.rawValue: "could not serialize access due to concurrent update",
+    SQLState.deadlockDetected.rawValue: "deadlock detected",
+    SQLState.uniqueViolation.rawValue: "duplicate key value violates unique constraint",
+    SQLState.tooManyConnections.rawValue: "sorry, too many clients already",
+    SQLState.queryCanceled.rawValue: "canceling statement due to statement timeout",
+    SQLState.adminShutdown.rawValue: "terminating connection due to administrator command",
+    SQLState.cannotConnectNow.rawValue: "the database system is starting up",
+  ],
+  fatalCodes: ["25P03", "53300", "57P01", "57P02", "57P03", "57P05"],
+  retryableCode: { _ in SQLState.serializationFailure.rawValue }
+) { error, request in
   let message = QuotedText.quoted(error.message, with: UInt8(ascii: "'"))
   let code = QuotedText.quoted(error.code, with: UInt8(ascii: "'"))
   let block = "BEGIN RAISE SQLSTATE \(code) USING MESSAGE = \(message); END"

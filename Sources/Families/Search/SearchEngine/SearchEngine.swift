@@ -104,14 +104,14 @@ final class SearchEngine {
     return request.method == "HEAD" ? Response(status: response.status, body: []) : response
   }
 
-  func commit(_ changes: [SearchChange]) throws(EngineError) {
+  func commit(_ changes: [SearchChange], isSynced: Bool = true) throws(EngineError) {
     guard !changes.isEmpty else { return }
     if let access = catalog.access { return access.changes += changes }
     var record: [UInt8] = []
     record.reserveCapacity(changes.reduce(0) { $0 + $1.expectedSizeBytes })
     for change in changes { change.append(to: &record) }
     do throws(StorageError) {
-      try log.commit(record)
+      try isSynced ? log.commit(record) : log.commitWithoutSync(record)
       changeCount = (changeCount ?? 0) + 1
       if log.needsCheckpoint { try? checkpoint() }
     } catch {

@@ -16,6 +16,7 @@ public var searchFamily: Family {
     .adding { ClusterSupport.search }
     .adding { ShakeSupport.search }
     .adding { shellSupport }
+    .adding { FaultSupport(retryableCode: { _ in "429" }) }
 }
 
 private let shellSupport: ShellSupport = {

@@ -18,6 +18,7 @@ public var streamFamily: Family {
     .adding { StreamSample() as any SampleWriter }
     .adding { ChangeCaptureSupport(log: { ChangeTopic(name: $0, source: $1) }) }
     .adding { shellSupport }
+    .adding { faultSupport }
 }
 
 private let shellSupport: ShellSupport = {
@@ -28,3 +29,11 @@ private let shellSupport: ShellSupport = {
   ]
   return shell
 }()
+
+private let faultSupport = FaultSupport(retryableCode: { operation in
+  switch operation {
+  case "produce": "NOT_LEADER_OR_FOLLOWER"
+  case "offsetcommit", "txnoffsetcommit", "endtxn": "COORDINATOR_LOAD_IN_PROGRESS"
+  default: nil
+  }
+})

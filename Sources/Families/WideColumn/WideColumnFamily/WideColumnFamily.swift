@@ -42,9 +42,10 @@ private let shellSupport: ShellSupport = {
   return shell
 }()
 
-private let faultSupport = FaultSupport(messages: [
-  "Unavailable": "Cannot achieve consistency level QUORUM",
-  "WriteTimeout": "Operation timed out - received only 0 responses.",
-  "ReadTimeout": "Operation timed out - received only 0 responses.",
-  "Overloaded": "Server is in overloaded state. Cannot accept more requests at this point",
-])
+private let faultSupport = FaultSupport(
+  messages: [
+    "Unavailable": "Cannot achieve consistency level QUORUM",
+    "WriteTimeout": "Operation timed out - received only 0 responses.",
+    "ReadTimeout": "Operation timed out - received only 0 responses.",
+    "Overloaded": "Server is in overloaded state. Cannot accept more requests at this point",
+  ], retryableCode: { _ in "Overloaded" })

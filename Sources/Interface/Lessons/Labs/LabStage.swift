@@ -45,7 +45,7 @@ struct LabStage: Equatable, Sendable {
   }
 
   /// The starter's first line selects the workload, so the learner cannot choose an easier one.
-  func judge(_ program: NodeProgram, adding extra: [String] = [], on sandbox: LessonSandbox)
+  private func judge(_ program: NodeProgram, adding extra: [String], on sandbox: LessonSandbox)
     throws(EngineError) -> LabJudge
   {
     let name = try self.program(starter, in: sandbox.console.files).workloadName
@@ -55,9 +55,32 @@ struct LabStage: Equatable, Sendable {
     )
   }
 
-  func judge(_ source: Source, adding extra: [String] = [], on sandbox: LessonSandbox)
-    throws(EngineError) -> LabJudge
+  func report(
+    on source: Source, adding extra: [String] = [], shrinks: Bool = true, in sandbox: LessonSandbox
+  )
+    throws(EngineError) -> LabReport
   {
-    try judge(program(source, in: sandbox.console.files), adding: extra, on: sandbox)
+    try report(
+      on: program(source, in: sandbox.console.files), adding: extra, shrinks: shrinks, in: sandbox)
+  }
+
+  /// The file of the setting `harness=FILE`, which makes the program an application.
+  var harnessPath: String? {
+    settings.count == 1 && settings[0].hasPrefix("harness=")
+      ? String(settings[0].dropFirst(8)) : nil
+  }
+
+  func report(
+    on program: NodeProgram, adding extra: [String] = [], shrinks: Bool = true,
+    in sandbox: LessonSandbox
+  )
+    throws(EngineError) -> LabReport
+  {
+    guard let path = harnessPath else {
+      return try judge(program, adding: extra, on: sandbox).report(shrinks: shrinks)
+    }
+    let harness = try NodeProgram(path: path, bytes: sandbox.console.files.open(path).readAll())
+    return try ApplicationJudge(program, harness: harness, on: sandbox.console.workbench)
+      .report(isBrief: extra.contains { $0.hasPrefix("schedules=") })
   }
 }

@@ -35,6 +35,7 @@ extension LessonPlayer {
     case ("", _): return wasReplaying
     case ("check", let stage?), ("submit", let stage?): try judgeFile(of: stage)
     case ("trace", let stage?): try judgeFile(of: stage, listsAllEvents: true)
+    case ("replay", let stage?) where stage.harnessPath != nil: try judgeFile(of: stage)
     case ("replay", _), ("\\replay", _): replay()
     case ("solution", let stage?):
       if case .exercise(let attempt) = stop, !progress.passed.contains(attempt.exercise.number) {
@@ -83,10 +84,10 @@ extension LessonPlayer {
     judgedBytes = bytes
     let program = try NodeProgram(path: stage.fileName, bytes: bytes)
     page.showAtOnce([painted("Judging \(stage.fileName). Ctrl-C interrupts.", .dim)])
-    var report = try stage.judge(program, adding: listsAllEvents ? ["trace=on"] : [], on: sandbox)
-      .report()
+    var report = try stage.report(
+      on: program, adding: listsAllEvents ? ["trace=on"] : [], in: sandbox)
     if !report.costs.isEmpty, let solution = stage.solution {
-      let pars = try stage.judge(solution, adding: ["schedules=1"], on: sandbox).report().costs
+      let pars = try stage.report(on: solution, adding: ["schedules=1"], in: sandbox).costs
       for (index, par) in zip(report.costs.indices, pars) { report.costs[index].par = par.value }
     }
     report.advice = "Type replay to step through this schedule, or trace to list all events."

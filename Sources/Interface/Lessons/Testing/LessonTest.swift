@@ -220,7 +220,7 @@ struct LessonTest {
     func isRejected(_ source: LabStage.Source, at line: Int, or problem: String) throws(EngineError)
       -> Bool
     {
-      let report = try lab.judge(source, on: sandbox).report(shrinks: explainsMistakes)
+      let report = try lab.report(on: source, shrinks: explainsMistakes, in: sandbox)
       guard !report.hasPassed, !report.hasInvalidCode else {
         recordMismatch(report.hasPassed ? problem : report.summary, at: line)
         return false
@@ -242,8 +242,7 @@ struct LessonTest {
     guard let solution = lab.solution,
       !acceptedStages.contains(where: { $0.solution == solution && $0.settings == lab.settings })
     else { return }
-    let report = try lab.judge(solution, adding: isBrief ? ["schedules=8"] : [], on: sandbox)
-      .report()
+    let report = try lab.report(on: solution, adding: isBrief ? ["schedules=8"] : [], in: sandbox)
     expectPass(
       report.hasPassed ? .passed : .failed(report.summary), "the solution", at: solution.line)
     if report.hasPassed { acceptedStages.append(lab) }

@@ -1,5 +1,4 @@
 import EngineAPI
-import Simulation
 import Topologies
 import Workbench
 
@@ -24,15 +23,21 @@ extension MetaCommand {
     },
     MetaCommand(
       name: "fault", group: .faults,
-      syntax: "[FAMILY[@NODE] EVENT [N] drop [after] | delay TIME | CODE [TEXT] | off]",
+      syntax: "[FAMILY[@NODE] EVENT [N] ACTION | off]",
       summary: "inject a fault into a connected client's request",
       details: [
         "With no argument, \\fault lists the configured faults.",
         "EVENT is one of a request's first four words (`commit`, `_search`, `basic.publish`), "
           + "`connection`, or `any`. The fault affects the Nth matching event, or the next one if "
           + "N is omitted.",
+        "ACTION is `drop`, `drop after`, `delay TIME`, `hold TIME`, `failover`, `failover after`, "
+          + "or `CODE [TEXT]`.",
         "`drop` closes the connection before the request runs. `drop after` runs it first, so the "
           + "client cannot know that it took effect. With @NODE, only that node's clients count.",
+        "`delay` sends the reply late. `hold` runs the request late, even if its client has gone.",
+        "`failover` crashes the client's node before it has replicated the request, and "
+          + "`failover after` does so just before the reply. The cluster then fails over at once, "
+          + "and the node rejoins it.",
         "CODE is one of the real system's error codes, such as 40001 for sql or LOADING for "
           + "kv. In sql, the error aborts the transaction, as a real error would.",
       ],
@@ -47,9 +52,25 @@ extension MetaCommand {
         call.workbench.clientFaults = []
         return .message("no faults are configured")
       }
-      if !call.arguments.isEmpty { call.workbench.clientFaults.append(try FaultList.fault(call)) }
+      if !call.arguments.isEmpty {
+        guard call.arguments.count >= 3 else { throw call.usageError() }
+        call.workbench.clientFaults.append(
+          try ClientFault(parsing: call.arguments, in: call.workbench))
+      }
       return FaultList.outcome(call.workbench)
     },
+    MetaCommand(
+      name: "trial", group: .faults, syntax: "start RUNS [SETTING …] | end | passed | failed",
+      summary: "drive `serve --shake` from a test framework",
+      details: [
+        "`start` saves the current state and begins the first run. Its settings are faults=LIST, "
+          + "seed=N and replay=SCHEDULE. Run your code, send `end` to stop the faults, check the "
+          + "data, and send `passed` or `failed`.",
+        "The first line of that reply is `again` if the next run has begun. Otherwise it is "
+          + "`passed` or `failed`, and the report follows.",
+      ],
+      examples: [.init("\\trial start 50 faults=drop-after", "tries to lose each write's reply")]
+    ) { (call) throws(EngineError) in .tag(try TrialCommand.run(call), notices: []) },
   ]
 }
 
@@ -90,51 +111,6 @@ private enum ClientList {
 
 /// Implements `\fault`.
 private enum FaultList {
-  static func fault(_ call: MetaCall) throws(EngineError) -> ClientFault {
-    guard call.arguments.count >= 3 else { throw call.usageError() }
-    let target = call.arguments[0].split(
-      separator: "@", maxSplits: 1, omittingEmptySubsequences: false)
-    let family = try call.workbench.familyIndex(named: String(target[0]))
-    var words = call.arguments.dropFirst(2)
-    var number = 1
-    if words.count > 1, let first = words.first, let given = Int(first), given > 0,
-      first.count < 5
-    {
-      number = given
-      words.removeFirst()
-    }
-    guard let code = words.popFirst() else { throw call.usageError() }
-    let action: ClientFault.Action
-    switch code {
-    case "drop":
-      guard words.isEmpty || words == ["after"] && call.arguments[1].lowercased() != "connection"
-      else {
-        throw .usage("only `after` can follow drop, and only for a request")
-      }
-      action = words.isEmpty ? .drop : .dropAfter
-    case "delay":
-      guard words.count == 1,
-        let milliseconds = words.first.flatMap({ Duration.milliseconds($0[...]) })
-      else {
-        throw .usage("delay needs a time, as in `delay 2s`")
-      }
-      action = .delay(milliseconds: Int(min(milliseconds, 1 << 40)))
-    default:
-      let text = words.joined(separator: " ")
-      let known = call.workbench.families[family].support(FaultSupport.self)?.messages[code]
-      action = .error(code: code, message: text.isEmpty ? known ?? code : text)
-    }
-    var fault = ClientFault(
-      familyIndex: family, event: call.arguments[1].lowercased(), number: number, action: action)
-    guard target.count == 2 else { return fault }
-    guard let count = call.workbench.servedCluster(of: family)?.cluster.nodes.count, count > 0
-    else {
-      throw .usage("\(target[0]) does not run as a cluster with a port for each node")
-    }
-    fault.node = try Fault.node(target[1], nodeCount: count)
-    return fault
-  }
-
   static func outcome(_ workbench: Workbench) -> Outcome {
     guard !workbench.clientFaults.isEmpty else { return .message("no faults are configured") }
     var batch = RowBatch(columnCount: 5)
@@ -143,7 +119,7 @@ private enum FaultList {
         workbench.families[fault.familyIndex].name + (fault.node.map { "@n\($0 + 1)" } ?? ""))
       batch.append(fault.event)
       batch.append("\(fault.number)")
-      batch.append(text(of: fault.action))
+      batch.append(fault.action.summary)
       batch.append(fault.hasFired ? "triggered" : "\(fault.seenCount) seen")
     }
     let columns = ["family", "event", "number", "what", "state"].map {
@@ -152,12 +128,38 @@ private enum FaultList {
     return .rows(RowList(columns: columns, batch: batch))
   }
 
-  private static func text(of action: ClientFault.Action) -> String {
-    switch action {
-    case .drop: "drop the connection"
-    case .dropAfter: "drop the connection after the request"
-    case .delay(let milliseconds): "delay by \(milliseconds) ms"
-    case .error(let code, let message): code == message ? code : "\(code): \(message)"
+}
+
+/// Implements `\trial`.
+private enum TrialCommand {
+  static func run(_ call: MetaCall) throws(EngineError) -> String {
+    let (workbench, words) = (call.workbench, call.arguments)
+    if words.count > 1, words[0] == "start", let count = Int(words[1]), count > 0 {
+      var settings = ApplicationShake.Settings(runCount: count)
+      for word in words.dropFirst(2) {
+        let value = String(word.drop { $0 != "=" }.dropFirst())
+        switch word.prefix(while: { $0 != "=" }) {
+        case "faults": settings.faults = value
+        case "replay": settings.replay = value
+        case "seed" where UInt64(value) != nil: settings.seed = UInt64(value)
+        default: throw call.usageError()
+        }
+      }
+      workbench.trial = try ApplicationShake(workbench, settings)
+      return "again"
     }
+    guard words.count == 1, ["end", "passed", "failed"].contains(words[0]) else {
+      throw call.usageError()
+    }
+    guard let trial = workbench.trial else {
+      throw .usage("no trial is running", hint: "Use \\trial start RUNS.")
+    }
+    if words[0] == "end" {
+      trial.endFaults()
+      return "ended"
+    }
+    guard let verdict = try trial.finishRun(hasPassed: words[0] == "passed") else { return "again" }
+    workbench.trial = nil
+    return ([verdict == .passed ? "passed" : "failed"] + trial.report).joined(separator: "\n")
   }
 }

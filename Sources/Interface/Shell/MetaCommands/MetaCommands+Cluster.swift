@@ -79,12 +79,30 @@ extension MetaCommand {
   private static let faultCommands = ClusterCommand.all.map { command -> MetaCommand in
     if command.name == advanceCommand.name { return advanceCommand }
     return MetaCommand(
-      name: command.name, group: .faults, syntax: command.syntax, summary: command.summary
+      name: command.name, group: .faults, syntax: command.syntax, summary: command.summary,
+      details: faultDetails[command.name] ?? []
     ) { (call) throws(EngineError) in
       if command.name == "step" { return try TimelineCommand.step(call) }
       return try call.workbench.runClusterCommand("\(command.name) \(call.rest)")
     }
   }
+
+  private static let faultDetails = [
+    "stop": [
+      "NODE is a name such as n2, or a role: `primary` or `leader`, or `replica` for the first "
+        + "running replica. Roles work wherever a node is named.",
+      "`clean` is a shutdown, which hands over the node's roles. `kill` ends the process, and the "
+        + "page cache survives. `power` loses the page cache, and leaves connections open but "
+        + "silent. Without a word, unsynced writes are lost and connections close.",
+      "Add `when prepared` or `when decided` to crash a shard during two-phase commit.",
+    ],
+    "partition": ["`clients` is an endpoint too, as in `\\partition clients n2 n3 | n1`."],
+    "disk": [
+      "`full` lets no file grow, and `size 2MB` limits their total size. `slow` makes each sync "
+        + "take TIME. `wipe` stops the node and erases its data. `ok` ends the other faults."
+    ],
+    "settle": ["It fails if that takes longer than TIME, which is 5 minutes by default."],
+  ]
 
   private static let demonstrationCommands: [MetaCommand] = [
     MetaCommand(

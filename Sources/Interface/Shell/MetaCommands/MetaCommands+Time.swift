@@ -193,7 +193,7 @@ private enum ClockCommand {
   static func run(_ call: MetaCall) throws(EngineError) -> Outcome? {
     try call.expect(0...1)
     if let text = call.arguments.first {
-      guard text.hasPrefix("+"), let duration = Duration.milliseconds(text.dropFirst()) else {
+      guard text.hasPrefix("+"), let duration = DurationText.milliseconds(text.dropFirst()) else {
         throw call.usageError()
       }
       try call.workbench.moveClock(byMilliseconds: duration)
@@ -207,7 +207,7 @@ private enum ClockCommand {
       return try workbench.runClusterCommand("advance \(call.rest)")
     }
     let text = call.rest.dropFirst(call.rest.hasPrefix("+") ? 1 : 0)
-    guard let duration = Duration.milliseconds(text) else { throw call.usageError() }
+    guard let duration = DurationText.milliseconds(text) else { throw call.usageError() }
     try workbench.waitForStatements()
     let step = workbench.steps.last + 1
     try workbench.moveClock(byMilliseconds: duration)
@@ -220,25 +220,5 @@ private enum ClockCommand {
     if clock.isVirtual { text += " (virtual)" }
     if clock.offsetMilliseconds > 0 { text += " (real time +\(clock.offsetMilliseconds) ms)" }
     return .message(text)
-  }
-}
-
-/// Parses durations such as `500ms`, `60s` and `1.5h`.
-enum Duration {
-  /// - Returns: nil if the text is not a duration, or exceeds a thousand years.
-  static func milliseconds(_ text: Substring) -> Int64? {
-    let digits = text.prefix { $0.isNumber || $0 == "." }
-    guard let number = Double(digits), number >= 0 else { return nil }
-    let factor: Double
-    switch text.dropFirst(digits.count) {
-    case "ms": factor = 1
-    case "s", "": factor = 1000
-    case "m", "min": factor = 60_000
-    case "h": factor = 3_600_000
-    case "d": factor = 86_400_000
-    default: return nil
-    }
-    let milliseconds = number * factor
-    return milliseconds < 3.2e13 ? Int64(milliseconds) : nil
   }
 }

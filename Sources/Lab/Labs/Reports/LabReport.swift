@@ -37,6 +37,8 @@ package struct LabReport: ViewModel {
   var events: [LabEvent] = []
   /// The number of those that are faults, operations, or messages that a fault was aimed at.
   var essentialEventCount = 0
+  /// For an application: the failing run's requests, or what was tried.
+  var requests: [String] = []
   package var costs: [LabCost] = []
   /// What the user can type next.
   package var advice: String?
@@ -73,13 +75,16 @@ package struct LabReport: ViewModel {
       let title = "The main events of the shrunk schedule (\(counted(nodeCount ?? 1, "node"))):"
       parts += [.text(title), .notes(events.map(note)), .text("")]
     }
+    if !requests.isEmpty { parts += (requests + [""]).map { .text($0) } }
     if !costs.isEmpty { parts += [.table(costTable), .text("")] }
     if let violation {
       let text: FigureText = "\("FAILED: \(violation.name).", .bad) \(violation.explanation)"
       parts.append(.notes([FigureNote("", text)]))
       parts += violation.stack.map { .text("  \($0)") }
     } else {
-      let counts = "\(counted(runCount, "schedule")) with \(counted(operationCount, "operation"))"
+      let counts =
+        "\(counted(runCount, "schedule"))"
+        + (requests.isEmpty ? " with \(counted(operationCount, "operation"))" : "")
       parts.append(.notes([FigureNote("", "\("PASSED.", .good) No violation in \(counts).")]))
     }
     if let advice, canReplay, !isReplay { parts.append(.text(advice)) }

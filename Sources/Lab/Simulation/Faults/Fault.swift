@@ -67,10 +67,7 @@ extension Fault {
   package static let commands: [(name: String, syntax: String, summary: String)] = [
     ("partition", "n1 n2 | n3 …", "partition the network; `n1 > n2` cuts only one direction"),
     ("heal", "", "restore all network links and remove delays, message loss and duplication"),
-    (
-      "stop", "NODE",
-      "crash a node; add `when prepared` or `when decided` to crash a shard during two-phase commit"
-    ),
+    ("stop", "NODE", "crash a node"),
     ("start", "NODE", "restart a stopped node or resume a paused one"),
     ("pause", "NODE", "freeze a node to simulate a long garbage collection pause"),
     ("slow", "NODE DURATION", "delay messages to and from a node"),

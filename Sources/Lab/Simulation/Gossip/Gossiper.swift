@@ -86,6 +86,16 @@ package final class Gossiper {
     schedule(node, after: 1 + random.below(Self.interval), round)
   }
 
+  /// Lets the peers mark a node down at once, without waiting for their failure detectors.
+  package func announceShutdown(of node: Int) {
+    for peer in members.nodes where peer != node {
+      network.send("GOSSIP_SHUTDOWN", from: node, to: peer) { [self] in
+        learn(node, at: peer, isUp: false)
+        network.note("marks n\(node + 1) DOWN (shutdown)", at: peer)
+      }
+    }
+  }
+
   private func learn(_ node: Int, at observer: Int, isUp: Bool) {
     let own = views[node].isEmpty ? nil : views[node][node]
     views[observer][node] = Peer(

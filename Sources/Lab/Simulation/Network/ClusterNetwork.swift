@@ -39,6 +39,8 @@ package final class ClusterNetwork {
     var life = 0
     var clock = NodeClock()
     var held: [Job] = []
+    /// How many slow syncs its disk has started, and when the last one ends.
+    var sync = (count: 0, end: Tick(0))
   }
 
   /// The highest number of nodes, including those that have left.
@@ -50,6 +52,12 @@ package final class ClusterNetwork {
 
   package private(set) var now: Tick = 0
   package var elapsed: Tick = 0
+  /// The time that commands have skipped without moving the nodes' clocks.
+  package private(set) var skipped: Tick = 0
+  /// Whether the nodes' clocks stay with the workbench's, which external clients share.
+  package var holdsClocks = false
+  /// The nodes that exchange no packets, so their peers see neither a reset nor a refusal.
+  package var unplugged = NodeSet()
   package private(set) var eventCount = 0
   package var links: Network
   package var random: SeededRandom
@@ -210,8 +218,20 @@ package final class ClusterNetwork {
 
   /// Whether messages can pass between two nodes in both directions.
   package func areLinked(_ one: Int, _ other: Int) -> Bool {
-    !links.isCut(from: one, to: other) && !links.isCut(from: other, to: one)
+    !isCut(from: one, to: other) && !isCut(from: other, to: one)
   }
+
+  private func isCut(from: Int, to: Int) -> Bool {
+    links.isCut(from: from, to: to)
+      || from != to && (unplugged.contains(from) || unplugged.contains(to))
+  }
+
+  /// Holds a node's messages back until its disk has finished a sync.
+  package func beginSync(on node: Int, lasting duration: Tick) {
+    machines[node].sync = (machines[node].sync.count + 1, now + duration)
+  }
+
+  package func sync(on node: Int) -> (count: Int, end: Tick) { machines[node].sync }
 
   /// Sets a timer.
   /// - Parameter node: nil for a timer that belongs to no node and always fires.
@@ -247,10 +267,12 @@ package final class ClusterNetwork {
 
   private func post(_ job: Job) {
     guard let message = job.message, let to = job.node else { return }
-    let arrivals: (first: Tick?, second: Tick?) =
+    let departure = max(now, machines[message.from].sync.end)
+    var arrivals: (first: Tick?, second: Tick?) =
       message.from == to
-      ? (now + Self.localDelay, nil)
-      : links.arrivals(from: message.from, to: to, departure: now, &random)
+      ? (departure + Self.localDelay, nil)
+      : links.arrivals(from: message.from, to: to, departure: departure, &random)
+    if isCut(from: message.from, to: to) { arrivals = (nil, nil) }
     var job = job
     job.isEvent = history.add(
       .init(
@@ -308,7 +330,7 @@ package final class ClusterNetwork {
   private func move(to time: Tick) {
     while time > now {
       let next = sampler.map { min(time, max(now + 1, $0())) } ?? time
-      if !isWaiting { elapsed += next - now }
+      if !isWaiting { if holdsClocks { skipped += next - now } else { elapsed += next - now } }
       now = next
     }
   }
@@ -316,7 +338,7 @@ package final class ClusterNetwork {
   private func perform(_ job: Job) {
     if job.message != nil { job.activity?.inFlightCount -= 1 }
     if let node = job.node {
-      let isCut = job.message.map { $0.from != node && links.isCut(from: $0.from, to: node) }
+      let isCut = job.message.map { $0.from != node && self.isCut(from: $0.from, to: node) }
       let life = machines[node].life
       let isLost = machines[node].state == .stopped || job.life ?? life != life || isCut == true
       if !isLost, machines[node].state == .paused { return machines[node].held.append(job) }

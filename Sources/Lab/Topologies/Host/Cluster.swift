@@ -57,6 +57,10 @@ package final class Cluster {
   /// Statements that are blocked inside an engine.
   var engineWaits: [EngineWait] = []
   var conditions: [Condition] = []
+  /// The ``ClusterModel/epochs`` of the cluster that this one replaces; empty if there is none.
+  package internal(set) var earlierEpochs: [Int] = []
+  /// The node that the running statement has told to shut down, once the statement has ended.
+  package var requestedStop: (node: Int, mode: StopMode)?
   var faultMemory = FaultMemory()
   private var seedCount: UInt64 = 0
 
@@ -95,9 +99,9 @@ package final class Cluster {
       ? network.addresses[node] : NodeAddress(host: nodes[node].name, port: port)
   }
 
-  /// Reads a name such as `n2`.
+  /// Reads a name such as `n2`, or a role such as `primary`.
   package func node(named name: some StringProtocol) throws(EngineError) -> NodeMachine {
-    try presentNode(try Fault.node(name, nodeCount: nodes.count))
+    try presentNode(try Fault.node(try resolvingRole(String(name)), nodeCount: nodes.count))
   }
 
   func presentNode(_ node: Int) throws(EngineError) -> NodeMachine {
@@ -162,10 +166,13 @@ package final class Cluster {
     case .start(let node) where network.state(of: node) == .stopped: try start(node)
     default: network.apply(fault)
     }
+    if fault == .heal { for node in nodes { node.isCutFromClients = false } }
     model?.didApply(fault)
   }
 
   func start(_ node: Int) throws(EngineError) {
+    nodes[node].hasPower = true
+    network.unplugged.remove(node)
     network.apply(.start(node))
     do throws(EngineError) { try model?.start(node) } catch {
       try stop(node, because: error)

@@ -19,6 +19,18 @@ package protocol ClusterModel: AnyObject {
   func stop(_ node: Int)
   /// Called after the links have changed or a node was stopped, paused or started.
   func didApply(_ fault: Fault)
+  /// Does what the real process does, or leaves to the operating system, before it ends.
+  func prepareToStop(_ node: Int, _ mode: StopMode) throws(EngineError)
+  /// Erases the data of a stopped node.
+  func wipe(_ node: Int) throws(EngineError)
+  /// Replaces a stopped primary as an operator would, if the cluster does not do so itself.
+  func failOverManually(from node: Int) throws(EngineError)
+  /// Runs the protocol timers that use the nodes' clocks, which stood still for this long.
+  func didSkip(_ duration: Tick) throws(EngineError)
+  /// Whether the cluster accepts writes, and its reachable replicas have caught up.
+  var isSettled: Bool { get }
+  /// The counters that drivers expect never to decrease, such as terms and transaction IDs.
+  var epochs: [Int] { get }
   func join() throws(EngineError)
   func leave(_ node: Int) throws(EngineError)
   /// Runs a cluster command that only some models have; nil if this one does not.
@@ -79,6 +91,9 @@ extension ClusterModel {
   package func didApply(_ fault: Fault) {}
   package func run(command words: [Substring]) throws(EngineError) -> Outcome? { nil }
   package func release() {}
+  package func failOverManually(from node: Int) throws(EngineError) {}
+  package func didSkip(_ duration: Tick) throws(EngineError) {}
+  package var epochs: [Int] { [] }
   package var memberNodes: [Int] { cluster.present.map(\.id) }
   package func acceptsClients(on node: Int) -> Bool { true }
   package var hasSinglePrimary: Bool { false }
@@ -91,6 +106,20 @@ extension ClusterModel {
   package var shakeSettings: [String] { [] }
 
   var allEngines: [any Engine] { cluster.nodes.flatMap { engines(of: $0.id) } }
+
+  package func prepareToStop(_ node: Int, _ mode: StopMode) throws(EngineError) {
+    if mode != .power { try writeBack(node) }
+  }
+
+  /// Makes everything durable that a node has written, as the operating system eventually does.
+  package func writeBack(_ node: Int) throws(EngineError) {
+    for engine in engines(of: node) { try engine.flushBuffers() }
+    try cluster.nodes[node].sync()
+  }
+
+  package func wipe(_ node: Int) throws(EngineError) {
+    try cluster.nodes[node].replaceData(with: DiskImage())
+  }
 
   package func advanceEngines(of node: Int) throws(EngineError) {
     for engine in engines(of: node) where cluster.isRunning(node) { try engine.advance() }

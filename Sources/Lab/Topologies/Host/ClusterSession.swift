@@ -58,6 +58,7 @@ final class ClusterSession: Session {
     cluster.network.history.noteStatement(at: pending.start)
     cluster.pending.removeAll(where: \.isFinished)
     cluster.pending.append(pending)
+    if cluster.nodes.contains(where: { $0.disk.didSync != nil }) { awaitSlowSync(of: pending) }
     cluster.uninterrupted {
       do throws(EngineError) { try connection.execute(pending) } catch { pending.fail(error) }
       cluster.collectEvents()
@@ -65,7 +66,52 @@ final class ClusterSession: Session {
     return pending
   }
 
+  /// Holds a result back until a sync that began on its node during the statement has ended.
+  private func awaitSlowSync(of pending: PendingStatement) {
+    let network = cluster.network
+    let counts = (0..<Cluster.nodeCountMax).map { network.sync(on: $0).count }
+    pending.postpone = { [node = client.node ?? engine.model.defaultNode] pending, result in
+      let node = pending.node ?? node
+      let sync = network.sync(on: node)
+      guard sync.count > counts[node], sync.end > network.now else { return false }
+      network.at(sync.end, on: nil) { pending.finish(result) }
+      return true
+    }
+  }
+
   private func execute(_ statement: ClientStatement) throws(EngineError) -> Outcome {
+    if !client.isDriver, cluster.hasNodePorts {
+      if let command = nodeCommand(for: statement) {
+        return try FaultConsole(engine).execute(command)
+      }
+      try requireReachableNode()
+    }
+    let result = Result { () throws(EngineError) in try perform(statement) }
+    guard let (node, mode) = cluster.requestedStop.take() else { return try result.get() }
+    let nodes = try FaultConsole(engine).execute("stop n\(node + 1) \(mode)")
+    if client.isDriver { throw cluster.family.replication.errors.lostConnection(to: node) }
+    return nodes
+  }
+
+  /// The cluster command that has the effect of one of the real system's tools.
+  private func nodeCommand(for statement: ClientStatement) -> String? {
+    guard let text = statement.text, text.count < 64 else { return nil }
+    let words = String(decoding: text, as: UTF8.self).split { $0.isWhitespace || $0 == ";" }
+    return cluster.family.replication.nodeCommands[words.joined(separator: " ")]?
+      .replacing("NODE", with: "n\((client.node ?? engine.model.defaultNode) + 1)")
+  }
+
+  /// A driver's packets are held at the port instead, so that its own timeouts apply.
+  private func requireReachableNode() throws(EngineError) {
+    guard cluster.nodes.contains(where: \.isCutFromClients) else { return }
+    let node = cluster.nodes[client.node ?? engine.model.defaultNode]
+    guard node.isCutFromClients else { return }
+    throw EngineError(
+      "timeout", .conflict, "the connection to \(node.name) timed out",
+      hint: "It is cut off from the clients. Name another node, or use \\settle or \\heal.")
+  }
+
+  private func perform(_ statement: ClientStatement) throws(EngineError) -> Outcome {
     let (network, activity) = (cluster.network, Activity())
     let isLive = client.isDriver && network.followsClock && cluster.pacing.blocksDrivers
     let start = network.now

@@ -12,6 +12,9 @@ package final class NodeMachine: TimeSource {
   package internal(set) var hasLeft = false
   /// Increases when the node closes its clients' connections.
   package internal(set) var connectionEpoch = 0
+  /// Whether `\partition` has separated the node from the clients.
+  var isCutFromClients = false
+  var hasPower = true
   private var engineEpoch = 0
   private let network: ClusterNetwork
   private let stopwatch: any TimeSource
@@ -22,6 +25,8 @@ package final class NodeMachine: TimeSource {
   }
 
   package var name: String { "n\(id + 1)" }
+  /// Whether packets pass between the node and the clients.
+  package var isReachable: Bool { hasPower && !isCutFromClients }
   package var nowMilliseconds: Int64 { network.milliseconds(at: id) }
   package var monotonicNanoseconds: UInt64 { stopwatch.monotonicNanoseconds }
 
@@ -38,7 +43,7 @@ package final class NodeMachine: TimeSource {
   package func detachEngines() { engineEpoch += 1 }
 
   /// Makes all files durable.
-  func sync() throws(EngineError) {
+  package func sync() throws(EngineError) {
     do throws(DiskError) {
       for name in try disk.names() { try disk.open(name, create: false).sync() }
       try disk.syncNames()

@@ -23,6 +23,8 @@ package final class PendingStatement {
   package internal(set) var node: Int?
   package private(set) var isFinished = false
   var done: Completion<Outcome>?
+  /// Called with the first result. If it returns true, it delivers that result later.
+  var postpone: ((PendingStatement, Result<Outcome, EngineError>) -> Bool)?
 
   init(_ statement: ClientStatement, of client: ClientIdentity) {
     (self.statement, self.client) = (statement, client)
@@ -30,7 +32,7 @@ package final class PendingStatement {
 
   /// Delivers the result. Only the first call has an effect.
   package func finish(_ result: Result<Outcome, EngineError>) {
-    guard !isFinished else { return }
+    guard !isFinished, postpone.take()?(self, result) != true else { return }
     (isFinished, onCancel) = (true, nil)
     done.take()?(result)
   }

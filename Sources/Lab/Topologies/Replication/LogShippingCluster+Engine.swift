@@ -61,6 +61,7 @@ extension LogShippingCluster {
     topic == "\(family.name).replication" ? LogsViewModel(self) : nil
   }
 
+  var isSettled: Bool { cluster.isSettled(raft) }
   var raftGroups: [ProtocolGroup<RaftNode>]? { [raft] }
 
   var nodesView: any ViewModel {

@@ -19,6 +19,8 @@ package struct ReplicationSupport: Sendable {
   package var localTags: Set<String> = []
   /// Status replies that report no data, and so need no read quorum.
   package var sessionStatuses: Set<String> = []
+  /// The real system's tools that stop or start a node, each with its cluster command.
+  package var nodeCommands: [String: String] = [:]
   /// Whether a read may run again at a new leader.
   package var isRetryable: @Sendable (ClientStatement) -> Bool = { _ in true }
   /// Recognizes a ``FollowerWait``, which the cluster handles itself.

@@ -140,11 +140,6 @@ package final class RingCluster: ClusterModel {
 
   package func isRunning(_ node: Int) -> Bool { network.state(of: node) == .running }
 
-  /// Reads a name such as `n2`.
-  package func member(named name: some StringProtocol) throws(EngineError) -> RingMember {
-    try presentMember(try Fault.node(name, nodeCount: members.count))
-  }
-
   func presentMember(_ node: Int) throws(EngineError) -> RingMember {
     members[try cluster.presentNode(node).id]
   }
@@ -152,7 +147,9 @@ package final class RingCluster: ClusterModel {
   /// The coordinator of a client that names no node. Like a driver, it skips nodes that are down.
   package var defaultNode: Int {
     let serving = members.lazy.filter { self.acceptsClients(on: $0.id) }
-    return (serving.first { self.isRunning($0.id) } ?? serving.first)?.id ?? 0
+    return
+      (serving.first { self.isRunning($0.id) && self.cluster.nodes[$0.id].isReachable }
+      ?? serving.first)?.id ?? 0
   }
 
   private func environment(time: any TimeSource, disk: any Disk, salt: String = "") -> Environment {

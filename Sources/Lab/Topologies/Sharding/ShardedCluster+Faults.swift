@@ -45,6 +45,11 @@ extension ShardedCluster {
     return .view(name: "splits", SplitsViewModel(self))
   }
 
+  package var isSettled: Bool {
+    !shards.contains { $0.status == .staging }
+      && serving.allSatisfy { cluster.isRunning($0) && commitNodes[$0].inDoubt.isEmpty }
+  }
+
   /// `\start` also cancels a crash that has not happened yet.
   package func didApply(_ fault: Fault) { if fault == .start(trap?.node ?? -1) { trap = nil } }
 

@@ -61,6 +61,6 @@ extension ClusterEngine {
   func takeNode(from arguments: inout [String]) throws(EngineError) -> Int? {
     guard let name = NodeViews.nodeName(in: arguments) else { return nil }
     arguments.removeLast()
-    return try Fault.node(name, nodeCount: cluster.nodes.count)
+    return try Fault.node(try cluster.resolvingRole(String(name)), nodeCount: cluster.nodes.count)
   }
 }

@@ -28,7 +28,10 @@ struct ClusterStatusViewModel: ViewModel {
       return NodesViewModel.Row(
         name: "n\(node + 1)", state: "\(network.state(of: node))", role: own?.role ?? "-",
         term: position.term, lastIndex: position.last, commitIndex: position.committed,
-        cutOff: present.filter { !network.areLinked(node, $0) }.map { "n\($0 + 1)" },
+        cutOff: present.filter {
+          network.links.isCut(from: node, to: $0) || network.links.isCut(from: $0, to: node)
+        }
+        .map { "n\($0 + 1)" } + (cluster.nodes[node].isCutFromClients ? ["clients"] : []),
         clockErrorMilliseconds: Int(network.skewMicroseconds(of: node) / 1000))
     }
     let running = present.filter(cluster.isRunning)

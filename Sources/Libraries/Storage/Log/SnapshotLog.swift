@@ -67,6 +67,17 @@ public final class SnapshotLog {
     }
   }
 
+  /// Writes a record that a power failure loses until the next ``sync()``.
+  public func commitWithoutSync(_ record: [UInt8]) throws(StorageError) {
+    let lsn = log.append(record)
+    do throws(StorageError) { try log.write() } catch {
+      log.removeBuffered(from: lsn)
+      throw error
+    }
+  }
+
+  public func sync() throws(StorageError) { if unsyncedWrites.recordCount > 0 { try log.sync() } }
+
   public var needsCheckpoint: Bool { log.isCheckpointDue }
 
   /// Writes a snapshot of the entire store and starts a new log segment after it.

@@ -40,6 +40,10 @@ public final class Client {
   public var delayMilliseconds: Int?
   /// Whether the connection closes, instead of responding, once its request has completed.
   package var losesResponse = false
+  /// The request that `\fault … hold` has kept back, and when it is due on the workbench's clock.
+  package var heldRequest: (dueMilliseconds: Int64, run: () -> Void)?
+  /// An error for the connection, which its first request reports.
+  private var connectionFault: ClientFault.Action?
   /// Receives the messages pushed to a session.
   public var takePush: (Push, ClientSession) -> Void = { _, _ in }
   /// Called when a wait ends, so that buffered input can be processed.
@@ -72,7 +76,8 @@ public final class Client {
     let fault = workbench.fault(for: self) { $0.event == ClientFault.connection }
     switch fault {
     case .delay(let milliseconds)?: delayMilliseconds = milliseconds
-    case .drop?, .dropAfter?, .error?: isLost = true
+    case .error?: connectionFault = fault
+    case .some: isLost = true
     case nil: break
     }
   }
@@ -85,7 +90,8 @@ public final class Client {
   private var nodeState: ServedCluster.Node.State {
     guard let node else { return .running }
     guard let attachment, let cluster = workbench.servedCluster(of: familyIndex)?.cluster,
-      cluster.engine === attachment.engine, cluster.nodes[node].generation == attachment.generation
+      cluster.engine === attachment.engine,
+      cluster.nodes[node].generation == attachment.generation || !cluster.nodes[node].isReachable
     else { return .stopped }
     return cluster.nodes[node].state
   }
@@ -188,6 +194,7 @@ public final class Client {
   public func leave() {
     for session in sessions { session.close() }
     sessions.removeAll()
+    heldRequest = nil
     workbench.clients.removeAll { $0 === self }
     for name in copyNames { workbench.leaveCopy(named: name, of: familyIndex) }
     (copyNames, copyName) = ([], nil)
@@ -239,8 +246,11 @@ public final class Client {
   }
 
   /// The `\fault` action for the statement that was just noted.
-  func takeFault() -> ClientFault.Action? {
-    guard !workbench.clientFaults.isEmpty else { return nil }
-    return workbench.fault(for: self) { $0.matches(lastStatement) }
+  /// - Parameter canWait: false for a step of the protocol, whose handler needs its result at once.
+  func takeFault(canWait: Bool) -> ClientFault.Action? {
+    connectionFault.take()
+      ?? workbench.fault(for: self) {
+        if case .hold = $0.action, !canWait { false } else { $0.matches(lastStatement) }
+      }
   }
 }

@@ -7,6 +7,12 @@ package struct ClientFault: Equatable {
     case dropAfter
     /// Delays the response.
     case delay(milliseconds: Int)
+    /// Runs the request late, even if its client has gone.
+    case hold(milliseconds: Int)
+    /// Crashes the node before it has replicated the request, which it may have acknowledged.
+    case failover
+    /// Crashes the node after the request has completed, but before its response.
+    case failoverAfter
     case error(code: String, message: String)
   }
 
@@ -40,7 +46,7 @@ package struct ClientFault: Equatable {
 
   /// The first words, in lowercase. Any byte other than a letter, digit, `_` or `.` separates
   /// words, which also works for binary protocols.
-  private static func words(of request: [UInt8]) -> [String] {
+  static func words(of request: [UInt8]) -> [String] {
     request.split { byte in
       !(byte >= 0x61 && byte <= 0x7A || byte >= 0x41 && byte <= 0x5A || byte >= 0x30 && byte <= 0x39
         || byte == UInt8(ascii: "_") || byte == UInt8(ascii: "."))

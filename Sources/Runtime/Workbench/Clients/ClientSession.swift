@@ -17,7 +17,7 @@ public final class ClientSession {
   let client: Client
   let host: EngineHost
   private var hosted: HostedSession
-  private var pendingCompletion: ((StatementResult) -> Void)?
+  var pendingCompletion: ((StatementResult) -> Void)?
   /// Nil unless requests are monitored.
   let tracker: RequestTracker?
 
@@ -67,7 +67,7 @@ public final class ClientSession {
     if !host.areSessionsReadable { waitUntilFree() }
   }
 
-  private func waitUntilFree() {
+  func waitUntilFree() {
     client.workbench.admitUninterrupted(.exclusive, in: hosted)
     // The wait above returns early if the session has been closed.
     client.workbench.fiberScheduler?.waitUninterrupted { !host.isBusy }
@@ -81,7 +81,13 @@ public final class ClientSession {
     client.note(statement)
     tracker?.begin(statement)
     record { ClientRecording.line(of: statement.withUnsafeBufferPointer { Array($0) }) }
-    let text = mustQueue ? statement.withUnsafeBufferPointer { Array($0) } : []
+    let text = mustQueue || isIntercepted ? statement.withUnsafeBufferPointer { Array($0) } : []
+    guard !isIntercepted else {
+      return intercept(text, take, work: { .text(text, $0) }) {
+        [host] (hosted) throws(EngineError) in
+        try host.execute(text.span, parameters: parameters, in: hosted)
+      }
+    }
     perform(take, work: { .text(text, $0) }) { (hosted) throws(EngineError) in
       try host.execute(statement, parameters: parameters, in: hosted)
     }
@@ -92,7 +98,7 @@ public final class ClientSession {
   public func run(pipeline input: Span<UInt8>, into results: inout PipelineResults) {
     let workbench = client.workbench
     guard hosted.isOpen, !mustQueue, workbench.flows.isEmpty,
-      workbench.clientFaults.isEmpty, workbench.recordClient == nil
+      !isIntercepted, workbench.recordClient == nil
     else { return }
     workbench.interrupt.clear()
     let startNanoseconds = tracker?.now ?? 0
@@ -125,7 +131,7 @@ public final class ClientSession {
     let text = client.lastStatement
     tracker?.begin(text.span)
     record(form, words: words)
-    perform(take, work: { .words(words, $0) }) { (hosted) throws(EngineError) in
+    intercept(text, take, work: { .words(words, $0) }) { [host] (hosted) throws(EngineError) in
       try host.execute(words: words, in: hosted)
     }
   }
@@ -139,6 +145,12 @@ public final class ClientSession {
     client.note(request.summary)
     tracker?.begin(request)
     if client.workbench.recordClient != nil { record(form(), words: request.storedWords) }
+    guard !isIntercepted else {
+      return intercept([], of: request, take, work: { .request(request, $0) }) {
+        [host] (hosted) throws(EngineError) in
+        try host.execute(request: request, in: hosted)
+      }
+    }
     perform(take, work: { .request(request, $0) }) { (hosted) throws(EngineError) in
       try host.execute(request: request, in: hosted)
     }
@@ -211,8 +223,9 @@ public final class ClientSession {
     return text + (ending ?? "")
   }
 
-  private func perform(
-    _ take: @escaping (StatementResult) -> Void, work pending: (any Session) -> PendingWork,
+  func perform(
+    _ take: @escaping (StatementResult) -> Void, fault: ClientFault.Action? = nil,
+    work pending: (any Session) -> PendingWork,
     _ work: (HostedSession) throws(EngineError) -> Outcome
   ) {
     let workbench = client.workbench
@@ -227,15 +240,7 @@ public final class ClientSession {
         throw .interrupted()
       }
       let hosted = try currentSession()
-      switch client.takeFault() {
-      case .drop?:
-        client.isLost = true
-        return
-      case .dropAfter?: client.losesResponse = true
-      case .delay(let milliseconds)?: client.delayMilliseconds = milliseconds
-      case .error(let code, let message)?: try fail(hosted, code, message)
-      case nil: break
-      }
+      if let fault, try !apply(fault, in: hosted) { return }
       if !workbench.flows.isEmpty { workbench.advanceFlows(before: host) }
       defer { hosted.interrupt.end() }
       tracker?.hasReachedEngine = true
@@ -262,25 +267,6 @@ public final class ClientSession {
     }
     tracker?.take(result, in: hosted)
     take(result)
-  }
-
-  /// Raises the injected error inside the engine if possible, so that an open transaction is
-  /// aborted too.
-  private func fail(_ hosted: HostedSession, _ code: String, _ message: String)
-    throws(EngineError)
-  {
-    if host.isBusy { waitUntilFree() }
-    let injected = EngineError(code, .conflict, message)
-    let support = host.family.support(FaultSupport.self)
-    if let (failing, cleanup) = support?.statements?(injected, client.lastStatementText) {
-      do throws(EngineError) {
-        _ = try host.execute(Array(failing.utf8).span, in: hosted)
-      } catch {
-        if let cleanup { _ = try host.execute(Array(cleanup.utf8).span, in: hosted) }
-        throw error
-      }
-    }
-    throw injected
   }
 
   /// Returns the current hosted session, which an undo may have replaced.

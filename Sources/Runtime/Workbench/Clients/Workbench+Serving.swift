@@ -17,11 +17,13 @@ extension Workbench {
 
   /// Gives a cluster its nodes' addresses, and lets its time follow the clock or not. The command
   /// joins the last step, so the timeline does not list it and `\undo` does not stop at it.
-  package func announce(_ addresses: [NodeAddress], followsClock: Bool, to host: EngineHost)
+  package func announce(
+    _ addresses: [NodeAddress], timeMode: ServedCluster.TimeMode, to host: EngineHost
+  )
     throws(EngineError)
   {
     guard !host.isBusy else { return }
-    let command = ServedCluster.command(addresses: addresses, followsClock: followsClock)
+    let command = ServedCluster.command(addresses: addresses, timeMode: timeMode)
     _ = try host.runClusterCommand(command, continuesStep: true)
   }
 }

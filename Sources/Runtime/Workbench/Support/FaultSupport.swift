@@ -13,7 +13,16 @@ package struct FaultSupport: Sendable {
   /// request.
   let statements: Failing?
 
-  package init(messages: [String: String], statements: Failing? = nil) {
+  /// The codes after which the real server closes the connection.
+  let fatalCodes: [String]
+  /// An error that a client should retry, for a request with this first word; nil if it has none.
+  let retryableCode: @Sendable (_ operation: String) -> String?
+
+  package init(
+    messages: [String: String] = [:], fatalCodes: [String] = [],
+    retryableCode: @escaping @Sendable (String) -> String?, statements: Failing? = nil
+  ) {
     (self.messages, self.statements) = (messages, statements)
+    (self.fatalCodes, self.retryableCode) = (fatalCodes, retryableCode)
   }
 }

@@ -14,15 +14,19 @@ extension Workbench {
   /// Runs a cluster command as a statement, so that it can be undone.
   /// - Parameter continuesStep: whether it is undone together with the last step.
   package func runClusterCommand(
-    _ command: String, continuesStep: Bool = false, isPreview: Bool = false
+    _ command: String, continuesStep: Bool = false, isPreview: Bool = false,
+    in chosen: EngineHost? = nil
   ) throws(EngineError)
     -> Outcome
   {
-    let host = try clusterHost()
-    let before = host.clusterElapsed
-    let outcome = try host.runClusterCommand(command, continuesStep: continuesStep)
-    let duration = host.clusterElapsed - before
-    guard duration > 0 else { return outcome }
+    let host = if let chosen { chosen } else { try clusterHost() }
+    let before = ClusterTime(host.engine)?.advanced ?? 0
+    // A `\settle` that fails has moved time too.
+    let result = Result { () throws(EngineError) in
+      try host.runClusterCommand(command, continuesStep: continuesStep)
+    }
+    let duration = (ClusterTime(host.engine)?.advanced ?? 0) - before
+    guard duration > 0 else { return try result.get() }
     // The other clusters run for the same time, in the same step.
     let wasDeferred = interrupt.setDeferred(true)
     defer { interrupt.setDeferred(wasDeferred) }
@@ -35,7 +39,7 @@ extension Workbench {
         continuesStep: continuesStep)
     }
     try alignClusterClocks()
-    return outcome
+    return try result.get()
   }
 
   /// Sets the clocks of a cluster that started later to those of the others.
@@ -47,7 +51,7 @@ extension Workbench {
     }
   }
 
-  private func clusterHosts() throws(EngineError) -> [EngineHost] {
+  func clusterHosts() throws(EngineError) -> [EngineHost] {
     try families.indices.filter(isReplicated).map(localHost)
   }
 }

@@ -62,11 +62,11 @@ extension Workbench {
   package func advance(
     by limit: Tick, after step: Step? = nil, stopsAtEvent: Bool = true, isPreview: Bool = false
   ) throws(EngineError) -> (duration: Tick, outcome: Outcome) {
-    let start = clusterTime?.elapsed ?? 0
+    let start = clusterTime?.advanced ?? 0
     let outcome = try runClusterCommand(
       ClusterCommand.run(for: limit, stopsAtEvent: stopsAtEvent, isPreview: isPreview),
       continuesStep: step != nil, isPreview: isPreview)
-    let duration = (clusterTime?.elapsed ?? 0) - start
+    let duration = (clusterTime?.advanced ?? 0) - start
     let total = (step?.duration ?? 0) + duration
     if !steps.isHeld {
       steps.rename(step?.number ?? steps.last, to: "\\advance \(Ticks.argumentText(total))")

@@ -122,7 +122,8 @@ extension Workbench {
   /// - Throws: `usage` unless the family's cluster has the node.
   package func expectNode(_ name: String, of familyIndex: Int) throws(EngineError) {
     let names = nodeNames(of: familyIndex)
-    guard !names.contains(name) else { return }
+    let cluster = (slots[familyIndex].current?.engine as? ClusterEngine)?.cluster
+    guard !names.contains(try cluster?.resolvingRole(name) ?? name) else { return }
     throw .usage(
       "there is no node '\(name)'", hint: "The nodes are \(names.joined(separator: ", ")).")
   }

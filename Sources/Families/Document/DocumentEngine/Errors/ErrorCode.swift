@@ -87,6 +87,8 @@ package enum ErrorCode: Int, CaseIterable {
   case shardNotFound = 70
   case unknownReplWriteConcern = 79
   case unsatisfiableWriteConcern = 100
+  case commandFailed = 125
+  case unsatisfiableCommitQuorum = 278
   case conflictingOperationInProgress = 117
   case namespaceNotSharded = 118
   case primarySteppedDown = 189

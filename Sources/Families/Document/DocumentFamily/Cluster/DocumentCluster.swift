@@ -22,6 +22,8 @@ final class DocumentCluster: FamilyClusterModel {
   private(set) var shells: ShellHost?
   /// By shard.
   var audits: [Int: ReplicaSetAudit] = [:]
+  /// The protocol guarantees nothing about entries that a disk has lost. Only assertions use this.
+  private(set) var hasLostDisk = false
 
   init(_ cluster: Cluster) throws(EngineError) {
     self.cluster = cluster
@@ -67,7 +69,8 @@ final class DocumentCluster: FamilyClusterModel {
       try ReplicaStore.initiate(cluster.environment(of: nodes[0], disk: disk))
       let image: DiskImage
       do throws(DiskError) { image = try disk.contents() } catch { throw .device(error) }
-      let file = MemberFile(configuration: ReplicaSetConfiguration(shard: shard, members: nodes))
+      var file = MemberFile(configuration: ReplicaSetConfiguration(shard: shard, members: nodes))
+      file.term = cluster.earlierEpochs.first ?? 0
       for node in nodes {
         try cluster.nodes[node].replaceData(with: image)
         try cluster.nodes[node].write(file.bytes, to: MemberFile.name)
@@ -148,6 +151,39 @@ final class DocumentCluster: FamilyClusterModel {
           + " its members", hint: "\\nodes shows the state of each node.")
     }
     return primary
+  }
+
+  // MARK: - Failures
+
+  var epochs: [Int] {
+    let files = cluster.nodes.compactMap { try? $0.read(MemberFile.name) }
+    return [files.compactMap { MemberFile($0, nodeCount: cluster.nodes.count)?.term }.max() ?? 0]
+  }
+
+  var isSettled: Bool {
+    shards.allSatisfy { shard in
+      guard let primary = primary(of: shard), hasMajority(primary), !primary.isSteppingDown else {
+        return false
+      }
+      return members(of: shard).filter { canCommunicate(primary.id, $0.id) }.allSatisfy {
+        $0.primary == primary.id && $0.store.commitPoint == primary.store.last
+      }
+    }
+  }
+
+  /// A killed `mongod` loses its journal buffer. A shutdown steps down first.
+  func prepareToStop(_ node: Int, _ mode: StopMode) throws(EngineError) {
+    guard mode == .clean, let member = members[node] else { return }
+    if member.isPrimary, !member.isSteppingDown, !member.others.isEmpty {
+      try member.stepDown(["force": true, "secondaryCatchUpPeriodSecs": 15]) { _ in }
+      cluster.wait(atMost: 16 * Ticks.second) { !member.isSteppingDown }
+    }
+    try member.store.sync()
+  }
+
+  func wipe(_ node: Int) throws(EngineError) {
+    hasLostDisk = true
+    try cluster.nodes[node].replaceData(with: DiskImage())
   }
 
   // MARK: - Clients

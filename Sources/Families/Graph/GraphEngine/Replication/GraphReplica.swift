@@ -64,3 +64,13 @@ package final class GraphReplica {
     abortedSessions.append(ObjectIdentifier(writer))
   }
 }
+
+extension GraphReplica {
+  /// Continues after a transaction ID, so that the bookmarks of an earlier cluster stay satisfied.
+  package func skip(to id: Int) throws(EngineError) {
+    guard id > transactionID else { return }
+    var record: [UInt8] = []
+    GraphChange.transactionID(id).append(to: &record)
+    try apply(GraphCommit(previousID: transactionID, lastID: id, record: record))
+  }
+}

@@ -24,6 +24,7 @@ final class GraphCluster: FamilyClusterModel {
   /// The newest Raft entry that any server has applied, and its last transaction unless it came
   /// from a snapshot. Only assertions use it.
   var auditedEntry: (index: Int, lastID: Int?) = (0, nil)
+  private var highestStoppedID = 0
 
   init(_ cluster: Cluster) throws(EngineError) {
     self.cluster = cluster
@@ -58,7 +59,10 @@ final class GraphCluster: FamilyClusterModel {
   // MARK: - Starting and stopping
 
   func load(_ standalone: DiskImage) throws(EngineError) {
-    for node in cluster.nodes { try node.replaceData(with: standalone) }
+    for node in cluster.nodes {
+      try node.replaceData(with: standalone)
+      if let id = cluster.earlierEpochs.first { try openReplica(on: node.id).skip(to: id) }
+    }
   }
 
   func start(_ node: Int) throws(EngineError) {
@@ -68,6 +72,7 @@ final class GraphCluster: FamilyClusterModel {
   }
 
   func stop(_ node: Int) {
+    highestStoppedID = epochs[0]
     raft.stop(node)
     servers[node] = nil
   }
@@ -86,6 +91,32 @@ final class GraphCluster: FamilyClusterModel {
       primaries.allSatisfy { raft[$0]?.commitIndex == raft[writer]?.commitIndex }
         && servers.values.allSatisfy { $0.replica.transactionID == id }
     }
+  }
+
+  var epochs: [Int] {
+    [servers.values.reduce(highestStoppedID) { max($0, $1.replica.transactionID) }]
+  }
+
+  var isSettled: Bool {
+    guard let writer, cluster.isSettled(raft.nodes) else { return false }
+    return Set(cluster.reachable(from: writer).map { servers[$0]?.replica.transactionID }).count
+      == 1
+  }
+
+  /// Every commit is synced, so only the handover distinguishes the modes.
+  func prepareToStop(_ node: Int, _ mode: StopMode) {
+    if mode == .clean { cluster.handOver(raft, from: node) }
+  }
+
+  /// The Raft log lacks the data that the cluster started with, so the node needs a store copy.
+  func wipe(_ node: Int) throws(EngineError) {
+    let source = servers.values.max { $0.replica.transactionID < $1.replica.transactionID }
+    guard let copy = source?.replica.storeCopy() else {
+      throw .cluster(
+        "n\(node + 1) is stopped but not wiped, because no server could give it a store copy")
+    }
+    try cluster.nodes[node].replaceData(with: DiskImage())
+    try openReplica(on: node).apply(copy)
   }
 
   // MARK: - Membership

@@ -52,6 +52,16 @@ package final class KeyValueNode {
   }
 
   package var engine: any Engine { base }
+
+  /// Syncs the append-only file.
+  /// - Parameter isPeriodic: only if `appendfsync everysec` has a sync ahead.
+  package func sync(isPeriodic: Bool) {
+    guard !isPeriodic || base.store.nextSync(base.keyspace.settings.pointee.logSync) != nil else {
+      return
+    }
+    base.syncPeriodically(base.environment.time.nowMilliseconds)
+  }
+
   private var keyspace: Keyspace { base.keyspace }
 
   package func openSession(named name: String) -> any ClusterNodeSession {

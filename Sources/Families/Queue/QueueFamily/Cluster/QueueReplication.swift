@@ -9,6 +9,10 @@ extension ReplicationSupport {
     support.errors.unconfirmedRead = (
       "TIMEOUT", "too few replicas confirmed that this node is up to date"
     )
+    support.nodeCommands = [
+      "rabbitmqctl stop": "stop NODE clean", "rabbitmqctl shutdown": "stop NODE clean",
+      "rabbitmqctl stop_app": "stop NODE clean", "rabbitmqctl start_app": "start NODE",
+    ]
     return support
   }
 }

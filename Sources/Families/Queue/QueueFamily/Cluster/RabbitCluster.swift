@@ -117,7 +117,8 @@ final class RabbitCluster: FamilyClusterModel {
 
   /// How many nodes a node can reach, itself included; 0 if it does not serve clients.
   func reachableCount(of node: Int) -> Int {
-    guard cluster.isRunning(node), nodes[node]?.broker != nil else { return 0 }
+    guard cluster.isRunning(node), cluster.nodes[node].isReachable, nodes[node]?.broker != nil
+    else { return 0 }
     return nodes.keys.count { cluster.isRunning($0) && cluster.network.areLinked(node, $0) }
   }
 
@@ -136,6 +137,16 @@ final class RabbitCluster: FamilyClusterModel {
         && node.peers.values.allSatisfy { $0.storedCount >= $0.sentCount }
         && node.pendingMaintenanceCount == 0
     }
+  }
+
+  /// A classic queue has no replica to wait for, so a stopped node's queues do not count.
+  var isSettled: Bool {
+    let peers = cluster.reachable(from: defaultNode)
+    return !peers.isEmpty && groups.values.allSatisfy { cluster.isSettled($0.nodes) }
+      && peers.compactMap { nodes[$0] }.allSatisfy {
+        $0.broker?.hasPendingCommands == false && $0.pendingMaintenanceCount == 0
+          && $0.runningNodes.sorted() == peers
+      }
   }
 
   // MARK: - Quorum queues

@@ -113,6 +113,12 @@ final class Binder {
 
   /// Locks a table and records the lock, so that a cached plan can reacquire it.
   func lock(_ relation: ObjectID, _ mode: LockMode) throws(EngineError) {
+    if readsRows, session.replication?.redo != nil,
+      session.catalog.relation(relation)?.isUnlogged == true
+    {
+      throw .sql(
+        .featureNotSupported, "cannot access temporary or unlogged relations during recovery")
+    }
     locks.append((relation, mode))
     try readsRows ? session.lockWithIndexes(relation, mode) : session.lock(relation, mode)
   }

@@ -73,6 +73,23 @@ package final class ReplicatedDatabase {
     try flush()
   }
 
+  package var nextTransactionID: Int { Int(sql.database.transactions.nextID) }
+
+  package func skipTransactions(to id: Int) throws(EngineError) {
+    sql.database.transactions.skip(to: TransactionID(id))
+    try logEndOfRecovery()
+  }
+
+  /// Loses what PostgreSQL's WAL does not have, after crash recovery or a promotion.
+  package func discardUnloggedState(isPromotion: Bool) throws(EngineError) {
+    try sql.discardUnloggedState(dropsSlots: isPromotion)
+    try flush()
+  }
+
+  package func terminateDrivers() {
+    for session in sql.sessions where session.isDriver { sql.terminate(session) }
+  }
+
   // MARK: - Standby
 
   /// Appends and flushes the records that directly follow the end of the WAL, and ignores the

@@ -4,8 +4,9 @@ import SQLSyntax
 /// The statements whose behavior depends on a node's role.
 extension SQLSession {
   /// The settings that `ALTER SYSTEM` can change.
-  private static let serverSettings = [
-    "primary_conninfo", "synchronous_commit", "synchronous_standby_names",
+  static let serverSettings = [
+    "hot_standby_feedback", "max_standby_streaming_delay", "primary_conninfo", "synchronous_commit",
+    "synchronous_standby_names",
   ]
 
   /// Rejects statements that a read-only transaction may run on a primary but not on a standby.

@@ -105,35 +105,43 @@ extension StandbyRedo {
 
 /// Conflicts between replay and a standby's transactions.
 extension SQLEngine {
-  /// The sessions that hold locks on a table that the new definitions drop, rewrite or restructure.
-  func sessions(conflictingWith definitions: StandbyRedo.Definitions) -> [SQLSession] {
-    var owners: Set<Int> = []
-    for id in definitions.ids {
-      var table: ObjectID?
+  /// The tables that the new definitions drop, rewrite or restructure.
+  func tables(lockedBy definitions: StandbyRedo.Definitions) -> [ObjectID] {
+    definitions.ids.compactMap { id in
       if let index = database.catalog.index(id) {
-        if definitions.catalog.index(id)?.storage != index.storage { table = index.relation }
-      } else if let old = database.catalog.relation(id) {
-        if definitions.catalog.relation(id)?.hasLayout(of: old) != true { table = id }
+        return definitions.catalog.index(id)?.storage == index.storage ? nil : index.relation
       }
-      guard let table, let state = database.locks.states[.relation(table)] else { continue }
-      owners.formUnion(state.blockers(of: .accessExclusive, owner: 0))
+      guard let old = database.catalog.relation(id) else { return nil }
+      return definitions.catalog.relation(id)?.hasLayout(of: old) == true ? nil : id
+    }
+  }
+
+  func sessions(conflictingWith definitions: StandbyRedo.Definitions) -> [SQLSession] {
+    let owners = tables(lockedBy: definitions).flatMap {
+      database.locks.states[.relation($0)]?.blockers(of: .accessExclusive, owner: 0) ?? []
     }
     return sessions.filter { owners.contains($0.number) }
   }
 
-  /// Fails a session's transaction. Its running statement, or else its next one, gets the error.
-  func cancelForRecovery(_ session: SQLSession) {
-    let error = EngineError.sql(
-      .serializationFailure, "canceling statement due to conflict with recovery",
-      detail: "User was holding a relation lock for too long.")
-    session.transaction?.savepoints = []
-    guard session.run == nil else { return fail(session, error) }
-    if session.transaction?.isExplicit == true {
-      session.failTransaction()
-    } else {
-      session.rollBack()
+  /// The sessions with a snapshot from before the deletion of versions that the primary has
+  /// removed.
+  func sessions(needing removed: [Range<Int>], of heap: Heap) -> [SQLSession] {
+    guard replication?.settings["hot_standby_feedback"] != "on", !activeSnapshots.isEmpty else {
+      return []
     }
-    session.recoveryConflict = error
+    let manager = database.transactions
+    let versions = removed.joined().filter { $0 < heap.versionCount }.map(heap.version)
+    let deleters = Set(versions.filter { !$0.isRemoved }.map(\.xmax))
+      .filter { $0 != TransactionManager.none && manager.status(of: $0) == .committed }.map(
+        manager.topLevelID)
+    return sessions.filter { $0.snapshots.contains { !deleters.allSatisfy($0.includes) } }
+  }
+
+  /// Cancels a session's statement, or ends the session if that would not end its transaction.
+  func cancelForRecovery(_ session: SQLSession, _ reason: Termination) {
+    guard session.run != nil else { return terminate(session, reason) }
+    session.transaction?.savepoints = []
+    fail(session, reason.recoveryError("canceling statement"))
   }
 }
 

@@ -13,7 +13,7 @@ import Storage
 /// 2. Every committed index has an entry for each version that is not dead.
 ///
 /// **Source:** PostgreSQL 15, manual, "Hot Standby". **Differs:** a standby runs its own VACUUM
-/// when the primary's has finished, so removing old versions never cancels a query.
+/// when the primary's has finished, so `hot_standby_feedback` holds back only its own.
 final class StandbyRedo {
   /// An open transaction of the primary.
   struct Running {
@@ -25,6 +25,10 @@ final class StandbyRedo {
     /// Heaps created for the transaction's rows. They may be orphaned when it ends.
     var newHeaps: [ObjectID] = []
     var isPrepared = false
+    /// How many of ``changes`` have been checked for tables to lock.
+    var lockedChangeCount = 0
+
+    var lockOwner: Int { -Int(localID) }
   }
 
   /// A table and its compiled index keys, for indexing replayed rows.
@@ -92,18 +96,39 @@ final class StandbyRedo {
         let definitions = try definitions(of: transaction, recovery, session)
         let conflicts = definitions.map { engine.sessions(conflictingWith: $0) } ?? []
         guard conflicts.isEmpty || cancelsConflicts else { return false }
-        for other in conflicts { engine.cancelForRecovery(other) }
+        for other in conflicts { engine.cancelForRecovery(other, .recoveryLock) }
         if let definitions { try publish(definitions, recovery, session) }
+      }
+      if case .vacuum(let id, let removed, _) = record, let heap = engine.database.heaps[id] {
+        let conflicts = engine.sessions(needing: removed, of: heap)
+        guard conflicts.isEmpty || cancelsConflicts else { return false }
+        for other in conflicts { engine.cancelForRecovery(other, .recoverySnapshot) }
       }
       do throws(RecordError) { try apply(record, recovery, session) } catch {
         throw .internalError("a WAL record cannot be replayed: \(error.reason)")
       }
       (replayLSN, doneCount) = (entry.endLSN, doneCount + 1)
     }
+    lockChangedTables(recovery, session)
     engine.resumeUnblocked()
     engine.freeDeadVersions()
     if allowsRestartpoint { engine.checkpointIfDue(session) }
     return true
+  }
+
+  /// Makes readers wait for the primary's open DDL. A reader that came first conflicts at the
+  /// commit.
+  private func lockChangedTables(_ recovery: Recovery, _ session: SQLSession) {
+    for (id, open) in running.sorted(by: { $0.key < $1.key })
+    where open.changes.count != open.lockedChangeCount {
+      running[id]?.lockedChangeCount = open.changes.count
+      // The WAL may end inside a statement, whose definitions are then incomplete.
+      guard let definitions = try? definitions(of: open, recovery, session) else { continue }
+      for table in recovery.engine.tables(lockedBy: definitions) {
+        _ = recovery.database.locks.acquire(
+          .relation(table), .accessExclusive, owner: open.lockOwner, subtransaction: open.localID)
+      }
+    }
   }
 
   private func apply(_ record: LogRecord, _ recovery: Recovery, _ session: SQLSession)
@@ -178,7 +203,7 @@ final class StandbyRedo {
     for (part, local) in transaction.localIDs {
       database.transactions.end([local], as: end.includes(part) ? .committed : .aborted)
     }
-    dropUnused(transaction.newHeaps, database)
+    release(transaction, database)
     database.changeCount += 1
   }
 
@@ -192,14 +217,15 @@ final class StandbyRedo {
     }
     guard !isWhole else {
       lastTransactionTime = end.time
-      return dropUnused(transaction.newHeaps, database)
+      return release(transaction, database)
     }
     transaction.changes.removeAll { end.includes($0.part) }
     running[end.transaction] = transaction
   }
 
-  private func dropUnused(_ heaps: [ObjectID], _ database: Database) {
-    for heap in heaps where table(of: heap, database) == nil {
+  private func release(_ transaction: Running, _ database: Database) {
+    database.locks.releaseTransaction(owner: transaction.lockOwner)
+    for heap in transaction.newHeaps where table(of: heap, database) == nil {
       database.heaps[heap] = nil
       database.statistics.forget(heap)
     }
@@ -211,7 +237,7 @@ final class StandbyRedo {
     let unfinished = running.sorted { $0.key < $1.key }
     for (_, transaction) in unfinished {
       database.transactions.end(transaction.localIDs.values.sorted(), as: .aborted)
-      dropUnused(transaction.newHeaps, database)
+      release(transaction, database)
     }
     // New transactions must not reuse an ID that occurs in the WAL.
     database.transactions.skip(to: counters.nextTransaction)
@@ -220,6 +246,7 @@ final class StandbyRedo {
     for heap in database.heaps.values { heap.changes = database.heapLog }
     engine.logAborts(of: unfinished.map { (id: $0.key, parts: Array($0.value.localIDs.keys)) })
     tearDown()
+    engine.resumeUnblocked()
   }
 
   /// Breaks the reference cycles through the session, which retains the ``Replication``.

@@ -212,9 +212,6 @@ extension SQLSession {
   }
 
   private func perform(_ run: StatementRun) throws(EngineError) -> Outcome {
-    if replication != nil, let conflict = recoveryConflict.take() {
-      guard case .transaction(.rollback) = run.statement else { throw conflict }
-    }
     if case .transaction(let control) = run.statement {
       let before = transaction.map { UtilityResult.Block($0, database.log) }
       let outcome = try runControl(control)

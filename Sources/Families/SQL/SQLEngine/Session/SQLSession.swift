@@ -26,8 +26,6 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
   let replication: Replication?
   /// The standby confirmation that the last statement needs before the client gets its result.
   var commitWait: CommitWait?
-  /// The error for the next statement, after replay has canceled the idle transaction.
-  var recoveryConflict: EngineError?
   var evaluation: EvaluationContext
   private(set) lazy var access = SessionAccess(session: self)
   /// Runs user-defined functions and procedures.

@@ -77,13 +77,24 @@ struct SessionSignals {
 package enum Termination: UInt8, CaseIterable {
   case administrator = 1
   case idleInTransaction, idle
+  /// The transaction was idle, and delayed a standby's replay with a lock or a snapshot.
+  case recoveryLock, recoverySnapshot
 
   /// The message that tells a protocol handler to close the connection.
   package var push: Push { .record(["terminated": .int64(Int64(rawValue))]) }
 
+  func recoveryError(_ action: String) -> EngineError {
+    .sql(
+      .serializationFailure, "\(action) due to conflict with recovery",
+      detail: self == .recoveryLock
+        ? "User was holding a relation lock for too long."
+        : "User query might have needed to see row versions that must be removed.")
+  }
+
   package var error: EngineError {
     switch self {
     case .administrator: .terminated
+    case .recoveryLock, .recoverySnapshot: recoveryError("terminating connection")
     case .idleInTransaction:
       .sql(
         .idleInTransactionSessionTimeout,

@@ -192,6 +192,7 @@ extension SettingDefinition {
     #Replication / Standby Servers
     hot_standby|postmaster|bool|on
     hot_standby_feedback|sighup|bool|off
+    max_standby_streaming_delay|sighup|integer -1 max ms|30s
     primary_conninfo|sighup|string|
     #Reporting and Logging / Process Title
     cluster_name|postmaster|string|

@@ -62,7 +62,7 @@ enum SettingNames {
     case .postmaster:
       throw .sql(.cantChangeRuntimeParam, message + " without restarting the server")
     case .sighup:
-      let isOfCluster = key == "synchronous_standby_names" || key == "primary_conninfo"
+      let isOfCluster = SQLSession.serverSettings.contains(key)
       throw .sql(
         .cantChangeRuntimeParam, message + " now",
         hint: isOfCluster

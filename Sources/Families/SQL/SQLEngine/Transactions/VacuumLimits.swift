@@ -35,11 +35,7 @@ extension SQLEngine {
   /// The snapshots in use by any statement, transaction or cursor.
   var activeSnapshots: [MVCCSnapshot] {
     [pulledRows?.view].compactMap { $0 }
-      + sessions.flatMap { session -> [MVCCSnapshot] in
-        let kept =
-          session.transaction.map { [$0.snapshot].compactMap { $0 } + $0.heldSnapshots } ?? []
-        return kept + (session.run?.snapshot.map { [$0] } ?? [])
-      }
+      + sessions.flatMap(\.snapshots)
   }
 
   var vacuumLimits: VacuumLimits {
@@ -64,6 +60,10 @@ extension SQLEngine {
 }
 
 extension SQLSession {
+  var snapshots: [MVCCSnapshot] {
+    [transaction?.snapshot, run?.snapshot].compactMap { $0 } + (transaction?.heldSnapshots ?? [])
+  }
+
   /// The ID with which this session's transaction holds back VACUUM, even without a snapshot.
   var writerHorizon: TransactionID? {
     guard let id = isHolder ? transaction?.id : assignedTransactionID else { return nil }

@@ -69,6 +69,9 @@ final class LeaseStore {
       || 2 * linked.count == machines.count && linked.first == machines.first
   }
 
+  /// Ends the lease early, as Patroni does when it shuts a primary down.
+  func release(by node: Int) { if holder == node, isReachable(from: node) { expiry = now } }
+
   /// The holder of an unexpired lease. Once this has returned nil, the lease cannot be renewed.
   func currentHolder() -> Int? {
     if holder != nil, now >= expiry { (holder, vacantSince) = (nil, now) }

@@ -24,6 +24,8 @@ final class StreamingCluster: FamilyClusterModel {
     var discarded: [DiscardedTransaction]
   }
 
+  enum Ending { case clean, crash, promotion }
+
   unowned let cluster: Cluster
   let options: StreamingOptions
   /// Nil for manual failover.
@@ -36,6 +38,11 @@ final class StreamingCluster: FamilyClusterModel {
   /// The node that `\leave` is removing, or has removed last.
   private var leaving: Int?
   private var connectionCount = 0
+  /// How each node's last process has ended, until the node starts again. Opening a saved cluster
+  /// counts as a clean start, so it loses nothing.
+  var endings: [Int: Ending] = [:]
+  /// The highest next transaction ID of the servers that have stopped.
+  private var nextTransactionID = 0
 
   init(_ cluster: Cluster) throws(EngineError) {
     let options = try StreamingOptions(cluster.settings)
@@ -79,6 +86,7 @@ final class StreamingCluster: FamilyClusterModel {
   /// Shuts a server down cleanly and starts it again, with a new data directory if one is given.
   func restart(_ node: Int, with image: DiskImage? = nil) throws(EngineError) {
     try servers[node]?.database.flush()
+    endings[node] = endings[node] ?? .clean
     try cluster.apply(.stop(node))
     if let image { try cluster.nodes[node].replaceData(with: image) }
     try cluster.apply(.start(node))
@@ -109,16 +117,23 @@ final class StreamingCluster: FamilyClusterModel {
   }
 
   func stop(_ node: Int) {
+    nextTransactionID = epochs[0]
+    endings[node] = endings[node] ?? .crash
     guard let server = servers.removeValue(forKey: node) else { return }
     (server.database.host, server.commitWaits, server.requests) = (nil, [], [])
   }
 
+  var epochs: [Int] {
+    [servers.values.reduce(nextTransactionID) { max($0, $1.database.nextTransactionID) }]
+  }
+
   func bootstrap() throws(EngineError) {
+    if let id = cluster.earlierEpochs.first { try primary?.database.skipTransactions(to: id) }
     cluster.wait(atMost: 100 * Ticks.millisecond) { isCaughtUp }
   }
 
   /// Whether every standby that can reach the primary has confirmed all of its WAL.
-  private var isCaughtUp: Bool {
+  var isCaughtUp: Bool {
     guard let primary else { return true }
     return sortedServers.allSatisfy { server in
       !server.isStandby || !cluster.isRunning(server.id)

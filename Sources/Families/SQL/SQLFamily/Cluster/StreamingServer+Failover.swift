@@ -20,8 +20,12 @@ extension StreamingServer {
     file.isStandby = false
     file.history.fork(.init(id: timeline, startLSN: lsn, origin: "\(name)@\(network.now)"))
     try file.write(to: disk)
-    guard (try? database.promote()) == true else { return try model.restart(id) }
+    guard (try? database.promote()) == true else {
+      model.endings[id] = .promotion
+      return try model.restart(id)
+    }
     try database.logEndOfRecovery()
+    try database.discardUnloggedState(isPromotion: true)
     (leader, receiver.conflictStart) = (nil, nil)
     closeSenders()
     try configure()

@@ -26,8 +26,14 @@ struct WALReceiver {
 extension StreamingServer {
   /// `wal_retrieve_retry_interval`.
   private static let retryInterval = 5 * Ticks.second
-  /// `max_standby_streaming_delay`.
-  private static let conflictDelayMax = 30 * Ticks.second
+
+  /// `max_standby_streaming_delay`, whose value -1 means no limit.
+  private var conflictDelayMax: Tick {
+    let text = database.settings["max_standby_streaming_delay"] ?? "30s"
+    guard let count = Int(text.prefix(while: \.isNumber)) else { return .max }
+    let units: [Substring: Int] = ["s": 1000, "min": 60_000, "h": 3_600_000, "d": 86_400_000]
+    return count * (units[text.drop(while: \.isNumber)] ?? 1) * Ticks.millisecond
+  }
 
   private var status: StandbyStatus {
     StandbyStatus(
@@ -142,9 +148,9 @@ extension StreamingServer {
   }
 
   private func replay() throws(EngineError) {
-    let isOverdue = receiver.conflictStart.map { network.now - $0 >= Self.conflictDelayMax }
+    let isOverdue = receiver.conflictStart.map { network.now - $0 >= conflictDelayMax }
     do throws(EngineError) {
-      let isDone = try database.replay(cancelsConflicts: isOverdue ?? false)
+      let isDone = try database.replay(cancelsConflicts: isOverdue ?? (conflictDelayMax == 0))
       receiver.conflictStart = isDone ? nil : receiver.conflictStart ?? network.now
     } catch {
       // The WAL is on the disk, and crash recovery can apply every kind of record.

@@ -76,6 +76,9 @@ final class StreamingServer {
   func begin() throws(EngineError) {
     database.host = self
     noteEndOfWAL(isCommit: false)
+    if let ending = model.endings.removeValue(forKey: id), ending != .clean, !isStandby {
+      try database.discardUnloggedState(isPromotion: ending == .promotion)
+    }
     if !isStandby, history.forks.last?.startLSN == database.flushLSN {
       try database.logEndOfRecovery()
     }

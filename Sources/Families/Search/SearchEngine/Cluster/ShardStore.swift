@@ -1,3 +1,4 @@
+import Storage
 import EngineAPI
 
 /// One copy of one shard: an engine with a single index, and its own translog.
@@ -60,7 +61,27 @@ package final class ShardStore {
         throw EngineError("corruption", .corruption, "shard \(id) failed: \(error.reason)")
       }
     }
-    try engine.commit(changes)
+    let isMetadata = changes.contains { if case .index = $0 { true } else { false } }
+    try engine.commit(changes, isSynced: isMetadata || syncIntervalMilliseconds == nil)
+  }
+
+  /// With `index.translog.durability: async`, the time between syncs; otherwise nil.
+  package var syncIntervalMilliseconds: Int? {
+    guard index?.settings["index.translog.durability"]?.text?.lowercased() == "async" else {
+      return nil
+    }
+    let interval = (index?.settings["index.translog.sync_interval"]?.text).flatMap(
+      Duration.milliseconds)
+    return Int(min(max(interval ?? 5000, 100), 1e9))
+  }
+
+  package func sync() throws(EngineError) {
+    do throws(StorageError) { try engine.log.sync() } catch { throw error.engineError }
+  }
+
+  /// Refreshes if the index would have done so during some time that its clock has not seen.
+  package func refresh(afterMilliseconds skipped: Int) {
+    if index?.refreshIntervalMilliseconds ?? .max <= skipped { refresh() }
   }
 
   package func refresh() { index?.refresh(now: engine.now, engine.environment.budget) }
@@ -108,7 +129,7 @@ package final class ShardStore {
       }
       return nil
     }
-    try engine.commit(call.changes)
+    try engine.commit(call.changes, isSynced: syncIntervalMilliseconds == nil)
     history += call.changes
     return additions
   }

@@ -107,7 +107,7 @@ extension SearchIndex {
   }
 
   /// The refresh interval; nil if automatic refresh is disabled.
-  private var refreshIntervalMilliseconds: Int64? {
+  var refreshIntervalMilliseconds: Int64? {
     let interval = (settings["index.refresh_interval"]?.text).flatMap(Duration.milliseconds) ?? 1000
     return interval < 0 ? nil : Int64(clampedTo: min(interval, 1e18))
   }

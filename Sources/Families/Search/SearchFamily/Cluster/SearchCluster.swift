@@ -166,7 +166,7 @@ final class SearchCluster: FamilyClusterModel {
     let preferred = master?.id
     func rank(_ node: Int) -> Int {
       let linkedCount = running.count(where: { cluster.network.areLinked(node, $0) })
-      return 2 * linkedCount + (node == preferred ? 1 : 0)
+      return cluster.nodes[node].isReachable ? 2 * linkedCount + (node == preferred ? 1 : 0) : 0
     }
     return running.max { rank($0) < rank($1) } ?? cluster.present.first?.id ?? 0
   }
@@ -176,4 +176,27 @@ final class SearchCluster: FamilyClusterModel {
   }
 
   func engine(of node: Int) -> (any Engine)? { nodes[node]?.engine }
+}
+
+/// Failures and recovery.
+extension SearchCluster {
+  var isSettled: Bool {
+    guard let master, master.isIdle, cluster.isSettled(raft.nodes) else { return false }
+    let (peers, health) = (cluster.reachable(from: master.id), master.state.health())
+    return master.state.nodes == peers && health.status != .red && health.initializingCount == 0
+      && peers.compactMap { nodes[$0] }.allSatisfy { node in
+        node.isMember && node.copies.values.allSatisfy { $0.group?.writes.isEmpty != false }
+      }
+  }
+
+  func wipe(_ node: Int) throws(EngineError) {
+    audits = [:]
+    try cluster.nodes[node].replaceData(with: DiskImage())
+  }
+
+  func didSkip(_ duration: Tick) {
+    for copy in nodes.values.flatMap(\.sortedCopies) {
+      copy.store.refresh(afterMilliseconds: duration / Ticks.millisecond)
+    }
+  }
 }

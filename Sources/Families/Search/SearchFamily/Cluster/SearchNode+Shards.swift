@@ -16,6 +16,16 @@ extension SearchNode {
     folders = Set(names.map { $0.split(separator: ".").prefix(2).joined(separator: ".") + "." })
   }
 
+  func syncTranslogs() {
+    for copy in sortedCopies {
+      guard let interval = copy.store.syncIntervalMilliseconds else { continue }
+      copy.unsyncedSeconds += 1
+      guard copy.unsyncedSeconds * 1000 >= interval else { continue }
+      copy.unsyncedSeconds = 0
+      cluster.attempt(on: id, copy.store.sync)
+    }
+  }
+
   func reconcileShards() {
     var demoted: [ReplicationGroup] = []
     for copy in sortedCopies {
@@ -51,6 +61,7 @@ extension SearchNode {
         guard let copy = copies[shard.id] else { continue }
         try copy.store.adopt(catalog)
         if own.isPrimary, copy.group == nil {
+          if copy.store.syncIntervalMilliseconds != nil { model.audits[shard.id] = nil }
           assertCanBecomePrimary(copy, of: shard)
           copy.group = ReplicationGroup(term: shard.term)
         }

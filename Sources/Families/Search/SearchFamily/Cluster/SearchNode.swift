@@ -61,6 +61,7 @@ final class SearchNode {
     try findFolders()
     try model.raft.start(id, machine: self, storage: try NodeLog("state", on: machine.disk))
     network.every(model.checkInterval, on: id) { [self] in tick() }
+    network.every(Ticks.second, on: id) { [self] in syncTranslogs() }
     network.after(10 * Ticks.millisecond, on: id) { [self] in discover() }
   }
 

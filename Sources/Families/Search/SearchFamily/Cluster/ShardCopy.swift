@@ -10,6 +10,8 @@ final class ShardCopy {
   var group: ReplicationGroup?
   /// The latest message received from the primary, so that an older one cannot undo it.
   var lastMessage = (term: 0, serial: 0)
+  /// The seconds since an asynchronous translog was last synced.
+  var unsyncedSeconds = 0
 
   init(_ store: ShardStore, assignment: Int) { (self.store, self.assignment) = (store, assignment) }
 }

@@ -4,7 +4,7 @@ import EngineAPI
 /// It does no networking; its owner delivers metadata and fetches.
 ///
 /// Every append is synced, so a broker that is stopped keeps its log, as a killed Kafka process
-/// keeps its page cache.
+/// keeps its page cache. ``losePageCache()`` removes what a power failure would.
 ///
 /// **Source:** Kafka's `ReplicaManager`.
 package final class ClusterBroker {
@@ -57,6 +57,7 @@ package final class ClusterBroker {
     if let replica = log.replica { return replica }
     let replica = PartitionReplica()
     (replica.broker, replica.highWatermark) = (self, log.startOffset)
+    replica.writtenBackOffset = log.endOffset
     log.replica = replica
     return replica
   }

@@ -36,7 +36,8 @@ extension ClusterGateway {
     for name in state.partitions {
       guard let log = broker.existingPartition(name) else { continue }
       if completion.markers[name].map({ status(of: $0) == .lost }) ?? true,
-        log.replica?.broker != nil
+        let leader = log.replica?.broker?.node,
+        areLinked(broker.transactionsLog?.replica?.broker?.node ?? leader, leader)
       {
         var set = ChangeSet()
         let marker = TransactionMarker(isCommit: isCommit)

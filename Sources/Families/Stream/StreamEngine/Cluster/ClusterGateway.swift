@@ -23,6 +23,8 @@ package final class ClusterGateway {
   package var address: (Int) -> (host: String, port: Int) = { _ in ("localhost", 9092) }
   /// The state of the controller quorum; nil without an active controller.
   package var quorum: () -> QuorumStatus? = { nil }
+  /// Whether two brokers can exchange messages.
+  package var areLinked: (Int, Int) -> Bool = { _, _ in true }
   /// Called after the engine's timers have run.
   package var didAdvance: () -> Void = {}
   /// Increases with every append, metadata change and advance of a high watermark.
@@ -120,7 +122,8 @@ package final class ClusterGateway {
   }
 
   func minInSyncCount(of log: PartitionLog, _ state: ClusterMetadata.Partition) -> Int {
-    guard log.id.topicNumber >= StreamTopic.firstNumber else { return 1 }
+    // `transaction.state.log.min.isr`, which a cluster of fewer than three brokers must lower.
+    if log.id == broker.transactionsLog?.id { return state.replicas.count < 3 ? 1 : 2 }
     let own = log.settings.effective[TopicKeys.minInSyncReplicas.name].flatMap { Int($0) }
     return min(own ?? defaultMinInSyncCount(state.replicationFactor), state.replicas.count)
   }

@@ -9,6 +9,8 @@ import EngineAPI
 ///
 /// **Source:** Kafka's `Partition` and `Replica`.
 final class PartitionReplica {
+  /// The end of the records that Kafka would have on disk, and not only in the page cache.
+  var writtenBackOffset: Int64 = 0
   /// A leader's state for one follower in the current leader epoch.
   struct Follower {
     /// The follower's log end offset; -1 until its first fetch.

@@ -138,6 +138,7 @@ final class PartitionLog {
   func restart(with kept: [LogSegment], startOffset: Int64) {
     (segments, self.startOffset, cachedLastEpoch) = (kept, startOffset, nil)
     (producers, abortedTransactions) = (ProducerTable(), [])
+    if let replica { replica.writtenBackOffset = min(replica.writtenBackOffset, endOffset) }
     removalCount += 1
     cleanedOffset = max(startOffset, min(cleanedOffset, active.summary.baseOffset))
     if let replica {

@@ -17,6 +17,10 @@ final class TransactionTable {
     idsByProducer[producerID].flatMap { states[$0] }
   }
 
+  func shortenDeadline(of id: String, by duration: Int64) {
+    if let deadline = deadlines[id] { deadlines[id] = deadline - duration }
+  }
+
   func removeAll() {
     states.removeAll()
     idsByProducer.removeAll()

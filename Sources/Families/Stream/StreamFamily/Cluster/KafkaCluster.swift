@@ -32,7 +32,9 @@ final class KafkaCluster: FamilyClusterModel {
   private(set) var isServing = false
   /// By session: receives the result of a statement that waits in the gateway.
   var blocked: [String: (Result<Outcome, EngineError>) -> Void] = [:]
-  /// The node that `\leave` is unregistering.
+  /// The member IDs and transactional IDs of the drivers that have disconnected.
+  var departedClients: Set<String> = []
+  /// The node that `\leave` is unregistering, or that is shutting down.
   var leavingNode: Int?
   private(set) var gatewayIndex = 0
   private var gatewayChangeCount = 0
@@ -68,8 +70,9 @@ final class KafkaCluster: FamilyClusterModel {
 
   func load(_ standalone: DiskImage) throws(EngineError) {
     let disk = MemoryDisk(standalone)
-    let metadata = try ClusterGateway.convert(
+    var metadata = try ClusterGateway.convert(
       cluster.environment(of: 0, disk: disk), nodeCount: cluster.nodes.count)
+    metadata.exceed(cluster.earlierEpochs)
     let image: DiskImage
     do throws(DiskError) { image = try disk.image() } catch { throw .device(error) }
     for node in cluster.nodes {
@@ -104,6 +107,7 @@ final class KafkaCluster: FamilyClusterModel {
     gateway.address = { [unowned cluster] node in
       (cluster.address(of: node).host, cluster.address(of: node).port)
     }
+    gateway.areLinked = network.areLinked
     gateway.quorum = { [unowned self] in quorumStatus }
     gateway.didAdvance = { [unowned self] in settle() }
     // The timeouts are controller.quorum.fetch.timeout.ms and …election.timeout.ms.
@@ -158,7 +162,8 @@ final class KafkaCluster: FamilyClusterModel {
   }
 
   var defaultNode: Int {
-    cluster.present.first { cluster.isRunning($0.id) }?.id ?? cluster.present.first?.id ?? 0
+    cluster.present.first { cluster.isRunning($0.id) && $0.isReachable }?.id ?? cluster.present
+      .first?.id ?? 0
   }
 
   func engine(of node: Int) -> (any Engine)? { nodes[node]?.broker.engine }

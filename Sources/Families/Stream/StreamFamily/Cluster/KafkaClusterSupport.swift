@@ -54,7 +54,7 @@ extension SetWorkload {
     staleReason = "a leader that is cut off serves consumers until it learns of its successor"
     caveat =
       "Kafka does not sync before it acknowledges, so it keeps a record only if some in-sync "
-      + "replica keeps its power. Loupe's brokers keep it either way."
+      + "replica keeps its power. These schedules only kill the processes."
     if acks == "1" {
       lossReason = "with acks=1, a leader acknowledges a record before any follower has it"
     } else if isUnclean {
@@ -62,7 +62,7 @@ extension SetWorkload {
     } else if (minimum ?? 1) == 1 {
       lossReason =
         "with min.insync.replicas=1, a record can be only in one broker's page cache; "
-        + "unlike Kafka, Loupe keeps it through a power failure"
+        + "these schedules only kill it, but \\stop NODE power loses it"
     }
   }
 }

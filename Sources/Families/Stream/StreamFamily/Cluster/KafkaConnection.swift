@@ -39,10 +39,14 @@ final class KafkaConnection: ClusterConnection {
   private let gateway: ClusterGateway
   private let session: GatewaySession
   private let client: ClientIdentity
+  /// The member IDs and transactional IDs that the driver has used here.
+  private var names: Set<String> = []
+  private let connectionEpoch: Int?
 
   init(_ client: ClientIdentity, of model: KafkaCluster, _ gateway: ClusterGateway) {
     self.model = model
     (self.client, self.gateway) = (client, gateway)
+    connectionEpoch = client.node.map { model.cluster.nodes[$0].connectionEpoch }
     session = GatewaySession(
       client.name, node: client.node, isDriver: client.isDriver,
       acks: model.cluster.settings.mode == .asynchronous ? "1" : nil, of: gateway)
@@ -57,10 +61,23 @@ final class KafkaConnection: ClusterConnection {
     guard let request = statement.request as? KafkaRequest, model.cluster.isRunning(node) else {
       return nil
     }
+    noteNames(in: request)
     return try session.route(request, at: node).0.peek(request: request)
   }
 
+  private func noteNames(in request: KafkaRequest) {
+    guard request.name != "Produce", request.name != "Fetch" else { return }
+    for name in ["member", "transactional_id"].compactMap(request.fields.optionalText) {
+      names.insert(name)
+      model.departedClients.remove(name)
+    }
+  }
+
   func close() {
+    // If the broker has closed the connection, the client may still be running.
+    if model.cluster.nodes[node].connectionEpoch == connectionEpoch {
+      model.departedClients.formUnion(names)
+    }
     session.close()
     model.settle()
   }
@@ -71,6 +88,7 @@ final class KafkaConnection: ClusterConnection {
     }
     var request = pending.statement.request as? KafkaRequest
     if request == nil { request = try KafkaRequest(storedWords: pending.statement.allWords) }
+    if let request { noteNames(in: request) }
     let run = Run(
       pending, request, session.savepoint, deadline: network.now + KafkaCluster.clientTimeout)
     pending.timeout = 2 * KafkaCluster.clientTimeout

@@ -75,6 +75,8 @@ final class KafkaNode: RaftStateMachine {
       node.superviseBrokers()
     }
     repeating(model.heartbeatInterval) { $0.sendHeartbeat() }
+    // Linux writes a dirty page back after `vm.dirty_expire_centisecs`.
+    repeating(30 * Ticks.second) { $0.broker.writeBack() }
     repeating(Self.checkpointInterval) { $0.saveWatermarks() }
     repeating(Self.rebalanceInterval) { node in
       if node.isController, let record = node.metadata.rebalance { node.propose(record) }

@@ -17,6 +17,9 @@ extension ReplicationSupport {
       "Messages are written to the log, but to fewer in-sync replicas than required."
     )
     support.errors.inSyncSetting = "min.insync.replicas"
+    support.nodeCommands = [
+      "kafka-server-stop.sh": "stop NODE clean", "kafka-server-stop": "stop NODE clean",
+    ]
     return support
   }
 }

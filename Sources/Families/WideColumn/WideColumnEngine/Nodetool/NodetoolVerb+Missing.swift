@@ -14,13 +14,13 @@ extension NodetoolVerb {
     switch name {
     case "decommission", "removenode": "`\\leave NODE` removes a node."
     case "bootstrap", "join": "`\\join` adds a node."
-    case "stopdaemon": "`\\stop NODE` stops a node."
+    case "stopdaemon": "In a cluster, it shuts a node down."
     case "describering": "`nodetool ring` and `nodetool getendpoints` show tokens and replicas."
     case "gossipinfo", "failuredetector": "`nodetool status` shows which nodes this node sees."
     case "tpstats", "gcstats": "Loupe has no thread pools and no garbage collector."
     case "proxyhistograms": "`TRACING ON` shows the steps of each statement."
     case "garbagecollect": "`nodetool compact` removes deleted data."
-    case "drain": "`nodetool flush` writes the memtables."
+    case "drain": "`nodetool flush` writes the memtables. In a cluster, drain shuts a node down."
     case "disableautocompaction", "enableautocompaction", "statusautocompaction":
       "Use the compaction option 'enabled' of ALTER TABLE."
     case "getcompactionthreshold", "setcompactionthreshold":

@@ -5,13 +5,15 @@ import WideColumnEngine
 
 /// Cassandra on the token ring: `\topology cql cluster`.
 ///
-/// A schema change runs on its coordinator, and every other running node then adopts the result at
-/// once. A stopped node adopts it when it starts. **Differs:** Cassandra 4.0 spreads the schema by
-/// messages, so its nodes can disagree about it.
+/// A schema change runs on its coordinator, and spreads at once to the nodes that are linked to a
+/// node that has it. **Differs:** Cassandra 4.0 merges changes from both sides of a partition. Here
+/// a node that lacks the latest change refuses to make another.
 final class CassandraRing: RingDatabase {
   private let settings: RingSettings
   private(set) var schema: StorageNode.Schema?
   private var epoch = 0
+  /// The nodes that have the latest schema.
+  private(set) var agreeing = NodeSet()
   private(set) var tables: [RingTable] = []
   private var tablesByID: [UInt32: (table: RingTable, isCounter: Bool)] = [:]
   /// The settings of each client's session that names no node, and a count of their changes.
@@ -83,6 +85,7 @@ final class CassandraRing: RingDatabase {
       let node = try member.cassandra.node
       let own = try node.schemaEpoch()
       if own > epoch { setSchema(node.schema, epoch: own) }
+      if own == epoch { agreeing.insert(member.id) } else { agreeing.remove(member.id) }
       if own > 0, isBatch == nil { isBatch = node.syncsEveryWrite }
     }
     try synchronize(cluster, isBatch: isBatch ?? false)
@@ -92,16 +95,25 @@ final class CassandraRing: RingDatabase {
   private func synchronize(_ cluster: RingCluster, isBatch: Bool) throws(EngineError) {
     guard let schema else { return }
     var updated: [(member: RingMember, earlier: StorageNode.Schema)] = []
-    for member in cluster.present where member.replica != nil {
+    while let member = nextToAdopt(in: cluster) {
       let node = try member.cassandra.node
       let (own, earlier) = (try node.schemaEpoch(), node.schema)
-      guard own < epoch else { continue }
       try node.adopt(schema)
       if own == 0, isBatch { try node.setSyncsEveryWrite(true) }
       try node.setSchemaEpoch(epoch)
+      agreeing.insert(member.id)
       updated.append((member, earlier))
     }
     for (member, earlier) in updated { try buildViews(on: member, since: earlier, cluster) }
+  }
+
+  private func nextToAdopt(in cluster: RingCluster) -> RingMember? {
+    let sources = cluster.present.filter { agreeing.contains($0.id) }
+    return cluster.present.first { member in
+      member.replica != nil && !agreeing.contains(member.id)
+        && (sources.isEmpty || member.status == .joining
+          || sources.contains { $0.replica != nil && cluster.network.areLinked($0.id, member.id) })
+    }
   }
 
   private func buildViews(
@@ -122,10 +134,18 @@ final class CassandraRing: RingDatabase {
   {
     let member = cluster.members[coordinator]
     let node = try member.cassandra.node
+    if !agreeing.contains(coordinator) { try synchronize(cluster) }
+    guard agreeing.contains(coordinator) else {
+      throw EngineError(
+        "unsupported", .unsupported,
+        "\(member.name) has missed a schema change, so it cannot make another",
+        hint: "Cassandra would let the schemas diverge. Use \\heal or \\start first.")
+    }
     let earlier = node.schema
     try node.setSchemaEpoch(epoch + 1)
     let result = Result(catching: change)
     setSchema(node.schema, epoch: epoch + 1)
+    agreeing.insert(coordinator)
     if earlier != node.schema { cluster.changes += 1 }
     try synchronize(cluster, isBatch: node.syncsEveryWrite)
     try buildViews(on: member, since: earlier, cluster)
@@ -133,7 +153,7 @@ final class CassandraRing: RingDatabase {
   }
 
   private func setSchema(_ schema: StorageNode.Schema, epoch: Int) {
-    (self.schema, self.epoch) = (schema, epoch)
+    (self.schema, self.epoch, agreeing) = (schema, epoch, NodeSet())
     let described = schema.replicatedTables
     tables = described.map(ringTable)
     tablesByID = Dictionary(

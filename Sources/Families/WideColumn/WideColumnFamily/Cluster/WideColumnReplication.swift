@@ -9,6 +9,9 @@ extension ReplicationSupport {
     support.errors.unconfirmed = ("WriteTimeout", timeout)
     support.errors.unconfirmedRead = ("ReadTimeout", timeout)
     support.errors.timeoutMessage = { "Operation timed out - received only \($0) responses." }
+    support.nodeCommands = [
+      "nodetool drain": "stop NODE clean", "nodetool stopdaemon": "stop NODE clean",
+    ]
     return support
   }
 }

@@ -33,7 +33,8 @@ struct Nodetool: ClusterAccess {
   var hasPorts: Bool { !cluster.network.addresses.isEmpty }
 
   func announce(schemaChange text: String) {
-    for member in cluster.present where member !== coordinator {
+    for member in cluster.present
+    where member !== coordinator && database.agreeing.contains(member.id) {
       (member.replica as? CassandraReplica)?.node.announce(schemaChange: text)
     }
   }

@@ -183,6 +183,9 @@ final class DatabaseObject: HostObject {
       "serverStatus": adminCommand { call, database throws(ScriptError) in
         try database.command(["serverStatus": 1], options: call[0])
       },
+      "shutdownServer": adminCommand { call, database throws(ScriptError) in
+        try database.command(["shutdown": 1], options: call[0])
+      },
       "hello": adminCommand { _, _ in ["hello": 1] },
       "isMaster": adminCommand { _, _ in ["isMaster": 1] },
       "serverBuildInfo": adminCommand { _, _ in ["buildInfo": 1] },

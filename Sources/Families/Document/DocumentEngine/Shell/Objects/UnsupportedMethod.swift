@@ -114,7 +114,6 @@ extension DatabaseObject {
         "createEncryptedCollection", UnsupportedMethod.encryption),
       "fsyncLock": UnsupportedMethod.method("fsyncLock", UnsupportedMethod.server),
       "fsyncUnlock": UnsupportedMethod.method("fsyncUnlock", UnsupportedMethod.server),
-      "shutdownServer": UnsupportedMethod.method("shutdownServer", "use `\\quit` to exit Loupe"),
       "rotateCertificates": UnsupportedMethod.method(
         "rotateCertificates", UnsupportedMethod.server),
       "getLogComponents": UnsupportedMethod.method("getLogComponents", UnsupportedMethod.server),

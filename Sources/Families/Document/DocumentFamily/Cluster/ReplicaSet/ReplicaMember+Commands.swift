@@ -19,11 +19,21 @@ extension ReplicaMember {
           done(response(error.map { .failure($0) } ?? .success(["ok": 1.0])))
         }
       }
+      if request.name == "replSetStepUp" {
+        startElection(isDryRun: false)
+        model.cluster.changes += 1
+        let limit: Limit = (1000, .server(.commandFailed, "Election failed."))
+        return wait(until: { [self] in isPrimary }, needsPrimary: false, limits: [limit]) {
+          [self] in
+          done(response($0.map { .failure($0) } ?? .success(["ok": 1.0])))
+        }
+      }
       let (read, write) = (
         try ReadConcern(of: request.command), try WriteConcern(of: request.command)
       )
       try checkState(for: request, read)
-      try awaitVisibility(request, read) { [self] error in
+      let prepare = request.name == "createIndexes" ? awaitCommitQuorum : awaitVisibility
+      try prepare(request, read) { [self] error in
         if let error { return done(response(.failure(error))) }
         execute(request, read, write, done: done)
       }
@@ -76,6 +86,35 @@ extension ReplicaMember {
   private func readsCommitted(_ request: MemberRequest, _ concern: ReadConcern) -> Bool {
     (concern.level == .majority || concern.level == .snapshot)
       && request.command["autocommit"] == nil && request.command.isReadCommand
+  }
+
+  /// An index build on a collection with documents ends only when enough members are ready.
+  private func awaitCommitQuorum(
+    _ request: MemberRequest, _: ReadConcern, done: @escaping (EngineError?) -> Void
+  ) throws(EngineError) {
+    let (command, quorum) = (request.command, request.command["commitQuorum"] ?? "votingMembers")
+    func needed() -> Int? {
+      quorum == "majority"
+        ? configuration.majority
+        : quorum == "votingMembers" ? configuration.voters.count : quorum.integer
+    }
+    guard let count = needed(), (0...configuration.members.count).contains(count) else {
+      throw .server(
+        .unsatisfiableCommitQuorum,
+        "Commit quorum cannot be satisfied with the current replica set configuration")
+    }
+    let namespace = Namespace(
+      database: request.database, collection: command["createIndexes"]?.text ?? "")
+    let keys = (command["indexes"]?.array ?? []).map { $0.document?["key"] }
+    guard count > 1, let collection = store.collection(namespace), collection.storedCount > 0,
+      !keys.allSatisfy(collection.indexes.map { $0["key"] }.contains)
+    else { return done(nil) }
+    appendNoop("startIndexBuild")
+    model.cluster.changes += 1
+    let target = store.last
+    wait(
+      until: { [self] in 1 + positions.values.count { $0 >= target } >= needed() ?? 0 },
+      needsPrimary: true, limits: timeLimits(of: command), done: done)
   }
 
   /// Waits until the member's data satisfies a read concern.

@@ -104,7 +104,7 @@ extension ReplicaMember {
     for node in others { peers[node, default: Peer()].lastHeard = network.now }
     file.configuration.term = term
     guard save() else { return }
-    assertElectionIsSafe()
+    if !model.hasLostDisk { assertElectionIsSafe() }
     network.note("becomes primary in term \(term)", at: id)
     attempt { () throws(EngineError) in
       try store.beginTerm(term, note: "new primary") { [weak self] in

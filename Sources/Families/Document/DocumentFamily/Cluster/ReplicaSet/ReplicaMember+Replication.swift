@@ -65,7 +65,7 @@ extension ReplicaMember {
 
   private func advanceCommitPoint(to point: OpTime) {
     guard point > store.commitPoint else { return }
-    assertCanCommit(point)
+    if !model.hasLostDisk { assertCanCommit(point) }
     attempt { () throws(EngineError) in try store.advanceCommitPoint(to: point) }
     // A driver's change stream looks for new events whenever this counter changes.
     if store.hasCursors, network.followsClock { model.cluster.changes += 1 }
@@ -140,7 +140,9 @@ extension ReplicaMember {
 
   /// The primary does not have this member's last entry.
   private func diverge(from ends: [OpTime]) {
-    guard let point = store.commonPoint(with: ends), point != store.last else {
+    guard let point = store.commonPoint(with: ends), point != store.last,
+      point >= store.commitPoint || !model.hasLostDisk
+    else {
       network.note("is too stale to catch up from the oplog", at: id)
       return requestInitialSync()
     }

@@ -10,7 +10,7 @@ extension ReplicaMember {
     "enableSharding", "shardCollection", "shardingStatus", "listShards", "split", "moveChunk",
   ]
 
-  private static let concernCommands = ["getDefaultRWConcern", "setDefaultRWConcern"]
+  private static let adminCommands = ["getDefaultRWConcern", "setDefaultRWConcern", "shutdown"]
 
   /// - Returns: nil for the commands that the engine runs.
   func statusReply(to request: MemberRequest) throws(EngineError) -> BSONDocument? {
@@ -20,7 +20,7 @@ extension ReplicaMember {
         .commandNotFound, "no such command: '\(request.name)'. Are you connected to mongos?",
         hint: "`\\topology doc cluster shards=2` starts a sharded cluster.")
     }
-    guard request.name.hasPrefix("replSet") || Self.concernCommands.contains(request.name) else {
+    guard request.name.hasPrefix("replSet") || Self.adminCommands.contains(request.name) else {
       return nil
     }
     guard request.database == "admin" else {
@@ -30,7 +30,8 @@ extension ReplicaMember {
     case "replSetGetStatus": return setStatus
     case "replSetGetConfig": return ["config": .document(configurationDocument), "ok": 1.0]
     case "replSetInitiate": throw .server(.alreadyInitialized, "already initialized")
-    case "replSetStepDown": return nil
+    case "replSetStepDown", "replSetStepUp": return nil
+    case "shutdown": return try shutDown(request.command)
     case "getDefaultRWConcern": return defaultConcerns
     case "setDefaultRWConcern":
       throw .server(
@@ -41,6 +42,20 @@ extension ReplicaMember {
         .commandNotSupported, "\(request.name) is not supported",
         hint: "Use \\join, \\leave and the other cluster commands.")
     }
+  }
+
+  private func shutDown(_ command: BSONDocument) throws(EngineError) -> BSONDocument {
+    guard !model.isSharded else {
+      throw .server(
+        .commandNotSupported, "shutdown is not supported with shards",
+        hint: "Use \\stop NODE clean.")
+    }
+    guard !isPrimary || model.hasMajority(self) || command["force"]?.isTrue == true else {
+      throw .server(
+        .exceededTimeLimit, "No electable secondaries caught up", hint: "Add force: true.")
+    }
+    model.cluster.requestedStop = (id, .clean)
+    return ["ok": 1.0]
   }
 
   private func host(_ node: Int) -> BSONValue {
@@ -159,7 +174,9 @@ extension BSONDocument {
 extension DocumentCluster {
   func topologyVersion(_ counter: Int, of node: Int) -> BSONValue {
     let life = UInt32(truncatingIfNeeded: cluster.network.life(of: node))
-    let process = BSONValue.objectID(ObjectID(high: UInt64(node + 1), low: life))
+    // A driver ignores a lower counter of the same process, so a new cluster needs new IDs.
+    let machine = UInt64(cluster.earlierEpochs.first ?? 0) << 8 | UInt64(node + 1)
+    let process = BSONValue.objectID(ObjectID(high: machine, low: life))
     return ["processId": process, "counter": .int64(Int64(counter))]
   }
 

@@ -64,6 +64,15 @@ extension RedisServer: ServerDelegate {
       return try bus.reply(to: command, protocolVersion: protocolVersion)
     case "migrate" where bus != nil: throw .redisUnsupported("MIGRATE inside a transaction")
     case "migrate": throw .redisUnsupported("MIGRATE outside of `\\topology kv cluster`")
+    case "shutdown":
+      let options = (1..<command.count).map { command[$0] }
+      if options == ["abort"] { throw .redis("ERR No shutdown in progress.") }
+      // The append-only file is always on, so a snapshot would not change what a restart loads.
+      guard options.allSatisfy(["nosave", "save", "now", "force"].contains),
+        !options.contains("save") || !options.contains("nosave")
+      else { throw .redis("ERR syntax error") }
+      cluster.requestedStop = (id, options.contains("now") ? .kill : .clean)
+      return .ok
     case "failover":
       throw .redisUnsupported(
         "FAILOVER", hint: "Use SENTINEL FAILOVER mymaster, or CLUSTER FAILOVER on a replica.")

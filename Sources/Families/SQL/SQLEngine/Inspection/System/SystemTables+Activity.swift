@@ -24,7 +24,8 @@ extension SystemTables {
         + " catalog_xmin xid=null, restart_lsn pg_lsn, confirmed_flush_lsn pg_lsn,"
         + " wal_status text=reserved, safe_wal_size int8=null, two_phase bool=f"
     ) { reader in
-      reader.session.database.slots.values.sorted { $0.name < $1.name }.map { slot in
+      let slots = reader.session.engine.isStandby ? [:] : reader.session.database.slots
+      return slots.values.sorted { $0.name < $1.name }.map { slot in
         let database = reader.catalog.objects[slot.database]
         return [
           .text(slot.name), .text(slot.plugin.rawValue), CatalogReader.id(database?.id ?? 5),

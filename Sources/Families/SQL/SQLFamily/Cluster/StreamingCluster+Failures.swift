@@ -1,0 +1,59 @@
+import EngineAPI
+import SQLEngine
+import Simulation
+import Topologies
+
+extension StreamingCluster {
+  var isSettled: Bool {
+    guard let primary, cluster.isRunning(primary.id), store?.isReachable(from: primary.id) != false
+    else { return false }
+    let peers = cluster.reachable(from: primary.id).filter { $0 != primary.id }
+    // With manual failover, a node is a replica only once an operator has pointed it here.
+    let standbys = peers.filter { store != nil || servers[$0]?.receiver.upstream == primary.id }
+    return primary.synchronousSenders.count { peers.contains($0.node) } >= primary.synchronous.count
+      && standbys.allSatisfy {
+        servers[$0]?.receiver.isStreaming == true
+          && primary.senders[$0]?.replayLSN == primary.database.endLSN
+      }
+  }
+
+  /// A killed server loses its WAL buffers. A fast shutdown ends the sessions, and then sends the
+  /// remaining WAL to the standbys.
+  func prepareToStop(_ node: Int, _ mode: StopMode) throws(EngineError) {
+    guard mode == .clean, let server = servers[node] else { return }
+    server.database.terminateDrivers()
+    try server.database.flush()
+    server.stream()
+    cluster.wait(atMost: StreamingServer.connectionTimeout) {
+      server.senders.values.allSatisfy { $0.flushLSN == server.database.flushLSN }
+    }
+    endings[node] = .clean
+    store?.release(by: node)
+  }
+
+  /// The node comes back as a standby without any WAL.
+  func wipe(_ node: Int) throws(EngineError) {
+    var file = NodeFile()
+    (file.isStandby, file.settings) = (
+      true, try NodeFile(on: cluster.nodes[node].dataDisk()).settings
+    )
+    try cluster.nodes[node].replaceData(with: file.added(to: DiskImage()))
+    store?.release(by: node)
+    store?.auditedCommit = nil
+  }
+
+  /// Promotes the most advanced standby, and rebuilds the old primary from a base backup.
+  func failOverManually(from node: Int) throws(EngineError) {
+    let running = sortedServers.filter { cluster.isRunning($0.id) }
+    guard store == nil, primary == nil,
+      let successor = running.max(by: { $0.position < $1.position })
+    else { return }
+    try successor.promote()
+    for server in running where server !== successor {
+      try server.submit(
+        .alterSystem(name: ConnectionInfo.settingName, value: "host=\(successor.name)"))
+      try server.reloadConfiguration()
+    }
+    try prepareToJoin(node)
+  }
+}

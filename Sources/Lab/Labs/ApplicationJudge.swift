@@ -1,0 +1,125 @@
+import EngineAPI
+import JavaScript
+import Workbench
+
+/// Judges a learner's application with the faults of `loupe serve --shake`.
+///
+/// The lab's harness defines `setup()`, `main()` and `check()`, which returns a problem or nothing.
+/// Each family is a function that runs a statement, and reconnects after a lost connection.
+package final class ApplicationJudge {
+  private static let runCount = 100
+
+  private let workbench: Workbench
+  private let program: NodeProgram
+  private let process: ScriptProcess
+  private var connectionCount = 0
+
+  package init(_ program: NodeProgram, harness: NodeProgram, on workbench: Workbench)
+    throws(EngineError)
+  {
+    (self.workbench, self.program) = (try workbench.copied(), program)
+    process = ScriptProcess(Array("\(program.text)\n;\(harness.text)".utf8), tracesCalls: true)
+  }
+
+  package func report(isBrief: Bool) throws(EngineError) -> LabReport {
+    var report = LabReport(file: program.path, workload: "application")
+    report.violation = try call("setup")
+    guard report.hasPassed else { return report }
+    let shake = try ApplicationShake(workbench, .init(runCount: isBrief ? 8 : Self.runCount))
+    var violation: LabViolation?
+    repeat {
+      violation = try call("main")
+      shake.endFaults()
+      if violation == nil { violation = try call("check") }
+      report.violation = violation ?? report.violation
+    } while try shake.finishRun(hasPassed: violation == nil) == nil
+    (report.runCount, report.requests) = (shake.runCount, shake.report)
+    return report
+  }
+
+  /// Calls a function of the harness in a new process.
+  private func call(_ name: String) throws(EngineError) -> LabViolation? {
+    var random = SeededRandom(seed: 1)
+    let realm = Realm(
+      budget: workbench.budget, time: VirtualClock(),
+      stackSizeBytes: min(8 << 20, workbench.callDepthMax * Environment.callSizeBytes / 4)
+    ) {
+      random.next()
+    }
+    realm.hostNames = workbench.familyNames
+    realm.makeGlobal = { [unowned realm, unowned self] name in
+      workbench.familyNames.firstIndex(of: name).map { family in
+        .object(
+          realm.function(name) { [unowned self] call throws(ScriptError) in
+            try run(call, in: family)
+          })
+      }
+    }
+    defer {
+      process.stop()
+      for client in workbench.clients { client.leave() }
+    }
+    var problem: String?
+    do throws(ScriptProcess.Failure) {
+      try process.start(in: realm)
+      try process.enter { realm throws(ScriptError) in
+        problem = try realm.call(try realm.global(name) ?? .undefined, this: .undefined, []).string
+      }
+    } catch {
+      if workbench.interrupt.isSet { throw .interrupted() }
+      var violation = LabViolation(error.error.code, error.error.message)
+      violation.stack = error.stack.filter { $0.line <= program.lines.count }.prefix(3).map {
+        "at \(program.path):\($0.line)"
+      }
+      return violation
+    }
+    return problem.map { LabViolation("wrong data", $0) }
+  }
+
+  private static func text(of value: Value) -> String? {
+    switch value {
+    case .text(let text): text
+    case .int32(let number): "\(number)"
+    case .int64(let number): "\(number)"
+    case .boolean(let flag): flag ? "true" : nil
+    default: nil
+    }
+  }
+
+  /// Runs a statement, and returns its rows as objects whose values are text.
+  private func run(_ call: Invocation, in family: Int) throws(ScriptError) -> ScriptValue {
+    let (realm, text) = (call.realm, Array(try call.realm.text(of: call[0]).utf8))
+    connectionCount += 1
+    let client =
+      workbench.clients.first { $0.familyIndex == family }
+      ?? Client(number: connectionCount, address: "lab", familyIndex: family, of: workbench)
+    var rows: [[(String, String?)]] = []
+    do throws(EngineError) {
+      guard connectionCount < 1000 * Self.runCount, client.statementCount < 1000 else {
+        throw EngineError("limit", .interrupted, "the program sends requests without end")
+      }
+      var result: ClientSession.StatementResult?
+      try client.session().run(text.span) { result = $0 }
+      guard let result, !client.losesResponse else {
+        client.leave()
+        throw EngineError("ConnectionError", .conflict, "the connection was closed")
+      }
+      switch try result.get() {
+      case .rows(let source):
+        rows = try source.cellTexts().map { Array(zip(source.columns.map(\.name), $0)) }
+      case .records(let records):
+        rows = records.map { $0.fields.map { ($0.name, Self.text(of: $0.value)) } }
+      default: break
+      }
+    } catch {
+      if error.scope == .connection { client.leave() }
+      throw realm.throwing(error, named: "DatabaseError")
+    }
+    let objects = try rows.map { row throws(ScriptError) -> ScriptValue in
+      let object = try realm.object()
+      for (name, value) in row { object.define(name, value.map(ScriptValue.string) ?? .null) }
+      return .object(object)
+    }
+    return .object(try realm.array(objects))
+  }
+}

@@ -1,0 +1,93 @@
+import EngineAPI
+import Topologies
+
+/// The syntax of `\fault` and of `--replay`: `FAMILY[@NODE] EVENT [N] ACTION`.
+extension ClientFault {
+  private static let actionNames = ["drop", "delay", "hold", "failover"]
+
+  package init(parsing words: [String], in workbench: Workbench) throws(EngineError) {
+    guard words.count >= 3 else { throw .usage("a fault is FAMILY EVENT [N] ACTION") }
+    let target = words[0].split(separator: "@", maxSplits: 1, omittingEmptySubsequences: false)
+    let family = try workbench.familyIndex(named: String(target[0]))
+    var (rest, number) = (Array(words.dropFirst(2)), 1)
+    // A number before other text is an error code with its message.
+    if rest.count > 1, let given = Int(rest[0]), given > 0,
+      Self.actionNames.contains(rest[1])
+        || rest[0].count < 5 && (given < 100 || Self.isCode(rest[1]))
+    {
+      (rest, number) = (Array(rest.dropFirst()), given)
+    }
+    let action = try Self.action(rest, workbench.families[family])
+    self.init(familyIndex: family, event: words[1].lowercased(), number: number, action: action)
+    if event == Self.connection,
+      rest == ["drop", "after"] || ["hold", "failover"].contains(rest[0])
+    {
+      throw .usage("`\(action.text)` applies only to a request")
+    }
+    guard target.count == 2 || rest[0] == "failover" else { return }
+    guard let served = workbench.servedCluster(of: family)?.cluster, !served.nodes.isEmpty else {
+      throw .usage("\(target[0]) does not run as a cluster with a port for each node")
+    }
+    if target.count == 2 {
+      node = try (served.engine as? ClusterEngine)?.cluster.node(named: target[1]).id
+    }
+  }
+
+  /// No system's error code is a plain lowercase word, so such a word is a mistyped action.
+  private static func isCode(_ word: String) -> Bool {
+    !word.allSatisfy { $0.isLowercase || $0 == "-" }
+  }
+
+  static func action(_ words: [String], _ family: Family?) throws(EngineError) -> Action {
+    let (name, rest) = (words[0], words.dropFirst())
+    switch name {
+    case "drop", "failover":
+      guard rest.isEmpty || rest == ["after"] else {
+        throw .usage("only `after` can follow \(name)")
+      }
+      if name == "drop" { return rest.isEmpty ? .drop : .dropAfter }
+      return rest.isEmpty ? .failover : .failoverAfter
+    case "delay", "hold":
+      guard rest.count == 1, let time = DurationText.milliseconds(words[1][...]) else {
+        throw .usage("\(name) needs a time, as in `\(name) 2s`")
+      }
+      let milliseconds = Int(min(time, 1 << 40))
+      return name == "hold" ? .hold(milliseconds: milliseconds) : .delay(milliseconds: milliseconds)
+    case _ where isCode(name):
+      let known = family?.support(FaultSupport.self)?.messages[name]
+      return .error(code: name, message: rest.isEmpty ? known ?? name : rest.joined(separator: " "))
+    default:
+      throw .usage(
+        "there is no action '\(name)'",
+        hint: "Use \(actionNames.joined(separator: ", ")), or one of the real system's error codes."
+      )
+    }
+  }
+}
+
+extension ClientFault.Action {
+  /// The words that select the action, without an error's message.
+  var text: String {
+    switch self {
+    case .drop: "drop"
+    case .dropAfter: "drop after"
+    case .failover: "failover"
+    case .failoverAfter: "failover after"
+    case .delay(let milliseconds): "delay \(milliseconds)ms"
+    case .hold(let milliseconds): "hold \(milliseconds)ms"
+    case .error(let code, _): code
+    }
+  }
+
+  package var summary: String {
+    switch self {
+    case .drop: "drop the connection"
+    case .dropAfter: "drop the connection after the request"
+    case .failover: "crash the node before it replicates the request"
+    case .failoverAfter: "crash the node after the request, before its reply"
+    case .delay(let milliseconds): "delay by \(milliseconds) ms"
+    case .hold(let milliseconds): "deliver the request \(milliseconds) ms late"
+    case .error(let code, let message): code == message ? code : "\(code): \(message)"
+    }
+  }
+}

@@ -1,0 +1,91 @@
+import EngineAPI
+import EngineHost
+
+/// Injects the faults of `\fault` and `--shake` into a session's requests.
+extension ClientSession {
+  var isIntercepted: Bool {
+    !client.workbench.clientFaults.isEmpty || client.workbench.requestLog != nil
+  }
+
+  /// Like ``perform(_:fault:work:_:)``, with the fault that is due.
+  func intercept(
+    _ statement: [UInt8], of request: (any Request)? = nil,
+    _ take: @escaping (StatementResult) -> Void,
+    work pending: @escaping (any Session) -> PendingWork,
+    _ work: @escaping (HostedSession) throws(EngineError) -> Outcome
+  ) {
+    guard isIntercepted else { return perform(take, work: pending, work) }
+    let entry = RequestLog.Entry(statement, request, of: client)
+    let fault = client.takeFault(canWait: entry.shape.kind != .protocolStep)
+    entry.fault = fault
+    client.workbench.requestLog?.add(entry, words: ClientFault.words(of: client.lastStatement))
+    let changes = host.engine.changeCount
+    let finish: (StatementResult) -> Void = { [host] result in
+      entry.finish(result, of: request, hasChangedData: host.engine.changeCount != changes)
+      take(result)
+    }
+    guard case .hold(let milliseconds)? = fault else {
+      return perform(finish, fault: fault, work: pending, work)
+    }
+    pendingCompletion = finish
+    let run = { [self] in
+      if let finish = pendingCompletion.take() { perform(finish, work: pending, work) }
+      client.resume()
+    }
+    client.heldRequest = (client.nowMilliseconds + Int64(milliseconds), run)
+  }
+
+  /// - Returns: whether the request runs.
+  func apply(_ fault: ClientFault.Action, in hosted: HostedSession) throws(EngineError) -> Bool {
+    switch fault {
+    case .drop: client.isLost = true
+    case .dropAfter: client.losesResponse = true
+    case .delay(let milliseconds): client.delayMilliseconds = milliseconds
+    case .error(let code, let message): try fail(hosted, code, message)
+    case .hold: break
+    case .failover, .failoverAfter:
+      guard let node = client.node else { break }
+      client.workbench.failovers.append((client, fault == .failoverAfter))
+      if fault == .failoverAfter {
+        client.losesResponse = true
+      } else {
+        _ = try host.runClusterCommand("unplug n\(node + 1)", continuesStep: false)
+      }
+    }
+    return fault != .drop
+  }
+
+  /// Raises the injected error inside the engine if possible, so that an open transaction is
+  /// aborted too.
+  private func fail(_ hosted: HostedSession, _ code: String, _ message: String)
+    throws(EngineError)
+  {
+    if host.isBusy { waitUntilFree() }
+    var injected = EngineError(code, .conflict, message)
+    let support = host.family.support(FaultSupport.self)
+    if support?.fatalCodes.contains(code) == true {
+      injected.scope = .connection
+    } else if let (failing, cleanup) = support?.statements?(injected, client.lastStatementText) {
+      do throws(EngineError) {
+        _ = try host.execute(Array(failing.utf8).span, in: hosted)
+      } catch {
+        if let cleanup { _ = try host.execute(Array(cleanup.utf8).span, in: hosted) }
+        throw error
+      }
+    }
+    throw injected
+  }
+}
+
+extension Workbench {
+  /// Crashes the nodes that `\fault … failover` has chosen. Call it once responses have been taken.
+  /// - Returns: whether a cluster has changed.
+  package func runDueFailovers() throws(EngineError) -> Bool {
+    guard let index = failovers.firstIndex(where: { !$0.waitsForResult || !$0.client.isWaiting })
+    else { return false }
+    let client = failovers.remove(at: index).client
+    guard let node = client.node, isReplicated(client.familyIndex) else { return true }
+    _ = try runClusterCommand("failover n\(node + 1)", in: try localHost(client.familyIndex))
+    return true
+  }
+}

@@ -1,0 +1,1 @@
+CREATE TABLE payments (key text UNIQUE, amount int);
