@@ -235,9 +235,7 @@ let lab: [Target] = [
   module("Lab/ChangeCapture", uses: ["EngineAPI"]),
   module("Lab/ConsistencyCheckers", uses: ["Core"]),
   module("Lab/Demos", uses: ["ChangeCapture", "EngineAPI", "Simulation", "Topologies"]),
-  module(
-    "Lab/Labs",
-    uses: ["ConsistencyCheckers", "EngineAPI", "JavaScript", "Simulation", "Workbench"]),
+  module("Lab/Labs", uses: ["ConsistencyCheckers", "EngineAPI", "JavaScript", "Simulation"]),
   module("Lab/Simulation", uses: ["ConsistencyCheckers", "Containers", "EngineAPI"]),
   module("Lab/Topologies", uses: ["ConsistencyCheckers", "EngineAPI", "Simulation", "Storage"]),
 ]
@@ -248,9 +246,8 @@ let interface: [Target] = [
   module(
     "Interface/Lessons",
     uses: [
-      "Core", "DataFormats", "EngineAPI", "EngineHost", "Labs", "RegularExpressions", "Rendering",
-      "Shell",
-      "Workbench",
+      "Core", "DataFormats", "EngineAPI", "EngineHost", "JavaScript", "Labs", "RegularExpressions",
+      "Rendering", "Shell", "Workbench",
     ]),
   module("Interface/LineEditor", uses: ["CEdit", "Core", "EngineAPI", "Rendering"]),
   module("Interface/Rendering", uses: ["DataFormats", "DateTime", "EngineAPI"]),

@@ -243,6 +243,38 @@ def causal_read_on_a_lagging_secondary(cluster: Cluster) -> Any:
         ]
 
 
+def index_build_waits_for_all_voters(cluster: Cluster) -> Any:
+    first, others = roles(cluster)
+    client = direct(cluster, first)
+    insert(client, 1, w=3)
+    cluster.stop(others[0])
+
+    def build(collection: str, field: str, limit: int = 20000, **options: Any) -> Any:
+        index = {"key": {field: 1}, "name": field}
+        command = {"createIndexes": collection, "indexes": [index], "maxTimeMS": limit, **options}
+        return attempt(lambda: client.test.command(command)["ok"])
+
+    return {
+        "empty collection": build("empty", "a"),
+        "majority": build("t", "a", commitQuorum="majority"),
+        "existing index": build("t", "a"),
+        "too many": build("t", "b", commitQuorum=4),
+        "default": build("t", "c", limit=1000),
+        "indexes": sorted(client.test.t.index_information()),
+    }
+
+
+def step_up_and_shutdown(cluster: Cluster) -> Any:
+    first, others = roles(cluster)
+    insert(direct(cluster, first), 1, w=3)
+    client = direct(cluster, others[0])
+    seen = [attempt(lambda: client.admin.command("replSetStepUp")["ok"])]
+    primary(cluster, [others[0]])
+    insert(client, 2, w=3)
+    seen.append(attempt(lambda: client.admin.command("shutdown", timeoutSecs=3)))
+    return [*seen, keys(direct(cluster, primary(cluster, [first, others[1]])))]
+
+
 SCENARIOS: list[Scenario] = [
     secondary_refuses_writes,
     write_concerns_with_a_stopped_secondary,
@@ -252,6 +284,8 @@ SCENARIOS: list[Scenario] = [
     transaction_across_a_step_down,
     change_stream_resumes_after_a_failover,
     causal_read_on_a_lagging_secondary,
+    index_build_waits_for_all_voters,
+    step_up_and_shutdown,
 ]
 
 if __name__ == "__main__":

@@ -27,6 +27,9 @@ class Cluster:
         """Kills a node without a clean shutdown."""
         raise NotImplementedError
 
+    def stop_cleanly(self, node: int) -> None:
+        raise NotImplementedError
+
     def start(self, node: int) -> None:
         """Restarts a stopped node with its data."""
         raise NotImplementedError
@@ -75,6 +78,11 @@ class ProcessCluster(Cluster):
         process.kill()
         process.wait()
 
+    def stop_cleanly(self, node: int) -> None:
+        self.processes[node].terminate()
+        self.processes[node].wait()
+        self.stop(node)
+
     def pause(self, node: int) -> None:
         self.processes[node].send_signal(signal.SIGSTOP)
 
@@ -112,6 +120,9 @@ class LoupeCluster(Cluster):
 
     def stop(self, node: int) -> None:
         self.control(f"stop n{node + 1}")
+
+    def stop_cleanly(self, node: int) -> None:
+        self.control(f"stop n{node + 1} clean")
 
     def start(self, node: int) -> None:
         self.control(f"start n{node + 1}")

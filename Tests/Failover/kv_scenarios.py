@@ -272,12 +272,25 @@ def replica_election(cluster: Cluster) -> Any:
     return [*seen, *send(cluster, 0, "GET b"), *send(cluster, 3, "GET b")]
 
 
+def shutdown_keeps_the_last_write(cluster: Cluster) -> Any:
+    seen = send(cluster, 0, "SHUTDOWN ABORT", "SHUTDOWN SAVE NOSAVE", "SET k 1")
+    try:
+        seen += send(cluster, 0, "SHUTDOWN NOSAVE")
+    except redis.ConnectionError:
+        seen.append("connection closed")
+    seen += send(cluster, 1, "GET k")
+    cluster.stop(0)
+    cluster.start(0)
+    return seen + cluster.until(lambda: send(cluster, 0, "GET k"))
+
+
 SCENARIOS: list[tuple[str, Scenario]] = [
     (REPLICAS, wait_with_a_paused_replica),
     (REPLICAS, too_few_replicas),
     (REPLICAS, sentinel_failover),
     (REPLICAS, old_primary_loses_its_writes),
     (REPLICAS, expiry_waits_for_the_primary),
+    (REPLICAS, shutdown_keeps_the_last_write),
     (PRIMARIES, cluster_down_without_a_replica),
     (PRIMARIES, slot_migration),
     (SHARDS, replica_election),

@@ -346,6 +346,20 @@ def minority_pauses(cluster: Cluster) -> Any:
     return {"confirms": confirms, "closed": is_closed, "refused": is_refused, "queue": queue}
 
 
+def shutdown_forces_connections_to_close(cluster: Cluster) -> Any:
+    connection = connect(cluster, 2)
+    channel = confirming(connection)
+    channel.queue_declare("kept", durable=True)
+    seen = [publish(channel, "kept", "a")]
+    cluster.stop_cleanly(2)
+    try:
+        connection.sleep(2)
+    except pika.exceptions.AMQPError as error:
+        seen.append([type(error).__name__, getattr(error, "reply_code", None)])
+    cluster.start(2)
+    return [*seen, cluster.until(lambda: ready_count(connect(cluster, 2), "kept"))]
+
+
 if __name__ == "__main__":
     main(
         "queue",
@@ -359,6 +373,7 @@ if __name__ == "__main__":
             ("cluster", confirms_wait_for_a_majority),
             ("cluster", quorum_queue_with_one_member),
             ("cluster", restarted_node_learns_definitions),
+            ("cluster", shutdown_forces_connections_to_close),
             ("cluster partition_handling=pause_minority", minority_pauses),
         ],
     )

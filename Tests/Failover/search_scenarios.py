@@ -254,6 +254,23 @@ def write_waits_for_a_paused_replica(cluster: Cluster) -> Any:
     return [*seen, get(cluster, paused, "/t/_doc/2?preference=_only_local")]
 
 
+def crash_loses_an_async_translog(cluster: Cluster) -> Any:
+    translog = {"translog.durability": "async", "translog.sync_interval": "1h"}
+    ask(cluster, 0, "PUT", "/t", {"settings": {"number_of_replicas": 0, **translog}})
+    await_health(cluster, 0, "green", 3)
+    node = holders(cluster)[0]
+    other = (node + 1) % 3
+    seen = []
+    for number, stop in enumerate((cluster.stop_cleanly, cluster.stop)):
+        status = ask(cluster, other, "PUT", f"/t/_doc/{number}", {"n": number})[0]
+        stop(node)
+        await_health(cluster, other, "red", 2)
+        cluster.start(node)
+        await_health(cluster, other, "green", 3)
+        seen.append([status, ask(cluster, other, "GET", f"/t/_doc/{number}")[0]])
+    return seen
+
+
 if __name__ == "__main__":
     scenarios = [
         shard_without_a_copy,
@@ -262,5 +279,6 @@ if __name__ == "__main__":
         stale_copy_is_not_promoted,
         too_few_copies_and_no_master,
         replica_is_rebuilt_after_the_delay,
+        crash_loses_an_async_translog,
     ]
     main("search", real, [("cluster", scenario) for scenario in scenarios])

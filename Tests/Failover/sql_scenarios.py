@@ -38,6 +38,7 @@ class Postgres(ProcessCluster):
         with (self.folder / "n1" / "postgresql.conf").open("a") as file:
             file.write(
                 "listen_addresses = '127.0.0.1'\nunix_socket_directories = ''\nfsync = off\n"
+                "wal_level = logical\n"
                 "wal_log_hints = on\nwal_keep_size = 128MB\nwal_retrieve_retry_interval = 200ms\n"
                 f"synchronous_standby_names = '{standby_names}'\n"
             )
@@ -70,6 +71,9 @@ class Postgres(ProcessCluster):
         process = self.processes.pop(node)
         process.send_signal(how)
         process.wait()
+
+    def stop_cleanly(self, node: int) -> None:
+        self.stop(node, signal.SIGINT)
 
     def close(self) -> None:
         super().close()
@@ -319,6 +323,90 @@ def snapshot_survives_a_primary_crash(cluster: Cluster) -> Any:
     return seen | {"next snapshot": values(reader)}
 
 
+def prepare_unlogged_state(cluster: Cluster) -> Connection:
+    primary = prepare(cluster)
+    ask(primary, "CREATE UNLOGGED TABLE u (id serial PRIMARY KEY); INSERT INTO u DEFAULT VALUES")
+    ask(primary, "CREATE SEQUENCE a; CREATE SEQUENCE b INCREMENT -5; CREATE SEQUENCE unused")
+    ask(primary, "SELECT pg_create_logical_replication_slot('s', 'test_decoding')")
+    ask(primary, "SELECT nextval('a') FROM generate_series(1, 7)")
+    ask(primary, "SELECT nextval('b') FROM generate_series(1, 40)")
+    ask(primary, "INSERT INTO t VALUES (2)")
+    await_values(cluster, 1, [1, 2])
+    return primary
+
+
+def unlogged_state(connection: Connection) -> Any:
+    statements = [
+        "SELECT count(*) FROM u",
+        "INSERT INTO u VALUES (1)",
+        "SELECT nextval('a'), nextval('b'), nextval('unused')",
+        "SELECT slot_name FROM pg_replication_slots",
+    ]
+    return [ask(connection, statement) for statement in statements]
+
+
+def promotion_loses_unlogged_state(cluster: Cluster) -> Any:
+    prepare_unlogged_state(cluster)
+    standby = connect(cluster, 1)
+    seen = {"standby": unlogged_state(standby)}
+    cluster.stop(0)
+    ask(standby, "SELECT pg_promote()")
+    return seen | {"promoted": unlogged_state(standby)}
+
+
+def crash_loses_unlogged_state(cluster: Cluster) -> Any:
+    prepare_unlogged_state(cluster)
+    cluster.stop(0)
+    cluster.start(0)
+    return unlogged_state(cluster.until(lambda: connect(cluster, 0)))
+
+
+def fatal_error(connection: Connection) -> Any:
+    try:
+        return connection.execute("SELECT count(*) FROM t").fetchall()
+    except psycopg.Error as error:
+        fields = error.diag
+        return [fields.severity, fields.sqlstate, fields.message_primary, fields.message_detail]
+
+
+def shutdown_keeps_unlogged_state(cluster: Cluster) -> Any:
+    primary = prepare_unlogged_state(cluster)
+    cluster.stop_cleanly(0)
+    cluster.start(0)
+    return [fatal_error(primary), unlogged_state(cluster.until(lambda: connect(cluster, 0)))]
+
+
+def report_during_vacuum(cluster: Cluster, feedback: str = "off") -> Any:
+    primary, reader = prepare(cluster), connect(cluster, 1)
+    configure(reader, "max_standby_streaming_delay", "1s")
+    configure(reader, "hot_standby_feedback", feedback)
+    ask(reader, "BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT * FROM t")
+    cluster.wait(11)
+    for statement in ("DELETE FROM t", "VACUUM (TRUNCATE false) t", "INSERT INTO t VALUES (2), (3)"):
+        ask(primary, statement)
+    await_values(cluster, 1, [2, 3])
+    return fatal_error(reader)
+
+
+def report_with_feedback(cluster: Cluster) -> Any:
+    return report_during_vacuum(cluster, "on")
+
+
+def standby_waits_for_open_ddl(cluster: Cluster) -> Any:
+    primary, reader = prepare(cluster), connect(cluster, 1)
+    ask(reader, "SET lock_timeout = '200ms'")
+    seen = []
+    for end in ("ROLLBACK", "COMMIT"):
+        ask(primary, "BEGIN; ALTER TABLE t ADD COLUMN m int")
+        ask(connect(cluster, 0), "CREATE TABLE flush (); DROP TABLE flush")
+        cluster.wait(1)
+        seen.append(ask(reader, "SELECT * FROM t"))
+        ask(primary, end)
+        cluster.wait(1)
+        seen.append(ask(reader, "SELECT * FROM t"))
+    return seen
+
+
 if __name__ == "__main__":
     main(
         "sql",
@@ -333,5 +421,11 @@ if __name__ == "__main__":
             ("cluster async", async_failover_loses_a_commit),
             ("cluster async", split_brain_and_rewind),
             ("cluster async", snapshot_survives_a_primary_crash),
+            ("cluster async", promotion_loses_unlogged_state),
+            ("cluster async", crash_loses_unlogged_state),
+            ("cluster async", shutdown_keeps_unlogged_state),
+            ("cluster async", report_during_vacuum),
+            ("cluster async", report_with_feedback),
+            ("cluster async", standby_waits_for_open_ddl),
         ],
     )

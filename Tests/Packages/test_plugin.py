@@ -1,5 +1,6 @@
 """Tests the installed wheel's pytest plugin, and per-test copies through each family's driver."""
 
+import contextlib
 import base64
 import json
 import os
@@ -18,7 +19,7 @@ import pytest
 import redis
 from cassandra.cluster import Cluster
 from kafka import KafkaProducer
-from loupe_workbench import CommandError, Server, ServerError
+from loupe_workbench import CommandError, Server, ServerError, ShakeError
 from neo4j import GraphDatabase
 
 
@@ -226,3 +227,24 @@ def test_the_cost_of_a_copy_does_not_depend_on_earlier_queries(loupe):
     restored = milliseconds(lambda: loupe.run(r"\baseline restore timing"))
     print(f"query {query:.0f} ms, named copy {named:.1f} ms, restored baseline {restored:.1f} ms")
     assert max(named, restored) < query / 4
+
+
+def test_shake_finds_a_blind_retry_and_replays_it(loupe):
+    def pay(key=None):
+        for _ in range(5):
+            with contextlib.suppress(psycopg.Error):
+                with psycopg.connect(os.environ["DATABASE_URL"], autocommit=True) as db:
+                    db.execute("INSERT INTO paid VALUES (%s) ON CONFLICT DO NOTHING", [key])
+                return
+
+    def check():
+        assert loupe.run("sql SELECT count(*) FROM paid;", format="csv").split() == ["count", "1"]
+
+    loupe.run(r"\topology sql cluster semi", "CREATE TABLE paid (key text UNIQUE);")
+    loupe.run(r"\baseline save unpaid")
+    for options in {}, {"replay": "sql insert 1 drop after"}:
+        with pytest.raises(ShakeError) as failure:
+            loupe.shake(pay, check=check, **options)
+        assert failure.value.schedule == "sql insert 1 drop after"
+        loupe.run(r"\baseline restore unpaid")
+    assert loupe.shake(lambda: pay("k"), check=check, runs=10).startswith("10 runs passed")

@@ -123,14 +123,29 @@ import Testing
         rm file; ls
         """#, output: "3\n3\nkept\n5\nPONG\ncontrol\n"),
     Case(
-      rule: "a baseline discards clusters and faults, and disconnects clients",
+      rule: "a baseline keeps its cluster, discards later ones and faults, and disconnects clients",
       script: #"""
-        control '\baseline save' 2>/dev/null; echo $?
+        control 'kv SET b 2' '\baseline save' 'kv DEL b' '\baseline restore'
+        connect 3 n2; ask 3 'EXISTS b'
         control '\topology kv standalone' '\baseline save' 'kv SET a 1' '\topology kv quorum'
         connect 3 n2; ask 3 PING; control '\fault kv any drop' '\baseline restore'
         hear 3; connect 3 n2; connect 3 n1; ask 3 'EXISTS seed a'
         control '\baseline restore'; hear 3
-        """#, output: "1\n+PONG\nclosed\nn2 refuses\n:1\nclosed\n"),
+        """#, output: ":1\n+PONG\nclosed\nn2 refuses\n:1\nclosed\n"),
+    Case(
+      rule: "--shake finds a blind retry, and reports a program that fails by itself",
+      script: #"""
+        send='exec 3<>/dev/tcp/127.0.0.1/$REDIS_PORT; echo "$0" >&3; read -ru 3 r; [[ $r == $1* ]]'
+        export send
+        shake() { "$LOUPE" serve --shake 9 "$@" 2>/dev/null | head -n 1; echo ${PIPESTATUS[0]}; }
+        retry='until bash -c "$send" "$0" :; do :; done'
+        shake --check 'bash -c "$send" "INCR n" :2' -- bash -c "$retry" 'INCR n'
+        shake --check 'bash -c "$send" "INCR n" :2' -- bash -c "$retry" 'SETNX n 1' | cut -c-13
+        shake --check true -- false
+        shake --faults fire -- true
+        """#,
+      output: "Run 2 failed with 1 fault: kv incr 1 drop after\n4\n9 runs passed\n0\n"
+        + "Run 1 failed without any fault\n1\n2\n"),
     Case(
       rule: "a failed input keeps the program from starting",
       script: #""$LOUPE" serve -c 'kv PING' -c NOPE -- echo started 2>/dev/null; echo $?"#,

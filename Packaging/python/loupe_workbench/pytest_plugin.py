@@ -11,6 +11,14 @@ from loupe_workbench.server import Server
 Setup = Callable[[Server], object]
 
 
+def _export(server: Server, monkeypatch: pytest.MonkeyPatch) -> None:
+    variables = server.variables
+    for name, value in variables.items():
+        # Without nodes, such a port remains from an earlier test's cluster.
+        if name.replace("_PRIMARY_URL", "_NODES") in variables:
+            monkeypatch.setenv(name, value)
+
+
 class _SharedServer:
     """One process's server. It runs each setup function once, and then restores its result."""
 
@@ -26,15 +34,13 @@ class _SharedServer:
         server = self._server
         is_loaded = setup is not None and setup == self._setup
         server.run(r"\baseline restore " + ("pytest-data" if is_loaded else "pytest-empty"))
-        for name, value in server.variables.items():
-            # Such a port remains from an earlier test's cluster, on which no test may depend.
-            if not name.endswith("_PRIMARY_URL"):
-                monkeypatch.setenv(name, value)
+        _export(server, monkeypatch)
         if setup is not None and not is_loaded:
             setup(server)
             # The first test must not see the setup's sessions either.
             server.run(r"\baseline save pytest-data", r"\baseline restore pytest-data")
             self._setup = setup
+            _export(server, monkeypatch)
         return server
 
     def close(self) -> None:

@@ -5,13 +5,17 @@ from __future__ import annotations
 import importlib.metadata
 import json
 import os
+import shlex
 import socket
 import subprocess
 import sys
 import tempfile
+import traceback
+from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
+from unittest import mock
 
 # The server ends with this program, which ends when its input closes. The server therefore cannot
 # outlive the process that started it, even if that is killed.
@@ -30,6 +34,15 @@ class CommandError(Exception):
         super().__init__(message)
         self.status = status
         self.output = output
+
+
+class ShakeError(AssertionError):
+    """The code failed under faults. Pass `schedule` as `replay` to repeat that run."""
+
+    def __init__(self, report: str) -> None:
+        self.schedule = report.splitlines()[0].partition(": ")[2]
+        advice = f"\nTo repeat it: shake(..., replay={self.schedule!r})" if self.schedule else ""
+        super().__init__(report + advice)
 
 
 @dataclass(frozen=True)
@@ -52,6 +65,21 @@ def find_program() -> Path:
         if path.is_file():
             return path.resolve()
     raise ServerError("the loupe program is missing; reinstall the loupe-workbench package")
+
+
+def _failure(function: Callable[[], object]) -> BaseException | None:
+    try:
+        if function() is False:
+            return AssertionError(f"{function} returned False")
+    except KeyboardInterrupt:
+        raise
+    except SystemExit as error:
+        return error if error.code else None
+    except BaseException as error:  # noqa: BLE001 - `pytest.fail` raises no Exception
+        # Its frames would keep connections open, and with them their locks.
+        traceback.clear_frames(error.__traceback__)
+        return error
+    return None
 
 
 class Server:
@@ -110,8 +138,41 @@ class Server:
         absolute = os.path.abspath(path)
         if "\n" in absolute:
             raise ValueError("the path of a script cannot contain a line break")
-        quoted = absolute.replace("'", "'\"'\"'")
-        return self.run(f"\\run '{quoted}'")
+        return self.run(f"\\run {shlex.quote(absolute)}")
+
+    def shake(
+        self,
+        program: Callable[[], object],
+        *,
+        check: Callable[[], object] | None = None,
+        runs: int = 50,
+        faults: str | None = None,
+        seed: int = 1,
+        replay: str | None = None,
+    ) -> str:
+        """Calls `program` under faults like `loupe serve --shake`, and returns the report.
+
+        Each run starts from the current data, with all connections closed. It fails if `check`
+        raises or returns False. Without `check`, that holds for `program`.
+        """
+        settings = {"faults": faults, "seed": seed, "replay": replay}
+        words = [f"{name}={value}" for name, value in settings.items() if value is not None]
+        reply = self.run(f"\\trial start {runs} {shlex.join(words)}")
+        cause, has_faults = None, replay is not None
+        with mock.patch.dict(os.environ, self.variables):
+            while reply.startswith("again"):
+                try:
+                    error = _failure(program)
+                finally:
+                    self.run(r"\trial end")
+                if check is not None and (has_faults or error is None):
+                    error = _failure(check)
+                cause, has_faults = error or cause, True
+                reply = self.run(r"\trial passed" if error is None else r"\trial failed")
+        verdict, _, report = reply.partition("\n")
+        if verdict == "failed":
+            raise ShakeError(report) from cause
+        return report
 
     def close(self) -> None:
         """Stops the server, and waits for it to end."""

@@ -19,6 +19,9 @@ package final class FolderDisk: Disk {
   /// The total size beyond which no file can grow; nil for no limit.
   var capacityBytes: Int?
   var didSync: (() -> Void)?
+  /// Once this returns false, changes are refused. A client can still hold a session of an engine
+  /// whose node has crashed, and closing it must not write to the files of the node's next engine.
+  var isAttached = { true }
 
   package init(_ prefix: String, of disk: any Disk) { (self.prefix, self.disk) = (prefix, disk) }
 
@@ -27,6 +30,7 @@ package final class FolderDisk: Disk {
   }
 
   package func open(_ name: String, create: Bool) throws(DiskError) -> any DiskFile {
+    try expectAttached(.open, name)
     if let state = states[name] {
       return TrackedFile(try disk.open(prefix + name, create: create), name, state, self)
     }
@@ -42,6 +46,14 @@ package final class FolderDisk: Disk {
     return TrackedFile(file, name, state, self)
   }
 
+  fileprivate func expectAttached(_ operation: DiskError.Operation, _ name: String)
+    throws(DiskError)
+  {
+    if !isAttached() {
+      throw DiskError(.refused, operation, file: name, reason: "the node has stopped")
+    }
+  }
+
   fileprivate func requireSpace(toGrow file: any DiskFile, named name: String, to size: Int)
     throws(DiskError)
   {
@@ -54,6 +66,7 @@ package final class FolderDisk: Disk {
   }
 
   package func rename(_ name: String, to newName: String) throws(DiskError) {
+    try expectAttached(.rename, name)
     try disk.rename(prefix + name, to: prefix + newName)
     let state = states.removeValue(forKey: name)
     // The file may have replaced another one, so a crash must not remove it.
@@ -62,11 +75,13 @@ package final class FolderDisk: Disk {
   }
 
   package func remove(_ name: String) throws(DiskError) {
+    try expectAttached(.remove, name)
     try disk.remove(prefix + name)
     states[name] = nil
   }
 
   package func syncNames() throws(DiskError) {
+    try expectAttached(.syncNames, "")
     try disk.syncNames()
     for state in states.values { state.isNameSynced = true }
   }
@@ -138,18 +153,21 @@ private final class TrackedFile: DiskFile {
   }
 
   func write(_ bytes: UnsafeRawBufferPointer, at offset: Int) throws(DiskError) {
+    try disk.expectAttached(.write, name)
     try disk.requireSpace(toGrow: file, named: name, to: offset + bytes.count)
     state.isSynced = false
     try file.write(bytes, at: offset)
   }
 
   func truncate(toSizeBytes size: Int) throws(DiskError) {
+    try disk.expectAttached(.truncate, name)
     state.isSynced = false
     try file.truncate(toSizeBytes: size)
     state.syncedSizeBytes = min(state.syncedSizeBytes, size)
   }
 
   func sync() throws(DiskError) {
+    try disk.expectAttached(.sync, name)
     try file.sync()
     state.syncedSizeBytes = try file.sizeBytes
     if !state.isSynced { disk.didSync?() }

@@ -16,9 +16,9 @@ import Testing
     #expect(Self.course.lessons.flatMap(\.exercises).count >= 250)
   }
 
-  @Test func `each of eight incidents has several variants`() {
+  @Test func `each of ten incidents has several variants`() {
     let incidents = Self.course.lessons.filter { $0.kind == .incident }
-    #expect(incidents.count == 8 && incidents.allSatisfy { $0.variantCount >= 3 })
+    #expect(incidents.count == 10 && incidents.allSatisfy { $0.variantCount >= 3 })
   }
 
   @Test func `every path entry and prerequisite resolves`() {
@@ -50,10 +50,11 @@ import Testing
     }
   }
 
-  @Test func `the limits that the manual states still hold`() {
+  @Test(arguments: ["Limits", "Incidents"])
+  func `the stated limits still hold, and the public incidents reproduce`(folder: String) {
     let output = TextBuffer()
     let status = LessonRunner(with: LessonFixture().configuration, output: output, errors: output)
-      .test(["\(LessonFixture.root)/Tests/Limits"])
+      .test(["\(LessonFixture.root)/Tests/\(folder)"])
     #expect(status == .ok, "\(output.text)")
   }
 

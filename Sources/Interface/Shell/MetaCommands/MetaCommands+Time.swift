@@ -74,7 +74,7 @@ extension MetaCommand {
         "`restore` discards every change since `save`, with all sessions, forks, clusters, faults "
           + "and the undo history. It reverts \\clock and disconnects all clients. A baseline can "
           + "be restored any number of times, but its TTLs run out as real time passes.",
-        "A baseline holds committed data, and needs a workbench in memory without clusters.",
+        "A baseline holds committed data and clusters, and needs a workbench in memory.",
       ],
       examples: [
         .init("\\baseline save", "after loading a test suite's data"),

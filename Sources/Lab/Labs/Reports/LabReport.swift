@@ -122,3 +122,12 @@ package struct LabReport: ViewModel {
       })
   }
 }
+
+extension LabReport {
+  package init(
+    application: NodeProgram, _ requests: [String], _ violation: LabViolation?, runCount: Int
+  ) {
+    self.init(file: application.path, workload: "application")
+    (self.requests, self.violation, self.runCount) = (requests, violation, runCount)
+  }
+}

@@ -52,7 +52,7 @@ struct LabOperation {
 }
 
 /// The reason why a run fails.
-struct LabViolation: Error, Equatable, Sendable {
+package struct LabViolation: Error, Equatable, Sendable {
   /// A short name, such as `lost write`. Shrinking preserves it.
   var name: String
   var explanation: String
@@ -64,6 +64,10 @@ struct LabViolation: Error, Equatable, Sendable {
   init(_ name: String, _ explanation: String, _ operations: [LabOperation?] = []) {
     (self.name, self.explanation) = (name, explanation)
     self.operations = operations.compactMap { $0?.index }
+  }
+
+  package init(_ name: String, _ explanation: String, stack: [String]) {
+    (self.name, self.explanation, self.stack) = (name, explanation, stack)
   }
 
   static func wrongType(of operation: LabOperation, expected: String) -> Self {

@@ -34,9 +34,9 @@ package final class NodeMachine: TimeSource {
   /// after ``replaceData(with:)`` or ``detachEngines()``.
   package func dataDisk() throws(EngineError) -> any Disk {
     let epoch = engineEpoch
-    return EngineDisk(FolderDisk("data\(try generation())-", of: disk)) { [weak self] in
-      self?.engineEpoch == epoch
-    }
+    let data = FolderDisk("data\(try generation())-", of: disk)
+    data.isAttached = { [weak self] in self?.engineEpoch == epoch }
+    return data
   }
 
   /// Disconnects all engines opened so far from the disk, before another one is opened.

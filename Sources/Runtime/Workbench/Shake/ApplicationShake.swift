@@ -131,9 +131,13 @@ package final class ApplicationShake {
   /// The first write of each shape comes before any repeat, so that a loop cannot use up the runs.
   private func planSingles() {
     var repeats: [UInt64: Int] = [:]
+    var previous: UInt64 = 0
     var ranked: [(rank: (Int, Int, Int), fault: ClientFault)] = []
     for (index, entry) in log.entries.enumerated() where entry.isWrite {
-      repeats[entry.shape.hash, default: 0] += 1
+      // All commits have the same shape, so the write before one tells them apart.
+      let key = StableHash.hash(entry.shape.hash, seed: previous)
+      previous = entry.shape.hash
+      repeats[key, default: 0] += 1
       let (family, (word, number)) = (workbench.families[entry.familyIndex], entry.event)
       let error = family.support(FaultSupport.self)?.retryableCode(word).flatMap {
         try? ClientFault.action([$0], family)
@@ -144,7 +148,7 @@ package final class ApplicationShake {
         else { continue }
         let fault = ClientFault(
           familyIndex: entry.familyIndex, event: word, number: number, action: action)
-        ranked.append(((repeats[entry.shape.hash] ?? 0, kind, index), fault))
+        ranked.append(((repeats[key] ?? 0, kind, index), fault))
       }
     }
     singles = ranked.sorted { $0.rank < $1.rank }.map { ($0.fault, $0.rank.2) }

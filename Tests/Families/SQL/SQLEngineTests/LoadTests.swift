@@ -73,10 +73,10 @@ import Testing
   @Test func `a pause resets a sustained statement rate, and a stopped clock never sets one`() {
     var pace = StatementPace()
     for _ in 0..<5_000 { pace.record(atMicroseconds: 1) }
-    #expect(!pace.isTightLoop)
+    #expect(!pace.isTightLoop(ofDriver: false))
     for step in 1...Int64(5_000) { pace.record(atMicroseconds: step * 50) }
-    #expect(pace.isTightLoop)
+    #expect(pace.isTightLoop(ofDriver: false))
     pace.record(atMicroseconds: 1_000_000)
-    #expect(!pace.isTightLoop)
+    #expect(!pace.isTightLoop(ofDriver: false))
   }
 }

@@ -139,6 +139,16 @@ final class RabbitCluster: FamilyClusterModel {
     }
   }
 
+  func prepareToStop(_ node: Int, _ mode: StopMode) throws(EngineError) {
+    if mode == .clean, let session = try engine(of: node)?.openSession(named: "shutdown") {
+      let reason = "broker forced connection closure with reason 'shutdown'"
+      _ = try? session.execute("rabbitmqctl close_all_connections --global \"\(reason)\"")
+      session.close()
+      collectEvents()
+    }
+    if mode != .power { try writeBack(node) }
+  }
+
   /// A classic queue has no replica to wait for, so a stopped node's queues do not count.
   var isSettled: Bool {
     let peers = cluster.reachable(from: defaultNode)

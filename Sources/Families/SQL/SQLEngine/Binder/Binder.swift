@@ -113,7 +113,7 @@ final class Binder {
 
   /// Locks a table and records the lock, so that a cached plan can reacquire it.
   func lock(_ relation: ObjectID, _ mode: LockMode) throws(EngineError) {
-    if readsRows, session.replication?.redo != nil,
+    if readsRows, mode == .accessShare, session.replication?.redo != nil,
       session.catalog.relation(relation)?.isUnlogged == true
     {
       throw .sql(

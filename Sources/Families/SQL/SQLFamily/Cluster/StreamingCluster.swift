@@ -133,7 +133,7 @@ final class StreamingCluster: FamilyClusterModel {
   }
 
   /// Whether every standby that can reach the primary has confirmed all of its WAL.
-  var isCaughtUp: Bool {
+  private var isCaughtUp: Bool {
     guard let primary else { return true }
     return sortedServers.allSatisfy { server in
       !server.isStandby || !cluster.isRunning(server.id)

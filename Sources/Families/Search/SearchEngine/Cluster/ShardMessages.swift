@@ -52,7 +52,6 @@ package struct ShardReply {
   }
 
   var shard: Int { identity?.number ?? 0 }
-  var visibleCount: Int { readers.reduce(0) { $0 + $1.rootCount } }
   /// The searchable documents and their nested documents, which Elasticsearch's statistics count.
   var liveCount: Int { readers.reduce(0) { $0 + $1.live.count } }
   var nodeNumber: Int { node ?? ClusterNames.singleNode }

@@ -189,6 +189,11 @@ extension SearchCluster {
       }
   }
 
+  /// A killed process loses the buffer of an asynchronous translog.
+  func prepareToStop(_ node: Int, _ mode: StopMode) throws(EngineError) {
+    if mode == .clean { try writeBack(node) }
+  }
+
   func wipe(_ node: Int) throws(EngineError) {
     audits = [:]
     try cluster.nodes[node].replaceData(with: DiskImage())

@@ -74,7 +74,9 @@ struct MemberResponse {
         reply.append("errorLabels", ["ResumableChangeStreamError"])
       }
     }
-    if let concernError, error == nil {
+    if let concernError,
+      error == nil || error?.code == concernError.code && !concernError.isRetryable
+    {
       var fault: BSONDocument = [
         "code": .integer(ErrorCode.number(of: concernError.code)),
         "codeName": .string(concernError.code), "errmsg": .string(concernError.message),

@@ -34,8 +34,11 @@ extension ReplicaMember {
       try checkState(for: request, read)
       let prepare = request.name == "createIndexes" ? awaitCommitQuorum : awaitVisibility
       try prepare(request, read) { [self] error in
-        if let error { return done(response(.failure(error))) }
-        execute(request, read, write, done: done)
+        guard let error else { return execute(request, read, write, done: done) }
+        var failure = response(.failure(error))
+        // The build's abort is a write, whose wait for the write concern fails in the same way.
+        if request.name == "createIndexes" { failure.concernError = error }
+        done(failure)
       }
     } catch { done(response(.failure(error))) }
   }
@@ -101,7 +104,7 @@ extension ReplicaMember {
     guard let count = needed(), (0...configuration.members.count).contains(count) else {
       throw .server(
         .unsatisfiableCommitQuorum,
-        "Commit quorum cannot be satisfied with the current replica set configuration")
+        "Not enough data-bearing nodes to satisfy commit quorum")
     }
     let namespace = Namespace(
       database: request.database, collection: command["createIndexes"]?.text ?? "")

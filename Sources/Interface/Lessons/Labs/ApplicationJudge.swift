@@ -1,3 +1,4 @@
+import Labs
 import EngineAPI
 import JavaScript
 import Workbench
@@ -6,39 +7,39 @@ import Workbench
 ///
 /// The lab's harness defines `setup()`, `main()` and `check()`, which returns a problem or nothing.
 /// Each family is a function that runs a statement, and reconnects after a lost connection.
-package final class ApplicationJudge {
+final class ApplicationJudge {
   private static let runCount = 100
 
   private let workbench: Workbench
   private let program: NodeProgram
   private let process: ScriptProcess
-  private var connectionCount = 0
+  private var requestCount = 0
 
-  package init(_ program: NodeProgram, harness: NodeProgram, on workbench: Workbench)
+  init(_ program: NodeProgram, harness: NodeProgram, on workbench: Workbench)
     throws(EngineError)
   {
     (self.workbench, self.program) = (try workbench.copied(), program)
     process = ScriptProcess(Array("\(program.text)\n;\(harness.text)".utf8), tracesCalls: true)
   }
 
-  package func report(isBrief: Bool) throws(EngineError) -> LabReport {
-    var report = LabReport(file: program.path, workload: "application")
-    report.violation = try call("setup")
-    guard report.hasPassed else { return report }
+  func report(isBrief: Bool) throws(EngineError) -> LabReport {
+    if let problem = try call("setup") {
+      return LabReport(application: program, [], problem, runCount: 0)
+    }
     let shake = try ApplicationShake(workbench, .init(runCount: isBrief ? 8 : Self.runCount))
-    var violation: LabViolation?
+    var (violation, latest) = (LabViolation?.none, LabViolation?.none)
     repeat {
       violation = try call("main")
       shake.endFaults()
       if violation == nil { violation = try call("check") }
-      report.violation = violation ?? report.violation
+      latest = violation ?? latest
     } while try shake.finishRun(hasPassed: violation == nil) == nil
-    (report.runCount, report.requests) = (shake.runCount, shake.report)
-    return report
+    return LabReport(application: program, shake.report, latest, runCount: shake.runCount)
   }
 
   /// Calls a function of the harness in a new process.
   private func call(_ name: String) throws(EngineError) -> LabViolation? {
+    requestCount = 0
     var random = SeededRandom(seed: 1)
     let realm = Realm(
       budget: workbench.budget, time: VirtualClock(),
@@ -67,13 +68,12 @@ package final class ApplicationJudge {
       }
     } catch {
       if workbench.interrupt.isSet { throw .interrupted() }
-      var violation = LabViolation(error.error.code, error.error.message)
-      violation.stack = error.stack.filter { $0.line <= program.lines.count }.prefix(3).map {
+      let stack = error.stack.filter { $0.line <= program.lines.count }.prefix(3).map {
         "at \(program.path):\($0.line)"
       }
-      return violation
+      return LabViolation(error.error.code, error.error.message, stack: stack)
     }
-    return problem.map { LabViolation("wrong data", $0) }
+    return problem.map { LabViolation("wrong data", $0, stack: []) }
   }
 
   private static func text(of value: Value) -> String? {
@@ -89,13 +89,13 @@ package final class ApplicationJudge {
   /// Runs a statement, and returns its rows as objects whose values are text.
   private func run(_ call: Invocation, in family: Int) throws(ScriptError) -> ScriptValue {
     let (realm, text) = (call.realm, Array(try call.realm.text(of: call[0]).utf8))
-    connectionCount += 1
+    requestCount += 1
     let client =
       workbench.clients.first { $0.familyIndex == family }
-      ?? Client(number: connectionCount, address: "lab", familyIndex: family, of: workbench)
+      ?? Client(number: requestCount, address: "lab", familyIndex: family, of: workbench)
     var rows: [[(String, String?)]] = []
     do throws(EngineError) {
-      guard connectionCount < 1000 * Self.runCount, client.statementCount < 1000 else {
+      guard requestCount < 1000 else {
         throw EngineError("limit", .interrupted, "the program sends requests without end")
       }
       var result: ClientSession.StatementResult?
