@@ -26,17 +26,21 @@ extension Planner {
   private func definition(of table: CommonTable) throws(EngineError)
     -> CommonTableDefinitions.Definition
   {
+    // As in PostgreSQL, a recursion is taken to run ten times, over ten times its first rows.
+    let base = try plan(table.plan)
+    commonTableRows[table.index] = 10 * base.facts.rows
     let step = try table.recursion.map { (recursion) throws(EngineError) in
       let outer = workTable
       workTable = table.index
       defer { workTable = outer }
       return try plan(recursion.step)
     }
+    commonTableRows[table.index] = base.facts.rows + 10 * (step?.facts.rows ?? 0)
     let rows = try table.recursion.flatMap { (recursion) throws(EngineError) in
       try RecursiveStep(table, recursion, self)
     }
     return CommonTableDefinitions.Definition(
-      table: table, base: try plan(table.plan), step: step, rows: rows)
+      table: table, base: base, step: step, rows: rows)
   }
 
   func planCommonTable(_ index: Int, _ columns: [ColumnID]) -> PlanNode {
@@ -44,6 +48,9 @@ extension Planner {
     if index < 0 { return planTransitionTable(index, columns) }
     let name = workTable == index ? "WorkTable Scan" : "CTE Scan"
     let result = PlanNode(name, columns, running: CommonTableScan(index: index))
+    if let rows = commonTableRows[index] {
+      result.facts = NodeFacts(rows: max(1, rows), cost: 2 * settings.row * rows)
+    }
     result.detail.target = target(named: commonTableNames[index], columns)
     return result
   }

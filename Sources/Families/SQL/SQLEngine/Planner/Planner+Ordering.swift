@@ -14,10 +14,11 @@ extension Planner {
   }
 
   /// Plans ORDER BY, omitting the sort if the input can provide the order more cheaply.
-  func planOrder(_ source: LogicalPlan, _ terms: [SortTerm]) throws(EngineError)
+  func planOrder(_ source: LogicalPlan, _ terms: [SortTerm], rowLimit: Double? = nil)
+    throws(EngineError)
     -> PlanNode
   {
-    wantedOrder = RequiredOrdering(terms: terms, rowLimit: nil)
+    wantedOrder = RequiredOrdering(terms: terms, rowLimit: rowLimit)
     let input = try plan(source)
     wantedOrder = nil
     if isSorted(input, by: terms) { return input }
@@ -82,7 +83,8 @@ extension Planner {
       }
       input = try projected(top, items, isPulled: true)
     } else {
-      pullsRows = node.count != nil
+      (pullsRows, pulledRowLimit) = (node.count != nil, rowLimit(node))
+      defer { pulledRowLimit = nil }
       input = try plan(node.input)
     }
     let compiled = try CompiledLimit(node, self)

@@ -36,6 +36,12 @@ extension Planner {
       planner: self, table: table, size: size, conditions: conditions,
       neededColumns: Set(all.map(\.attribute)), wanted: wanted, loops: loops, rows: rows
     ).best()
+    // A bitmap of one row saves no page reads, and a join cannot batch its lookups.
+    if case .bitmap = best.method, settings.allowsIndexScan,
+      let path = IndexPath.all(table, conditions).first(where: \.isUnique)
+    {
+      return try lookup(path, reading, size)
+    }
     let node = try pinned(try makeNode(best, reading), reading)
     node.facts.rows = rows
     node.facts.startCost = best.startupCost

@@ -33,6 +33,10 @@ final class Planner {
   var workTable: Int?
   /// The names of CTEs, keyed by index.
   var commonTableNames: [Int: String] = [:]
+  /// The estimated rows of each CTE, or of its work table while its recursive term is planned.
+  var commonTableRows: [Int: Double] = [:]
+  /// The constant LIMIT that ``pullsRows`` comes from, if any.
+  var pulledRowLimit: Double?
   /// Whether the statement has no side effects, so that when and how many rows it reads is
   /// unobservable.
   private(set) var isReadOnly = false
@@ -154,7 +158,8 @@ final class Planner {
     case .aggregate(let node): return try planAggregate(node)
     case .window(let input, let calls): return try planWindow(input, calls)
     case .projectSet(let input, let items): return try planSets(input, items)
-    case .sort(let input, let terms): return try planOrder(input, terms)
+    case .sort(let input, let terms):
+      return try planOrder(input, terms, rowLimit: pulls ? pulledRowLimit.take() : nil)
     case .limit(let node): return try planLimit(node)
     case .distinct(let input, let columns): return try planDistinct(try plan(input), columns)
     case .setOperation(let node): return try planSetOperation(node, isPulled: pulls)

@@ -60,7 +60,8 @@ extension SQLSession {
     if activity.isTerminated { return .failure(signals.reportTermination()) }
     activity.begin(statement, atMicroseconds: evaluation.statementTime)
     engine.pace.record(atMicroseconds: evaluation.statementTime)
-    recorder.beginStatement(isInteractive: engine.isInteractive && !engine.pace.isTightLoop)
+    recorder.beginStatement(
+      isInteractive: engine.isInteractive && !engine.pace.isTightLoop(ofDriver: isDriver))
     engine.isInteractive = false
     do throws(EngineError) {
       copyInput.data = nil

@@ -10,7 +10,10 @@ struct StatementPace {
   /// Whether the clock has advanced. Under a frozen clock, statements never count as a burst.
   private var hasTimePassed = false
 
-  var isTightLoop: Bool { hasTimePassed && burstCount > Self.burstCountMax }
+  /// A driver's burst counts sooner, because applications pause often and rarely ask for a plan.
+  func isTightLoop(ofDriver: Bool) -> Bool {
+    hasTimePassed && burstCount > (ofDriver ? 20 : Self.burstCountMax)
+  }
 
   mutating func record(atMicroseconds now: Int64) {
     if let lastMicroseconds, (0..<Self.pauseMicrosecondsMin).contains(now - lastMicroseconds) {

@@ -6,6 +6,8 @@ final class WritePlanCache {
   /// The most recent hit, which saves a hash lookup per statement.
   private var last: WritePlan?
   private var partitionIndexes: [ObjectID: PartitionIndex] = [:]
+  private var conditions:
+    [SIMD2<ObjectID>: (catalogVersion: Int, role: ObjectID, compiled: any Evaluator)] = [:]
 
   func plan(_ id: ObjectID, _ session: SQLSession) throws(EngineError) -> WritePlan? {
     // Catalog versions are unique, even across a recovery.
@@ -37,5 +39,23 @@ final class WritePlanCache {
     return index
   }
 
-  func removeAll() { (plans, last, partitionIndexes) = ([:], nil, [:]) }
+  /// A trigger's WHEN condition. Binding checks the role's privileges on its functions.
+  func condition(
+    of trigger: ObjectID, on table: ObjectID, _ session: SQLSession,
+    compile: () throws(EngineError) -> any Evaluator
+  )
+    throws(EngineError) -> any Evaluator
+  {
+    let (version, role) = (session.catalogVersion, session.roles.current.id)
+    if let known = conditions[[table, trigger]],
+      (known.catalogVersion, known.role) == (version, role)
+    {
+      return known.compiled
+    }
+    let compiled = try compile()
+    conditions[[table, trigger]] = (version, role, compiled)
+    return compiled
+  }
+
+  func removeAll() { (plans, last, partitionIndexes, conditions) = ([:], nil, [:], [:]) }
 }

@@ -17,13 +17,15 @@ struct TriggerRunner {
       throw .sql(.undefinedFunction, "function with OID \(trigger.routine) does not exist")
     }
     let type = session.names.rowType(of: relation).id
-    let fields = relation.liveColumns.map {
-      TypeInfo.Field(name: $0.column.name, type: $0.column.type)
+    let live = relation.columns.indices.filter { !relation.columns[$0].isDropped }
+    let fields = live.map {
+      TypeInfo.Field(name: relation.columns[$0].name, type: relation.columns[$0].type)
     }
     func record(_ row: [SQLValue]?) -> SQLValue {
       guard let row else { return .null }
       return .record(
-        SQLRecord(type: type, fields: fields, values: relation.liveColumns.map { row[$0.index] }))
+        SQLRecord(
+          type: type, fields: fields, values: live.count == row.count ? row : live.map { row[$0] }))
     }
     let when = trigger.timing.keyword
     let arguments = trigger.arguments.map { SQLValue.text($0) }

@@ -19,6 +19,7 @@ final class TriggerSet {
 
   /// - Returns: nil if no trigger of the table can fire.
   init?(_ relation: Relation, _ context: ExecutionContext) throws(EngineError) {
+    guard !relation.triggers.isEmpty else { return nil }
     let isReplica = context.session.setting("session_replication_role") == "replica"
     let active = relation.triggers.filter {
       $0.state == .always || $0.state == (isReplica ? .replica : .enabled)
@@ -30,11 +31,13 @@ final class TriggerSet {
     var conditions: [ObjectID: any Evaluator] = [:]
     for trigger in active {
       guard let condition = trigger.condition else { continue }
-      let bound = try context.session.triggers.bindCondition(condition, relation)
-      let layout = Array(0..<relation.columns.count * 2)
-      conditions[trigger.id] = try ExpressionCompiler(
-        layout, context.session.plainPlanner()
-      ).compile(bound)
+      conditions[trigger.id] = try context.session.writePlans.condition(
+        of: trigger.id, on: relation.id, context.session
+      ) { () throws(EngineError) in
+        let bound = try context.session.triggers.bindCondition(condition, relation)
+        let layout = Array(0..<relation.columns.count * 2)
+        return try ExpressionCompiler(layout, context.session.plainPlanner()).compile(bound)
+      }
     }
     self.conditions = conditions
     keepsEvents = active.contains {
@@ -101,9 +104,10 @@ final class TriggerSet {
   {
     guard let condition = conditions[trigger.id] else { return true }
     let none = [SQLValue](repeating: .null, count: relation.columns.count)
-    let cells = (old ?? none) + (new ?? none)
-    let batch = Batch(columns: cells.map { ColumnVector(.values([$0])) }, count: 1)
-    return try condition.evaluate(batch, context).isTrue(at: 0)
+    guard case .bool(true) = try condition.value((old ?? none) + (new ?? none), context) else {
+      return false
+    }
+    return true
   }
 
   /// Runs the statement-level triggers.
