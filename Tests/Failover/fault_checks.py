@@ -110,6 +110,20 @@ def check_fatal_errors_close_the_connection():
             broker.channel().queue_declare("q")
 
 
+def check_failed_commit_rolls_back():
+    deadlock = r"\fault cypher commit Neo.TransientError.Transaction.DeadlockDetected"
+    with serve(deadlock, r"\fault sql commit 40001") as server:
+        uri = server.variables["NEO4J_URI"]
+        with neo4j.GraphDatabase.driver(uri, initial_retry_delay=0.01) as graph:
+            graph.execute_query("CREATE ()")
+            assert len(graph.execute_query("MATCH (n) RETURN n").records) == 1
+        db = psycopg.connect(server.variables["DATABASE_URL"])
+        db.execute("CREATE TABLE t ()")
+        with pytest.raises(psycopg.errors.SerializationFailure):
+            db.execute("/* a comment of several words */ COMMIT")
+        db.execute("CREATE TABLE t ()")
+
+
 def check_lost_packets_leave_connections_open():
     with serve(r"\topology kv sentinel") as server:
         client = redis.Redis.from_url(server.variables["REDIS_URL"], single_connection_client=True)

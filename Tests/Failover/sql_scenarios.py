@@ -382,7 +382,11 @@ def report_during_vacuum(cluster: Cluster, feedback: str = "off") -> Any:
     configure(reader, "hot_standby_feedback", feedback)
     ask(reader, "BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT * FROM t")
     cluster.wait(11)
-    for statement in ("DELETE FROM t", "VACUUM (TRUNCATE false) t", "INSERT INTO t VALUES (2), (3)"):
+    for statement in (
+        "DELETE FROM t",
+        "VACUUM (TRUNCATE false) t",
+        "INSERT INTO t VALUES (2), (3)",
+    ):
         ask(primary, statement)
     await_values(cluster, 1, [2, 3])
     return fatal_error(reader)

@@ -1,7 +1,7 @@
 """Tests the installed wheel's pytest plugin, and per-test copies through each family's driver."""
 
-import contextlib
 import base64
+import contextlib
 import json
 import os
 import signal

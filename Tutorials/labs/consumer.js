@@ -1,11 +1,13 @@
-// sql(text) runs a statement and returns its rows, whose values are text. It throws an error if the
-// statement fails or the connection is lost. The next call then reconnects.
+// sql(text) runs a statement and returns its rows, whose values are text.
+// It throws an error if the statement fails or the connection is lost.
+// The next call then reconnects.
 // queue(text) does the same for the broker.
 //
 // CREATE TABLE account (balance int)
 // CREATE TABLE processed (id text PRIMARY KEY)
 
-// After an error, the broker takes back unacknowledged messages, and this function starts again.
+// After an error, the broker takes back unacknowledged messages, and this
+// function starts again.
 function consume() {
   while (true) {
     const [message] = queue('basic.get deposits')

@@ -30,5 +30,5 @@ function check() {
   const bodies = new Set()
   for (let body; (body = queue('basic.get shipping')[0].body); ) bodies.add(body)
   const announced = [...bodies].sort().join()
-  if (stored != announced) return `Stored orders: [${stored}]. Announced orders: [${announced}].`
+  if (stored != announced) return `Stored orders: [${stored}]. Published orders: [${announced}].`
 }

@@ -1,11 +1,12 @@
-// sql(text) runs a statement and returns its rows, whose values are text. It throws an error if the
-// statement fails or the connection is lost. The next call then reconnects.
+// sql(text) runs a statement and returns its rows, whose values are text.
+// It throws an error if the statement fails or the connection is lost.
+// The next call then reconnects.
 // queue(text) does the same for the broker.
 //
 // CREATE TABLE orders (id int PRIMARY KEY)
 // CREATE TABLE outbox (id int PRIMARY KEY)
 
-// Handles one request. It may fail, and is not called again for the same order.
+// This may fail, and is not called again for the same order.
 function placeOrder(id) {
   sql(`INSERT INTO orders VALUES (${id})`)
   queue(`basic.publish ${id} routing_key=shipping persistent`)

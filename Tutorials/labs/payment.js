@@ -1,5 +1,6 @@
-// sql(text) runs a statement and returns its rows, whose values are text. It throws an error if the
-// statement fails or the connection is lost. The next call then reconnects.
+// sql(text) runs a statement and returns its rows, whose values are text.
+// It throws an error if the statement fails or the connection is lost.
+// The next call then reconnects.
 //
 // CREATE TABLE payments (key text UNIQUE, amount int)
 

@@ -169,7 +169,7 @@ final class FaultConsole: Session {
     guard isSettled else {
       throw EngineError(
         "timeout", .conflict, "the cluster did not settle within \(Ticks.exactText(limit))",
-        hint: engine.model.nodesView.claim.map { "Now, \($0.words)." })
+        hint: engine.model.nodesView.claim?.words)
     }
     let spent = cluster.network.now - start
     let verdict = spent == 0 ? "the cluster is settled" : "settled after \(Ticks.text(spent))"

@@ -185,7 +185,8 @@ extension EngineHost {
       if !journal.isAtImage, !journal.isPaused, hosted.session.restoreStatements != nil {
         restartJournal("a write was interrupted")
       }
-    case .device:
+    // In a cluster in memory, a disk error is a simulated fault, which a replay repeats.
+    case .device where !configuration.hasCheapImages || engine.restoreStatements != nil:
       journal.keepNextImage()
       takeImage()
       if journal.isRecording, !journal.isAtImage, !journal.isPaused {

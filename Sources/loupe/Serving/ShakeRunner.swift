@@ -22,6 +22,7 @@ struct ShakeRunner {
 
   func run(_ settings: ApplicationShake.Settings) -> ExitStatus {
     Signals.wakeWhenChildEnds()
+    defer { output.flush() }
     do throws(EngineError) {
       let shake = try ApplicationShake(gateway.workbench, settings)
       var evidence: [String] = []
@@ -35,7 +36,6 @@ struct ShakeRunner {
         }
         showProgress("")
         output.write((shake.report + evidence).joined(separator: "\n") + "\n")
-        output.flush()
         return verdict == .passed ? .ok : verdict == .failed ? .checkFailed : .statementFailed
       }
     } catch {
@@ -89,7 +89,11 @@ struct ShakeRunner {
       return status != nil || isHung
     }
     child.killGroup()
-    guard status != nil || isHung else { throw .interrupted() }
+    guard status != nil || isHung else {
+      output.write("Run \(shake.runCount) was interrupted. To repeat it:\n")
+      output.write(replayCommand(shake.failingSchedule) + "\n")
+      throw .interrupted()
+    }
     // The program's last requests may be unread, and its transactions end with its connections.
     let deadline = now + 1000
     gateway.run(pollMilliseconds: 10) {

@@ -21,6 +21,21 @@ import Workbench
     #expect(harness.send("LLEN jobs\r\n", from: other) == ":0\r\n")
   }
 
+  @Test(arguments: ["incr", "exec"])
+  func `an injected error discards a transaction`(event: String) {
+    let harness = Harness([keyValueFamily])
+    harness.workbench.clientFaults = [fault(event, .error(code: "OOM", message: "OOM"))]
+    let replies = harness.send(
+      "MULTI\r\nSET a 1\r\nINCR n\r\nEXEC\r\nDBSIZE\r\n", from: harness.connect())
+    #expect(replies.contains("-OOM") && replies.hasSuffix(":0\r\n"))
+  }
+
+  @Test(arguments: ["explode", "0 drop", "999", "Nope", "hold", "hold 2s after", "failover"])
+  func `an action that cannot be honored is refused`(action: String) {
+    let words = ["search", "any"] + action.split(separator: " ").map(String.init)
+    #expect((try? ClientFault(parsing: words, in: Harness([searchFamily]).workbench)) == nil)
+  }
+
   @Test func `a fault for one node spares other clients`() {
     let harness = Harness([keyValueFamily])
     harness.workbench.clientFaults = [fault("any", .drop)]

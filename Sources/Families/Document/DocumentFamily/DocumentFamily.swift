@@ -46,4 +46,5 @@ private let faultSupport = FaultSupport(
   messages: [
     "112": "WriteConflict", "189": "node is not in primary or recovering state",
     "11600": "interrupted at shutdown",
-  ], retryableCode: { _ in "HostUnreachable" })
+  ], isCode: { Int($0) != nil || ErrorCode.allCases.map(\.name).contains($0) },
+  retryableCode: { _ in "HostUnreachable" })

@@ -3,8 +3,8 @@ import EngineAPI
 /// Maps engine errors to Neo4j status codes, such as `Neo.ClientError.Statement.SyntaxError`.
 ///
 /// **Source:** Neo4j documentation, "Status codes".
-enum BoltFailure {
-  private static let classes: [(prefix: String, names: Set<String>)] = [
+package enum BoltFailure {
+  package static let classes: [(prefix: String, names: Set<String>)] = [
     (
       "Neo.ClientError.Statement",
       [

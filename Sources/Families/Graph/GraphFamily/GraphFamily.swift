@@ -38,4 +38,6 @@ private let faultSupport = FaultSupport(
   messages: [
     "Neo.TransientError.Transaction.DeadlockDetected":
       "ForsetiClient can't acquire the lock because another transaction holds it"
-  ], retryableCode: { _ in "Neo.TransientError.Transaction.DeadlockDetected" })
+  ], isCode: { $0.hasPrefix("Neo.") || BoltFailure.classes.flatMap(\.names).contains($0) },
+  retryableCode: { _ in "Neo.TransientError.Transaction.DeadlockDetected" },
+  abort: { $0 == "commit" || $0 == "rollback" ? "ROLLBACK" : nil })

@@ -46,4 +46,6 @@ private let faultSupport = FaultSupport(
       "BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE.",
     "OOM": "OOM command not allowed when used memory > 'maxmemory'.",
     "READONLY": "READONLY You can't write against a read only replica.",
-  ], retryableCode: { $0 == "exec" ? nil : "LOADING" })
+  ], isCode: { $0.first?.isLetter == true }, retryableCode: { $0 == "exec" ? nil : "LOADING" },
+  // A command without its arguments makes the next EXEC fail.
+  abort: { $0 == "exec" ? "DISCARD" : "GET" })

@@ -34,4 +34,4 @@ private let shellSupport: ShellSupport = {
 private let faultSupport = FaultSupport(
   messages: ["320": "CONNECTION_FORCED - broker forced connection closure with reason 'shutdown'"],
   fatalCodes: ["320", "402", "501", "502", "503", "504", "505", "506", "530", "540", "541"],
-  retryableCode: { $0.contains(".") ? "320" : nil })
+  isCode: { (300..<600).contains(Int($0) ?? 0) }, retryableCode: { $0.contains(".") ? "320" : nil })

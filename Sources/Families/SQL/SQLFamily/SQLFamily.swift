@@ -61,15 +61,8 @@ private let faultSupport = FaultSupport(
     SQLState.cannotConnectNow.rawValue: "the database system is starting up",
   ],
   fatalCodes: ["25P03", "53300", "57P01", "57P02", "57P03", "57P05"],
-  retryableCode: { _ in SQLState.serializationFailure.rawValue }
-) { error, request in
-  let message = QuotedText.quoted(error.message, with: UInt8(ascii: "'"))
-  let code = QuotedText.quoted(error.code, with: UInt8(ascii: "'"))
-  let block = "BEGIN RAISE SQLSTATE \(code) USING MESSAGE = \(message); END"
-  // A failed COMMIT ends the transaction.
-  let isCommit = request.lowercased().hasPrefix("commit")
-  return ("DO " + QuotedText.quoted(block, with: UInt8(ascii: "'")), isCommit ? "ROLLBACK" : nil)
-}
+  isCode: { $0.count == 5 }, retryableCode: { _ in SQLState.serializationFailure.rawValue },
+  abort: { $0 == "commit" || $0 == "end" ? "ROLLBACK" : "SELECT 1 / 0" })
 
 /// The planner would scan a workload's small tables even where a large one needs its index, and
 /// `idx_tup_fetch` would miss the rows of an index-only scan.

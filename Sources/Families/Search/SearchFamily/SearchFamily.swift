@@ -16,7 +16,9 @@ public var searchFamily: Family {
     .adding { ClusterSupport.search }
     .adding { ShakeSupport.search }
     .adding { shellSupport }
-    .adding { FaultSupport(retryableCode: { _ in "429" }) }
+    .adding {
+      FaultSupport(isCode: { (400..<600).contains(Int($0) ?? 0) }, retryableCode: { _ in "429" })
+    }
 }
 
 private let shellSupport: ShellSupport = {

@@ -30,10 +30,12 @@ private let shellSupport: ShellSupport = {
   return shell
 }()
 
-private let faultSupport = FaultSupport(retryableCode: { operation in
-  switch operation {
-  case "produce": "NOT_LEADER_OR_FOLLOWER"
-  case "offsetcommit", "txnoffsetcommit", "endtxn": "COORDINATOR_LOAD_IN_PROGRESS"
-  default: nil
-  }
-})
+private let faultSupport = FaultSupport(
+  isCode: { $0 == "-1" || DriverError.code(EngineError($0, .usage, "")) != -1 },
+  retryableCode: { operation in
+    switch operation {
+    case "produce": "NOT_LEADER_OR_FOLLOWER"
+    case "offsetcommit", "txnoffsetcommit", "endtxn": "COORDINATOR_LOAD_IN_PROGRESS"
+    default: nil
+    }
+  })

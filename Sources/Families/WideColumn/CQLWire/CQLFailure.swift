@@ -5,7 +5,7 @@ import WideColumnEngine
 /// code.
 ///
 /// **Source:** Cassandra's `native_protocol_v5.spec`, section 8.
-enum CQLFailure {
+package enum CQLFailure {
   private enum Code: UInt32 {
     case server = 0x0000
     case `protocol` = 0x000A
@@ -36,6 +36,10 @@ enum CQLFailure {
     "Syntax": .syntax, "Unauthorized": .unauthorized, "InvalidRequest": .invalid,
     "Configuration": .configuration, "AlreadyExists": .alreadyExists,
   ]
+
+  package static func isName(_ name: String) -> Bool {
+    name.hasPrefix("Server") || code(of: EngineError(name, .usage, "")) != .server
+  }
 
   private static func code(of error: EngineError) -> Code {
     var name = error.code[...]

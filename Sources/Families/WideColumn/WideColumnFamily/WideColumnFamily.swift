@@ -48,4 +48,4 @@ private let faultSupport = FaultSupport(
     "WriteTimeout": "Operation timed out - received only 0 responses.",
     "ReadTimeout": "Operation timed out - received only 0 responses.",
     "Overloaded": "Server is in overloaded state. Cannot accept more requests at this point",
-  ], retryableCode: { _ in "Overloaded" })
+  ], isCode: { CQLFailure.isName($0) }, retryableCode: { _ in "Overloaded" })

@@ -34,8 +34,11 @@ extension LessonPlayer {
     switch (text, judgedStage) {
     case ("", _): return wasReplaying
     case ("check", let stage?), ("submit", let stage?): try judgeFile(of: stage)
+    case ("trace", _) where judgedStage?.harnessPath != nil,
+      ("replay", _) where judgedStage?.harnessPath != nil:
+      showParagraph("This lab has no `\(text)`. `check` lists the requests around the fault.")
     case ("trace", let stage?): try judgeFile(of: stage, listsAllEvents: true)
-    case ("replay", let stage?) where stage.harnessPath != nil: try judgeFile(of: stage)
+
     case ("replay", _), ("\\replay", _): replay()
     case ("solution", let stage?):
       if case .exercise(let attempt) = stop, !progress.passed.contains(attempt.exercise.number) {

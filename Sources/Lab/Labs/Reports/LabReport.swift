@@ -82,10 +82,9 @@ package struct LabReport: ViewModel {
       parts.append(.notes([FigureNote("", text)]))
       parts += violation.stack.map { .text("  \($0)") }
     } else {
-      let counts =
-        "\(counted(runCount, "schedule"))"
-        + (requests.isEmpty ? " with \(counted(operationCount, "operation"))" : "")
-      parts.append(.notes([FigureNote("", "\("PASSED.", .good) No violation in \(counts).")]))
+      let counts = "\(counted(runCount, "schedule")) with \(counted(operationCount, "operation"))"
+      let summary = requests.isEmpty ? "No violation in \(counts)." : ""
+      parts.append(.notes([FigureNote("", "\("PASSED.", .good) \(summary)")]))
     }
     if let advice, canReplay, !isReplay { parts.append(.text(advice)) }
     return .panel(

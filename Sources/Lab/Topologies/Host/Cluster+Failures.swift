@@ -67,7 +67,7 @@ extension Cluster {
     guard found.count != 1 else { return nodes[found[0]].name }
     let names = found.map { nodes[$0].name }.joined(separator: ", ")
     throw .cluster(
-      found.isEmpty ? "no running node is a \(word)" : "several nodes are a \(word): \(names)",
+      found.isEmpty ? "no running node is a \(word)" : "there are several \(word) nodes: \(names)",
       hint: "Name a node instead. \\nodes lists them.")
   }
 

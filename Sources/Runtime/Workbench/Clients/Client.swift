@@ -247,10 +247,11 @@ public final class Client {
 
   /// The `\fault` action for the statement that was just noted.
   /// - Parameter canWait: false for a step of the protocol, whose handler needs its result at once.
-  func takeFault(canWait: Bool) -> ClientFault.Action? {
+  func takeFault(for words: [String], canWait: Bool) -> ClientFault.Action? {
     connectionFault.take()
       ?? workbench.fault(for: self) {
-        if case .hold = $0.action, !canWait { false } else { $0.matches(lastStatement) }
+        if case .hold = $0.action, !canWait { return false }
+        return $0.event == ClientFault.any || words.contains($0.event)
       }
   }
 }

@@ -12,8 +12,8 @@ extension ClientFault {
     var (rest, number) = (Array(words.dropFirst(2)), 1)
     // A number before other text is an error code with its message.
     if rest.count > 1, let given = Int(rest[0]), given > 0,
-      Self.actionNames.contains(rest[1])
-        || rest[0].count < 5 && (given < 100 || Self.isCode(rest[1]))
+      Self.actionNames.contains(rest[1]) || !Self.isCode(rest[0], of: workbench.families[family])
+        || rest[0].count < 5 && Self.isCode(rest[1], of: workbench.families[family])
     {
       (rest, number) = (Array(rest.dropFirst()), given)
     }
@@ -26,7 +26,7 @@ extension ClientFault {
     }
     guard target.count == 2 || rest[0] == "failover" else { return }
     guard let served = workbench.servedCluster(of: family)?.cluster, !served.nodes.isEmpty else {
-      throw .usage("\(target[0]) does not run as a cluster with a port for each node")
+      throw .usage("this fault needs `\\topology \(target[0]) cluster`")
     }
     if target.count == 2 {
       node = try (served.engine as? ClusterEngine)?.cluster.node(named: target[1]).id
@@ -34,8 +34,9 @@ extension ClientFault {
   }
 
   /// No system's error code is a plain lowercase word, so such a word is a mistyped action.
-  private static func isCode(_ word: String) -> Bool {
-    !word.allSatisfy { $0.isLowercase || $0 == "-" }
+  private static func isCode(_ word: String, of family: Family?) -> Bool {
+    !word.allSatisfy { $0.isLowercase || $0 == "-" || $0 == "0" }
+      && family?.support(FaultSupport.self)?.isCode(word) != false
   }
 
   static func action(_ words: [String], _ family: Family?) throws(EngineError) -> Action {
@@ -49,16 +50,16 @@ extension ClientFault {
       return rest.isEmpty ? .failover : .failoverAfter
     case "delay", "hold":
       guard rest.count == 1, let time = DurationText.milliseconds(words[1][...]) else {
-        throw .usage("\(name) needs a time, as in `\(name) 2s`")
+        throw .usage("\(name) takes one time, as in `\(name) 2s`")
       }
       let milliseconds = Int(min(time, 1 << 40))
       return name == "hold" ? .hold(milliseconds: milliseconds) : .delay(milliseconds: milliseconds)
-    case _ where isCode(name):
+    case _ where isCode(name, of: family):
       let known = family?.support(FaultSupport.self)?.messages[name]
       return .error(code: name, message: rest.isEmpty ? known ?? name : rest.joined(separator: " "))
     default:
       throw .usage(
-        "there is no action '\(name)'",
+        "there is no action or error code '\(name)'",
         hint: "Use \(actionNames.joined(separator: ", ")), or one of the real system's error codes."
       )
     }

@@ -1,3 +1,4 @@
+import EngineAPI
 /// A fault that `\fault` injects once, at the nth matching request or connection of a family.
 package struct ClientFault: Equatable {
   package enum Action: Equatable {
@@ -38,20 +39,19 @@ package struct ClientFault: Equatable {
 
   package var hasFired: Bool { seenCount >= number }
 
-  /// Whether a request matches this fault's event.
-  /// - Parameter request: the first bytes of the request.
-  func matches(_ request: [UInt8]) -> Bool {
-    event == Self.any || Self.words(of: request).contains(event)
-  }
-
-  /// The first words, in lowercase. Any byte other than a letter, digit, `_` or `.` separates
-  /// words, which also works for binary protocols.
+  /// The first words after any comments, and then the very first ones, in lowercase. Any byte other
+  /// than a letter, digit, `_` or `.` separates words, which also works for binary protocols.
   static func words(of request: [UInt8]) -> [String] {
-    request.split { byte in
-      !(byte >= 0x61 && byte <= 0x7A || byte >= 0x41 && byte <= 0x5A || byte >= 0x30 && byte <= 0x39
-        || byte == UInt8(ascii: "_") || byte == UInt8(ascii: "."))
+    var rest = request.drop(while: ASCII.isSpace)
+    while let (_, end) = [("/*", "*/"), ("--", "\n"), ("//", "\n")].first(where: {
+      rest.starts(with: $0.0.utf8)
+    }),
+      let range = rest.firstRange(of: Array(end.utf8))
+    { rest = rest[range.upperBound...].drop(while: ASCII.isSpace) }
+    return [rest, request[...]].flatMap { text in
+      text.prefix(200).split { !ASCII.isWord($0) && $0 != UInt8(ascii: ".") }
+        .prefix(wordCountMax).map { String(decoding: $0, as: UTF8.self).lowercased() }
     }
-    .prefix(wordCountMax).map { String(decoding: $0, as: UTF8.self).lowercased() }
   }
 }
 

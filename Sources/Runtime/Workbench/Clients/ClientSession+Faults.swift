@@ -16,9 +16,12 @@ extension ClientSession {
   ) {
     guard isIntercepted else { return perform(take, work: pending, work) }
     let entry = RequestLog.Entry(statement, request, of: client)
-    let fault = client.takeFault(canWait: entry.shape.kind != .protocolStep)
-    entry.fault = fault
-    client.workbench.requestLog?.add(entry, words: ClientFault.words(of: client.lastStatement))
+    let words = ClientFault.words(of: request == nil ? statement : client.lastStatement)
+    let fault = client.takeFault(for: words, canWait: entry.shape.kind != .protocolStep)
+    (entry.fault, operation) = (
+      fault, words.first { $0.first?.isNumber == false } ?? ClientFault.any
+    )
+    client.workbench.requestLog?.add(entry, operation: operation, words: words)
     let changes = host.engine.changeCount
     let finish: (StatementResult) -> Void = { [host] result in
       entry.finish(result, of: request, hasChangedData: host.engine.changeCount != changes)
@@ -55,8 +58,7 @@ extension ClientSession {
     return fault != .drop
   }
 
-  /// Raises the injected error inside the engine if possible, so that an open transaction is
-  /// aborted too.
+  /// Throws the injected error, and aborts an open transaction as a real error would.
   private func fail(_ hosted: HostedSession, _ code: String, _ message: String)
     throws(EngineError)
   {
@@ -65,13 +67,8 @@ extension ClientSession {
     let support = host.family.support(FaultSupport.self)
     if support?.fatalCodes.contains(code) == true {
       injected.scope = .connection
-    } else if let (failing, cleanup) = support?.statements?(injected, client.lastStatementText) {
-      do throws(EngineError) {
-        _ = try host.execute(Array(failing.utf8).span, in: hosted)
-      } catch {
-        if let cleanup { _ = try host.execute(Array(cleanup.utf8).span, in: hosted) }
-        throw error
-      }
+    } else if let statement = support?.abort(operation) {
+      _ = try? host.execute(Array(statement.utf8).span, in: hosted)
     }
     throw injected
   }

@@ -18,6 +18,8 @@ public final class ClientSession {
   let host: EngineHost
   private var hosted: HostedSession
   var pendingCompletion: ((StatementResult) -> Void)?
+  /// The first word of the current request, while faults are configured.
+  var operation = ""
   /// Nil unless requests are monitored.
   let tracker: RequestTracker?
 

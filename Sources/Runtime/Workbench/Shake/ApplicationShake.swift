@@ -170,9 +170,9 @@ package final class ApplicationShake {
     return faults
   }
 
-  /// The shrunk schedule, for ``Settings/replay``.
+  /// The shrunk schedule, or else the current one, for ``Settings/replay``.
   package var failingSchedule: String {
-    (failure?.schedule ?? []).map {
+    (failure?.schedule ?? schedule).map {
       "\(workbench.families[$0.familyIndex].name) \($0.event) \($0.number) \($0.action.text)"
     }.joined(separator: "; ")
   }
@@ -192,17 +192,17 @@ package final class ApplicationShake {
       return ["The replay passed. It reached \(schedule.count) of its \(faults)."]
     }
     let requests = counted(requestCount, "request")
-    guard !singles.isEmpty else {
-      return ["No fault was tried: the program sent \(requests), and no write that one applies to."]
+    guard injectedCount > 0 else {
+      return ["Nothing was tested: no fault was injected in \(requests)."]
     }
     let (writes, reached) = (
       Set(singles.map(\.request)).count, Set(tried.map { singles[$0].request }).count
     )
     let limit =
-      requestCount > RequestLog.entryCountMax ? ", in the first \(RequestLog.entryCountMax)" : ""
+      requestCount > RequestLog.entryCountMax ? " in the first \(RequestLog.entryCountMax)" : ""
     return [
       "\(counted(runCount, "run")) passed, with \(counted(injectedCount, "fault")) injected.",
-      "Writes among \(requests)\(limit): \(reached) tried, \(writes - reached) not tried.",
+      "\(requests). Writes\(limit): \(reached) tried, \(writes - reached) not tried.",
       "Single faults: \(tried.count) tried, \(singles.count - tried.count) not tried.",
     ] + (runCount > singles.count ? [] : ["It takes \(singles.count + 1) runs to try all of them."])
   }

@@ -66,7 +66,7 @@ final class RequestLog {
   private var connections: [Int: Int] = [:]
 
   /// - Parameter words: the events that the request matches.
-  func add(_ entry: Entry, words: [String]) {
+  func add(_ entry: Entry, operation: String, words: [String]) {
     // Only its result shows that a poll was empty.
     if entries.last?.isListed == false {
       entries.removeLast()
@@ -77,8 +77,7 @@ final class RequestLog {
     for word in Set(words + [ClientFault.any]) {
       occurrences[entry.familyIndex, default: [:]][word, default: 0] += 1
     }
-    let word = words.first { $0.first?.isNumber == false } ?? ClientFault.any
-    entry.event = (word, occurrences[entry.familyIndex]?[word] ?? 1)
+    entry.event = (operation, occurrences[entry.familyIndex]?[operation] ?? 1)
     guard entry.isListed else { return }
     let number = connections[entry.clientNumber] ?? connections.count + 1
     connections[entry.clientNumber] = number

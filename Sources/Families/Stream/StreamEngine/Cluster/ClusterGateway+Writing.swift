@@ -75,11 +75,6 @@ extension ClusterGateway {
       }
       guard let log = broker.partition(at: partitionID) else { continue }
       try log.checkLeader()
-      if case .appended = change, partitionID.topicNumber < StreamTopic.firstNumber,
-        log.replica?.isUnderMinISR == true
-      {
-        throw .coordinatorNotAvailable
-      }
       if let node = log.replica?.broker?.node { sets[node, default: ChangeSet()].add(change) }
     }
     try changeMetadata(changes, set.placement)

@@ -3,7 +3,7 @@ import EngineAPI
 /// Kafka's protocol error codes.
 ///
 /// **Source:** Kafka's protocol guide, "Error Codes".
-enum DriverError {
+package enum DriverError {
   private static let names = [
     1: "OffsetOutOfRange", 2: "CorruptRecord", 3: "UnknownTopicOrPartition",
     5: "LeaderNotAvailable",
@@ -44,7 +44,7 @@ enum DriverError {
   }
 
   /// Returns an error's protocol code; -1 (`UNKNOWN_SERVER_ERROR`) if it has none.
-  static func code(_ error: EngineError) -> Int16 {
+  package static func code(_ error: EngineError) -> Int16 {
     Int16(error.code) ?? numbers[normalized(error.code)] ?? -1
   }
 

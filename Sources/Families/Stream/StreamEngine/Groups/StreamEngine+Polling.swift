@@ -138,6 +138,10 @@ extension StreamEngine {
     throws(EngineError)
   {
     guard !offsets.isEmpty else { return }
+    // A timer has no client to refuse, so its commit waits for the replicas instead.
+    if broker.gateway?.current != nil, broker.offsetsLog?.replica?.isUnderMinISR == true {
+      throw .coordinatorNotAvailable
+    }
     broker.focus.use(group: group)
     let messages = offsets.map {
       OffsetRecord.offset(group: group, $0.0, $0.1).message(now: now)

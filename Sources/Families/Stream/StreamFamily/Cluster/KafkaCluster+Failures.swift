@@ -35,6 +35,8 @@ extension KafkaCluster {
       var isDone = false
       commit(.fence(node), via: node, deadline: network.now + Ticks.second) { _ in isDone = true }
       cluster.wait(atMost: sessionTimeout) { isDone }
+      // A heartbeat that is still in flight would register the broker again.
+      cluster.wait(atMost: 5 * Ticks.millisecond) { false }
       leavingNode = nil
     }
     try writeBack(node)
