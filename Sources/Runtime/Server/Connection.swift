@@ -206,9 +206,9 @@ public final class Connection {
   func leave() {
     client.hasLeft = true
     guard !isInCall else { return }
-    let hasWork = client.isWaiting || isReady && !isFrozen
-    let finishes = handler?.disconnectRule == .finish || client.heldRequest != nil
-    if hasWork, !isClosing, !client.isLost, finishes { return }
+    let hasWork = (client.isWaiting || isReady && !isFrozen) && !isClosing && !client.isLost
+    // Without work, the rule may refer to an engine that a rewind has replaced.
+    if hasWork, client.heldRequest != nil || handler?.disconnectRule == .finish { return }
     (isClosing, isInCall) = (true, true)
     willClose(self)
     client.leave()
