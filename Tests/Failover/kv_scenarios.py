@@ -7,6 +7,7 @@ import shutil
 import signal
 import subprocess
 import tempfile
+import time
 from pathlib import Path
 from typing import Any
 
@@ -218,7 +219,8 @@ def expiry_waits_for_the_primary(cluster: Cluster) -> Any:
     seen = send(cluster, 0, "SET a 1 PX 1500", "WAIT 2 1000")
     cluster.stop(2)
     cluster.stop(0)
-    cluster.wait(2)
+    # A TTL follows the wall clock, which `wait` does not move in Loupe.
+    time.sleep(2)
     seen += send(cluster, 1, "GET a", "DBSIZE")
     seen.append(info(cluster, 1)["master_link_status"])
     cluster.wait(3)

@@ -92,7 +92,12 @@ extension ClusterModel {
   package func run(command words: [Substring]) throws(EngineError) -> Outcome? { nil }
   package func release() {}
   package func failOverManually(from node: Int) throws(EngineError) {}
-  package func didSkip(_ duration: Tick) throws(EngineError) {}
+  package func didSkip(_ duration: Tick) throws(EngineError) {
+    // Logs are synced at least once a second, unless the disk refuses.
+    for id in memberNodes where duration >= Ticks.second && cluster.isRunning(id) {
+      try? writeBack(id)
+    }
+  }
   package var epochs: [Int] { [] }
   package var memberNodes: [Int] { cluster.present.map(\.id) }
   package func acceptsClients(on node: Int) -> Bool { true }
