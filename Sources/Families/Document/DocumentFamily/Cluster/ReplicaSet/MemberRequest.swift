@@ -67,7 +67,7 @@ struct MemberResponse {
     switch result {
     case .success(let document): reply = document
     case .failure(let error):
-      if error.category == .interrupted || error.category == .device { return result }
+      if concernError == nil, [.interrupted, .device].contains(error.category) { return result }
       reply = BSONDocument(refusing: command, for: error)
       if let topologyVersion, error.isRetryable { reply.append("topologyVersion", topologyVersion) }
       if command.firstName == "getMore", error.isRetryable, reply["errorLabels"] == nil {
