@@ -12,14 +12,13 @@ from urllib.parse import urlsplit
 
 from harness.orders import WORDS, Document, orders, sample_ids
 from harness.pairs import Job
-from harness.servers import HOST, Server, free_port, running
+from harness.servers import HOST, NOBODY, Server, free_port, running
 
 DEFAULT_SIZE = 50_000
 ADDRESS = f"http://{HOST}:{{port}}"
 PEER_PROGRAM = shutil.which("opensearch")
 PEER_IS_IN_MEMORY = False
 
-NOBODY = 65534
 INDEX = "/loupe_bench"
 FIELD_TYPES = {
     "placed": "integer",

@@ -14,6 +14,7 @@ from pathlib import Path
 LOUPE = os.environ.get("LOUPE", str(Path(__file__).resolve().parents[2] / ".build/release/loupe"))
 FAMILIES = ["sql", "doc", "kv", "cql", "cypher", "search", "stream", "queue"]
 HOST = "127.0.0.1"
+NOBODY = 65534
 STARTUP_SECONDS_MAX = 300
 
 
