@@ -6,7 +6,7 @@ public enum Varint {
   /// The maximum encoded size of a 64-bit integer.
   @inlinable public static var sizeBytesMax: Int { 10 }
 
-  public static func append(_ value: UInt64, to output: inout [UInt8]) {
+  @inlinable public static func append(_ value: UInt64, to output: inout [UInt8]) {
     guard value >= 0x80 else { return output.append(UInt8(value)) }
     output.append(atMost: sizeBytesMax) { $0.put(varint: value) }
   }
@@ -18,7 +18,9 @@ public enum Varint {
 
   /// Decodes a varint and advances `offset` past it.
   /// - Returns: nil if the input is truncated or the value exceeds 64 bits.
-  public static func read(_ bytes: UnsafeRawBufferPointer, at offset: inout Int) -> UInt64? {
+  @inlinable public static func read(_ bytes: UnsafeRawBufferPointer, at offset: inout Int)
+    -> UInt64?
+  {
     var result: UInt64 = 0
     var shift: UInt64 = 0
     while offset < bytes.count {
@@ -33,7 +35,9 @@ public enum Varint {
   }
 
   /// Decodes a ZigZag-encoded varint and advances `offset`. Fails like ``read(_:at:)``.
-  public static func readSigned(_ bytes: UnsafeRawBufferPointer, at offset: inout Int) -> Int64? {
+  @inlinable public static func readSigned(_ bytes: UnsafeRawBufferPointer, at offset: inout Int)
+    -> Int64?
+  {
     read(bytes, at: &offset).map { Int64(bitPattern: $0 >> 1) ^ -Int64($0 & 1) }
   }
 

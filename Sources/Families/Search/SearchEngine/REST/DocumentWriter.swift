@@ -177,14 +177,13 @@ struct DocumentWriter {
       primaryTerm: index.primaryTerm(of: document))
   }
 
-  /// Generates a 20-character ID, as Elasticsearch does. It checks that the ID is unused, because a
-  /// seed can repeat earlier ones.
+  /// Generates a 20-character ID in URL-safe Base64, as Elasticsearch does. It checks that the ID
+  /// is unused, because a seed can repeat earlier ones.
   private func makeID(in index: SearchIndex?) -> String {
     while true {
-      var bytes: [UInt8] = []
-      for _ in 0..<15 { bytes.append(UInt8(call.engine.random.below(256))) }
-      let id = Base64.text(of: bytes).components(separatedBy: "+").joined(separator: "-")
-        .components(separatedBy: "/").joined(separator: "_")
+      let bytes = (0..<15).map { _ in UInt8(call.engine.random.below(256)) }
+      let digits = Base64.text(of: bytes).utf8.map { $0 == 0x2B ? 0x2D : $0 == 0x2F ? 0x5F : $0 }
+      let id = String(decoding: digits, as: UTF8.self)
       if index?.documents[id] == nil { return id }
     }
   }

@@ -24,26 +24,28 @@ extension TermIndex {
       last = term
       let postings = postings(of: number)
       output.append(count: postings.count)
-      append(postings, to: &output)
+      let positionCount =
+        hasPositions ? positionStarts[postings.upperBound] - positionStarts[postings.lowerBound] : 0
+      output.append(atMost: 10 * postings.count + 5 * Int(positionCount)) { put(postings, &$0) }
     }
   }
 
-  private func append(_ postings: Range<Int>, to output: inout [UInt8]) {
+  private func put(_ postings: Range<Int>, _ output: inout ByteWriter) {
     var next: UInt32 = 0
     for posting in postings {
       let distance = UInt64(documents[posting] &- next)
       next = documents[posting] &+ 1
       guard hasPositions else {
-        Varint.append(distance, to: &output)
+        output.put(varint: distance)
         continue
       }
-      let termPositions = positions(of: posting)
-      Varint.append(distance << 1 | (termPositions.count == 1 ? 1 : 0), to: &output)
-      if termPositions.count != 1 { output.append(count: termPositions.count) }
+      let range = Int(positionStarts[posting])..<Int(positionStarts[posting + 1])
+      output.put(varint: distance << 1 | (range.count == 1 ? 1 : 0))
+      if range.count != 1 { output.put(varint: UInt64(range.count)) }
       var lastPosition: UInt32 = 0
-      for position in termPositions {
-        Varint.append(signed: Int64(position) - Int64(lastPosition), to: &output)
-        lastPosition = position
+      for index in range {
+        output.put(signed: Int64(positions[index]) - Int64(lastPosition))
+        lastPosition = positions[index]
       }
     }
   }
