@@ -14,21 +14,20 @@ import Testing
 
   static let cases = [
     ServingProgramTests.Case(
-      rule: "doc: a paused read admits reads, and writes to other collections",
+      rule: "doc: a paused read admits reads and writes",
       script: #"""
         URL=$MONGODB_URI
         control 'doc db.c.insertOne({})' >/dev/null
         start 'db.c.findOne({$where: "while (true) {}"})'
-        ask 'db.c.insertOne({})' >/dev/null &
-        until_clients 'insert test.c'
         ask 'db.u.insertOne({})' >/dev/null
+        ask 'db.c.insertOne({})' >/dev/null
         ask 'db.u.countDocuments({})'
         control 'doc db.c.countDocuments({})'
         stop
         control 'doc db.c.countDocuments({})'
         control '\undo' >/dev/null
         control 'doc [db.c.countDocuments({}), db.u.countDocuments({})].join()'
-        """#, output: "1\n1\n2\n\"1,1\"\n"),
+        """#, output: "1\n2\n2\n\"1,1\"\n"),
     ServingProgramTests.Case(
       rule: "cypher: a paused read admits reads, and a paused write only constants",
       script: #"""

@@ -53,18 +53,17 @@ import Testing
         sql 'SELECT sum(v) FROM u'
         """#, output: "3\n" + cancelled + "1\n"),
     ServingProgramTests.Case(
-      rule: "a change of the table that a paused query reads waits for it",
+      rule: "the table that a paused query reads can change",
       script: """
         sql 'CREATE FUNCTION f() RETURNS void LANGUAGE sql AS $$ DELETE FROM t $$' >/dev/null
         endless $DATABASE_URL "$QUERY"
-        sql 'INSERT INTO t SELECT 0 WHERE false' >/dev/null &
-        until_clients 'WHERE false'
-        sql 'SELECT f()' >/dev/null &
-        until_clients 'SELECT f()'
+        sql 'INSERT INTO t VALUES (0)' >/dev/null
+        sql 'SELECT count(*) FROM t'
+        sql 'SELECT f()' >/dev/null
         sql 'SELECT count(*) FROM t'
         cancel
         sql 'SELECT count(*) FROM t'
-        """, output: "1000\n" + cancelled + "0\n"),
+        """, output: "1001\n0\n" + cancelled + "0\n"),
     ServingProgramTests.Case(
       rule: "each of two long statements keeps its own timeout",
       script: """

@@ -9,10 +9,8 @@ import EngineAPI
 /// 3. Once only later statements are known to keep an entry waiting, no more work overtakes it,
 ///    unless the two are independent. An entry therefore cannot starve.
 extension EngineHost {
-  /// Whether a session's work has to go through the queue.
-  package func isContended(for hosted: HostedSession?) -> Bool {
-    isBusy || !queue.entries.isEmpty || blockingResult.map { $0.owner !== hosted } == true
-  }
+  /// Whether work has to go through the queue.
+  package var isContended: Bool { isBusy || !queue.entries.isEmpty }
 
   func nextArrivalNumber() -> Int {
     arrivalCount += 1
@@ -34,7 +32,7 @@ extension EngineHost {
 
   /// The engine's decision about an entry, or `wait` if it is not the entry's turn.
   package func admission(of entry: QueuedWork) -> Admission {
-    let admission = waitsForResult(entry) ? .wait : admission(of: entry.work)
+    let admission = admission(of: entry.work)
     guard case .run = admission else {
       entry.wasRefused = true
       return admission
@@ -66,29 +64,4 @@ extension EngineHost {
     interleaving?.timeout(of: work)
   }
 
-  // MARK: - Results that are computed on demand
-
-  /// The engine computes the remaining rows of such a result before it runs anything else. That
-  /// must happen on behalf of the result's own session, or another client could cancel it.
-  private var blockingResult: ClientRows? {
-    guard let openResult, openResult.isComputing else { return nil }
-    return openResult.owner.pausedMilliseconds == nil ? openResult : nil
-  }
-
-  package func waitsForResult(_ entry: QueuedWork) -> Bool {
-    switch entry.work {
-    case .open, .flushBuffers, .resume, .exclusive: false
-    case .text(_, let session), .words(_, let session), .request(_, let session),
-      .close(let session), .read(let session), .unblock(let session), .cancelWait(let session):
-      blockingResult.map { $0.owner.session !== session } == true
-    }
-  }
-
-  /// Keeps track of a client's result, if other clients have to wait for it.
-  package func tracked(_ rows: any RowSource, of hosted: HostedSession) -> any RowSource {
-    guard queue.resumesWaits, resuming != nil else { return rows }
-    let result = ClientRows(rows, of: hosted)
-    openResult = result
-    return result
-  }
 }

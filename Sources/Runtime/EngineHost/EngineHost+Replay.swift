@@ -134,6 +134,8 @@ extension EngineHost {
       while case .printed(_, let next)? = outcome { outcome = next }
       switch outcome {
       case .blocked: hosted.waitCount += 1
+      // A driver may have read only the start of an endless result.
+      case .rows(let rows) where rows.isStreaming && hosted.client.isDriver: break
       case .rows(let rows): while try rows.nextBatch() != nil {}
       case .documents(let documents): while try documents.nextBatch() != nil {}
       default: break

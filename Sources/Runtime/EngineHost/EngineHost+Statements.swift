@@ -158,6 +158,8 @@ extension EngineHost {
       hosted.waitCount += 1
     }
     noteChange(by: hosted, since: changes)
+    // An image spares `\undo` and `\fork` the replay of a client's long statement.
+    if hosted.pausedMilliseconds ?? 0 >= 500, !configuration.clock.isVirtual { isImageDue = true }
     takeImageIfDue()
   }
 

@@ -56,8 +56,6 @@ public final class EngineHost {
   package let queue: StatementQueue
   /// The most recently assigned ``QueuedWork/number``.
   var arrivalCount = 0
-  /// A client's result whose rows are still being computed.
-  package weak var openResult: ClientRows?
   /// Identifies the engine among all that the workbench has had.
   package private(set) var engineNumber: Int
   public private(set) var hostedSessions: [HostedSession] = []

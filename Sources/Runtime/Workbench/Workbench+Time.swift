@@ -4,7 +4,11 @@ import EngineHost
 extension Workbench {
   /// The earliest engine deadline, on the workbench's clock; nil if there is none.
   public var nextDeadlineMilliseconds: Int64? {
-    (liveHosts + servers.map(\.host)).compactMap(\.nextDeadlineMilliseconds).min()
+    timedHosts.lazy.compactMap(\.nextDeadlineMilliseconds).min()
+  }
+
+  private var timedHosts: [EngineHost] {
+    servers.isEmpty ? liveHosts : liveHosts + servers.map(\.host)
   }
 
   /// How long the caller may sleep before ``advanceDue()`` has work; nil for no limit. Always nil
@@ -17,7 +21,7 @@ extension Workbench {
   /// Runs the timers that are due, such as timeouts and periodic syncs.
   public func advanceDue() throws(EngineError) {
     let now = clock.nowMilliseconds
-    try forEach(liveHosts + servers.map(\.host)) { (host) throws(EngineError) in
+    try forEach(timedHosts) { (host) throws(EngineError) in
       if let deadline = host.nextDeadlineMilliseconds, deadline <= now { try host.advance() }
     }
   }

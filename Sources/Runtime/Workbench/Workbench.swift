@@ -62,7 +62,7 @@ public final class Workbench {
   public var didChangeFolder: (() -> Void)?
   /// Called after a command that may have changed a cluster, so that a server can update its ports.
   public var didChangeCluster: (() -> Void)?
-  var slots: [FamilySlot]
+  var slots: [FamilySlot] { didSet { openHosts = slots.compactMap(\.current) } }
   /// The family for lines without a family prefix.
   package private(set) var currentFamilyIndex: Int
   package private(set) var currentSessionName = Workbench.mainSession
@@ -222,7 +222,7 @@ public final class Workbench {
   }
 
   /// The current host of each open family, in family order.
-  package var openHosts: [EngineHost] { slots.compactMap(\.current) }
+  package private(set) var openHosts: [EngineHost] = []
 
   /// The open local hosts, followed by the hosts of connected servers.
   package var activeHosts: [EngineHost] {
@@ -301,7 +301,7 @@ public final class Workbench {
     if !flows.isEmpty { advanceFlows(before: hosted.host) }
     defer { if options.servesClients { continueShellStatements(at: hosted.host) } }
     do throws(EngineError) {
-      if hosted.host.isContended(for: hosted) {
+      if hosted.host.isContended {
         let text = statement.withUnsafeBufferPointer { Array($0) }
         if let outcome = try admit(.text(text, hosted.session), in: hosted) {
           return outcome
@@ -323,7 +323,7 @@ public final class Workbench {
     lastSession = hosted
     if case .some = lastFailure { lastFailure = nil }
     if !flows.isEmpty { advanceFlows(before: hosted.host) }
-    if hosted.host.isContended(for: hosted),
+    if hosted.host.isContended,
       let outcome = try admit(.words(words, hosted.session), in: hosted)
     {
       return outcome

@@ -74,9 +74,9 @@ extension RowSource {
 public struct RowBatch: Equatable, Sendable {
   public let columnCount: Int
   public private(set) var rowCount = 0
-  private var bytes: [UInt8] = []
+  @usableFromInline var bytes: [UInt8] = []
   /// The end offset of each cell in `bytes`, bitwise inverted (negative) for NULL.
-  private var ends: [Int] = []
+  @usableFromInline var ends: [Int] = []
 
   public init(columnCount: Int) { self.columnCount = columnCount }
 
@@ -91,13 +91,19 @@ public struct RowBatch: Equatable, Sendable {
     if columnCount > 0, ends.count == (rowCount + 1) * columnCount { rowCount += 1 }
   }
 
+  /// Reserves room for some rows of short values, which avoids regrowing small buffers.
+  public mutating func reserve(rowCount: Int) {
+    ends.reserveCapacity(rowCount * columnCount)
+    bytes.reserveCapacity(rowCount * columnCount * 16)
+  }
+
   public mutating func append(_ cell: String?) { append(cell.map { Array($0.utf8) }) }
 
   /// Appends a row to a batch that has no columns.
   public mutating func appendEmptyRow() { rowCount += 1 }
 
   /// The UTF-8 text of a cell, nil for NULL.
-  public func cell(row: Int, column: Int) -> ArraySlice<UInt8>? {
+  @inlinable public func cell(row: Int, column: Int) -> ArraySlice<UInt8>? {
     let index = row * columnCount + column
     guard ends[index] >= 0 else { return nil }
     let start = index == 0 ? 0 : (ends[index - 1] >= 0 ? ends[index - 1] : ~ends[index - 1])

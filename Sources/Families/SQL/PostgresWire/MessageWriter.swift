@@ -8,25 +8,23 @@ enum MessageWriter {
   static func write(
     _ letter: Unicode.Scalar, to output: inout [UInt8], _ body: (inout [UInt8]) -> Void = { _ in }
   ) {
-    output.append(UInt8(ascii: letter))
-    let start = output.count
-    output.append(bigEndian: Int32(0))
-    body(&output)
-    put(Int32(truncatingIfNeeded: output.count - start), at: start, in: &output)
-  }
-
-  private static func put(_ number: Int32, at start: Int, in output: inout [UInt8]) {
-    for index in 0..<4 {
-      output[start + index] = UInt8(truncatingIfNeeded: number >> Int32(24 - index * 8))
+    let start = output.count + 1
+    withUnsafeBytes(of: UInt64(letter.value).littleEndian) {
+      output += UnsafeRawBufferPointer(rebasing: $0[..<5])
     }
+    body(&output)
+    let size = Int32(truncatingIfNeeded: output.count - start).bigEndian
+    output.withUnsafeMutableBytes { $0.storeBytes(of: size, toByteOffset: start, as: Int32.self) }
   }
 
   static func append(_ text: String, encoding: ClientEncoding? = nil, to output: inout [UInt8]) {
     // Drop embedded null bytes, which would terminate the string.
     if let encoding {
       output += encoding.encoded(lossily: text).filter { $0 != 0 }
+    } else if text.utf8.contains(0) {
+      output += text.utf8.filter { $0 != 0 }
     } else {
-      output.append(contentsOf: text.utf8.lazy.filter { $0 != 0 })
+      output += text.utf8
     }
     output.append(0)
   }
@@ -63,14 +61,15 @@ enum MessageWriter {
 
   /// Appends a row in the layout shared by DataRow and binary COPY.
   static func append(_ row: Int, of batch: RowBatch, to output: inout [UInt8]) {
-    output.append(bigEndian: Int16(truncatingIfNeeded: batch.columnCount))
-    for column in 0..<batch.columnCount {
-      guard let cell = batch.cell(row: row, column: column) else {
-        output.append(bigEndian: Int32(-1))
-        continue
+    let columns = 0..<batch.columnCount
+    let size = columns.reduce(2) { $0 + 4 + (batch.cell(row: row, column: $1)?.count ?? 0) }
+    output.append(atMost: size) { writer in
+      writer.put(littleEndian: Int16(truncatingIfNeeded: columns.count).byteSwapped)
+      for column in columns {
+        let cell = batch.cell(row: row, column: column)
+        writer.put(littleEndian: Int32(truncatingIfNeeded: cell?.count ?? -1).byteSwapped)
+        cell?.withUnsafeBytes { writer.put($0) }
       }
-      output.append(bigEndian: Int32(truncatingIfNeeded: cell.count))
-      output.append(contentsOf: cell)
     }
   }
 

@@ -13,7 +13,8 @@ extension PostgreSQLHandler {
   /// Reads a string and converts it to UTF-8.
   func text(_ reader: inout MessageReader) throws(EngineError) -> [UInt8] {
     let bytes = try reader.bytesOfText()
-    guard !bytes.isEmpty, let encoding else { return bytes }
+    // All client encodings agree with ASCII.
+    guard bytes.contains(where: { $0 >= 0x80 }), let encoding else { return bytes }
     return try encoding.decoded(bytes.span)
   }
 
@@ -22,7 +23,9 @@ extension PostgreSQLHandler {
   }
 
   func write(_ columns: [Column], _ formats: ResultFormats) {
-    MessageWriter.write(columns, formats, encoding: encoding, to: &connection.output)
+    let isASCII = columns.allSatisfy { $0.name.utf8.allSatisfy { $0 < 0x80 } }
+    MessageWriter.write(
+      columns, formats, encoding: isASCII ? nil : encoding, to: &connection.output)
   }
 
   /// - Parameter text: the statement text, used to compute the error position.

@@ -208,7 +208,7 @@ final class PostgreSQLHandler: ProtocolHandler {
     connection.client.workbench.notifyClients()
     guard !connection.isClosing else { return }
     let state = transactionState
-    if state == .none { portals.removeAll() }
+    if state == .none { portals.removeAll(keepingCapacity: true) }
     reportSettings()
     sendNotifications()
     MessageWriter.write("Z", to: &connection.output) { body in

@@ -145,9 +145,7 @@ public final class Console {
     while start < text.count {
       let rest = text.span.extracting(start..<text.count)
       guard case .statement(let count) = hostedSession.session.extent(of: rest, isAtEnd: true)
-      else {
-        break
-      }
+      else { break }
       let status = runExactly(rest.extracting(0..<count), in: hostedSession, at: location)
       if let status {
         worst = status

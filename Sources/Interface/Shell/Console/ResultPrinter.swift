@@ -150,9 +150,7 @@ public final class ResultPrinter {
 
   func showProgress(done: Int, of total: Int?, name: String?) {
     guard progress != nil, let text = progress?.text(name ?? "running", done: done, of: total)
-    else {
-      return
-    }
+    else { return }
     errors.write(controls: text)
     errors.flush()
   }

@@ -23,9 +23,7 @@ public struct FamilyHints {
     else { return nil }
     remainingCount -= 1
     guard let home = owningFamily(of: statement, from: family, workbench), home != family.name
-    else {
-      return nil
-    }
+    else { return nil }
     let advice = "That is for \(home): use `--family \(home)`, or start the line with `\(home)`."
     guard let own = error.hint, own.hasPrefix("Did you mean") else { return advice }
     return "\(own) Otherwise, t\(advice.dropFirst())"

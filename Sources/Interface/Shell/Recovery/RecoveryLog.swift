@@ -40,9 +40,7 @@ public final class RecoveryLog {
     // Clusters are not recovered, and neither is their time.
     let movesClock = name == "advance" && workbench.advancesClock
     guard Self.loggedCommands.contains(name) || movesClock, name != "copy" || !call.writesFile
-    else {
-      return false
-    }
+    else { return false }
     let session = workbench.currentSessionName
     statementLog.append([
       LoggedStatement(

@@ -77,9 +77,7 @@ extension Timeline.Entry {
     // A cluster command that changed nothing was refused.
     guard step.session == nil || step.session == ClusterCommand.sessionName,
       !step.isIdle || step.duration != nil
-    else {
-      return
-    }
+    else { return }
     let words = text.split(separator: " ")
     guard let name = words.first else { return }
     if Self.clockCommands.contains(name) {

@@ -189,7 +189,7 @@ public final class ClientSession {
     return try host.execute(words: words, in: hosted)
   }
 
-  private var mustQueue: Bool { host.isContended(for: hosted) }
+  private var mustQueue: Bool { host.isContended }
 
   /// Waits until the busy engine admits some work of this session.
   /// - Returns: the result that the engine supplies instead of running it, if any.
@@ -260,13 +260,7 @@ public final class ClientSession {
 
   /// A node that has died sends no error. Its client sees only the closed connection.
   private func deliver(_ result: StatementResult, to take: (StatementResult) -> Void) {
-    var result = result
-    switch result {
-    case .failure where client.hasLostNode: return client.isLost = true
-    case .success(.rows(let rows)) where rows.isStreaming:
-      result = .success(.rows(host.tracked(rows, of: hosted)))
-    default: break
-    }
+    if case .failure = result, client.hasLostNode { return client.isLost = true }
     tracker?.take(result, in: hosted)
     take(result)
   }
@@ -348,13 +342,8 @@ public final class ClientSession {
 
   private func computeNext(of rows: any RowSource) throws(EngineError) -> RowBatch? {
     client.workbench.interrupt.clear()
-    if let rows = rows as? ClientRows {
-      client.workbench.fiberScheduler?.waitUninterrupted { rows.hasBatch || !rows.isReadingAhead }
-      if rows.hasBatch { return try rows.nextBatch() }
-    }
     if client.hasLeft { throw .interrupted() }
     if mustQueue { _ = try admit { .read($0) } }
-    if let rows = rows as? ClientRows, rows.hasBatch { return try rows.nextBatch() }
     hosted.interrupt.begin()
     defer { hosted.interrupt.end() }
     return try client.workbench.pausable(hosted, for: client, rows.nextBatch)

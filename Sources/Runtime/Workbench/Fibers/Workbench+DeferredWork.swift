@@ -4,7 +4,7 @@ import EngineHost
 /// Work that one session causes for another. It runs on behalf of the session that it belongs to,
 /// so only that session's client can cancel it, and the other one does not have to wait for it.
 extension Workbench {
-  /// Continues unblocked statements, and computes the results that keep other clients waiting.
+  /// Continues unblocked statements.
   /// - Returns: whether there was such work.
   @discardableResult
   public func runDeferredWork() -> Bool {
@@ -17,7 +17,6 @@ extension Workbench {
     var hasRun = false
     // An error means that the process is ending.
     do throws(EngineError) {
-      if !host.queue.entries.isEmpty, try readAhead(at: host) { hasRun = true }
       while let hosted = host.nextUnblocked(where: { _ in true }) {
         try continueStatement(of: hosted)
         hasRun = true
@@ -29,7 +28,7 @@ extension Workbench {
   /// Continues the unblocked statements of the shell's sessions, so that their results follow that
   /// of the statement that unblocked them.
   func continueShellStatements(at host: EngineHost) {
-    while !host.isContended(for: nil),
+    while !host.isContended,
       let hosted = host.nextUnblocked(where: { $0.listener == nil })
     {
       do throws(EngineError) { try continueStatement(of: hosted) } catch { return }
@@ -40,7 +39,7 @@ extension Workbench {
     let host = hosted.host
     hosted.isContinuing = true
     defer { hosted.isContinuing = false }
-    if host.isContended(for: hosted) {
+    if host.isContended {
       try admit({ .unblock(hosted.session) }, to: host, in: hosted)
     }
     guard hosted.isOpen else { return }
@@ -48,29 +47,6 @@ extension Workbench {
     try pausable(hosted, for: client(of: hosted)) {
       host.continueStatement(of: hosted)
     }
-  }
-
-  private func readAhead(at host: EngineHost) throws(EngineError) -> Bool {
-    // The reference is weak, so that the work ends when the client drops the result.
-    weak let result = host.openResult
-    guard let owner = result?.owner, result?.isReadingAhead == false,
-      host.queue.entries.contains(where: host.waitsForResult)
-    else { return false }
-    result?.isReadingAhead = true
-    defer {
-      result?.isReadingAhead = false
-      host.reconsiderQueue()
-    }
-    try fiberScheduler?.wait {
-      if case .wait = host.admission(of: .read(owner.session)) { return !owner.isOpen }
-      return true
-    }
-    owner.interrupt.begin()
-    defer { owner.interrupt.end() }
-    try pausable(owner, for: client(of: owner)) {
-      while let rows = result, rows.isComputing { rows.computeBatch() }
-    }
-    return true
   }
 
   private func client(of hosted: HostedSession) -> Client? {

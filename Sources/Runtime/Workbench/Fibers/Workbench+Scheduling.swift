@@ -64,7 +64,7 @@ extension Workbench {
   /// Like ``admit(_:to:in:)``, for work that cannot fail. It ends early if the session is closed.
   func admitUninterrupted(_ work: PendingWork, in hosted: HostedSession) {
     let host = hosted.host
-    guard let fiberScheduler, hosted.isOpen, host.isContended(for: hosted) else { return }
+    guard let fiberScheduler, hosted.isOpen, host.isContended else { return }
     let entry = host.enqueue(work)
     defer { host.dequeue(entry) }
     fiberScheduler.waitUninterrupted {

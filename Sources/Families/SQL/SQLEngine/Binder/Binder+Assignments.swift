@@ -94,9 +94,7 @@ extension Binder {
     switch source.kind {
     case .row(let values, _) where values.contains(where: \.isExpandable):
       guard case .row(let values, _, _) = try bind(source), values.count == destinations.count
-      else {
-        throw mismatch()
-      }
+      else { throw mismatch() }
       for (destination, value) in zip(destinations, values) {
         let index = try attribute(destination.column, target, .update)
         let column = target.relation.columns[index]

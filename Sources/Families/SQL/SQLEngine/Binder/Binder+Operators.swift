@@ -25,9 +25,8 @@ extension Binder {
     _ symbol: String, _ left: BoundExpression?, _ right: BoundExpression, at span: SyntaxSpan
   ) throws(EngineError) -> BoundExpression {
     do throws(EngineError) {
-      let found = try OverloadResolution.binaryOperator(
-        symbol, left: left?.type.id, right: right.type.id, catalog: session.access,
-        among: session.extensions.bundledOperators(named: symbol))
+      let found = try session.access.binaryOperator(
+        symbol, left: left?.type.id, right: right.type.id)
       let operands = left.map { [$0, right] } ?? [right]
       var arguments: [BoundExpression] = []
       for (operand, type) in zip(operands, found.argumentTypes) {

@@ -60,9 +60,8 @@ extension Binder {
       if syntax.orderBy.isEmpty { merged.orderBy = found.orderBy }
       if merged.base != nil { return try bindWindowDefinition(merged, depth: depth + 1) }
     }
-    var partitionBy: [BoundExpression] = []
-    for expression in merged.partitionBy {
-      partitionBy.append(try resolvingUnknown(try bind(expression)))
+    let partitionBy = try merged.partitionBy.map { (expression) throws(EngineError) in
+      try resolvingUnknown(try bind(expression))
     }
     var orderBy: [SortTerm] = []
     for key in merged.orderBy { orderBy.append(try bindSortKey(key)) }

@@ -10,6 +10,26 @@ extension Catalog {
     return result
   }
 
+  /// The dependencies on a relation, an index, or a row or array type; nil for other objects, whose
+  /// dependents are not indexed.
+  func dependencies(on id: ObjectID) -> [Dependency]? {
+    var ids = Set([id] + objects(with: .reference(id)))
+    ids.formUnion(objects(with: .reference(oids(around: id).oid(of: id))))
+    switch objects[id] {
+    case .relation(let relation)?: ids.formUnion(relation.indexes + [rowType(of: id)?.id ?? id])
+    case .index(let index)?: ids.formUnion(referrers(of: index.relation))
+    case .type(let type)? where type.relation != nil || type.info.isArray: break
+    default: return nil
+    }
+    // The dependencies of an exclusion constraint are listed with its table.
+    ids.formUnion(ids.compactMap { index($0)?.relation })
+    let found = ids.sorted().compactMap { objects[$0] }.flatMap(dependencies(of:)).filter {
+      $0.referenced.object == id
+    }
+    assert(found.count == dependencies.count { $0.referenced.object == id })
+    return found
+  }
+
   /// The dependencies of one object.
   func dependencies(of object: CatalogObject) -> [Dependency] {
     var result: [Dependency] = []
@@ -25,19 +45,16 @@ extension Catalog {
     case .entry(let entry):
       for id in entry.requiredObjects.sorted() {
         let kind: Dependency.Kind = Publication(objects[id]) == nil ? .normal : .automatic
-        result.append(Dependency(dependent: .object(entry.id), referenced: .object(id), kind: kind))
+        result.add(.object(entry.id), on: .object(id), kind)
       }
       for column in entry.requiredColumns.sorted(by: { $0.attribute < $1.attribute }) {
-        result.append(
-          Dependency(
-            dependent: .object(entry.id), referenced: .column(column.relation, column.attribute),
-            kind: entry.kind == .statistics ? .automatic : .normal))
+        result.add(
+          .object(entry.id), on: .column(column.relation, column.attribute),
+          entry.kind == .statistics ? .automatic : .normal)
       }
       guard entry.container != 0 else { break }
-      result.append(
-        Dependency(
-          dependent: .object(entry.id), referenced: .object(entry.container),
-          kind: entry.isInSchema ? .normal : .automatic))
+      result.add(
+        .object(entry.id), on: .object(entry.container), entry.isInSchema ? .normal : .automatic)
     case .relation(let relation): addDependencies(of: relation, to: &result)
     case .index(let index): addDependencies(of: index, to: &result)
     case .type(let type): addDependencies(of: type, to: &result)
@@ -49,25 +66,18 @@ extension Catalog {
     result.append(inSchema(routine.id, routine.schema))
     let types = routine.parameters.map(\.type.id) + [routine.result.id]
     for type in Set(types).sorted() where type >= .firstUserDefined {
-      result.append(
-        Dependency(
-          dependent: .object(routine.id), referenced: .object(type.rawValue), kind: .normal))
+      result.add(.object(routine.id), on: .object(type.rawValue))
     }
     add(routine.dependencies, of: .object(routine.id), to: &result)
     for id in routine.referencedObjects.sorted() where id != routine.id {
-      result.append(
-        Dependency(
-          dependent: .object(routine.id), referenced: .object(id),
-          kind: routine.isNative ? .internal : .normal))
+      result.add(.object(routine.id), on: .object(id), routine.isNative ? .internal : .normal)
     }
   }
 
   private func add(
     _ needs: DefinitionDependencies, of part: CatalogPart, to result: inout [Dependency]
   ) {
-    for other in needs.parts where other != .object(part.object) {
-      result.append(Dependency(dependent: part, referenced: other, kind: .normal))
-    }
+    for other in needs.parts where other != .object(part.object) { result.add(part, on: other) }
   }
 
   /// The extension that provides a type; nil for a built-in type.
@@ -90,16 +100,12 @@ extension Catalog {
     result.append(inSchema(id, relation.schema))
     for (index, column) in relation.liveColumns {
       if column.type.id >= .firstUserDefined, relation.view == nil || relation.kind != .view {
-        result.append(
-          Dependency(
-            dependent: .column(id, index), referenced: .object(column.type.id.rawValue),
-            kind: .normal))
+        result.add(.column(id, index), on: .object(column.type.id.rawValue))
       }
       addCollation(
         of: column.type, relation.view == nil ? .column(id, index) : .object(id), &result)
       if let owner = extensionObject(of: column.type.id, in: relation.schema) {
-        result.append(
-          Dependency(dependent: .column(id, index), referenced: .object(owner), kind: .normal))
+        result.add(.column(id, index), on: .object(owner))
       }
       addDependencies(ofValue: column, .columnDefault(id, index), .column(id, index), &result)
     }
@@ -108,17 +114,15 @@ extension Catalog {
     }
     for trigger in relation.triggers {
       let part = CatalogPart.trigger(of: id, trigger.id)
-      result.append(
-        Dependency(dependent: part, referenced: .object(id), kind: .automatic))
+      result.add(part, on: .object(id), .automatic)
       if let other = trigger.referencedTable, other != id {
-        result.append(Dependency(dependent: part, referenced: .object(other), kind: .automatic))
+        result.add(part, on: .object(other), .automatic)
       }
       var needs = trigger.dependencies
       needs.columns.formUnion(trigger.columns.map { ColumnAddress(relation: id, attribute: $0) })
       add(needs, of: part, to: &result)
       guard trigger.rule == nil else { continue }
-      result.append(
-        Dependency(dependent: part, referenced: .object(trigger.routine), kind: .normal))
+      result.add(part, on: .object(trigger.routine))
     }
     addStructuralDependencies(of: relation, to: &result)
   }
@@ -129,38 +133,27 @@ extension Catalog {
     for key in relation.partitioning?.keys ?? [] { addObjects(in: key.bound, .object(id), &result) }
     for parent in relation.parents {
       // A partition is dropped with its parent, while an inheritance child blocks the DROP.
-      result.append(
-        Dependency(
-          dependent: .object(id), referenced: .object(parent),
-          kind: relation.isPartition ? .automatic : .normal))
+      result.add(.object(id), on: .object(parent), relation.isPartition ? .automatic : .normal)
     }
     if let view = relation.view {
       let owner = extensionID(of: relation)
       for other in view.dependencies {
-        result.append(
-          Dependency(
-            dependent: .object(id), referenced: .object(other),
-            kind: other == owner ? .internal : .normal))
+        result.add(.object(id), on: .object(other), other == owner ? .internal : .normal)
       }
       for column in view.columns.sorted(by: { $0.attribute < $1.attribute }) {
-        result.append(
-          Dependency(
-            dependent: .object(id), referenced: .column(column.relation, column.attribute),
-            kind: .normal))
+        result.add(.object(id), on: .column(column.relation, column.attribute))
       }
       for type in view.names.types.values.sorted()
       where type >= .firstUserDefined && !view.names.objects.contains(type.rawValue) {
-        result.append(
-          Dependency(dependent: .object(id), referenced: .object(type.rawValue), kind: .normal))
+        result.add(.object(id), on: .object(type.rawValue))
       }
     }
     if let owner = relation.owner {
       let isIdentity =
         self.relation(owner.relation)?.columns[owner.attribute].identity != nil
-      result.append(
-        Dependency(
-          dependent: .object(id), referenced: .column(owner.relation, owner.attribute),
-          kind: isIdentity ? .internal : .automatic))
+      result.add(
+        .object(id), on: .column(owner.relation, owner.attribute),
+        isIdentity ? .internal : .automatic)
     }
   }
 
@@ -169,12 +162,10 @@ extension Catalog {
     _ result: inout [Dependency]
   ) {
     guard let given = column.defaultValue, column.identity == nil else { return }
-    result.append(Dependency(dependent: value, referenced: columnPart, kind: .automatic))
+    result.add(value, on: columnPart, .automatic)
     if given.isGenerated {
       for other in given.bound.columns.sorted() {
-        result.append(
-          Dependency(
-            dependent: columnPart, referenced: .column(columnPart.object, other), kind: .normal))
+        result.add(columnPart, on: .column(columnPart.object, other))
       }
     }
     // A generated column depends on the objects in its expression, so it is dropped with them.
@@ -185,7 +176,7 @@ extension Catalog {
     of type: SQLType, _ dependent: CatalogPart, _ result: inout [Dependency]
   ) {
     guard let id = type.collation?.id, id >= Self.firstUserID else { return }
-    result.append(Dependency(dependent: dependent, referenced: .object(id), kind: .normal))
+    result.add(dependent, on: .object(id))
   }
 
   /// Adds dependencies on the objects that an expression references, such as sequences and types.
@@ -193,9 +184,7 @@ extension Catalog {
     in expression: BoundExpression, _ dependent: CatalogPart, _ result: inout [Dependency]
   ) {
     let named = expression.namedObjects(oids(around: dependent.object))
-    for id in named.sorted() where objects[id] != nil {
-      result.append(Dependency(dependent: dependent, referenced: .object(id), kind: .normal))
-    }
+    for id in named.sorted() where objects[id] != nil { result.add(dependent, on: .object(id)) }
   }
 
   private func addDependencies(
@@ -203,42 +192,29 @@ extension Catalog {
   ) {
     let part = CatalogPart.constraint(of: relation.id, constraint.id)
     for column in constraint.columns {
-      result.append(
-        Dependency(
-          dependent: part, referenced: .column(relation.id, column), kind: .automatic))
+      result.add(part, on: .column(relation.id, column), .automatic)
     }
-    if constraint.columns.isEmpty {
-      result.append(
-        Dependency(dependent: part, referenced: .object(relation.id), kind: .automatic))
-    }
+    if constraint.columns.isEmpty { result.add(part, on: .object(relation.id), .automatic) }
     switch constraint.kind {
     case .check(_, let bound): addObjects(in: bound, part, &result)
     case .primaryKey(let index), .unique(let index):
-      result.append(Dependency(dependent: .object(index), referenced: part, kind: .internal))
+      result.add(.object(index), on: part, .internal)
     case .exclude(let id):
-      result.append(Dependency(dependent: .object(id), referenced: part, kind: .internal))
+      result.add(.object(id), on: part, .internal)
       guard let index = index(id) else { break }
       for key in index.keys { addObjects(in: key.bound, part, &result) }
       if let predicate = index.predicate { addObjects(in: predicate.bound, part, &result) }
     case .foreignKey(let key):
-      for column in key.targetColumns {
-        result.append(
-          Dependency(dependent: part, referenced: .column(key.target, column), kind: .normal))
-      }
-      result.append(
-        Dependency(dependent: part, referenced: .object(key.targetIndex), kind: .normal))
+      for column in key.targetColumns { result.add(part, on: .column(key.target, column)) }
+      result.add(part, on: .object(key.targetIndex))
     }
   }
 
   private func addDependencies(of index: IndexDefinition, to result: inout [Dependency]) {
-    if let parent = index.parent {
-      result.append(
-        Dependency(dependent: .object(index.id), referenced: .object(parent), kind: .automatic))
-    }
+    if let parent = index.parent { result.add(.object(index.id), on: .object(parent), .automatic) }
     for owner in index.providers {
       guard let id = extensionObject(named: owner, in: index.schema) else { continue }
-      result.append(
-        Dependency(dependent: .object(index.id), referenced: .object(id), kind: .normal))
+      result.add(.object(index.id), on: .object(id))
     }
     guard !index.isConstraint else { return }
     var columns = Set(index.included)
@@ -251,26 +227,16 @@ extension Catalog {
       addObjects(in: predicate.bound, .object(index.id), &result)
     }
     for column in columns.sorted() {
-      result.append(
-        Dependency(
-          dependent: .object(index.id), referenced: .column(index.relation, column),
-          kind: .automatic))
+      result.add(.object(index.id), on: .column(index.relation, column), .automatic)
     }
-    if columns.isEmpty {
-      result.append(
-        Dependency(
-          dependent: .object(index.id), referenced: .object(index.relation), kind: .automatic))
-    }
+    if columns.isEmpty { result.add(.object(index.id), on: .object(index.relation), .automatic) }
   }
 
   private func addDependencies(of type: UserType, to result: inout [Dependency]) {
     if let relation = type.relation {
-      result.append(
-        Dependency(dependent: .object(type.id), referenced: .object(relation), kind: .internal))
+      result.add(.object(type.id), on: .object(relation), .internal)
     } else if case .array(let element) = type.info.kind {
-      result.append(
-        Dependency(
-          dependent: .object(type.id), referenced: .object(element.rawValue), kind: .internal))
+      result.add(.object(type.id), on: .object(element.rawValue), .internal)
       return
     } else {
       result.append(inSchema(type.id, type.schema))
@@ -278,41 +244,28 @@ extension Catalog {
     if case .domain(let base) = type.info.kind { addCollation(of: base, .object(type.id), &result) }
     switch type.info.kind {
     case .domain(let base) where base.id >= .firstUserDefined:
-      result.append(
-        Dependency(
-          dependent: .object(type.id), referenced: .object(base.id.rawValue), kind: .normal))
+      result.add(.object(type.id), on: .object(base.id.rawValue))
     case .range(let subtype, _):
       addCollation(of: SQLType(subtype).collated(type.range.collation), .object(type.id), &result)
       let needed = [
         subtype >= .firstUserDefined ? subtype.rawValue : nil,
         extensionObject(of: subtype, in: type.schema), type.range.differenceRoutine,
       ]
-      for case let id? in needed {
-        result.append(
-          Dependency(dependent: .object(type.id), referenced: .object(id), kind: .normal))
-      }
+      for case let id? in needed { result.add(.object(type.id), on: .object(id)) }
     case .multirange(let range):
-      result.append(
-        Dependency(
-          dependent: .object(type.id), referenced: .object(range.rawValue), kind: .internal))
+      result.add(.object(type.id), on: .object(range.rawValue), .internal)
     case .composite(let fields) where type.relation == nil:
       for (index, field) in fields.enumerated() {
         addCollation(of: field.type, .field(type.id, index), &result)
       }
       for (index, field) in fields.enumerated() where field.type.id >= .firstUserDefined {
-        result.append(
-          Dependency(
-            dependent: .field(type.id, index), referenced: .object(field.type.id.rawValue),
-            kind: .normal))
+        result.add(.field(type.id, index), on: .object(field.type.id.rawValue))
       }
     default: break
     }
     if let domain = type.domain { add(domain.needs, of: .object(type.id), to: &result) }
     for check in type.domain?.checks ?? [] {
-      result.append(
-        Dependency(
-          dependent: .domainCheck(type.id, check.name), referenced: .object(type.id),
-          kind: .automatic))
+      result.add(.domainCheck(type.id, check.name), on: .object(type.id), .automatic)
       addObjects(in: check.bound, .domainCheck(type.id, check.name), &result)
     }
   }
@@ -338,5 +291,13 @@ extension BoundExpression {
     if case .call(let call) = self, case .routine(let id, _) = call.body { found.insert(id) }
     if let id = outerCollation?.id, id >= Catalog.firstUserID { found.insert(id) }
     for child in children { child.collectObjects(into: &found, oids) }
+  }
+}
+
+extension [Dependency] {
+  fileprivate mutating func add(
+    _ part: CatalogPart, on other: CatalogPart, _ kind: Dependency.Kind = .normal
+  ) {
+    append(Dependency(dependent: part, referenced: other, kind: kind))
   }
 }

@@ -23,17 +23,12 @@ struct Catalog {
   private final class Tables {
     var objects = LayeredTable<ObjectID, CatalogObject>()
     var names = LayeredTable<ScopedName, ObjectID>()
-    /// Routine IDs by name across all schemas. Overloads share a name.
-    var routineIDs = LayeredTable<String, [ObjectID]>()
     /// The child tables of each parent table.
     var childIDs = LayeredTable<ObjectID, [ObjectID]>()
     /// The catalog version at which a table that has parents last changed.
     var childVersions = LayeredTable<ObjectID, Int>()
-    /// For each table, the tables whose foreign keys reference it.
-    var referrerIDs = LayeredTable<ObjectID, [ObjectID]>()
     /// The row type of each relation.
     var rowTypeIDs = LayeredTable<ObjectID, ObjectID>()
-    var entryIDs = LayeredTable<CatalogEntry.Kind, [ObjectID]>()
     var termIDs = LayeredTable<CatalogTerm, [ObjectID]>()
     /// The OID mapping of each copied database, keyed by ``DatabaseDefinition/id``.
     var oidMaps: [ObjectID: OIDMap] = [:]
@@ -43,12 +38,9 @@ struct Catalog {
     init(copying other: Tables) {
       objects = other.objects
       names = other.names
-      routineIDs = other.routineIDs
       childIDs = other.childIDs
       childVersions = other.childVersions
-      referrerIDs = other.referrerIDs
       rowTypeIDs = other.rowTypeIDs
-      entryIDs = other.entryIDs
       termIDs = other.termIDs
       oidMaps = other.oidMaps
     }
@@ -141,25 +133,22 @@ struct Catalog {
     tables.names[object.scopedName] = object.id
     for term in object.terms { Self.add(object.id, to: &tables.termIDs[term]) }
     switch object {
-    case .routine(let routine): Self.add(routine.id, to: &tables.routineIDs[routine.name])
     case .relation(let relation):
       for parent in relation.parents { Self.add(relation.id, to: &tables.childIDs[parent]) }
       if !relation.parents.isEmpty { tables.childVersions[relation.id] = version }
-      for target in relation.referenceTargets {
-        Self.add(relation.id, to: &tables.referrerIDs[target])
-      }
     case .type(let type):
       if let relation = type.relation { tables.rowTypeIDs[relation] = object.id }
     case .entry(let entry):
-      Self.add(entry.id, to: &tables.entryIDs[entry.kind])
       guard entry.kind == .database else { break }
       let database = DatabaseDefinition(entry)
       tables.oidMaps[database.id] = database.copiedOIDs.map(OIDMap.init(text:))
-    case .schema, .index, .extension: break
+    case .schema, .index, .extension, .routine: break
     }
   }
 
-  private static func add(_ id: ObjectID, to ids: inout [ObjectID]?) { ids = (ids ?? []) + [id] }
+  private static func add(_ id: ObjectID, to ids: inout [ObjectID]?) {
+    if ids?.append(id) == nil { ids = [id] }
+  }
 
   private static func remove(_ id: ObjectID, from ids: inout [ObjectID]?) {
     // Recent objects change most often. An object is removed as often as it was added.
@@ -172,21 +161,16 @@ struct Catalog {
     if tables.names[object.scopedName] == object.id { tables.names[object.scopedName] = nil }
     for term in object.terms { Self.remove(object.id, from: &tables.termIDs[term]) }
     switch object {
-    case .routine(let routine): Self.remove(routine.id, from: &tables.routineIDs[routine.name])
     case .relation(let relation):
       for parent in relation.parents { Self.remove(relation.id, from: &tables.childIDs[parent]) }
       if !relation.parents.isEmpty { tables.childVersions[relation.id] = nil }
-      for target in relation.referenceTargets {
-        Self.remove(relation.id, from: &tables.referrerIDs[target])
-      }
     case .type(let type):
       if let relation = type.relation, tables.rowTypeIDs[relation] == object.id {
         tables.rowTypeIDs[relation] = nil
       }
     case .entry(let entry):
-      Self.remove(entry.id, from: &tables.entryIDs[entry.kind])
       if entry.kind == .database { tables.oidMaps[DatabaseDefinition(entry).id] = nil }
-    case .schema, .index, .extension: break
+    case .schema, .index, .extension, .routine: break
     }
   }
 
@@ -195,12 +179,9 @@ struct Catalog {
     ensureUnique()
     tables.objects.mergeChanges()
     tables.names.mergeChanges()
-    tables.routineIDs.mergeChanges()
     tables.childIDs.mergeChanges()
     tables.childVersions.mergeChanges()
-    tables.referrerIDs.mergeChanges()
     tables.rowTypeIDs.mergeChanges()
-    tables.entryIDs.mergeChanges()
     tables.termIDs.mergeChanges()
   }
 
@@ -212,13 +193,11 @@ struct Catalog {
 
   func oids(ofDatabase id: ObjectID) -> OIDMap { tables.oidMaps[id] ?? OIDMap() }
 
-  var approximateObjectCount: Int {
-    tables.objects.approximateCount + SystemTables.all.count
-  }
+  var approximateObjectCount: Int { tables.objects.approximateCount + SystemTables.all.count }
 
   /// The entries of a kind, oldest first.
   func entries(of kind: CatalogEntry.Kind) -> [CatalogEntry] {
-    (tables.entryIDs[kind] ?? []).sorted().compactMap { id in
+    objects(with: .entry(kind)).compactMap { id in
       if case .entry(let entry)? = tables.objects[id] { entry } else { nil }
     }
   }
@@ -234,7 +213,7 @@ struct Catalog {
   func version(ofChild id: ObjectID) -> Int? { tables.childVersions[id] }
 
   /// The tables whose foreign keys reference a table, oldest first.
-  func referrers(of id: ObjectID) -> [ObjectID] { (tables.referrerIDs[id] ?? []).sorted() }
+  func referrers(of id: ObjectID) -> [ObjectID] { objects(with: .foreignKey(id)) }
 
   /// A relation's row type.
   func rowType(of id: ObjectID) -> UserType? {
@@ -251,7 +230,7 @@ struct Catalog {
 
   /// All routines with the given name, oldest first.
   func routines(named name: String) -> [Routine] {
-    (tables.routineIDs[name] ?? []).sorted().compactMap { routine($0) }
+    objects(with: .name(name)).compactMap { routine($0) }
   }
 
   func find(_ space: NameSpace, _ name: String, in schema: ObjectID) -> CatalogObject? {
@@ -317,7 +296,7 @@ struct ScopedName: Hashable {
 }
 
 /// Any object stored in the catalog.
-enum CatalogObject {
+indirect enum CatalogObject {
   case schema(SchemaDefinition)
   case relation(Relation)
   case index(IndexDefinition)

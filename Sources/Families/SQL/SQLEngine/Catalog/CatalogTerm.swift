@@ -5,11 +5,14 @@ enum CatalogTerm: Hashable {
   case name(String)
   /// The object contains the constraint or trigger with this ID.
   case part(ObjectID)
-  /// The object references the object with this ID. Complete only for relations and indexes. For a
-  /// `regclass` constant, the value is an OID.
+  /// The object references the object with this ID. Complete for relations, indexes and row types.
+  /// For a `regclass` constant, the value is an OID.
   case reference(ObjectID)
   /// The object is the default partition of the table with this ID.
   case defaultPartition(ObjectID)
+  /// The object is a table with a foreign key to the table with this ID.
+  case foreignKey(ObjectID)
+  case entry(CatalogEntry.Kind)
   /// The object is a schema.
   case schema
 }
@@ -23,6 +26,7 @@ extension CatalogObject {
     case .schema: terms = [.schema]
     case .extension: break
     case .entry(let entry):
+      terms = [.entry(entry.kind)]
       references = entry.requiredObjects.union(entry.requiredColumns.map(\.relation))
       if entry.container != 0 { references.insert(entry.container) }
     case .routine(let routine):
@@ -47,9 +51,27 @@ extension CatalogObject {
       if relation.partitionBound?.isDefault == true {
         terms.formUnion(relation.parents.map(CatalogTerm.defaultPartition))
       }
+      terms.formUnion(relation.referenceTargets.map(CatalogTerm.foreignKey))
       references = relation.references
     }
+    for type in usedTypes where type >= .firstUserDefined { references.insert(type.rawValue) }
     return terms.union(references.map(CatalogTerm.reference))
+  }
+
+  private var usedTypes: [TypeID] {
+    switch self {
+    case .relation(let relation):
+      return relation.columns.map(\.type.id) + (relation.view?.names.types.map(\.value) ?? [])
+    case .routine(let routine): return routine.parameters.map(\.type.id) + [routine.result.id]
+    case .type(let type):
+      switch type.info.kind {
+      case .array(let other), .range(let other, _): return [other]
+      case .domain(let base): return [base.id]
+      case .composite(let fields): return fields.map(\.type.id)
+      default: return []
+      }
+    default: return []
+    }
   }
 }
 
@@ -58,6 +80,7 @@ extension Relation {
     var found = Set(parents + (view?.dependencies ?? []))
     found.formUnion(triggers.compactMap(\.referencedTable))
     found.formUnion(triggers.flatMap(\.dependencies.parts).map(\.object))
+    for key in partitioning?.keys ?? [] { found.formUnion(key.bound.namedObjects()) }
     if let owner { found.insert(owner.relation) }
     for column in columns { found.formUnion(column.defaultValue?.bound.namedObjects() ?? []) }
     for constraint in constraints {

@@ -22,15 +22,12 @@ struct DropPlan {
   private(set) var targets: [Target] = []
   private var targetIndexes: [CatalogPart: Int] = [:]
   private var inProgress: Set<CatalogPart> = []
-  private let dependents: [ObjectID: [Dependency]]
-  private let owners: [CatalogPart: CatalogPart]
+  private let catalog: Catalog
+  /// All dependencies by referenced object, once one is needed that the catalog does not index.
+  private var dependents: [ObjectID: [Dependency]]?
 
   init(_ catalog: Catalog, _ originals: [CatalogPart]) throws(OwnedPartError) {
-    let all = catalog.dependencies
-    dependents = Dictionary(grouping: all, by: \.referenced.object)
-    owners = Dictionary(
-      all.filter { $0.kind == .internal }.map { ($0.dependent, $0.referenced) },
-      uniquingKeysWith: { first, _ in first })
+    self.catalog = catalog
     for part in originals {
       // A partition's index can be dropped only with the partition or with the parent index.
       guard case .object(let id) = part, let parent = catalog.index(id)?.parent,
@@ -40,6 +37,23 @@ struct DropPlan {
     }
     // Objects named in the same DROP do not block each other.
     for part in originals { try add(part, cause: nil, isSilent: true, originals: originals) }
+  }
+
+  private mutating func dependencies(on id: ObjectID) -> [Dependency] {
+    if dependents == nil {
+      if let found = catalog.dependencies(on: id) { return found }
+      dependents = Dictionary(grouping: catalog.dependencies, by: \.referenced.object)
+    }
+    return dependents?[id] ?? []
+  }
+
+  /// The part that this one implements. A table lists that for the indexes of its constraints.
+  private func owner(of part: CatalogPart) -> CatalogPart? {
+    guard case .object(let id) = part,
+      let holder = catalog.objects[catalog.index(id)?.relation ?? id]
+    else { return nil }
+    return catalog.dependencies(of: holder).first { $0.kind == .internal && $0.dependent == part }?
+      .referenced
   }
 
   private func isCovered(_ part: CatalogPart) -> Bool {
@@ -56,15 +70,13 @@ struct DropPlan {
       return
     }
     if isCovered(part) { return }
-    if let owner = owners[part], cause != owner, !isCovered(owner) {
-      if cause == nil, !originals.contains(owner) {
-        throw OwnedPartError(part: part, owner: owner)
-      }
+    if let owner = owner(of: part), cause != owner, !isCovered(owner) {
+      if cause == nil, !originals.contains(owner) { throw OwnedPartError(part: part, owner: owner) }
       return try add(owner, cause: cause, isSilent: isSilent, originals: originals)
     }
     inProgress.insert(part)
     var found: [CatalogPart: Bool] = [:]
-    for dependency in dependents[part.object] ?? [] {
+    for dependency in dependencies(on: part.object) {
       guard part == dependency.referenced || !part.isPart else { continue }
       let isQuiet =
         dependency.kind != .normal

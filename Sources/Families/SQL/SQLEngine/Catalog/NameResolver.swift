@@ -189,9 +189,7 @@ struct NameResolver {
     }
     if resolvedID == nil { try session.privileges.requireUsage(of: name.name.schema) }
     guard var id = resolvedID ?? session.access.typeID(named: text, schema: name.name.schema?.text)
-    else {
-      throw .undefinedType(NameTable.key(name.name), at: name.name.span)
-    }
+    else { throw .undefinedType(NameTable.key(name.name), at: name.name.span) }
     let modifier = try typeModifier(name, id)
     if name.isArray, session.access.typeInfo(id)?.elementID == nil {
       guard let array = session.access.typeInfo(id)?.arrayID, array != .none else {

@@ -73,7 +73,7 @@ struct Relation {
 
   /// Columns that have not been dropped, with their attribute indices.
   var liveColumns: [(index: Int, column: RelationColumn)] {
-    columns.enumerated().filter { !$0.element.isDropped }.map { ($0.offset, $0.element) }
+    columns.indices.filter { !columns[$0].isDropped }.map { ($0, columns[$0]) }
   }
 
   /// The tables that its foreign keys refer to.

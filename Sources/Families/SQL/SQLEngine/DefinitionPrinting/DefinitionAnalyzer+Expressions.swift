@@ -33,9 +33,7 @@ extension DefinitionAnalyzer {
   }
 
   func analyze(_ expressions: [Expression]) throws(EngineError) -> [TypedExpression] {
-    var result: [TypedExpression] = []
-    for expression in expressions { result.append(try analyze(expression)) }
-    return result
+    try expressions.map { (expression) throws(EngineError) in try analyze(expression) }
   }
 
   func condition(_ expression: Expression) throws(EngineError) -> TypedExpression {

@@ -70,8 +70,7 @@ extension TableAlteration {
     let versions = session.rewriter.neededVersions(of: before)
     builder.relation.heap = try session.rewriter.copy(versions, of: before) {
       (rows) throws(EngineError) in
-      var columns: [ColumnVector] = []
-      for evaluator in evaluators { columns.append(try evaluator.evaluate(rows, context)) }
+      let columns = try evaluators.evaluate(rows, context)
       let converted = Batch(columns: columns, count: rows.count)
       return compositeChange?.converted(converted, of: builder.relation) ?? converted
     }

@@ -173,8 +173,7 @@ struct TableCommands {
     let planner = try Planner(binder: binder, for: bound.plan, outputs: bound.columns.map(\.id))
     let node = try planner.plan(bound.plan)
     let context = ExecutionContext(
-      session: session, visibility: session.visibility(), parameters: values,
-      columnCount: planner.columnCount)
+      session: session, visibility: session.visibility(), parameters: values)
     let rows = try node.open(context).collect(columnCount: node.outputs.count, context.budget)
     let positions = bound.columns.map { node.outputs.firstIndex(of: $0.id) ?? 0 }
     return Batch(columns: positions.map { rows.columns[$0] }, count: rows.count)

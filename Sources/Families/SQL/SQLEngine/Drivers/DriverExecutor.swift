@@ -172,7 +172,9 @@ struct DriverExecutor {
     if let plan = known.plan {
       for lock in plan.locks { try session.lockWithIndexes(lock.relation, lock.mode) }
       if plan.isCurrent(for: session) {
-        session.recorder.noteCachedPlan()
+        let burst = session.engine.pace.burst
+        session.recorder.noteCachedPlan(isRepeat: burst != nil && known.burst == burst)
+        known.burst = burst
         return try plan.run(values, session)
       }
     }

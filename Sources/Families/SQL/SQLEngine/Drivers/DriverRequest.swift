@@ -78,7 +78,7 @@ extension SQLSession {
       return try execute(words: request.storedWords)
     }
     if let failure = engine.failure { throw failure }
-    engine.pulledRows?.finish()
+    engine.finishRows(before: self)
     defer { becomeIdle() }
     var warnings: [String] = []
     switch request {

@@ -10,6 +10,8 @@ final class DriverStatement {
   let outline: StatementOutline
   /// The cached plan from the last execution.
   var plan: StatementPlan?
+  /// The burst of statements in which it last ran; see ``StatementPace``.
+  var burst: Int?
   /// The catalog version under which the statement was bound.
   private let catalogVersion: Int
   private let settings: Settings

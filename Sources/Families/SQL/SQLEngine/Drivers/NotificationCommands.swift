@@ -50,20 +50,19 @@ struct NotificationCommands {
     }
     guard let transaction = session.transaction else { return }
     transaction.hasNotified = true
-    // As in PostgreSQL, duplicate notifications within a transaction are delivered once.
-    let isKnown = transaction.notifications.contains {
-      $0.channel == channel && $0.payload == payload
-        && transaction.liveIDs.contains($0.subtransaction)
-    }
-    guard !isKnown else { return }
+
     transaction.notifications.append(
       Notification(channel: channel, payload: payload, subtransaction: transaction.writerID))
   }
 
   /// Delivers a committed transaction's notifications to all listening sessions.
   func deliver(of transaction: Transaction, from process: Int) {
+    // As in PostgreSQL, duplicate notifications within a transaction are delivered once.
+    var sent: Set<[[UInt8]]> = []
     for notification in transaction.notifications
     where transaction.liveIDs.contains(notification.subtransaction) {
+      let key = [notification.channel, notification.payload].map { Array($0.utf8) }
+      guard sent.insert(key).inserted else { continue }
       let push = Push.record([
         "channel": .text(notification.channel), "payload": .text(notification.payload),
         "process": .int64(Int64(process)),

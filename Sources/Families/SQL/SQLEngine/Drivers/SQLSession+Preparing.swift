@@ -3,6 +3,10 @@ import SQLSyntax
 
 /// The services that drivers need besides running statements.
 extension SQLSession: StatementPreparer {
+  private static let integerSizes = [
+    TypeID.int2.rawValue: 2, TypeID.int4.rawValue: 4, TypeID.int8.rawValue: 8,
+  ]
+
   func statements(in text: Span<UInt8>) throws(EngineError) -> [Range<Int>] {
     if settings.hasStandardStrings { return try ranges(ofStatementsIn: text) }
     let masked = LegacyStrings(text).masked
@@ -54,6 +58,11 @@ extension SQLSession: StatementPreparer {
       let bytes = try decoded(value)
       if bytes.contains(0) { throw .invalidUTF8([0]) }
       return String(decoding: bytes, as: UTF8.self)
+    }
+    // Drivers send most keys this way.
+    if value.count == Self.integerSizes[type] {
+      let sign: Int64 = value[0] < 0x80 ? 0 : -1
+      return String(value.indices.reduce(sign) { $0 << 8 | Int64(value[$1]) })
     }
     var context = evaluation
     // Use the default output format, which parses the same under all settings.

@@ -15,6 +15,15 @@ struct Batch: Sendable {
     self.init(columns: row.map { ColumnVector(after: 0, nullsThen: $0) }, count: 1)
   }
 
+  init(rows: [[SQLValue]], columnCount: Int) {
+    count = rows.count
+    columns = (0..<columnCount).map { column in
+      rows.count == 1
+        ? ColumnVector(after: 0, nullsThen: rows[0][column])
+        : ColumnVector(rows.map { $0[column] }, type: .unknown)
+    }
+  }
+
   static func empty(columnCount: Int) -> Batch {
     Batch(
       columns: Array(repeating: ColumnVector(.values([])), count: columnCount), count: 0)

@@ -12,6 +12,12 @@ final class BatchStream {
   /// - Returns: nil after the last row.
   func next() throws(EngineError) -> Batch? { try produce() }
 
+  func push(to take: RowConsumer) throws(EngineError) {
+    while let batch = try next() {
+      for row in 0..<batch.count where try !take(batch.row(row)) { return }
+    }
+  }
+
   /// Collects all remaining rows into one batch.
   func collect(columnCount: Int, _ budget: StatementBudget) throws(EngineError) -> Batch {
     var parts: [Batch] = []

@@ -44,10 +44,7 @@ extension ColumnVector {
     case .double: self.init(.doubles(Array(repeating: 0, count: count)))
     case .numeric(.small(_, let scale)):
       self.init(.decimals(Array(repeating: 0, count: count), scale: scale))
-    case .text:
-      var arena = TextArena()
-      arena.ends = Array(repeating: 0, count: count)
-      self.init(.texts(arena))
+    case .text: self.init(.texts(TextArena(ends: Array(repeating: 0, count: count))))
     default: self.init(.values(Array(repeating: .null, count: count)))
     }
     if count > 0 { nulls = Array(repeating: true, count: count) }
@@ -269,10 +266,7 @@ extension ColumnVector {
     case .doubles: self.init(.doubles(Array(repeating: 0, count: count)))
     case .decimals(_, let scale):
       self.init(.decimals(Array(repeating: 0, count: count), scale: scale))
-    case .texts:
-      var arena = TextArena()
-      arena.ends = Array(repeating: 0, count: count)
-      self.init(.texts(arena))
+    case .texts: self.init(.texts(TextArena(ends: Array(repeating: 0, count: count))))
     case .values: self.init(.values(Array(repeating: .null, count: count)))
     }
   }
@@ -289,9 +283,7 @@ extension ColumnVector {
 
   /// The indexes of the rows whose value is true.
   var trueRows: [Int] {
-    guard case .bools(let values) = storage else {
-      return (0..<count).filter { isTrue(at: $0) }
-    }
+    guard case .bools(let values) = storage else { return (0..<count).filter { isTrue(at: $0) } }
     return values.withUnsafeBufferPointer { values in
       guard hasNulls else { return SelectionVector.rows(below: values.count) { values[$0] } }
       precondition(nulls.count == values.count)

@@ -9,8 +9,7 @@ final class ExecutionContext {
   /// The values of the `$n` parameters.
   var parameters: [SQLValue]
   /// The current values of outer references, indexed by column ID.
-  lazy var outer = [SQLValue](repeating: .null, count: columnCount + 1)
-  private let columnCount: Int
+  var outer: [SQLValue] = []
   /// Created lazily, because single-row statements do not need it.
   private(set) lazy var operatorState = OperatorState()
   /// Work counters for the execution so far.
@@ -26,6 +25,9 @@ final class ExecutionContext {
   var affectedCount = 0
   /// The index of the input row that is being written, if rows are written one by one.
   var writtenRow: Int?
+  /// During a ``RowRecheck``, the row version that each scan must return, keyed by its version
+  /// column. A nil value means no row.
+  var pinnedVersions: [ColumnID: Int?] = [:]
 
   /// State that operators share with each other or keep between batches.
   final class OperatorState {
@@ -41,21 +43,20 @@ final class ExecutionContext {
     var groupKeyFilters: [ColumnID: GroupKeyFilter] = [:]
     /// Runtime filters that joins push down to the scans being opened.
     var runtimeFilters: [JoinRuntimeFilter] = []
-    /// During a ``RowRecheck``, the row version that each scan must return, keyed by its version
-    /// column. A nil value means no row.
-    var pinnedVersions: [ColumnID: Int?] = [:]
     /// The system tables that have been read.
     var systemRows: [ObjectID: SystemRows] = [:]
   }
 
-  init(
-    session: SQLSession, visibility: Visibility, parameters: [SQLValue], columnCount: Int
-  ) {
+  init(session: SQLSession, visibility: Visibility, parameters: [SQLValue]) {
     self.session = session
     budget = session.evaluation.budget
     self.visibility = visibility
     self.parameters = parameters
-    self.columnCount = columnCount
+  }
+
+  func setOuter(_ id: ColumnID, to value: SQLValue) {
+    if id >= outer.count { outer += repeatElement(.null, count: id + 1 - outer.count) }
+    outer[id] = value
   }
 
   /// Passes the session's evaluation context to an aggregate. One that runs user-defined functions

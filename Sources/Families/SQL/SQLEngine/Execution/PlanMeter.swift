@@ -38,7 +38,8 @@ final class PlanMeter {
     var sizes: TupleSizes?
   }
 
-  private var tallies: [ObjectIdentifier: Tally] = [:]
+  /// By node address. Every further key type slows the startup (docs/internals/performance.md).
+  private var tallies: [Int: Tally] = [:]
   private let time: any TimeSource
   /// Set for EXPLAIN ANALYZE: times every loop and disables shortcuts that bypass nodes.
   let isExact: Bool
@@ -57,10 +58,12 @@ final class PlanMeter {
   /// Records the sizes of a node's rows, for ``WorkMemory``.
   func watch(_ node: PlanNode, _ sizes: TupleSizes) { tally(of: node).sizes = sizes }
 
-  func sizes(of node: PlanNode) -> TupleSizes? { tallies[ObjectIdentifier(node)]?.sizes }
+  func sizes(of node: PlanNode) -> TupleSizes? {
+    tallies[Int(bitPattern: ObjectIdentifier(node))]?.sizes
+  }
 
   func reading(of node: PlanNode) -> Reading {
-    guard let tally = tallies[ObjectIdentifier(node)] else { return Reading() }
+    guard let tally = tallies[Int(bitPattern: ObjectIdentifier(node))] else { return Reading() }
     var reading = tally.reading
     if tally.measuredLoops > 0, tally.measuredLoops < reading.loops {
       let factor = Double(reading.loops) / Double(tally.measuredLoops)
@@ -129,8 +132,43 @@ final class PlanMeter {
     }
   }
 
+  func measure(
+    _ node: PlanNode, _ operation: any RowOperator, _ context: ExecutionContext,
+    to take: RowConsumer
+  ) throws(EngineError) {
+    let tally = tally(of: node)
+    tally.reading.loops += 1
+    let (isTimed, before) = (tally.reading.loops <= Self.measuredLoopsMax, tally.reading)
+    if isTimed { tally.measuredLoops += 1 }
+    // The parent handles each row within this call, and that is not the node's work.
+    var start = isTimed ? mark(context) : nil
+    defer { if let start { charge(tally, since: start, context) } }
+    try operation.push(context) { (row) throws(EngineError) in
+      if let start { charge(tally, since: start, context) }
+      defer { if isTimed { start = mark(context) } }
+      if tally.reading.rows == before.rows {
+        tally.reading.startNanoseconds += tally.reading.nanoseconds - before.nanoseconds
+      }
+      tally.reading.rows += 1
+      return try take(row)
+    }
+  }
+
+  private typealias Mark = (time: Int64, work: WorkCounts, buffers: BufferUsage)
+
+  private func mark(_ context: ExecutionContext) -> Mark {
+    (now, context.work, context.session.database.bufferUsage)
+  }
+
+  private func charge(_ tally: Tally, since start: Mark, _ context: ExecutionContext) {
+    let end = mark(context)
+    tally.reading.buffers = tally.reading.buffers + (end.buffers - start.buffers)
+    tally.reading.nanoseconds += end.time - start.time
+    tally.reading.work = tally.reading.work + (end.work - start.work)
+  }
+
   private func tally(of node: PlanNode) -> Tally {
-    let key = ObjectIdentifier(node)
+    let key = Int(bitPattern: ObjectIdentifier(node))
     if let known = tallies[key] { return known }
     let fresh = Tally()
     tallies[key] = fresh
@@ -144,14 +182,10 @@ final class PlanMeter {
   ) throws(EngineError) -> Result {
     let outer = current
     current = tally
-    let start = now
-    let (before, database) = (context.work, context.session.database)
-    let buffers = database.bufferUsage
+    let start = mark(context)
     defer {
-      tally.reading.buffers = tally.reading.buffers + (database.bufferUsage - buffers)
       current = outer
-      tally.reading.nanoseconds += now - start
-      tally.reading.work = tally.reading.work + (context.work - before)
+      charge(tally, since: start, context)
     }
     return try work()
   }

@@ -15,8 +15,11 @@ protocol PlanOperator {
   /// affect rows with other values. See ``JoinRuntimeFilter``.
   /// - Parameter position: the column's index in the operator's output.
   func source(ofColumnAt position: Int) -> JoinRuntimeFilter.Source?
+
+  var rowOperator: (any RowOperator)? { get }
 }
 
 extension PlanOperator {
+  var rowOperator: (any RowOperator)? { nil }
   func source(ofColumnAt position: Int) -> JoinRuntimeFilter.Source? { nil }
 }

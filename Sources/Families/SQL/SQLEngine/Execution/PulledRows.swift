@@ -2,13 +2,9 @@ import EngineAPI
 
 /// A large query result whose rows are produced lazily, as the client reads them.
 ///
-/// It holds its statement's snapshot, which VACUUM respects until the last row is produced or this
-/// object is released. Before anything else runs in the engine, ``finish()`` materializes the
-/// remaining rows. So the input never changes mid-query, and the next statement sees the same state
-/// as if all rows had been read.
-///
-///     SELECT ─► first rows ─► [PulledRows] ─► nextBatch() … ─► end
-///                                  └── next statement, of any session: finish()
+/// It holds its statement's snapshot and table locks until the last row is produced or this object
+/// is released. Other clients can change rows meanwhile, as they can under a cursor. The session's
+/// own next statement first materializes the remaining rows.
 ///
 /// Only read-only queries are streamed this way; see ``LogicalPlan/canBePulled``.
 final class PulledRows: RowSource {
@@ -29,7 +25,9 @@ final class PulledRows: RowSource {
   /// The session's result formats when the statement started.
   private let formats: ResultFormats?
   /// Nil once all rows have been produced.
-  private var run: Run?
+  private var run: Run? { didSet { if run == nil { releaseLocks() } } }
+  private var lockedTables: [ObjectID] = []
+  private var isFinishing = false
   private var buffered: [RowBatch]
   private var failure: EngineError?
   private var rowCount: Int
@@ -58,15 +56,35 @@ final class PulledRows: RowSource {
     buffered = [first]
     rowCount = first.rowCount
     nanoseconds = session.recorder.now(session) - start
+    guard engine.statementQueue.resumesWaits else { return }
+    // An implicit transaction commits now. The query would see the writes of one that reused its
+    // ID.
+    session.transaction?.isIDExposed = true
+    // Session-level locks outlast the transaction.
+    lockedTables = session.tables(in: plan.locks.map(\.relation)).sorted().filter {
+      session.database.locks.acquire(
+        .relation($0), .accessShare, owner: session.number, subtransaction: TransactionManager.none)
+    }
+  }
+
+  deinit { releaseLocks() }
+
+  private func releaseLocks() {
+    guard !lockedTables.isEmpty else { return }
+    while let id = lockedTables.popLast() {
+      _ = session.database.locks.release(
+        .relation(id), .accessShare, owner: session.number, isSessionLevel: true)
+    }
+    engine.markUnblocked()
   }
 
   var isStreaming: Bool { true }
 
-  /// Whether a session's query still has rows to produce.
-  func isRunning(in session: SQLSession) -> Bool { run != nil && self.session === session }
+  /// Whether the query still has rows to produce.
+  var isRunning: Bool { run != nil }
 
-  /// The plan, if it is this session's and still running.
-  func plan(of session: SQLSession) -> StatementPlan? { isRunning(in: session) ? plan : nil }
+  /// The plan, unless it has ended or runs as a part of the session's next statement.
+  var readingPlan: StatementPlan? { isRunning && !isFinishing ? plan : nil }
 
   /// The snapshot whose row versions VACUUM must keep.
   var view: MVCCSnapshot? { run?.context.visibility.snapshot }
@@ -82,12 +100,13 @@ final class PulledRows: RowSource {
   }
 
   /// Materializes all remaining rows.
-  func finish() { while run != nil { makeBatch() } }
-
-  /// Ends the result with an error if it belongs to a session that is ending.
-  func abandon(in session: SQLSession) {
-    if isRunning(in: session) { (run, failure) = (nil, .terminated) }
+  func finish() {
+    isFinishing = true
+    while run != nil { makeBatch() }
   }
+
+  /// Ends the result with an error, because its session is ending.
+  func abandon() { if isRunning { (run, failure) = (nil, .terminated) } }
 
   private func makeBatch() {
     guard let run else { return }
@@ -106,6 +125,9 @@ final class PulledRows: RowSource {
       session.recorder.remember(.failure(error))
       if let transaction = run.transaction, transaction === session.transaction {
         session.failTransaction()
+        // A replay does not read a driver's rows.
+        if session.isDriver { engine.statementQueue.breaksReplay = true }
+        if engine.statementQueue.resumesWaits { engine.markUnblocked() }
       }
     }
     session.stopTimer()
@@ -122,6 +144,15 @@ final class PulledRows: RowSource {
       let text = text
       session.recorder.keepSlow(text.span, session)
     }
+  }
+}
+
+extension SQLEngine {
+  /// Materializes a session's unread result before its next statement. Without a server nobody
+  /// would read on while a statement waits for a result's locks, so all results are materialized.
+  func finishRows(before session: SQLSession?) {
+    if statementQueue.resumesWaits { return session?.pulledRows?.finish() ?? () }
+    for other in sessions { other.pulledRows?.finish() }
   }
 }
 

@@ -7,8 +7,9 @@ struct RowCheck {
   let property: Property
   let order: CompiledOrder
 
-  /// The same rows, or an internal error at the first batch that violates the property.
-  func checking(_ rows: BatchStream, of node: PlanNode, _ context: ExecutionContext) -> BatchStream
+  /// A function for the batches of one run. It throws at the first that violates the property.
+  func checker(of node: PlanNode, _ context: ExecutionContext) -> (Batch) throws(EngineError) ->
+    Void
   {
     var previous: [SQLValue] = []
     var seen = KeyTable(types: order.order.terms.map(\.type))
@@ -22,13 +23,11 @@ struct RowCheck {
         return order.order.comparePrefix(previous, key) <= 0
       }
     }
-    return BatchStream { () throws(EngineError) in
-      guard let batch = try rows.next() else { return nil }
-      guard batch.count > 0 else { return batch }
+    return { (batch) throws(EngineError) in
+      guard batch.count > 0 else { return }
       guard holds(for: try batch.computing(order.keys, context)) else {
         throw .internalError("the rows of \(node.label) are not \(property), as the plan assumes")
       }
-      return batch
     }
   }
 }

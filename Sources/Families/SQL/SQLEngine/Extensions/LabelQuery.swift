@@ -88,9 +88,8 @@ struct LabelQuery {
       }
       let isNegated = body.first == 33
       if isNegated { body = body.dropFirst() }
-      var variants: [Variant] = []
-      for variant in body.split(separator: 124, omittingEmptySubsequences: false) {
-        variants.append(try Variant(variant))
+      let variants = try body.split(separator: 124, omittingEmptySubsequences: false).map {
+        (variant) throws(EngineError) in try Variant(variant)
       }
       levels.append(Level(variants: variants, isNegated: isNegated, count: count ?? 1...1))
     }

@@ -26,7 +26,7 @@ enum LargeObjectExtension {
 
   /// `lo_manage`.
   static func fire(_ call: TriggerCall, _ session: SQLSession) throws(EngineError) -> SQLValue {
-    let variables = Dictionary(call.variables) { first, _ in first }
+    let variables = Dictionary(uniqueKeysWithValues: zip(TriggerCall.names, call.values))
     let trigger = variables["tg_name"]?.string ?? ""
     guard variables["tg_level"]?.string == "ROW" else {
       throw .internalError("\(trigger): must be fired for row")

@@ -28,9 +28,7 @@ final class PartitionRouter {
   func key(of row: [SQLValue]) throws(EngineError) -> [SQLValue] {
     if let keyAttributes { return keyAttributes.map { $0 < row.count ? row[$0] : .null } }
     let batch = Batch(columns: row.map { ColumnVector(.values([$0])) }, count: 1)
-    var key: [SQLValue] = []
-    for evaluator in keys { key.append(try evaluator.evaluate(batch, context)[0]) }
-    return key
+    return try keys.evaluate(batch, context).map { $0[0] }
   }
 
   /// The partition for a row. Throws 23514 if there is none.

@@ -310,9 +310,7 @@ extension [SortTerm] {
   func renamed(_ items: [LogicalPlan.Computed]) -> [SortTerm] {
     var result: [SortTerm] = []
     for term in self {
-      guard let item = items.first(where: { $0.expression.matches(term.expression) }) else {
-        break
-      }
+      guard let item = items.first(where: { $0.expression.matches(term.expression) }) else { break }
       var renamed = term
       renamed.expression = .column(item.id, item.expression.type)
       result.append(renamed)
@@ -332,5 +330,10 @@ extension RequiredOrdering {
       result.terms[index].expression = expression
     }
     return result
+  }
+
+  /// Nil unless the terms use only these columns.
+  func restricted(to columns: Set<ColumnID>) -> RequiredOrdering? {
+    terms.allSatisfy { $0.expression.columns.isSubset(of: columns) } ? self : nil
   }
 }

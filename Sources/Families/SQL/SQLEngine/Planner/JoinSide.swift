@@ -25,8 +25,8 @@ struct JoinConditions {
   var above: [BoundExpression] = []
 
   init(_ join: JoinNode, _ conditions: [BoundExpression]) {
-    let leftIDs = Set(join.left.producedColumns)
-    let rightIDs = Set(join.right.producedColumns)
+    let leftIDs = Set(join.left.outputs)
+    let rightIDs = Set(join.right.outputs)
     on = join.condition?.conjuncts ?? []
     let preservesLeft = [.inner, .left, .semi, .anti].contains(join.kind)
     let preservesRight = [.inner, .right].contains(join.kind)
@@ -67,11 +67,11 @@ extension Planner {
   ///   skipped.
   func parameterizedScan(
     _ side: JoinSide, _ on: [BoundExpression], _ outer: Set<ColumnID>, loops: Double,
-    isSemiOrAnti: Bool
+    isSemiOrAnti: Bool, allowsScan: Bool
   ) throws(EngineError) -> PlanNode? {
-    guard var source = side.source, mayLookUp(source.plan, side.columns, on, outer) else {
-      return nil
-    }
+    guard var source = side.source,
+      allowsScan && source.plan.isTable || mayLookUp(source.plan, side.columns, on, outer)
+    else { return nil }
     let usable = on.filter { !$0.isVolatile && !$0.hasSubquery }
     guard usable.count == on.count else { return nil }
     source.conditions += usable
@@ -86,8 +86,9 @@ extension Planner {
     let node = try requiring(source.required) { () throws(EngineError) in
       try plan(source.plan, conditions: source.conditions)
     }
-    guard node.referencesOuter(outer) else { return nil }
-    return node
+    if node.referencesOuter(outer) { return node }
+    let gates = usable.filter { $0.columns.isSubset(of: outer) && !$0.mayFail }
+    return allowsScan ? try gated(node, by: gates) : nil
   }
 
   private func mayLookUp(

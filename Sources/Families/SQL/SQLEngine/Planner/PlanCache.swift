@@ -11,7 +11,7 @@ import SQLSyntax
 /// substantially.
 final class PlanCache {
   /// The cache is cleared when it reaches this many shapes, since a session repeats few statements.
-  static let shapeCountMax = 256
+  static let shapeCountMax = 1024
 
   /// The cost limit for a generic plan. Above it, planning time is negligible and guessed
   /// selectivities could give a worse plan, so the statement is planned with its actual literals.
@@ -45,7 +45,7 @@ final class PlanCache {
   }
 
   /// Shapes by a hash of their key that is cheaper than Swift's. Entries also store the full key.
-  private var shapes: [UInt64: ShapeState] = [:]
+  private var shapes: [Int: ShapeState] = [:]
   /// Recently parsed transaction control statements, which can be as frequent as all others
   /// combined.
   private var controls: [(text: [UInt8], statement: Statement)] = []
@@ -59,7 +59,7 @@ final class PlanCache {
     -> (plan: StatementPlan, values: [SQLValue])?
   {
     guard !isDisabled, shape.read(text) else { return nil }
-    let key = shape.key.withUnsafeBytes { StableHash.hash($0, seed: 0) }
+    let key = shape.key.withUnsafeBytes { Int(truncatingIfNeeded: StableHash.hash($0, seed: 0)) }
     switch shapes[key] {
     case .planned(let entry)?:
       guard TextBytes.areEqual(entry.key, shape.key), entry.plan.isCurrent(for: session) else {
@@ -97,7 +97,7 @@ final class PlanCache {
   /// path raises them again.
   /// - Parameter kept: the literals that stay in the plan, because an index expression has them.
   private func make(
-    _ text: UnsafeBufferPointer<UInt8>, _ key: UInt64, _ session: SQLSession,
+    _ text: UnsafeBufferPointer<UInt8>, _ key: Int, _ session: SQLSession,
     keeping kept: Set<Int> = []
   ) -> (plan: StatementPlan, values: [SQLValue])? {
     shapes[key] = .unsuitable

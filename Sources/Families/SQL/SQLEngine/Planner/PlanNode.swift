@@ -21,6 +21,9 @@ final class PlanNode {
     var checks: [RowCheck] = []
   #endif
   private let operation: any PlanOperator
+  /// The operator, if it can run row by row.
+  let rowOperator: (any RowOperator)?
+  let canPush: Bool
 
   /// - Parameter name: PostgreSQL's name for the node type.
   init(
@@ -32,6 +35,8 @@ final class PlanNode {
     self.inputs = inputs
     self.scanned = scanned
     self.operation = operation
+    rowOperator = operation.rowOperator
+    canPush = rowOperator != nil
     if let first = inputs.first {
       facts.rows = first.facts.rows
       facts.cost = inputs.reduce(0) { $0 + $1.facts.cost }
@@ -58,7 +63,12 @@ final class PlanNode {
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     #if DEBUG
-      return checks.reduce(try start(context)) { $1.checking($0, of: self, context) }
+      let (rows, checkers) = (try start(context), checks.map { $0.checker(of: self, context) })
+      return BatchStream { () throws(EngineError) in
+        guard let batch = try rows.next() else { return nil }
+        for check in checkers { try check(batch) }
+        return batch
+      }
     #else
       return try start(context)
     #endif

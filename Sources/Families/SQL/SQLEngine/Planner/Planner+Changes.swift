@@ -18,9 +18,7 @@ extension Planner {
   {
     guard general.isPlain, node.viewRow == nil else { return nil }
     if case .insert(let given, _) = node.action {
-      if let row = try SingleRow(node.input, self) {
-        return SingleRowInsert(row, given, node, otherwise: general)
-      }
+      if node.input.isSingleRow { return SingleRowInsert(input, given, node, otherwise: general) }
       return general.isInterleaved
         ? nil : ColumnwiseInsert(given, node, input, otherwise: general)
     }

@@ -47,7 +47,8 @@ extension Planner {
     if index == CopySource.number { return planCopySource(columns) }
     if index < 0 { return planTransitionTable(index, columns) }
     let name = workTable == index ? "WorkTable Scan" : "CTE Scan"
-    let result = PlanNode(name, columns, running: CommonTableScan(index: index))
+    let isSmall = commonTableRows[index] ?? .infinity <= (workTable == index ? 100 : 10)
+    let result = PlanNode(name, columns, running: CommonTableScan(index: index, canPush: isSmall))
     if let rows = commonTableRows[index] {
       result.facts = NodeFacts(rows: max(1, rows), cost: 2 * settings.row * rows)
     }

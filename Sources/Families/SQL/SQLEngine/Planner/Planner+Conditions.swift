@@ -37,7 +37,7 @@ extension Planner {
   }
 
   /// Adds a one-time filter: the node runs only if the row-independent conditions are true.
-  private func gated(_ node: PlanNode, by conditions: [BoundExpression]) throws(EngineError)
+  func gated(_ node: PlanNode, by conditions: [BoundExpression]) throws(EngineError)
     -> PlanNode
   {
     guard let condition = BoundExpression.conjunction(conditions) else { return node }
@@ -108,14 +108,10 @@ extension Planner {
     var named = required
     condition.collectDeep(into: &named)
     let node = try requiring(named) { () throws(EngineError) in try planScan(scan, early) }
-    let evaluator = try ExpressionCompiler(node.outputs, self).compile(condition)
-    let pace: RowwiseRun.BatchingMode = condition.effectCount > 0 ? .rows : .batches
-    let result = PlanNode(
-      "Filter", node.outputs, inputs: [node],
-      running: Filter(input: node, condition: evaluator, batchingMode: pace))
+    let result = try filtered(node, late, isPulled: true)
     result.facts = node.facts
     result.facts.rows = max(1, node.facts.rows * selectivity(late))
-    result.detail.filter = late
+
     return result
   }
 

@@ -108,9 +108,8 @@ extension Planner {
       node = PlanNode(
         "BitmapAnd", [], inputs: inputs, running: BitmapCombination(inputs: inputs, isAnd: true))
     case .or(let branches, _, _, _):
-      var inputs: [PlanNode] = []
-      for branch in branches {
-        inputs.append(try bitmapNode(branch.path, reading, branch.conditions))
+      let inputs = try branches.map { (branch) throws(EngineError) in
+        try bitmapNode(branch.path, reading, branch.conditions)
       }
       node = PlanNode(
         "BitmapOr", [], inputs: inputs, running: BitmapCombination(inputs: inputs, isAnd: false))

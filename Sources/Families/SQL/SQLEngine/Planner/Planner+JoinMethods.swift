@@ -61,10 +61,13 @@ extension Planner {
 
   func joined(
     _ kind: JoinNode.Kind, _ left: JoinSide, _ right: JoinSide, _ on: [BoundExpression],
-    keeping kept: Set<ColumnID>
+    keeping kept: Set<ColumnID>, inOrder: Bool = false
   ) throws(EngineError) -> PlanNode {
     var task = JoinTask(kind, left, right, on, keeping: kept)
     estimate(&task)
+    if inOrder, let method = try indexLoop(task, allowsScan: true) {
+      return try node(of: method, task)
+    }
     var methods = [hashJoin(task), loopJoin(task)].compactMap { $0 }
     if let swapped = task.swapped {
       methods += [hashJoin(swapped), loopJoin(swapped)].compactMap { $0 }
@@ -81,6 +84,10 @@ extension Planner {
     }
     guard var best = methods.first else { throw .internalError("a join that nothing can do") }
     for method in methods.dropFirst() where method.cost < best.cost { best = method }
+    return try node(of: best, task)
+  }
+
+  private func node(of best: Method, _ task: JoinTask) throws(EngineError) -> PlanNode {
     let node = try best.make()
     node.facts.rows = task.rows
     node.facts.startCost = best.startupCost
@@ -115,7 +122,8 @@ extension Planner {
       for (a, b) in zip(task.leftKeys, task.rightKeys) {
         let mine = distinctCount([a], among: leftRows)
         let theirs = distinctCount([b], among: rightRows)
-        matchedFraction *= min(1, theirs / max(mine, 1))
+        matchedFraction *=
+          min(1, theirs / max(mine, 1)) * (1 - (statistics(of: a)?.nullFraction ?? 0))
       }
       if task.leftKeys.isEmpty { matchedFraction = 0.5 }
       let semi = max(1, leftRows * matchedFraction)
@@ -202,9 +210,7 @@ extension Planner {
       let node = try self.joinNode("Merge Join", task, leftSorted, rightSorted, .merge)
       node.detail.mergeConditions = task.equalities
       node.detail.joinFilter = task.rest
-      if [.inner, .semi, .anti].contains(task.kind) {
-        node.facts.order = terms(task.leftKeys)
-      }
+      if [.inner, .semi, .anti].contains(task.kind) { node.facts.order = terms(task.leftKeys) }
       return node
     }
   }
@@ -240,10 +246,7 @@ extension Planner {
     node.detail.join = kind
     if matching == .loop, [.inner, .semi, .anti].contains(kind) {
       node.facts.order = left.facts.order
-    } else {
-      node.facts.order = []
     }
-    node.facts.fixed = []
     return node
   }
 

@@ -2,13 +2,14 @@ import EngineAPI
 
 /// Plans joins.
 extension Planner {
-  func planJoin(_ join: JoinNode, _ conditions: [BoundExpression]) throws(EngineError)
+  /// - Parameter order: an order to get from the first table, and to keep with nested loops.
+  func planJoin(_ join: JoinNode, _ conditions: [BoundExpression], keeping order: RequiredOrdering?)
+    throws(EngineError)
     -> PlanNode
   {
-    wantedOrder = nil
     if join.kind == .inner, !join.isLateral {
       if let lookups = systemLookups(join, conditions) { return try planJoin(lookups, []) }
-      return try planInnerJoins(.join(join), conditions)
+      return try planInnerJoins(.join(join), conditions, order)
     }
     if join.isLateral, join.kind == .inner, let items = join.right.singleRowItems {
       return try planComputed(join, items, conditions)
@@ -17,15 +18,18 @@ extension Planner {
     // Each side must output the columns that this join and the nodes above it need.
     var wanted = join.isLateral ? needed : required
     for condition in parts.on + parts.above { condition.collectDeep(into: &wanted) }
+    wantedOrder = order?.restricted(to: Set(join.left.outputs))
     let left = try side(join.left, parts.left, wanted)
+    wantedOrder = nil
     let right = try side(join.right, parts.right, wanted)
     let node: PlanNode
     if join.isLateral {
       node = try lateral(join.kind, left.node, right.node, join.right, parts.on)
+      if order != nil { node.facts.order = left.node.facts.order }
     } else {
       var outputs = required
       for condition in parts.above { condition.collectDeep(into: &outputs) }
-      node = try joined(join.kind, left, right, parts.on, keeping: outputs)
+      node = try joined(join.kind, left, right, parts.on, keeping: outputs, inOrder: order != nil)
     }
     return try filtered(node, parts.above)
   }
@@ -38,7 +42,7 @@ extension Planner {
       try self.plan(plan, conditions: conditions)
     }
     return JoinSide(
-      node: node, columns: Set(plan.producedColumns),
+      node: node, columns: Set(plan.outputs),
       source: JoinSide.Source(plan: plan, conditions: conditions, required: wanted))
   }
 
@@ -62,11 +66,11 @@ extension Planner {
 
   /// Plans a tree of inner joins as a unit: pushes conditions down to their tables and picks the
   /// cheapest join order.
-  private func planInnerJoins(_ plan: LogicalPlan, _ conditions: [BoundExpression])
-    throws(EngineError) -> PlanNode
-  {
-    let early = try planInnerJoins(plan, conditions, defersSemiJoins: false)
-    guard early.hasDeferrable else { return early.node }
+  private func planInnerJoins(
+    _ plan: LogicalPlan, _ conditions: [BoundExpression], _ order: RequiredOrdering?
+  ) throws(EngineError) -> PlanNode {
+    let early = try planInnerJoins(plan, conditions, defersSemiJoins: false, order)
+    guard order == nil, early.hasDeferrable else { return early.node }
     let late = try planInnerJoins(plan, conditions, defersSemiJoins: true)
     return late.node.facts.cost < early.node.facts.cost ? late.node : early.node
   }
@@ -74,12 +78,13 @@ extension Planner {
   /// - Parameter defersSemiJoins: whether to apply the semi and anti joins from one table's
   ///   subqueries after all inner joins, whose result may have fewer rows than the table.
   private func planInnerJoins(
-    _ plan: LogicalPlan, _ conditions: [BoundExpression], defersSemiJoins: Bool
+    _ plan: LogicalPlan, _ conditions: [BoundExpression], defersSemiJoins: Bool,
+    _ ordering: RequiredOrdering? = nil
   ) throws(EngineError) -> (node: PlanNode, hasDeferrable: Bool) {
     var leaves: [LogicalPlan] = []
     var pending = conditions
     plan.flattenInnerJoins(into: &leaves, &pending)
-    let tables = leaves.map { Set($0.producedColumns) }
+    let tables = leaves.map { Set($0.outputs) }
     let all = tables.reduce(into: Set<ColumnID>()) { $0.formUnion($1) }
     let volatile = pending.filter(\.isVolatile)
     pending.removeAll(where: \.isVolatile)
@@ -110,6 +115,8 @@ extension Planner {
       }
       let nested = BoundExpression.conjunction(queries)
       let input = nested.map { LogicalPlan.filter(leaf, $0) } ?? leaf
+      wantedOrder = ordering?.restricted(to: ids)
+      defer { wantedOrder = nil }
       nodes.append(
         try requiring(wanted) { () throws(EngineError) in
           try self.plan(input, conditions: own.filter { !$0.hasSubquery })
@@ -120,7 +127,9 @@ extension Planner {
     }
     let parts = JoinInputs(nodes: nodes, sources: sources, tables: tables, all: all)
     let later = volatile + halves.compactMap(\.condition)
-    var side = try build(order(of: parts, pending), parts, &pending, later)
+    let first = tables.firstIndex { ordering?.restricted(to: $0) != nil }
+    let tree = first.map { chain(from: $0, of: parts, pending) } ?? order(of: parts, pending)
+    var side = try build(tree, parts, &pending, later, inOrder: first != nil)
     for (position, half) in halves.enumerated() {
       let rest = halves[(position + 1)...].compactMap(\.condition)
       side = try applied(half, to: side, later: pending + volatile + rest)
@@ -140,15 +149,9 @@ extension Planner {
   private func applied(_ half: JoinNode, to left: JoinSide, later: [BoundExpression])
     throws(EngineError) -> JoinSide
   {
-    var on: [BoundExpression] = []
-    var own: [BoundExpression] = []
-    for condition in half.condition?.conjuncts ?? [] {
-      if condition.columns.isDisjoint(with: left.columns) {
-        own.append(condition)
-      } else {
-        on.append(condition)
-      }
-    }
+    let all = half.condition?.conjuncts ?? []
+    let own = all.filter { $0.columns.isDisjoint(with: left.columns) }
+    let on = all.filter { !$0.columns.isDisjoint(with: left.columns) }
     var wanted = required
     for condition in on { condition.collectDeep(into: &wanted) }
     let right = try side(half.right, own, wanted)
@@ -170,9 +173,7 @@ extension Planner {
     let count = parts.nodes.count
     if count == 1 { return .table(0) }
     // With too many tables for a bit mask, join them in the order written.
-    guard count <= 60 else {
-      return (1..<count).reduce(.table(0)) { .join($0, .table($1)) }
-    }
+    guard count <= 60 else { return (1..<count).reduce(.table(0)) { .join($0, .table($1)) } }
     var tables = parts.nodes.map { JoinOrder.Table(rows: $0.facts.rows, cost: $0.facts.cost) }
     var links = conditions.map { condition in
       var set: UInt64 = 0
@@ -262,14 +263,14 @@ extension Planner {
 
   private func build(
     _ tree: JoinOrder.Tree, _ parts: JoinInputs, _ pending: inout [BoundExpression],
-    _ later: [BoundExpression]
+    _ later: [BoundExpression], inOrder: Bool = false
   ) throws(EngineError) -> JoinSide {
     guard case .join(let a, let b) = tree else {
       guard case .table(let number) = tree else { throw .internalError("a join of nothing") }
       return JoinSide(
         node: parts.nodes[number], columns: parts.tables[number], source: parts.sources[number])
     }
-    let left = try build(a, parts, &pending, later)
+    let left = try build(a, parts, &pending, later, inOrder: inOrder)
     let right = try build(b, parts, &pending, later)
     let ids = left.columns.union(right.columns)
     let missing = parts.all.subtracting(ids)
@@ -278,7 +279,8 @@ extension Planner {
     var kept = required
     for condition in pending + later { condition.collectDeep(into: &kept) }
     return JoinSide(
-      node: try joined(.inner, left, right, usable, keeping: kept), columns: ids, source: nil)
+      node: try joined(.inner, left, right, usable, keeping: kept, inOrder: inOrder), columns: ids,
+      source: nil)
   }
 
   /// A lateral join, whose right side runs once for each left row.
@@ -347,8 +349,6 @@ extension BoundExpression {
 }
 
 extension LogicalPlan {
-  /// The columns that parent nodes can reference.
-  var producedColumns: [ColumnID] { outputs }
 
   func flattenInnerJoins(into leaves: inout [LogicalPlan], _ conditions: inout [BoundExpression]) {
     switch self {
@@ -370,20 +370,13 @@ extension LogicalPlan {
   /// The output expressions of a single-row, non-volatile VALUES plan; nil for any other plan.
   fileprivate var singleRowItems: [Computed]? {
     switch self {
-    case .values(let ids, let rows):
-      guard rows.count == 1, !isVolatile, !rows[0].contains(where: \.hasSubquery) else {
-        return nil
-      }
+    case _ where isVolatile || expressions.contains(where: \.hasSubquery): return nil
+    case .single: return []
+    case .values(let ids, let rows) where rows.count == 1:
       return zip(ids, rows[0]).map { Computed(id: $0, expression: $1) }
-    case .project(.values(let ids, let rows), let items):
-      guard rows.count == 1, !isVolatile, !rows[0].contains(where: \.hasSubquery),
-        !items.contains(where: \.expression.hasSubquery)
-      else { return nil }
-      let cells = zip(ids, rows[0]).map { Computed(id: $0, expression: $1) }
+    case .project(let input, let items) where input.inputs.isEmpty:
+      guard let cells = input.singleRowItems else { return nil }
       return items.map { Computed(id: $0.id, expression: $0.expression.substituting(cells)) }
-    case .project(.single, let items):
-      guard !isVolatile, !items.contains(where: \.expression.hasSubquery) else { return nil }
-      return items
     default: return nil
     }
   }

@@ -20,14 +20,8 @@ extension Planner {
       cost: left.facts.cost + first + max(0, left.facts.rows - 1) * rescan * share + tests * share
         + penalty
     ) { () throws(EngineError) in
-      let inner: PlanNode
-      if isMaterialized {
-        let materialize = self.passThrough(right, "Materialize")
-        materialize.facts.cost = first
-        inner = materialize
-      } else {
-        inner = right
-      }
+      let inner = isMaterialized ? self.passThrough(right, "Materialize") : right
+      inner.facts.cost = first
       let node = try self.joinNode("Nested Loop", task, left, inner, .loop)
       node.detail.joinFilter = task.on
       return node
@@ -35,13 +29,14 @@ extension Planner {
   }
 
   /// A nested loop that probes its inner side through an index.
-  func indexLoop(_ task: JoinTask) throws(EngineError) -> Method? {
+  /// - Parameter allowsScan: whether it may instead scan the inner table for each outer row.
+  func indexLoop(_ task: JoinTask, allowsScan: Bool = false) throws(EngineError) -> Method? {
     guard [.inner, .left, .semi, .anti].contains(task.kind) else { return nil }
     let left = task.left.node
     guard
       let inner = try parameterizedScan(
         task.right, task.on, task.left.columns, loops: left.facts.rows,
-        isSemiOrAnti: task.kind == .semi || task.kind == .anti)
+        isSemiOrAnti: task.kind == .semi || task.kind == .anti, allowsScan: allowsScan)
     else { return nil }
     let share = task.kind == .semi || task.kind == .anti ? 0.6 : 1
     let cost =

@@ -48,9 +48,12 @@ extension Planner {
     if kept.map(\.id) == node.outputs, kept.allSatisfy({ $0.expression.isColumn($0.id) }) {
       return node
     }
+    let evaluators = try compiler.compile(kept.map(\.expression))
     let operation = Projection(
-      input: node, items: try compiler.compile(kept.map(\.expression)),
-      batchingMode: pace(of: kept.map(\.expression), isPulled: isPulled))
+      input: node, items: evaluators,
+      batchingMode: pace(of: kept.map(\.expression), isPulled: isPulled),
+      onlyRenames: kept.elementsEqual(node.outputs) { $0.expression.isColumn($1) },
+      positions: evaluators.map(\.columnIndex))
     let result = PlanNode("Project", kept.map(\.id), inputs: [node], running: operation)
     result.facts.order = node.facts.order.renamed(kept)
     result.facts.fixed = node.facts.fixed.compactMap { fixed in

@@ -6,8 +6,7 @@ extension Planner {
     _ columns: [ColumnID], _ rows: [[BoundExpression]], isPulled: Bool
   ) throws(EngineError) -> PlanNode {
     let compiler = ExpressionCompiler([], self)
-    var compiled: [[any Evaluator]] = []
-    for row in rows { compiled.append(try compiler.compile(row)) }
+    let compiled = try rows.map(compiler.compile)
     let isRowwise = isPulled && rows.contains { $0.contains { $0.effectCount > 0 || $0.mayFail } }
     let operation = ValuesScan(
       rows: compiled, types: rows.first?.map(\.type) ?? [], columnCount: columns.count,

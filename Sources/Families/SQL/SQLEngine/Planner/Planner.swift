@@ -86,9 +86,6 @@ final class Planner {
     return pullsRows
   }
 
-  /// One more than the highest column ID assigned so far.
-  var columnCount: Int { nextColumn }
-
   /// Allocates an ID for a planner-generated column.
   func newColumn() -> ColumnID {
     defer { nextColumn += 1 }

@@ -20,7 +20,6 @@ final class StatementPlan {
   private let definers: [ObjectID]
   /// The row version count of each scanned table at plan time.
   private let sizes: [(heap: ObjectID, count: Int)]
-  private let columnCount: Int
   private let isQuery: Bool
   private let tagWord: String
   /// The precomputed command tag for one affected row, the most common case.
@@ -61,7 +60,6 @@ final class StatementPlan {
     tagWord = statement.tagPrefix
     singleRowTag = "\(tagWord) 1"
     columns = bound.columns
-    columnCount = planner.columnCount
     locks = binder.locks
     write = PlannedWrite(statement, binder)
     catalogVersion = session.catalogVersion
@@ -69,14 +67,8 @@ final class StatementPlan {
     definers = session.security.definers
     sizes = node.heaps(session)
     self.parameterTypes = binder.parameterTypes
-    var outputPositions: [Int] = []
-    for column in bound.columns {
-      guard let position = node.outputs.firstIndex(of: column.id) else {
-        throw .internalError("the plan lost the column \(column.name)")
-      }
-      outputPositions.append(position)
-    }
-    self.outputPositions = outputPositions
+
+    outputPositions = try node.positions(of: bound.columns)
     canBePulled = statement.isQuery && planner.isReadOnly
     isReadOnly =
       canBePulled
@@ -107,9 +99,7 @@ final class StatementPlan {
   }
 
   func context(_ parameters: [SQLValue], _ session: SQLSession) -> ExecutionContext {
-    ExecutionContext(
-      session: session, visibility: session.visibility(), parameters: parameters,
-      columnCount: columnCount)
+    ExecutionContext(session: session, visibility: session.visibility(), parameters: parameters)
   }
 
   /// Runs the plan to completion, or up to the first rows of a long result; see ``PulledRows``.
@@ -120,21 +110,38 @@ final class StatementPlan {
     let start = session.recorder.now(session)
     let forms = session.resultFormats
     var rows = RowBatch(columnCount: columns.count)
-    let found = try keyed?.read(context) { (row) throws(EngineError) in
+    if !columns.isEmpty { rows.reserve(rowCount: Int(min(node.facts.rows, 32))) }
+    var found = try keyed?.read(context) { (row) throws(EngineError) in
       for index in columns.indices { try append(row[index], at: index, to: &rows, session, forms) }
       if columns.isEmpty { rows.appendEmptyRow() }
     }
+    let pulls = canBePulled && session.pullsRows
+    if found == nil, isReadOnly, session.routines.depth == 0 { session.run?.noteReadingPlan(self) }
+    if found == nil, node.prefersRows(context) {
+      try node.push(context) { (row) throws(EngineError) in
+        for (index, position) in outputPositions.enumerated() {
+          try append(row[position], at: index, to: &rows, session, forms)
+        }
+        if columns.isEmpty { rows.appendEmptyRow() }
+        return !pulls || rows.rowCount < PulledRows.firstRowCount
+      }
+      if !pulls || rows.rowCount < PulledRows.firstRowCount {
+        found = rows.rowCount
+      } else {
+        // The estimate was far off. Start again with batches, which can wait for the client.
+        (rows, context.work) = (RowBatch(columnCount: columns.count), WorkCounts())
+        context.meter = session.recorder.meterIfMeasured(session)
+      }
+    }
     var count = found ?? 0
     if found == nil {
-      let pulls = canBePulled && session.pullsRows
-      if isReadOnly, session.routines.depth == 0 { session.run?.noteReadingPlan(self) }
       let stream = try node.open(context)
       while let batch = try stream.next() {
         try appendCells(of: batch, to: &rows, session, forms)
         count += batch.count
         guard pulls, count >= PulledRows.firstRowCount else { continue }
         let source = PulledRows(self, session, context, stream, first: rows, since: start)
-        session.engine.pulledRows = source
+        session.pulledRows = source
         return .rows(source)
       }
     }
@@ -151,12 +158,7 @@ final class StatementPlan {
   ) throws(EngineError) {
     for row in 0..<batch.count {
       for index in outputPositions.indices {
-        let column = batch.columns[outputPositions[index]]
-        if column.isNull(at: row) {
-          rows.append(nil as [UInt8]?)
-        } else {
-          try append(column[row], at: index, to: &rows, session, forms)
-        }
+        try append(batch.columns[outputPositions[index]][row], at: index, to: &rows, session, forms)
       }
       if outputPositions.isEmpty, isQuery { rows.appendEmptyRow() }
     }
@@ -179,5 +181,12 @@ extension PlanNode {
       found.append((relation.heap, session.database.heaps[relation.heap]?.versionCount ?? 0))
     }
     return found
+  }
+
+  func positions(of columns: [PlanColumn]) throws(EngineError) -> [Int] {
+    try columns.map { (column) throws(EngineError) in
+      if let position = outputs.firstIndex(of: column.id) { return position }
+      throw .internalError("the plan lost the column \(column.name)")
+    }
   }
 }

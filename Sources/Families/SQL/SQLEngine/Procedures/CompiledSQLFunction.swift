@@ -226,7 +226,9 @@ final class CompiledSQLFunction: CompiledRoutine {
       }
     case .plan(let plan):
       try session.nested(visibility) { (visibility) throws(EngineError) in
-        let cursor = try plan.open(inputs, session, visibility)
+        let cursor = try plan.open(
+          inputs, session, visibility,
+          reading: isLast && hasResult && !routine.returnsSet ? 1 : .max)
         if isLast, hasResult {
           try last(cursor)
         } else {

@@ -18,7 +18,6 @@ final class PreparedPlan {
   /// The index of each column among the node's outputs.
   let outputPositions: [Int]
   let cursorStrategy: CursorQuery.Strategy
-  private let columnCount: Int
   let locks: [(relation: ObjectID, mode: LockMode)]
   private let write: PlannedWrite?
 
@@ -37,21 +36,14 @@ final class PreparedPlan {
     let planner = try Planner(binder: binder, for: bound.plan, outputs: bound.columns.map(\.id))
     planner.pullsRows = pullsRows
     let node = try planner.plan(bound.plan)
-    var outputPositions: [Int] = []
-    for column in bound.columns {
-      guard let position = node.outputs.firstIndex(of: column.id) else {
-        throw .internalError("the plan lost the column \(column.name)")
-      }
-      outputPositions.append(position)
-    }
+
     self.node = node
-    self.outputPositions = outputPositions
+    outputPositions = try node.positions(of: bound.columns)
     self.statement = statement
     columns = bound.columns
     readsBackward = bound.plan.readsBackward
     cursorStrategy = CursorQuery.Strategy(bound.plan, node)
     isQuery = statement.isQuery
-    columnCount = planner.columnCount
     locks = binder.locks
     write = PlannedWrite(statement, binder)
     referencedObjects = binder.resolvedNames.objects.union(binder.resolvedNames.relations.values)
@@ -60,12 +52,24 @@ final class PreparedPlan {
   var writes: Bool { write != nil }
 
   /// Starts an execution and returns a cursor over its rows.
-  func open(_ parameters: [SQLValue], _ session: SQLSession, _ visibility: Visibility)
+  /// - Parameter rowCount: the number of rows that the caller will read at once, if it knows.
+  func open(
+    _ parameters: [SQLValue], _ session: SQLSession, _ visibility: Visibility,
+    reading rowCount: Int? = nil
+  )
     throws(EngineError) -> Cursor
   {
     try authorizeAndLock(session)
     let context = context(parameters, session, visibility)
-    return Cursor(self, try node.open(context), context)
+    guard let rowCount, node.prefersRows(context) else {
+      return Cursor(self, try node.open(context), context)
+    }
+    let cursor = Cursor(self, nil, context)
+    try node.push(context) { row in
+      cursor.rows.append(outputPositions.map { row[$0] })
+      return cursor.rows.count < rowCount
+    }
+    return cursor
   }
 
   func authorizeAndLock(_ session: SQLSession) throws(EngineError) {
@@ -76,19 +80,20 @@ final class PreparedPlan {
   func context(_ parameters: [SQLValue], _ session: SQLSession, _ visibility: Visibility)
     -> ExecutionContext
   {
-    ExecutionContext(
-      session: session, visibility: visibility, parameters: parameters, columnCount: columnCount)
+    ExecutionContext(session: session, visibility: visibility, parameters: parameters)
   }
 
   /// Iterates over the rows of one execution.
   final class Cursor {
     private let plan: PreparedPlan
-    private let stream: BatchStream
+    private let stream: BatchStream?
+    /// The unread rows of a plan that has run row by row.
+    fileprivate var rows: ArraySlice<[SQLValue]> = []
     private let context: ExecutionContext
     private var batch = Batch.empty(columnCount: 0)
     private var next = 0
 
-    fileprivate init(_ plan: PreparedPlan, _ stream: BatchStream, _ context: ExecutionContext) {
+    fileprivate init(_ plan: PreparedPlan, _ stream: BatchStream?, _ context: ExecutionContext) {
       self.plan = plan
       self.stream = stream
       self.context = context
@@ -102,6 +107,7 @@ final class PreparedPlan {
     var isQuery: Bool { plan.isQuery }
 
     func row() throws(EngineError) -> [SQLValue]? {
+      guard let stream else { return rows.popFirst() }
       while next >= batch.count {
         guard let following = try stream.next() else { return nil }
         batch = following
@@ -113,8 +119,8 @@ final class PreparedPlan {
 
     /// Runs to completion and returns the number of remaining rows.
     func drain() throws(EngineError) -> Int {
-      var count = batch.count - next
-      while let following = try stream.next() { count += following.count }
+      var count = rows.count + batch.count - next
+      while let following = try stream?.next() { count += following.count }
       return count
     }
   }

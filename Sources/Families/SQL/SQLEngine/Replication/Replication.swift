@@ -54,7 +54,7 @@ extension SQLEngine {
   /// Makes confirmed held commits visible, and resumes the statements that they were blocking.
   func releaseCommits(where isOver: (HeldCommit) -> Bool) {
     guard let replication, replication.heldCommits.contains(where: isOver) else { return }
-    pulledRows?.finish()
+    finishRows(before: nil)
     while let index = replication.heldCommits.firstIndex(where: isOver) {
       let commit = replication.heldCommits.remove(at: index)
       if let transaction = commit.holder.transaction {

@@ -80,7 +80,7 @@ final class StandbyRedo {
   /// See ``ReplicatedDatabase/replay(cancelsConflicts:)``.
   func replay(in engine: SQLEngine, cancelsConflicts: Bool) throws(EngineError) -> Bool {
     guard !backlog.isEmpty else { return true }
-    engine.pulledRows?.finish()
+    engine.finishRows(before: nil)
     let session = self.session ?? SQLSession(name: "startup", number: 0, engine: engine)
     self.session = session
     session.stack = StackMeter(sizeBytes: engine.environment.stackSizeBytes)

@@ -10,9 +10,7 @@ struct AccessControl {
   /// An object's owner and ACL; nil if it has no entry.
   func accessRules(of object: ObjectID) -> AccessRules? {
     guard case .entry(let entry)? = session.catalog.find(.entry(.access), "access", in: object)
-    else {
-      return nil
-    }
+    else { return nil }
     return AccessRules(entry)
   }
 

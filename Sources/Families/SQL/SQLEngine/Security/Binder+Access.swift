@@ -61,9 +61,7 @@ extension Binder {
   func marked(_ table: SourceTable, _ target: WriteTarget) -> SourceTable {
     guard let request = target.readRequestIndex,
       let named = session.catalog.relation(target.namedRelation)
-    else {
-      return table
-    }
+    else { return table }
     return marked(table, named, request)
   }
 

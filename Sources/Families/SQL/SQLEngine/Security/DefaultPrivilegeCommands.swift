@@ -6,8 +6,7 @@ struct DefaultPrivilegeCommands {
   let session: SQLSession
 
   func alter(_ statement: DefaultPrivilegesStatement) throws(EngineError) -> Outcome {
-    var owners: [ObjectID] = []
-    for role in statement.roles { owners.append(try session.owners.ownerID(role)) }
+    var owners = try statement.roles.map(session.owners.ownerID)
     if owners.isEmpty { owners = [session.roles.current.id] }
     var schemas: [ObjectID] = []
     for name in statement.schemas {

@@ -11,8 +11,7 @@ struct GrantCommands {
   private typealias RequestedPrivilege = (privilege: AccessRules.Privilege, column: Int?)
 
   func grant(_ statement: GrantStatement) throws(EngineError) -> Outcome {
-    var grantees: [ObjectID] = []
-    for grantee in statement.grantees { grantees.append(try session.roles.roleID(grantee)) }
+    let grantees = try statement.grantees.map(session.roles.roleID)
     if let grantor = statement.grantor,
       try session.roles.roleID(grantor) != session.roles.current.id
     {
@@ -176,9 +175,7 @@ struct GrantCommands {
     case (.schema, .name(let name)):
       guard let id = session.names.schema(named: name.name.text),
         let schema = session.catalog.objects[id]
-      else {
-        throw .undefinedSchema(name.name.text, at: name.span)
-      }
+      else { throw .undefinedSchema(name.name.text, at: name.span) }
       return schema
     case (.type, .name(let name)), (.domain, .name(let name)):
       return .type(try session.names.userType(name))

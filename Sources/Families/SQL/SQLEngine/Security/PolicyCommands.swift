@@ -15,8 +15,7 @@ struct PolicyCommands {
     guard relation.kind == .table else {
       throw .wrongObject(relation.name, isNot: "table", at: statement.table.span)
     }
-    var roles: [ObjectID] = []
-    for role in statement.roles { roles.append(try session.roles.roleID(role)) }
+    let roles = try statement.roles.map(session.roles.roleID)
     let existing = session.catalog.find(.entry(.policy), statement.name.text, in: relation.id)
     var policy: Policy
     if statement.isAlter {
@@ -129,9 +128,7 @@ struct PolicyCommands {
     let relation = try session.names.relation(named: table)
     guard
       case .entry(var entry)? = session.catalog.find(.entry(.policy), name.text, in: relation.id)
-    else {
-      throw missingPolicy(name, relation)
-    }
+    else { throw missingPolicy(name, relation) }
     if session.catalog.find(.entry(.policy), new, in: relation.id) != nil {
       throw .sql(
         .duplicateObject, "policy \"\(new)\" for table \"\(relation.name)\" already exists")

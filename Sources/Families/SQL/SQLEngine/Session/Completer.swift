@@ -53,9 +53,7 @@ struct Completer {
       let own = session.catalog.sorted.compactMap { object -> String? in
         guard case .type(let type) = object, !type.info.isArray,
           session.names.isInCurrentDatabase(object)
-        else {
-          return nil
-        }
+        else { return nil }
         return Deparser.quoted(type.name)
       }
       return (own + Self.commonTypes).map { CompletionList.Candidate($0, summary: "type") }

@@ -8,8 +8,8 @@ extension SQLSession {
       return nil
     }
     let isInTransaction = transaction != nil
-    let timeout = settings.milliseconds(
-      of: isInTransaction ? "idle_in_transaction_session_timeout" : "idle_session_timeout")
+    let timeout =
+      isInTransaction ? settings.idleTimeouts.transaction : settings.idleTimeouts.session
     guard timeout > 0 else { return nil }
     let since = (activity.stateChangeMicroseconds + Self.epochMicroseconds) / 1000
     return (since + timeout, isInTransaction ? .idleInTransaction : .idle)

@@ -18,7 +18,8 @@ extension SQLEngine {
 
   var nextDeadlineMilliseconds: Int64? {
     let sync = failure == nil ? database.log.nextSyncMilliseconds : nil
-    return [nextWaitDeadline, idleCheckMilliseconds, sync].compactMap { $0 }.min()
+    let next = min(nextWaitDeadline ?? .max, idleCheckMilliseconds ?? .max, sync ?? .max)
+    return next == .max ? nil : next
   }
 
   var restoreStatements: [String]? { statementStatistics.restoringCommand.map { [$0] } ?? [] }

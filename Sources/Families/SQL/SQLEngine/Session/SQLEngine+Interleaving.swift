@@ -8,8 +8,6 @@ struct PausedRun {
   let step: Int
   /// The tables that the statement reads; nil unless it is a query without side effects.
   let readTables: Set<ObjectID>?
-  /// The result that the statement was computing, which may belong to another session.
-  let rows: PulledRows?
 
   var isReading: Bool { readTables != nil }
 
@@ -21,7 +19,7 @@ struct PausedRun {
   func allows(_ access: StatementAccess) -> Bool {
     switch access {
     case .reading, .ending: true
-    case .writing(let tables): !hasTakenView && readTables?.isDisjoint(with: tables) == true
+    case .writing: isReading
     case .exclusive: false
     }
   }
@@ -30,11 +28,11 @@ struct PausedRun {
 /// The rules for what other sessions may do while a statement is paused.
 ///
 /// Every budget check can fail, so rows and indexes are consistent for readers at each one. A
-/// paused scan keeps its position, however, so nothing may write to the tables that it reads.
+/// paused scan keeps its position as a key or a page number, and its snapshot hides later writes.
 ///
 /// | Paused | Others may |
 /// | --- | --- |
-/// | A query without effects | Read anything, end transactions, and change rows of other tables |
+/// | A query without effects | Read anything, end transactions, and change rows |
 /// | Any other statement | Read anything, roll back, and commit changes of rows |
 ///
 /// Signals and timers always work. Automatic vacuums and checkpoints wait until nothing is paused.
@@ -44,15 +42,9 @@ extension SQLEngine: ResumingEngine {
   func setAsideStatement(of session: any Session) -> () -> Void {
     guard let session = session as? SQLSession else { return {} }
     let tables = session.readingPlan.map { session.tables(in: $0.locks.map(\.relation)) }
-    let rows = pulledRows
-    pulledRows = nil
     pausedRuns.append(
-      PausedRun(
-        session: session, step: session.run?.number ?? 0, readTables: tables, rows: rows))
-    return { [self] in
-      pausedRuns.removeAll { $0.session === session }
-      pulledRows = rows ?? pulledRows
-    }
+      PausedRun(session: session, step: session.run?.number ?? 0, readTables: tables))
+    return { [self] in pausedRuns.removeAll { $0.session === session } }
   }
 
   func admission(of work: PendingWork, alongside paused: [PausedStatement]) -> Admission {
@@ -67,9 +59,7 @@ extension SQLEngine: ResumingEngine {
 
   func isIndependent(_ work: PendingWork, of queued: PendingWork) -> Bool {
     switch (access(of: work), access(of: queued)) {
-    case (.ending, _): true
-    case (.reading(let read, _), .writing(let written)): read.isDisjoint(with: written)
-    case (.reading(let read, let generatesRows), _): read.isEmpty && !generatesRows
+    case (.ending, _), (.reading, .writing), (.reading(mayBeLong: false), _): true
     default: false
     }
   }
@@ -96,7 +86,7 @@ extension SQLEngine: ResumingEngine {
 
   /// Whether a session has a statement that is running, blocked, paused or queued.
   func isActive(_ session: SQLSession) -> Bool {
-    session.run != nil || isPaused(session) || pulledRows?.isRunning(in: session) == true
+    session.run != nil || isPaused(session) || session.pulledRows?.isRunning == true
       || statementQueue.statement(of: session) != nil
   }
 
@@ -122,9 +112,10 @@ extension SQLEngine: ResumingEngine {
     }
   }
 
-  /// Whether a paused statement can resume. One that may write must wait for any later paused scan.
+  /// Whether a paused statement can resume. A utility statement waits for later paused scans.
   private func mayResume(_ session: any Session) -> Bool {
-    guard let own = pausedRuns.first(where: { $0.session === session }), own.readTables == nil
+    guard let own = pausedRuns.first(where: { $0.session === session }), !own.isReading,
+      own.session.run?.statement.hasCacheablePlan != true
     else { return true }
     return !pausedRuns.contains { $0.step > own.step && $0.readTables?.isEmpty == false }
   }
@@ -133,8 +124,7 @@ extension SQLEngine: ResumingEngine {
     func access(_ session: any Session, _ classify: (SQLSession) -> StatementAccess)
       -> StatementAccess
     {
-      guard let session = session as? SQLSession, failure == nil, !isPaused(session),
-        !pausedRuns.contains(where: { $0.rows?.isRunning(in: session) == true })
+      guard let session = session as? SQLSession, failure == nil, !isPaused(session)
       else { return .exclusive }
       return classify(session)
     }
@@ -147,7 +137,7 @@ extension SQLEngine: ResumingEngine {
     case .unblock(let session): return access(session) { StatementAccess(unblocking: $0) }
     case .close(let session):
       return access(session) {
-        $0.catalog.objects[$0.temporarySchema] == nil ? .ending : .writing([])
+        $0.catalog.objects[$0.temporarySchema] == nil ? .ending : .writing
       }
     case .read(let session), .cancelWait(let session): return access(session) { _ in .ending }
     case .open, .flushBuffers, .resume, .exclusive: return .exclusive
@@ -157,27 +147,11 @@ extension SQLEngine: ResumingEngine {
 
 extension SQLSession {
   /// The plan that is running or producing rows, if it has no effects outside its session.
-  var readingPlan: StatementPlan? {
-    guard let run else {
-      let paused = engine.pausedRuns.first { $0.session === self }
-      return (paused?.rows ?? engine.pulledRows)?.plan(of: self)
-    }
-    return run.readingPlan
-  }
+  var readingPlan: StatementPlan? { run == nil ? pulledRows?.readingPlan : run?.readingPlan }
 
   /// The given tables together with their partitions and child tables.
   func tables(in relations: [ObjectID]) -> Set<ObjectID> {
     Set(relations.flatMap { catalog.hierarchy(of: $0).map(\.id) })
   }
 
-  /// Pauses until no paused query reads a table that a trigger, function or foreign key is about to
-  /// write.
-  func waitForPausedReaders(of relation: ObjectID) throws(EngineError) {
-    let engine = engine
-    while engine.pausedRuns.contains(where: { $0.readTables?.contains(relation) == true }) {
-      let budget = engine.environment.budget
-      budget.scheduler?.pause()
-      try budget.check(taking: 0)
-    }
-  }
 }

@@ -12,8 +12,8 @@ extension SQLEngine {
         target, mode, owner: session.number, subtransaction: session.lockRequestSubtransaction)
     }
     let name = blocker(of: session)?.name
-    // A replay runs this statement before the paused one has taken its locks.
-    if let name, pausedRuns.contains(where: { $0.session.name == name }) {
+    // In a replay, a paused statement or an unread result would not hold its locks now.
+    if let other = blocker(of: session), isPaused(other) || other.pulledRows?.isRunning == true {
       statementQueue.breaksReplay = true
     }
     if let error = breakDeadlock(closedBy: session) { return .failure(error) }
@@ -24,14 +24,7 @@ extension SQLEngine {
   /// marks them, and the host calls ``continueStatement(of:)``.
   func resumeUnblocked() {
     if !pendingSignals.isEmpty { deliverSignals() }
-    guard !statementQueue.resumesWaits else {
-      for session in waiting {
-        if let wait = session.run?.wait, isOver(wait, of: session) {
-          session.run?.isUnblocked = true
-        }
-      }
-      return
-    }
+    guard !statementQueue.resumesWaits else { return markUnblocked() }
     var index = 0
     while index < waiting.count {
       let session = waiting[index]
@@ -40,7 +33,7 @@ extension SQLEngine {
         continue
       }
       let eventCount = events.count
-      pulledRows?.finish()
+      finishRows(before: session)
       let result = session.proceed()
       if case .success(.blocked) = result {
         deliverSignals()
@@ -55,13 +48,19 @@ extension SQLEngine {
     }
   }
 
+  func markUnblocked() {
+    for session in waiting {
+      if let wait = session.run?.wait, isOver(wait, of: session) { session.run?.isUnblocked = true }
+    }
+  }
+
   var unblockedSessions: [any Session] {
     waiting.isEmpty ? [] : waiting.filter { $0.run?.isUnblocked == true }
   }
 
   func continueStatement(of session: any Session) -> EngineError? {
     guard let session = session as? SQLSession, session.run?.isUnblocked == true else { return nil }
-    pulledRows?.finish()
+    finishRows(before: session)
     session.stack = StackMeter(sizeBytes: environment.stackSizeBytes)
     let result = session.proceed()
     defer { resumeUnblocked() }
@@ -80,7 +79,7 @@ extension SQLEngine {
     events.append(FinishedWait(session: session.name, result: result))
     while session.run == nil, !session.queue.isEmpty {
       let next = session.queue.removeFirst()
-      pulledRows?.finish()
+      finishRows(before: session)
       session.recorder.last = LastStatement()
       let nextResult = session.start(next.text.span, next.parameters)
       session.recorder.remember(nextResult)
@@ -166,7 +165,7 @@ extension SQLEngine {
       run.isUnblocked = true
       return waiting.append(session)
     }
-    pulledRows?.finish()
+    finishRows(before: session)
     let result = session.proceed()
     if case .success(.blocked) = result { return }
     finish(session, result)
@@ -190,8 +189,6 @@ extension SQLEngine {
       expireWait(of: due.session, due.error)
       resumeUnblocked()
     }
-    if waiting.contains(where: { $0.run?.wait?.deadlineMilliseconds != nil }) {
-      resumeUnblocked()
-    }
+    if waiting.contains(where: { $0.run?.wait?.deadlineMilliseconds != nil }) { resumeUnblocked() }
   }
 }

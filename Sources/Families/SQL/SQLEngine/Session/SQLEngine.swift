@@ -48,8 +48,7 @@ final class SQLEngine: Engine {
   var waiting: [SQLSession] = []
   /// The most recent deadlock, for `\view sql.waits`.
   var lastDeadlock: WaitsViewModel.Deadlock?
-  /// The last query's result, if its rows are still being produced on demand.
-  weak var pulledRows: PulledRows?
+
   var pausedRuns: [PausedRun] = []
   /// The number of times that any statement has started or been rerun.
   var runCount = 0
@@ -117,16 +116,14 @@ final class SQLEngine: Engine {
     forgetPreparedReads()
   }
 
-  var changeCount: Int? {
-    earlierChangeCount + database.changeCount + database.log.recordCount
-  }
+  var changeCount: Int? { earlierChangeCount + database.changeCount + database.log.recordCount }
 
   /// Handles a failed commit write: discards everything that is not durable, as a crash would, and
   /// reloads the database. All sessions lose their open transactions. If the reload fails too, the
   /// engine stops.
   func reloadFromDisk(after error: StorageError) throws(EngineError) {
     earlierChangeCount += database.changeCount + database.log.recordCount
-    pulledRows?.finish()
+    for session in sessions { session.pulledRows?.finish() }
     for statement in statementQueue.pausedStatements() { statement.interrupt() }
     do throws(StorageError) {
       try database.log.log?.rollBackAfterError()

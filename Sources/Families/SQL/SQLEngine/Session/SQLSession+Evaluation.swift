@@ -6,8 +6,7 @@ extension SQLSession {
   func plainPlanner() -> Planner { Planner(session: self, needed: [], columnTypes: [:]) }
 
   func plainContext(_ parameters: [SQLValue] = []) -> ExecutionContext {
-    ExecutionContext(
-      session: self, visibility: visibility(), parameters: parameters, columnCount: 0)
+    ExecutionContext(session: self, visibility: visibility(), parameters: parameters)
   }
 
   /// Evaluates an expression that references no columns.
@@ -32,7 +31,7 @@ extension SQLSession {
       visibility: Visibility(
         manager: manager, snapshot: manager.takeSnapshot(), transactionID: transaction?.id ?? 0,
         command: (transaction?.commandID ?? 0) + 1),
-      parameters: [], columnCount: max(planner.columnCount, columnCount + 1))
+      parameters: [])
     let rows = try node.open(context).collect(columnCount: node.outputs.count, context.budget)
     var columns: [ColumnVector] = []
     for id in outputs {

@@ -29,7 +29,7 @@ extension SQLSession {
       return .blocked(waitsFor: engine.blocker(of: self)?.name)
     }
     stack = StackMeter(sizeBytes: engine.environment.stackSizeBytes)
-    engine.pulledRows?.finish()
+    engine.finishRows(before: self)
     recorder.last = LastStatement(step: engine.stepCount)
     var result = start(statement, parameters)
     if case .failure(let error) = result {
@@ -39,7 +39,7 @@ extension SQLSession {
     recorder.remember(result)
     if recorder.measuresRun || recorder.last.failure != nil { recorder.keep(statement, parameters) }
     if recorder.isSlow { recorder.keepSlow(statement, self) }
-    if let rows = engine.pulledRows {
+    if let rows = pulledRows {
       rows.text = statement.withUnsafeBufferPointer {
         Array($0.prefix(SlowStatements.textLengthMax))
       }
@@ -152,7 +152,7 @@ extension SQLSession {
   }
 
   /// Runs the session's statement from the start, for the first time or after a wait.
-  /// - Precondition: ``SQLEngine/pulledRows`` have been finished.
+  /// - Precondition: ``SQLEngine/finishRows(before:)`` has been called.
   func proceed() -> Result<Outcome, EngineError> {
     guard let run else { return .failure(.internalError("nothing to run")) }
     if run.isRerun { rewind(run) }
@@ -231,12 +231,12 @@ extension SQLSession {
     // A serializable transaction must track all of its reads before it ends, so it cannot read
     // lazily.
     pullsRows =
-      run.statement.returnsQueryRows && transaction.serializable == nil && engine.pausedRuns.isEmpty
+      run.statement.returnsQueryRows && transaction.serializable == nil
     defer { pullsRows = false }
     let outcome = try runStatement(run)
     try catalogEditor.readBackDefinitions(from: start.undo.catalogCount)
     try catalogEditor.awaitConflictingDDL(from: start.undo.catalogCount)
-    if run.plan == nil, !run.statement.isDescribedByPlan {
+    if run.plan == nil, run.driverStatement?.plan == nil, !run.statement.isDescribedByPlan {
       recorder.last.utilityResult = UtilityResult(
         statement: run.statement, before: UtilityResult.Block(transaction, database.log),
         changes: transaction.catalogChanges[start.undo.catalogCount...])
@@ -248,7 +248,7 @@ extension SQLSession {
   }
 
   private func runStatement(_ run: StatementRun) throws(EngineError) -> Outcome {
-    if let known = run.driverStatement, run.statement.hasCacheablePlan {
+    if let known = run.driverStatement, known.plan != nil || run.statement.hasCacheablePlan {
       return try self.driver.run(known, run.values)
     }
     guard let plan = run.plan else { return try perform(run.statement, run.values) }
@@ -351,9 +351,7 @@ extension SQLSession {
     return outcome
   }
 
-  func tag(_ text: String) -> Outcome {
-    .tag(text, notices: allNotices)
-  }
+  func tag(_ text: String) -> Outcome { .tag(text, notices: allNotices) }
 
   private var allNotices: [String] {
     evaluation.notices.isEmpty ? notices : notices + evaluation.notices.filter(settings.sends)

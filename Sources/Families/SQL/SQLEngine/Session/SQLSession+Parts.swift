@@ -35,7 +35,7 @@ extension SQLSession {
   var statisticsObjects: StatisticsObjectCommands { StatisticsObjectCommands(session: self) }
   var publications: PublicationCommands { PublicationCommands(session: self) }
   var rules: RuleCommands { RuleCommands(session: self) }
-  var triggers: TriggerRunner { TriggerRunner(session: self) }
+  var triggers: TriggerCompiler { TriggerCompiler(session: self) }
   var converter: AssignmentConverter { AssignmentConverter(session: self) }
 
   // MARK: - Security

@@ -69,6 +69,8 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
   private static let shallowStackSizeBytes = 128 << 10
   /// Whether the running statement may produce its rows lazily, as the client reads them.
   var pullsRows = false
+  /// The last query's result, if its rows are produced on demand.
+  weak var pulledRows: PulledRows?
   /// The journal of ``run``. One suffices, since a session runs one statement at a time.
   let journal = StatementJournal()
   /// The running or blocked statement; nil between statements.
@@ -128,7 +130,7 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
   }
 
   func heap(of relation: ObjectID) -> Heap? {
-    catalog.relation(relation).flatMap { database.heaps[$0.heap] }
+    catalog.objects[relation]?.storageID.flatMap { database.heaps[$0] }
   }
 
   func visibility() -> Visibility {
@@ -180,8 +182,8 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
   }
 
   func close() {
-    engine.pulledRows?.abandon(in: self)
-    engine.pulledRows?.finish()
+    pulledRows?.abandon()
+    engine.finishRows(before: self)
     engine.forget(self)
     if transaction != nil { rollBack() }
     do throws(EngineError) { try temporaryTables.dropAll() } catch {
@@ -222,7 +224,7 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
     guard recorder.last.hasPlan else {
       guard recorder.last.step > 0 || recorder.lastPlan != nil else { return nil }
       return NoPlanViewModel(
-        session: name, isRunning: engine.pulledRows?.isRunning(in: self) == true)
+        session: name, isRunning: pulledRows?.isRunning == true)
     }
     return database.statistics.inspecting { WhyViewModel(self) }
   }

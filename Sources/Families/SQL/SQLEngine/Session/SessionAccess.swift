@@ -15,9 +15,26 @@ final class SessionAccess: CatalogAccess {
     -1, "", [:]
   )
 
+  /// The operators that were resolved under the same catalog version, by operand types and name.
+  private var operators: [[TypeID?]: [String: OverloadResolution.Resolved<OperatorDefinition>]] =
+    [:]
+
+  func binaryOperator(_ name: String, left: TypeID?, right: TypeID) throws(EngineError)
+    -> OverloadResolution.Resolved<OperatorDefinition>
+  {
+    // Which of the extensions' operators are visible depends on the search path.
+    let bundled = session.extensions.bundledOperators(named: name)
+    if bundled.isEmpty, let known = operators[[left, right]]?[name] { return known }
+    let found = try OverloadResolution.binaryOperator(
+      name, left: left, right: right, catalog: self, among: bundled)
+    if bundled.isEmpty { operators[[left, right], default: [:]][name] = found }
+    return found
+  }
+
   func refreshCasts() {
     guard casts.catalogVersion != session.catalogVersion || casts.database != session.databaseName
     else { return }
+    operators = [:]
     let known = session.casts.all.map { (UserCast.name($0.source, $0.target), $0) }
     casts = (
       session.catalogVersion, session.databaseName,
@@ -31,7 +48,8 @@ final class SessionAccess: CatalogAccess {
 
   func typeInfo(_ id: TypeID) -> TypeInfo? {
     if let builtin = BuiltinTypes.byID[id] { return builtin }
-    return userType(id)?.info
+    if case .type(let type)? = catalog.objects[id.rawValue] { return type.info }
+    return nil
   }
 
   func userType(_ id: TypeID) -> UserType? {
@@ -101,9 +119,7 @@ final class SessionAccess: CatalogAccess {
     for check in domain.checks {
       let compiler = ExpressionCompiler([0], session.plainPlanner())
       let evaluator = try compiler.compile(check.bound)
-      let batch = Batch(columns: [ColumnVector(.values([value]))], count: 1)
-      let result = try evaluator.evaluate(batch, session.plainContext())
-      if !result.isNull(at: 0), !result.isTrue(at: 0) {
+      if case .bool(false) = try evaluator.value([value], session.plainContext()) {
         throw EngineError.domainCheck(displayName(of: SQLType(type)), check.name).about(
           user, in: session, constraint: check.name)
       }

@@ -141,7 +141,7 @@ extension SQLEngine {
     guard !session.activity.isTerminated else { return }
     if session.isDriver { events.append(reason.push, to: session.name) }
     let waitCount = session.run == nil ? 0 : 1 + session.queue.count
-    pulledRows?.abandon(in: session)
+    session.pulledRows?.abandon()
     forget(session)
     session.rollBack()
     session.isGrouping = false

@@ -6,11 +6,9 @@ import SQLSyntax
 enum StatementAccess {
   /// The statement accesses no rows: it ends a transaction, changes a setting, or fails.
   case ending
-  /// - Parameter generatesRows: it has a table function or a recursion, so it may run for long even
-  ///   if it reads no user table.
-  case reading(tables: Set<ObjectID>, generatesRows: Bool)
-  /// The tables are those known in advance. Triggers and functions may write others.
-  case writing(Set<ObjectID>)
+  /// - Parameter mayBeLong: it reads a user table, or has a table function or a recursion.
+  case reading(mayBeLong: Bool)
+  case writing
   case exclusive
 
   /// Volatile functions that change no data and take no lock.
@@ -35,7 +33,7 @@ enum StatementAccess {
     let doesMore =
       !transaction.catalogChanges.isEmpty || !transaction.deferredChecks.isEmpty
       || !transaction.heldSnapshots.isEmpty || session.hasCommitActions
-    self = doesMore ? .writing([]) : .ending
+    self = doesMore ? .writing : .ending
   }
 
   init(_ text: [UInt8], in session: SQLSession) {
@@ -90,16 +88,14 @@ enum StatementAccess {
       return try classify(entry.statement, types: entry.types, in: session)
     case .query(let query) where query.intoClause != nil: return .exclusive
     case .update(let update) where CatalogUpdate(update) != nil: return .exclusive
-    case .doBlock, .call: return .writing([])
+    case .doBlock, .call: return .writing
     case .query, .insert, .update, .delete, .merge:
       let binder = Binder(session: session, parameterTypes: types)
       binder.infersParameters = true
       let plan = try binder.bindStatement(statement).plan
-      guard statement.isQuery, plan.onlyReads(orCalls: harmlessFunctions) else {
-        return .writing(Set(binder.locks.filter { $0.mode != .accessShare }.map(\.relation)))
-      }
-      let relations = binder.locks.map(\.relation).filter { $0 >= Catalog.firstUserID }
-      return .reading(tables: session.tables(in: relations), generatesRows: plan.generatesRows)
+      guard statement.isQuery, plan.onlyReads(orCalls: harmlessFunctions) else { return .writing }
+      let readsTable = binder.locks.contains { $0.relation >= Catalog.firstUserID }
+      return .reading(mayBeLong: readsTable || plan.generatesRows)
     default: return .exclusive
     }
   }

@@ -9,6 +9,10 @@ struct StatementPace {
   private var burstCount = 0
   /// Whether the clock has advanced. Under a frozen clock, statements never count as a burst.
   private var hasTimePassed = false
+  private var pauseCount = 0
+
+  /// Identifies the current burst, if there is one.
+  var burst: Int? { hasTimePassed ? pauseCount : nil }
 
   /// A driver's burst counts sooner, because applications pause often and rarely ask for a plan.
   func isTightLoop(ofDriver: Bool) -> Bool {
@@ -20,7 +24,7 @@ struct StatementPace {
       burstCount += 1
       if now != lastMicroseconds { hasTimePassed = true }
     } else {
-      (burstCount, hasTimePassed) = (0, false)
+      (burstCount, hasTimePassed, pauseCount) = (0, false, pauseCount + 1)
     }
     lastMicroseconds = now
   }

@@ -20,7 +20,7 @@ final class StatementRecorder {
     self.isInteractive = isInteractive
   }
 
-  func noteCachedPlan() { measuresRun = isInteractive }
+  func noteCachedPlan(isRepeat: Bool = false) { measuresRun = isInteractive && !isRepeat }
 
   func meterIfMeasured(_ session: SQLSession) -> PlanMeter? {
     measuresRun ? PlanMeter(session.engine.environment.time) : nil

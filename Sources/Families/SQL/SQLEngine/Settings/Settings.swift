@@ -54,7 +54,7 @@ struct Settings: Equatable {
     var durability = Durability.fsync
     var clientEncoding: ClientEncoding?
     var hasStandardStrings = true
-    var hasIdleTimeout = false
+    var idleTimeouts: (session: Int64, transaction: Int64) = (0, 0)
   }
 
   /// The modes of a transaction that BEGIN does not override.
@@ -91,7 +91,8 @@ struct Settings: Equatable {
   var clientEncoding: ClientEncoding? { box.parsed.clientEncoding }
   /// `standard_conforming_strings`.
   var hasStandardStrings: Bool { box.parsed.hasStandardStrings }
-  var hasIdleTimeout: Bool { box.parsed.hasIdleTimeout }
+  var idleTimeouts: (session: Int64, transaction: Int64) { box.parsed.idleTimeouts }
+  var hasIdleTimeout: Bool { idleTimeouts != (0, 0) }
 
   /// The value of a duration setting whose default is 0.
   func milliseconds(of name: String) -> Int64 { Self.milliseconds(of: name, in: values) }
@@ -185,9 +186,10 @@ struct Settings: Equatable {
         ?? (values["synchronous_commit"] == "off" ? .group : .fsync),
       clientEncoding: values["client_encoding"].flatMap { try? ClientEncoding(named: $0) },
       hasStandardStrings: values["standard_conforming_strings"] != "off",
-      hasIdleTimeout: ["idle_session_timeout", "idle_in_transaction_session_timeout"].contains {
-        milliseconds(of: $0, in: values) > 0
-      })
+      idleTimeouts: (
+        milliseconds(of: "idle_session_timeout", in: values),
+        milliseconds(of: "idle_in_transaction_session_timeout", in: values)
+      ))
   }
 
   private static func milliseconds(of name: String, in values: [String: String]) -> Int64 {

@@ -19,10 +19,8 @@ extension BTreeIndex {
       collect(from: key, to: key, below: root, into: &found)
       return found
     }
-    var from = key
-    from.version = -1
-    var to = key
-    to.version = Int.max
+    var (from, to) = (key, key)
+    (from.version, to.version) = (-1, .max)
     return versions(from: from, to: to)
   }
 
@@ -55,8 +53,7 @@ extension BTreeIndex {
 
   private func versions(from lower: TreeKey, to upper: TreeKey) -> [Int] {
     var found: [Int] = []
-    var from = lower
-    while let last = collect(from: from, to: upper, limit: Int.max, into: &found) { from = last }
+    collectAll(from: lower, to: upper, into: &found)
     return found
   }
 

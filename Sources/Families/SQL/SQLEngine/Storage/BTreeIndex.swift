@@ -86,9 +86,7 @@ final class BTreeIndex {
     insert(values, version: version)
   }
 
-  func insert(_ values: [SQLValue], version: Int) {
-    insert(key(values, version: version))
-  }
+  func insert(_ values: [SQLValue], version: Int) { insert(key(values, version: version)) }
 
   func insert(_ key: consuming TreeKey, version: Int) {
     key.version = version
@@ -131,9 +129,7 @@ final class BTreeIndex {
   private func appendToRightmostLeaf(_ key: TreeKey) -> Bool {
     var edge = root
     while let child = edge.children.last { edge = child }
-    guard edge.keys.count < Self.fanOut, let last = edge.keys.last, last < key else {
-      return false
-    }
+    guard edge.keys.count < Self.fanOut, let last = edge.keys.last, last < key else { return false }
     edge.keys.append(key)
     return true
   }

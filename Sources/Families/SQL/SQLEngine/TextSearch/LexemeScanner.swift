@@ -83,7 +83,7 @@ struct LexemeScanner {
           "wrong position info in tsvector: \"\(String(decoding: text, as: UTF8.self))\"")
       }
       var weight = 0
-      if let letter = current, let found = try? TextVector.weight(letter) {
+      if let letter = current, letter > 0x40, let found = try? TextVector.weight(letter) {
         weight = found
         index += 1
       }

@@ -121,9 +121,7 @@ extension TextQuery {
       if digits == [UInt8(ascii: "-")] { return 1 }
       guard digits.allSatisfy(ASCII.isDigit),
         let distance = Int(String(decoding: digits, as: UTF8.self))
-      else {
-        throw scanner.error
-      }
+      else { throw scanner.error }
       guard distance <= TextQuery.distanceMax else {
         throw .invalidParameter(
           "distance in phrase operator must be an integer value between zero and "

@@ -54,13 +54,11 @@ struct RowClaims {
   private var manager: TransactionManager { session.database.transactions }
   private var locks: RowLocks { session.database.rowLocks }
 
-  init?(_ relation: Relation, _ session: SQLSession) {
-    guard let heap = session.database.heaps[relation.heap], let transaction = session.transaction
+  init?(_ relation: ObjectID, _ session: SQLSession) throws(EngineError) {
+    guard let plan = try session.writePlans.plan(relation, session),
+      let transaction = session.transaction
     else { return nil }
-    self.session = session
-    table = Table(relation, session)
-    self.heap = heap
-    self.transaction = transaction
+    self.init(plan.claimed, plan.heap, transaction, session)
   }
 
   init(_ table: Table, _ heap: Heap, _ transaction: Transaction, _ session: SQLSession) {

@@ -35,9 +35,7 @@ extension SQLSession {
       transaction.heldLock = (relation, mode)
       return
     }
-    guard !noWait else {
-      throw .lockNotAvailable(relation: catalog.objects[relation]?.name ?? "?")
-    }
+    guard !noWait else { throw .lockNotAvailable(relation: catalog.objects[relation]?.name ?? "?") }
     throw wait(for: .lock(target, mode))
   }
 

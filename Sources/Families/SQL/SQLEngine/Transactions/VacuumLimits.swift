@@ -33,10 +33,7 @@ struct VacuumLimits {
 
 extension SQLEngine {
   /// The snapshots in use by any statement, transaction or cursor.
-  var activeSnapshots: [MVCCSnapshot] {
-    [pulledRows?.view].compactMap { $0 }
-      + sessions.flatMap(\.snapshots)
-  }
+  var activeSnapshots: [MVCCSnapshot] { sessions.flatMap(\.snapshots) }
 
   var vacuumLimits: VacuumLimits {
     VacuumLimits(
@@ -61,7 +58,8 @@ extension SQLEngine {
 
 extension SQLSession {
   var snapshots: [MVCCSnapshot] {
-    [transaction?.snapshot, run?.snapshot].compactMap { $0 } + (transaction?.heldSnapshots ?? [])
+    [transaction?.snapshot, run?.snapshot, pulledRows?.view].compactMap { $0 }
+      + (transaction?.heldSnapshots ?? [])
   }
 
   /// The ID with which this session's transaction holds back VACUUM, even without a snapshot.

@@ -75,34 +75,20 @@ extension ColumnVector {
       storage = .values([])
       values.append(new)
       storage = .decimals(values, scale: newScale)
-    case .null: appendBlank()
+    case .null: return appendTyped(placeholder)
     default: return false
     }
     return true
   }
 
-  /// Appends a placeholder element for a NULL.
-  private mutating func appendBlank() {
-    if case .ints(var values) = storage {
-      storage = .values([])
-      values.append(0)
-      storage = .ints(values)
-    } else if case .doubles(var values) = storage {
-      storage = .values([])
-      values.append(0)
-      storage = .doubles(values)
-    } else if case .bools(var values) = storage {
-      storage = .values([])
-      values.append(false)
-      storage = .bools(values)
-    } else if case .decimals(var values, let scale) = storage {
-      storage = .values([])
-      values.append(0)
-      storage = .decimals(values, scale: scale)
-    } else if case .texts(var arena) = storage {
-      storage = .values([])
-      arena.append([])
-      storage = .texts(arena)
+  /// The element that stands in for a NULL.
+  private var placeholder: SQLValue {
+    switch storage {
+    case .ints, .values: .int(0)
+    case .doubles: .double(0)
+    case .bools: .bool(false)
+    case .decimals(_, let scale): .numeric(.small(0, scale: scale))
+    case .texts: .text([])
     }
   }
 }

@@ -1,3 +1,5 @@
+import EngineAPI
+
 /// One column of a batch: up to about 1,024 values of one type, in type-specific storage.
 ///
 /// Invariants:
@@ -38,22 +40,7 @@ struct ColumnVector: Sendable {
 
     /// Appends an integer as decimal text.
     mutating func append(decimal value: Int64) {
-      var rest = value.magnitude
-      var length = value < 0 ? 2 : 1
-      var bound = rest
-      while bound >= 10 {
-        bound /= 10
-        length += 1
-      }
-      for _ in 0..<length { bytes.append(UInt8(ascii: "-")) }
-      bytes.withUnsafeMutableBufferPointer { buffer in
-        var offset = buffer.count
-        repeat {
-          offset -= 1
-          buffer[offset] = UInt8(ascii: "0") + UInt8(truncatingIfNeeded: rest % 10)
-          rest /= 10
-        } while rest > 0
-      }
+      bytes.append(atMost: 20) { $0.put(decimal: value) }
       ends.append(Int32(bytes.count))
     }
   }

@@ -149,6 +149,7 @@ enum TextForm {
         number, isReal: try baseType(type.id, &context) == .float4,
         extraFloatDigits: context.settings.extraFloatDigits)
     case .numeric(let number): return number.text
+    case .text(let text) where type.id == .text || type.id == .varchar: return text
     case .text(let text):
       switch try baseType(type.id, &context) {
       case .bytea:
@@ -206,7 +207,10 @@ enum TextForm {
     _ number: Int64, as id: TypeID, _ context: inout EvaluationContext
   ) throws(EngineError) -> [UInt8] {
     switch id {
-    case .int2, .int4, .int8, .oid: return Array(String(number).utf8)
+    case .int2, .int4, .int8, .oid:
+      var text: [UInt8] = []
+      text.append(atMost: 20) { $0.put(decimal: number) }
+      return text
     case .tid: return TupleID.printed(number)
     case .lsn: return LogSequenceNumber.printed(number)
     case .xid8: return Array(String(FullTransactionID.id(number)).utf8)

@@ -4,7 +4,7 @@
 enum BuiltinTypes {
   /// All built-in types, including array types, by OID.
   static let byID: [TypeID: TypeInfo] = {
-    var result: [TypeID: TypeInfo] = [:]
+    var result = [TypeID: TypeInfo](minimumCapacity: 256)
     for type in base + pseudo + ranges + textBacked + bundled {
       result[type.id] = type
       if type.arrayID != .none { result[type.arrayID] = array(of: type) }
@@ -13,11 +13,7 @@ enum BuiltinTypes {
   }()
 
   /// The OID of each built-in type, by its name in pg_type.
-  static let byName: [String: TypeID] = {
-    var result: [String: TypeID] = [:]
-    for (id, type) in byID { result[type.name] = id }
-    return result
-  }()
+  static let byName = Dictionary(byID.lazy.map { ($1.name, $0) }) { first, _ in first }
 
   /// The array type for an element type.
   static func array(of type: TypeInfo) -> TypeInfo {

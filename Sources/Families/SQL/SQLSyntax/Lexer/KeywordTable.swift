@@ -19,7 +19,7 @@ struct KeywordTable: Sendable {
     slots = [UInt16](repeating: 0, count: Self.slotCount)
     starts = [0, 0]
     bytes = []
-    let words = Keyword.spellings.utf8.split { $0 == UInt8(ascii: " ") || $0 == 10 }
+    let words = Array(Keyword.spellings.utf8).split { $0 == UInt8(ascii: " ") || $0 == 10 }
     for (index, word) in words.enumerated() {
       var hash: UInt32 = 0
       for byte in word { hash = Self.mix(hash, byte) }

@@ -209,10 +209,7 @@ final class AggregateRun {
     _ compiled: CompiledAggregate, _ rows: Batch, _ selected: [Int], _ groups: [Int32],
     _ groupCount: Int, _ arguments: [ColumnVector]
   ) throws(EngineError) -> [SQLValue] {
-    var directs: [ColumnVector] = []
-    for evaluator in compiled.direct {
-      directs.append(try evaluator.evaluate(rows.count > 0 ? rows : .single, context))
-    }
+    let directs = try compiled.direct.evaluate(rows.count > 0 ? rows : .single, context)
     var firstRows = [Int](repeating: 0, count: groupCount)
     for row in groups.indices.reversed() { firstRows[Int(groups[row])] = row }
     var members = [[Int]](repeating: [], count: groupCount)

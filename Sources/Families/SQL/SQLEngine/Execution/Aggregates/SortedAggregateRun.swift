@@ -48,8 +48,7 @@ final class SortedAggregateRun {
 
   /// The row at which the batch's last group starts; nil if it started in an earlier batch.
   private func lastBoundary(_ batch: Batch) throws(EngineError) -> Int? {
-    var columns: [ColumnVector] = []
-    for key in grouping.keys { columns.append(try key.evaluate(batch, context)) }
+    let columns = try grouping.keys.evaluate(batch, context)
     func encoded(_ row: Int) -> [UInt8] {
       var bytes: [UInt8] = []
       for (column, type) in zip(columns, grouping.types) {

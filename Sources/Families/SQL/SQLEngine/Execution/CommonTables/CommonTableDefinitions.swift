@@ -1,7 +1,7 @@
 import EngineAPI
 
 /// Registers the CTEs of a WITH clause for the plan below. Each is computed once, on first read.
-struct CommonTableDefinitions: PlanOperator {
+struct CommonTableDefinitions: RowOperator {
   /// A planned common table expression.
   struct Definition {
     let table: CommonTable
@@ -19,6 +19,12 @@ struct CommonTableDefinitions: PlanOperator {
   let types: [ColumnID: TypeID]
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
+    try define(context)
+    return try body.open(context)
+
+  }
+
+  private func define(_ context: ExecutionContext) throws(EngineError) {
     // The row-at-a-time path bypasses the plan nodes, so EXPLAIN ANALYZE disables it.
     let isCounted = context.meter?.isExact == true
     for definition in definitions {
@@ -26,6 +32,12 @@ struct CommonTableDefinitions: PlanOperator {
       context.operatorState.commonTables[definition.table.index] = table
       if definition.table.isModifying { _ = try table.all(context) }
     }
-    return try body.open(context)
+  }
+
+  var canPush: Bool { body.canPush }
+
+  func push(_ context: ExecutionContext, to take: RowConsumer) throws(EngineError) {
+    try define(context)
+    try body.push(context, to: take)
   }
 }

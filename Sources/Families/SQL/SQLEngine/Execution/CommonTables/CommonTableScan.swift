@@ -1,8 +1,9 @@
 import EngineAPI
 
 /// Scans a CTE. Inside the recursive term, it scans the previous iteration's rows.
-struct CommonTableScan: PlanOperator {
+struct CommonTableScan: RowOperator {
   let index: Int
+  let canPush: Bool
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     guard let table = context.operatorState.commonTables[index] else {
@@ -10,5 +11,9 @@ struct CommonTableScan: PlanOperator {
     }
     if let working = table.working { return .over(working) }
     return table.stream(context)
+  }
+
+  func push(_ context: ExecutionContext, to take: RowConsumer) throws(EngineError) {
+    try open(context).push(to: take)
   }
 }

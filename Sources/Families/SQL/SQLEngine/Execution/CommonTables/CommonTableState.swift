@@ -62,12 +62,12 @@ final class CommonTableState {
   private func start(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     let (table, base) = (definition.table, definition.base)
     let positions = table.columns.map { base.outputs.firstIndex(of: $0) ?? 0 }
-    let first = try base.open(context)
     guard let recursion = table.recursion, let step = definition.step else {
-      return BatchStream { () throws(EngineError) in try first.next()?.selectingColumns(positions) }
+      let isShort = table.plan.isBounded && base.facts.rows <= 10 && base.prefersRows(context)
+      let rows: BatchStream = try isShort ? .over(base.collect(context)) : base.open(context)
+      return BatchStream { () throws(EngineError) in try rows.next()?.selectingColumns(positions) }
     }
-    let rows = try first.collect(columnCount: base.outputs.count, context.budget).selectingColumns(
-      positions)
+    let rows = try base.collect(context).selectingColumns(positions)
     return recursing(from: rows, recursion, step, context)
   }
 
@@ -77,7 +77,7 @@ final class CommonTableState {
     _ context: ExecutionContext
   ) -> BatchStream {
     let positions = recursion.columns.map { step.outputs.firstIndex(of: $0) ?? 0 }
-    var seen = KeyTable(types: definition.table.columns.map { types[$0] ?? .unknown })
+    lazy var seen = KeyTable(types: definition.table.columns.map { types[$0] ?? .unknown })
     func deduplicated(_ batch: Batch) -> Batch {
       guard recursion.isDistinct else { return batch }
       return batch.gathering(seen.insertNew(batch.columns, count: batch.count))
@@ -88,17 +88,29 @@ final class CommonTableState {
     }
     var current: Batch?
     return BatchStream { () throws(EngineError) in
-      try context.checkInterrupt()
+      try context.budget.check(taking: min(current?.count ?? 0, 1024) << 10)
       var next = values
       if let before = current {
         guard before.count > 0 else { return nil }
         self.working = before
         defer { self.working = nil }
-        let rows = try step.open(context).collect(columnCount: step.outputs.count, context.budget)
+        let rows = try step.collect(context, inBatches: before.count > RecursiveStep.rowCountMax)
         next = deduplicated(rows.selectingColumns(positions))
       }
       current = next
       return next.count > 0 ? next : nil
+    }
+  }
+}
+
+extension LogicalPlan {
+  /// Whether the plan is certain to end, so that it can run ahead of its reader.
+  fileprivate var isBounded: Bool {
+    switch self {
+    case .single: true
+    case .limit(let node): node.count != nil
+    case .project(let input, _): input.isBounded
+    default: false
     }
   }
 }

@@ -47,14 +47,8 @@ struct RecursiveStep {
   {
     var next: [[SQLValue]] = []
     next.reserveCapacity(rows.count)
-    for row in rows {
-      if let condition {
-        guard case .bool(true) = try condition.value(row, context) else { continue }
-      }
-      var values: [SQLValue] = []
-      values.reserveCapacity(items.count)
-      for item in items { values.append(try item.value(row, context)) }
-      next.append(values)
+    for row in rows where try condition?.isTrue(row, context) != false {
+      next.append(try items.values(row, context))
     }
     return next
   }

@@ -4,7 +4,12 @@ import EngineAPI
 final class OnceEvaluator: Evaluator {
   private let inner: any Evaluator
 
-  init(_ inner: any Evaluator) { self.inner = inner }
+  /// Whether single rows share the result too. A write may change what a stable function returns.
+  private let cachesValue: Bool
+
+  init(_ inner: any Evaluator, cachesValue: Bool) {
+    (self.inner, self.cachesValue) = (inner, cachesValue)
+  }
 
   func evaluate(_ batch: Batch, _ context: ExecutionContext) throws(EngineError)
     -> ColumnVector
@@ -27,7 +32,7 @@ final class OnceEvaluator: Evaluator {
   }
 
   func value(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> SQLValue {
-    try inner.value(row, context)
+    try cachesValue && !row.isEmpty ? evaluate(.single, context)[0] : inner.value(row, context)
   }
 }
 
@@ -145,6 +150,14 @@ final class InListEvaluator: Evaluator {
       return rows.map { rows in matches.map { rows[$0] } } ?? matches
     }
   }
+
+  func value(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> SQLValue {
+    guard elements.count <= 8 else { return try evaluate(Batch(row: row), context)[0] }
+    let (value, list) = (try operand.value(row, context), try elements.values(row, context))
+    if value.isNull, !list.isEmpty { return .null }
+    let isFound = list.contains { !$0.isNull && ValueOrder.compare(value, $0, as: type) == 0 }
+    return !isFound && list.contains(where: \.isNull) ? .null : .bool(isFound != isNegated)
+  }
 }
 
 extension BoundExpression {
@@ -159,6 +172,8 @@ extension BoundExpression {
     default: false
     }
   }
+
+  var hasCall: Bool { contains { if case .call = $0 { true } else { false } } }
 
   /// The operand and elements of an IN whose list is constant for the execution.
   var fixedList: (operand: BoundExpression, elements: [BoundExpression], isNegated: Bool)? {

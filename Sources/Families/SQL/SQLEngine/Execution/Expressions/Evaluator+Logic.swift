@@ -92,6 +92,20 @@ final class LogicEvaluator: Evaluator {
       }
     }
   }
+
+  func value(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> SQLValue {
+    var result = SQLValue.bool(isAnd)
+    for part in parts {
+      let value = try part.evaluator.value(row, context)
+      if value.isNull { result = .null } else if value.boolean != isAnd { return value }
+    }
+    return result
+  }
+
+  func isTrue(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> Bool {
+    for part in parts where try part.evaluator.isTrue(row, context) != isAnd { return !isAnd }
+    return isAnd
+  }
 }
 
 /// Evaluates an expression for a subset of a batch's rows.
@@ -158,22 +172,14 @@ final class TestEvaluator: Evaluator {
             isRecord ? Self.isNull(column[$0], isNegated) : column.isNull(at: $0) != isNegated
           }))
     case .isTruth(let truth, let isNegated):
-      return ColumnVector(
-        .bools(
-          rows.map { row in
-            let isIt =
-              truth.map { !column.isNull(at: row) && column.isTrue(at: row) == $0 }
-              ?? column.isNull(at: row)
-            return isIt != isNegated
-          }))
+      let values = rows.map { column.isNull(at: $0) ? nil : column.isTrue(at: $0) }
+      return ColumnVector(.bools(values.map { ($0 == truth) != isNegated }))
     }
   }
 
   func test(_ context: ExecutionContext) -> RowTest? {
     guard case .isNull(let isNegated) = kind, !isRecord, let columnIndex = operand.columnIndex
-    else {
-      return nil
-    }
+    else { return nil }
     return RowTest { page, rows in
       let column = page.column(columnIndex)
       return SelectionVector.rows(among: rows ?? Array(0..<page.count)) {
@@ -187,36 +193,16 @@ final class TestEvaluator: Evaluator {
     guard case .record(let record) = value else { return value.isNull != isNegated }
     return record.values.allSatisfy { $0.isNull != isNegated }
   }
-}
 
-final class DistinctEvaluator: Evaluator {
-  let left: any Evaluator
-  let right: any Evaluator
-  let type: TypeID
-  let isNegated: Bool
-
-  init(_ left: any Evaluator, _ right: any Evaluator, type: TypeID, isNegated: Bool) {
-    self.left = left
-    self.right = right
-    self.type = type
-    self.isNegated = isNegated
-  }
-
-  func evaluate(_ batch: Batch, _ context: ExecutionContext) throws(EngineError)
-    -> ColumnVector
-  {
-    let a = try left.evaluate(batch, context)
-    let b = try right.evaluate(batch, context)
-    return ColumnVector(
-      .bools(
-        (0..<batch.count).map { row in
-          let x = a[row]
-          let y = b[row]
-          let differs =
-            x.isNull || y.isNull
-            ? x.isNull != y.isNull : ValueOrder.compare(x, y, as: type) != 0
-          return differs != isNegated
-        }))
+  func value(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> SQLValue {
+    let value = try operand.value(row, context)
+    switch kind {
+    case .not: return value.isNull ? .null : .bool(!value.boolean)
+    case .isNull(let isNegated):
+      return .bool(isRecord ? Self.isNull(value, isNegated) : value.isNull != isNegated)
+    case .isTruth(let truth, let isNegated):
+      return .bool(((value.isNull ? nil : value.boolean) == truth) != isNegated)
+    }
   }
 }
 
@@ -252,9 +238,7 @@ final class ConditionalEvaluator: Evaluator {
       }
       open = left
     }
-    if !open.isEmpty {
-      parts.append((open, try otherwise.evaluate(batch, rows: open, context)))
-    }
+    if !open.isEmpty { parts.append((open, try otherwise.evaluate(batch, rows: open, context))) }
     if let integers = Self.integers(parts, count: batch.count) {
       return ColumnVector(.ints(integers))
     }
@@ -275,6 +259,13 @@ final class ConditionalEvaluator: Evaluator {
       for (position, row) in rows.enumerated() { result[row] = numbers[position] }
     }
     return result
+  }
+
+  func value(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> SQLValue {
+    for branch in branches where try branch.condition.evaluator.isTrue(row, context) {
+      return try branch.result.evaluator.value(row, context)
+    }
+    return try otherwise.evaluator.value(row, context)
   }
 }
 
@@ -302,5 +293,11 @@ final class CoalesceEvaluator: Evaluator {
       open = left
     }
     return ColumnVector(results, type: type)
+  }
+
+  func value(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> SQLValue {
+    var value = SQLValue.null
+    for part in parts where value.isNull { value = try part.evaluator.value(row, context) }
+    return value
   }
 }

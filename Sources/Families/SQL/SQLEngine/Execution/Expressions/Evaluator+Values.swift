@@ -19,8 +19,7 @@ final class RowwiseEvaluator: Evaluator {
   func evaluate(_ batch: Batch, _ context: ExecutionContext) throws(EngineError)
     -> ColumnVector
   {
-    var columns: [ColumnVector] = []
-    for part in parts { columns.append(try part.evaluate(batch, context)) }
+    let columns = try parts.evaluate(batch, context)
     var results: [SQLValue] = []
     results.reserveCapacity(batch.count)
     for row in 0..<batch.count {
@@ -30,6 +29,12 @@ final class RowwiseEvaluator: Evaluator {
       results.append(result)
     }
     return ColumnVector(results, type: type)
+  }
+
+  func value(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> SQLValue {
+    let result = try compute(parts.values(row, context), context)
+    if case .record = result { try ExpandedSize(checking: result, context.budget) }
+    return result
   }
 }
 

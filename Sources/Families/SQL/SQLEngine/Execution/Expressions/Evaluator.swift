@@ -22,6 +22,9 @@ protocol Evaluator: AnyObject {
 
   /// Evaluates the expression for a single row, for statements that touch only a few rows.
   func value(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> SQLValue
+
+  /// Tests a single row.
+  func isTrue(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> Bool
 }
 
 extension Evaluator {
@@ -40,12 +43,21 @@ extension Evaluator {
   func value(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> SQLValue {
     try evaluate(Batch(row: row), context)[0]
   }
+
+  func isTrue(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> Bool {
+    if case .bool(true) = try value(row, context) { true } else { false }
+  }
 }
 
 extension [any Evaluator] {
   /// Evaluates each expression for a single row.
   func values(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> [SQLValue] {
     try map { (evaluator) throws(EngineError) in try evaluator.value(row, context) }
+  }
+
+  /// Evaluates each expression for a batch.
+  func evaluate(_ batch: Batch, _ context: ExecutionContext) throws(EngineError) -> [ColumnVector] {
+    try map { (evaluator) throws(EngineError) in try evaluator.evaluate(batch, context) }
   }
 }
 
@@ -134,9 +146,7 @@ final class CallEvaluator: Evaluator {
   func evaluate(_ batch: Batch, _ context: ExecutionContext) throws(EngineError)
     -> ColumnVector
   {
-    var columns: [ColumnVector] = []
-    columns.reserveCapacity(arguments.count)
-    for argument in arguments { columns.append(try argument.evaluate(batch, context)) }
+    let columns = try arguments.evaluate(batch, context)
     // Thousands of calls may be nested, and a kernel does not poll.
     if batch.count >= ExecutionContext.pollRowCount { try context.budget.check(taking: 0) }
     if batch.count > 4, let kernel = call.vectorBody,

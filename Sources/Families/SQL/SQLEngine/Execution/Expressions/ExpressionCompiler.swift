@@ -29,7 +29,8 @@ struct ExpressionCompiler {
         guard expression.isFixed else { break }
         var inner = self
         inner.isWithinConstant = true
-        return OnceEvaluator(try inner.compile(expression))
+        return OnceEvaluator(
+          try inner.compile(expression), cachesValue: planner.isReadOnly && expression.hasCall)
       case .quantified:
         guard let list = expression.fixedList else { break }
         return InListEvaluator(
@@ -69,8 +70,10 @@ struct ExpressionCompiler {
     case .isTruth(let operand, let truth, let negated):
       return TestEvaluator(try compile(operand), .isTruth(truth, isNegated: negated))
     case .distinct(let a, let b, let negated):
-      return DistinctEvaluator(
-        try compile(a), try compile(b), type: a.type.comparedAs, isNegated: negated)
+      return RowwiseEvaluator(try compile([a, b]), type: .bool) {
+        [type = a.type.comparedAs] (values, _) in
+        .bool((KeyOrder.compare(values[0], values[1], KeyOrder.Term(type: type)) == 0) == negated)
+      }
     case .conditional(let branches, let otherwise, let type):
       var compiled: [(condition: NarrowEvaluator, result: NarrowEvaluator)] = []
       for branch in branches {
@@ -85,20 +88,14 @@ struct ExpressionCompiler {
   }
 
   func compile(_ expressions: [BoundExpression]) throws(EngineError) -> [any Evaluator] {
-    var result: [any Evaluator] = []
-    for expression in expressions { result.append(try compile(expression)) }
-    return result
+    try expressions.map(compile)
   }
 
   /// Compiles column assignments, keeping each one's attribute number.
   func compile(_ assignments: [(attribute: Int, value: BoundExpression)]) throws(EngineError)
     -> [(attribute: Int, value: any Evaluator)]
   {
-    var result: [(attribute: Int, value: any Evaluator)] = []
-    for assignment in assignments {
-      result.append((assignment.attribute, try compile(assignment.value)))
-    }
-    return result
+    try assignments.map { (item) throws(EngineError) in (item.attribute, try compile(item.value)) }
   }
 
   private func narrow(_ expression: BoundExpression) throws(EngineError) -> NarrowEvaluator {

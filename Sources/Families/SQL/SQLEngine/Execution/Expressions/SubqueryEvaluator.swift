@@ -43,7 +43,7 @@ final class SubqueryEvaluator: Evaluator {
     -> ColumnVector
   {
     guard batch.count > 0 else { return ColumnVector([], type: subquery.type) }
-    let local = outerReferences.filter { $0.position != nil }
+    let local = outerReferences.compactMap(\.position)
     if local.isEmpty, !isVolatile {
       let value = try cachedValue(context)
       return try context.column(repeating: value, count: batch.count, type: subquery.type)
@@ -51,13 +51,10 @@ final class SubqueryEvaluator: Evaluator {
     var results: [SQLValue] = []
     var remembered: [[UInt8]: SQLValue] = [:]
     for row in 0..<batch.count {
-      var key: [UInt8] = []
-      for (id, columnIndex) in local {
-        guard let columnIndex else { continue }
-        let value = batch.columns[columnIndex][row]
-        context.outer[id] = value
-        if !isVolatile { key += Self.key(of: value) }
+      for case (let id, let position?) in outerReferences {
+        context.setOuter(id, to: batch.columns[position][row])
       }
+      let key = isVolatile ? [] : local.flatMap { Self.key(of: batch.columns[$0][row]) }
       if !isVolatile, let known = remembered[key] {
         results.append(known)
         continue
@@ -67,6 +64,11 @@ final class SubqueryEvaluator: Evaluator {
       results.append(value)
     }
     return ColumnVector(results, type: subquery.type)
+  }
+
+  func value(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> SQLValue {
+    for case (let id, let position?) in outerReferences { context.setOuter(id, to: row[position]) }
+    return try isVolatile ? run(context) : cachedValue(context)
   }
 
   private func cachedValue(_ context: ExecutionContext) throws(EngineError) -> SQLValue {
@@ -89,53 +91,30 @@ final class SubqueryEvaluator: Evaluator {
   }
 
   private func run(_ context: ExecutionContext) throws(EngineError) -> SQLValue {
-    let stream = try plan.open(context)
+    var values: [SQLValue] = []
     switch subquery.kind {
+    case .any, .all: return try quantify(plan.open(context), context)
     case .exists:
-      while let batch = try stream.next() {
-        if batch.count > 0 { return .bool(true) }
+      var exists = false
+      try plan.forEachRow(context) { _ in
+        exists = true
+        return false
       }
-      return .bool(false)
-    case .scalar: return try onlyRow(of: stream) { value($0, 0) }
-    case .row:
-      return try onlyRow(of: stream) { (batch) throws(EngineError) in
-        try test?.evaluate(batch, context)[0] ?? .null
+      return .bool(exists)
+    case .scalar, .row, .array:
+      let position = subquery.columns.first.flatMap(plan.outputs.firstIndex)
+      try plan.forEachRow(context) { (row) throws(EngineError) in
+        guard values.isEmpty || subquery.kind == .array else {
+          throw .sql(
+            .cardinalityViolation, "more than one row returned by a subquery used as an expression")
+        }
+        values.append(try test?.value(row, context) ?? position.map { row[$0] } ?? .null)
+        return true
       }
-    case .array: return try gather(stream)
-    case .any, .all: return try quantify(stream, context)
     }
-  }
-
-  /// Evaluates the only row of a subquery; NULL if it has none.
-  private func onlyRow(of stream: BatchStream, _ evaluate: (Batch) throws(EngineError) -> SQLValue)
-    throws(EngineError) -> SQLValue
-  {
-    var found: SQLValue?
-    while let batch = try stream.next() {
-      guard batch.count > 0 else { continue }
-      if found != nil || batch.count > 1 {
-        throw .sql(
-          .cardinalityViolation, "more than one row returned by a subquery used as an expression")
-      }
-      found = try evaluate(batch)
-    }
-    return found ?? .null
-  }
-
-  private func value(_ batch: Batch, _ row: Int) -> SQLValue {
-    guard let id = subquery.columns.first, let columnIndex = plan.outputs.firstIndex(of: id) else {
-      return .null
-    }
-    return batch.columns[columnIndex][row]
-  }
-
-  private func gather(_ stream: BatchStream) throws(EngineError) -> SQLValue {
-    var elements: [SQLValue] = []
-    while let batch = try stream.next() {
-      for row in 0..<batch.count { elements.append(value(batch, row)) }
-    }
-    let isNested = elements.contains { if case .array = $0 { true } else { false } }
-    return try ValueConstructors.array(elements, element: elementType, isNested: isNested)
+    guard subquery.kind == .array else { return values.first ?? .null }
+    let isNested = values.contains { if case .array = $0 { true } else { false } }
+    return try ValueConstructors.array(values, element: elementType, isNested: isNested)
   }
 
   private func quantify(_ stream: BatchStream, _ context: ExecutionContext)

@@ -1,7 +1,7 @@
 import EngineAPI
 
 /// Maps the columns of a join's two inputs to its output columns.
-struct JoinShape {
+final class JoinShape {
   /// The columns of a joined row pair: those that the residual condition or the output needs.
   let pairs: [ColumnID]
   /// The indexes of a pair's columns in the left and right inputs.
@@ -22,17 +22,11 @@ struct JoinShape {
     func indexes(_ ids: [ColumnID]) -> [Int] {
       ids.indices.filter { kept.contains(ids[$0]) || tested.contains(ids[$0]) }
     }
-    leftIndexes = indexes(left)
-    rightIndexes = indexes(right)
+    (leftIndexes, rightIndexes) = (indexes(left), indexes(right))
     pairs = leftIndexes.map { left[$0] } + rightIndexes.map { right[$0] }
-    if isSemiOrAnti {
-      outputIndexes = left.indices.filter { kept.contains(left[$0]) }
-      outputs = outputIndexes.map { left[$0] }
-    } else {
-      let pairs = pairs
-      outputIndexes = pairs.indices.filter { kept.contains(pairs[$0]) }
-      outputs = outputIndexes.map { pairs[$0] }
-    }
+    let candidates = isSemiOrAnti ? left : pairs
+    outputIndexes = candidates.indices.filter { kept.contains(candidates[$0]) }
+    outputs = candidates.filter(kept.contains)
   }
 
   /// Returns the input that an output column comes from, and its index in that input.
@@ -44,6 +38,25 @@ struct JoinShape {
   }
 
   var outputsAllColumns: Bool { outputIndexes.count == pairs.count }
+
+  /// The output row for a matching pair.
+  func output(_ pair: [SQLValue]) -> [SQLValue] {
+    outputsAllColumns ? pair : outputIndexes.map { pair[$0] }
+  }
+
+  /// The row that a left, semi or anti join outputs after a left row's pairs, if any.
+  func lastOutput(_ left: [SQLValue], _ kind: JoinNode.Kind, hasMatch: Bool) -> [SQLValue]? {
+    guard kind != .inner, hasMatch == (kind == .semi) else { return nil }
+    return isSemiOrAnti ? outputIndexes.map { left[$0] } : output(pair(left) { _ in .null })
+  }
+
+  /// - Parameter right: the value of a column of the right input.
+  func pair(_ left: [SQLValue], _ right: (Int) -> SQLValue) -> [SQLValue] {
+    let leftCount = leftIndexes.count
+    return pairs.indices.map {
+      $0 < leftCount ? left[leftIndexes[$0]] : right(rightIndexes[$0 - leftCount])
+    }
+  }
 }
 
 /// Turns a join's candidate row pairs into output rows: applies the residual condition and tracks

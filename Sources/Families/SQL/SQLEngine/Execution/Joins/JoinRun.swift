@@ -63,16 +63,11 @@ final class JoinRun {
 
   func open() throws(EngineError) -> BatchStream {
     let early = join.readsLeftFirst ? try readLeftThenFilteredRight() : nil
-    if !join.readsLeftFirst {
-      right = try join.right.open(context).collect(
-        columnCount: join.right.outputs.count, context.budget)
-    }
+    if !join.readsLeftFirst { right = try join.right.collect(context, inBatches: true) }
     rightWidthBytes = right.sizeBytes / max(1, right.count)
     if emitsUnmatchedRight { isMatched = Array(repeating: false, count: right.count) }
     try build()
-    if right.count == 0, kind == .inner || kind == .semi || kind == .right {
-      return .empty
-    }
+    if right.count == 0, kind == .inner || kind == .semi || kind == .right { return .empty }
     let left: BatchStream
     if let early { left = early } else { left = try open(join.left, filteringBy: table) }
     var isLeftDone = false
@@ -109,10 +104,8 @@ final class JoinRun {
   /// Reads the left input, then only the right rows that match one of its keys.
   /// - Returns: a stream of the buffered left rows.
   private func readLeftThenFilteredRight() throws(EngineError) -> BatchStream {
-    let left = try join.left.open(context).collect(
-      columnCount: join.left.outputs.count, context.budget)
-    var columns: [ColumnVector] = []
-    for key in join.leftKeys { columns.append(try key.evaluate(left, context)) }
+    let left = try join.left.collect(context, inBatches: true)
+    var columns = try join.leftKeys.evaluate(left, context)
     var wanted = KeyTable(types: join.types)
     _ = try wanted.insert(columns, count: left.count, context.budget)
     wanted.prepareForSearches()
@@ -120,12 +113,9 @@ final class JoinRun {
     var parts: [Batch] = []
     while let batch = try rows.next() {
       try context.budget.check()
-      columns.removeAll(keepingCapacity: true)
-      for key in join.rightKeys { columns.append(try key.evaluate(batch, context)) }
+      columns = try join.rightKeys.evaluate(batch, context)
       let kept = wanted.rows(in: columns, count: batch.count)
-      if !kept.isEmpty {
-        parts.append(kept.count == batch.count ? batch : batch.gathering(kept))
-      }
+      if !kept.isEmpty { parts.append(kept.count == batch.count ? batch : batch.gathering(kept)) }
     }
     right =
       try Batch(joining: &parts, context.budget)
@@ -138,8 +128,7 @@ final class JoinRun {
       rows = Array(0..<right.count)
       return
     }
-    var columns: [ColumnVector] = []
-    for key in join.rightKeys { columns.append(try key.evaluate(right, context)) }
+    var columns = try join.rightKeys.evaluate(right, context)
     // A key that contains NULL matches nothing, not even itself.
     var kept = Array(0..<right.count)
     if columns.contains(where: { $0.hasNulls || $0.isMixed }) {
@@ -178,8 +167,7 @@ final class JoinRun {
   /// Looks up the key number of each left row, or −1 if it has no match. Nil for a nested loop.
   private func keyNumbers(_ batch: Batch) throws(EngineError) -> [Int]? {
     guard matching != .loop else { return nil }
-    var columns: [ColumnVector] = []
-    for key in join.leftKeys { columns.append(try key.evaluate(batch, context)) }
+    let columns = try join.leftKeys.evaluate(batch, context)
     return matching == .merge
       ? mergeCursor.find(columns, count: batch.count) : table.find(columns, count: batch.count)
   }

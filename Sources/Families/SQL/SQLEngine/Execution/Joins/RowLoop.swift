@@ -1,7 +1,7 @@
 import EngineAPI
 
 /// A nested loop join that rescans its inner input for each outer row; see ``RowLoopRun``.
-struct RowLoop: PlanOperator {
+struct RowLoop: RowOperator {
   let kind: JoinNode.Kind
   let outer: PlanNode
   let inner: PlanNode
@@ -13,5 +13,24 @@ struct RowLoop: PlanOperator {
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     try RowLoopRun(self, context).open()
+  }
+
+  var canPush: Bool {
+    outer.canPush && (inner.canPush || inner.facts.rows <= 32 || shape.isSemiOrAnti)
+  }
+
+  func push(_ context: ExecutionContext, to take: RowConsumer) throws(EngineError) {
+    try outer.push(context) { (left) throws(EngineError) in
+      var (hasMatch, wantsMore) = (false, true)
+      for (position, id) in outerReferences { context.setOuter(id, to: left[position]) }
+      try inner.forEachRow(context) { (right) throws(EngineError) in
+        let pair = shape.pair(left) { right[$0] }
+        guard try condition?.isTrue(pair, context) != false else { return true }
+        hasMatch = true
+        if !shape.isSemiOrAnti { wantsMore = try take(shape.output(pair)) }
+        return wantsMore && !shape.isSemiOrAnti
+      }
+      return try shape.lastOutput(left, kind, hasMatch: hasMatch).map(take) ?? wantsMore
+    }
   }
 }

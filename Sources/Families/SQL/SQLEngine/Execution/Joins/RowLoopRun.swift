@@ -6,13 +6,8 @@ import EngineAPI
 /// The inner input is read lazily, so its cost is limited to the rows that the parent node, such as
 /// a LIMIT, consumes.
 final class RowLoopRun {
-  private let kind: JoinNode.Kind
-  private let outerNode: PlanNode
-  private let innerNode: PlanNode
-  private let shape: JoinShape
-  private let condition: (any Evaluator)?
-  /// The outer columns that the inner plan references, with their indexes in the outer input.
-  private let outerReferences: [(position: Int, id: ColumnID)]
+  private let loop: RowLoop
+  private var shape: JoinShape { loop.shape }
   private let context: ExecutionContext
   private var batch = Batch.empty(columnCount: 0)
   private var row = 0
@@ -21,24 +16,23 @@ final class RowLoopRun {
   private var hasMatch = false
 
   init(_ loop: RowLoop, _ context: ExecutionContext) {
-    kind = loop.kind
-    outerNode = loop.outer
-    innerNode = loop.inner
-    shape = loop.shape
-    condition = loop.condition
-    outerReferences = loop.outerReferences
-    self.context = context
+    (self.loop, self.context) = (loop, context)
   }
 
   func open() throws(EngineError) -> BatchStream {
-    let left = try outerNode.open(context)
+    let left = try loop.outer.open(context)
+    var wanted = 1
     return BatchStream { () throws(EngineError) in
       var result: Batch?
       while true {
         while self.row < self.batch.count {
           guard let part = try self.next() else { continue }
           if result == nil { result = part } else { result?.append(part) }
-          if let result, result.count >= ColumnVector.batchRowCountMax { return result }
+          // Batches start small, in case a LIMIT needs no more.
+          if let result, result.count >= wanted {
+            wanted = min(4 * wanted, ColumnVector.batchRowCountMax)
+            return result
+          }
         }
         if let result { return result }
         guard let batch = try left.next() else { return nil }
@@ -53,15 +47,15 @@ final class RowLoopRun {
   private func next() throws(EngineError) -> Batch? {
     try context.checkInterrupt()
     // Rebind the outer values, since other nodes may have overwritten them since the last call.
-    for (columnIndex, id) in outerReferences where id < context.outer.count {
-      context.outer[id] = batch.columns[columnIndex][row]
+    for (columnIndex, id) in loop.outerReferences {
+      context.setOuter(id, to: batch.columns[columnIndex][row])
     }
-    let stream = if let inner { inner } else { try innerNode.open(context) }
+    let stream = if let inner { inner } else { try loop.inner.open(context) }
     inner = stream
     while let rights = try stream.next() {
       guard rights.count > 0 else { continue }
       var pairs = pairs(rights)
-      if let condition {
+      if let condition = loop.condition {
         pairs = pairs.gathering(try condition.trueRows(pairs, context))
         if pairs.count == 0 { continue }
       }
@@ -75,11 +69,11 @@ final class RowLoopRun {
       row += 1
     }
     if shape.isSemiOrAnti {
-      guard hasMatch == (kind == .semi) else { return nil }
+      guard hasMatch == (loop.kind == .semi) else { return nil }
       return Batch(
         columns: shape.outputIndexes.map { batch.columns[$0].gathering([row]) }, count: 1)
     }
-    guard kind == .left, !hasMatch else { return nil }
+    guard loop.kind == .left, !hasMatch else { return nil }
     let nulls = shape.rightIndexes.map { _ in ColumnVector(nullCount: 1) }
     return project(
       Batch(columns: shape.leftIndexes.map { batch.columns[$0].gathering([row]) } + nulls, count: 1)

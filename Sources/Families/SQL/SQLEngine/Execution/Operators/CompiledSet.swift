@@ -20,8 +20,7 @@ struct CompiledSet {
   /// Starts the call for one input row.
   func open(_ batch: Batch, _ row: Int, _ context: ExecutionContext) throws(EngineError) -> SetRun {
     let input = batch.count == 1 ? batch : batch.gathering([row])
-    var values: [SQLValue] = []
-    for argument in arguments { values.append(try argument.evaluate(input, context)[0]) }
+    let values = try arguments.evaluate(input, context).map { $0[0] }
     guard let call else { return SetRun([values], type) }
     if call.isStrict, values.contains(where: \.isNull) { return SetRun([], type) }
     if case .routine(let id, _) = call.body {

@@ -1,7 +1,7 @@
 import EngineAPI
 
 /// Passes on the rows that satisfy a condition.
-struct Filter: PlanOperator {
+struct Filter: RowOperator {
   let input: PlanNode
   let condition: any Evaluator
   /// How to step through rows when the parent may not consume them all, or nil to process whole
@@ -35,5 +35,15 @@ struct Filter: PlanOperator {
     context.work.filtered += batch.count - rows.count
     if rows.count == batch.count { return batch }
     return rows.isEmpty ? nil : batch.gathering(rows)
+  }
+
+  var canPush: Bool { input.canPush }
+
+  func push(_ context: ExecutionContext, to take: RowConsumer) throws(EngineError) {
+    try input.push(context) { (row) throws(EngineError) in
+      if try condition.isTrue(row, context) { return try take(row) }
+      context.work.filtered += 1
+      return true
+    }
   }
 }

@@ -14,15 +14,9 @@ struct HashSetOperation: PlanOperator {
   let isAll: Bool
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    let lefts = try Self.rows(of: left, context)
-    let rights = try Self.rows(of: right, context)
+    let lefts = try left.node.collect(context).selectingColumns(left.positions)
+    let rights = try right.node.collect(context).selectingColumns(right.positions)
     return .over(lefts.gathering(try outputRows(lefts, rights, context.budget)))
-  }
-
-  private static func rows(of side: Side, _ context: ExecutionContext) throws(EngineError) -> Batch
-  {
-    try side.node.open(context).collect(columnCount: side.node.outputs.count, context.budget)
-      .selectingColumns(side.positions)
   }
 
   /// Returns the indexes of the left rows to output.

@@ -2,7 +2,7 @@ import EngineAPI
 import SQLSyntax
 
 /// Applies OFFSET and LIMIT, reading no more input than needed.
-struct Limit: PlanOperator {
+struct Limit: RowOperator {
   let input: PlanNode
   let limit: CompiledLimit
   /// Whether the rows come straight from an index scan, which can then read only as many.
@@ -30,6 +30,21 @@ struct Limit: PlanOperator {
         return batch.slice(start..<end)
       }
       return nil
+    }
+  }
+
+  var canPush: Bool { input.canPush }
+
+  func push(_ context: ExecutionContext, to take: RowConsumer) throws(EngineError) {
+    var (skip, left) = try limit.offsetAndLimit(context)
+    guard left != 0 else { return }
+    if let left, readsIndex { context.wantedRowCount = min(skip, 1024) + min(left, 1024) }
+    defer { context.wantedRowCount = nil }
+    try input.push(context) { (row) throws(EngineError) in
+      skip -= 1
+      guard skip < 0 else { return true }
+      left? -= 1
+      return try take(row) && left != 0
     }
   }
 }
@@ -61,9 +76,7 @@ struct CompiledLimit {
   private static func rowCount(
     _ evaluator: (any Evaluator)?, _ context: ExecutionContext, isNegative: () -> EngineError
   ) throws(EngineError) -> Int? {
-    guard let evaluator, case .int(let value) = try evaluator.evaluate(.single, context)[0] else {
-      return nil
-    }
+    guard let evaluator, case .int(let value) = try evaluator.value([], context) else { return nil }
     guard value >= 0 else { throw isNegative() }
     return Int(min(value, Int64(Int32.max)))
   }

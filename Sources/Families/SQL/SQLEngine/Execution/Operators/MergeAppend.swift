@@ -55,8 +55,7 @@ struct MergeAppend: PlanOperator {
   private func refill(_ cursor: Cursor, _ context: ExecutionContext) throws(EngineError) -> Bool {
     while let batch = try cursor.stream.next()?.selectingColumns(cursor.columnIndexes) {
       guard batch.count > 0 else { continue }
-      var columns: [ColumnVector] = []
-      for key in keys { columns.append(try key.evaluate(batch, context)) }
+      let columns = try keys.evaluate(batch, context)
       (cursor.batch, cursor.row) = (batch, 0)
       cursor.keys = Batch(columns: columns, count: batch.count)
       return true

@@ -7,7 +7,7 @@ struct RowOfValues: PlanOperator {
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     var row: [SQLValue] = []
     for input in inputs {
-      let found = try input.open(context).collect(columnCount: 1, context.budget)
+      let found = try input.collect(context)
       row.append(found.count > 0 ? found.columns[0][0] : .null)
     }
     return .over(Batch(row: row))

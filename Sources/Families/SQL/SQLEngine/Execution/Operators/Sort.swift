@@ -6,7 +6,7 @@ struct Sort: PlanOperator {
   let order: CompiledOrder
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    let rows = try input.open(context).collect(columnCount: input.outputs.count, context.budget)
+    let rows = try input.collect(context)
     let sortedIndexes = try order.sortedIndexes(of: rows, context)
     context.meter?.record(memorySizeBytes: rows.sizeBytes + 32 * rows.count)
     return .over(rows, at: sortedIndexes)

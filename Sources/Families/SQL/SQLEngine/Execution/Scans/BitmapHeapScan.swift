@@ -1,7 +1,7 @@
 import EngineAPI
 
 /// Fetches the rows found by bitmap index scans, in heap order and without duplicates.
-struct BitmapHeapScan: PlanOperator {
+struct BitmapHeapScan: RowOperator {
   /// The bitmap node that supplies the row version numbers.
   let source: PlanNode
   let reading: TableReading
@@ -15,17 +15,7 @@ struct BitmapHeapScan: PlanOperator {
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     guard let heap = context.session.heap(of: reading.relationID) else { return .empty }
     let reader = reading.reader(heap)
-    var versions = try source.versions(context)
-    context.work.countFetch(of: versions)
-    var pages = PageReader(heap, context)
-    let blockCount = pages.fetchInPageOrder(versions)
-    if hasWholeBlocks {
-      context.meter?.record(lossyBlockCount: blockCount)
-    } else {
-      context.work.heapBlocks += blockCount
-    }
-    versions.removeAll { $0 >= heap.versionCount || !context.visibility.sees(heap.version($0)) }
-    heap.usage.fetchCount += versions.count
+    let versions = try visibleVersions(heap, context)
     var next = 0
     return BatchStream { () throws(EngineError) in
       while next < versions.count {
@@ -44,6 +34,30 @@ struct BitmapHeapScan: PlanOperator {
       }
       return nil
     }
+  }
+
+  var canPush: Bool { recheck.condition == nil && source.facts.rows <= 32 }
+
+  func push(_ context: ExecutionContext, to take: RowConsumer) throws(EngineError) {
+    guard let heap = context.session.database.heaps[reading.heapID] else { return }
+    _ = try reading.push(visibleVersions(heap, context), of: heap, filter, context, to: take)
+  }
+
+  private func visibleVersions(_ heap: Heap, _ context: ExecutionContext) throws(EngineError)
+    -> [Int]
+  {
+    var versions = try source.versions(context)
+    context.work.countFetch(of: versions)
+    var pages = PageReader(heap, context)
+    let blockCount = pages.fetchInPageOrder(versions)
+    if hasWholeBlocks {
+      context.meter?.record(lossyBlockCount: blockCount)
+    } else {
+      context.work.heapBlocks += blockCount
+    }
+    versions.removeAll { $0 >= heap.versionCount || !context.visibility.sees(heap.version($0)) }
+    heap.usage.fetchCount += versions.count
+    return versions
   }
 }
 

@@ -5,41 +5,41 @@ import EngineAPI
 /// An entry keeps no second copy of a value that its encoded key cannot restore, such as that of an
 /// INCLUDE column. It shares the value with its row version, and reading it counts as no heap
 /// access.
-struct IndexOnlyScan: PlanOperator {
+struct IndexOnlyScan: RowOperator {
   private let probe: IndexProbe
-  private let relationID: ObjectID
+  private let reading: TableReading
   /// The conditions that the index does not evaluate.
   private let filter: RowFilter
   /// The index key position of each output column.
   private let keyPositions: [Int]
   private let types: [SQLType]
-  /// Nil if all output columns can be decoded from the key.
-  private let shared: TableReading?
+  /// Whether all output columns can be decoded from the key.
+  private let isDecodable: Bool
 
   init(_ probe: IndexProbe, _ path: IndexPath, _ reading: TableReading, _ filter: RowFilter) {
     self.probe = probe
     self.filter = filter
-    relationID = reading.relationID
+    self.reading = reading
     keyPositions = reading.outputs.map { output in
       path.index.keys.firstIndex { $0.attribute == output.attribute } ?? 0
     }
     types = keyPositions.map { path.index.keys[$0].bound.type }
     let keys = path.index.keys
-    let isDecodable =
+    isDecodable =
       keys.allSatisfy { KeyDecoding.canDecode($0.storedType.comparedAs) }
       && reading.outputs.allSatisfy { output in keys.contains { $0.attribute == output.attribute } }
-    shared = isDecodable ? nil : reading
   }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    guard let heap = context.session.heap(of: relationID),
+    guard let heap = context.session.heap(of: reading.relationID),
       let index = context.session.database.indexes[probe.storage],
       let run = try IndexScanRun(probe, heap, context)
     else { return .empty }
     return BatchStream { () throws(EngineError) in
       while let entries = try run.nextEntries() {
         let batch =
-          shared?.reader(heap).batch(of: entries.map(\.version)) ?? batch(of: entries, index.order)
+          isDecodable
+          ? batch(of: entries, index.order) : reading.reader(heap).batch(of: entries.map(\.version))
         let result = try filter.apply(batch, of: entries.map(\.version), in: heap, context)
         if let result { return result }
       }
@@ -59,5 +59,14 @@ struct IndexOnlyScan: PlanOperator {
     }
     return Batch(
       columns: zip(cells, types).map { ColumnVector($0, type: $1) }, count: entries.count)
+  }
+
+  func push(_ context: ExecutionContext, to take: RowConsumer) throws(EngineError) {
+    guard let heap = context.session.database.heaps[reading.heapID],
+      let run = try IndexScanRun(probe, heap, context)
+    else { return }
+    while let entries = try run.nextEntries(),
+      try reading.push(entries.map(\.version), of: heap, filter, context, to: take)
+    {}
   }
 }

@@ -25,7 +25,7 @@ struct IndexScanRange {
 }
 
 /// The compiled conditions of an index path. Computes the index ranges to read on each execution.
-struct IndexProbe {
+final class IndexProbe {
   let storage: ObjectID
   let isBackward: Bool
   /// Whether it looks up one value of a unique key.
@@ -45,6 +45,8 @@ struct IndexProbe {
       if case .anyOf = term { equal.append((value, true)) } else { equal.append((value, false)) }
     }
     self.equal = equal
+    isSingleLookup =
+      !(path.excludesNulls || !path.bounds.isEmpty || equal.contains(where: \.isArray))
     bounds = try path.bounds.map { (bound) throws(EngineError) in
       (try compiler.compile(bound.values), bound.isStart, bound.isInclusive)
     }
@@ -52,13 +54,23 @@ struct IndexProbe {
   }
 
   /// True if every key column has a single value, so each outer row needs one index lookup.
-  var isSingleLookup: Bool { !equal.contains(where: \.isArray) && !excludesNulls }
+  let isSingleLookup: Bool
 
   /// Evaluates the lookup keys for each row of a batch. Requires ``isSingleLookup``.
   func keys(_ batch: Batch, _ context: ExecutionContext) throws(EngineError) -> [ColumnVector] {
-    var columns: [ColumnVector] = []
-    for term in equal { columns.append(try term.value.evaluate(batch, context)) }
-    return columns
+    try equal.map { (term) throws(EngineError) in try term.value.evaluate(batch, context) }
+  }
+
+  /// The encoded key for one row; nil if a value is NULL. Requires ``isSingleLookup``.
+  func key(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> [UInt8]? {
+    var key: [UInt8] = []
+    key.reserveCapacity(TreeKey.wordsLength)
+    for position in equal.indices {
+      let value = try equal[position].value.value(row, context)
+      if value.isNull { return nil }
+      KeyEncoding.append(value, order.terms[position], to: &key)
+    }
+    return key
   }
 
   /// Returns the index ranges in scan order. A comparison with NULL matches nothing.
@@ -68,7 +80,7 @@ struct IndexProbe {
       let value = try term.value.value([], context)
       if value.isNull { return [] }
       guard term.isArray, case .array(let array) = value else {
-        prefixes = prefixes.map { $0 + [value] }
+        for index in prefixes.indices { prefixes[index].append(value) }
         continue
       }
       let values = distinct(array.elements, keyPosition)

@@ -1,7 +1,7 @@
 import EngineAPI
 
 /// Fetches the rows that an index lookup finds, in index order.
-struct IndexScan: PlanOperator {
+struct IndexScan: RowOperator {
   let probe: IndexProbe
   let reading: TableReading
   /// The conditions that the index does not evaluate.
@@ -19,5 +19,14 @@ struct IndexScan: PlanOperator {
       }
       return nil
     }
+  }
+
+  func push(_ context: ExecutionContext, to take: RowConsumer) throws(EngineError) {
+    guard let heap = context.session.database.heaps[reading.heapID],
+      let run = try IndexScanRun(probe, heap, context)
+    else { return }
+    while let versions = try run.nextVersions(),
+      try reading.push(versions, of: heap, filter, context, to: take)
+    {}
   }
 }

@@ -12,7 +12,7 @@ final class IndexScanRun {
   private let isUnique: Bool
   private let context: ExecutionContext
   private let reads: SerializableReads?
-  private var ranges: ArraySlice<IndexScanRange>
+  private var ranges: ArraySlice<IndexScanRange> = []
   /// The next key and the end key of the current index range.
   private var from: TreeKey?
   private var end: TreeKey?
@@ -31,8 +31,12 @@ final class IndexScanRun {
     storage = probe.storage
     pages = PageReader(heap, context)
     (isBackward, isUnique) = (probe.isBackward, probe.isUnique)
-    ranges = try probe.ranges(context)[...]
     reads = SerializableReads(context)
+    if reads != nil || !probe.isSingleLookup {
+      ranges = try probe.ranges(context)[...]
+    } else if let key = try probe.key([], context) {
+      (from, end) = isBackward ? (.above(key), .below(key)) : (.below(key), .above(key))
+    }
     index.usage.scanCount += 1
     heap.recorder?.noteSearch(of: storage, in: heap)
   }
@@ -41,6 +45,7 @@ final class IndexScanRun {
   func nextVersions() throws(EngineError) -> [Int]? {
     try nextBatch { (from, end, limit) throws(EngineError) in
       var found: [Int] = []
+      found.reserveCapacity(min(limit, Self.initialBatchSize))
       self.from =
         isBackward
         ? index.collectDescending(below: from, downTo: end, limit: limit, into: &found)
@@ -83,7 +88,7 @@ final class IndexScanRun {
   ) throws(EngineError) -> [Item]? {
     var batch: [Item] = []
     while batch.isEmpty || batch.count < batchSize && from != nil {
-      try context.checkInterrupt()
+      try context.budget.check(taking: batchSize << 10)
       if from == nil, !beginNextRange() { return nil }
       guard let from, let end else { return nil }
       readIndexPage(at: from)
@@ -137,8 +142,6 @@ final class IndexScanRun {
 
   private func recordReads(_ versions: [Int]) throws(EngineError) {
     guard let reads else { return }
-    for version in versions where version < heap.versionCount {
-      try reads.readRow(heap, version)
-    }
+    for version in versions where version < heap.versionCount { try reads.readRow(heap, version) }
   }
 }

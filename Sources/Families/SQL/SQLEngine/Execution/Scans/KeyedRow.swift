@@ -117,9 +117,7 @@ final class KeyedRow {
   /// Whether `row` satisfies the conditions that the index lookup does not evaluate.
   /// - Parameter row: the values of ``attributes``.
   func accepts(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> Bool {
-    guard let condition else { return true }
-    if case .bool(true) = try condition.value(row, context) { return true }
-    return false
+    try condition?.isTrue(row, context) ?? true
   }
 
   /// Evaluates one output column for `row`.

@@ -1,7 +1,7 @@
 import EngineAPI
 
 /// A scan that returns only one pinned row while that row is being rechecked; see ``RowRecheck``.
-struct PinnedScan: PlanOperator {
+struct PinnedScan: RowOperator {
   let scan: PlanNode
   /// The column that holds the row version number.
   let column: ColumnID
@@ -10,15 +10,17 @@ struct PinnedScan: PlanOperator {
   let filter: RowFilter
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    guard !context.operatorState.pinnedVersions.isEmpty,
-      let pin = context.operatorState.pinnedVersions[column]
-    else {
-      return try scan.open(context)
-    }
+    guard let pin = context.pinnedVersions[column] else { return try scan.open(context) }
     guard let version = pin.flatMap({ RowAddress.version($0, in: reading.relationID) }),
       let heap = context.session.heap(of: reading.relationID),
       let batch = try filter.apply(reading.reader(heap).batch(of: [version]), context)
     else { return .empty }
     return .over(batch)
+  }
+
+  var canPush: Bool { scan.canPush }
+
+  func push(_ context: ExecutionContext, to take: RowConsumer) throws(EngineError) {
+    try context.pinnedVersions.isEmpty ? scan.push(context, to: take) : open(context).push(to: take)
   }
 }

@@ -6,7 +6,7 @@ struct WindowAggregation: PlanOperator {
   let windows: [CompiledWindow]
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    var rows = try input.open(context).collect(columnCount: input.outputs.count, context.budget)
+    var rows = try input.collect(context)
     // Rows are output in the order of the last window, as in PostgreSQL.
     var order = Array(0..<rows.count)
     var columns: [ColumnVector] = []

@@ -32,9 +32,7 @@ final class WindowRun {
     _ window: CompiledWindow, _ rows: Batch, _ context: ExecutionContext, after earlier: WindowRun?
   ) throws(EngineError) {
     func columns(_ evaluators: [any Evaluator]) throws(EngineError) -> [ColumnVector] {
-      var result: [ColumnVector] = []
-      for evaluator in evaluators { result.append(try evaluator.evaluate(rows, context)) }
-      return result
+      return try evaluators.evaluate(rows, context)
     }
     self.window = window
     self.context = context

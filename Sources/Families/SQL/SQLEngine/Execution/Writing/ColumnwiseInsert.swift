@@ -24,7 +24,8 @@ struct ColumnwiseInsert: PlanOperator {
   }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    guard let plan = try context.session.writePlans.plan(node.relation, context.session),
+    guard input.facts.rows > 1 || !input.prefersRows(context),
+      let plan = try context.session.writePlans.plan(node.relation, context.session),
       RowWriter.supportsBulkInsert(plan, context.session)
     else { return try fallback.open(context) }
     let writer = try RowWriter(plan, context)

@@ -80,7 +80,7 @@ struct CompiledMerge {
   ) throws(EngineError) -> Branch? {
     for branch in branches where branch.isMatched == isMatched {
       guard let condition = branch.condition else { return branch }
-      if try condition.evaluate(source.batch, writer.context).isTrue(at: 0) { return branch }
+      if try condition.isTrue(source.row, writer.context) { return branch }
     }
     return nil
   }
@@ -89,12 +89,9 @@ struct CompiledMerge {
     _ assignments: [(attribute: Int, value: any Evaluator)], _ source: ModifiedRow,
     _ writer: TableWriter
   ) throws(EngineError) -> [(Int, SQLValue)] {
-    var values: [(Int, SQLValue)] = []
-    let row = source.batch
-    for assignment in assignments {
-      values.append((assignment.attribute, try assignment.value.evaluate(row, writer.context)[0]))
+    try assignments.map { (item) throws(EngineError) in
+      (item.attribute, try item.value.value(source.row, writer.context))
     }
-    return values
   }
 }
 

@@ -31,9 +31,7 @@ struct IndexKeys {
     let missing = max(0, columnCount - row.count)
     let batch = Batch(row: row + [SQLValue](repeating: .null, count: missing))
     if let predicate, try !predicate.evaluate(batch, context).isTrue(at: 0) { return nil }
-    var key: [SQLValue] = []
-    for evaluator in evaluators { key.append(try evaluator.evaluate(batch, context)[0]) }
-    return key
+    return try evaluators.evaluate(batch, context).map { $0[0] }
   }
 
   /// Appends the index entries for the row versions in the given slots of a page.
@@ -75,8 +73,7 @@ struct IndexKeys {
       slots = kept.map { slots[$0] }
     }
     guard !slots.isEmpty else { return ([], []) }
-    var columns: [ColumnVector] = []
-    for evaluator in evaluators { columns.append(try evaluator.evaluate(batch, context)) }
+    let columns = try evaluators.evaluate(batch, context)
     return (columns, slots)
   }
 }

@@ -74,8 +74,8 @@ final class KeyedChange: PlanOperator {
   private func changes(movedTo newest: Int, _ context: ExecutionContext) throws(EngineError)
     -> [(Int, SQLValue)]?
   {
-    let unknown = Batch(row: input.outputs.map { _ in .null })
-    return try ModifiedRow(unknown, 0, RowRecheck(input, context, []))
+    let unknown = input.outputs.map { _ in SQLValue.null }
+    return try ModifiedRow(unknown, RowRecheck(input, context, []))
       .changes(node, movedTo: newest)
   }
 }

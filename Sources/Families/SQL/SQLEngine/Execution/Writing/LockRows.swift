@@ -1,69 +1,50 @@
 import EngineAPI
 
 /// Locks rows for FOR UPDATE, FOR SHARE, and the other locking clauses.
-struct LockRows: PlanOperator {
+struct LockRows: RowOperator {
   let input: PlanNode
   let locks: [RowLock]
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    let run = try LockRun(input, locks, context)
-    return BatchStream { () throws(EngineError) in try run.next() }
-  }
-}
-
-/// One execution of a locking clause, which locks each input row before returning it.
-final class LockRun {
-  private let input: BatchStream
-  private let outputs: [ColumnID]
-  private let locks: [RowLock]
-  /// The row lock helper for each table, created on first use.
-  private var claims: [ObjectID: RowClaims] = [:]
-  private let session: SQLSession
-  private let recheck: RowRecheck
-  private let isStepwise: Bool
-  private var batch = Batch.empty(columnCount: 0)
-  private var row = 0
-
-  init(_ node: PlanNode, _ locks: [RowLock], _ context: ExecutionContext)
-    throws(EngineError)
-  {
-    outputs = node.outputs
-    input = try node.open(context)
-    isStepwise = locks.contains(where: \.isStepwise)
-    recheck = RowRecheck(node, context, locks.flatMap { [$0.version] + $0.otherVersions })
-    self.locks = locks
-    session = context.session
-  }
-
-  func next() throws(EngineError) -> Batch? {
-    var result: Batch?
-    while true {
-      if row == batch.count {
-        if let result { return result }
-        guard let next = try input.next() else { return nil }
-        batch = next
-        row = 0
-        continue
+    let (stream, isStepwise) = (try input.open(context), locks.contains(where: \.isStepwise))
+    var (batch, next) = (Batch.empty(columnCount: 0), 0)
+    return BatchStream { () throws(EngineError) in
+      var rows: [[SQLValue]] = []
+      while rows.isEmpty || !isStepwise && next < batch.count {
+        guard next < batch.count else {
+          guard let following = try stream.next() else { return nil }
+          (batch, next) = (following, 0)
+          continue
+        }
+        // Advance only after locking succeeds, so that the same row is retried after a lock wait.
+        if let row = try locked(batch.row(next), context) { rows.append(row) }
+        next += 1
       }
-      // Advance only after locking succeeds, so that the same row is retried after a lock wait.
-      let locked = try lockCurrentRow()
-      row += 1
-      guard let locked else { continue }
-      if isStepwise { return locked }
-      if result == nil { result = locked } else { result?.append(locked) }
+      return Batch(rows: rows, columnCount: input.outputs.count)
     }
   }
 
-  /// Locks the current row in each of its tables.
+  var canPush: Bool { input.canPush }
+
+  func push(_ context: ExecutionContext, to take: RowConsumer) throws(EngineError) {
+    try input.push(context) { (row) throws(EngineError) in
+      try locked(row, context).map(take) ?? true
+    }
+  }
+
+  /// Locks a row in each of its tables.
   /// - Returns: the latest version of the row, or nil if it is skipped.
-  private func lockCurrentRow() throws(EngineError) -> Batch? {
+  private func locked(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError)
+    -> [SQLValue]?
+  {
+
     var changed: [ColumnID: Int] = [:]
     for lock in locks {
-      guard let columnIndex = outputs.firstIndex(of: lock.version),
-        case .int(let address) = batch.columns[columnIndex][row]
+      guard let columnIndex = input.outputs.firstIndex(of: lock.version),
+        case .int(let address) = row[columnIndex]
       else { continue }
       let (table, version) = RowAddress.decoded(Int(address))
-      guard let claims = claims(for: table ?? lock.relation) else { continue }
+      guard let claims = try RowClaims(table ?? lock.relation, context.session) else { continue }
       switch try claims.claim(version, lock.strength, wait: lock.wait, keepsLock: true) {
       case .current: break
       case .changed(let newest):
@@ -71,14 +52,8 @@ final class LockRun {
       case .gone: return nil
       }
     }
-    if changed.isEmpty { return batch.gathering([row]) }
-    return try recheck.run(batch, row, changed)
-  }
-
-  private func claims(for id: ObjectID) -> RowClaims? {
-    if let known = claims[id] { return known }
-    guard let relation = session.catalog.relation(id) else { return nil }
-    claims[id] = RowClaims(relation, session)
-    return claims[id]
+    if changed.isEmpty { return row }
+    let versions = locks.flatMap { [$0.version] + $0.otherVersions }
+    return try RowRecheck(input, context, versions).run(row, changed)
   }
 }

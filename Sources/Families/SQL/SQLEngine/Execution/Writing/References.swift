@@ -90,7 +90,7 @@ struct References {
       if action == .noAction, deferIfNeeded(constraint, check) { return }
       try handleRemovedKey(constraint, key, child, old, new, action, &queue)
     case .trigger(let trigger, let event):
-      _ = try session.triggers.fire(trigger, event, parent)
+      _ = try CompiledTrigger(trigger, of: parent, session).fire(event, session)
     }
   }
 
@@ -137,7 +137,8 @@ struct References {
   /// Returns a fast index lookup for the referenced keys, or nil if the full check is required.
   func finder(_ constraint: Constraint, _ key: ForeignKey) throws(EngineError) -> KeyFinder? {
     guard let target = session.catalog.relation(key.target), !target.isPartitioned,
-      let heap = session.database.heaps[target.heap], let claims = RowClaims(target, session),
+      let heap = session.database.heaps[target.heap],
+      let claims = try RowClaims(target.id, session),
       zip(constraint.columns, key.targetColumns).allSatisfy({ own, other in
         parent.columns[own].type.id == target.columns[other].type.id
       })
@@ -186,16 +187,14 @@ struct References {
   private func lockMatching(
     _ versions: [Int], _ values: [SQLValue], _ columns: [Int], in relation: Relation
   ) throws(EngineError) -> [Int] {
-    guard let claims = RowClaims(relation, session) else { return [] }
+    guard let claims = try RowClaims(relation.id, session) else { return [] }
     var result: [Int] = []
     for version in versions {
       switch try claims.claim(version, .keyShare, keepsLock: true) {
       case .current: result.append(version)
       case .gone: continue
       case .changed(let newest):
-        if matches(claims.heap, newest, values, columns, relation) {
-          result.append(newest)
-        }
+        if matches(claims.heap, newest, values, columns, relation) { result.append(newest) }
       }
     }
     return result
@@ -266,8 +265,7 @@ struct References {
     }
     try requireVisible(referring, in: child)
     session.transaction?.commandID += 1
-    let inner = ExecutionContext(
-      session: session, visibility: visibility, parameters: [], columnCount: 0)
+    let inner = ExecutionContext(session: session, visibility: visibility, parameters: [])
     let writer = try RowWriter(childID, inner)
     func stillRefers(_ newest: Int) -> Bool {
       guard let heap = session.database.heaps[child.heap] else { return false }

@@ -2,7 +2,7 @@ import EngineAPI
 
 /// Executes INSERT, UPDATE, DELETE, or MERGE row by row. This is the general path that handles
 /// every table and transaction.
-struct RowChanges: PlanOperator {
+final class RowChanges: RowOperator {
   private let node: ModifyNode
   private let input: PlanNode
   /// Whether each row is written before the next is read, so that a function that runs queries sees
@@ -12,6 +12,7 @@ struct RowChanges: PlanOperator {
   private let operations: [Trigger.Operation]
   private let changedColumns: Set<Int>
   private let returning: [any Evaluator]
+  private let returnsSystemColumns: Bool
   private let conflict: CompiledConflict?
   private let merge: CompiledMerge?
   private let checks: CompiledChecks?
@@ -26,10 +27,11 @@ struct RowChanges: PlanOperator {
     returnsEachRow = node.returnsEachRow
     operations = node.operations
     changedColumns = node.changedColumns
-    returning = try ExpressionCompiler(
-      node.rowColumns + node.systemColumns + input.outputs, planner
-    )
-    .compile(node.returning?.map(\.expression) ?? [])
+    let items = node.returning?.map(\.expression) ?? []
+    returnsSystemColumns = !Planner.referencedColumns(in: items).isDisjoint(
+      with: node.systemColumns)
+    let layout = node.rowColumns + input.outputs + (returnsSystemColumns ? node.systemColumns : [])
+    returning = try ExpressionCompiler(layout, planner).compile(items)
     conflict = try CompiledConflict(node, planner)
     merge = try CompiledMerge(node, input.outputs, planner)
     checks = try CompiledChecks(node, planner)
@@ -43,52 +45,75 @@ struct RowChanges: PlanOperator {
   }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    if let columns = node.viewRow { return try openView(columns, context) }
+    .over(Batch(rows: try run(context), columnCount: returning.count))
+  }
+
+  func push(_ context: ExecutionContext, to take: RowConsumer) throws(EngineError) {
+    for row in try run(context) where try !take(row) { return }
+  }
+
+  /// - Returns: the rows of RETURNING.
+  private func run(_ context: ExecutionContext) throws(EngineError) -> [[SQLValue]] {
+    if let columns = node.viewRow { return try runOnView(columns, context) }
     let writer = try TableWriter(
       node.relation, operations, changed: changedColumns, policies, context)
-    let stream = try input.open(context)
-    let recheck = RowRecheck(input, context, node.otherVersions)
-    let rows =
-      isInterleaved
-      ? stream : .over(try stream.collect(columnCount: input.outputs.count, context.budget))
-    var touched: Set<Int> = []
-    let (columns, none) = (
-      node.rowColumns + node.systemColumns,
-      WrittenRows(sources: .empty(columnCount: input.outputs.count))
-    )
-    var written = none
-    var returned = Batch.empty(columnCount: returning.count)
-    var earlierRowCount = 0
-    while let batch = try rows.next() {
-      try context.checkInterrupt()
-      for row in 0..<batch.count {
-        context.writtenRow = earlierRowCount + row
-        let source = ModifiedRow(batch, row, recheck)
-        guard let values = try change(source, writer, &touched) else { continue }
+    var (touched, written, number) = (Set<Int>(), [[SQLValue]](), 0)
+    try forEachSource(context, isInterleaved: isInterleaved) { (source) throws(EngineError) in
+      context.writtenRow = number
+      if let values = try change(source, writer, &touched) {
         if let checks, !values.isEmpty { try checks.run(values, writer) }
         if node.returning != nil {
-          let system = node.systemColumns.isEmpty ? [] : writer.systemValues
-          written.append(values + system, from: source)
-        }
-        if returnsEachRow {
-          let row = try written.rows(under: columns).computing(returning, context)
-          if returned.count == 0 { returned = row } else { returned.append(row) }
-          written = none
+          let row = returningInput(values, source, returnsSystemColumns ? writer.systemValues : [])
+          written.append(returnsEachRow ? try returning.values(row, context) : row)
         }
         if node.isCounted { context.affectedCount += 1 }
       }
-      earlierRowCount += batch.count
-      context.writtenRow = nil
+      (context.writtenRow, number) = (nil, number + 1)
     }
     try writer.finish()
-    guard node.returning != nil else { return .empty }
-    if returnsEachRow { return .over(returned) }
-    return .over(try written.rows(under: columns).computing(returning, context))
+    for index in written.indices where !returnsEachRow {
+      try context.checkInterrupt(atRow: index)
+      written[index] = try returning.values(written[index], context)
+    }
+    return written
+  }
+
+  private func forEachSource(
+    _ context: ExecutionContext, isInterleaved: Bool,
+    _ body: (ModifiedRow) throws(EngineError) -> Void
+  ) throws(EngineError) {
+    let recheck = RowRecheck(input, context, node.otherVersions)
+    var count = 0
+    func take(_ row: [SQLValue]) throws(EngineError) -> Bool {
+      if count % ColumnVector.batchRowCountMax == 0 {
+        try context.budget.check(taking: count == 0 ? 0 : StatementBudget.batchSizeBytes)
+      }
+      count += 1
+      try body(ModifiedRow(row, recheck))
+      return true
+    }
+    if isInterleaved { return try input.forEachRow(context, take) }
+    guard input.prefersRows(context) else {
+      return try BatchStream.over(input.collect(context)).push(to: take)
+    }
+    var rows: [[SQLValue]] = []
+    try input.push(context) {
+      rows.append($0)
+      return true
+    }
+    for row in rows { _ = try take(row) }
+  }
+
+  /// The row on which RETURNING is evaluated. A view may have fewer columns than the written row.
+  private func returningInput(
+    _ values: [SQLValue], _ source: ModifiedRow, _ system: [SQLValue] = []
+  ) -> [SQLValue] {
+    node.rowColumns.indices.map { $0 < values.count ? values[$0] : .null } + source.row + system
   }
 
   /// Passes each row to a view's INSTEAD OF triggers.
-  private func openView(_ columns: [ColumnID], _ context: ExecutionContext) throws(EngineError)
-    -> BatchStream
+  private func runOnView(_ columns: [ColumnID], _ context: ExecutionContext) throws(EngineError)
+    -> [[SQLValue]]
   {
     guard let view = context.session.catalog.relation(node.relation),
       let triggers = try TriggerSet(view, context)
@@ -96,38 +121,27 @@ struct RowChanges: PlanOperator {
     for operation in operations {
       try triggers.fireStatement(.before, operation, changed: changedColumns)
     }
-    let stream = try input.open(context)
-    let recheck = RowRecheck(input, context, node.otherVersions)
-    let rows = BatchStream.over(
-      try stream.collect(columnCount: input.outputs.count, context.budget))
-    var written = WrittenRows(sources: .empty(columnCount: input.outputs.count))
-    while let batch = try rows.next() {
-      try context.checkInterrupt()
-      for row in 0..<batch.count {
-        let source = ModifiedRow(batch, row, recheck)
-        let old = columns.isEmpty ? nil : columns.map { source[$0] }
-        var new = old ?? [SQLValue](repeating: .null, count: view.columns.count)
-        switch node.action {
-        case .insert(let given, _): for item in given { new[item.attribute] = source[item.value] }
-        case .update(_, let changes):
-          for item in changes { new[item.attribute] = source[item.value] }
-        case .delete: break
-        case .merge: throw .unsupported("MERGE into a view with INSTEAD OF triggers")
-        }
-        guard
-          let values = try triggers.fireRow(
-            .insteadOf, operations[0], old: old, new: operations[0] == .delete ? nil : new,
-            changed: changedColumns)
-        else { continue }
-        if node.returning != nil { written.append(values, from: source) }
-        if node.isCounted { context.affectedCount += 1 }
+    var written: [[SQLValue]] = []
+    try forEachSource(context, isInterleaved: false) { (source) throws(EngineError) in
+      let old = columns.isEmpty ? nil : columns.map { source[$0] }
+      var new = old ?? [SQLValue](repeating: .null, count: view.columns.count)
+      switch node.action {
+      case .insert(let items, _), .update(_, let items):
+        for item in items { new[item.attribute] = source[item.value] }
+      case .delete: break
+      case .merge: throw .unsupported("MERGE into a view with INSTEAD OF triggers")
       }
+      let values = try triggers.fireRow(
+        .insteadOf, operations[0], old: old, new: operations[0] == .delete ? nil : new,
+        changed: changedColumns)
+      guard let values else { return }
+      if node.returning != nil { written.append(returningInput(values, source)) }
+      if node.isCounted { context.affectedCount += 1 }
     }
     for operation in operations {
       try triggers.fireStatement(.after, operation, changed: changedColumns)
     }
-    guard node.returning != nil else { return .empty }
-    return .over(try written.rows(under: node.rowColumns).computing(returning, context))
+    return try written.map { (row) throws(EngineError) in try returning.values(row, context) }
   }
 
   /// - Parameter touched: the row versions that MERGE has already updated or deleted.
@@ -157,25 +171,4 @@ struct RowChanges: PlanOperator {
     }
   }
 
-  /// The written rows and their source rows, from which RETURNING is evaluated.
-  private struct WrittenRows {
-    /// The rows as written.
-    var rows: [[SQLValue]] = []
-    /// The input row that produced each written row.
-    var sources: Batch
-
-    mutating func append(_ row: [SQLValue], from source: ModifiedRow) {
-      rows.append(row)
-      sources.append(source.batch)
-    }
-
-    /// Returns each written row followed by the columns of its source row.
-    /// - Parameter columns: the target's column IDs. A view may have fewer columns than the row.
-    func rows(under columns: [ColumnID]) -> Batch {
-      let own = columns.indices.map { index in
-        ColumnVector(rows.map { index < $0.count ? $0[index] : .null }, type: SQLType.unknown)
-      }
-      return Batch(columns: own + sources.columns, count: rows.count)
-    }
-  }
 }

@@ -23,24 +23,20 @@ struct RowRecheck {
   }
 
   /// Reruns the plan with the `changed` row versions. Returns nil if the row no longer matches.
-  func run(_ batch: Batch, _ row: Int, _ changed: [ColumnID: Int]) throws(EngineError) -> Batch? {
+  func run(_ row: [SQLValue], _ changed: [ColumnID: Int]) throws(EngineError) -> [SQLValue]? {
     let again = ExecutionContext(
-      session: context.session, visibility: context.visibility, parameters: context.parameters,
-      columnCount: 0)
+      session: context.session, visibility: context.visibility, parameters: context.parameters)
     again.outer = context.outer
     again.operatorState.commonTables = context.operatorState.commonTables
     for column in versions {
       guard let columnIndex = input.outputs.firstIndex(of: column) else { continue }
-      if case .int(let version) = batch.columns[columnIndex][row] {
-        again.operatorState.pinnedVersions[column] = .some(Int(version))
-      } else {
-        again.operatorState.pinnedVersions[column] = .some(nil)
-      }
+      again.pinnedVersions[column] = .some(
+        row[columnIndex].isNull ? nil : Int(row[columnIndex].integer))
     }
-    for (column, version) in changed { again.operatorState.pinnedVersions[column] = .some(version) }
+    for (column, version) in changed { again.pinnedVersions[column] = .some(version) }
     let stream = try input.open(again)
     while let result = try stream.next() {
-      if result.count > 0 { return result.slice(0..<1) }
+      if result.count > 0 { return result.row(0) }
     }
     return nil
   }
@@ -48,18 +44,13 @@ struct RowRecheck {
 
 /// An input row of a data-modifying statement, replaced by its new form after a recheck.
 final class ModifiedRow {
-  private var rows: Batch
-  private var row: Int
+  private(set) var row: [SQLValue]
   private let recheck: RowRecheck
 
-  init(_ rows: Batch, _ row: Int, _ recheck: RowRecheck) {
-    self.rows = rows
-    self.row = row
-    self.recheck = recheck
-  }
+  init(_ row: [SQLValue], _ recheck: RowRecheck) { (self.row, self.recheck) = (row, recheck) }
 
   subscript(id: ColumnID) -> SQLValue {
-    recheck.input.outputs.firstIndex(of: id).map { rows.columns[$0][row] } ?? .null
+    recheck.input.outputs.firstIndex(of: id).map { row[$0] } ?? .null
   }
 
   /// Returns the row version number in column `id`, or nil on the null-extended side of an outer
@@ -69,15 +60,11 @@ final class ModifiedRow {
     return nil
   }
 
-  /// The row as a one-row batch.
-  var batch: Batch { rows.gathering([row]) }
-
   /// Switches to a newer version of the row and rechecks it.
   /// - Returns: true if the row still matches the statement's conditions.
   func advance(to newest: Int, _ id: ColumnID) throws(EngineError) -> Bool {
-    guard let again = try recheck.run(rows, row, [id: newest]) else { return false }
-    rows = again
-    row = 0
+    guard let again = try recheck.run(row, [id: newest]) else { return false }
+    row = again
     return true
   }
 

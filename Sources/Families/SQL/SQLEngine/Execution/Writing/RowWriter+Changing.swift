@@ -152,9 +152,7 @@ extension RowWriter {
     }
     let before = stored(version)
     if let triggers, triggers.has(.before, .delete) {
-      guard try triggers.fireRow(.before, .delete, old: before, new: nil) != nil else {
-        return nil
-      }
+      guard try triggers.fireRow(.before, .delete, old: before, new: nil) != nil else { return nil }
       try requireUntouched(version, "deleted")
     }
     try expire(version)

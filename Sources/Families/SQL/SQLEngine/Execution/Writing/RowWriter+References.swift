@@ -22,13 +22,17 @@ extension RowWriter {
   /// a partitioned ancestor.
   func queueReferenceChecks(before: [SQLValue], after: [SQLValue]?) throws(EngineError) {
     for reference in plan.references {
-      let old = reference.columns.map { before[$0] }
-      let new = after.map { row in reference.columns.map { row[$0] } }
       // A change of representation counts as an update, even if the collation treats both values as
       // equal.
-      let types = reference.columns.map { relation.columns[$0].type.id }
-      let order = KeyOrder(terms: types.map { KeyOrder.Term(type: $0) })
-      if let new, order.comparePrefix(old, new) == 0 { continue }
+      if let after,
+        reference.columns.allSatisfy({
+          KeyOrder.compare(before[$0], after[$0], KeyOrder.Term(type: plan.claimed.types[$0])) == 0
+        })
+      {
+        continue
+      }
+      let old = reference.columns.map { before[$0] }
+      let new = after.map { row in reference.columns.map { row[$0] } }
       if old.contains(where: \.isNull) { continue }
       pending.append(
         .released(
@@ -62,9 +66,7 @@ extension RowWriter {
   /// queue instead of running them.
   func finish(into queue: inout [DeferredCheck]) throws(EngineError) {
     let relation = plan.relation.id
-    if skipsForeignKeyChecks {
-      pending.removeAll(where: \.isForeignKeyCheck)
-    }
+    if skipsForeignKeyChecks { pending.removeAll(where: \.isForeignKeyCheck) }
     queue += pending.map { DeferredCheck(check: $0, relation: relation) }
     pending = []
     try finish()

@@ -40,7 +40,7 @@ final class RowWriter {
     guard let transaction = session.transaction else {
       throw .internalError("a change without a transaction")
     }
-    try session.waitForPausedReaders(of: plan.relation.id)
+
     self.plan = plan
     self.context = context
     heap = plan.heap
@@ -64,9 +64,7 @@ final class RowWriter {
     throws(EngineError) -> [SQLValue]
   {
     var row = values
-    for item in plan.generated {
-      row[item.attribute] = try item.value.value(row, context)
-    }
+    for item in plan.generated { row[item.attribute] = try item.value.value(row, context) }
     try policies?.check(row, event, context)
     for index in plan.notNullColumns.indices where row[plan.notNullColumns[index].attribute].isNull
     {
@@ -128,9 +126,7 @@ final class RowWriter {
           if entersIndexes { try tracker?.insert(values, into: index.storage) }
           if isTaken { throw try uniqueViolation(values, index.definition) }
         }
-        if index.isImmediateExclusion {
-          try checkExclusion(row, index, except: old?.index)
-        }
+        if index.isImmediateExclusion { try checkExclusion(row, index, except: old?.index) }
         if first == nil {
           first = (index.tree, key.bytes)
         } else {

@@ -3,7 +3,7 @@ import EngineAPI
 /// Fast path for a one-row `INSERT … VALUES (…)`, which avoids building a batch.
 final class SingleRowInsert: PlanOperator {
   private let node: ModifyNode
-  private let row: SingleRow
+  private let input: PlanNode
   /// The index in the VALUES row that supplies each attribute.
   private let sourceColumns: [(attribute: Int, position: Int?)]
   /// Whether the row has exactly the table's first attributes, in their order.
@@ -14,26 +14,28 @@ final class SingleRowInsert: PlanOperator {
   private let noRows = BatchStream.empty
 
   init(
-    _ row: SingleRow, _ given: [(attribute: Int, value: ColumnID)], _ node: ModifyNode,
+    _ input: PlanNode, _ given: [(attribute: Int, value: ColumnID)], _ node: ModifyNode,
     otherwise fallback: RowChanges
   ) {
-    self.row = row
+    self.input = input
     self.node = node
     self.fallback = fallback
-    sourceColumns = given.map { ($0.attribute, row.outputs.firstIndex(of: $0.value)) }
+    sourceColumns = given.map { ($0.attribute, input.outputs.firstIndex(of: $0.value)) }
     isInTableOrder =
-      sourceColumns.count == row.outputs.count
+      sourceColumns.count == input.outputs.count
       && sourceColumns.allSatisfy { $0.attribute == $0.position }
   }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     guard let plan = try context.session.writePlans.plan(node.relation, context.session),
       plan.isPlain
-    else {
-      return try fallback.open(context)
-    }
+    else { return try fallback.open(context) }
     let writer = try RowWriter(plan, context)
-    var values = try row.values(context)
+    var values: [SQLValue] = []
+    try input.push(context) {
+      values = $0
+      return true
+    }
     if !isInTableOrder || values.count != plan.columnCount {
       let computed = values
       values = [SQLValue](repeating: .null, count: plan.columnCount)
@@ -45,5 +47,17 @@ final class SingleRowInsert: PlanOperator {
     try writer.finish()
     if written != nil, node.isCounted { context.affectedCount += 1 }
     return noRows
+  }
+}
+
+extension LogicalPlan {
+  /// Whether the plan always produces exactly one row.
+  var isSingleRow: Bool {
+    switch self {
+    case .single: true
+    case .values(_, let rows): rows.count == 1
+    case .project(let input, _): input.isSingleRow
+    default: false
+    }
   }
 }

@@ -54,13 +54,9 @@ final class WritePlan {
 
     /// Returns the row's key, or nil if a partial index excludes the row.
     func key(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> [SQLValue]? {
-      if let predicate {
-        guard case .bool(true) = try predicate.value(row, context) else { return nil }
-      }
+      guard try predicate?.isTrue(row, context) != false else { return nil }
       if let attributes { return attributes.map { row[$0] } }
-      var key: [SQLValue] = []
-      for evaluator in keys { key.append(try evaluator.value(row, context)) }
-      return key
+      return try keys.values(row, context)
     }
 
     /// Returns the encoded key of one row in a columnar batch.

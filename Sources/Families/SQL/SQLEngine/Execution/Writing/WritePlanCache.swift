@@ -6,8 +6,8 @@ final class WritePlanCache {
   /// The most recent hit, which saves a hash lookup per statement.
   private var last: WritePlan?
   private var partitionIndexes: [ObjectID: PartitionIndex] = [:]
-  private var conditions:
-    [SIMD2<ObjectID>: (catalogVersion: Int, role: ObjectID, compiled: any Evaluator)] = [:]
+  private var triggers: [ObjectID: (key: TriggerKey, compiled: [CompiledTrigger])] = [:]
+  private typealias TriggerKey = (catalogVersion: Int, Settings, definers: [ObjectID])
 
   func plan(_ id: ObjectID, _ session: SQLSession) throws(EngineError) -> WritePlan? {
     // Catalog versions are unique, even across a recovery.
@@ -39,23 +39,15 @@ final class WritePlanCache {
     return index
   }
 
-  /// A trigger's WHEN condition. Binding checks the role's privileges on its functions.
-  func condition(
-    of trigger: ObjectID, on table: ObjectID, _ session: SQLSession,
-    compile: () throws(EngineError) -> any Evaluator
-  )
-    throws(EngineError) -> any Evaluator
+  /// A table's enabled triggers. They depend on the settings, and on the role's privileges.
+  func triggers(of table: Relation, _ session: SQLSession) throws(EngineError) -> [CompiledTrigger]
   {
-    let (version, role) = (session.catalogVersion, session.roles.current.id)
-    if let known = conditions[[table, trigger]],
-      (known.catalogVersion, known.role) == (version, role)
-    {
-      return known.compiled
-    }
-    let compiled = try compile()
-    conditions[[table, trigger]] = (version, role, compiled)
+    let key: TriggerKey = (session.catalogVersion, session.settings, session.security.definers)
+    if let known = triggers[table.id], known.key == key { return known.compiled }
+    let compiled = try session.triggers.compile(table)
+    triggers[table.id] = (key, compiled)
     return compiled
   }
 
-  func removeAll() { (plans, last, partitionIndexes, conditions) = ([:], nil, [:], [:]) }
+  func removeAll() { (plans, last, partitionIndexes, triggers) = ([:], nil, [:], [:]) }
 }

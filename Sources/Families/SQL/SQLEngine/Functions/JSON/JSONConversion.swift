@@ -13,11 +13,19 @@ enum JSONConversion {
       try ExpandedSize(checking: value, context.budget)
       return node
     case .text(let text) where type.id == .json: return try JSONText.parse(text)
-    case .array, .record: return try JSONText.parse(try text(value, type, &context))
+    case .text(let text) where type.id == .text || type.id == .varchar: return .string(text)
+    case .int(let number)
+    where (type.id == .int4 || type.id == .int8) && number.magnitude < 1 << 50:
+      return .number(.small(number, scale: 0))
+    case .record(let record):
+      let members = try zip(record.fields, record.values).map {
+        (field, value) throws(EngineError) in
+        JSONNode.Member(key: Array(field.name.utf8), value: try node(value, field.type, &context))
+      }
+      return JSONNode(members: members)
     default: break
     }
-    let printed = try text(value, type, &context)
-    return try JSONText.parse(printed)
+    return try JSONText.parse(text(value, type, &context))
   }
 
   /// Returns a value's text as type `json`.

@@ -44,9 +44,7 @@ struct DumpOrder {
     let oids = catalog.oids(around: object.id)
     func note(_ type: TypeID) {
       guard type >= .firstUserDefined, case .type(let found)? = catalog.objects[type.rawValue]
-      else {
-        return
-      }
+      else { return }
       if case .array(let element) = found.info.kind { return note(element) }
       if case .multirange(let range) = found.info.kind { return note(range) }
       needs.insert(found.relation ?? found.id)

@@ -36,7 +36,7 @@ struct EmptyResult {
     self.last = last
     self.session = session
     context = ExecutionContext(
-      session: session, visibility: visibility, parameters: last.parameters, columnCount: 0)
+      session: session, visibility: visibility, parameters: last.parameters)
   }
 
   var finding: Finding? {

@@ -67,9 +67,7 @@ struct UtilityViewModel: ViewModel {
       return .locked(ProofTable(relation, session.engine))
     default:
       guard let change = result.changes.first(where: { $0.isRelation && $0.kind != .changed })
-      else {
-        return .other
-      }
+      else { return .other }
       return .defined(change, isOpen: isOpen)
     }
   }

@@ -14,8 +14,8 @@ final class CompiledPLpgSQL: CompiledRoutine {
   let argumentVariables: [Int]
   /// The variables of OUT and INOUT parameters, in order.
   let outputVariables: [Int]
-  /// The indices of NEW, OLD and the `TG_*` variables, keyed by name.
-  let triggerVariables: [String: Int]
+  /// The indices of NEW, OLD and the `TG_*` variables, in the order of ``TriggerCall/names``.
+  let triggerVariables: [Int?]
   private let body: any PLpgSQLStep
   private let name: String
 
@@ -28,7 +28,7 @@ final class CompiledPLpgSQL: CompiledRoutine {
     variables = compiler.variables
     argumentVariables = compiler.argumentVariables
     outputVariables = compiler.outputVariables
-    triggerVariables = compiler.triggerVariables
+    triggerVariables = TriggerCall.names.map { compiler.triggerVariables[$0] }
     result = compiler.result
     conflict = compiler.conflict
     name = routine.id == 0 ? "inline_code_block" : session.routineCommands.signature(of: routine)
@@ -65,18 +65,14 @@ final class CompiledPLpgSQL: CompiledRoutine {
   func fire(_ call: TriggerCall, _ session: SQLSession) throws(EngineError) -> SQLValue {
     let frame = PLpgSQLFrame(session, self, [], nil)
     frame.trigger = call
-    for (name, value) in call.variables {
-      if let index = triggerVariables[name] { frame[index] = value }
-    }
+    for case (let index?, let value) in zip(triggerVariables, call.values) { frame[index] = value }
     try run(frame)
     return frame.returned ?? .null
   }
 
   /// The values of the output parameters, as a record if there are several.
   func outputs(_ frame: PLpgSQLFrame) -> SQLValue {
-    if outputVariables.count == 1, routine.kind == .function {
-      return frame[outputVariables[0]]
-    }
+    if outputVariables.count == 1, routine.kind == .function { return frame[outputVariables[0]] }
     let fields = outputVariables.enumerated().map { index, variable in
       TypeInfo.Field(
         name: index < routine.outputs.count ? routine.outputs[index].name : "",

@@ -204,9 +204,7 @@ final class PLpgSQLBlockStep: PLpgSQLStep {
         throw error
       }
       try session.rollBackSubtransaction(mark)
-      guard let handler = handlers.first(where: { $0.handles(error) }) else {
-        throw error
-      }
+      guard let handler = handlers.first(where: { $0.handles(error) }) else { throw error }
       return try handle(error, handler, contextCount, frame)
     }
   }

@@ -63,11 +63,9 @@ extension PLpgSQLCompiler {
   private func branches(_ branches: [PLpgSQLStatement.Branch]) throws(EngineError)
     -> [(PLpgSQLCode, PLpgSQLSequence)]
   {
-    var result: [(PLpgSQLCode, PLpgSQLSequence)] = []
-    for branch in branches {
-      result.append((code(branch.condition), try sequence(branch.statements)))
+    try branches.map { (branch) throws(EngineError) in
+      (code(branch.condition), try sequence(branch.statements))
     }
-    return result
   }
 
   private func cases(
@@ -142,9 +140,7 @@ extension PLpgSQLCompiler {
       }
       return ReturnStep(nil, isOutputs: true, type: nil)
     }
-    guard let value else {
-      throw .sql(.syntaxError, "missing expression at or near \";\"")
-    }
+    guard let value else { throw .sql(.syntaxError, "missing expression at or near \";\"") }
     let isRow = isComposite(result) || result.id == .trigger
     return ReturnStep(code(value), isOutputs: false, type: isRow ? nil : result)
   }

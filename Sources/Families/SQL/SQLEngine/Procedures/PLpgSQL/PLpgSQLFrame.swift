@@ -47,8 +47,7 @@ final class PLpgSQLFrame {
     for (variable, value) in zip(code.argumentVariables, arguments) { values[variable] = value }
     values[CompiledPLpgSQL.foundVariable] = .bool(false)
     context = ExecutionContext(
-      session: session, visibility: visibility ?? session.visibility(), parameters: values,
-      columnCount: 0)
+      session: session, visibility: visibility ?? session.visibility(), parameters: values)
     contextCommand = session.transaction?.commandID ?? 0
   }
 
@@ -70,8 +69,7 @@ final class PLpgSQLFrame {
   /// the NEW of a DELETE are NULL but still have the table's fields.
   func fields(ofRecord variable: Int) -> [TypeInfo.Field]? {
     if case .record(let record) = self[variable] { return record.fields }
-    let isRow = ["old", "new"].contains { code.triggerVariables[$0] == variable }
-    return isRow ? trigger?.fields : nil
+    return code.triggerVariables[..<2].contains(variable) ? trigger?.fields : nil
   }
 
   // MARK: - Evaluating expressions
@@ -86,18 +84,14 @@ final class PLpgSQLFrame {
   {
     switch try code.body(self, as: target) {
     case .expression(let evaluator, let type, _):
-      let column: ColumnVector
-      do throws(EngineError) {
-        column = try evaluator.evaluate(.single, freshContext())
-      } catch {
+      do throws(EngineError) { return (try evaluator.value([], freshContext()), type) } catch {
         throw error.withoutPosition
       }
-      return (column[0], type)
     case .plan(let plan):
       guard plan.columns.count == 1 else {
         throw .syntax("query returned \(plan.columns.count) columns")
       }
-      let values = try run(plan, isExpression: true) { (cursor) throws(EngineError) in
+      let values = try run(plan, isExpression: true, reading: 2) { (cursor) throws(EngineError) in
         let first = try cursor.row()
         if first != nil, try cursor.row() != nil {
           throw .sql(.cardinalityViolation, "query returned more than one row")
@@ -129,7 +123,7 @@ final class PLpgSQLFrame {
     let values = context.parameters
     context.parameters = []
     context = ExecutionContext(
-      session: session, visibility: session.visibility(), parameters: values, columnCount: 0)
+      session: session, visibility: session.visibility(), parameters: values)
     return context
   }
 
@@ -139,17 +133,17 @@ final class PLpgSQLFrame {
   /// Evaluates an expression that was bound for this frame.
   func evaluate(_ bound: BoundExpression) throws(EngineError) -> SQLValue {
     let evaluator = try ExpressionCompiler([], session.plainPlanner()).compile(bound)
-    return try evaluator.evaluate(.single, freshContext())[0]
+    return try evaluator.value([], freshContext())
   }
 
   /// Runs a plan as a separate command.
   func run<T>(
-    _ plan: PreparedPlan, isExpression: Bool = false,
+    _ plan: PreparedPlan, isExpression: Bool = false, reading rowCount: Int? = nil,
     _ work: (PreparedPlan.Cursor) throws(EngineError) -> T
   ) throws(EngineError) -> T {
     do throws(EngineError) {
       return try session.nested(sharedVisibility) { (visibility) throws(EngineError) in
-        try work(try plan.open(variables, session, visibility))
+        try work(try plan.open(variables, session, visibility, reading: rowCount))
       }
     } catch {
       if !error.isWait, let text = plan.text {

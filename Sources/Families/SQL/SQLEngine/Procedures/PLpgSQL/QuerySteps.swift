@@ -48,7 +48,8 @@ final class QueryStep: PLpgSQLStep {
       let word = plan.statement.tagPrefix.split(separator: " ").first ?? ""
       throw .sql(.featureNotSupported, "\(word) is not allowed in a non-volatile function")
     }
-    frame.rowCount = try frame.run(plan) { (cursor) throws(EngineError) in
+    let rowCount = plan.isQuery && into?.isStrict == false ? 1 : 2
+    frame.rowCount = try frame.run(plan, reading: rowCount) { (cursor) throws(EngineError) in
       if let into { return try into.take(cursor, frame) }
       let count = try cursor.drain()
       return cursor.isQuery ? count : cursor.affectedCount
@@ -66,7 +67,9 @@ final class PerformStep: PLpgSQLStep {
 
   func run(_ frame: PLpgSQLFrame) throws(EngineError) -> PLpgSQLFlow {
     let plan = try code.plan(frame)
-    frame.rowCount = try frame.run(plan) { (cursor) throws(EngineError) in try cursor.drain() }
+    frame.rowCount = try frame.run(plan, reading: .max) { (cursor) throws(EngineError) in
+      try cursor.drain()
+    }
     frame.setFound(frame.rowCount > 0)
     return .next
   }

@@ -28,7 +28,7 @@ enum BuiltinTrigger: String, CaseIterable {
 
   /// - Returns: the row to write; NULL to skip the write.
   func fire(_ call: TriggerCall, _ session: SQLSession) throws(EngineError) -> SQLValue {
-    let variables = Dictionary(call.variables) { first, _ in first }
+    let variables = Dictionary(uniqueKeysWithValues: zip(TriggerCall.names, call.values))
     guard case .record(var new)? = variables["new"] else { return variables["old"] ?? .null }
     if self == .suppressRedundant {
       guard case .record(let old)? = variables["old"], ValueOrder.compareRecords(old, new) == 0

@@ -65,8 +65,13 @@ struct TriggerEvent {
 struct TriggerCall {
   /// The table's row fields, which are needed even if OLD or NEW is absent.
   var fields: [TypeInfo.Field]
-  /// The values of NEW, OLD and the `TG_*` variables.
-  var variables: [(String, SQLValue)]
+  /// The value for each of ``names``.
+  var values: [SQLValue]
+
+  static let names = [
+    "new", "old", "tg_op", "tg_name", "tg_when", "tg_level", "tg_relid", "tg_relname",
+    "tg_table_name", "tg_table_schema", "tg_nargs", "tg_argv",
+  ]
 }
 
 extension Trigger.State {

@@ -11,8 +11,7 @@ import EngineAPI
 final class TriggerSet {
   let relation: Relation
   let context: ExecutionContext
-  private let triggers: [Trigger]
-  private let conditions: [ObjectID: any Evaluator]
+  private let triggers: [CompiledTrigger]
   /// Rows written so far, for AFTER triggers and transition tables.
   private var events: [TriggerEvent] = []
   private let keepsEvents: Bool
@@ -20,43 +19,26 @@ final class TriggerSet {
   /// - Returns: nil if no trigger of the table can fire.
   init?(_ relation: Relation, _ context: ExecutionContext) throws(EngineError) {
     guard !relation.triggers.isEmpty else { return nil }
-    let isReplica = context.session.setting("session_replication_role") == "replica"
-    let active = relation.triggers.filter {
-      $0.state == .always || $0.state == (isReplica ? .replica : .enabled)
-    }
-    guard !active.isEmpty else { return nil }
-    self.relation = relation
-    self.context = context
-    triggers = active.sorted { $0.name.utf8.lexicographicallyPrecedes($1.name.utf8) }
-    var conditions: [ObjectID: any Evaluator] = [:]
-    for trigger in active {
-      guard let condition = trigger.condition else { continue }
-      conditions[trigger.id] = try context.session.writePlans.condition(
-        of: trigger.id, on: relation.id, context.session
-      ) { () throws(EngineError) in
-        let bound = try context.session.triggers.bindCondition(condition, relation)
-        let layout = Array(0..<relation.columns.count * 2)
-        return try ExpressionCompiler(layout, context.session.plainPlanner()).compile(bound)
-      }
-    }
-    self.conditions = conditions
-    keepsEvents = active.contains {
-      $0.timing == .after && ($0.isForEachRow || $0.hasTransitionTables)
+    triggers = try context.session.writePlans.triggers(of: relation, context.session)
+    guard !triggers.isEmpty else { return nil }
+    (self.relation, self.context) = (relation, context)
+    keepsEvents = triggers.contains {
+      $0.definition.timing == .after
+        && ($0.definition.isForEachRow || $0.definition.hasTransitionTables)
     }
   }
 
   private func matching(
     _ timing: Trigger.Timing, _ operation: Trigger.Operation, isForEachRow: Bool
-  ) -> [Trigger] {
+  ) -> [CompiledTrigger] {
     triggers.filter {
-      $0.timing == timing && $0.isForEachRow == isForEachRow && $0.operations.contains(operation)
+      $0.definition.timing == timing && $0.definition.isForEachRow == isForEachRow
+        && $0.definition.operations.contains(operation)
     }
   }
 
   func has(_ timing: Trigger.Timing, _ operation: Trigger.Operation) -> Bool {
-    triggers.contains {
-      $0.timing == timing && $0.isForEachRow && $0.operations.contains(operation)
-    }
+    !matching(timing, operation, isForEachRow: true).isEmpty
   }
 
   // MARK: - BEFORE triggers
@@ -69,11 +51,10 @@ final class TriggerSet {
   ) throws(EngineError) -> [SQLValue]? {
     var row = new
     for trigger in matching(timing, operation, isForEachRow: true) {
-      guard trigger.matchesColumns(operation, changed), try passes(trigger, old, row) else {
-        continue
-      }
+      guard trigger.definition.matchesColumns(operation, changed), try passes(trigger, old, row)
+      else { continue }
       let event = TriggerEvent(operation: operation, relation: relation.id, old: old, new: row)
-      let result = try context.session.triggers.fire(trigger, event, relation)
+      let result = try trigger.fire(event, context.session)
       guard case .record(let record) = result else { return nil }
       if operation != .delete { row = try values(of: record) }
     }
@@ -99,15 +80,12 @@ final class TriggerSet {
     return row
   }
 
-  private func passes(_ trigger: Trigger, _ old: [SQLValue]?, _ new: [SQLValue]?)
+  private func passes(_ trigger: CompiledTrigger, _ old: [SQLValue]?, _ new: [SQLValue]?)
     throws(EngineError) -> Bool
   {
-    guard let condition = conditions[trigger.id] else { return true }
+    guard let condition = trigger.condition else { return true }
     let none = [SQLValue](repeating: .null, count: relation.columns.count)
-    guard case .bool(true) = try condition.value((old ?? none) + (new ?? none), context) else {
-      return false
-    }
-    return true
+    return try condition.isTrue((old ?? none) + (new ?? none), context)
   }
 
   /// Runs the statement-level triggers.
@@ -115,9 +93,8 @@ final class TriggerSet {
     _ timing: Trigger.Timing, _ operation: Trigger.Operation, changed: Set<Int> = []
   ) throws(EngineError) {
     for trigger in matching(timing, operation, isForEachRow: false) {
-      guard trigger.matchesColumns(operation, changed), try passes(trigger, nil, nil) else {
-        continue
-      }
+      guard trigger.definition.matchesColumns(operation, changed), try passes(trigger, nil, nil)
+      else { continue }
       let event = TriggerEvent(operation: operation, relation: relation.id)
       try fire(trigger, event, operation)
     }
@@ -136,12 +113,12 @@ final class TriggerSet {
     let due = events
     for event in due {
       for trigger in matching(.after, event.operation, isForEachRow: true) {
-        guard trigger.matchesColumns(event.operation, changed),
+        guard trigger.definition.matchesColumns(event.operation, changed),
           try passes(trigger, event.old, event.new)
         else { continue }
-        if let transaction = context.session.transaction, transaction.defers(trigger) {
+        if let transaction = context.session.transaction, transaction.defers(trigger.definition) {
           transaction.deferredChecks.append(
-            DeferredCheck(check: .trigger(trigger, event), relation: relation.id))
+            DeferredCheck(check: .trigger(trigger.definition, event), relation: relation.id))
           continue
         }
         try fire(trigger, event, event.operation)
@@ -150,26 +127,26 @@ final class TriggerSet {
   }
 
   private func fire(
-    _ trigger: Trigger, _ event: TriggerEvent, _ operation: Trigger.Operation
+    _ trigger: CompiledTrigger, _ event: TriggerEvent, _ operation: Trigger.Operation
   ) throws(EngineError) {
-    guard trigger.hasTransitionTables else {
-      _ = try context.session.triggers.fire(trigger, event, relation)
+    guard trigger.definition.hasTransitionTables else {
+      _ = try trigger.fire(event, context.session)
       return
     }
     let rows = events.filter { $0.operation == operation }
     var tables: [TransitionTable] = []
-    if let name = trigger.oldTable {
+    if let name = trigger.definition.oldTable {
       tables.append(
         TransitionTable(
           name: name, isNew: false, relation: relation, rows: rows.compactMap(\.old)))
     }
-    if let name = trigger.newTable {
+    if let name = trigger.definition.newTable {
       tables.append(
         TransitionTable(
           name: name, isNew: true, relation: relation, rows: rows.compactMap(\.new)))
     }
     try context.session.routines.withTransitionTables(tables) { () throws(EngineError) in
-      _ = try context.session.triggers.fire(trigger, event, relation)
+      _ = try trigger.fire(event, context.session)
     }
   }
 }

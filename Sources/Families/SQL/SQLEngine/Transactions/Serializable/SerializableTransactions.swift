@@ -139,9 +139,7 @@ final class SerializableTransactions {
     guard let writer = byID[writerID], writer !== reader, !writer.isDoomed else { return }
     if reader.isReadOnly, writer.isCommitted {
       guard let earliest = writer.earliestWriterCommit, reader.lastCommitBeforeSnapshot >= earliest
-      else {
-        return
-      }
+      else { return }
     }
     // A writer that committed before the reader's snapshot does not conflict with it.
     guard !writer.committed(before: reader.lastCommitBeforeSnapshot + 1) else { return }

@@ -108,12 +108,9 @@ enum JSONText {
 extension JSONNode {
   /// Creates an object with its keys in jsonb order. For duplicate keys, the last value wins.
   init(members: [Member]) {
-    let sorted = members.enumerated().sorted {
-      let order = Self.compareKeys($0.element.key, $1.element.key)
-      return order != 0 ? order < 0 : $0.offset < $1.offset
-    }
     var result: [Member] = []
-    for (_, member) in sorted {
+    result.reserveCapacity(members.count)
+    for member in members.sorted(by: { Self.compareKeys($0.key, $1.key) < 0 }) {
       if let last = result.last, last.key == member.key { result.removeLast() }
       result.append(member)
     }

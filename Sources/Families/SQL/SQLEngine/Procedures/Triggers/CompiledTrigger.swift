@@ -1,0 +1,93 @@
+import EngineAPI
+import SQLSyntax
+
+/// A trigger with its function, and the variables that are the same for all its calls.
+final class CompiledTrigger {
+  let definition: Trigger
+  /// The WHEN condition, over the columns of OLD followed by those of NEW.
+  var condition: (any Evaluator)?
+  private let routine: Routine
+  private let rowType: TypeID
+  private let liveColumns: [Int]
+  private let template: TriggerCall
+
+  init(_ trigger: Trigger, of relation: Relation, _ session: SQLSession) throws(EngineError) {
+    let routine =
+      trigger.rule == nil
+      ? session.catalog.routine(trigger.routine) : try RuleDefinition.routine(of: trigger)
+    guard let routine else {
+      throw .sql(.undefinedFunction, "function with OID \(trigger.routine) does not exist")
+    }
+    (definition, self.routine) = (trigger, routine)
+    rowType = session.names.rowType(of: relation).id
+    let live = relation.liveColumns
+    liveColumns = live.map(\.index)
+    let arguments = trigger.arguments.map { SQLValue.text($0) }
+    var list = SQLArray(arguments, of: .text)
+    if !arguments.isEmpty { list.dimensions[0].lowerBound = 0 }
+    template = TriggerCall(
+      fields: live.map { TypeInfo.Field(name: $0.column.name, type: $0.column.type) },
+      values: [
+        .null, .null, .null, .text(trigger.name), .text(trigger.timing.keyword),
+        .text(trigger.isForEachRow ? "ROW" : "STATEMENT"), session.oids.value(of: relation.id),
+        .text(relation.name), .text(relation.name),
+        .text(session.catalog.schemaName(relation.schema)), .int(arguments.count), .array(list),
+      ])
+  }
+
+  /// - Returns: the function's result: a record or NULL.
+  func fire(_ event: TriggerEvent, _ session: SQLSession) throws(EngineError) -> SQLValue {
+    var call = template
+    (call.values[0], call.values[1]) = (record(event.new), record(event.old))
+    call.values[2] = .text(event.operation.rawValue)
+    let owner = definition.rule == nil ? nil : session.privileges.owner(of: event.relation)
+    return try session.routines.fire(routine, call, ruleOwner: owner)
+  }
+
+  private func record(_ row: [SQLValue]?) -> SQLValue {
+    guard let row else { return .null }
+    let values = liveColumns.count == row.count ? row : liveColumns.map { row[$0] }
+    return .record(SQLRecord(type: rowType, fields: template.fields, values: values))
+  }
+}
+
+/// Prepares triggers to be fired.
+struct TriggerCompiler {
+  let session: SQLSession
+
+  /// The enabled triggers of a table, in name order.
+  func compile(_ relation: Relation) throws(EngineError) -> [CompiledTrigger] {
+    let isReplica = session.setting("session_replication_role") == "replica"
+    return try relation.triggers
+      .filter { $0.state == .always || $0.state == (isReplica ? .replica : .enabled) }
+      .sorted { $0.name.utf8.lexicographicallyPrecedes($1.name.utf8) }
+      .map { (trigger) throws(EngineError) in
+        let compiled = try CompiledTrigger(trigger, of: relation, session)
+        guard let condition = trigger.condition else { return compiled }
+        let compiler = ExpressionCompiler(
+          Array(0..<relation.columns.count * 2), session.plainPlanner())
+        compiled.condition = try compiler.compile(bindCondition(condition, relation))
+        return compiled
+      }
+  }
+
+  /// Binds a WHEN condition over the columns of OLD followed by those of NEW.
+  func bindCondition(_ condition: Expression, _ relation: Relation)
+    throws(EngineError) -> BoundExpression
+  {
+    let count = relation.columns.count
+    func table(_ alias: String, from first: Int) -> SourceTable {
+      var table = SourceTable(
+        alias: alias,
+        columns: relation.liveColumns.map { index, column in
+          SourceColumn(name: column.name, expression: .column(first + index, column.type))
+        })
+      table.rowType = session.names.rowType(of: relation)
+      return table
+    }
+    let binder = Binder(session: session, firstColumn: count * 2)
+    binder.level.clause = Clause(name: "trigger WHEN conditions")
+    binder.level.source = Source(tables: [table("old", from: 0), table("new", from: count)])
+    return try binder.asBoolean(try binder.bind(condition), of: "WHEN", at: condition.span)
+  }
+}
