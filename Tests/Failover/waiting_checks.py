@@ -178,7 +178,7 @@ def sql_queue_is_first_come(server: Server) -> None:
     admin = create_tables(server)
     admin.execute("ALTER TABLE t ADD arrival serial")
     results = []
-    with running(server, ENDLESS_SCAN):
+    with running(server, ENDLESS_WRITE):
         for number in range(1, 7):
             db = connect(server)
             results.append(send(db, f"INSERT INTO t VALUES ({-number})"))
@@ -265,6 +265,58 @@ def sql_cancel_spares_the_result_of_another_client(server: Server) -> None:
     assert run(other, "TRUNCATE t") in ("57014", "done")
     other.close()
     assert sum(1 for _ in rows) == 400_000 - 1
+
+
+@check
+def sql_unread_result_holds_only_its_snapshot_and_locks(server: Server) -> None:
+    other, exporter, dropper = create_tables(server), connect(server), connect(server)
+    rows = exporter.cursor().stream("SELECT a.v FROM t a, t b, t c, t d")
+    next(rows)
+    for text in ("DELETE FROM t", "VACUUM t", "CREATE TABLE u (v int)", "CREATE INDEX ON t (v)"):
+        assert run(other, text) == "done"
+    dropping = send(dropper, "DROP TABLE t")
+    until_waiting(other, dropper)
+    blockers = value(other, f"SELECT pg_blocking_pids({dropper.info.backend_pid})")
+    assert blockers == [exporter.info.backend_pid]
+    del rows
+    exporter.close()
+    assert dropping.result(TIMEOUT) == "done"
+
+
+@check
+def sql_unread_result_keeps_its_rows(server: Server) -> None:
+    other, exporter = connect(server), connect(server)
+    other.execute("CREATE TABLE t AS SELECT generate_series(1, 70000) AS v")
+    rows = exporter.cursor().stream("SELECT v, repeat('x', 300) FROM t")
+    assert next(rows)[0] == 1
+    for text in ("UPDATE t SET v = -v WHERE v > 69000", "VACUUM t", "INSERT INTO t VALUES (0)"):
+        assert run(other, text) == "done"
+    assert [row[0] for row in rows] == list(range(2, 70001))
+    server.control("\\undo")
+    assert value(other, "SELECT count(*) FROM t WHERE v <= 0") == 1000
+
+
+@check
+def sql_long_reads_see_whole_transfers(server: Server) -> None:
+    writer = connect(server)
+    writer.execute("CREATE TABLE t (id int PRIMARY KEY, v int); CREATE INDEX ON t (v)")
+    writer.execute("INSERT INTO t SELECT generate_series(1, 2000), 0")
+    slow = "(SELECT count(*) FROM generate_series(id, id + 300)) > 0"
+    totals: set[tuple[Any, ...]] = set()
+
+    def read() -> None:
+        with connect(server) as db:
+            db.execute("SET enable_seqscan = off; SET enable_bitmapscan = off")
+            for rows in ("true", "v > -9999"):
+                totals.update(db.execute(f"SELECT count(*), sum(v) FROM t WHERE {rows} AND {slow}"))
+
+    with repeating(read):
+        for n in range(1, 60):
+            writer.execute(
+                "UPDATE t SET v = v + CASE WHEN id <= 1000 THEN 1 ELSE -1 END WHERE id IN (%s, %s)",
+                [n * 13, 2000 - n * 7],
+            )
+    assert totals == {(2000, 0)}
 
 
 @check
@@ -360,14 +412,15 @@ def doc_operations_are_visible_and_killable(server: Server) -> None:
     assert operation(client, "query")["ns"] == "test.items"
     start(session.commit_transaction).result(TIMEOUT)
     with pytest.raises(pymongo.errors.ExecutionTimeout):
-        client.test.command("insert", "items", documents=[{}], maxTimeMS=200)
-    insert = start(lambda: items.insert_one({"_id": 1}))
-    assert operation(client, "insert")["waitingForLock"]
+        client.test.command("drop", "items", maxTimeMS=200)
+    # Only one command at a time runs JavaScript.
+    update = start(lambda: items.update_one({"$where": "false"}, {"$set": {"v": 1}}, upsert=True))
+    assert operation(client, "update")["waitingForLock"]
     assert (
         len(list(client.admin.aggregate([{"$currentOp": {}}, {"$match": {"active": True}}]))) == 2
     )
     assert "test.items" in server.control("doc db.currentOp()")
-    for kind, result in (("insert", insert), ("query", find)):
+    for kind, result in (("update", update), ("query", find)):
         client.admin.command("killOp", op=operation(client, kind)["opid"])
         assert getattr(result.exception(TIMEOUT), "code", None) == 11601
     assert (items.count_documents({}), others.count_documents({"v": 1})) == (1, 1)
@@ -379,6 +432,25 @@ def doc_readers_do_not_starve_a_writer(server: Server) -> None:
     items.insert_many({"_id": key} for key in range(100))
     with repeating(lambda: items.count_documents({"$expr": {"$lt": [counting(1000), 0]}})):
         start(lambda: items.insert_one({"_id": -1})).result(TIMEOUT)
+
+
+@check
+def doc_long_reads_see_whole_documents(server: Server) -> None:
+    items = mongo(server).test.items
+    items.insert_many({"_id": key, "size": 0, "text": ""} for key in range(100))
+    slow = {"$match": {"$expr": {"$gt": [counting(1000), 0]}}}
+    join = {"$lookup": {"from": "items", "localField": "size", "foreignField": "size", "as": "all"}}
+
+    def read() -> None:
+        found = list(items.aggregate([slow, {"$sort": {"size": 1}}, join]))
+        assert sorted(item["_id"] for item in found) == list(range(100))
+        for item in found:
+            assert {each["text"] for each in [item, *item["all"]]} == {"x" * item["size"]}
+
+    with repeating(read):
+        for n in range(1, 60):
+            change = {"$set": {"size": n * 37 % 500, "text": "x" * (n * 37 % 500)}}
+            items.update_many({"_id": {"$mod": [7, n % 7]}}, change)
 
 
 @check

@@ -25,6 +25,11 @@ struct CommandAccess {
   var words: Set<String> = []
   var resources: Set<Resource> = []
   var writtenCollection: String?
+
+  /// A text search does not test its matches again when it fetches them.
+  func blocksWrites(to collection: String) -> Bool {
+    words.contains("$text") && words.contains(collection)
+  }
 }
 
 /// A statement that is paused at a budget poll.
@@ -40,7 +45,7 @@ struct PausedCommand {
 ///
 /// | Paused | Others may |
 /// | --- | --- |
-/// | A read outside a transaction | Read anything; write and commit to other collections; abort |
+/// | A read outside a transaction | Read, write, commit and abort |
 /// | Any statement | Connect, disconnect, ping, and list and kill operations |
 ///
 /// The undo journal replays an admitted command before the paused one, so the two exchange their
@@ -84,7 +89,13 @@ extension DocumentEngine: ResumingEngine {
         session: session, access: access, startMilliseconds: environment.time.nowMilliseconds))
     let saved = (elapsedMilliseconds, blockingTransaction, lastClient)
     elapsedMilliseconds = 0
+    // The statement points into pages. While these copies exist, a write replaces a page instead of
+    // changing it.
+    let stores = catalog.collections.values.map { ($0, $0.records) }
     return { [self] in
+      for (collection, old) in stores {
+        session.replacedPages += old.pages(missingFrom: collection.records)
+      }
       pausedCommands.removeAll { $0.session === session }
       (elapsedMilliseconds, blockingTransaction, lastClient) = saved
     }
@@ -130,7 +141,7 @@ extension DocumentEngine: ResumingEngine {
       let written = access(of: other.command)?.writtenCollection,
       let access = access(of: request.command)
     else { return false }
-    return access.writtenCollection == nil && !access.words.contains(written)
+    return access.writtenCollection == nil && !access.blocksWrites(to: written)
   }
 
   func timeout(of work: PendingWork) -> (milliseconds: Int64, error: EngineError)? {
@@ -167,7 +178,9 @@ extension DocumentEngine: ResumingEngine {
     let names = catalog.collections.values.filter { transaction.written[$0.id] != nil }
       .map(\.namespace.collection)
     return !defines
-      && pausedCommands.allSatisfy { $0.access?.words.isDisjoint(with: names) == true }
+      && pausedCommands.allSatisfy {
+        $0.access.map { !names.contains(where: $0.blocksWrites) } == true
+      }
   }
 
   func isPaused(_ session: any Session) -> Bool {
@@ -194,8 +207,7 @@ extension DocumentEngine: ResumingEngine {
       others.allSatisfy({ $0.resources.isDisjoint(with: access.resources) })
     else { return false }
     guard let written = access.writtenCollection else { return true }
-    let names = [written, "system.buckets." + written]
-    return others.allSatisfy { $0.words.isDisjoint(with: names) }
+    return !others.contains { $0.blocksWrites(to: written) }
   }
 
   /// The reply to a command that reads no data. It draws no seed, so it needs no journal entry.

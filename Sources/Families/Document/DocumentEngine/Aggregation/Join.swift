@@ -122,8 +122,8 @@ final class Join {
       encoder.bytes = key
     }
     for number in table?[encoder.bytes] ?? [] {
-      if let collection {
-        if let document = collection.records.document(number) { visit(document) }
+      if collection != nil {
+        if let document = table?.records?.document(number) { visit(document) }
       } else {
         documents[number].withView { visit($0.start) }
       }

@@ -4,6 +4,8 @@ import EngineAPI
 final class JoinTable {
   private var keys = KeyTable()
   private var lists: [[Int]] = []
+  /// The collection's documents as they were when the table was built.
+  fileprivate(set) var records: RecordStore?
 
   /// Adds a document number under `key`. Numbers must be added in ascending order.
   func add(_ number: Int, for key: [UInt8]) {
@@ -48,8 +50,9 @@ final class JoinTableCache {
       _ add: (JoinTable, _ record: Int, _ document: UnsafeRawPointer) throws(EngineError) -> Void
     ) throws(EngineError) -> JoinTable {
       let built = JoinTable()
+      built.records = collection.records
       var next = 0
-      while let (record, document) = collection.records.next(from: next) {
+      while let (record, document) = built.records?.next(from: next) {
         next = record + 1
         try context.spend(bytes: 64)
         try add(built, record, document)

@@ -103,9 +103,7 @@ extension SpecialExpressions {
         if ExpressionLibrary.isNull(values[0]) { return .null }
         let instant = try ExpressionLibrary.instant(values[0])
         guard let zone = try ExpressionLibrary.zone(values[1], isGiven: hasZone, name, code: 40533)
-        else {
-          return .null
-        }
+        else { return .null }
         return body(LocalTime(zone.local(milliseconds: instant)))
       }
     }

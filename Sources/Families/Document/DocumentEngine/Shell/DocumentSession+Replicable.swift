@@ -52,9 +52,7 @@ extension DocumentSession {
   func rollBack(to state: [UInt8]?) {
     guard let state,
       shell.connection.client.replicationRequirements.contains(where: \.wantsFollower)
-    else {
-      return
-    }
+    else { return }
     // Restoring cannot fail, since the state was just saved from these variables.
     try? restore(state)
   }

@@ -12,7 +12,9 @@ final class DocumentSession: Session {
   /// The client that ran the last command of the last statement.
   private var explainedClient: ClientSession?
   /// The running statement; nil for a script and between statements.
-  var running: RunningStatement?
+  var running: RunningStatement? { didSet { if running == nil { replacedPages = [] } } }
+  /// The pages that others replaced while that statement was paused.
+  var replacedPages: [RecordPage] = []
   /// The driver command that is currently running.
   var runningRequest: DocumentRequest?
 

@@ -120,6 +120,14 @@ struct RecordStore {
     return nil
   }
 
+  /// The pages that a later state of this store has replaced or removed.
+  func pages(missingFrom later: RecordStore) -> [RecordPage] {
+    guard version != later.version else { return [] }
+    return zip((base - later.base)..., pages).compactMap { index, page in
+      later.pages.indices.contains(index) && later.pages[index] === page ? nil : page
+    }
+  }
+
   typealias PageState = (firstRecord: Int, count: Int, usedSizeBytes: Int, liveSizeBytes: Int)
 
   var pageCount: Int { pages.count { $0 != nil } }
