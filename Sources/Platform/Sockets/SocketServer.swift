@@ -37,6 +37,10 @@ public final class SocketServer: Sendable {
   private let pollCount = Atomic<Int>(0)
   private let isMainThreadPolling = Atomic<Bool>(false)
   private let hadRecentEvents = Atomic<Bool>(false)
+  private let isWatchdogPolling = Atomic<Bool>(false)
+  /// While the server is idle, the watchdog waits for a byte on ``parkingPipe``.
+  private let isWatchdogParked = Atomic<Bool>(false)
+  private let parkingPipe: [Int32]
   private let isClosed = Atomic<Bool>(false)
 
   /// - Parameters:
@@ -53,6 +57,9 @@ public final class SocketServer: Sendable {
   ) {
     table = Mutex(SocketTable(poller: descriptor, tls: tls, handleEarly: handleEarly))
     (self.interrupt, self.wake) = (interrupt, wake)
+    var ends: [Int32] = [-1, -1]
+    if pipe(&ends) == 0 { for end in ends { _ = fcntl(end, F_SETFD, FD_CLOEXEC) } }
+    parkingPipe = ends
     _ = QuietThread { [self] in runWatchdog() }
   }
 
@@ -82,15 +89,23 @@ public final class SocketServer: Sendable {
 
   /// Polls from the main thread: calls `wait` to block on ``descriptor`` unless events are pending,
   /// then reads the ready sockets.
-  public func pollEvents(after wait: () -> Void) {
-    isMainThreadPolling.store(true, ordering: .relaxed)
+  ///
+  /// Between the requests of a burst it blocks in the poller itself, which saves a system call.
+  /// That misses wakeups, so the wait is short, and the watchdog must not be taking events.
+  public func pollEvents(waitingAtMost milliseconds: () -> Int?, _ wait: (Int?) -> Void) {
+    isMainThreadPolling.store(true, ordering: .sequentiallyConsistent)
     pollCount.add(1, ordering: .relaxed)
+    let isAlone = !isWatchdogPolling.load(ordering: .sequentiallyConsistent)
     if table.withLock({ $0.events.isEmpty }), !busyPoll() {
-      wait()
-      serviceReadySockets(waitingMilliseconds: 0)
+      let isInBurst = isAlone && hadRecentEvents.load(ordering: .relaxed)
+      if !isInBurst { wait(milliseconds()) }
+      serviceReadySockets(waitingMilliseconds: isInBurst ? Int32(min(milliseconds() ?? 50, 50)) : 0)
     }
     pollCount.add(1, ordering: .relaxed)
-    isMainThreadPolling.store(false, ordering: .relaxed)
+    isMainThreadPolling.store(false, ordering: .sequentiallyConsistent)
+    if isWatchdogParked.exchange(false, ordering: .sequentiallyConsistent) {
+      _ = write(parkingPipe[1], " ", 1)
+    }
   }
 
   /// Polls the sockets with a timeout, without putting the watchdog back to sleep.
@@ -171,8 +186,19 @@ public final class SocketServer: Sendable {
     while !isClosed.load(ordering: .relaxed) {
       let count = pollCount.load(ordering: .relaxed)
       usleep(Self.takeoverDelayMicroseconds)
+      guard pollCount.load(ordering: .relaxed) == count else { continue }
+      isWatchdogParked.store(true, ordering: .sequentiallyConsistent)
+      if !hadRecentEvents.load(ordering: .relaxed),
+        isMainThreadPolling.load(ordering: .sequentiallyConsistent)
+      {
+        var bytes: UInt64 = 0
+        _ = read(parkingPipe[0], &bytes, 8)
+      }
+      isWatchdogParked.store(false, ordering: .relaxed)
+      isWatchdogPolling.store(true, ordering: .sequentiallyConsistent)
+      defer { isWatchdogPolling.store(false, ordering: .sequentiallyConsistent) }
       while pollCount.load(ordering: .relaxed) == count,
-        !isMainThreadPolling.load(ordering: .relaxed),
+        !isMainThreadPolling.load(ordering: .sequentiallyConsistent),
         !isClosed.load(ordering: .relaxed)
       {
         let isIdle = interrupt.isPauseRequested

@@ -38,7 +38,7 @@ struct SocketTable {
     var descriptor: Int32
   }
 
-  private static let readSizeBytes = 64 << 10
+  private static let readSizeBytes = 256 << 10
 
   let poller: Int32
   private let tls: TLSContext?
@@ -52,7 +52,7 @@ struct SocketTable {
   /// The connections, indexed by file descriptor.
   private var sockets: [Socket?] = []
   private var openedCount = 0
-  private var buffer = [UInt8](repeating: 0, count: SocketTable.readSizeBytes)
+  private var buffer = [UInt8](unsafeUninitializedCapacity: readSizeBytes) { $1 = readSizeBytes }
   /// A reserved descriptor, closed briefly when descriptors run out so that a client can be
   /// accepted and rejected.
   private var spare = open("/dev/null", O_RDONLY | O_CLOEXEC)

@@ -27,6 +27,8 @@ extension Gateway {
   /// - Returns: whether a cluster or the state of a node has changed since the last call.
   @discardableResult
   func syncWithClusters() -> Bool {
+    guard workbench.hasForks || hasClusters else { return false }
+    defer { hasClusters = familyPorts.contains { $0.served != nil } }
     var hasChanged = false
     for family in familyPorts {
       let (old, new) = (family.served, workbench.servedCluster(of: family.familyIndex))

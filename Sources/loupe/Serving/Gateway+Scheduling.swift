@@ -56,8 +56,8 @@ extension Gateway {
   }
 
   private func waitForEvents(_ milliseconds: @autoclosure () -> Int?) {
-    server.pollEvents {
-      TerminalSignals.waitForWakeup(milliseconds: milliseconds(), or: server.descriptor)
+    server.pollEvents(waitingAtMost: milliseconds) {
+      TerminalSignals.waitForWakeup(milliseconds: $0, or: server.descriptor)
     }
   }
 

@@ -26,6 +26,7 @@ final class Gateway {
   private(set) var auxiliaryPorts: [(auxiliary: AuxiliaryService, port: Int)] = []
   /// Whether cluster time follows the wall clock.
   var runsClusterTime = false
+  var hasClusters = false
   private let control: ControlServer
   let fibers: Fibers
   /// The events that have been taken from the sockets and not yet handled, last first.
