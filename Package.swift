@@ -56,6 +56,8 @@ let rules: [SwiftSetting] =
     .enableUpcomingFeature("MemberImportVisibility"),
     // Test builds keep the run-time exclusivity checks (docs/internals/performance.md).
     .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release)),
+    // Lets the linker drop unused functions.
+    .unsafeFlags(["-Xfrontend", "-function-sections"], .when(configuration: .release)),
     // These shorten the build (docs/internals/build.md).
     .unsafeFlags(["-Xfrontend", "-sil-verify-none", "-Xfrontend", "-disable-llvm-verify"]),
     .unsafeFlags(
