@@ -1,3 +1,5 @@
+import Core
+
 /// The description of a result column.
 public struct Column: Equatable, Sendable {
   /// The kind of value in a column, which determines alignment and how typed output formats encode
@@ -74,9 +76,9 @@ extension RowSource {
 public struct RowBatch: Equatable, Sendable {
   public let columnCount: Int
   public private(set) var rowCount = 0
-  @usableFromInline var bytes: [UInt8] = []
+  private var bytes: [UInt8] = []
   /// The end offset of each cell in `bytes`, bitwise inverted (negative) for NULL.
-  @usableFromInline var ends: [Int] = []
+  private var ends: [Int] = []
 
   public init(columnCount: Int) { self.columnCount = columnCount }
 
@@ -103,11 +105,24 @@ public struct RowBatch: Equatable, Sendable {
   public mutating func appendEmptyRow() { rowCount += 1 }
 
   /// The UTF-8 text of a cell, nil for NULL.
-  @inlinable public func cell(row: Int, column: Int) -> ArraySlice<UInt8>? {
+  public func cell(row: Int, column: Int) -> ArraySlice<UInt8>? {
     let index = row * columnCount + column
     guard ends[index] >= 0 else { return nil }
     let start = index == 0 ? 0 : (ends[index - 1] >= 0 ? ends[index - 1] : ~ends[index - 1])
     return bytes[start..<ends[index]]
+  }
+
+  /// Writes a row's cell count, then each cell after its length (-1 for NULL), all big-endian.
+  public func writeSizedCells(ofRow row: Int, to output: inout [UInt8]) {
+    let size = (0..<columnCount).reduce(2) { $0 + 4 + (cell(row: row, column: $1)?.count ?? 0) }
+    output.append(atMost: size) { writer in
+      writer.put(littleEndian: Int16(truncatingIfNeeded: columnCount).byteSwapped)
+      for column in 0..<columnCount {
+        let cell = cell(row: row, column: column)
+        writer.put(littleEndian: Int32(truncatingIfNeeded: cell?.count ?? -1).byteSwapped)
+        cell?.withUnsafeBytes { writer.put($0) }
+      }
+    }
   }
 }
 

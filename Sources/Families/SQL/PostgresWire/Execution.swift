@@ -177,7 +177,7 @@ final class Execution {
       if transfer.isBinary {
         body += copyHeader
         copyHeader = []
-        MessageWriter.append(row, of: batch, to: &body)
+        batch.writeSizedCells(ofRow: row, to: &body)
       } else {
         body.append(contentsOf: batch.cell(row: row, column: 0) ?? [])
         body.append(0x0A)

@@ -9,6 +9,7 @@ enum MessageWriter {
     _ letter: Unicode.Scalar, to output: inout [UInt8], _ body: (inout [UInt8]) -> Void = { _ in }
   ) {
     let start = output.count + 1
+    // The type byte, and four zeros that the length replaces.
     withUnsafeBytes(of: UInt64(letter.value).littleEndian) {
       output += UnsafeRawBufferPointer(rebasing: $0[..<5])
     }
@@ -56,21 +57,7 @@ enum MessageWriter {
 
   /// Writes a DataRow message: each value is preceded by its length.
   static func write(_ row: Int, of batch: RowBatch, to output: inout [UInt8]) {
-    write("D", to: &output) { append(row, of: batch, to: &$0) }
-  }
-
-  /// Appends a row in the layout shared by DataRow and binary COPY.
-  static func append(_ row: Int, of batch: RowBatch, to output: inout [UInt8]) {
-    let columns = 0..<batch.columnCount
-    let size = columns.reduce(2) { $0 + 4 + (batch.cell(row: row, column: $1)?.count ?? 0) }
-    output.append(atMost: size) { writer in
-      writer.put(littleEndian: Int16(truncatingIfNeeded: columns.count).byteSwapped)
-      for column in columns {
-        let cell = batch.cell(row: row, column: column)
-        writer.put(littleEndian: Int32(truncatingIfNeeded: cell?.count ?? -1).byteSwapped)
-        cell?.withUnsafeBytes { writer.put($0) }
-      }
-    }
+    write("D", to: &output) { batch.writeSizedCells(ofRow: row, to: &$0) }
   }
 
   /// Writes CopyInResponse or CopyOutResponse, with the format of each column.
