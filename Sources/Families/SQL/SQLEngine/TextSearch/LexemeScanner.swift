@@ -8,10 +8,7 @@ struct LexemeScanner {
   private let isQuery: Bool
   private(set) var index = 0
 
-  init(_ text: [UInt8], isQuery: Bool) {
-    self.text = text
-    self.isQuery = isQuery
-  }
+  init(_ text: [UInt8], isQuery: Bool) { (self.text, self.isQuery) = (text, isQuery) }
 
   var current: UInt8? { index < text.count ? text[index] : nil }
 
@@ -76,7 +73,8 @@ struct LexemeScanner {
       let start = index
       while let byte = current, ASCII.isDigit(byte) { index += 1 }
       guard index > start else { throw error }
-      let number = Int(String(decoding: text[start..<index], as: UTF8.self)) ?? .max
+      let limit = SearchConfiguration.positionMax
+      let number = text[start..<index].reduce(0) { min($0 * 10 + Int($1 & 15), limit) }
       guard number > 0 else {
         throw .sql(
           .syntaxError,
@@ -87,9 +85,7 @@ struct LexemeScanner {
         weight = found
         index += 1
       }
-      positions.append(
-        TextVector.Position(
-          number: min(number, SearchConfiguration.positionMax), weight: weight))
+      positions.append(TextVector.Position(number: number, weight: weight))
     } while current == UInt8(ascii: ",")
     if let byte = current, !ASCII.isSpace(byte) { throw error }
     return positions

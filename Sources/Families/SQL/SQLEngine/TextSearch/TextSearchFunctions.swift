@@ -218,10 +218,12 @@ enum TextSearchFunctions {
 
   static let operators: [OperatorDefinition] = [
     operation("tsvector @@ tsquery = bool") { a, context throws(EngineError) in
-      .bool(try query(a[1], &context).matches(try vector(a[0])))
+      let query = try query(a[1], &context)
+      return .bool(query.matches(try TextVector(stored: a[0].bytes, for: query)))
     },
     operation("tsquery @@ tsvector = bool") { a, context throws(EngineError) in
-      .bool(try query(a[0], &context).matches(try vector(a[1])))
+      let query = try query(a[0], &context)
+      return .bool(query.matches(try TextVector(stored: a[1].bytes, for: query)))
     },
     operation("text @@ tsquery = bool", .stable) { a, context throws(EngineError) in
       .bool(try query(a[1], &context).matches(try document(a[0], &context)))

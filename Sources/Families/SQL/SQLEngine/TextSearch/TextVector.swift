@@ -29,20 +29,14 @@ struct TextVector {
   /// Sorts the words and merges duplicate lexemes.
   init(_ words: [Word]) {
     var merged: [Word] = []
-    let sorted = words.enumerated().sorted { a, b in
-      a.element.lexeme == b.element.lexeme
-        ? a.offset < b.offset : a.element.lexeme.lexicographicallyPrecedes(b.element.lexeme)
-    }
-    for (_, word) in sorted {
+    for word in words.sorted(by: { ValueOrder.compareBytes($0.lexeme, $1.lexeme) < 0 }) {
       if merged.last?.lexeme == word.lexeme {
         merged[merged.count - 1].positions += word.positions
       } else {
         merged.append(word)
       }
     }
-    self.words = merged.map { word in
-      Word(lexeme: word.lexeme, positions: Self.deduplicated(word.positions))
-    }
+    self.words = merged.map { Word(lexeme: $0.lexeme, positions: Self.deduplicated($0.positions)) }
   }
 
   /// Sorts the positions and removes duplicates, keeping the highest weight of each.
@@ -73,6 +67,19 @@ struct TextVector {
     self.init(words)
   }
 
+  /// Parses only the words of a stored value that can matter to a short query.
+  init(stored text: [UInt8], for query: TextQuery) throws(EngineError) {
+    let wanted = query.words.map { Self.quoted($0.lexeme).dropLast($0.isPrefix ? 1 : 0) }
+    var (kept, isQuoted, keeps, isStart) = ([UInt8](), false, false, true)
+    for (index, byte) in text.enumerated() {
+      if isStart { keeps = wanted.count > 9 || wanted.contains { text[index...].starts(with: $0) } }
+      if keeps { kept.append(byte) }
+      if byte == 39 { isQuoted.toggle() }
+      isStart = byte == 0x20 && !isQuoted
+    }
+    try self.init(parsing: kept)
+  }
+
   var text: [UInt8] {
     var result: [UInt8] = []
     for word in words {
@@ -80,7 +87,7 @@ struct TextVector {
       result += Self.quoted(word.lexeme)
       for (index, position) in word.positions.enumerated() {
         result.append(index == 0 ? UInt8(ascii: ":") : UInt8(ascii: ","))
-        result += Array(String(position.number).utf8)
+        result += String(position.number).utf8
         if position.weight > 0 { result.append(UInt8(68 - position.weight)) }
       }
     }
@@ -114,14 +121,10 @@ struct TextVector {
   /// Concatenates two vectors, shifting the other's positions past the last one of this vector.
   func appending(_ other: TextVector) -> TextVector {
     let last = words.flatMap(\.positions).map(\.number).max() ?? 0
-    let moved = other.words.map { word in
-      Word(
-        lexeme: word.lexeme,
-        positions: word.positions.map {
-          Position(
-            number: min($0.number + last, SearchConfiguration.positionMax), weight: $0.weight)
-        })
+    func shifted(_ old: Position) -> Position {
+      Position(number: min(old.number + last, SearchConfiguration.positionMax), weight: old.weight)
     }
+    let moved = other.words.map { Word(lexeme: $0.lexeme, positions: $0.positions.map(shifted)) }
     return TextVector(words + moved)
   }
 
@@ -130,9 +133,8 @@ struct TextVector {
     TextVector(
       words.map { word in
         guard lexemes?.contains(word.lexeme) ?? true else { return word }
-        return Word(
-          lexeme: word.lexeme,
-          positions: word.positions.map { Position(number: $0.number, weight: weight) })
+        let positions = word.positions.map { Position(number: $0.number, weight: weight) }
+        return Word(lexeme: word.lexeme, positions: positions)
       })
   }
 
