@@ -40,6 +40,23 @@ import Testing
     }
   }
 
+  /// The counts are those of MongoDB 7.0.
+  @Test func `only an identical replacement counts as unmodified`() throws {
+    let engine = try DocumentEngine.inMemory()
+    let client = engine.openClient(named: "test")
+    let stored: BSONValue = ["_id": 1, "a": 1]
+    _ = try engine.run(["insert": "c", "documents": [stored]], in: "test", session: client)
+    let updates: [BSONValue] = [
+      stored, ["a": 1, "_id": 1], ["a": 1], [["$replaceWith": ["a": 1]]],
+      [["$replaceWith": ["a": 1, "_id": 1]]], stored,
+    ]
+    let counts = try updates.map { update in
+      let command: BSONDocument = ["update": "c", "updates": [["q": ["_id": 1], "u": update]]]
+      return try engine.run(command, in: "test", session: client)["nModified"]?.integer
+    }
+    #expect(counts == [0, 1, 1, 1, 1, 0])
+  }
+
   @Test(arguments: [false, true]) func `a statement changes what its filter matches`(
     hasIndexes: Bool
   ) {

@@ -160,9 +160,8 @@ extension WriteCommands {
       try context.spend(bytes: BSONView(.document, old).sizeBytes)
       outcome.matched += 1
       let element = try matchedElement(details, query.test, old)
-      if try change(record, collection, update.plan, element, command).isChanged {
-        outcome.modified += 1
-      }
+      let result = try change(record, collection, update.plan, element, command)
+      if result.isChanged { outcome.modified += 1 }
     }
   }
 
@@ -183,14 +182,15 @@ extension WriteCommands {
     guard let start = collection.records.document(record) else { return ([:], [:], false) }
     let old = BSONDocument(copying: start)
     let new = try plan.apply(to: old, matched: element, command.context)
-    if new == old { return (old, old, false) }
+    // MongoDB counts a replacement as a change unless it is identical, including `_id`'s position.
+    let given = new == old ? try plan.replacement(for: old, command.context) : nil
+    if given ?? new == old { return (old, old, false) }
     try DocumentRules.check(new)
     if collection.needsValidation {
       try DocumentRules.validate(new, collection, command.context, old: old)
     }
     try command.engine.updateCheck?(old, new)
-    try command.writer.replace(
-      record, old, with: new, in: collection, plan.updateKind)
+    try command.writer.replace(record, old, with: new, in: collection, plan.updateKind)
     return (old, new, true)
   }
 

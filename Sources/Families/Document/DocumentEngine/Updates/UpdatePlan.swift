@@ -158,13 +158,12 @@ final class UpdatePlan {
   ) throws(EngineError) -> BSONDocument {
     let new: BSONDocument
     switch kind {
-    case .replacement(let document):
+    case .replacement, .pipeline:
+      let document = try replacement(for: old, context) ?? old
       var writer = BSONWriter(capacity: document.sizeBytes + 32)
-      // A replacement keeps the `_id` as its first field.
       writer.append("_id", ifPresent: document["_id"] ?? old["_id"])
       for (name, value) in document where name != "_id" { writer.append(name, value) }
       new = writer.finish()
-    case .pipeline(let stages): new = try run(stages, old, context)
     case .steps(let steps, let renames):
       let id = { old["_id"].map { ExtendedJSONWriter.text(of: $0) } ?? "null" }
       if isTopLevelOnly {
@@ -275,15 +274,16 @@ final class UpdatePlan {
       context, try Query.scope(lets, context), writer: nil, Namespace(database: "", collection: ""))
   }
 
-  private func run(_ stages: [BSONValue], _ old: BSONDocument, _ context: CommandContext)
-    throws(EngineError) -> BSONDocument
+  /// The document that replaces `old`, before `_id` is put first; nil for update operators.
+  func replacement(for old: BSONDocument, _ context: CommandContext)
+    throws(EngineError) -> BSONDocument?
   {
+    if case .replacement(let document) = kind { return document }
+    guard case .pipeline(let stages) = kind else { return nil }
     let results = ResultList()
     let first = try Self.parser(lets, context).build(stages, into: results)
     _ = try first.take(old)
     try first.finish()
-    let made = results.takeBatch(countMax: 1).first ?? [:]
-    return made["_id"] == nil && old["_id"] != nil
-      ? BSONDocument([("_id", old["_id"] ?? .null)] + made.map { ($0.name, $0.value) }) : made
+    return results.takeBatch(countMax: 1).first ?? [:]
   }
 }
