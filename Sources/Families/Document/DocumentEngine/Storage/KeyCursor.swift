@@ -7,11 +7,6 @@ struct KeyRange: Equatable {
 
   static let all = KeyRange(lower: [0], upper: [0xFF])
 
-  init(lower: [UInt8], upper: [UInt8]) {
-    self.lower = lower
-    self.upper = upper
-  }
-
   /// The exclusive upper bound of all keys with the given prefix.
   static func successor(of prefix: [UInt8]) -> [UInt8] {
     ByteSearch.upperBound(ofPrefix: prefix) ?? [0xFF]

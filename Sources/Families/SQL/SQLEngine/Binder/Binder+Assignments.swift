@@ -253,11 +253,11 @@ extension Binder {
       switch part {
       case .element(let index):
         shapes.append(isSlice ? .slice(hasLow: false, hasHigh: true) : .element)
-        arguments.append(try subscriptIndex(index))
+        arguments.append(try assignedIndex(index))
       case .slice(let low, let high):
         shapes.append(.slice(hasLow: low != nil, hasHigh: high != nil))
-        if let low { arguments.append(try subscriptIndex(low)) }
-        if let high { arguments.append(try subscriptIndex(high)) }
+        if let low { arguments.append(try assignedIndex(low)) }
+        if let high { arguments.append(try assignedIndex(high)) }
       }
     }
     var stored = value
@@ -281,12 +281,8 @@ extension Binder {
         volatility: .immutable))
   }
 
-  private func subscriptIndex(_ expression: Expression) throws(EngineError) -> BoundExpression {
-    let bound = try inClause(.update) { () throws(EngineError) in try bind(expression) }
-    guard let index = try coerced(bound, to: .int4, in: .assignment) else {
-      throw .mismatch("array subscript must have type integer", at: expression.span)
-    }
-    return index
+  private func assignedIndex(_ expression: Expression) throws(EngineError) -> BoundExpression {
+    try inClause(.update) { () throws(EngineError) in try subscriptIndex(expression) }
   }
 
   /// Binds a jsonb subscript assignment, such as `j['a'][0] = …`.

@@ -208,7 +208,7 @@ extension Binder {
     return .cast(text, to: SQLType(.internalChar), isExplicit: true)
   }
 
-  private func subscriptIndex(_ expression: Expression) throws(EngineError) -> BoundExpression {
+  func subscriptIndex(_ expression: Expression) throws(EngineError) -> BoundExpression {
     let bound = try bind(expression)
     guard let index = try coerced(bound, to: .int4, in: .assignment) else {
       throw .mismatch("array subscript must have type integer", at: expression.span)

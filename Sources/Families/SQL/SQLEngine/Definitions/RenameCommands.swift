@@ -45,7 +45,7 @@ struct RenameCommands {
       try renameTrigger(name, on: table, to: new)
     case (.function, .function(let signature)), (.procedure, .function(let signature)),
       (.routine, .function(let signature)), (.aggregate, .function(let signature)):
-      try renameRoutine(signature, statement.kind, to: new)
+      try changeRoutine(signature, statement.kind) { $0.name = new }
     default: throw .unsupported("ALTER \(statement.kind.rawValue.uppercased()) RENAME")
     }
     return session.tag("ALTER \(word.rawValue.uppercased())")
@@ -164,27 +164,13 @@ struct RenameCommands {
     session.catalogEditor.change(relation.id) { $0.triggers[position].name = new }
   }
 
-  private func renameRoutine(_ signature: FunctionSignature, _ kind: ObjectKind, to new: String)
-    throws(EngineError)
-  {
+  private func changeRoutine(
+    _ signature: FunctionSignature, _ kind: ObjectKind, _ change: (inout Routine) -> Void
+  ) throws(EngineError) {
     guard var routine = try session.routineCommands.findRoutine(signature, kind) else {
       throw session.routineCommands.missingRoutine(signature, kind)
     }
-    routine.name = new
-    try replace(routine, kind)
-  }
-
-  private func moveRoutine(_ signature: FunctionSignature, _ kind: ObjectKind, to schema: ObjectID)
-    throws(EngineError)
-  {
-    guard var routine = try session.routineCommands.findRoutine(signature, kind) else {
-      throw session.routineCommands.missingRoutine(signature, kind)
-    }
-    routine.schema = schema
-    try replace(routine, kind)
-  }
-
-  private func replace(_ routine: Routine, _ kind: ObjectKind) throws(EngineError) {
+    change(&routine)
     if let other = session.catalog.find(.function, routine.identity, in: routine.schema),
       other.id != routine.id
     {
@@ -325,7 +311,7 @@ struct RenameCommands {
     case (.type, .name(let name)), (.domain, .name(let name)): try moveType(name, to: schema)
     case (.function, .function(let signature)), (.procedure, .function(let signature)),
       (.routine, .function(let signature)), (.aggregate, .function(let signature)):
-      try moveRoutine(signature, statement.kind, to: schema)
+      try changeRoutine(signature, statement.kind) { $0.schema = schema }
     case (.collation, .name(let name)): try session.collationCommands.move(name, schema: schema)
     case (let kind, .name(let name)) where kind.entryKind != nil && kind != .publication:
       try session.namedEntries.change(name, kind) { $0.container = schema }

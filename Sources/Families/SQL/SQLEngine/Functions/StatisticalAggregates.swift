@@ -182,14 +182,9 @@ struct SortedState: AggregateState {
 struct NumericVarianceState: AggregateState {
   let isSample: Bool
   let isStandardDeviation: Bool
-  private var count: Int64 = 0
-  private var sum = Numeric.zero
-  private var squares = Numeric.zero
-
-  init(isSample: Bool, isStandardDeviation: Bool) {
-    self.isSample = isSample
-    self.isStandardDeviation = isStandardDeviation
-  }
+  var count: Int64 = 0
+  var sum = Numeric.zero
+  var squares = Numeric.zero
 
   mutating func step(_ arguments: [SQLValue], _ context: inout EvaluationContext)
     throws(EngineError)
@@ -228,14 +223,9 @@ struct NumericVarianceState: AggregateState {
 struct DoubleVarianceState: AggregateState {
   let isSample: Bool
   let isStandardDeviation: Bool
-  private var count = 0.0
-  private var sum = 0.0
-  private var squares = 0.0
-
-  init(isSample: Bool, isStandardDeviation: Bool) {
-    self.isSample = isSample
-    self.isStandardDeviation = isStandardDeviation
-  }
+  var count = 0.0
+  var sum = 0.0
+  var squares = 0.0
 
   mutating func step(_ arguments: [SQLValue], _ context: inout EvaluationContext)
     throws(EngineError)

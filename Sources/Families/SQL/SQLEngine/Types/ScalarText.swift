@@ -9,11 +9,7 @@ enum ScalarText {
   ) throws(EngineError) -> Int64 {
     let body = Blanks.trimmed(text)
     var index = body.startIndex
-    var isNegative = false
-    if index < body.endIndex, body[index] == UInt8(ascii: "-") || body[index] == UInt8(ascii: "+") {
-      isNegative = body[index] == UInt8(ascii: "-")
-      index += 1
-    }
+    let isNegative = body.skipSign(at: &index)
     guard index < body.endIndex, body[index...].allSatisfy({ (48...57).contains($0) }) else {
       throw .invalidText(text, for: typeName)
     }
@@ -159,5 +155,14 @@ enum ScalarText {
       result += digits[..<position] + [UInt8(ascii: ".")] + digits[position...]
     }
     return result
+  }
+}
+
+extension ArraySlice<UInt8> {
+  /// Steps over a plus or minus sign, if there is one, and returns whether it was a minus.
+  func skipSign(at index: inout Int) -> Bool {
+    let byte = index < endIndex ? self[index] : 0
+    if byte == UInt8(ascii: "-") || byte == UInt8(ascii: "+") { index += 1 }
+    return byte == UInt8(ascii: "-")
   }
 }

@@ -34,11 +34,7 @@ private struct NumericParser {
 
   private func number(_ body: ArraySlice<UInt8>) throws(EngineError) -> Numeric {
     var index = body.startIndex
-    var isNegative = false
-    if index < body.endIndex, body[index] == UInt8(ascii: "-") || body[index] == UInt8(ascii: "+") {
-      isNegative = body[index] == UInt8(ascii: "-")
-      index += 1
-    }
+    let isNegative = body.skipSign(at: &index)
     var digits: [UInt8] = []
     var pointAt: Int?
     loop: while index < body.endIndex {
@@ -63,11 +59,7 @@ private struct NumericParser {
     -> Int
   {
     index += 1
-    var isNegative = false
-    if index < body.endIndex, body[index] == UInt8(ascii: "-") || body[index] == UInt8(ascii: "+") {
-      isNegative = body[index] == UInt8(ascii: "-")
-      index += 1
-    }
+    let isNegative = body.skipSign(at: &index)
     let start = index
     var value = 0
     while index < body.endIndex, (48...57).contains(body[index]) {
