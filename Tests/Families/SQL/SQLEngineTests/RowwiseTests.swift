@@ -24,6 +24,46 @@ import Testing
     "t a WHERE NOT EXISTS (SELECT FROM t b WHERE b.name = a.name AND b.id < 3 AND a.k > 1) AND",
   ]
 
+  @Test func `a small sort orders rows as a sort in batches does`() throws {
+    let harness = try Harness()
+    _ = harness.rows(
+      """
+      CREATE TABLE t AS SELECT g AS id, nullif(g % 3, 0) AS k, (g % 4 / 2.0)::numeric AS n,
+        (ARRAY['NaN', '-0', '0', 'Infinity'])[g % 5]::float8 AS f, ARRAY[nullif(g % 2, 0), g % 3] AS a,
+        (ARRAY['a', 'B', 'ä', 'b '])[g % 5] COLLATE "und-x-icu" AS s, to_jsonb(g % 11) AS j
+      FROM generate_series(1, 300) g
+      """)
+    for statement in ["CREATE INDEX ON t (id)", "SET enable_seqscan = off", "BEGIN"] {
+      #expect(harness.rows(statement).isEmpty)
+    }
+    // The planner cannot estimate these bounds, and expects few rows for both.
+    for count in [12, 100] {
+      for keys in ["k", "k DESC, n", "n, k NULLS FIRST", "f", "a DESC", "s", "s::char(3)", "j"] {
+        let query =
+          "SELECT id FROM t WHERE id > (SELECT 0) AND id <= (SELECT \(count)) ORDER BY \(keys)"
+        let rows = harness.rows(query)
+        _ = harness.rows("DECLARE c CURSOR FOR \(query)")
+        #expect(rows.count == count && rows == harness.rows("FETCH ALL c"), "\(query)")
+        _ = harness.rows("CLOSE c")
+      }
+    }
+  }
+
+  @Test func `an update recomputes a generated column only if it assigns an input`() throws {
+    let harness = try Harness()
+    let function = "CREATE OR REPLACE FUNCTION f(int) RETURNS int IMMUTABLE LANGUAGE sql RETURN"
+    for statement in [
+      "\(function) $1",
+      "CREATE TABLE t (id int PRIMARY KEY, a int, b int, g int GENERATED ALWAYS AS (f(a)) STORED)",
+      "INSERT INTO t SELECT n, n, n FROM generate_series(1, 4) n", "\(function) -$1",
+      "UPDATE t SET b = 0", "UPDATE t SET a = a WHERE id = 2", "UPDATE t SET a = a WHERE a = 3",
+      "UPDATE t SET a = 9 WHERE id = 4",
+    ] {
+      #expect(harness.rows(statement).isEmpty)
+    }
+    #expect(harness.rows("SELECT g FROM t ORDER BY id") == ["1", "-2", "-3", "-9"])
+  }
+
   @Test func `rows and batches agree`() throws {
     let harness = try Harness()
     for statement in [

@@ -139,6 +139,9 @@ final class PlanMeter {
     let tally = tally(of: node)
     tally.reading.loops += 1
     let (isTimed, before) = (tally.reading.loops <= Self.measuredLoopsMax, tally.reading)
+    let outer = current
+    current = tally
+    defer { current = outer }
     if isTimed { tally.measuredLoops += 1 }
     // The parent handles each row within this call, and that is not the node's work.
     var start = isTimed ? mark(context) : nil

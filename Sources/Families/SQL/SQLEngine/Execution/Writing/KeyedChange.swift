@@ -38,6 +38,7 @@ final class KeyedChange: PlanOperator {
       let tree = row.tree(in: plan)
     else { return try fallback.open(context) }
     let writer = try RowWriter(plan, context)
+    if !plan.generated.isEmpty { writer.changedColumns = node.changedColumns }
     let versions = try row.versions(tree, plan.heap, fetching: allAttributes, context)
     if changed != nil { tree.prefetchForInsert() }
     for version in versions where plan.heap.isVisible(version, to: context.visibility) {

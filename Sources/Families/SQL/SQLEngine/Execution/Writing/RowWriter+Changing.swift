@@ -24,7 +24,7 @@ extension RowWriter {
     _ version: Int, from before: [SQLValue], to after: [SQLValue], moves: Mover? = nil,
     recheck: (Int) throws(EngineError) -> [(Int, SQLValue)]?
   ) throws(EngineError) -> [SQLValue]? {
-    let (row, claims) = (try complete(after), claims)
+    let (row, claims) = (try complete(after, from: before), claims)
     switch try claims.claim(version, claims.strength(of: before, row), keepsLock: false) {
     case .gone: return nil
     case .current:

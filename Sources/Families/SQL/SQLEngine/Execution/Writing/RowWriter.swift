@@ -13,7 +13,7 @@ final class RowWriter {
   /// The foreign key values of the rows inserted in bulk, and the number of those rows.
   var references: [ReferenceBatch] = []
   var insertedCount = 0
-  /// The columns that the statement assigns, for `UPDATE OF` triggers.
+  /// The columns that the statement assigns, for `UPDATE OF` triggers and generated columns.
   var changedColumns: Set<Int> = []
   let database: Database
   let tracker: SerializableWrites?
@@ -60,11 +60,19 @@ final class RowWriter {
   var claims: RowClaims { RowClaims(plan.claimed, heap, transaction, context.session) }
 
   /// Computes generated columns and checks the constraints that involve only this row.
-  func complete(_ values: [SQLValue], as event: PolicyCheck.Event = .updated)
-    throws(EngineError) -> [SQLValue]
-  {
+  /// - Parameter old: the row before an update. As in PostgreSQL, a generated column keeps its
+  ///   value if the update assigns none of its inputs.
+  func complete(
+    _ values: [SQLValue], as event: PolicyCheck.Event = .updated, from old: [SQLValue] = []
+  ) throws(EngineError) -> [SQLValue] {
     var row = values
-    for item in plan.generated { row[item.attribute] = try item.value.value(row, context) }
+    func isKept(_ column: Int) -> Bool {
+      old.indices.contains(column) && !changedColumns.contains(column)
+        && old[column].isIdentical(to: values[column])
+    }
+    for item in plan.generated where !(isKept(item.attribute) && item.inputs.allSatisfy(isKept)) {
+      row[item.attribute] = try item.value.value(row, context)
+    }
     try policies?.check(row, event, context)
     for index in plan.notNullColumns.indices where row[plan.notNullColumns[index].attribute].isNull
     {

@@ -106,7 +106,7 @@ final class WritePlan {
   /// The GIN and BRIN indexes, which enforce no constraints and take values, not encoded keys.
   let lossyIndexes: [Index]
   let checks: [(name: String, condition: any Evaluator)]
-  let generated: [(attribute: Int, value: any Evaluator)]
+  let generated: [(attribute: Int, value: any Evaluator, inputs: [Int])]
   /// The NOT NULL columns.
   let notNullColumns: [(attribute: Int, name: String)]
   /// The foreign keys declared on this table.
@@ -148,26 +148,24 @@ final class WritePlan {
     self.indexes = indexes.filter { !$0.definition.isLossy }
     lossyIndexes = indexes.filter(\.definition.isLossy)
     var checks: [(name: String, condition: any Evaluator)] = []
-    var foreignKeys: [(constraint: Constraint, key: ForeignKey)] = []
     for constraint in relation.constraints.sorted(by: { $0.name < $1.name }) {
       if case .check(_, let bound) = constraint.kind {
         checks.append((constraint.name, try compiler.compile(bound)))
       }
     }
-    for constraint in relation.constraints {
-      if case .foreignKey(let key) = constraint.kind { foreignKeys.append((constraint, key)) }
-    }
     self.checks = checks
-    self.foreignKeys = foreignKeys
-    var generated: [(attribute: Int, value: any Evaluator)] = []
-    var required: [(attribute: Int, name: String)] = []
+    foreignKeys = relation.constraints.compactMap {
+      if case .foreignKey(let key) = $0.kind { ($0, key) } else { nil }
+    }
+    var generated: [(attribute: Int, value: any Evaluator, inputs: [Int])] = []
     for (index, column) in relation.liveColumns {
-      if column.isNotNull { required.append((index, column.name)) }
       guard let value = column.defaultValue, value.isGenerated else { continue }
-      generated.append((index, try compiler.compile(value.bound)))
+      generated.append((index, try compiler.compile(value.bound), value.bound.columns.sorted()))
     }
     self.generated = generated
-    self.notNullColumns = required
+    notNullColumns = relation.liveColumns.filter(\.column.isNotNull).map {
+      ($0.index, $0.column.name)
+    }
     references = Self.references(to: relation, session.catalog)
     claimed = RowClaims.Table(relation, session)
     hasLateChecks = !foreignKeys.isEmpty || indexes.contains { $0.deferrable != nil }
