@@ -52,17 +52,14 @@ final class SlowStatements {
   static func normalized(_ text: String) -> String {
     let bytes = Array(text.utf8.prefix(textLengthMax))
     let shortened = String(decoding: bytes, as: UTF8.self)
-    var result = ""
+    var result: [UInt8] = []
     var count = 0
     var end = 0
-    let utf8 = Array(shortened.utf8)
+    let (utf8, space) = (Array(shortened.utf8), UInt8(ascii: " "))
     func append(_ part: ArraySlice<UInt8>) {
-      for character in String(decoding: part, as: UTF8.self) {
-        if character.isWhitespace {
-          if !result.isEmpty, result.last != " " { result.append(" ") }
-        } else {
-          result.append(character)
-        }
+      for byte in part {
+        let isSpace = byte == space || (9...13).contains(byte)
+        if !isSpace || result.last ?? space != space { result.append(isSpace ? space : byte) }
       }
     }
     for token in SQLHighlighter.tokens(in: shortened) {
@@ -71,13 +68,13 @@ final class SlowStatements {
       switch token.kind {
       case .string, .number:
         count += 1
-        result += "$\(count)"
+        result += "$\(count)".utf8
       case .comment: break
       default: append(utf8[token.range])
       }
     }
     append(utf8[end...])
-    while result.last == " " || result.last == ";" { result.removeLast() }
-    return result
+    while result.last == space || result.last == UInt8(ascii: ";") { result.removeLast() }
+    return String(decoding: result, as: UTF8.self)
   }
 }
