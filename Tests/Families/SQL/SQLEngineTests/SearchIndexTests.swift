@@ -50,6 +50,55 @@ import Testing
     }
   }
 
+  @Test func `a text search rechecks weights, phrases and negations`() throws {
+    let harness = try Harness()
+    for statement in [
+      "CREATE TABLE t AS SELECT id, (ARRAY['a:1A b:2', 'b:1 a:2', 'a:1 c:2'])[id % 3 + 1]::tsvector v"
+        + " FROM generate_series(1, 60) id",
+      "CREATE INDEX ON t USING gin (v)", "SET enable_seqscan = off",
+    ] {
+      #expect(harness.rows(statement).isEmpty)
+    }
+    for (query, count) in [
+      ("a", 60), ("a & b", 40), ("c | b:*", 60), ("a:A", 20), ("a <-> b", 20), ("a & !b", 20),
+    ] {
+      let select = "SELECT count(*) FROM t WHERE v @@ '\(query)'"
+      #expect(harness.rows(select) == ["\(count)"], "\(query)")
+      #expect(harness.rows(select + " AND id > 30") == ["\(count / 2)"], "\(query)")
+    }
+  }
+
+  @Test func `a full queue is read through its partial index`() throws {
+    let harness = try Harness()
+    for statement in [
+      "CREATE TABLE t (id int PRIMARY KEY, worker int)",
+      "CREATE INDEX waiting ON t (id) WHERE worker IS NULL",
+      "INSERT INTO t SELECT generate_series(1, 1000)", "ANALYZE t",
+    ] {
+      #expect(harness.rows(statement).isEmpty)
+    }
+    let plan = harness.rows("EXPLAIN SELECT * FROM t WHERE worker IS NULL ORDER BY id LIMIT 1")
+    #expect(plan.contains { $0.contains("using waiting") }, "\(plan)")
+
+    // Scans skip the finished jobs, but not while a snapshot sees them, and not a job that returns.
+    let first = "SELECT id FROM t WHERE worker IS NULL ORDER BY id LIMIT 1"
+    func expectFirst(_ id: Int, after statement: String, in name: String = "probe") {
+      #expect(harness.rows(statement, in: name).isEmpty)
+      for _ in 0..<2 { #expect(harness.rows(first, in: name) == ["\(id)"], "\(statement)") }
+    }
+    expectFirst(1, after: "BEGIN ISOLATION LEVEL REPEATABLE READ", in: "old")
+    expectFirst(300, after: "UPDATE t SET worker = 1 WHERE id < 300")
+    expectFirst(1, after: "SAVEPOINT s", in: "old")
+    #expect(harness.engine.database.indexes.values.allSatisfy { $0.deadRange == nil })
+    expectFirst(300, after: "COMMIT", in: "old")
+    #expect(harness.engine.database.indexes.values.contains { $0.deadRange != nil })
+    expectFirst(100, after: "UPDATE t SET worker = NULL WHERE id = 100")
+    expectFirst(100, after: "BEGIN")
+    expectFirst(500, after: "DELETE FROM t WHERE id < 500")
+    expectFirst(100, after: "ROLLBACK")
+    expectFirst(-1, after: "INSERT INTO t VALUES (-1)")
+  }
+
   private static func definitions(_ isPartitioned: Bool, _ generator: inout SearchGenerator)
     -> [String]
   {

@@ -88,8 +88,7 @@ import Testing
       let result = order.comparePrefix(a.key, b.key)
       return result != 0 ? result < 0 : a.version < b.version
     }
-    let all = index.versions(
-      from: nil, isLowerInclusive: true, to: nil, isUpperInclusive: true)
+    let all = index.versions(from: .below([]), to: .above([]))
     #expect(all == model.map(\.version), "seed \(seed)")
     var backwards: [Int] = []
     var upper: TreeKey? = .above([])

@@ -194,7 +194,7 @@ struct AccessPathSearch {
     func way(isIndexOnly: Bool) -> AccessPath {
       let price = settings.indexScan(
         size, share: selectivity(of: path), correlation: correlation(path),
-        conditionCount: path.covered.count + 2 * path.prefixes.count,
+        conditionCount: path.keyTestCount,
         filterCount: rest + parsingCost, isIndexOnly: isIndexOnly,
         loops: loops)
       let penalty = PlannerSettings.penalty(
@@ -255,7 +255,7 @@ struct AccessPathSearch {
     let share = path.isUnique ? 1 / max(size.rows, 1) : path.selectivity(conditions, planner)
     let price = settings.indexScan(
       size, share: share, correlation: 0,
-      conditionCount: path.covered.count + 2 * path.prefixes.count, filterCount: 0,
+      conditionCount: path.keyTestCount, filterCount: 0,
       isIndexOnly: true, loops: loops)
     return .index(path, rows: max(1, size.rows * share), cost: price.entries)
   }

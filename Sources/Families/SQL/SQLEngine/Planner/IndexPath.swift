@@ -38,6 +38,9 @@ struct IndexPath {
   /// Whether the index is scanned backward.
   var isBackward = false
 
+  /// The number of comparisons for each index entry. A partial index's predicate needs none.
+  var keyTestCount: Int { covered.subtracting(implied).count + 2 * prefixes.count }
+
   /// The covered conditions that the index's keys test.
   func used(of conditions: [BoundExpression]) -> [BoundExpression] {
     covered.subtracting(implied).sorted().map { conditions[$0] }

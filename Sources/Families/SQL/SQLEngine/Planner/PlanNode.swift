@@ -45,6 +45,7 @@ final class PlanNode {
   }
 
   var projection: Projection? { operation as? Projection }
+  var lossyScan: LossyIndexScan? { operation as? LossyIndexScan }
 
   var isIndexScan: Bool { operation is IndexScan || operation is IndexOnlyScan }
 

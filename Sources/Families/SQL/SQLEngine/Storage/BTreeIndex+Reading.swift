@@ -1,3 +1,8 @@
+/// What a range scan keeps of an entry: its row version, or all of it.
+protocol IndexItem { init(entry: TreeKey) }
+extension Int: IndexItem { init(entry: TreeKey) { self = entry.version } }
+extension TreeKey: IndexItem { init(entry: TreeKey) { self = entry } }
+
 /// Point lookups and range scans.
 extension BTreeIndex {
   /// The row versions whose keys start with these column values.
@@ -32,15 +37,6 @@ extension BTreeIndex {
     return last < key.sameVersion(as: last)
   }
 
-  /// The row versions in a key range, in index order. A nil bound means unbounded.
-  func versions(
-    from lower: [SQLValue]?, isLowerInclusive: Bool, to upper: [SQLValue]?, isUpperInclusive: Bool
-  ) -> [Int] {
-    versions(
-      from: lowerKey(lower, isInclusive: isLowerInclusive),
-      to: upperKey(upper, isInclusive: isUpperInclusive))
-  }
-
   func lowerKey(_ values: [SQLValue]?, isInclusive: Bool) -> TreeKey {
     let bytes = KeyEncoding.encode(values ?? [], order)
     return isInclusive || values == nil ? .below(bytes) : .above(bytes)
@@ -51,25 +47,10 @@ extension BTreeIndex {
     return isInclusive || values == nil ? .above(bytes) : .below(bytes)
   }
 
-  private func versions(from lower: TreeKey, to upper: TreeKey) -> [Int] {
+  func versions(from lower: TreeKey, to upper: TreeKey) -> [Int] {
     var found: [Int] = []
     collectAll(from: lower, to: upper, into: &found)
     return found
-  }
-
-  /// Appends row versions from a single leaf, in ascending key order.
-  /// - Returns: the key at which to resume; nil at the end of the range.
-  func collect(from lower: TreeKey, to upper: TreeKey, limit: Int, into found: inout [Int])
-    -> TreeKey?
-  {
-    collect(from: lower, to: upper, limit: limit, into: &found) { $0.version }
-  }
-
-  /// Appends entries from a single leaf in ascending order, and returns the key at which to resume.
-  func collect(from lower: TreeKey, to upper: TreeKey, limit: Int, into found: inout [TreeKey])
-    -> TreeKey?
-  {
-    collect(from: lower, to: upper, limit: limit, into: &found) { $0 }
   }
 
   /// Appends all row versions in a key range.
@@ -124,11 +105,9 @@ extension BTreeIndex {
   }
 
   /// One step of a range scan: descends to the leaf for `lower` and reads it. Leaves are not
-  /// linked, so the result is the key from which the next step descends.
-  @inline(__always)
-  private func collect<Item>(
-    from lower: TreeKey, to upper: TreeKey, limit: Int, into found: inout [Item],
-    _ item: (TreeKey) -> Item
+  /// linked, so the result is the key from which the next step descends; nil at the range's end.
+  func collect<Item: IndexItem>(
+    from lower: TreeKey, to upper: TreeKey, limit: Int, into found: inout [Item]
   ) -> TreeKey? {
     lastAccess = LastAccess(kind: .search, key: lower)
     var next: TreeKey?
@@ -143,7 +122,7 @@ extension BTreeIndex {
       let entry = node[position]
       guard entry < upper else { return nil }
       guard found.count < limit else { return entry }
-      found.append(item(entry))
+      found.append(Item(entry: entry))
     }
     guard let next, next < upper else { return nil }
     return next
@@ -152,23 +131,8 @@ extension BTreeIndex {
   /// Appends row versions from a single leaf in descending key order, from `upper` (exclusive) down
   /// to `lower` (inclusive).
   /// - Returns: the upper bound with which to resume; nil at the end of the range.
-  func collectDescending(
-    below upper: TreeKey, downTo lower: TreeKey, limit: Int, into found: inout [Int]
-  ) -> TreeKey? {
-    collectDescending(below: upper, downTo: lower, limit: limit, into: &found) { $0.version }
-  }
-
-  /// Appends entries from a single leaf in descending order, and returns the next upper bound.
-  func collectDescending(
-    below upper: TreeKey, downTo lower: TreeKey, limit: Int, into found: inout [TreeKey]
-  ) -> TreeKey? {
-    collectDescending(below: upper, downTo: lower, limit: limit, into: &found) { $0 }
-  }
-
-  @inline(__always)
-  private func collectDescending<Item>(
-    below upper: TreeKey, downTo lower: TreeKey, limit: Int, into found: inout [Item],
-    _ item: (TreeKey) -> Item
+  func collectDescending<Item: IndexItem>(
+    below upper: TreeKey, downTo lower: TreeKey, limit: Int, into found: inout [Item]
   ) -> TreeKey? {
     lastAccess = LastAccess(kind: .search, key: upper)
     var next: TreeKey?
@@ -184,7 +148,7 @@ extension BTreeIndex {
       let entry = node[position - 1]
       guard !(entry < lower) else { return nil }
       guard found.count < limit else { return node[position] }
-      found.append(item(entry))
+      found.append(Item(entry: entry))
       position -= 1
     }
     guard let next, lower < next else { return nil }

@@ -40,6 +40,8 @@ final class BTreeIndex {
   /// The number of levels, including the root and the leaves.
   private(set) var height = 1
   var usage = UsageCounts()
+  /// Entries that no snapshot can see, such as a queue's finished jobs. Index scans skip them.
+  var deadRange: Range<TreeKey>?
   /// The pages that PostgreSQL would keep these entries in; nil unless the method is `btree`.
   var pages: IndexPages?
   /// The most recent operation, for `\view sql.btree`.
@@ -88,15 +90,11 @@ final class BTreeIndex {
 
   func insert(_ values: [SQLValue], version: Int) { insert(key(values, version: version)) }
 
-  func insert(_ key: consuming TreeKey, version: Int) {
-    key.version = version
-    insert(key)
-  }
-
   /// Adds an entry. Two shortcuts avoid the search from the root: an insert next to the last
   /// lookup, and an append after the highest key.
   func insert(_ key: TreeKey) {
     entryCount += 1
+    if let dead = deadRange, dead.contains(key) { deadRange = dead.lowerBound..<key }
     if insertInLastLeaf(key) || appendToRightmostLeaf(key) {
       lastAccess = LastAccess(kind: .insert, key: key)
       return
@@ -311,6 +309,7 @@ final class BTreeIndex {
 
   /// Bulk-loads the tree from sorted entries, replacing its contents.
   func build(sorted: [TreeKey]) {
+    deadRange = nil
     assert(Self.isSorted(sorted), "a bulk load gets its entries in order")
     (entryCount, lastLeaf, lastSplit, vectorCache) = (sorted.count, nil, nil, nil)
     // Use a fill factor of 90%, so that the first inserts do not split every node.

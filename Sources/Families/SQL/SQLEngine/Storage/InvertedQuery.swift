@@ -1,7 +1,7 @@
 import EngineAPI
 
 /// The keys that a row must have in a GIN index to satisfy a condition. Having them is necessary
-/// but not sufficient.
+/// but not always sufficient.
 enum InvertedQuery {
   case key(InvertedKey)
   /// Any lexeme that starts with the text.
@@ -31,7 +31,7 @@ enum InvertedQuery {
   }
 
   /// Deeper parts of a tsquery are left to the recheck.
-  private static let depthMax = 32
+  fileprivate static let depthMax = 32
 
   /// Negated words are left out, and a phrase needs only its words.
   fileprivate init(_ root: TextQuery.Node, depth: Int = 0) {
@@ -53,6 +53,19 @@ enum InvertedQuery {
       }
     }
     self = isAny ? .any(parts) : .all(parts)
+  }
+}
+
+extension TextQuery.Node {
+  /// Whether every row that a GIN index finds for the query matches it.
+  func isDecidedByKeys(depth: Int = 0) -> Bool {
+    switch self {
+    case .word(let word): word.weights == 0
+    case .and(let a, let b), .or(let a, let b):
+      depth < InvertedQuery.depthMax && a.isDecidedByKeys(depth: depth + 1)
+        && b.isDecidedByKeys(depth: depth + 1)
+    case .not, .phrase: false
+    }
   }
 }
 

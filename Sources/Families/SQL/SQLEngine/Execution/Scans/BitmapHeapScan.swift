@@ -14,8 +14,9 @@ struct BitmapHeapScan: RowOperator {
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     guard let heap = context.session.heap(of: reading.relationID) else { return .empty }
-    let reader = reading.reader(heap)
     let versions = try visibleVersions(heap, context)
+    let isExact = try (versions.count > 8 ? source.lossyScan : nil)?.isExact(context) == true
+    let reader = reading.reader(heap, onlyKept: isExact && filter.condition == nil)
     var next = 0
     return BatchStream { () throws(EngineError) in
       while next < versions.count {
@@ -24,7 +25,7 @@ struct BitmapHeapScan: RowOperator {
         defer { next = end }
         var part = Array(versions[next..<end])
         var batch = reader.batch(of: part)
-        if let rows = try recheck.rows(of: batch, among: nil, context) {
+        if !isExact, let rows = try recheck.rows(of: batch, among: nil, context) {
           context.work.filtered -= part.count - rows.count
           context.meter?.record(failedRecheckCount: part.count - rows.count)
           if rows.isEmpty { continue }

@@ -43,39 +43,50 @@ final class IndexScanRun {
 
   /// Returns the next batch of visible row versions, or nil at the end of the scan.
   func nextVersions() throws(EngineError) -> [Int]? {
-    try nextBatch { (from, end, limit) throws(EngineError) in
-      var found: [Int] = []
-      found.reserveCapacity(min(limit, Self.initialBatchSize))
-      self.from =
-        isBackward
-        ? index.collectDescending(below: from, downTo: end, limit: limit, into: &found)
-        : index.collect(from: from, to: end, limit: limit, into: &found)
+    if from == nil, !beginNextRange() { return nil }
+    let start = isBackward || hasDescended ? nil : from
+    if let start, let dead = index.deadRange, dead.contains(start) { from = dead.upperBound }
+    var hiddenCount = 0
+    defer { if hiddenCount >= Self.initialBatchSize, let start { findDeadRange(at: start) } }
+    return try nextBatch { (found) throws(EngineError) in
       context.work.countLookup(in: index, found: found)
       if !isUnique { pages.fetch(found) }
       try recordReads(found)
+      hiddenCount += found.count
       found.removeAll { !isVisible($0) }
+      hiddenCount -= found.count
       // PostgreSQL has pruned or marked most of a unique key's old versions.
       if isUnique { pages.fetch(found) }
       index.usage.fetchCount += found.count
-      return found
+    }
+  }
+
+  /// Lets later scans skip the entries from `start` on that VACUUM could remove.
+  private func findDeadRange(at start: TreeKey) {
+    let (limits, transactions) = (context.session.engine.vacuumLimits, context.visibility.manager)
+    var next: TreeKey? =
+      index.deadRange?.contains(start) == true ? index.deadRange?.upperBound : start
+    while let key = next, let end {
+      var entries: [TreeKey] = []
+      next = index.collect(from: key, to: end, limit: .max, into: &entries)
+      for entry in entries {
+        guard entry.version < heap.versionCount,
+          limits.allowRemoval(of: heap.version(entry.version), transactions)
+        else { return }
+        index.deadRange = start..<entry
+      }
     }
   }
 
   /// Like ``nextVersions()``, but also returns the keys, for index-only scans.
   func nextEntries() throws(EngineError) -> [TreeKey]? {
-    try nextBatch { (from, end, limit) throws(EngineError) in
-      var found: [TreeKey] = []
-      self.from =
-        isBackward
-        ? index.collectDescending(below: from, downTo: end, limit: limit, into: &found)
-        : index.collect(from: from, to: end, limit: limit, into: &found)
+    try nextBatch { (found) throws(EngineError) in
       context.work.countEntries(in: index, count: found.count)
       let fetchCount = pages.checkVisibility(of: found)
       context.work.heapFetches += fetchCount
       index.usage.fetchCount += fetchCount
       if reads != nil { try recordReads(found.map(\.version)) }
       found.removeAll { !isVisible($0.version) }
-      return found
     }
   }
 
@@ -83,25 +94,31 @@ final class IndexScanRun {
   ///
   /// The order of an outer join's rows depends on where batches end. That must not depend on leaves
   /// or dead entries, which differ after recovery, or a replay would write rows in another order.
-  private func nextBatch<Item>(
-    _ readLeaf: (_ from: TreeKey, _ end: TreeKey, _ limit: Int) throws(EngineError) -> [Item]
-  ) throws(EngineError) -> [Item]? {
+  private func nextBatch<Item: IndexItem>(_ keepVisible: (inout [Item]) throws(EngineError) -> Void)
+    throws(EngineError) -> [Item]?
+  {
     var batch: [Item] = []
     while batch.isEmpty || batch.count < batchSize && from != nil {
       try context.budget.check(taking: batchSize << 10)
       if from == nil, !beginNextRange() { return nil }
-      guard let from, let end else { return nil }
-      readIndexPage(at: from)
-      let found = try readLeaf(from, end, batchSize - batch.count)
+      var found: [Item] = []
+      found.reserveCapacity(min(batchSize, Self.initialBatchSize))
+      readLeaf(limit: batchSize - batch.count, into: &found)
+      try keepVisible(&found)
       if batch.isEmpty { batch = found } else { batch += found }
     }
     batchSize = min(batchSize * 4, ColumnVector.batchRowCountMax)
     return batch
   }
 
-  private func readIndexPage(at key: TreeKey) {
+  private func readLeaf(limit: Int, into found: inout [some IndexItem]) {
+    guard let key = from, let end else { return }
     pages.read(index, at: key, continues: hasDescended)
     hasDescended = true
+    from =
+      isBackward
+      ? index.collectDescending(below: key, downTo: end, limit: limit, into: &found)
+      : index.collect(from: key, to: end, limit: limit, into: &found)
   }
 
   private func isVisible(_ version: Int) -> Bool {
@@ -112,13 +129,8 @@ final class IndexScanRun {
   func allVersions() throws(EngineError) -> [Int] {
     var found: [Int] = []
     while from != nil || beginNextRange() {
-      guard let from, let end else { break }
       try context.checkInterrupt()
-      readIndexPage(at: from)
-      self.from =
-        isBackward
-        ? index.collectDescending(below: from, downTo: end, limit: Int.max, into: &found)
-        : index.collect(from: from, to: end, limit: Int.max, into: &found)
+      readLeaf(limit: .max, into: &found)
     }
     context.work.countEntries(in: index, count: found.count)
     try recordReads(found)

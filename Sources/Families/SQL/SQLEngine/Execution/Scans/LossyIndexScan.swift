@@ -40,6 +40,16 @@ struct LossyIndexScan: PlanOperator {
     return true
   }
 
+  /// Whether the candidates of this execution need no recheck.
+  func isExact(_ context: ExecutionContext) throws(EngineError) -> Bool {
+    guard terms.allSatisfy({ $0.condition.symbol == "@@" }) else { return false }
+    for condition in try conditions(context) where !condition.value.isNull {
+      let query = try context.session.evaluation.searches.query(condition.value.bytes)
+      if query.root?.isDecidedByKeys() == false { return false }
+    }
+    return true
+  }
+
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     guard let heap = context.session.heap(of: relationID),
       let index = context.session.database.indexes[storage], let lossy = index.lossy

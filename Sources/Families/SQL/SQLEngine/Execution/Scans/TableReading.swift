@@ -20,7 +20,9 @@ final class TableReading {
 
   var columns: [ColumnID] { outputs[..<keptCount].map(\.id) }
 
-  func reader(_ heap: Heap) -> HeapReader { HeapReader(heap, outputs, relationID, oid: table.oid) }
+  func reader(_ heap: Heap, onlyKept: Bool = false) -> HeapReader {
+    HeapReader(heap, onlyKept ? Array(outputs[..<keptCount]) : outputs, relationID, oid: table.oid)
+  }
 
   func value(ofOutput index: Int, _ version: Int, in heap: Heap) -> SQLValue {
     let attribute = outputs[index].attribute
