@@ -29,7 +29,8 @@ import Testing
     _ = harness.rows(
       """
       CREATE TABLE t AS SELECT g AS id, nullif(g % 3, 0) AS k, (g % 4 / 2.0)::numeric AS n,
-        (ARRAY['NaN', '-0', '0', 'Infinity'])[g % 5]::float8 AS f, ARRAY[nullif(g % 2, 0), g % 3] AS a,
+        (ARRAY['NaN', '-0', '0', 'Infinity'])[g % 5]::float8 AS f,
+        ARRAY[nullif(g % 2, 0), g % 3] AS a,
         (ARRAY['a', 'B', 'ä', 'b '])[g % 5] COLLATE "und-x-icu" AS s, to_jsonb(g % 11) AS j
       FROM generate_series(1, 300) g
       """)
