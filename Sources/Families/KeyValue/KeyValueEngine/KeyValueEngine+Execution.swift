@@ -120,6 +120,7 @@ extension KeyValueEngine {
     var keyspace = keyspace
     let time = environment.time
     let now = executionUnitMilliseconds ?? time.nowMilliseconds
+    session.commandMilliseconds = (session.commandMilliseconds?.first ?? now, now)
     if now < keyspace.expiredUntil, !isInExecutionUnit {
       checkpointAfterClockRewind()
       keyspace = self.keyspace

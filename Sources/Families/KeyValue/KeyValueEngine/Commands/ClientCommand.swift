@@ -83,16 +83,12 @@ enum ClientCommand {
 
   private static func setInformation(_ call: Call) throws(EngineError) -> Reply {
     guard call.count == 4 else { throw .wrongArgumentCount("client|setinfo") }
-    let isName = call.isWord(2, "lib-name")
+    let (isName, value) = (call.isWord(2, "lib-name"), call[3].text)
     guard isName || call.isWord(2, "lib-ver") else {
       throw .reply("ERR Unrecognized option '\(call[2].text.prefix(128))'")
     }
     try checkName(call[3], of: call[2].text)
-    if isName {
-      call.client.library.name = call[3].text
-    } else {
-      call.client.library.version = call[3].text
-    }
+    if isName { call.client.library.name = value } else { call.client.library.version = value }
     return .ok
   }
 
@@ -113,14 +109,16 @@ enum ClientCommand {
     var command = last < 0 ? "NULL" : CommandTable.shared.commands[last].name
     // The trace of the caller's own command is not complete yet.
     if session === call.client { command = "client|\(call[1].text.lowercased())" }
+    let times = session.commandMilliseconds ?? (first: call.now, last: call.now)
     return "id=\(session.id) addr=\(address(of: session)) laddr=loupe name="
       + String(decoding: session.clientName, as: UTF8.self)
+      + " age=\((call.now - times.first) / 1000) idle=\((call.now - times.last) / 1000)"
       + " flags=\(flags.isEmpty ? "N" : flags) db=\(session.databaseIndex)"
       + " sub=\(session.channels.count) psub=\(session.patterns.count)"
       + " ssub=\(session.shardChannels.count) multi=\(session.queuedCommands?.count ?? -1)"
-      + " cmd=\(command) user=default redir=\(redirection(session))"
-      + " resp=\(session.protocolVersion) lib-name=\(session.library.name)"
-      + " lib-ver=\(session.library.version)"
+      + " qbuf=0 qbuf-free=0 argv-mem=0 multi-mem=0 obl=0 oll=0 omem=0 tot-mem=0 cmd=\(command)"
+      + " user=default redir=\(redirection(session)) resp=\(session.protocolVersion)"
+      + " lib-name=\(session.library.name) lib-ver=\(session.library.version)"
   }
 
   private static func unblock(_ call: Call) throws(EngineError) -> Reply {

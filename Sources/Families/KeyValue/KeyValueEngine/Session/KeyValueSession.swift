@@ -57,6 +57,7 @@ final class KeyValueSession: Session, PromptSupport, ImportExportSupport {
   var splitter = WordSplitter()
   /// The trace of the last command, for `\why`.
   var lastTrace = Trace()
+  var commandMilliseconds: (first: Int64, last: Int64)?
 
   init(name: String, id: Int64, engine: KeyValueEngine) {
     self.name = name
