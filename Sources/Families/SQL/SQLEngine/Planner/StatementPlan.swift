@@ -91,6 +91,7 @@ final class StatementPlan {
     guard catalogVersion == session.catalogVersion, settings == session.settings,
       definers == session.security.definers
     else { return false }
+    if session.run?.journal.isReplaying == true { return true }
     for (heap, count) in sizes {
       guard let now = database.heaps[heap]?.versionCount else { return false }
       if now > count * 4 + 1000 { return false }

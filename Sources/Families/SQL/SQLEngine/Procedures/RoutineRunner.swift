@@ -176,7 +176,12 @@ final class RoutineRunner {
   func compile(_ routine: Routine, _ types: CallTypes) throws(EngineError)
     -> any CompiledRoutine
   {
-    if routine.id == 0 || session.security.isValidatingOnly { return try makeBody(routine, types) }
+    if routine.id == 0, case .plpgsql(let syntax) = routine.body {
+      return try session.keptPlan(where: { $0.routine.source == routine.source }) {
+        () throws(EngineError) in try CompiledPLpgSQL(routine, syntax, types, session)
+      }
+    }
+    if session.security.isValidatingOnly { return try makeBody(routine, types) }
     let path = session.settings.values["search_path"]
     if session.catalogVersion != catalogVersion || path != searchPath
       || compiled.count >= Self.compiledCountMax

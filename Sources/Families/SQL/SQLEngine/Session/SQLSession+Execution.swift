@@ -194,6 +194,7 @@ extension SQLSession {
     run.sessionState.restore(to: self)
     run.journal.rewind()
     run.clock.rewind()
+    run.plans.rewind()
     run.observations.rewind()
     (run.wait, run.isUnblocked) = (nil, false)
     run.awaitedRow = nil

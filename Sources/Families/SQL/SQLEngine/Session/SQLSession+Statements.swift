@@ -156,7 +156,9 @@ extension SQLSession {
   /// Plans and runs a query or DML statement.
   func performPlan(_ statement: Statement, _ values: [SQLValue]) throws(EngineError) -> Outcome {
     let types = parameterTypes(of: values)
-    let plan = try StatementPlan(statement, self, parameterTypes: types)
+    let plan = try keptPlan(where: { $0.statement == statement }) { () throws(EngineError) in
+      try StatementPlan(statement, self, parameterTypes: types)
+    }
     var parameters: [SQLValue] = []
     var evaluation = evaluation
     for (index, (value, type)) in zip(values, plan.parameterTypes).enumerated() {

@@ -89,6 +89,7 @@ struct RowClaims {
     _ version: Int, _ strength: RowLockStrength, wait: LockingClause.Wait = .block,
     keepsLock: Bool
   ) throws(EngineError) -> RowClaim {
+    try session.requireSameRow(RowLocks.Row(heap: heap.id, version: version))
     let entry = try session.once { () throws(EngineError) in
       switch try followUpdateChain(version, strength, wait, keepsLock) {
       case .current: .done

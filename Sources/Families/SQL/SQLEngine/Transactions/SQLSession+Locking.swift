@@ -11,6 +11,13 @@ extension SQLSession {
     return try run.journal.once(effect)
   }
 
+  /// Records the row of the next effect.
+  /// - Throws: 40001 if an earlier run had this effect on another row.
+  func requireSameRow(_ row: RowLocks.Row) throws(EngineError) {
+    guard try once({ .row(row) }) != .row(row) else { return }
+    throw .serialization("could not continue after a wait, because the order of rows has changed")
+  }
+
   /// Suspends the statement until the wait is over.
   /// - Returns: the error that the caller must throw.
   func wait(for wait: Wait) -> EngineError {

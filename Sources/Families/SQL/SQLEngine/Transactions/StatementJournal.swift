@@ -31,6 +31,8 @@ final class StatementJournal {
     case version(Int)
     /// A sequence value or a subtransaction ID.
     case number(Int64)
+    /// The row to which the next effect applies.
+    case row(RowLocks.Row)
     case snapshot(MVCCSnapshot)
     /// A wait that `lock_timeout` ended, with the table if it was for a table lock.
     case lockTimeout(relation: ObjectID?)

@@ -15,6 +15,7 @@ final class StatementRun {
   /// The text of a PREPARE or DECLARE, which the catalogs show.
   private(set) var source: String?
   let journal: StatementJournal
+  var plans = KeptPlans()
   var clock = ClockReadings()
   var observations = SessionObservations()
   /// When each `pg_sleep` ends. Unlike the journal, this outlives a rollback of definitions.

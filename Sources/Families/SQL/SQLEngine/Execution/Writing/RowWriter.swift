@@ -115,6 +115,7 @@ final class RowWriter {
   }
 
   func write(_ row: [SQLValue], replacing old: VersionedRow?) throws(EngineError) {
+    let isReplayed = context.session.run?.journal.isReplaying == true
     let entry = try context.session.once { () throws(EngineError) in
       // Most tables have only one index, so avoid allocating an array for the first.
       var first: (tree: BTreeIndex, key: TreeKey)?
@@ -156,7 +157,13 @@ final class RowWriter {
       return .version(index)
     }
     transaction.hasWritten = true
-    guard case .version(let written) = entry else { return }
+    guard case .version(let written) = entry,
+      !isReplayed
+        || written < heap.versionCount
+          && zip(stored(written), row).allSatisfy({ $0.isIdentical(to: $1) })
+    else {
+      throw .serialization("could not continue after a wait, because the order of rows has changed")
+    }
     lastVersion = written
     if plan.hasLateChecks { try queueChecks(of: row, written, old) }
   }

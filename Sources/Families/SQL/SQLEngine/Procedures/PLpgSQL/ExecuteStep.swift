@@ -39,8 +39,7 @@ final class ExecuteStep: PLpgSQLStep {
     _ statement: Statement, _ values: [SQLValue], _ types: [SQLType], _ into: IntoCode?,
     _ frame: PLpgSQLFrame
   ) throws(EngineError) {
-    let plan = try PreparedPlan(
-      statement, frame.session, scope: nil, parameterTypes: types.map { $0 })
+    let plan = try frame.session.keptPlan(statement, types)
     frame.rowCount = try frame.session.nested(frame.sharedVisibility) {
       (visibility) throws(EngineError) in
       let cursor = try plan.open(values, frame.session, visibility)

@@ -41,9 +41,7 @@ extension PLpgSQLFrame {
       guard statement.isPlanned else {
         throw .sql(.invalidCursorDefinition, "cannot open \(statement.commandName) query as cursor")
       }
-      let plan = try PreparedPlan(
-        statement, session, scope: nil, parameterTypes: types.map { $0 })
-      return (plan, values)
+      return (try session.keptPlan(statement, types), values)
     }
   }
 
