@@ -185,7 +185,7 @@ let everyFamily = families.map(\.export)
 
 let libraries: [Target] = [
   module("Base/Core", uses: ["CChecksum"]),
-  module("Base/EngineAPI", uses: ["Core"]),
+  module("Base/EngineAPI", uses: ["CFibers", "Core"]),
   module("Libraries/Collations", uses: ["Core", "UnicodeText"]),
   module("Libraries/Compression", uses: ["CCompression", "EngineAPI"]),
   module("Libraries/Containers"),
@@ -295,8 +295,7 @@ let plugins: [Target] = [
 ]
 
 let programModules = [
-  "BundledLessons", "CAllocator", "CFibers", "CStartup", "ConsistencyCheckers", "Core", "Demos",
-  "EngineHost",
+  "BundledLessons", "CAllocator", "CStartup", "ConsistencyCheckers", "Core", "Demos", "EngineHost",
   "Lessons", "LineEditor", "RemoteClient", "Rendering", "Server", "Shell", "Simulation", "Sockets",
   "Storage", "TLS", "Topologies", "Workbench",
 ]

@@ -10,7 +10,7 @@ enum ImportRules {
 
   /// The system modules and C wrappers that a module may import.
   private static let outside: [String: [String]] = [
-    "EngineAPI": ["Synchronization"], "DateTime": ["Synchronization"],
+    "EngineAPI": ["CFibers", "Synchronization"], "DateTime": ["Synchronization"],
     "Compression": ["CCompression"],
     "RegularExpressions": ["CPCRE2"], "UnicodeText": ["CUTF8Proc"], "TextAnalysis": ["CStemmer"],
     "KeyValueEngine": ["CLongDouble", "CLua", "CPrefetch"], "SQLEngine": ["CPrefetch"],
@@ -19,7 +19,7 @@ enum ImportRules {
     "LineEditor": system + ["CEdit", "Synchronization"],
     // A thread other than the engine thread may request that a statement stop.
     "Server": ["Synchronization"], "Sockets": system + ["CSockets", "Synchronization"],
-    "loupe": system + ["CAllocator", "CFibers", "CStartup"], "TestKit": ["Foundation", "Testing"],
+    "loupe": system + ["CAllocator", "CStartup"], "TestKit": ["Foundation", "Testing"],
   ]
 
   /// Whether a file may import a Swift module of the project, which is in the folder `group`.

@@ -43,6 +43,7 @@ public final class EngineHost {
   let configuration: Configuration
   private(set) var disk: any Disk
   private(set) var clock: StatementClock
+  private var fibers: FiberGroup
   public private(set) var engine: any Engine {
     didSet {
       engineNumber = configuration.steps.nextEngineNumber()
@@ -103,13 +104,15 @@ public final class EngineHost {
   {
     self.configuration = configuration
     self.disk = disk
+    fibers = FiberGroup(callDepthMax: configuration.callDepthMax)
     queue = StatementQueue(resumesWaits: configuration.resumesWaits)
     engineNumber = configuration.steps.nextEngineNumber()
     clock = StatementClock(stopwatch: configuration.clock.stopwatch)
     configuration.clock.set(clock)
     journal =
       configuration.journalDisabledReason.map { UndoHistory(unavailable: $0) } ?? UndoHistory()
-    engine = try open(Self.environment(configuration, disk, clock, seed: configuration.seed))
+    engine = try open(
+      Self.environment(configuration, disk, clock, fibers, seed: configuration.seed))
     attachEngine()
     beginJournal(seed: configuration.seed, cause: nil)
   }
@@ -121,6 +124,7 @@ public final class EngineHost {
   ) throws(EngineError) {
     self.configuration = configuration
     self.disk = disk
+    fibers = FiberGroup(callDepthMax: configuration.callDepthMax)
     queue = StatementQueue(resumesWaits: configuration.resumesWaits)
     engineNumber = configuration.steps.nextEngineNumber()
     self.journal = UndoHistory()
@@ -129,10 +133,13 @@ public final class EngineHost {
     clock = StatementClock(
       nowMilliseconds: segment.nowMilliseconds, stopwatch: configuration.clock.stopwatch)
     do throws(DiskError) { try disk.restore(image) } catch { throw .device(error) }
-    engine = try Self.openEngine(configuration, disk, clock, seed: segment.seed)
+    engine = try Self.openEngine(configuration, disk, clock, fibers, seed: segment.seed)
     attachEngine()
     self.journal = journal
-    try replay(from: first, upTo: end)
+    do throws(EngineError) { try replay(from: first, upTo: end) } catch {
+      dropSessions()
+      throw error
+    }
   }
 
   // The engine, and with it the queue, can outlive the host.
@@ -147,22 +154,24 @@ public final class EngineHost {
   }
 
   private static func openEngine(
-    _ configuration: Configuration, _ disk: any Disk, _ clock: StatementClock, seed: UInt64
+    _ configuration: Configuration, _ disk: any Disk, _ clock: StatementClock,
+    _ fibers: FiberGroup, seed: UInt64
   ) throws(EngineError) -> any Engine {
-    try configuration.family.open(environment(configuration, disk, clock, seed: seed))
+    try configuration.family.open(environment(configuration, disk, clock, fibers, seed: seed))
   }
 
   private static func environment(
-    _ configuration: Configuration, _ disk: any Disk, _ clock: StatementClock, seed: UInt64
+    _ configuration: Configuration, _ disk: any Disk, _ clock: StatementClock,
+    _ fibers: FiberGroup, seed: UInt64
   ) -> Environment {
     Environment(
       time: clock, disk: disk, budget: configuration.budget, seed: seed,
-      callDepthMax: configuration.callDepthMax)
+      callDepthMax: configuration.callDepthMax, fibers: fibers)
   }
 
   /// Reopens the engine from the disk's current contents.
   func reopenEngine(seed: UInt64) throws(EngineError) {
-    engine = try Self.openEngine(configuration, disk, clock, seed: seed)
+    engine = try Self.openEngine(configuration, disk, clock, fibers, seed: seed)
   }
 
   /// Opens an empty engine in memory, and replaces the disk's files with its files in one step. A
@@ -170,7 +179,8 @@ public final class EngineHost {
   func openEmptyEngine() throws(EngineError) {
     let memory = MemoryDisk()
     let handover = HandoverDisk(memory)
-    let empty = try Self.openEngine(configuration, handover, clock, seed: configuration.seed)
+    let empty = try Self.openEngine(
+      configuration, handover, clock, fibers, seed: configuration.seed)
     do throws(DiskError) {
       try disk.restore(try memory.image())
       try handover.handOver(to: disk)
@@ -182,7 +192,7 @@ public final class EngineHost {
   func adoptState(_ other: EngineHost, _ disk: any Disk) {
     dropSessions()
     (engine, clock, journal) = (other.engine, other.clock, other.journal)
-    self.disk = disk
+    (self.disk, fibers) = (disk, other.fibers)
     hostedSessions = other.hostedSessions
     for hosted in hostedSessions {
       hosted.host = self
@@ -246,7 +256,9 @@ public final class EngineHost {
   }
 
   /// Drops all sessions without notifying the engine, which is gone or about to be replaced.
+  /// Their waiting statements unwind.
   public func dropSessions() {
+    fibers.abandon()
     for hosted in hostedSessions { hosted.isOpen = false }
     hostedSessions.removeAll()
     byName.removeAll()

@@ -1,12 +1,5 @@
-import CFibers
 import EngineAPI
 import Workbench
-
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
 
 /// The stacks on which clients are served. They all run on the main thread, one at a time.
 ///
@@ -14,31 +7,10 @@ import Workbench
 ///
 /// A fiber is suspended while its statement is paused, or while it waits for a busy engine.
 final class Fibers: FiberHost {
-  private final class Fiber {
-    var handle: OpaquePointer?
-    let work: () -> Void
-    var isFinished = false
-
-    init?(stackSizeBytes: Int, _ work: @escaping () -> Void) {
-      self.work = work
-      handle = loupe_fiber_new(
-        stackSizeBytes,
-        { argument in
-          guard let argument else { return }
-          let fiber = Unmanaged<Fiber>.fromOpaque(argument).takeUnretainedValue()
-          fiber.work()
-          fiber.isFinished = true
-        }, Unmanaged.passUnretained(self).toOpaque())
-      if handle == nil { return nil }
-    }
-
-    deinit { if let handle { loupe_fiber_free(handle) } }
-  }
-
   /// Serves the requests that have arrived.
   var serve: () -> Void = {}
   var scheduler: FiberScheduler?
-  private let stackSizeBytes: Int
+  private let group: FiberGroup
   private let timer: IntervalTimer
   private var suspended: [Fiber] = []
   /// Nil on the main stack.
@@ -49,7 +21,7 @@ final class Fibers: FiberHost {
   private(set) var suspensionCount = 0
 
   init(callDepthMax: Int, timer: IntervalTimer) {
-    stackSizeBytes = (callDepthMax + 24) * Environment.callSizeBytes
+    group = FiberGroup(callDepthMax: callDepthMax)
     self.timer = timer
   }
 
@@ -59,7 +31,10 @@ final class Fibers: FiberHost {
   /// - Returns: whether it was suspended.
   @discardableResult
   func start(_ work: @escaping () -> Void) -> Bool {
-    if let fiber = Fiber(stackSizeBytes: stackSizeBytes, work) { return resume(fiber) }
+    let fiber = group.makeFiber()
+    var hasStack = false
+    run(fiber) { hasStack = fiber.startOnOwnStack(work) }
+    if hasStack { return fiber.isSuspended }
     // Without memory for a stack, new requests wait until the suspended ones have ended.
     if !hasSuspended, !isServingOnMainStack {
       isServingOnMainStack = true
@@ -83,24 +58,23 @@ final class Fibers: FiberHost {
 
   func resumeSuspended(count: Int = .max) {
     for _ in 0..<min(count, suspended.count) where hasSuspended {
-      _ = resume(suspended.removeFirst())
+      let fiber = suspended.removeFirst()
+      run(fiber) { fiber.resume() }
     }
   }
 
-  /// - Returns: whether the fiber was suspended again.
-  private func resume(_ fiber: Fiber) -> Bool {
+  private func run(_ fiber: Fiber, _ enter: () -> Void) {
     let caller = current
     current = fiber
-    scheduler?.switching { loupe_fiber_resume(fiber.handle) }
+    scheduler?.switching(enter)
     current = caller
-    guard !fiber.isFinished else { return false }
+    guard fiber.isSuspended else { return }
     suspended.append(fiber)
     suspensionCount += 1
-    return true
   }
 
   func yield() {
-    if let current { return loupe_fiber_yield(current.handle) }
+    if let current { return current.pause() }
     Signals.withCtrlCBlocked { runRound(serving: serve) }
   }
 

@@ -1,4 +1,5 @@
-/// An engine's only access to the outside world: time, randomness, a disk and a statement budget.
+/// An engine's only access to the outside world: time, randomness, a disk, a statement budget
+/// and fibers.
 ///
 /// Replaying the same statements over the same disk image, with the same clock readings and seed,
 /// therefore produces the same state, byte for byte.
@@ -13,6 +14,8 @@ public struct Environment {
   public let seed: UInt64
   /// The maximum nesting depth of calls to user-defined code, as limited by the stack size.
   public let callDepthMax: Int
+  /// The stacks on which statements can wait.
+  public let fibers: FiberGroup
 
   /// The stack space that a statement may use. A quarter is held back because not all recursive
   /// code checks its depth.
@@ -25,8 +28,9 @@ public struct Environment {
 
   public init(
     time: any TimeSource, disk: any Disk, budget: StatementBudget, seed: UInt64,
-    callDepthMax: Int = smallCallDepthMax
+    callDepthMax: Int = smallCallDepthMax, fibers: FiberGroup? = nil
   ) {
+    self.fibers = fibers ?? FiberGroup(callDepthMax: callDepthMax)
     self.time = time
     self.disk = disk
     self.budget = budget

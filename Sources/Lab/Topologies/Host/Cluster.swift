@@ -46,6 +46,8 @@ package final class Cluster {
   /// because `\undo` steps over the others.
   package var changes = 0
   let environment: Environment
+  /// The fibers of the nodes' engines and of the clients' statements.
+  let fibers: FiberGroup
   let topology: Topology
   var pacing = Pacing()
   /// Whether `loupe serve` gives each node a port.
@@ -73,6 +75,7 @@ package final class Cluster {
   ) {
     (self.family, self.topology) = (family, topology)
     (self.settings, self.environment) = (settings, environment)
+    fibers = FiberGroup(callDepthMax: environment.callDepthMax)
     network = ClusterNetwork(time: environment.time, seed: environment.seed)
   }
 
@@ -80,6 +83,7 @@ package final class Cluster {
   func shutDown() {
     for statement in pending { (statement.done, statement.onCancel) = (nil, nil) }
     for node in nodes { node.detachEngines() }
+    fibers.abandon()
     model?.release()
     (pending, engineWaits, conditions, model) = ([], [], [], nil)
     network.shutDown()
@@ -124,7 +128,8 @@ package final class Cluster {
 
   func environment(_ time: any TimeSource, _ disk: any Disk, seed: UInt64) -> Environment {
     Environment(
-      time: time, disk: disk, budget: budget, seed: seed, callDepthMax: environment.callDepthMax)
+      time: time, disk: disk, budget: budget, seed: seed, callDepthMax: environment.callDepthMax,
+      fibers: fibers)
   }
 
   /// Distinguishes a reopened cluster from its earlier runs even if the clock and the seed are the
@@ -182,12 +187,13 @@ package final class Cluster {
   }
 
   private func stop(_ node: Int, because error: EngineError?) throws(EngineError) {
-    let engines = model?.engines(of: node).map { ObjectIdentifier($0) } ?? []
+    let engines = model?.engines(of: node) ?? []
     network.apply(.stop(node))
     nodes[node].detachEngines()
+    for engine in engines { fibers.abandon(ownedBy: engine) }
     model?.stop(node)
     assert(model?.engine(of: node) == nil, "a stopped node has no engine")
-    engineWaits.removeAll { engines.contains($0.engine) }
+    engineWaits.removeAll { wait in engines.contains { ObjectIdentifier($0) == wait.engine } }
     dropConnections(to: node, with: error)
     do throws(DiskError) { try nodes[node].disk.crash() } catch { throw .device(error) }
   }

@@ -1,3 +1,6 @@
+// makecontext enters each stack once. All later switches use _setjmp and _longjmp, which unlike
+// swapcontext make no system call. The fortified _longjmp would refuse to change stacks.
+#undef _FORTIFY_SOURCE
 #ifdef __APPLE__
 #define _XOPEN_SOURCE 700
 #define _DARWIN_C_SOURCE
@@ -5,82 +8,154 @@
 
 #include "CFibers.h"
 
-#include <signal.h>
+#include <setjmp.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <sys/mman.h>
+#include <sys/resource.h>
 #include <ucontext.h>
 
-// An overflow faults here instead of writing to other memory.
-enum { GUARD_SIZE = 1 << 20 };
-// StackMeter compares addresses modulo this distance.
-enum { STACK_SPACING = 256 << 20 };
+// Each stack is at the top of a slot, far from the addresses that the system chooses by itself. An
+// overflow therefore faults, and a part that was unmapped can be mapped again.
+enum { SLOT_SIZE = 128 << 20 };
+// The stack space that a sleeping fiber keeps, so that it can always unwind.
+enum { RESERVE_SIZE = 256 << 10 };
+enum { SPARE_COUNT_MAX = 32, PROBE_COUNT_MAX = 4096 };
 
 struct loupe_fiber {
-  ucontext_t context;
-  ucontext_t caller;
-  void *mapping;
-  size_t mapping_size;
+  jmp_buf context;
+  jmp_buf caller;
+  char *bottom;
+  char *top;
+  bool has_started;
   void (*function)(void *);
   void *argument;
 };
 
-// makecontext passes only ints, so the pointer arrives in two halves.
-static void start(unsigned high, unsigned low) {
-  loupe_fiber *fiber = (loupe_fiber *)(uintptr_t)((uint64_t)high << 32 | low);
-  fiber->function(fiber->argument);
-}
+static _Thread_local loupe_fiber *current;
+static _Thread_local char *thread_top;
+static _Thread_local loupe_fiber *spares[SPARE_COUNT_MAX];
+static _Thread_local int spare_count;
+// Whether the address space was limited when the last stack was mapped.
+static _Thread_local bool is_limited;
 
-// Maps a stack whose top is a multiple of STACK_SPACING away from the main stack's.
-static void *map_stack(size_t size) {
-  static uintptr_t main_top;
-  if (!main_top) main_top = (uintptr_t)__builtin_frame_address(0) & ~(uintptr_t)0xFFFF;
-  char *area = mmap(NULL, size + STACK_SPACING, PROT_NONE,
+static bool map_at(char *address, size_t size) {
+  void *area = mmap(address, size, PROT_READ | PROT_WRITE,
                     MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
-  if (area == MAP_FAILED) return NULL;
-  size_t before = (main_top - ((uintptr_t)area + size)) % STACK_SPACING;
-  if (before > 0) munmap(area, before);
-  munmap(area + before + size, STACK_SPACING - before);
-  char *mapping = area + before;
-  if (mprotect(mapping + GUARD_SIZE, size - GUARD_SIZE, PROT_READ | PROT_WRITE) != 0) {
-    munmap(mapping, size);
-    return NULL;
+  if (area != address) {
+    if (area != MAP_FAILED) munmap(area, size);
+    return false;
   }
 #ifdef MADV_NOHUGEPAGE
-  madvise(mapping, size, MADV_NOHUGEPAGE);
+  madvise(area, size, MADV_NOHUGEPAGE);
 #endif
-  return mapping;
+  return true;
+}
+
+// The slots fill the second quarter of the address space.
+static char *map_stack(size_t size) {
+  static _Atomic uintptr_t next_slot;
+  struct rlimit limit;
+  is_limited = getrlimit(RLIMIT_AS, &limit) == 0 && limit.rlim_cur != RLIM_INFINITY;
+  // A stack must leave room for the heap.
+  void *room = mmap(NULL, 2 * size, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+  if (room == MAP_FAILED) return NULL;
+  munmap(room, 2 * size);
+  loupe_stack_depth();
+  uintptr_t slot_count = (uintptr_t)thread_top / 4 / SLOT_SIZE + 1;
+  for (int probe = 0; probe < PROBE_COUNT_MAX; probe++) {
+    char *top = (char *)((2 * slot_count - next_slot++ % slot_count) * SLOT_SIZE);
+    if (map_at(top - size, size)) return top - size;
+  }
+  return NULL;
+}
+
+static void destroy(loupe_fiber *fiber) {
+  munmap(fiber->bottom, (size_t)(fiber->top - fiber->bottom));
+  free(fiber);
 }
 
 loupe_fiber *loupe_fiber_new(size_t stack_size, void (*function)(void *), void *argument) {
-  loupe_fiber *fiber = calloc(1, sizeof *fiber);
-  if (!fiber) return NULL;
-  fiber->mapping_size = stack_size + GUARD_SIZE;
-  fiber->mapping = map_stack(fiber->mapping_size);
-  if (!fiber->mapping) {
-    free(fiber);
-    return NULL;
+  loupe_fiber *fiber = NULL;
+  while (!fiber && spare_count > 0) {
+    loupe_fiber *spare = spares[--spare_count];
+    if ((size_t)(spare->top - spare->bottom) >= stack_size) fiber = spare;
+    else destroy(spare);
+  }
+  if (!fiber) {
+    fiber = calloc(1, sizeof *fiber);
+    if (!fiber || !(fiber->bottom = map_stack(stack_size))) {
+      free(fiber);
+      return NULL;
+    }
+    fiber->top = fiber->bottom + stack_size;
   }
   fiber->function = function;
   fiber->argument = argument;
-  getcontext(&fiber->context);
-  fiber->context.uc_stack.ss_sp = (char *)fiber->mapping + GUARD_SIZE;
-  fiber->context.uc_stack.ss_size = stack_size;
-  fiber->context.uc_link = &fiber->caller;
-  uint64_t address = (uintptr_t)fiber;
-  makecontext(
-      &fiber->context, (void (*)(void))start, 2, (unsigned)(address >> 32), (unsigned)address);
   return fiber;
 }
 
-void loupe_fiber_resume(loupe_fiber *fiber) {
-  sigprocmask(SIG_SETMASK, NULL, &fiber->context.uc_sigmask);
-  swapcontext(&fiber->caller, &fiber->context);
+// A spare fiber waits in this loop for its next function.
+static void run(void) {
+  loupe_fiber *fiber = current;
+  for (;;) {
+    fiber->function(fiber->argument);
+    fiber->function = NULL;
+    loupe_fiber_yield(fiber);
+  }
 }
 
-void loupe_fiber_yield(loupe_fiber *fiber) { swapcontext(&fiber->context, &fiber->caller); }
+__attribute__((noinline)) static void enter(loupe_fiber *fiber) {
+  ucontext_t context;
+  getcontext(&context);
+  context.uc_stack.ss_sp = fiber->bottom;
+  context.uc_stack.ss_size = (size_t)(fiber->top - fiber->bottom);
+  context.uc_link = NULL;
+  makecontext(&context, run, 0);
+  fiber->has_started = true;
+  current = fiber;
+  setcontext(&context);
+}
 
-void loupe_fiber_free(loupe_fiber *fiber) {
-  munmap(fiber->mapping, fiber->mapping_size);
-  free(fiber);
+bool loupe_fiber_resume(loupe_fiber *fiber) {
+  loupe_fiber *caller = current;
+  if (!_setjmp(fiber->caller)) {
+    if (fiber->has_started) _longjmp(fiber->context, 1);
+    enter(fiber);
+  }
+  current = caller;
+  if (fiber->function) return false;
+  if (spare_count < (is_limited ? 1 : SPARE_COUNT_MAX)) spares[spare_count++] = fiber;
+  else destroy(fiber);
+  return true;
+}
+
+void loupe_fiber_yield(loupe_fiber *fiber) {
+  loupe_fiber *innermost = current;
+  if (!_setjmp(fiber->context)) _longjmp(fiber->caller, 1);
+  current = innermost;
+}
+
+bool loupe_fiber_sleep(loupe_fiber *fiber) {
+  char *kept = (char *)((uintptr_t)__builtin_frame_address(0) & ~(uintptr_t)0xFFFF) - RESERVE_SIZE;
+  size_t unused = is_limited && kept > fiber->bottom ? (size_t)(kept - fiber->bottom) : 0;
+  if (unused) munmap(fiber->bottom, unused);
+  loupe_fiber_yield(fiber);
+  while (unused && !map_at(fiber->bottom, unused)) {
+    if (spare_count == 0) {
+      fiber->bottom = kept;
+      return false;
+    }
+    destroy(spares[--spare_count]);
+  }
+  return true;
+}
+
+bool loupe_fiber_is_current(const loupe_fiber *fiber) { return fiber == current; }
+
+ptrdiff_t loupe_stack_depth(void) {
+  char *frame = __builtin_frame_address(0);
+  if (current) return current->top - frame;
+  if (!thread_top) thread_top = frame;
+  return thread_top - frame;
 }
