@@ -192,8 +192,9 @@ final class PostgreSQLHandler: ProtocolHandler {
       return
     }
     // A commit that waits for standbys cannot be rolled back, so it succeeds with a warning.
-    if preparer?.setting("synchronous_standby_names")?.isEmpty == false,
-      case .tag(let tag, _)? = try? session.runUnlisted(words: DriverRequest.cancelCommitWaitWords),
+    if preparer?.setting("synchronous_standby_names")?.isEmpty == false
+      || preparer?.mayCatchCancel == true,
+      case .tag(let tag, _)? = try? session.runUnlisted(words: DriverRequest.cancelWords),
       !tag.isEmpty
     {
       return session.takePushes()

@@ -126,8 +126,7 @@ extension Binder {
     }
     if let rows = try bindTransitionTable(reference) { return rows }
     if let rows = try bindCopySource(reference) { return rows }
-    let relation = try relation(named: reference.name)
-    try lock(relation.id, .accessShare)
+    let relation = try relation(named: reference.name, lockedIn: .accessShare)
     if relation.kind == .view {
       return try withAccessChecks(relation) { () throws(EngineError) in
         try bindView(relation, reference)

@@ -123,6 +123,16 @@ final class Binder {
     try readsRows ? session.lockWithIndexes(relation, mode) : session.lock(relation, mode)
   }
 
+  /// Resolves a relation name, and returns the definition that holds once the relation is locked.
+  func relation(named name: QualifiedName, lockedIn mode: LockMode) throws(EngineError) -> Relation
+  {
+    try session.resolving { () throws(EngineError) in
+      let relation = try relation(named: name)
+      try lock(relation.id, mode)
+      return relation
+    }
+  }
+
   /// Resolves a relation name in the current context.
   func relation(named name: QualifiedName) throws(EngineError) -> Relation {
     let relation = try declaredRelation(named: name)

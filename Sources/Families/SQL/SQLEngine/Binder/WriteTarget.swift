@@ -55,8 +55,7 @@ extension Binder {
   func writeTarget(_ name: QualifiedName, _ kind: WriteTarget.Kind) throws(EngineError)
     -> WriteTarget
   {
-    let named = try relation(named: name)
-    try lock(named.id, .rowExclusive)
+    let named = try relation(named: name, lockedIn: .rowExclusive)
     var levels: [WriteTarget.Level] = []
     var current = named
     while current.kind == .view, !current.hasInsteadTrigger(for: kind) {
@@ -68,8 +67,7 @@ extension Binder {
       let outer = storedNames
       storedNames = current.view?.names
       defer { storedNames = outer }
-      current = try relation(named: level.reference.name)
-      try lock(current.id, .rowExclusive)
+      current = try relation(named: level.reference.name, lockedIn: .rowExclusive)
     }
     // System catalogs are computed from the schema objects, so they cannot be modified.
     if current.view == nil { try session.names.rejectSystemRelation(current) }

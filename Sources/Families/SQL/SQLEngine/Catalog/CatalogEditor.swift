@@ -93,6 +93,7 @@ struct CatalogEditor {
   /// Makes a committing transaction's definitions visible to all sessions.
   func publishDefinitions(of transaction: Transaction) {
     guard transaction.catalog != nil else { return }
+    session.engine.notifyWaiters(ofDefinitionsIn: transaction)
     if let privateCatalog = transaction.catalog { session.database.catalog = privateCatalog }
     transaction.catalog = nil
     transaction.catalogChanges = []
@@ -124,13 +125,20 @@ struct CatalogEditor {
   /// Definitions up to this size cannot nest deeply enough to overflow the stack.
   private static let shallowSizeBytes = 1000
 
-  /// Waits for other transactions whose catalog changes conflict with this transaction's.
-  /// - Parameter first: the index of the first change that has not been checked yet.
-  func awaitConflictingDDL(from first: Int = 0) throws(EngineError) {
-    guard let transaction = session.transaction, transaction.catalogChanges.count > first else {
-      return
+  /// Before a commit, waits for conflicting commands that have not been validated yet.
+  func awaitConflictingDDL() throws(EngineError) {
+    while let changes = session.transaction?.catalogChanges, !changes.isEmpty {
+      let writers = try conflictingWriters(of: changes[...])
+      guard !writers.isEmpty else { return }
+      try session.wait(forTransactions: writers)
     }
-    let changes = transaction.catalogChanges[first...]
+  }
+
+  /// The open (sub)transactions whose catalog changes conflict with some of this transaction's.
+  func conflictingWriters(of changes: ArraySlice<CatalogChange>) throws(EngineError)
+    -> [TransactionID]
+  {
+    guard let transaction = session.transaction, !changes.isEmpty else { return [] }
     try session.databases.requireExistingDatabase(for: changes)
     var parts: [TransactionID] = []
     for other in session.engine.holders where other !== session {
@@ -142,7 +150,7 @@ struct CatalogEditor {
         otherCatalog: theirs)
       parts += conflict.writers
     }
-    if !parts.isEmpty { throw session.wait(forTransactions: parts) }
+    return parts
   }
 
   /// Modifies a relation if it still exists.
@@ -178,7 +186,7 @@ extension SQLEngine {
 }
 
 /// Detects conflicts between the catalog changes of two transactions.
-private struct DefinitionConflict {
+struct DefinitionConflict {
   /// The other transaction's subtransactions that made conflicting changes.
   private(set) var writers: [TransactionID] = []
 

@@ -135,7 +135,7 @@ struct CopyCommand {
     if let filter = statement.filter { text += " WHERE \(Deparser.text(filter))" }
     let outcome: Outcome
     do throws(EngineError) { outcome = try session.performPlan(try parsed(text), []) } catch {
-      if !error.isWait, statement.filter == nil, let line = source.writtenLine {
+      if statement.filter == nil, let line = source.writtenLine {
         session.routines.addErrorContext(line)
       }
       throw error

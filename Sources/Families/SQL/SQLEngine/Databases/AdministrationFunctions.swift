@@ -10,11 +10,8 @@ enum AdministrationFunctions {
     signal("pg_terminate_backend(int4) bool", .terminate),
     signal("pg_terminate_backend(int4, int8) bool", .terminate),
     function("pg_blocking_pids(int4) _int4", .volatile) { a, context throws(EngineError) in
-      let session = try session(context)
-      let rows = session.observe(.blockers) {
-        session.signals.blockers(of: Int(a[0].integer)).map { [.int($0)] }
-      }
-      return .array(SQLArray(rows.map { $0[0] }, of: .int4))
+      let blockers = try session(context).signals.blockers(of: Int(a[0].integer))
+      return .array(SQLArray(blockers.map { .int($0) }, of: .int4))
     },
     function("inet_client_addr() inet", .stable) { _, context throws(EngineError) in
       try session(context).activity.client?.host ?? .null

@@ -190,7 +190,9 @@ struct DatabaseCommands {
     if session.isDriver, !others.isEmpty, let run = session.run {
       let end = run.startMilliseconds + Self.disconnectTimeoutMilliseconds
       if session.engine.environment.time.nowMilliseconds < end {
-        throw session.wait(for: .disconnection(database: database.id, untilMilliseconds: end))
+        try session.wait(for: .disconnection(database: database.id, untilMilliseconds: end))
+        try session.definitionRun?.requireCurrentCatalog()
+        return try awaitOtherSessions(from: database, called: word)
       }
     }
     let atPrompt = others.first { !$0.isDriver }

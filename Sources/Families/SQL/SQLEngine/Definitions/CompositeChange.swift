@@ -100,7 +100,11 @@ struct CompositeChange {
     do throws(EngineError) {
       return try binder.bindDefinition(of: view).columns.map(\.type.id)
     } catch {
-      if error.isWait || error.category == .interrupted { throw error }
+      if error.sqlState == .lockNotAvailable || error.category == .conflict
+        || error.category == .interrupted
+      {
+        throw error
+      }
       return nil
     }
   }

@@ -34,10 +34,14 @@ struct IndexBuilder {
         lossy.insert(columns.map { $0[row] }, version: version, in: heap)
       }
     }
-    for (number, page) in heap.pages.enumerated() {
+    // Under CONCURRENTLY, other sessions can add rows while a key's function waits.
+    var next = 0
+    while next < heap.versionCount {
       try context.checkInterrupt()
-      let first = number * HeapPage.rowCountMax
-      let slots = page.versions.indices.filter { slot in
+      let (number, start) = next.quotientAndRemainder(dividingBy: HeapPage.rowCountMax)
+      let (page, first) = (heap.pages[number], next - start)
+      next = first + page.count
+      let slots = page.versions.indices.dropFirst(start).filter { slot in
         context.visibility.state(of: page.versions[slot], index: first + slot) != .dead
       }
       do throws(EngineError) {
@@ -129,9 +133,7 @@ struct IndexBuilder {
     func isLive(_ version: Int) -> Bool {
       context.visibility.state(of: heap.version(version), index: version) == .live
     }
-    let rows = Exclusion.Rows(
-      values: values, isLive: { (version) throws(EngineError) in isLive(version) },
-      isCertainlyLive: isLive)
+    let rows = Exclusion.Rows(values: values, mayBeLive: isLive, isCertainlyLive: isLive)
     for entry in tree.entries where isLive(entry.version) {
       guard let key = try index.key(values(entry.version), context),
         let rival = try exclusion.findConflict(

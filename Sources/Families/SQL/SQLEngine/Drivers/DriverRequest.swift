@@ -17,13 +17,15 @@ package enum DriverRequest: Request {
   case end(commits: Bool)
   /// Reports a protocol error outside any statement, which aborts an open transaction.
   case fail
+  /// Raises `query_canceled` in a waiting statement, if one of its handlers may catch that. In a
+  /// cluster it also ends a commit's wait for synchronous standbys. The result's tag is empty if
+  /// there is no such wait.
+  case cancel
 
   /// The name under which the settings of ``connect`` carry the client's address.
   package static let addressKey = "loupe.client_address"
 
-  /// A command for a cluster, not for an engine: it ends a commit's wait for synchronous standbys.
-  /// The result's tag is empty if there is no such wait.
-  package static let cancelCommitWaitWords = ["cancel"]
+  package static let cancelWords = ["cancel"]
 
   package var summary: RequestSummary {
     let words = storedWords.prefix(2).map { String(decoding: $0, as: UTF8.self) }
@@ -42,6 +44,7 @@ package enum DriverRequest: Request {
     case .group: return bytes(["begin"])
     case .end(let commits): return bytes([commits ? "commit" : "rollback"])
     case .fail: return bytes(["fail"])
+    case .cancel: return bytes(Self.cancelWords)
     }
   }
 
@@ -60,6 +63,7 @@ package enum DriverRequest: Request {
     case ("commit", 1): self = .end(commits: true)
     case ("rollback", 1): self = .end(commits: false)
     case ("fail", 1): self = .fail
+    case ("cancel", 1): self = .cancel
     default: return nil
     }
   }
@@ -98,6 +102,11 @@ extension SQLSession {
       defer { activity = before }
       return try execute(commits ? "COMMIT" : "ROLLBACK")
     case .fail: failTransaction()
+    case .cancel:
+      guard mayCatchCancel else { break }
+      engine.failWait(of: self, .canceled)
+      engine.resumeUnblocked()
+      return .tag("CANCEL", notices: [])
     }
     return .tag("", notices: warnings)
   }
@@ -118,5 +127,13 @@ extension SQLSession {
     try login.requireConnectPrivilege(of: role)
     settings.put(SettingNames.client, "on", isLocal: false)
     return try StoredSettingCommands(session: self).applyInitialSettings(of: given)
+  }
+}
+
+extension StatementPreparer {
+  /// Whether a sql statement waits inside a PL/pgSQL block with exception handlers.
+  package var mayCatchCancel: Bool {
+    guard let session = self as? SQLSession else { return false }
+    return session.run?.wait != nil && session.routines.subtransactionCount > 0
   }
 }

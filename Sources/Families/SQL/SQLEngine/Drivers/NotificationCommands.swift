@@ -94,19 +94,13 @@ extension SessionAccess {
 
   /// Only a driver's statement sleeps. At the prompt, the user advances the clock.
   func sleep(milliseconds: Int64) throws(EngineError) -> Bool {
-    guard session.settings.values[SettingNames.client] != nil, let run = session.run else {
-      return false
+    guard session.isDriver, session.run != nil else { return false }
+    // Counted from the last value of clock_timestamp(), rounded up.
+    let start = (session.engine.statementTime + SQLSession.epochMicroseconds + 999) / 1000
+    if session.engine.environment.time.nowMilliseconds < start + milliseconds {
+      try session.wait(for: .time(milliseconds: start + milliseconds))
     }
-    let now = session.engine.environment.time.nowMilliseconds
-    let entry = try session.once {
-      // Counted from the last value of clock_timestamp(), rounded up.
-      let start = (session.engine.statementTime + SQLSession.epochMicroseconds + 999) / 1000
-      if run.nextSleep == run.sleepEnds.count { run.sleepEnds.append(start + milliseconds) }
-      run.nextSleep += 1
-      return .number(run.sleepEnds[run.nextSleep - 1])
-    }
-    guard case .number(let end) = entry, now < end else { return true }
-    throw session.wait(for: .time(milliseconds: end))
+    return true
   }
 }
 

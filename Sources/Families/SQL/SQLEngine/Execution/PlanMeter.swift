@@ -160,7 +160,7 @@ final class PlanMeter {
   private typealias Mark = (time: Int64, work: WorkCounts, buffers: BufferUsage)
 
   private func mark(_ context: ExecutionContext) -> Mark {
-    (now, context.work, context.session.database.bufferUsage)
+    (now, context.work, context.session.bufferUsage)
   }
 
   private func charge(_ tally: Tally, since start: Mark, _ context: ExecutionContext) {

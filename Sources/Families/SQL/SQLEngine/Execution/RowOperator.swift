@@ -23,7 +23,7 @@ extension PlanNode {
   /// About 100 index lookups. Above it, batches are faster.
   private static let rowwiseCostMax = 1000.0
 
-  /// The choice depends only on the plan, so that a rerun or a replay repeats the same steps.
+  /// The choice depends only on the plan, so that a replay repeats the same steps.
   func prefersRows(_ context: ExecutionContext) -> Bool {
     canPush && facts.cost <= Self.rowwiseCostMax && context.meter?.isExact != true
   }

@@ -36,7 +36,7 @@ struct WaitsViewModel: ViewModel {
     // A session can hold a lock and be queued for it too. Its first edge is the hard one.
     let all = engine.waiting.flatMap { session in
       var blockers: Set<Int> = []
-      return (graph.edges[session.number] ?? []).filter { blockers.insert($0.blocker).inserted }
+      return graph.edges(from: session.number).filter { blockers.insert($0.blocker).inserted }
     }
     edges = Self.describe(Array(all.prefix(Self.edgesShownMax)), engine)
     omittedCount = all.count - edges.count

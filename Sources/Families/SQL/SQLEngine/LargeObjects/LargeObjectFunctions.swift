@@ -84,7 +84,7 @@ struct LargeObjectFunctions {
   /// statement, which PostgreSQL would not find, is read as it is now.
   private func readSnapshot(of id: Int64) throws(EngineError) -> Visibility {
     guard let statementSnapshot, try store.exists(id, in: statementSnapshot) else {
-      return try session.freshVisibility()
+      return session.freshVisibility()
     }
     return statementSnapshot
   }

@@ -46,14 +46,7 @@ struct LargeObjectStore {
   func create(_ wanted: Int64) throws(EngineError) -> Int64 {
     if table(Self.ownersName) == nil { try createTables() }
     while true {
-      var id = wanted
-      if id == 0,
-        case .number(let drawn) = try session.once({
-          .number(Int64(session.database.newObjectID()))
-        })
-      {
-        id = drawn
-      }
+      let id = wanted == 0 ? Int64(session.database.newObjectID()) : wanted
       let added = try run(
         "INSERT INTO pg_storage.pg_largeobject_owner VALUES ($1, $2) ON CONFLICT DO NOTHING "
           + "RETURNING loid", [.oid, .oid], [.int(id), .int(Int64(session.roles.current.id))])
@@ -222,7 +215,7 @@ struct LargeObjectStore {
     if plans.catalogVersion != session.catalogVersion {
       (plans.byText, plans.catalogVersion) = ([:], session.catalogVersion)
     }
-    if let known = plans.byText[text] { return known }
+    if let known = plans.byText[text], try known.lockIfCurrent(session) { return known }
     guard table(Self.ownersName) != nil,
       let statement = try SQLText.statements(text, for: session).first?.statement
     else { return nil }

@@ -21,12 +21,9 @@ extension SessionAccess {
     switch request {
     case .create(let name, let plugin): return [try create(name, plugin)]
     case .drop(let name):
-      _ = try session.once { () throws(EngineError) in
-        _ = try slot(name)
-        database.slots[name] = nil
-        database.log.append(.dropped(name))
-        return .done
-      }
+      _ = try slot(name)
+      database.slots[name] = nil
+      database.log.append(.dropped(name))
       return []
     case .changes(let name, let end, let countMax, let options, let isTaken):
       let limit = (end: end, countMax: countMax)
@@ -64,20 +61,17 @@ extension SessionAccess {
         .undefinedFile, "could not access file \"\(plugin)\": No such file or directory",
         hint: "There are test_decoding, for reading, and json_decoding, for programs.")
     }
-    let entry = try session.once { () throws(EngineError) in
-      if database.slots[name] != nil {
-        throw .sql(.duplicateObject, "replication slot \"\(name)\" already exists")
-      }
-      if !writing.isEmpty { throw session.wait(forTransactions: writing.sorted()) }
-      let lsn = logEndLSN
-      store(
-        ReplicationSlot(
-          name: name, plugin: plugin, database: session.databaseID, restart: lsn,
-          confirmed: lsn))
-      return .number(Int64(bitPattern: lsn))
+    while database.slots[name] == nil, !database.log.writing.isEmpty {
+      try session.wait(forTransactions: database.log.writing.sorted())
     }
-    guard case .number(let lsn) = entry else { return [] }
-    return [.text(name), .int(lsn)]
+    if database.slots[name] != nil {
+      throw .sql(.duplicateObject, "replication slot \"\(name)\" already exists")
+    }
+    let lsn = logEndLSN
+    store(
+      ReplicationSlot(
+        name: name, plugin: plugin, database: session.databaseID, restart: lsn, confirmed: lsn))
+    return [.text(name), .int(Int64(bitPattern: lsn))]
   }
 
   private static let nameLengthMax = 63
@@ -124,14 +118,13 @@ extension SessionAccess {
     of name: String, _ limit: (end: UInt64?, countMax: Int?), _ texts: [String], isTaken: Bool,
     _ context: inout EvaluationContext
   ) throws(EngineError) -> [[SQLValue]] {
-    var slot = try slot(name)
+    let slot = try slot(name)
     guard slot.database == session.databaseID else {
       throw .sql(
         .objectNotInPrerequisiteState,
         "replication slot \"\(name)\" was not created in this database")
     }
     let options = try DecodingOptions(texts, of: slot.plugin)
-    if isTaken { slot = try asFirstSeen(slot) }
     let decoder = try decoded(slot, context.budget)
     let text = DecodedText(
       plugin: slot.plugin, options: options, history: decoder.history, session: session,
@@ -153,45 +146,27 @@ extension SessionAccess {
         ])
       }
     }
-    if isTaken { try confirm(slot, end, decoder) }
+    if isTaken { confirm(slot, end, decoder) }
     return rows
-  }
-
-  /// The slot as this statement first saw it, so that a retry after a wait returns the same
-  /// changes.
-  private func asFirstSeen(_ slot: ReplicationSlot) throws(EngineError) -> ReplicationSlot {
-    var slot = slot
-    for field in [\ReplicationSlot.restart, \ReplicationSlot.confirmed] {
-      let now = Int64(bitPattern: slot[keyPath: field])
-      if case .number(let first) = try session.once({ .number(now) }) {
-        slot[keyPath: field] = UInt64(bitPattern: first)
-      }
-    }
-    return slot
   }
 
   /// If a WAL range has no commits and is at most this large, reread it instead of logging an
   /// advance.
   private static let idleSizeBytesMax: UInt64 = 64 << 10
 
-  private func confirm(_ slot: ReplicationSlot, _ lsn: UInt64, _ decoder: LogDecoder)
-    throws(EngineError)
-  {
-    _ = try session.once { () throws(EngineError) in
-      var slot = slot
-      let isIdle = !decoder.committed.contains { $0.commitLSN < lsn }
-      guard lsn > slot.confirmed + (isIdle ? Self.idleSizeBytesMax : 0) else { return .refused }
-      slot.confirmed = lsn
-      slot.restart = decoder.restart(confirmed: lsn)
-      store(slot)
-      return .done
-    }
+  private func confirm(_ slot: ReplicationSlot, _ lsn: UInt64, _ decoder: LogDecoder) {
+    var slot = slot
+    let isIdle = !decoder.committed.contains { $0.commitLSN < lsn }
+    guard lsn > slot.confirmed + (isIdle ? Self.idleSizeBytesMax : 0) else { return }
+    slot.confirmed = lsn
+    slot.restart = decoder.restart(confirmed: lsn)
+    store(slot)
   }
 
   private func advance(_ name: String, to lsn: UInt64, _ budget: StatementBudget)
     throws(EngineError) -> [SQLValue]
   {
-    let slot = try asFirstSeen(try slot(name))
+    let slot = try slot(name)
     if lsn < slot.confirmed {
       throw .sql(
         .objectNotInPrerequisiteState,
@@ -200,7 +175,7 @@ extension SessionAccess {
     }
     let decoder = try decoded(slot, budget)
     let end = max(slot.confirmed, min(lsn, database.log.log?.durableLSN ?? 0))
-    try confirm(slot, end, decoder)
+    confirm(slot, end, decoder)
     return [.text(name), LogSequenceNumber.value(end)]
   }
 }

@@ -56,7 +56,13 @@ extension Planner {
   private func memberScans(
     _ relation: Relation, _ scan: TableScan, _ conditions: [BoundExpression]
   ) throws(EngineError) -> [TableScan] {
-    let members = PartitionPruning(scan, conditions, session).members(of: relation)
+    let mode = locks.filter { $0.relation == relation.id }.map(\.mode).max() ?? .accessShare
+    let members = try session.resolving { () throws(EngineError) in
+      let members = PartitionPruning(scan, conditions, session).members(of: relation)
+      for member in members { try session.lock(member.id, mode) }
+      return members
+    }
+    locks += members.filter { $0.id != relation.id }.map { ($0.id, mode) }
     var scans: [TableScan] = []
     for member in members where !member.isPartitioned {
       let attributes = member.attributes(matching: relation)

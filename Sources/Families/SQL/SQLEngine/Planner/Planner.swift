@@ -43,6 +43,8 @@ final class Planner {
   /// The selectivities that took an evaluation of the condition on a column's statistics.
   var sampledSelectivities: [(condition: BoundExpression, share: Double)] = []
   private var nextColumn: ColumnID
+  /// The locks of the statement's tables, and of the partitions and children that the plan scans.
+  var locks: [(relation: ObjectID, mode: LockMode)] = []
 
   init(
     session: SQLSession, needed: Set<ColumnID>, columnTypes: [ColumnID: TypeID],
@@ -68,6 +70,7 @@ final class Planner {
       session: binder.session, needed: needed, columnTypes: binder.columnTypes,
       nextColumn: max(binder.columnCount, 1) + 1)
     isReadOnly = plan.canBePulled
+    locks = binder.locks
     for (id, column) in binder.columnNames {
       columnOrigins[id] = .table(alias: column.table, name: column.name)
     }

@@ -44,6 +44,8 @@ final class StatementPlan {
     _ statement: Statement, _ session: SQLSession, parameterTypes: [SQLType?] = [],
     literals: LiteralSlots? = nil
   ) throws(EngineError) {
+    // Read first, because the catalog can change while binding waits for a lock.
+    catalogVersion = session.catalogVersion
     let binder = Binder(session: session, parameterTypes: parameterTypes)
     binder.literals = literals
     let bound = try binder.bindStatement(statement)
@@ -60,9 +62,8 @@ final class StatementPlan {
     tagWord = statement.tagPrefix
     singleRowTag = "\(tagWord) 1"
     columns = bound.columns
-    locks = binder.locks
+    locks = planner.locks
     write = PlannedWrite(statement, binder)
-    catalogVersion = session.catalogVersion
     settings = session.settings
     definers = session.security.definers
     sizes = node.heaps(session)
@@ -91,7 +92,6 @@ final class StatementPlan {
     guard catalogVersion == session.catalogVersion, settings == session.settings,
       definers == session.security.definers
     else { return false }
-    if session.run?.journal.isReplaying == true { return true }
     for (heap, count) in sizes {
       guard let now = database.heaps[heap]?.versionCount else { return false }
       if now > count * 4 + 1000 { return false }

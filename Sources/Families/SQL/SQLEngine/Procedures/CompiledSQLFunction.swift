@@ -22,7 +22,9 @@ final class CompiledSQLFunction: CompiledRoutine {
   }
 
   private let routine: Routine
-  private let inputCount: Int
+  private let inputTypes: [SQLType]
+  private let resultType: SQLType
+  private let scope: ParameterScope
   private var steps: [Step] = []
   private var shape = Shape.nothing
   /// An error that was detected during compilation and is thrown when the function is called.
@@ -35,15 +37,16 @@ final class CompiledSQLFunction: CompiledRoutine {
   ) throws(EngineError) {
     self.routine = routine
     let inputs = routine.parameters.filter(\.isInput)
-    inputCount = inputs.count
     var actual = inputs.map(\.type)
     for index in actual.indices where actual[index].id.isPolymorphic {
       if index < types.arguments.count { actual[index] = types.arguments[index] }
     }
     actual = actual.map { session.collations.inRoutine($0, calledWith: types.collation) }
-    let scope = ParameterScope(
+    inputTypes = actual
+    scope = ParameterScope(
       routine: routine.name, names: inputs.map(\.name), types: actual)
     let result = routine.result.id.isPolymorphic ? types.result : routine.result
+    resultType = result
     let last = statements.lastIndex { $0.isPlanned }
     for (index, statement) in statements.enumerated() {
       guard statement.isPlanned else {
@@ -55,12 +58,7 @@ final class CompiledSQLFunction: CompiledRoutine {
         steps.append(.utility(statement))
         continue
       }
-      let isLast = index == last && index == statements.count - 1
-      let plan = try PreparedPlan(
-        statement, session, scope: scope, parameterTypes: actual
-      ) { (query, binder) throws(EngineError) in
-        isLast ? try self.shaped(query, binder, result) : query
-      }
+      let plan = try makePlan(statement, isLast: index == statements.count - 1, session)
       if deferredError == nil { deferredError = volatilityError(statement) }
       steps.append(.plan(plan))
       referencedObjects.formUnion(plan.referencedObjects)
@@ -70,6 +68,15 @@ final class CompiledSQLFunction: CompiledRoutine {
       throw mismatch(
         session.access.displayName(of: result),
         "Function's final statement must be SELECT or INSERT/UPDATE/DELETE RETURNING.")
+    }
+  }
+
+  private func makePlan(_ statement: Statement, isLast: Bool, _ session: SQLSession)
+    throws(EngineError) -> PreparedPlan
+  {
+    try PreparedPlan(statement, session, scope: scope, parameterTypes: inputTypes) {
+      (query, binder) throws(EngineError) in
+      isLast ? try self.shaped(query, binder, self.resultType) : query
     }
   }
 
@@ -201,15 +208,12 @@ final class CompiledSQLFunction: CompiledRoutine {
       session.routines.addErrorContext("SQL function \"\(routine.name)\" during startup")
       throw deferredError
     }
-    let inputs = Array(arguments.prefix(inputCount))
+    let inputs = Array(arguments.prefix(inputTypes.count))
     for (index, step) in steps.enumerated() {
       do throws(EngineError) {
         try run(step, isLast: index == steps.count - 1, inputs, session, visibility, last: last)
       } catch {
-        if !error.isWait {
-          session.routines.addErrorContext(
-            "SQL function \"\(routine.name)\" statement \(index + 1)")
-        }
+        session.routines.addErrorContext("SQL function \"\(routine.name)\" statement \(index + 1)")
         throw error
       }
     }
@@ -224,7 +228,10 @@ final class CompiledSQLFunction: CompiledRoutine {
       _ = try session.nested(visibility) { (_) throws(EngineError) in
         try session.perform(statement, [])
       }
-    case .plan(let plan):
+    case .plan(var plan):
+      if try !plan.lockIfCurrent(session) {
+        plan = try makePlan(plan.statement, isLast: isLast, session)
+      }
       try session.nested(visibility) { (visibility) throws(EngineError) in
         let cursor = try plan.open(
           inputs, session, visibility,

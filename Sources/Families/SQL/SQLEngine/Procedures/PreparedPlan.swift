@@ -20,6 +20,7 @@ final class PreparedPlan {
   let cursorStrategy: CursorQuery.Strategy
   let locks: [(relation: ObjectID, mode: LockMode)]
   private let write: PlannedWrite?
+  private let catalogVersion: Int
 
   /// - Parameters:
   ///   - pullsRows: see ``Planner/pullsRows``.
@@ -29,6 +30,7 @@ final class PreparedPlan {
     parameterTypes: [SQLType?] = [], pullsRows: Bool = false,
     shaping: ((BoundQuery, Binder) throws(EngineError) -> BoundQuery)? = nil
   ) throws(EngineError) {
+    catalogVersion = session.catalogVersion
     let binder = Binder(session: session, parameterTypes: parameterTypes)
     binder.variables = scope
     var bound = try binder.bindStatement(statement)
@@ -44,7 +46,7 @@ final class PreparedPlan {
     readsBackward = bound.plan.readsBackward
     cursorStrategy = CursorQuery.Strategy(bound.plan, node)
     isQuery = statement.isQuery
-    locks = binder.locks
+    locks = planner.locks
     write = PlannedWrite(statement, binder)
     referencedObjects = binder.resolvedNames.objects.union(binder.resolvedNames.relations.values)
   }
@@ -59,7 +61,7 @@ final class PreparedPlan {
   )
     throws(EngineError) -> Cursor
   {
-    try authorizeAndLock(session)
+    try authorize(session)
     let context = context(parameters, session, visibility)
     guard let rowCount, node.prefersRows(context) else {
       return Cursor(self, try node.open(context), context)
@@ -72,9 +74,14 @@ final class PreparedPlan {
     return cursor
   }
 
-  func authorizeAndLock(_ session: SQLSession) throws(EngineError) {
-    try write?.check(in: session)
+  func authorize(_ session: SQLSession) throws(EngineError) { try write?.check(in: session) }
+
+  /// Takes the locks of a cached plan. Call it before taking the snapshot, because it may wait.
+  /// - Returns: false if the plan is outdated.
+  func lockIfCurrent(_ session: SQLSession) throws(EngineError) -> Bool {
+    guard catalogVersion == session.catalogVersion else { return false }
     for lock in locks { try session.lockWithIndexes(lock.relation, lock.mode) }
+    return catalogVersion == session.catalogVersion
   }
 
   func context(_ parameters: [SQLValue], _ session: SQLSession, _ visibility: Visibility)
@@ -86,7 +93,7 @@ final class PreparedPlan {
   /// Iterates over the rows of one execution.
   final class Cursor {
     private let plan: PreparedPlan
-    private let stream: BatchStream?
+    private var stream: BatchStream?
     /// The unread rows of a plan that has run row by row.
     fileprivate var rows: ArraySlice<[SQLValue]> = []
     private let context: ExecutionContext
@@ -115,6 +122,16 @@ final class PreparedPlan {
       }
       defer { next += 1 }
       return plan.outputPositions.map { batch.columns[$0][next] }
+    }
+
+    /// Buffers the remaining rows.
+    func readAll() throws(EngineError) {
+      guard stream != nil else { return }
+      while let row = try row() {
+        rows.append(row)
+        if rows.count % ColumnVector.batchRowCountMax == 0 { try context.checkInterrupt() }
+      }
+      stream = nil
     }
 
     /// Runs to completion and returns the number of remaining rows.

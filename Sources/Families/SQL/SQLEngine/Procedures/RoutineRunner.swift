@@ -176,12 +176,7 @@ final class RoutineRunner {
   func compile(_ routine: Routine, _ types: CallTypes) throws(EngineError)
     -> any CompiledRoutine
   {
-    if routine.id == 0, case .plpgsql(let syntax) = routine.body {
-      return try session.keptPlan(where: { $0.routine.source == routine.source }) {
-        () throws(EngineError) in try CompiledPLpgSQL(routine, syntax, types, session)
-      }
-    }
-    if session.security.isValidatingOnly { return try makeBody(routine, types) }
+    if routine.id == 0 || session.security.isValidatingOnly { return try makeBody(routine, types) }
     let path = session.settings.values["search_path"]
     if session.catalogVersion != catalogVersion || path != searchPath
       || compiled.count >= Self.compiledCountMax
@@ -224,6 +219,16 @@ extension RoutineRunner {
   func enter(_ frame: PLpgSQLFrame) { frames.append(frame) }
 
   func leave() { frames.removeLast() }
+
+  /// Prepares for a COMMIT or ROLLBACK, which releases the snapshots and locks of open FOR loops.
+  ///
+  /// **Source:** PostgreSQL 15, `HoldPinnedPortals`.
+  func materializeLoops() throws(EngineError) {
+    for frame in frames {
+      for readAll in frame.loopReaders { try readAll() }
+      frame.invalidateContext()
+    }
+  }
 
   /// The number of active blocks with exception handlers, across all frames.
   var subtransactionCount: Int { frames.reduce(0) { $0 + $1.subtransactionCount } }

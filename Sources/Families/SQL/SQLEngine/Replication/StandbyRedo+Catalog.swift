@@ -146,7 +146,7 @@ extension SQLEngine {
 }
 
 extension Relation {
-  fileprivate func hasLayout(of other: Relation) -> Bool {
+  func hasLayout(of other: Relation) -> Bool {
     heap == other.heap && name == other.name
       && columns.elementsEqual(other.columns) { $0.name == $1.name && $0.isDropped == $1.isDropped }
   }

@@ -28,8 +28,6 @@ final class Cursor {
   /// The current row, counting from 1. It is 0 before the first row, and the row count plus 1 after
   /// the last.
   private var position = 0
-  /// The cursor's position at the start of the current statement.
-  private var checkpointPosition = 0
   /// False while the query is running, and after it has raised an error.
   private var isReady = true
 
@@ -106,30 +104,18 @@ final class Cursor {
   /// Reads until `count` rows are buffered or the query is exhausted.
   private func read(upTo count: Int) throws(EngineError) {
     isReady = false
-    do throws(EngineError) {
-      while rows.count < count, let more = try query?.next() { rows += more }
-    } catch {
-      isReady = error.isWait
-      throw error
+    while rows.count < count, let query {
+      if let more = try query.next() { rows += more } else { self.query = nil }
     }
     isReady = true
   }
 
-  /// Marks the start of a statement, and frees the rows that the cursor cannot return to.
-  func checkpoint() {
-    checkpointPosition = position
-    if query?.isFinished == true { query = nil }
-    query?.checkpoint()
+  /// Frees the rows that the cursor cannot return to.
+  private func releaseRows() {
     while !isScrollable, releasedCount < min(position - 1, rows.count) {
       rows[releasedCount] = []
       releasedCount += 1
     }
-  }
-
-  /// Returns to the checkpoint, for a statement that runs again after a wait.
-  func rewind() {
-    position = checkpointPosition
-    rows.removeLast(query?.rewind() ?? 0)
   }
 
   func readAll() throws(EngineError) { if isReady { try read(upTo: .max) } }
@@ -141,6 +127,7 @@ final class Cursor {
     guard isReady else {
       throw .sql(.objectNotInPrerequisiteState, "portal \"\(name)\" cannot be run")
     }
+    releaseRows()
     switch direction {
     case .forward(let count):
       guard let count else { return try forward(.max) }

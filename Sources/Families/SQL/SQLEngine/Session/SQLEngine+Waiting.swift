@@ -1,57 +1,43 @@
 import EngineAPI
+import SQLSyntax
 
-/// Blocked statements, which are rerun as soon as their wait ends.
+/// Blocked statements, which continue as soon as their wait ends.
 extension SQLEngine {
-  /// Registers a session's statement as blocked.
+  /// Registers a session's suspended statement as blocked.
   /// - Returns: the interim outcome, or an error if the statement was chosen as a deadlock victim.
-  func block(_ session: SQLSession, _ wait: Wait) -> Result<Outcome, EngineError> {
+  func block(_ session: SQLSession) -> Result<Outcome, EngineError> {
     if !waiting.contains(where: { $0 === session }) { waiting.append(session) }
     session.run?.waitStartMilliseconds = environment.time.nowMilliseconds
-    if case .lock(let target, let mode) = wait {
-      database.locks.enqueue(
-        target, mode, owner: session.number, subtransaction: session.lockRequestSubtransaction)
-    }
-    let name = blocker(of: session)?.name
+    let other = blocker(of: session)
     // In a replay, a paused statement or an unread result would not hold its locks now.
-    if let other = blocker(of: session), isPaused(other) || other.pulledRows?.isRunning == true {
+    if let other, isPaused(other) || other.pulledRows?.isRunning == true {
       statementQueue.breaksReplay = true
     }
     if let error = breakDeadlock(closedBy: session) { return .failure(error) }
-    return .success(.blocked(waitsFor: name))
+    return .success(.blocked(waitsFor: other?.name))
   }
 
-  /// Reruns all unblocked statements, oldest first, until none is left. Under a server it only
+  /// Resumes all unblocked statements, oldest first, until none is left. Under a server it only
   /// marks them, and the host calls ``continueStatement(of:)``.
   func resumeUnblocked() {
     if !pendingSignals.isEmpty { deliverSignals() }
     guard !statementQueue.resumesWaits else { return markUnblocked() }
-    var index = 0
-    while index < waiting.count {
-      let session = waiting[index]
-      guard let wait = session.run?.wait, isOver(wait, of: session) else {
-        index += 1
-        continue
-      }
-      let eventCount = events.count
-      finishRows(before: session)
-      let result = session.proceed()
-      if case .success(.blocked) = result {
+    var hasResumed = !waiting.isEmpty
+    // Even a statement that blocks again may have released locks that earlier waiters need.
+    while hasResumed {
+      hasResumed = false
+      for session in waiting {
+        guard let run = session.run, canContinue(session) else { continue }
+        hasResumed = true
+        resume(run, of: session)
         deliverSignals()
-        index = events.count == eventCount ? index + 1 : 0
-        continue
+        if session.run !== run { break }
       }
-      waiting.removeAll { $0 === session }
-      finish(session, result)
-      deliverSignals()
-      // Start over, because the statement may have released locks that earlier waiters need.
-      index = 0
     }
   }
 
   func markUnblocked() {
-    for session in waiting {
-      if let wait = session.run?.wait, isOver(wait, of: session) { session.run?.isUnblocked = true }
-    }
+    for session in waiting where canContinue(session) { session.run?.isUnblocked = true }
   }
 
   var unblockedSessions: [any Session] {
@@ -59,11 +45,17 @@ extension SQLEngine {
   }
 
   func continueStatement(of session: any Session) -> EngineError? {
-    guard let session = session as? SQLSession, session.run?.isUnblocked == true else { return nil }
-    finishRows(before: session)
-    session.stack = StackMeter(sizeBytes: environment.stackSizeBytes)
-    let result = session.proceed()
+    guard let session = session as? SQLSession, let run = session.run, run.isUnblocked else {
+      return nil
+    }
     defer { resumeUnblocked() }
+    return resume(run, of: session)
+  }
+
+  /// - Returns: the statement's error, if it failed.
+  @discardableResult
+  private func resume(_ run: StatementRun, of session: SQLSession) -> EngineError? {
+    let result = session.resume(run)
     if case .success(.blocked) = result { return nil }
     waiting.removeAll { $0 === session }
     finish(session, result)
@@ -74,6 +66,7 @@ extension SQLEngine {
   /// Delivers the result of a statement that was blocked, then runs the session's queued
   /// statements.
   private func finish(_ session: SQLSession, _ result: Result<Outcome, EngineError>) {
+    session.copyInput.data = nil
     session.recorder.remember(result)
     session.activity.stateChangeMicroseconds = microseconds
     events.append(FinishedWait(session: session.name, result: result))
@@ -89,27 +82,38 @@ extension SQLEngine {
     session.becomeIdle()
   }
 
-  /// Ends a session's wait with an error.
-  func fail(_ session: SQLSession, _ error: EngineError) {
-    stopWaiting(session)
-    if let run = session.run { session.endRun(failing: run) }
-    finish(session, .failure(error))
+  /// Ends a session's wait with an error. If a PL/pgSQL handler may catch it, the statement can
+  /// still run for long, so it continues like any other unblocked statement.
+  func failWait(of session: SQLSession, _ error: EngineError) {
+    guard session.routines.subtransactionCount > 0 else { return fail(session, error) }
+    database.locks.withdraw(owner: session.number)
+    session.run?.waitFailure = error
   }
 
-  /// Removes a session from all wait queues.
-  func stopWaiting(_ session: SQLSession) {
-    waiting.removeAll { $0 === session }
-    database.locks.dequeue(owner: session.number)
-    database.locks.releaseAll(owner: session.number) { _, holder in
-      holder.isUnclaimed && holder.isSessionLevel
-    }
+  /// Ends a session's blocked statement with an error that it cannot catch.
+  func fail(_ session: SQLSession, _ error: EngineError) {
+    unwind(session, error)
+    var error = session.routines.withErrorContext(error)
+    error.notices = session.allNotices
+    finish(session, .failure(error))
   }
 
   /// Abandons the blocked and queued statements of a closed session, without reporting results.
   func forget(_ session: SQLSession) {
-    stopWaiting(session)
     session.queue = []
-    if let run = session.run { session.endRun(failing: run) }
+    unwind(session, .canceled)
+  }
+
+  private func unwind(_ session: SQLSession, _ error: EngineError) {
+    waiting.removeAll { $0 === session }
+    guard session.run?.wait != nil else { return }
+    session.fiber.unwind(throwing: error)
+    session.endFailedRun()
+  }
+
+  private func canContinue(_ session: SQLSession) -> Bool {
+    guard let run = session.run, let wait = run.wait else { return false }
+    return run.waitFailure != nil || isOver(wait, of: session)
   }
 
   private func isOver(_ wait: Wait, of session: SQLSession) -> Bool {
@@ -129,10 +133,10 @@ extension SQLEngine {
 
   /// The time at which a session's wait times out, and the error that it then raises.
   func deadline(of session: SQLSession) -> (milliseconds: Int64, error: EngineError)? {
-    guard let run = session.run, let wait = run.wait else { return nil }
+    guard let run = session.run, let wait = run.wait, run.waitFailure == nil else { return nil }
     let isForLock = wait.deadlineMilliseconds == nil && !run.isUnblocked
     let lockTimeout = isForLock ? session.settings.lockTimeoutMilliseconds : 0
-    let timeout = run.sessionState.settings.timeoutMilliseconds
+    let timeout = run.timeoutMilliseconds
     let lockEnd = lockTimeout > 0 ? run.waitStartMilliseconds + lockTimeout : Int64.max
     if timeout > 0, run.startMilliseconds + timeout < lockEnd {
       return (run.startMilliseconds + timeout, .statementTimeout)
@@ -151,26 +155,6 @@ extension SQLEngine {
     return first == .max ? nil : first
   }
 
-  /// Fails a wait. If a PL/pgSQL handler may catch a lock timeout, the statement runs again and
-  /// gets the error where it waited.
-  private func expireWait(of session: SQLSession, _ error: EngineError) {
-    guard error.code == EngineError.lockTimeout.code, let run = session.run,
-      run.waitsInExceptionBlock, run.journal.hasEntries
-    else { return fail(session, error) }
-    var relation: ObjectID?
-    if case .lock(.relation(let id), _)? = run.wait { relation = id }
-    stopWaiting(session)
-    run.journal.noteLockTimeout(on: relation)
-    guard !statementQueue.resumesWaits else {
-      run.isUnblocked = true
-      return waiting.append(session)
-    }
-    finishRows(before: session)
-    let result = session.proceed()
-    if case .success(.blocked) = result { return }
-    finish(session, result)
-  }
-
   /// Ends the expired waits, in deadline order.
   func endOverdueWaits() {
     guard !waiting.isEmpty else { return }
@@ -186,7 +170,8 @@ extension SQLEngine {
       return first.map { ($0.session, $0.error) }
     }
     while let due = next() {
-      expireWait(of: due.session, due.error)
+      if due.error.sqlState == .queryCanceled { due.session.run?.timeoutMilliseconds = 0 }
+      failWait(of: due.session, due.error)
       resumeUnblocked()
     }
     if waiting.contains(where: { $0.run?.wait?.deadlineMilliseconds != nil }) { resumeUnblocked() }

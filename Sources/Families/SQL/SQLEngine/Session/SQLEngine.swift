@@ -49,8 +49,11 @@ final class SQLEngine: Engine {
   /// The most recent deadlock, for `\view sql.waits`.
   var lastDeadlock: WaitsViewModel.Deadlock?
 
+  /// Replaced heaps and indexes, which stay until the statements whose plans read them have ended.
+  var retiredStorages: [(storage: ObjectID, object: ObjectID, readers: [StatementRun])] = []
+
   var pausedRuns: [PausedRun] = []
-  /// The number of times that any statement has started or been rerun.
+  /// The number of times that any statement has started or continued.
   var runCount = 0
   var statementQueue = StatementQueue()
   var events = EventQueue()
@@ -118,6 +121,12 @@ final class SQLEngine: Engine {
 
   var changeCount: Int? { earlierChangeCount + database.changeCount + database.log.recordCount }
 
+  /// Stops an engine that its host has dropped, so that unwinding statements write nothing.
+  func detachFromDisk() {
+    failure = .abandoned
+    database.log.log = nil
+  }
+
   /// Handles a failed commit write: discards everything that is not durable, as a crash would, and
   /// reloads the database. All sessions lose their open transactions. If the reload fails too, the
   /// engine stops.
@@ -131,6 +140,7 @@ final class SQLEngine: Engine {
       defer { itemRecorder = recorder }
       database = Database(
         environment: environment, lastVersion: database.catalog.numbers.lastVersion)
+      retiredStorages = []
       for session in sessions { session.database = database }
       try recover()
     } catch {

@@ -29,7 +29,7 @@ extension SQLSession {
     let context = ExecutionContext(
       session: self,
       visibility: Visibility(
-        manager: manager, snapshot: manager.takeSnapshot(), transactionID: transaction?.id ?? 0,
+        manager: manager, snapshot: freshSnapshot(), transactionID: transaction?.id ?? 0,
         command: (transaction?.commandID ?? 0) + 1),
       parameters: [])
     let rows = try node.open(context).collect(columnCount: node.outputs.count, context.budget)

@@ -89,8 +89,7 @@ extension SQLSession {
         begun.keepSource(statement)
         return launch(begun, statement)
       }
-      // COPY data points into the statement text, so it is copied only if the statement blocks.
-      defer { copyInput.data = run == nil ? nil : copyInput.data?.copied }
+      defer { if run == nil { copyInput.data = nil } }
       guard let parsed = try parse(statement) else { return .success(.tag("", notices: [])) }
       let begun = StatementRun(parsed, try SQLText.values(parameters), of: self)
       begun.keepSource(statement)
@@ -107,7 +106,13 @@ extension SQLSession {
     if engine.statementStatistics.isInstalled(in: database.catalog) {
       begun.sample = StatementSample(begun.statement, text, in: self)
     }
-    return proceed()
+    routines.reset()
+    guard mayWait(begun.statement) else { return proceed(begun) { complete(begun) } }
+    // COPY data points into the statement text, which the caller frees when the statement blocks.
+    if let data = copyInput.data { copyInput.data = data.copied }
+    return proceed(begun) {
+      fiber.start { [self, engine] in withExtendedLifetime(engine) { complete(begun) } }
+    }
   }
 
   /// Runs a Loupe meta-command, such as `\connect "shop" "reader"`; nil for any other text.
@@ -151,63 +156,53 @@ extension SQLSession {
     return statement
   }
 
-  /// Runs the session's statement from the start, for the first time or after a wait.
+  private func complete(_ run: StatementRun) {
+    do throws(EngineError) { run.result = .success(try perform(run)) } catch {
+      run.result = .failure(error)
+    }
+  }
+
+  /// Runs the session's statement until it ends or blocks.
+  /// - Parameter step: starts or resumes it.
   /// - Precondition: ``SQLEngine/finishRows(before:)`` has been called.
-  func proceed() -> Result<Outcome, EngineError> {
-    guard let run else { return .failure(.internalError("nothing to run")) }
-    if run.isRerun { rewind(run) }
-    engine.runCount += 1
-    (run.isRerun, run.number) = (true, engine.runCount)
-    routines.reset()
-    startTimer(after: (engine.environment.time.nowMilliseconds - run.startMilliseconds) * 1_000_000)
-    defer {
+  func proceed(_ run: StatementRun, _ step: () -> Void) -> Result<Outcome, EngineError> {
+    defer { stopTimer() }
+    enter(run, step)
+    while run.wait != nil {
       stopTimer()
-      if !run.revivedSubtransactions.isEmpty {
-        database.transactions.end(run.revivedSubtransactions.flatMap { $0 }, as: .aborted)
+      switch engine.block(self) {
+      case .success(let blocked): return .success(blocked)
+      case .failure(let deadlock): enter(run) { fiber.resume(throwing: deadlock) }
       }
     }
-    do throws(EngineError) {
-      let outcome =
-        if let sample = run.sample {
-          try sample.measure(in: self) { () throws(EngineError) in try perform(run) }
-        } else {
-          try perform(run)
-        }
+    switch run.result.take() ?? .failure(.internalError("a statement without a result")) {
+    case .success(let outcome):
+      run.sample?.finish(outcome, in: self)
       self.run = nil
       if recorder.isSlow, let text = run.text { recorder.keepSlow(text.span, self) }
       return .success(outcome)
-    } catch {
-      guard error.isWait, let wait = run.wait else {
-        endRun(failing: run)
-        return .failure(reported(error, after: allNotices))
-      }
-      if let refusal = suspend(run, wait) {
-        endRun(failing: run)
-        return .failure(refusal)
-      }
-      return engine.block(self, wait)
+    case .failure(let error):
+      endFailedRun()
+      return .failure(reported(error, after: allNotices))
     }
   }
 
-  /// Restores the session's state to the start of the statement, but keeps the journaled effects.
-  private func rewind(_ run: StatementRun) {
-    run.sessionState.restore(to: self)
-    run.journal.rewind()
-    run.clock.rewind()
-    run.plans.rewind()
-    run.observations.rewind()
-    (run.wait, run.isUnblocked) = (nil, false)
-    run.awaitedRow = nil
-    run.waitsInExceptionBlock = false
-    run.isSessionLock = false
-    run.revivedSubtransactions = run.abortedSubtransactions
-    database.transactions.revive(run.abortedSubtransactions.flatMap { $0 })
+  private func enter(_ run: StatementRun, _ step: () -> Void) {
+    let engine = engine
+    engine.runCount += 1
+    run.number = engine.runCount
+    if run.timeoutMilliseconds > 0 {
+      let passed = engine.environment.time.nowMilliseconds - run.startMilliseconds
+      isTimed = true
+      evaluation.budget.startTimer(milliseconds: run.timeoutMilliseconds - passed)
+    }
+    if let sample = run.sample { sample.measure(in: database, step) } else { step() }
   }
 
   /// Ends a failed statement, and rolls back or aborts its transaction.
-  func endRun(failing run: StatementRun) {
-    self.run = nil
-    if let start = run.start { start.transaction.writerID = start.outerWriter }
+  func endFailedRun() {
+    assert(!fiber.isSuspended && claimedRows.isEmpty, "a statement unwinds before it ends")
+    run = nil
     // If a procedure ended the original transaction, `transaction` is now its successor.
     if transaction?.isExplicit == false { return rollBack() }
     failTransaction()
@@ -224,10 +219,8 @@ extension SQLSession {
     if transaction == nil { try begin(isExplicit: !autocommits(run.statement)) }
     guard let transaction else { throw .internalError("no transaction") }
     evaluation.transactionTime = transaction.startMicroseconds
-    let start = run.start ?? beginStatement(in: transaction, run.statement)
-    run.start = start
-    transaction.writerID = start.writer
-    transaction.commandID = start.commandID
+    let (outerWriter, catalogCount) = (transaction.writerID, transaction.catalogChanges.count)
+    defer { transaction.writerID = outerWriter }
     try takeView(for: run.statement, transaction)
     // A serializable transaction must track all of its reads before it ends, so it cannot read
     // lazily.
@@ -235,14 +228,13 @@ extension SQLSession {
       run.statement.returnsQueryRows && transaction.serializable == nil
     defer { pullsRows = false }
     let outcome = try runStatement(run)
-    try catalogEditor.readBackDefinitions(from: start.undo.catalogCount)
-    try catalogEditor.awaitConflictingDDL(from: start.undo.catalogCount)
+    if let error = fiber.unwindingError { throw error }
+    try catalogEditor.readBackDefinitions(from: catalogCount)
     if run.plan == nil, run.driverStatement?.plan == nil, !run.statement.isDescribedByPlan {
       recorder.last.utilityResult = UtilityResult(
         statement: run.statement, before: UtilityResult.Block(transaction, database.log),
-        changes: transaction.catalogChanges[start.undo.catalogCount...])
+        changes: transaction.catalogChanges[catalogCount...])
     }
-    transaction.writerID = start.outerWriter
     transaction.commandID += 1
     if !transaction.isExplicit, !isGrouping { try commit() }
     return attachingNotices(outcome)
@@ -263,23 +255,6 @@ extension SQLSession {
     return try perform(parsed.statement, [])
   }
 
-  /// Gives a statement that may run DDL its own subtransaction ID, so that it can be undone
-  /// separately if it has to wait. Other statements write under the ID of their transaction or its
-  /// last savepoint.
-  private func beginStatement(in transaction: Transaction, _ statement: Statement)
-    -> StatementRun.Start
-  {
-    let undo = RollbackPoint(transaction)
-    var writer = transaction.writerID
-    if statement.mayChangeCatalog {
-      writer = database.transactions.begin(under: transaction.id)
-      transaction.liveIDs.append(writer)
-    }
-    return StatementRun.Start(
-      transaction: transaction, undo: undo, writer: writer, outerWriter: transaction.writerID,
-      commandID: transaction.commandID)
-  }
-
   /// Takes the snapshot of a repeatable read or serializable transaction at its first query.
   private func takeView(for statement: Statement, _ transaction: Transaction)
     throws(EngineError)
@@ -291,18 +266,17 @@ extension SQLSession {
       try refuseOnStandby(mode: .isolation(.serializable))
     }
     if transaction.snapshot == nil { takeView(transaction) }
-    guard let tracked = transaction.serializable, transaction.isDeferrable, tracked.isReadOnly,
+    while let tracked = transaction.serializable, transaction.isDeferrable, tracked.isReadOnly,
       !transaction.hasSafeSnapshot
-    else { return }
-    if tracked.safety == .unsafe {
-      database.serializable.rollBack(tracked)
-      takeView(transaction)
+    {
+      switch tracked.safety {
+      case .safe: transaction.hasSafeSnapshot = true
+      case .unknown: try wait(for: .safeSnapshot(tracked.concurrentWriters.map(\.id)))
+      case .unsafe:
+        database.serializable.rollBack(tracked)
+        takeView(transaction)
+      }
     }
-    guard let now = transaction.serializable, now.safety != .safe else {
-      transaction.hasSafeSnapshot = true
-      return
-    }
-    throw wait(for: .safeSnapshot(now.concurrentWriters.map(\.id)))
   }
 
   private func takeView(_ transaction: Transaction) {
@@ -311,33 +285,6 @@ extension SQLSession {
     guard transaction.isolation == .serializable else { return }
     transaction.serializable = database.serializable.begin(
       transaction.id, isReadOnly: transaction.isReadOnly)
-  }
-
-  /// Suspends a blocked statement. Undoes the work that a rerun would repeat, but keeps journaled
-  /// effects.
-  /// - Returns: an error if the statement cannot be rerun.
-  private func suspend(_ run: StatementRun, _ wait: Wait) -> EngineError? {
-    if !run.journal.hasEntries, case .lock(.relation, _) = wait { run.snapshot = nil }
-    guard let start = run.start else { return nil }
-    guard transaction === start.transaction else {
-      return .unsupported("to wait in a procedure that has ended a transaction")
-    }
-    start.transaction.writerID = start.outerWriter
-    let undo = start.undo
-    guard start.transaction.catalogChanges.count > undo.catalogCount else {
-      start.transaction.undoDeferrals(to: undo)
-      return nil
-    }
-    // The rerun repeats the catalog changes, so they and all dependent effects must be rolled back.
-    guard run.statement.mayChangeCatalog || !run.journal.hasEntries else {
-      return .unsupported("to wait in a query whose functions have defined something")
-    }
-    rollBack(to: undo, start.transaction)
-    run.journal.clear()
-    run.nextSleep = 0
-    run.abortedSubtransactions = []
-    run.start = nil
-    return nil
   }
 
   /// Attaches the statement's notices to a row result.
@@ -354,7 +301,7 @@ extension SQLSession {
 
   func tag(_ text: String) -> Outcome { .tag(text, notices: allNotices) }
 
-  private var allNotices: [String] {
+  var allNotices: [String] {
     evaluation.notices.isEmpty ? notices : notices + evaluation.notices.filter(settings.sends)
   }
 

@@ -6,8 +6,20 @@ extension SQLSession {
   func perform(_ statement: Statement, _ values: [SQLValue]) throws(EngineError) -> Outcome {
     try refuseIfReadOnly(statement)
     if replication != nil { try refuseOnStandby(statement) }
+    guard statement.isDefinition, definitionRun == nil, let run, let transaction else {
+      return try dispatch(statement, values)
+    }
+    return try DefinitionRun(self, transaction).perform(in: run) { () throws(EngineError) in
+      try dispatch(statement, values)
+    }
+  }
+
+  private func dispatch(_ statement: Statement, _ values: [SQLValue]) throws(EngineError) -> Outcome
+  {
     try OwnershipCheck(session: self).requireOwnership(for: statement)
-    try StatementLocks(session: self).takeLocks(for: statement)
+    try resolving { () throws(EngineError) in
+      try StatementLocks(session: self).takeLocks(for: statement)
+    }
     switch statement {
     case .query(let query) where query.intoClause != nil:
       return try tables.selectInto(query, values)
@@ -156,9 +168,7 @@ extension SQLSession {
   /// Plans and runs a query or DML statement.
   func performPlan(_ statement: Statement, _ values: [SQLValue]) throws(EngineError) -> Outcome {
     let types = parameterTypes(of: values)
-    let plan = try keptPlan(where: { $0.statement == statement }) { () throws(EngineError) in
-      try StatementPlan(statement, self, parameterTypes: types)
-    }
+    let plan = try StatementPlan(statement, self, parameterTypes: types)
     var parameters: [SQLValue] = []
     var evaluation = evaluation
     for (index, (value, type)) in zip(values, plan.parameterTypes).enumerated() {
@@ -190,7 +200,7 @@ extension SQLSession {
       _ = try settingCommands.reset(.sessionAuthorization)
       _ = try settingCommands.reset(.all)
       _ = notifications.unlisten(nil)
-      try access.releaseAllLocks()
+      access.releaseAllLocks()
       sequences = SessionSequences()
       try temporaryTables.dropAll()
       return tag("DISCARD ALL")

@@ -4,9 +4,8 @@ import SQLSyntax
 /// One client connection. It dispatches statements and controls transactions, and delegates every
 /// other job to a type that receives the session explicitly.
 ///
-///     execute ─► start ─► proceed ─► perform ─┬─► StatementPlan   queries and DML
-///                           ▲                 └─► …Commands       DDL and utility statements
-///                           └── runs again after a lock wait
+///     execute ─► start ─► perform ─┬─► StatementPlan   queries and DML
+///                                  └─► …Commands       DDL and utility statements
 ///
 /// Invariants:
 /// 1. At most one statement runs or waits. Later statements are queued.
@@ -26,7 +25,8 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
   let replication: Replication?
   /// The standby confirmation that the last statement needs before the client gets its result.
   var commitWait: CommitWait?
-  var evaluation: EvaluationContext
+  /// A function that waits has borrowed it, while views still use it to print the session's values.
+  @exclusivity(unchecked) var evaluation: EvaluationContext
   private(set) lazy var access = SessionAccess(session: self)
   /// Runs user-defined functions and procedures.
   lazy var routines = RoutineRunner(session: self)
@@ -71,8 +71,14 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
   var pullsRows = false
   /// The last query's result, if its rows are produced on demand.
   weak var pulledRows: PulledRows?
-  /// The journal of ``run``. One suffices, since a session runs one statement at a time.
-  let journal = StatementJournal()
+  /// Runs the statements that may have to wait.
+  let fiber: Fiber
+  /// The number of waits so far. If it has grown, other sessions may have changed shared state.
+  var waitCount = 0
+  /// The rows that are being changed and have no xmax yet. See ``RowClaims/holding(_:_:_:)``.
+  var claimedRows: [RowClaims.Held] = []
+  /// The buffers that other sessions used while this one waited.
+  var othersBufferUsage = BufferUsage()
   /// The running or blocked statement; nil between statements.
   var run: StatementRun?
   /// The parsed `search_path`, cached because every unqualified name needs it.
@@ -93,6 +99,7 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
     self.number = number
     self.engine = engine
     database = engine.database
+    fiber = engine.environment.fibers.makeFiber(ownedBy: engine)
     replication = engine.replication
     activity = SessionActivity(startMicroseconds: engine.microseconds)
     stack = StackMeter(sizeBytes: engine.environment.stackSizeBytes)
@@ -141,11 +148,21 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
 
   /// The transaction's snapshot, or else the statement's, which is taken on first use.
   private func currentView() -> MVCCSnapshot {
-    if let view = transaction?.snapshot ?? run?.snapshot { return view }
-    let view = database.transactions.takeSnapshot()
-    run?.snapshot = view
+    if let view = transaction?.snapshot ?? run?.currentSnapshot { return view }
+    let view = freshSnapshot()
+    run?.currentSnapshot = view
     return view
   }
+
+  /// Takes a new snapshot, as a foreign key check or a query in a volatile function does.
+  func freshSnapshot() -> MVCCSnapshot {
+    let view = database.transactions.takeSnapshot()
+    if let run, run.snapshot == nil { run.snapshot = view }
+    return view
+  }
+
+  /// A counter whose growth is the session's own use of buffers, even across a wait.
+  var bufferUsage: BufferUsage { database.bufferUsage - othersBufferUsage }
 
   /// Implements `set_config`, which changes a setting within a running expression.
   func changeWhileEvaluating(_ key: String, _ value: String?, isLocal: Bool)

@@ -176,9 +176,8 @@ final class SessionAccess: CatalogAccess {
         session.transaction?.hasChangedSequence = true
       }
     }
-    try session.lock(id, .rowExclusive)
-    let entry = try session.once { () throws(EngineError) in .number(try advanceSequence(id)) }
-    guard case .number(let value) = entry else { return 0 }
+    try session.lockWhileRunning(id, .rowExclusive)
+    let value = try advanceSequence(id)
     session.sequences.values[id] = value
     session.sequences.last = id
     return value
@@ -253,12 +252,9 @@ final class SessionAccess: CatalogAccess {
         "setval: value \(value) is out of bounds for sequence \"\(relation.name)\" "
           + "(\(parameters.minimum)..\(parameters.maximum))")
     }
-    _ = try session.once { () throws(EngineError) in
-      session.database.setSequence(
-        relation.heap, SequenceState(last: value, isCalled: isCalled),
-        isTemporary: relation.isTemporary)
-      return .done
-    }
+    session.database.setSequence(
+      relation.heap, SequenceState(last: value, isCalled: isCalled),
+      isTemporary: relation.isTemporary)
     if isCalled { session.sequences.values[id] = value }
   }
 

@@ -19,20 +19,6 @@ final class SessionCursors {
   /// All open cursors, ordered by name.
   var sorted: [(key: String, value: Cursor)] { byName.sorted { $0.key < $1.key } }
 
-  /// Marks the start of a statement.
-  /// - Returns: the open cursors; nil if there are none.
-  func checkpoint() -> [String: Cursor]? {
-    guard !byName.isEmpty else { return nil }
-    for cursor in byName.values { cursor.checkpoint() }
-    return byName
-  }
-
-  /// Rewinds the cursors for a statement that runs again after a wait.
-  func restore(_ cursors: [String: Cursor]) {
-    byName = cursors
-    for cursor in cursors.values { cursor.rewind() }
-  }
-
   func removeAll(where isClosed: (Cursor) -> Bool = { _ in true }) {
     byName = byName.filter { !isClosed($0.value) }
   }

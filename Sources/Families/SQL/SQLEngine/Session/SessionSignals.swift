@@ -15,17 +15,14 @@ struct SessionSignals {
 
   /// - Returns: false if there is no such session.
   func send(_ signal: Signal, to process: Int) throws(EngineError) -> Bool {
-    let entry = try session.once { () throws(EngineError) in
-      guard let target = session.engine.connectedSessions.first(where: { $0.number == process })
-      else { return .refused }
-      try requirePermission(to: signal, target)
-      if target === session, signal == .cancel { throw .canceled }
-      session.engine.interrupt(target, with: signal)
-      session.engine.pendingSignals.append((signal, target))
-      if target === session { throw .terminated }
-      return .done
-    }
-    return entry == .done
+    guard let target = session.engine.connectedSessions.first(where: { $0.number == process })
+    else { return false }
+    try requirePermission(to: signal, target)
+    if target === session, signal == .cancel { throw .canceled }
+    session.engine.interrupt(target, with: signal)
+    session.engine.pendingSignals.append((signal, target))
+    if target === session { throw .terminated }
+    return true
   }
 
   /// - Throws: 42501.
@@ -49,7 +46,7 @@ struct SessionSignals {
   /// Implements `pg_blocking_pids`. A process ID of 0 means a prepared transaction.
   func blockers(of process: Int) -> [Int] {
     var found: [Int] = []
-    for edge in WaitGraph(engine: session.engine).edges[process] ?? []
+    for edge in WaitGraph(engine: session.engine).edges(from: process)
     where !found.contains(edge.blocker) {
       found.append(edge.blocker)
     }
@@ -131,7 +128,7 @@ extension SQLEngine {
       if signal == .terminate {
         terminate(target)
       } else if target.run?.wait != nil {
-        fail(target, .canceled)
+        failWait(of: target, .canceled)
       }
     }
   }

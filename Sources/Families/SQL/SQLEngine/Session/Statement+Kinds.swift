@@ -84,10 +84,13 @@ extension Statement {
     }
   }
 
-  /// Whether the statement may change the catalog.
-  var mayChangeCatalog: Bool {
+  /// Whether the statement itself may change the catalog, apart from the routines that it calls.
+  var isDefinition: Bool {
     switch self {
-    case .query, .insert, .update, .delete, .merge, .execute, .explain, .prepare, .declareCursor:
+    case .query(let query): query.intoClause != nil
+    case .update: !isPlanned
+    case .insert, .delete, .merge, .execute, .explain, .prepare, .declareCursor, .copy, .call,
+      .doBlock:
       false
     default: requiresSnapshot
     }

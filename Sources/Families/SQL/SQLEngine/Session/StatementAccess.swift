@@ -30,10 +30,7 @@ enum StatementAccess {
       self = .ending
       return
     }
-    let doesMore =
-      !transaction.catalogChanges.isEmpty || !transaction.deferredChecks.isEmpty
-      || !transaction.heldSnapshots.isEmpty || session.hasCommitActions
-    self = doesMore ? .writing : .ending
+    self = transaction.hasWorkAtCommit || session.hasCommitActions ? .writing : .ending
   }
 
   init(_ text: [UInt8], in session: SQLSession) {
@@ -53,12 +50,19 @@ enum StatementAccess {
       self = .ending
       return
     }
-    // Without a running statement, binding takes no locks.
-    session.run = nil
-    defer { session.run = run }
-    session.stack = StackMeter(sizeBytes: session.engine.environment.stackSizeBytes)
-    let types: [SQLType?] = run.plan?.parameterTypes ?? run.driverStatement?.types ?? []
-    self = (try? Self.classify(run.statement, types: types, in: session)) ?? .exclusive
+    if session.transaction?.serializable != nil || !run.definitions.isEmpty {
+      self = .exclusive
+    } else if let plan = run.readingPlan {
+      self = .reading(mayBeLong: plan.locks.contains { $0.relation >= Catalog.firstUserID })
+    } else {
+      self =
+        switch run.statement {
+        case .query, .insert, .update, .delete, .merge, .execute, .doBlock, .call,
+          .transaction(.commit):
+          .writing
+        default: .exclusive
+        }
+    }
   }
 
   private static func classify(_ text: [UInt8], in session: SQLSession) -> Self {

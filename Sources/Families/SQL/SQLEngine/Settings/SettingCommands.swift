@@ -130,8 +130,7 @@ struct SettingCommands {
       session.settings.leaveFunction(keys: keys, before: before, entered: entered)
       return result
     } catch {
-      // A wait is subject to the function's own lock_timeout.
-      if !error.isWait { session.settings.rollBack(to: before) }
+      session.settings.rollBack(to: before)
       throw error
     }
   }

@@ -42,31 +42,24 @@ final class StatementSample {
     Double(session.engine.environment.time.monotonicNanoseconds &- startNanoseconds) / 1e6
   }
 
-  /// Runs the statement until it ends or waits, and counts it if it has succeeded.
-  func measure(in session: SQLSession, _ body: () throws(EngineError) -> Outcome)
-    throws(EngineError) -> Outcome
-  {
-    let log = session.database.log
+  /// Adds the buffers and WAL that the statement uses until it ends or waits.
+  func measure(in database: Database, _ step: () -> Void) {
+    let (log, before) = (database.log, database.bufferUsage)
     let (recordCount, start) = (log.recordCount, log.log?.endLSN ?? 0)
-    let (database, before) = (session.database, session.database.bufferUsage)
-    func addLogged() {
-      buffers = buffers + (database.bufferUsage - before)
-      walRecordCount += log.recordCount - recordCount
-      walSizeBytes += max(0, Int(log.log?.endLSN ?? 0) - Int(start))
-    }
-    let outcome: Outcome
-    do throws(EngineError) { outcome = try body() } catch {
-      addLogged()
-      throw error
-    }
-    addLogged()
+    step()
+    buffers = buffers + (database.bufferUsage - before)
+    walRecordCount += log.recordCount - recordCount
+    walSizeBytes += max(0, Int(log.log?.endLSN ?? 0) - Int(start))
+  }
+
+  /// Counts a statement that has succeeded.
+  func finish(_ outcome: Outcome, in session: SQLSession) {
     switch outcome {
     case .rows(let rows as PulledRows): rows.sample = self
     case .rows(let rows): finish(tag: rows.tag ?? "", in: session)
     case .tag(let tag, _): finish(tag: tag, in: session)
     default: finish(tag: "", in: session)
     }
-    return outcome
   }
 
   /// - Parameter tag: the command tag, which may end with a number of rows.

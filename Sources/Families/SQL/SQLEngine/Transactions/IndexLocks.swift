@@ -26,7 +26,7 @@ struct IndexLocks {
       let tables = [table.id] + session.catalog.ancestors(of: table).map(\.id)
       for holder in tables.flatMap({ locks.states[.relation($0)]?.holders ?? [] })
       where holder.owner != session.number && holder.mode <= .rowShare {
-        // A reader that arrived during an earlier run of this statement is queued behind it.
+        // A reader that arrived while this statement waited is queued behind it.
         if let awaited = locks.waiting[holder.owner], targets.contains(awaited) { continue }
         _ = locks.acquire(
           .relation(index.id), .accessShare, owner: holder.owner,

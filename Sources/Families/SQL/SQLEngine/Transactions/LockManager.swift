@@ -4,8 +4,7 @@
 ///                  queue    3: AccessExclusiveLock ← 4: AccessShareLock
 ///
 /// An owner is a session, identified by its number, and never conflicts with its own locks. A
-/// request that cannot be granted joins the wait queue until a release unblocks it. The waiting
-/// statement then runs again and finds the lock granted.
+/// request that cannot be granted joins the wait queue until a release unblocks it.
 ///
 /// Invariants:
 /// 1. Different owners never hold conflicting modes on the same target.
@@ -153,9 +152,11 @@ final class LockManager {
     waiting[owner] = target
   }
 
-  /// Removes the owner's request from its wait queue.
-  func dequeue(owner: Int) {
-    guard let target = waiting.removeValue(forKey: owner) else { return }
+  /// Withdraws the owner's request, even if it has just been granted.
+  func withdraw(owner: Int) {
+    guard let target = waiting.removeValue(forKey: owner) else {
+      return releaseAll(owner: owner) { _, holder in holder.isUnclaimed }
+    }
     table[target]?.queue.removeAll { $0.owner == owner }
     grant(target)
   }
@@ -218,6 +219,17 @@ final class LockManager {
   /// Releases the owner's transaction-level locks, and keeps its session-level locks.
   func releaseTransaction(owner: Int) {
     releaseAll(owner: owner) { _, holder in !holder.isSessionLevel }
+  }
+
+  /// Passes a subtransaction's locks to its parent, so that they outlast its rollback.
+  func reassign(from part: TransactionID, to parent: TransactionID, owner: Int) {
+    flushFastPath()
+    for target in targets[owner] ?? [] {
+      for index in table[target]?.holders.indices ?? 0..<0
+      where table[target]?.holders[index].subtransaction == part {
+        table[target]?.holders[index].subtransaction = parent
+      }
+    }
   }
 
   /// Atomically transfers the owner's transaction-level locks to another owner.

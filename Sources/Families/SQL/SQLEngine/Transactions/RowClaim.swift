@@ -23,7 +23,7 @@ enum RowClaim: Equatable {
 /// lock.
 ///
 /// **Source:** PostgreSQL 15, `heap_lock_tuple`, `README.tuplock`.
-/// **Differs:** rows have no wait queues. Waiting statements are retried in arrival order.
+/// **Differs:** rows have no wait queues. Waiting statements continue in arrival order.
 struct RowClaims {
   /// The table metadata that row locking needs.
   final class Table {
@@ -84,29 +84,46 @@ struct RowClaims {
   /// Locks a row, waiting for conflicting transactions.
   /// - Parameter keepsLock: whether to record a row lock even if the row is unchanged. A writer
   ///   needs none, because its xmax serves as the lock.
-  /// - Throws: 40001, 55P03, `mustWait`.
+  /// - Throws: 40001, 55P03.
   func claim(
     _ version: Int, _ strength: RowLockStrength, wait: LockingClause.Wait = .block,
     keepsLock: Bool
   ) throws(EngineError) -> RowClaim {
-    try session.requireSameRow(RowLocks.Row(heap: heap.id, version: version))
-    let entry = try session.once { () throws(EngineError) in
-      switch try followUpdateChain(version, strength, wait, keepsLock) {
-      case .current: .done
-      case .changed(let newest): .version(newest)
-      case .gone: .refused
-      }
-    }
-    switch entry {
-    case .done: return .current
-    case .version(let newest): return .changed(newest)
-    default: return .gone
+    while true {
+      if let claim = try followUpdateChain(version, strength, wait, keepsLock) { return claim }
     }
   }
 
+  /// A row that a statement has claimed without recording a lock.
+  struct Held {
+    var row: RowLocks.Row
+    var strength: RowLockStrength
+    var owner: TransactionID
+    var subtransaction: TransactionID
+
+    func record(in locks: RowLocks) {
+      locks.acquire(strength, on: row, owner: owner, subtransaction: subtransaction)
+    }
+  }
+
+  /// Keeps a claimed row until `work` has set its xmax. Only a wait could let another writer in, so
+  /// the lock is recorded only then.
+  @inline(__always)
+  func holding<Result>(
+    _ version: Int, _ strength: RowLockStrength, _ work: () throws(EngineError) -> Result
+  ) throws(EngineError) -> Result {
+    session.claimedRows.append(
+      Held(
+        row: RowLocks.Row(heap: heap.id, version: version), strength: strength,
+        owner: transaction.id, subtransaction: transaction.writerID))
+    defer { session.claimedRows.removeLast() }
+    return try work()
+  }
+
+  /// - Returns: nil after a wait, which may have changed the chain.
   private func followUpdateChain(
     _ start: Int, _ strength: RowLockStrength, _ wait: LockingClause.Wait, _ keepsLock: Bool
-  ) throws(EngineError) -> RowClaim {
+  ) throws(EngineError) -> RowClaim? {
     var index = start
     /// The version to lock: the successor of the last conflicting update in the chain.
     var target = start
@@ -128,7 +145,9 @@ struct RowClaims {
       }
       if !blockers.isEmpty {
         switch wait {
-        case .block: throw session.wait(forTransactions: blockers, of: row)
+        case .block:
+          try session.wait(forTransactions: blockers, of: row)
+          return nil
         case .noWait: throw .lockNotAvailable(rowOf: table.name)
         case .skipLocked: return .gone
         }

@@ -11,21 +11,12 @@ extension SQLSession {
   }
 
   /// Starts a subtransaction, whose writes can be rolled back separately.
-  func beginSubtransaction() throws(EngineError) -> SubtransactionMark? {
+  func beginSubtransaction() -> SubtransactionMark? {
     guard let transaction else { return nil }
-    var undo = RollbackPoint(transaction, settings: settings)
+    let undo = RollbackPoint(transaction, settings: settings)
     let outer = transaction.writerID
-    let entry = try once { () throws(EngineError) in
-      let id = database.transactions.begin(under: transaction.id)
-      transaction.liveIDs.append(id)
-      return .number(Int64(id))
-    }
-    guard case .number(let number) = entry else {
-      throw .internalError("the journal is out of step")
-    }
-    let id = TransactionID(truncatingIfNeeded: number)
-    // A rerun after a wait reuses the subtransactions that the previous run started.
-    undo.liveCount = transaction.liveIDs.lastIndex(of: id) ?? undo.liveCount
+    let id = database.transactions.begin(under: transaction.id)
+    transaction.liveIDs.append(id)
     transaction.writerID = id
     return SubtransactionMark(
       transaction: transaction, undo: undo, outerWriter: outer, isReadOnly: transaction.isReadOnly)
@@ -38,22 +29,9 @@ extension SQLSession {
     mark.transaction.commandID += 1
   }
 
-  func rollBackSubtransaction(_ mark: SubtransactionMark?) throws(EngineError) {
+  func rollBackSubtransaction(_ mark: SubtransactionMark?) {
     guard let mark, transaction === mark.transaction else { return }
-    var isFirst = false
-    _ = try once { () throws(EngineError) in
-      isFirst = true
-      let parts = mark.transaction.liveIDs.dropFirst(mark.undo.liveCount)
-      run?.abortedSubtransactions.append(Array(parts))
-      rollBack(to: mark.undo, mark.transaction)
-      return .done
-    }
-    if !isFirst, let parts = run?.revivedSubtransactions.first {
-      database.transactions.end(parts, as: .aborted)
-      run?.revivedSubtransactions.removeFirst()
-    }
-    mark.transaction.undoDeferrals(to: mark.undo)
-    if let earlier = mark.undo.settings { settings.rollBack(to: earlier) }
+    rollBack(to: mark.undo, mark.transaction)
     endSubtransaction(mark)
   }
 
@@ -64,18 +42,18 @@ extension SQLSession {
   ) throws(EngineError) -> T {
     if let shared { return try work(shared) }
     transaction?.commandID += 1
-    let result = try work(try freshVisibility())
+    let result = try work(freshVisibility())
     transaction?.commandID += 1
     return result
   }
 
   /// The visibility for a query in a volatile function. It uses a new snapshot, unless the
   /// transaction has its own.
-  func freshVisibility() throws(EngineError) -> Visibility {
+  func freshVisibility() -> Visibility {
     let seen = visibility()
     guard transaction?.snapshot == nil else { return seen }
     return Visibility(
-      manager: seen.manager, snapshot: try freshSnapshot(), transactionID: seen.transactionID,
+      manager: seen.manager, snapshot: freshSnapshot(), transactionID: seen.transactionID,
       command: seen.command)
   }
 }

@@ -80,15 +80,11 @@ extension SQLSession {
       try runDeferredChecks(transaction)
       try catalogEditor.awaitConflictingDDL()
       if let tracked = transaction.serializable { try database.serializable.prepare(tracked) }
-    } catch {
-      if !error.isWait { rollBack() }
-      throw error
-    }
-    do throws(EngineError) {
       try cursors.commit(transaction.id)
       try temporaryTables.runCommitActions()
+      if let error = fiber.unwindingError { throw error }
     } catch {
-      if !error.isWait { rollBack() }
+      rollBack()
       throw error
     }
     do throws(EngineError) { try completeCommit(transaction, mayHold: !isInProcedure) } catch {
@@ -159,13 +155,7 @@ extension SQLSession {
     while !transaction.deferredChecks.isEmpty {
       let due = transaction.deferredChecks
       transaction.deferredChecks = []
-      do throws(EngineError) {
-        try References.run(due, plainContext(), isAtCommit: true)
-      } catch {
-        // After a wait, all of these checks must run again.
-        if error.isWait { transaction.deferredChecks = due + transaction.deferredChecks }
-        throw error
-      }
+      try References.run(due, plainContext(), isAtCommit: true)
     }
   }
 

@@ -6,32 +6,21 @@ extension SessionAccess {
     let mode: LockMode = lock.isShared ? .share : .exclusive
     let part = lock.isTransactionLevel ? session.lockSubtransaction : TransactionManager.none
     let (locks, target) = (session.database.locks, lock.target(in: session.databaseID))
-    let entry = try session.once { () throws(EngineError) in
-      if locks.acquire(target, mode, owner: session.number, subtransaction: part) { return .done }
-      guard waits else { return .refused }
-      session.run?.isSessionLock = !lock.isTransactionLevel
-      throw session.wait(for: .lock(target, mode))
-    }
-    return entry == .done
+    if locks.acquire(target, mode, owner: session.number, subtransaction: part) { return true }
+    if waits { try session.waitForLock(target, mode, subtransaction: part) }
+    return waits
   }
 
-  func releaseLock(_ lock: AdvisoryLock) throws(EngineError) -> Bool {
-    let mode: LockMode = lock.isShared ? .share : .exclusive
-    let entry = try session.once { () throws(EngineError) in
-      session.database.locks.release(
-        lock.target(in: session.databaseID), mode, owner: session.number, isSessionLevel: true
-      ) ? .done : .refused
-    }
-    return entry == .done
+  func releaseLock(_ lock: AdvisoryLock) -> Bool {
+    session.database.locks.release(
+      lock.target(in: session.databaseID), lock.isShared ? .share : .exclusive,
+      owner: session.number, isSessionLevel: true)
   }
 
-  func releaseAllLocks() throws(EngineError) {
-    _ = try session.once { () throws(EngineError) in
-      session.database.locks.releaseAll(owner: session.number) { target, holder in
-        if case .relation = target { return false }
-        return holder.isSessionLevel
-      }
-      return .done
+  func releaseAllLocks() {
+    session.database.locks.releaseAll(owner: session.number) { target, holder in
+      if case .relation = target { return false }
+      return holder.isSessionLevel
     }
   }
 

@@ -20,6 +20,9 @@ struct StatementLocks {
         try lock(table.name, .accessExclusive)
         try session.cursors.requireUnused(table.name, by: "TRUNCATE")
       }
+    case .copy(let copy):
+      guard case .table(let name, _) = copy.source else { break }
+      try lock(name, copy.direction == .from ? .rowExclusive : .accessShare)
     case .drop(let drop): try takeLocks(for: drop)
     case .createIndex(let index):
       try lock(index.table, index.isConcurrent ? .shareUpdateExclusive : .share)

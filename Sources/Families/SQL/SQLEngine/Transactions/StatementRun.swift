@@ -1,8 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// The state of one statement from start to finish, kept across its reruns after waits. See
-/// ``StatementJournal``.
+/// The state of one statement from start to finish.
 final class StatementRun {
   let statement: Statement
   let values: [SQLValue]
@@ -14,57 +13,36 @@ final class StatementRun {
   var text: [UInt8]?
   /// The text of a PREPARE or DECLARE, which the catalogs show.
   private(set) var source: String?
-  let journal: StatementJournal
-  var plans = KeptPlans()
-  var clock = ClockReadings()
-  var observations = SessionObservations()
-  /// When each `pg_sleep` ends. Unlike the journal, this outlives a rollback of definitions.
-  var sleepEnds: [Int64] = []
-  var nextSleep = 0
-  /// Whether the wait is inside a PL/pgSQL block with exception handlers.
-  var waitsInExceptionBlock = false
   /// Nil unless `pg_stat_statements` counts the statement.
   var sample: StatementSample?
   /// The statement's plan, if it is a query without effects outside its session.
   private(set) var readingPlan: StatementPlan?
-  /// Orders the runs of all sessions by their start.
+  /// Orders the statements of all sessions by when they last started or continued.
   var number = 0
+  /// When the statement arrived, on the environment's clock.
+  let startMilliseconds: Int64
+  /// Its `statement_timeout`; 0 if there is none, or after it has expired.
+  var timeoutMilliseconds: Int64
   /// Whether this statement took the transaction's snapshot.
   var hasTakenSnapshot = false
-  /// Whether the wait is over and the host has yet to resume the statement.
-  var isUnblocked = false
-  private let queuedMilliseconds: Int64
-  /// Whether the statement is running again after a wait.
-  var isRerun = false
-  /// The statement's own snapshot, if the transaction does not have one.
+  /// The oldest snapshot that the statement may still use, which holds back VACUUM.
   var snapshot: MVCCSnapshot?
-  /// The subtransactions that the statement has aborted, with one list for each rollback.
-  var abortedSubtransactions: [[TransactionID]] = []
-  /// The aborted subtransactions whose rollback the current rerun has not reached yet. Until it
-  /// does, it sees their writes, as the first run did.
-  var revivedSubtransactions: [[TransactionID]] = []
+  /// The snapshot for work that starts now. A wait discards it, while running plans keep theirs.
+  var currentSnapshot: MVCCSnapshot?
+  /// The definition commands in progress, outermost first.
+  var definitions: [DefinitionRun] = []
   /// The condition that the statement is waiting for; nil while it runs.
   var wait: Wait?
   /// The row that the statement is waiting for; nil for any other wait.
   var awaitedRow: RowLocks.Row?
   /// When the wait began, on the environment's clock.
   var waitStartMilliseconds: Int64 = 0
-  /// Whether the awaited lock is session-level rather than transaction-level.
-  var isSessionLock = false
-  /// The transaction's state before the statement; nil until the statement starts.
-  var start: Start?
-  /// The session's state at the start of the statement, which is restored before each rerun.
-  let sessionState: StatementSessionState
-
-  /// The transaction's state at the start of a statement.
-  struct Start {
-    var transaction: Transaction
-    var undo: SQLSession.RollbackPoint
-    /// The (sub)transaction ID with which the statement writes.
-    var writer: TransactionID
-    var outerWriter: TransactionID
-    var commandID: UInt32
-  }
+  /// The error that has ended the wait. The statement gets it when it continues.
+  var waitFailure: EngineError?
+  /// Whether the wait is over and the host has yet to resume the statement.
+  var isUnblocked = false
+  /// Nil until the statement has ended.
+  var result: Result<Outcome, EngineError>?
 
   init(
     _ statement: Statement, _ values: [SQLValue], of session: SQLSession,
@@ -74,10 +52,10 @@ final class StatementRun {
     self.values = values
     self.plan = plan
     self.driverStatement = driverStatement
-    journal = session.journal
-    journal.clear()
-    sessionState = StatementSessionState(of: session)
-    queuedMilliseconds = session.engine.environment.time.queuedMilliseconds
+    timeoutMilliseconds = session.settings.timeoutMilliseconds
+    startMilliseconds =
+      (session.evaluation.statementTime + SQLSession.epochMicroseconds) / 1000
+      - session.engine.environment.time.queuedMilliseconds
   }
 
   func noteReadingPlan(_ plan: StatementPlan) {
@@ -93,43 +71,5 @@ final class StatementRun {
       }
     default: break
     }
-  }
-
-  /// When the statement arrived, on the environment's clock.
-  var startMilliseconds: Int64 {
-    (sessionState.statementTime + SQLSession.epochMicroseconds) / 1000 - queuedMilliseconds
-  }
-}
-
-/// The session state that a statement can change while it runs.
-struct StatementSessionState {
-  private let random: SeededRandom
-  fileprivate let statementTime: Int64
-  let settings: Settings
-  private let sequences: SessionSequences
-  private let largeObjects: [LargeObjectDescriptor?]
-  private let cursors: [String: Cursor]?
-  private let sentNoticeCount: Int
-
-  init(of session: SQLSession) {
-    random = session.evaluation.random
-    statementTime = session.evaluation.statementTime
-    settings = session.settings
-    sequences = session.sequences
-    largeObjects = session.transaction?.largeObjects ?? []
-    cursors = session.cursors.checkpoint()
-    sentNoticeCount = session.sentNotices.count
-  }
-
-  func restore(to session: SQLSession) {
-    session.evaluation.random = random
-    session.evaluation.statementTime = statementTime
-    session.settings = settings
-    session.sequences = sequences
-    session.transaction?.largeObjects = largeObjects
-    session.cursors.restore(cursors ?? [:])
-    session.evaluation.notices = []
-    session.notices = []
-    session.sentNotices.removeSubrange(sentNoticeCount...)
   }
 }

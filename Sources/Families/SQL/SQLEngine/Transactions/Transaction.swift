@@ -19,7 +19,7 @@
 ///
 /// **Transaction IDs.** ``TransactionManager`` assigns each transaction an ID (XID) and records its
 /// commit status. Work that can be rolled back separately runs in a subtransaction with its own ID:
-/// everything after a savepoint, a PL/pgSQL block with exception handlers, or a statement that may
+/// everything after a savepoint, a PL/pgSQL block with exception handlers, or a command that may
 /// change the catalog. Versions are stamped with the innermost subtransaction (``writerID``). Each
 /// statement also has a command ID (``commandID``, stored in `cmin` and `cmax`), so it sees the
 /// writes of earlier statements but not its own.
@@ -40,8 +40,8 @@
 /// waits for that transaction, and then follows `next` to the newest version (``RowClaims``). READ
 /// COMMITTED rechecks the statement's conditions against that version (``RowRecheck``) and
 /// continues with it; the higher isolation levels fail with 40001. Explicit row locks are in
-/// ``RowLocks``, and table and advisory locks in ``LockManager``. A statement that must wait stops
-/// and runs again later (``StatementJournal``). ``WaitGraph`` detects deadlocks.
+/// ``RowLocks``, and table and advisory locks in ``LockManager``. A statement that must wait is
+/// suspended (``SQLSession/wait(for:)``). ``WaitGraph`` detects deadlocks.
 ///
 /// **SERIALIZABLE** also tracks reads. If A read data that B overwrote (an rw-conflict), A must
 /// precede B in any equivalent serial order. When two consecutive rw-conflicts could form a cycle,
@@ -131,6 +131,11 @@ final class Transaction {
     self.startMicroseconds = startMicroseconds
     liveIDs = [id]
     writerID = id
+  }
+
+  /// Whether COMMIT checks definitions or constraints, or may read a cursor to its end.
+  var hasWorkAtCommit: Bool {
+    !catalogChanges.isEmpty || !deferredChecks.isEmpty || !heldSnapshots.isEmpty
   }
 
   /// Call before SET CONSTRAINTS changes the modes or runs pending checks.

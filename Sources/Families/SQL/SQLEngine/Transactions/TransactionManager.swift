@@ -16,9 +16,7 @@ typealias TransactionID = UInt32
 /// Invariants:
 /// 1. IDs below ``first`` are reserved: 0 is invalid, 1 counts as aborted, and 2 marks the rows
 ///    that recovery loaded.
-/// 2. An ID changes its status at most once, from `running` to `committed` or `aborted`. The
-///    exception is ``TransactionManager/revive(_:)``, which reopens subtransactions temporarily,
-///    while no other statement runs.
+/// 2. An ID changes its status at most once, from `running` to `committed` or `aborted`.
 /// 3. An ID that has written anything is never reused.
 /// 4. The status of a running transaction is never discarded.
 ///
@@ -104,12 +102,6 @@ final class TransactionManager {
       statuses[Int(id - base)] = status
       if let index = running.firstIndex(of: id) { running.remove(at: index) }
     }
-  }
-
-  /// Marks aborted subtransactions as running again while their statement reruns after a wait. The
-  /// statement must see their writes until it reaches the rollback again.
-  func revive(_ ids: [TransactionID]) {
-    for id in ids where id >= base { statuses[Int(id - base)] = .running }
   }
 
   /// Restores the state found by recovery, in which all transactions below `nextID` have finished.

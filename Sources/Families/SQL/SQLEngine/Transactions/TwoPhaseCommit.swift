@@ -30,7 +30,7 @@ struct TwoPhaseCommit {
       try session.cursors.commit(transaction.id)
       try session.engine.logPrepare(transaction, of: session, state)
     } catch {
-      if !error.isWait, session.transaction === transaction { session.rollBack() }
+      if session.transaction === transaction { session.rollBack() }
       throw error
     }
     let prepared = PreparedTransaction(

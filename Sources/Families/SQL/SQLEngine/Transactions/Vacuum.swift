@@ -170,6 +170,7 @@ extension SQLEngine {
   /// table may never be idle, so it is postponed only until it has twice the threshold.
   func freeDeadVersions() {
     guard pausedRuns.isEmpty else { return }
+    if !retiredStorages.isEmpty { releaseRetiredStorages() }
     truncateTransactionStatus()
     guard !database.vacuumDue.isEmpty else { return }
     for id in database.vacuumDue.sorted() {
@@ -203,8 +204,7 @@ extension SQLEngine {
   private func truncateTransactionStatus() {
     let transactions = database.transactions
     guard transactions.isTruncationDue else { return }
-    var horizon = min(horizon, transactions.running.first ?? transactions.nextID)
-    if let oldest = vacuumLimits.revivable.min() { horizon = min(horizon, oldest) }
+    let horizon = min(horizon, transactions.running.first ?? transactions.nextID)
     if transactions.hasAborted(below: horizon) {
       for heap in database.heaps.values { heap.freezeAborted(below: horizon, transactions) }
     }

@@ -1,10 +1,7 @@
-/// The snapshots and subtransactions whose row versions VACUUM must keep.
+/// The snapshots and transactions whose row versions VACUUM must keep.
 struct VacuumLimits {
   /// The snapshots in use.
   var snapshots: [MVCCSnapshot]
-  /// Aborted subtransactions of waiting statements, which will see those writes again when they
-  /// rerun.
-  var revivable: Set<TransactionID>
   /// The oldest open or prepared transaction that would have an ID in PostgreSQL. As there, it
   /// holds back VACUUM even while it has no snapshot.
   var oldestWriter = TransactionID.max
@@ -21,9 +18,7 @@ struct VacuumLimits {
 
   func allowRemoval(of version: RowVersion, _ transactions: TransactionManager) -> Bool {
     if version.isRemoved { return false }
-    if transactions.status(of: version.xmin) == .aborted {
-      return revivable.isEmpty || !revivable.contains(version.xmin)
-    }
+    if transactions.status(of: version.xmin) == .aborted { return true }
     guard version.xmax != TransactionManager.none,
       transactions.status(of: version.xmax) == .committed
     else { return false }
@@ -38,7 +33,6 @@ extension SQLEngine {
   var vacuumLimits: VacuumLimits {
     VacuumLimits(
       snapshots: activeSnapshots,
-      revivable: Set(sessions.flatMap { $0.run?.abortedSubtransactions.flatMap { $0 } ?? [] }),
       oldestWriter: holders.reduce(.max) { oldest, holder in
         min(oldest, holder.writerHorizon ?? .max)
       })

@@ -25,13 +25,6 @@ enum Wait: Equatable, Sendable {
 }
 
 extension EngineError {
-  /// A control-flow signal, not a failure: the statement stops, and runs again once its
-  /// ``StatementRun/wait`` is over. Code that catches errors for the user, such as an EXCEPTION
-  /// block, must rethrow it.
-  static let mustWait = EngineError("wait", .conflict, "the statement waits")
-
-  var isWait: Bool { category == .conflict && code == "wait" }
-
   static func lockNotAvailable(relation name: String) -> EngineError {
     .sql(.lockNotAvailable, "could not obtain lock on relation \"\(name)\"")
   }

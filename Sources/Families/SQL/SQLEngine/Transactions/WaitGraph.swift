@@ -19,15 +19,14 @@ struct WaitGraph {
     var isSoft: Bool
   }
 
-  let edges: [Int: [Edge]]
+  let engine: SQLEngine
 
-  init(engine: SQLEngine) {
-    var edges: [Int: [Edge]] = [:]
-    for session in engine.waiting {
-      guard let wait = session.run?.wait else { continue }
-      edges[session.number] = Self.edges(of: session.number, wait, engine)
-    }
-    self.edges = edges
+  /// The edges to the sessions that block the session with this number.
+  func edges(from waiter: Int) -> [Edge] {
+    guard let run = engine.waiting.first(where: { $0.number == waiter })?.run, let wait = run.wait,
+      run.waitFailure == nil
+    else { return [] }
+    return Self.edges(of: waiter, wait, engine)
   }
 
   private static func edges(of waiter: Int, _ wait: Wait, _ engine: SQLEngine) -> [Edge] {
@@ -63,7 +62,7 @@ struct WaitGraph {
     var visited: Set<Int> = []
     var path: [Edge] = []
     func search(_ session: Int) -> Bool {
-      for edge in edges[session] ?? [] {
+      for edge in edges(from: session) {
         path.append(edge)
         if edge.blocker == start { return true }
         if visited.insert(edge.blocker).inserted, search(edge.blocker) { return true }
@@ -82,7 +81,7 @@ extension SQLSession {
 extension SQLEngine {
   /// The first session that blocks this one; nil if it is not blocked.
   func blocker(of session: SQLSession) -> SQLSession? {
-    guard let edge = WaitGraph(engine: self).edges[session.number]?.first else { return nil }
+    guard let edge = WaitGraph(engine: self).edges(from: session.number).first else { return nil }
     return holders.first { $0.number == edge.blocker }
   }
 
@@ -100,11 +99,10 @@ extension SQLEngine {
       database.deadlockCounts[victim.databaseID, default: 0] += 1
       lastDeadlock = WaitsViewModel.Deadlock(cycle, victim: victim, self)
       guard victim === session else {
-        fail(victim, error)
+        failWait(of: victim, error)
         continue
       }
-      stopWaiting(session)
-      if let run = session.run { session.endRun(failing: run) }
+      waiting.removeAll { $0 === session }
       return error
     }
     return nil

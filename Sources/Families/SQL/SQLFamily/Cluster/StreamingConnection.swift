@@ -53,10 +53,9 @@ final class StreamingConnection: ClusterConnection {
   }
 
   func execute(_ pending: PendingStatement) throws(EngineError) {
-    if pending.statement.text == nil, pending.statement.words == DriverRequest.cancelCommitWaitWords
-    {
+    if pending.statement.text == nil, pending.statement.words == DriverRequest.cancelWords {
       guard let current, !current.isFinished, let cancel = cancelCommitWait.take() else {
-        return pending.finish(.tag("", notices: []))
+        return pending.finish(try local.execute(request: DriverRequest.cancel))
       }
       pending.finish(.tag("CANCEL", notices: []))
       return current.finish(cancel())

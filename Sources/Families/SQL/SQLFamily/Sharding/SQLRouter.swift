@@ -117,6 +117,7 @@ final class SQLRouter: ShardRouter {
     case .end(let commits):
       if state.isImplicit { return try end(commits: commits, request) }
     case .fail: client.transaction?.hasFailed = true
+    case .cancel: break
     }
     return .tag("", notices: [])
   }

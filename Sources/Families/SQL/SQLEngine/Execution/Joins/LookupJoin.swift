@@ -54,7 +54,7 @@ struct LookupJoin: RowOperator {
     of left: [SQLValue], _ index: BTreeIndex, _ heap: Heap, _ context: ExecutionContext
   ) throws(EngineError) -> [Int] {
     var (found, work) = ([Int](), WorkCounts())
-    let before = context.session.database.bufferUsage
+    let before = context.session.bufferUsage
     if let key = try probe.key(left, context) {
       index.collectAll(beginningWith: key, into: &found)
       work.countLookup(in: index, found: found)
@@ -69,7 +69,7 @@ struct LookupJoin: RowOperator {
     context.work = context.work + work
     context.meter?.add(
       inner, loops: 1, rows: found.count, work: work,
-      buffers: context.session.database.bufferUsage - before)
+      buffers: context.session.bufferUsage - before)
     return found
   }
 }

@@ -61,13 +61,13 @@ final class LookupJoinRun {
     let terms = index.order.terms
     // Charge the lookups to the inner node, not to the join.
     var (lookups, pages) = (WorkCounts(), PageReader(heap, context))
-    let buffersBefore = context.session.database.bufferUsage
+    let buffersBefore = context.session.bufferUsage
     var fetchCount = 0
     defer {
       index.usage.fetchCount += fetchCount
       context.work = context.work + lookups
       context.meter?.add(
-        join.inner, work: lookups, buffers: context.session.database.bufferUsage - buffersBefore)
+        join.inner, work: lookups, buffers: context.session.bufferUsage - buffersBefore)
     }
     let pairCountMax = JoinOutput.pairCountMax(ofBytes: batch.sizeBytes / max(1, batch.count))
     let (visibility, needsOne) = (context.visibility, output.isSemiOrAnti && join.residual == nil)

@@ -16,8 +16,7 @@ struct Exclusion {
   /// Callbacks that read the candidate row versions and test whether they are live.
   struct Rows {
     var values: (_ version: Int) -> [SQLValue]
-    /// Whether a row version is live. Throws if that depends on a transaction in progress.
-    var isLive: (_ version: Int) throws(EngineError) -> Bool
+    var mayBeLive: (_ version: Int) -> Bool
     var isCertainlyLive: (_ version: Int) -> Bool
   }
 
@@ -74,7 +73,7 @@ struct Exclusion {
       next = tree.collect(from: from, to: .above(prefix), limit: Int.max, into: &found)
       for version in found where version != old {
         if try conflicts(version) {
-          if try rows.isLive(version) { return version }
+          if rows.mayBeLive(version) { return version }
         } else if hasDisjointRanges {
           break up
         }
@@ -87,7 +86,7 @@ struct Exclusion {
         below: from, downTo: .below(prefix), limit: Int.max, into: &found)
       for version in found {
         if try conflicts(version) {
-          if version != old, try rows.isLive(version) { return version }
+          if version != old, rows.mayBeLive(version) { return version }
         } else if version == old || rows.isCertainlyLive(version) {
           return nil
         }
@@ -101,7 +100,7 @@ extension RowWriter {
   private var currentRows: Exclusion.Rows {
     Exclusion.Rows(
       values: { self.stored($0) },
-      isLive: { (version) throws(EngineError) in try self.isLive(version) },
+      mayBeLive: mayBeLive,
       isCertainlyLive: { version in
         let found = self.heap.version(version)
         return self.effectiveStatus(of: found.xmin) == .committed
@@ -118,13 +117,12 @@ extension RowWriter {
     return try exclusion.findConflict(of: key, index, except: old, currentRows, context)
   }
 
-  /// - Throws: 23P01 (`exclusion_violation`) if `row` conflicts with an existing row.
-  func checkExclusion(_ row: [SQLValue], _ index: WritePlan.Index, except old: Int?)
-    throws(EngineError)
+  /// The error for a row that conflicts with an existing row version.
+  func exclusionViolation(_ row: [SQLValue], _ rival: Int, _ index: WritePlan.Index)
+    throws(EngineError) -> EngineError
   {
-    guard let rival = try findConflict(of: row, index, except: old) else { return }
     let names = index.definition.declaredKeyNames(of: relation)
-    throw EngineError.sql(
+    return EngineError.sql(
       .exclusionViolation,
       "conflicting key value violates exclusion constraint \"\(index.definition.name)\"",
       detail: "Key (\(names))=(\(try keyDescription(row, index))) conflicts with existing key "

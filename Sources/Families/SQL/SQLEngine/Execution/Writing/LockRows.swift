@@ -16,7 +16,6 @@ struct LockRows: RowOperator {
           (batch, next) = (following, 0)
           continue
         }
-        // Advance only after locking succeeds, so that the same row is retried after a lock wait.
         if let row = try locked(batch.row(next), context) { rows.append(row) }
         next += 1
       }

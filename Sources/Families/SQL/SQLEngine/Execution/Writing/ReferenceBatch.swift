@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Checks a foreign key for many new rows, looking up each distinct key only once.
 ///
@@ -40,7 +41,7 @@ struct ReferenceBatch {
       do throws(EngineError) {
         try references.checkPresent(constraint, key, values)
       } catch {
-        guard !error.isWait, error.category != .interrupted else { throw error }
+        guard error.sqlState == .foreignKeyViolation else { throw error }
         return (firstRows[number], error)
       }
     }

@@ -46,12 +46,10 @@ struct References {
 
   /// Returns a visibility that includes the statement's own writes and everything committed so far.
   /// With `keepingView`, it uses the transaction's snapshot instead, if there is one.
-  private func visibility(keepingView: Bool) throws(EngineError) -> Visibility {
+  private func visibility(keepingView: Bool) -> Visibility {
     let kept = keepingView ? session.transaction?.snapshot : nil
-    let view: MVCCSnapshot
-    if let kept { view = kept } else { view = try session.freshSnapshot() }
     return Visibility(
-      manager: session.database.transactions, snapshot: view,
+      manager: session.database.transactions, snapshot: kept ?? session.freshSnapshot(),
       transactionID: context.visibility.transactionID,
       command: (session.transaction?.commandID ?? 0) + 1)
   }
@@ -123,7 +121,7 @@ struct References {
   {
     let nullCount = values.filter(\.isNull).count
     if nullCount == values.count || nullCount > 0 && !key.isFull { return }
-    guard let target = session.catalog.relation(key.target) else { return }
+    guard let target = try locked(key.target, .rowShare) else { return }
     if nullCount == 0, try lockReferencedRow(values, key.targetColumns, in: target) { return }
     throw .missingKey(
       constraint.name, of: parent,
@@ -134,9 +132,20 @@ struct References {
           + " is not present in table \"\(target.name)\".", session)
   }
 
+  /// Locks the other table of a foreign key, with its partitions.
+  /// - Returns: nil if it has been dropped.
+  private func locked(_ id: ObjectID, _ mode: LockMode) throws(EngineError) -> Relation? {
+    try session.lockWhileRunning(id, mode)
+    guard let relation = session.catalog.relation(id) else { return nil }
+    for member in relation.isPartitioned ? session.catalog.hierarchy(of: id) : [] {
+      try session.lockWhileRunning(member.id, mode)
+    }
+    return relation
+  }
+
   /// Returns a fast index lookup for the referenced keys, or nil if the full check is required.
   func finder(_ constraint: Constraint, _ key: ForeignKey) throws(EngineError) -> KeyFinder? {
-    guard let target = session.catalog.relation(key.target), !target.isPartitioned,
+    guard let target = try locked(key.target, .rowShare), !target.isPartitioned,
       let heap = session.database.heaps[target.heap],
       let claims = try RowClaims(target.id, session),
       zip(constraint.columns, key.targetColumns).allSatisfy({ own, other in
@@ -152,7 +161,7 @@ struct References {
       let valuePositions = attributes.compactMap { key.targetColumns.firstIndex(of: $0) }
       guard valuePositions.count == attributes.count else { continue }
       return KeyFinder(
-        heap: heap, index: tree, visibility: try visibility(keepingView: true), claims: claims,
+        heap: heap, index: tree, visibility: visibility(keepingView: true), claims: claims,
         valuePositions: valuePositions)
     }
     return nil
@@ -174,7 +183,7 @@ struct References {
   {
     // For a partitioned table, PostgreSQL checks the latest committed rows rather than the
     // transaction's snapshot.
-    let visibility = try visibility(keepingView: !relation.isPartitioned)
+    let visibility = visibility(keepingView: !relation.isPartitioned)
     for (member, columns) in storageTables(relation, columns) {
       let found = try rows(values, columns, in: member, visibility)
       if try !lockMatching(found, values, columns, in: member).isEmpty { return true }
@@ -236,7 +245,8 @@ struct References {
     _ constraint: Constraint, _ key: ForeignKey, _ childID: ObjectID, _ old: [SQLValue],
     _ new: [SQLValue]?, _ action: ForeignKey.Action, _ queue: inout [DeferredCheck]
   ) throws(EngineError) {
-    guard var child = session.catalog.relation(childID),
+    let onlyChecks = action == .noAction || action == .restrict
+    guard var child = try locked(childID, onlyChecks ? .rowShare : .rowExclusive),
       let target = session.catalog.relation(key.target)
     else { return }
     // A referencing value matches any key that is equal under the referenced column's equality,
@@ -246,7 +256,7 @@ struct References {
         child.columns[own].type.collation = collation
       }
     }
-    let visibility = try visibility(keepingView: false)
+    let visibility = visibility(keepingView: false)
     if action == .noAction {
       for (member, columns) in storageTables(target, key.targetColumns)
       where try !rows(old, columns, in: member, visibility).isEmpty {
@@ -255,7 +265,7 @@ struct References {
     }
     let referring = try rows(old, constraint.columns, in: child, visibility)
     guard !referring.isEmpty else { return }
-    guard action != .noAction, action != .restrict else {
+    guard !onlyChecks else {
       if try lockMatching(referring, old, constraint.columns, in: child).isEmpty { return }
       throw .keyStillUsed(
         constraint.name, on: target.name, by: child,
@@ -316,7 +326,7 @@ struct References {
     guard session.transaction?.isolation.usesTransactionSnapshot == true,
       let heap = session.database.heaps[child.heap]
     else { return }
-    let visibility = try visibility(keepingView: true)
+    let visibility = visibility(keepingView: true)
     for version in versions where !visibility.sees(heap.version(version)) {
       throw .serialization("could not serialize access due to concurrent update")
     }

@@ -21,7 +21,19 @@ extension RowWriter {
     if insertedCount == 0 {
       references = plan.foreignKeys.map { ReferenceBatch($0.constraint, $0.key, of: relation) }
     }
-    guard let (columns, keys) = try complete(columns, count) else {
+    try refreshPlan()
+    let waitCount = context.session.waitCount
+    let completed = try complete(columns, count)
+    var others: [[(tree: BTreeIndex, values: [SQLValue])]] = []
+    if let (columns, _) = completed, !plan.lossyIndexes.isEmpty {
+      for row in 0..<count {
+        try context.checkInterrupt(atRow: row)
+        others.append(try lossyKeys(of: columns.map { $0[row] }, false))
+      }
+    }
+    guard let (columns, keys) = completed,
+      try areValid(keys, checkedAt: waitCount)
+    else {
       for row in 0..<count {
         context.writtenRow = context.affectedCount + row
         _ = try insert(columns.map { $0[row] }, conflict: nil)
@@ -29,29 +41,21 @@ extension RowWriter {
       context.writtenRow = nil
       return
     }
-    var others: [[(tree: BTreeIndex, values: [SQLValue])]] = []
-    for row in 0..<(plan.lossyIndexes.isEmpty ? 0 : count) {
-      try context.checkInterrupt(atRow: row)
-      others.append(try lossyKeys(of: columns.map { $0[row] }, false))
+    let versions = heap.insert(
+      columns, count: count, by: transaction.writerID, command: transaction.commandID)
+    heap.layout.insert(columns, as: versions)
+    heap.usage.insertCount += count
+    let engine = context.session.engine
+    for case (let tree, var keys) in keys {
+      for index in keys.indices { keys[index].version += versions.lowerBound }
+      if let pages = tree.pages {
+        pages.insert(keys, engine)
+      } else {
+        for key in keys { tree.insert(key) }
+      }
     }
-    _ = try context.session.once {
-      let versions = heap.insert(
-        columns, count: count, by: transaction.writerID, command: transaction.commandID)
-      heap.layout.insert(columns, as: versions)
-      heap.usage.insertCount += count
-      let engine = context.session.engine
-      for case (let tree, var keys) in keys {
-        for index in keys.indices { keys[index].version += versions.lowerBound }
-        if let pages = tree.pages {
-          pages.insert(keys, engine)
-        } else {
-          for key in keys { tree.insert(key) }
-        }
-      }
-      for (version, keys) in zip(versions, others) {
-        for (tree, values) in keys { tree.insert(values, version: version, in: heap) }
-      }
-      return .done
+    for (version, keys) in zip(versions, others) {
+      for (tree, values) in keys { tree.insert(values, version: version, in: heap) }
     }
     transaction.hasWritten = true
     for index in references.indices {
@@ -62,6 +66,15 @@ extension RowWriter {
 
   /// The new keys for one index. Each key's version field holds its row's index in the batch.
   private typealias Keys = (tree: BTreeIndex, keys: [TreeKey])
+
+  /// Whether checked keys can still be inserted. A function in a constraint may have waited.
+  private func areValid(_ keys: [Keys], checkedAt waitCount: Int) throws(EngineError) -> Bool {
+    guard context.session.waitCount != waitCount else { return true }
+    return try !refreshPlan()
+      && zip(plan.indexes, keys).allSatisfy { index, new in
+        !index.isUnique || new.keys.allSatisfy { index.tree.versions(of: $0).isEmpty }
+      }
+  }
 
   /// Computes generated columns and the keys of all indexes.
   /// - Returns: nil if a constraint might be violated.

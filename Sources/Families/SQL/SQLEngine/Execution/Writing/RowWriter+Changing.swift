@@ -25,10 +25,13 @@ extension RowWriter {
     recheck: (Int) throws(EngineError) -> [(Int, SQLValue)]?
   ) throws(EngineError) -> [SQLValue]? {
     let (row, claims) = (try complete(after, from: before), claims)
-    switch try claims.claim(version, claims.strength(of: before, row), keepsLock: false) {
+    let strength = claims.strength(of: before, row)
+    switch try claims.claim(version, strength, keepsLock: false) {
     case .gone: return nil
     case .current:
-      return try replace(VersionedRow(index: version, row: before), row, moves: moves)
+      return try claims.holding(version, strength) { () throws(EngineError) in
+        try replace(VersionedRow(index: version, row: before), row, moves: moves)
+      }
     case .changed(let newest):
       guard let changes = try recheck(newest) else { return nil }
       let old = VersionedRow(index: newest, row: stored(newest))
@@ -77,7 +80,6 @@ extension RowWriter {
 
   /// Throws if a BEFORE trigger has modified the row that it was fired for.
   private func requireUntouched(_ version: Int, _ word: String) throws(EngineError) {
-    guard context.session.run?.journal.isReplaying != true else { return }
     let xmax = heap.version(version).xmax
     guard xmax != TransactionManager.none, effectiveStatus(of: xmax) == .committed else { return }
     throw .sql(
@@ -106,7 +108,7 @@ extension RowWriter {
       try moves(row)
       return row
     }
-    try write(row, replacing: old)
+    while try !write(row, replacing: old) {}
     try queueReferenceChecks(before: old.row, after: row)
     triggers?.queueEvent(.update, old: old.row, new: row)
     return row
@@ -132,7 +134,9 @@ extension RowWriter {
   func claim(_ version: Int, toChange changes: [(Int, SQLValue)]?) throws(EngineError) -> RowClaim {
     let before = stored(version)
     let strength = changes.map { claims.strength(of: before, Self.merged(before, $0)) }
-    return try claims.claim(version, strength ?? .update, keepsLock: false)
+    // A function in a constraint or a policy could wait before the row is written.
+    let keepsLock = !plan.checks.isEmpty || !plan.generated.isEmpty || policies != nil
+    return try claims.claim(version, strength ?? .update, keepsLock: keepsLock)
   }
 
   /// Deletes a row that the statement has read.
@@ -152,7 +156,10 @@ extension RowWriter {
     }
     let before = stored(version)
     if let triggers, triggers.has(.before, .delete) {
-      guard try triggers.fireRow(.before, .delete, old: before, new: nil) != nil else { return nil }
+      let row = try claims.holding(version, .update) { () throws(EngineError) in
+        try triggers.fireRow(.before, .delete, old: before, new: nil)
+      }
+      guard row != nil else { return nil }
       try requireUntouched(version, "deleted")
     }
     try expire(version)

@@ -21,8 +21,14 @@ extension RowWriter {
       throw .partitionViolation(relation, row: try describe(row), context.session)
     }
     // The conflicting row may be deleted or updated while we wait for its lock; if so, start over.
-    while let conflict, let existing = try findConflict(row, conflict.action.indexes) {
+    while true {
+      guard let conflict, let existing = try findConflict(row, conflict) else {
+        if try write(row, replacing: nil, conflict: conflict) { break }
+        try context.checkInterrupt()
+        continue
+      }
       try context.checkInterrupt()
+      if try waitForWriter(of: existing) { continue }
       guard conflict.action.update != nil else {
         try requireVisible(existing)
         return nil
@@ -35,7 +41,6 @@ extension RowWriter {
       try requireVisible(existing)
       return try resolve(conflict, existing, row)
     }
-    try write(row, replacing: nil)
     triggers?.queueEvent(.insert, old: nil, new: row)
     return row
   }
@@ -48,26 +53,19 @@ extension RowWriter {
   }
 
   /// Finds an existing row version that conflicts with `row` in an arbiter index.
-  private func findConflict(_ row: [SQLValue], _ arbiters: [ObjectID]) throws(EngineError)
+  private func findConflict(_ row: [SQLValue], _ conflict: CompiledConflict) throws(EngineError)
     -> Int?
   {
-    let entry = try context.session.once { () throws(EngineError) in
-      for index in plan.indexes
-      where (index.definition.isUnique || index.exclusion != nil)
-        && (arbiters.isEmpty || arbiters.contains(index.definition.id))
+    try refreshPlan()
+    for index in plan.indexes where conflict.arbitrates(index) {
+      if index.exclusion != nil {
+        if let found = try findConflict(of: row, index, except: nil) { return found }
+      } else if let key = try index.treeKey(row, context),
+        let found = duplicate(of: key, index, except: nil)
       {
-        if index.exclusion != nil {
-          if let found = try findConflict(of: row, index, except: nil) { return .version(found) }
-          continue
-        }
-        guard let key = try index.treeKey(row, context) else { continue }
-        if let found = try duplicate(of: key, index, except: nil) {
-          return .version(found)
-        }
+        return found
       }
-      return .refused
     }
-    if case .version(let found) = entry { return found }
     return nil
   }
 
@@ -99,5 +97,13 @@ extension RowWriter {
     guard let row = try fireBeforeUpdate(existing, before, row, changed) else { return nil }
     lastHadConflict = true
     return try replace(VersionedRow(index: existing, row: before), try complete(row), moves: nil)
+  }
+}
+
+extension CompiledConflict {
+  /// Whether the clause handles conflicts in this index.
+  func arbitrates(_ index: WritePlan.Index) -> Bool {
+    (index.isUnique || index.exclusion != nil)
+      && (action.indexes.isEmpty || action.indexes.contains(index.definition.id))
   }
 }

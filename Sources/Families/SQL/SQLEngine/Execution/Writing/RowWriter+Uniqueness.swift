@@ -26,55 +26,59 @@ extension RowWriter {
     return try index.treeKey(old.row, context)?.bytes.hasKey(of: key.bytes) == true
   }
 
-  /// Finds a live row version with the same key. NULLs are distinct unless the index is NULLS NOT
-  /// DISTINCT.
+  /// Finds a row version with the same key that may be live. NULLs are distinct unless the index is
+  /// NULLS NOT DISTINCT.
   /// - Parameter old: the row version being replaced, which is ignored.
-  /// - Throws: `mustWait` if the result depends on a transaction in progress.
-  func duplicate(of key: WritePlan.Key, _ definition: WritePlan.Index, except old: Int?)
-    throws(EngineError) -> Int?
-  {
+  func duplicate(of key: WritePlan.Key, _ definition: WritePlan.Index, except old: Int?) -> Int? {
     if key.hasNull, definition.isNullsDistinct { return nil }
     if definition.tree.isEntirelyBelow(key.bytes) { return nil }
-    for index in definition.tree.versions(of: key.bytes) where index != old {
-      if try isLive(index) { return index }
-    }
-    return nil
+    return definition.tree.versions(of: key.bytes).first { $0 != old && mayBeLive($0) }
   }
 
-  /// Whether a row version is live: its insert has committed and no delete of it has.
-  /// - Throws: `mustWait` if the result depends on a transaction in progress.
-  func isLive(_ index: Int) throws(EngineError) -> Bool {
+  /// Whether a row version is live, or could be once the transactions in progress have ended.
+  func mayBeLive(_ index: Int) -> Bool {
     let version = heap.version(index)
-    switch effectiveStatus(of: version.xmin) {
-    case .aborted: return false
-    case .running: throw context.session.wait(forTransactions: [version.xmin])
-    case .committed: break
-    }
-    guard version.xmax != TransactionManager.none else { return true }
-    switch effectiveStatus(of: version.xmax) {
-    case .aborted: return true
-    case .running: throw context.session.wait(forTransactions: [version.xmax])
-    case .committed: return false
-    }
+    return !version.isRemoved && effectiveStatus(of: version.xmin) != .aborted
+      && (version.xmax == TransactionManager.none
+        || effectiveStatus(of: version.xmax) != .committed)
+  }
+
+  /// Waits for another transaction that is inserting or deleting a row version.
+  /// - Returns: whether it has waited. The caller must then search the index again.
+  func waitForWriter(of index: Int) throws(EngineError) -> Bool {
+    let version = heap.version(index)
+    let writer = [version.xmin, version.xmax].first { effectiveStatus(of: $0) == .running }
+    if let writer { try context.session.wait(forTransactions: [writer]) }
+    return writer != nil
   }
 
   /// Checks a deferrable unique constraint: at most one live row may have `key`.
-  /// - Throws: 23505 for a duplicate; `mustWait` if the result depends on a transaction in
-  ///   progress.
+  /// - Throws: 23505 for a duplicate.
   func requireUnique(_ id: ObjectID, _ key: [SQLValue]) throws(EngineError) {
-    guard let index = plan.indexes.first(where: { $0.definition.id == id }) else { return }
-    let encoded = WritePlan.Key(
-      bytes: index.tree.key(key), hasNull: key.contains(where: \.isNull))
-    guard let found = try duplicate(of: encoded, index, except: nil),
-      try duplicate(of: encoded, index, except: found) != nil
-    else { return }
-    throw try uniqueViolation(key, index.definition)
+    while let index = try currentIndex(id) {
+      let encoded = WritePlan.Key(
+        bytes: index.tree.key(key), hasNull: key.contains(where: \.isNull))
+      guard let found = duplicate(of: encoded, index, except: nil),
+        let other = duplicate(of: encoded, index, except: found)
+      else { return }
+      if try waitForWriter(of: found) { continue }
+      if try !waitForWriter(of: other) { throw try uniqueViolation(key, index.definition) }
+    }
   }
 
   /// Checks a deferrable exclusion constraint for one row version.
   func checkExclusion(_ id: ObjectID, _ version: Int) throws(EngineError) {
-    guard let index = plan.indexes.first(where: { $0.definition.id == id }) else { return }
-    try checkExclusion(stored(version), index, except: version)
+    let row = stored(version)
+    while let index = try currentIndex(id),
+      let rival = try findConflict(of: row, index, except: version)
+    {
+      if try !waitForWriter(of: rival) { throw try exclusionViolation(row, rival, index) }
+    }
+  }
+
+  private func currentIndex(_ id: ObjectID) throws(EngineError) -> WritePlan.Index? {
+    try refreshPlan()
+    return plan.indexes.first { $0.definition.id == id }
   }
 
   /// Returns a transaction's status, treating the current transaction and its subtransactions as

@@ -5,7 +5,9 @@ import EngineAPI
 /// Rows go to the heap and the indexes immediately. Foreign keys are checked at the end of the
 /// statement.
 final class RowWriter {
-  let plan: WritePlan
+  private(set) var plan: WritePlan
+  /// ``SQLSession/waitCount`` when the plan was last known to be current.
+  private var planWaitCount: Int
   let context: ExecutionContext
   let heap: Heap
   let transaction: Transaction
@@ -29,6 +31,7 @@ final class RowWriter {
   var isRouted = false
 
   convenience init(_ relationID: ObjectID, _ context: ExecutionContext) throws(EngineError) {
+    try context.session.lockWhileRunning(relationID, .rowExclusive)
     guard let plan = try context.session.writePlans.plan(relationID, context.session) else {
       throw .internalError("a table without rows")
     }
@@ -41,18 +44,38 @@ final class RowWriter {
       throw .internalError("a change without a transaction")
     }
 
-    self.plan = plan
+    (self.plan, planWaitCount) = (plan, session.waitCount)
     self.context = context
     heap = plan.heap
-    if heap.layout.catalogVersion != plan.catalogVersion {
-      heap.layout.adopt(HeapShape(plan.relation, session))
-      heap.layout.catalogVersion = plan.catalogVersion
-    }
     self.transaction = transaction
     database = session.database
     triggers = plan.isPlain ? nil : try TriggerSet(plan.relation, context)
     partition = plan.isPlain ? nil : PartitionGuard(plan.relation, context)
     tracker = transaction.serializable == nil ? nil : SerializableWrites(session, plan.heap)
+    adoptShape()
+  }
+
+  private func adoptShape() {
+    guard heap.layout.catalogVersion != plan.catalogVersion else { return }
+    heap.layout.adopt(HeapShape(plan.relation, context.session))
+    heap.layout.catalogVersion = plan.catalogVersion
+  }
+
+  /// After a wait, adopts the indexes that other sessions have built or dropped concurrently.
+  /// - Returns: whether the indexes have changed.
+  @discardableResult
+  func refreshPlan() throws(EngineError) -> Bool {
+    let session = context.session
+    guard planWaitCount != session.waitCount else { return false }
+    planWaitCount = session.waitCount
+    guard let current = try session.writePlans.plan(plan.relationID, session), current !== plan,
+      current.heap === heap, current.columnCount == plan.columnCount,
+      (current.indexes + current.lossyIndexes).map(\.storage)
+        != (plan.indexes + plan.lossyIndexes).map(\.storage)
+    else { return false }
+    plan = current
+    adoptShape()
+    return true
   }
 
   var relation: Relation { plan.relation }
@@ -88,15 +111,12 @@ final class RowWriter {
   }
 
   func expire(_ version: Int, isMove: Bool = false) throws(EngineError) {
-    _ = try context.session.once { () throws(EngineError) in
-      try tracker?.change(version)
-      heap.usage.deleteCount += 1
-      if isMove {
-        heap.markMoved(version, by: transaction.writerID, command: transaction.commandID)
-      } else {
-        heap.markDeleted(version, by: transaction.writerID, command: transaction.commandID)
-      }
-      return .done
+    try tracker?.change(version)
+    heap.usage.deleteCount += 1
+    if isMove {
+      heap.markMoved(version, by: transaction.writerID, command: transaction.commandID)
+    } else {
+      heap.markDeleted(version, by: transaction.writerID, command: transaction.commandID)
     }
     transaction.hasWritten = true
   }
@@ -114,58 +134,59 @@ final class RowWriter {
     var row: [SQLValue]
   }
 
-  func write(_ row: [SQLValue], replacing old: VersionedRow?) throws(EngineError) {
-    let isReplayed = context.session.run?.journal.isReplaying == true
-    let entry = try context.session.once { () throws(EngineError) in
-      // Most tables have only one index, so avoid allocating an array for the first.
-      var first: (tree: BTreeIndex, key: TreeKey)?
-      var entries: [(tree: BTreeIndex, key: TreeKey)] = []
-      if let old { try tracker?.change(old.index) } else { try tracker?.insert() }
-      var entersIndexes = false
-      if tracker != nil { entersIndexes = try changesKeys(old, row) }
-      for index in plan.indexes {
-        guard let key = try index.treeKey(row, context) else { continue }
-        var isTaken = false
-        if index.isImmediateUnique, try !isUnchanged(key, of: old, in: index) {
-          isTaken = try duplicate(of: key, index, except: old?.index) != nil
-        }
-        if isTaken || entersIndexes {
-          let values = try index.key(row, context) ?? []
-          // A serialization failure takes precedence over a unique violation.
-          if entersIndexes { try tracker?.insert(values, into: index.storage) }
-          if isTaken { throw try uniqueViolation(values, index.definition) }
-        }
-        if index.isImmediateExclusion { try checkExclusion(row, index, except: old?.index) }
-        if first == nil {
-          first = (index.tree, key.bytes)
-        } else {
-          entries.append((index.tree, key.bytes))
-        }
+  /// Checks a row's keys and stores it, with no wait between the two.
+  /// - Parameter conflict: the ON CONFLICT clause, which handles duplicates in its indexes.
+  /// - Returns: false if nothing was written, because a wait has outdated the checks.
+  func write(_ row: [SQLValue], replacing old: VersionedRow?, conflict: CompiledConflict? = nil)
+    throws(EngineError) -> Bool
+  {
+    try refreshPlan()
+    // Most tables have only one index, so avoid allocating an array for the first.
+    var first: (index: WritePlan.Index, key: WritePlan.Key)?
+    var entries: [(index: WritePlan.Index, key: WritePlan.Key)] = []
+    if let old { try tracker?.change(old.index) } else { try tracker?.insert() }
+    var entersIndexes = false
+    if tracker != nil { entersIndexes = try changesKeys(old, row) }
+    for index in plan.indexes {
+      guard let key = try index.treeKey(row, context) else { continue }
+      var rival: Int?
+      if index.isImmediateUnique, try !isUnchanged(key, of: old, in: index) {
+        rival = duplicate(of: key, index, except: old?.index)
+      } else if index.isImmediateExclusion {
+        rival = try findConflict(of: row, index, except: old?.index)
       }
-      let others = plan.lossyIndexes.isEmpty ? [] : try lossyKeys(of: row, entersIndexes)
-      let (index, isHot) = store(row, replacing: old)
-      if let first { add(first.key, to: first.tree, for: index, isUpdate: old != nil, isHot) }
-      for entry in entries {
-        add(entry.key, to: entry.tree, for: index, isUpdate: old != nil, isHot)
+      if let rival, try waitForWriter(of: rival) || conflict?.arbitrates(index) == true {
+        return false
       }
-      for (tree, values) in others { tree.insert(values, version: index, in: heap) }
-      if let old, !database.rowLocks.isEmpty {
-        database.rowLocks.copy(
-          from: RowLocks.Row(heap: heap.id, version: old.index),
-          to: RowLocks.Row(heap: heap.id, version: index))
+      // A serialization failure takes precedence over a unique violation.
+      if entersIndexes { try tracker?.insert(index.key(row, context) ?? [], into: index.storage) }
+      if let rival {
+        if index.exclusion != nil { throw try exclusionViolation(row, rival, index) }
+        throw try uniqueViolation(index.key(row, context) ?? [], index.definition)
       }
-      return .version(index)
+      if first == nil { first = (index, key) } else { entries.append((index, key)) }
     }
-    transaction.hasWritten = true
-    guard case .version(let written) = entry,
-      !isReplayed
-        || written < heap.versionCount
-          && zip(stored(written), row).allSatisfy({ $0.isIdentical(to: $1) })
-    else {
-      throw .serialization("could not continue after a wait, because the order of rows has changed")
+    let others = plan.lossyIndexes.isEmpty ? [] : try lossyKeys(of: row, entersIndexes)
+    if planWaitCount != context.session.waitCount {
+      // A function in an index's key has waited.
+      let isTaken = (entries + [first].compactMap { $0 }).contains {
+        $0.index.isImmediateUnique && duplicate(of: $0.key, $0.index, except: old?.index) != nil
+      }
+      if try refreshPlan() || isTaken { return false }
     }
-    lastVersion = written
-    if plan.hasLateChecks { try queueChecks(of: row, written, old) }
+    let (version, isHot) = store(row, replacing: old)
+    let isUpdate = old != nil
+    if let (index, key) = first { add(key.bytes, to: index.tree, for: version, isUpdate, isHot) }
+    for (index, key) in entries { add(key.bytes, to: index.tree, for: version, isUpdate, isHot) }
+    for (tree, values) in others { tree.insert(values, version: version, in: heap) }
+    if let old, !database.rowLocks.isEmpty {
+      database.rowLocks.copy(
+        from: RowLocks.Row(heap: heap.id, version: old.index),
+        to: RowLocks.Row(heap: heap.id, version: version))
+    }
+    (transaction.hasWritten, lastVersion) = (true, version)
+    if plan.hasLateChecks { try queueChecks(of: row, version, old) }
+    return true
   }
 
   /// Appends a row version to the heap and to its page model.
@@ -187,7 +208,7 @@ final class RowWriter {
   /// The engine's tree gets an entry for every version, but the page model none for a HOT update.
   @inline(__always)
   private func add(
-    _ key: consuming TreeKey, to tree: BTreeIndex, for version: Int, isUpdate: Bool, _ isHot: Bool
+    _ key: consuming TreeKey, to tree: BTreeIndex, for version: Int, _ isUpdate: Bool, _ isHot: Bool
   ) {
     key.version = version
     tree.insert(key)

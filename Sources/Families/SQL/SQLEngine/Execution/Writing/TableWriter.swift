@@ -18,6 +18,8 @@ final class TableWriter {
   /// The member tables, in the order of their first write.
   private var order: [ObjectID] = []
   private var routers: [ObjectID: PartitionRouter] = [:]
+  /// The version of the committed catalog that ``routers`` were made from.
+  private var routedVersion = 0
   /// The target table's triggers, used to fire statement-level triggers.
   private let triggers: TriggerSet?
   private let rootGuard: PartitionGuard?
@@ -91,8 +93,12 @@ final class TableWriter {
     return member
   }
 
-  /// Routes a row through all partitioning levels to its leaf partition.
+  /// Routes a row through all partitioning levels to its leaf partition, and locks each.
   private func leaf(for row: [SQLValue]) throws(EngineError) -> ObjectID {
+    let session = context.session
+    if routedVersion != session.database.catalog.version {
+      (routers, routedVersion) = ([:], session.database.catalog.version)
+    }
     var current = relation
     var values = row
     while let partitioning = current.partitioning {
@@ -104,6 +110,8 @@ final class TableWriter {
         routers[current.id] = router
       }
       let id = try router.partition(of: values)
+      if members[id] == nil { try session.lockWhileRunning(id, .rowExclusive) }
+      guard routedVersion == session.database.catalog.version else { return try leaf(for: row) }
       guard let next = context.session.catalog.relation(id) else {
         throw .internalError("a partition that is gone")
       }

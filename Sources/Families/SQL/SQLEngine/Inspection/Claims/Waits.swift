@@ -93,7 +93,7 @@ extension Waits {
     all = engine.waiting.compactMap { session in
       guard let wait = session.run?.wait else { return nil }
       var blockers: [String] = []
-      for edge in graph.edges[session.number] ?? [] {
+      for edge in graph.edges(from: session.number) {
         guard let name = engine.holders.first(where: { $0.number == edge.blocker })?.name,
           !blockers.contains(name)
         else { continue }

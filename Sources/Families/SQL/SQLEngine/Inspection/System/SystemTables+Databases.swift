@@ -37,9 +37,7 @@ extension SystemTables {
         + " state_change timestamptz, wait_event_type text, wait_event text, state text,"
         + " backend_xid xid, backend_xmin xid, query_id int8=null, query text, backend_type text"
     ) { reader in
-      reader.session.observe(.activity) {
-        reader.session.engine.connectedSessions.map { activity(of: $0, seenBy: reader.session) }
-      }
+      reader.session.engine.connectedSessions.map { activity(of: $0, seenBy: reader.session) }
     },
   ]
 

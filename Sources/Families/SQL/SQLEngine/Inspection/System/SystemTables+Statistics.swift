@@ -10,10 +10,8 @@ extension SystemTables {
           + " transactionid xid, classid oid, objid oid, objsubid int2, virtualtransaction text,"
           + " pid int4, mode text, granted bool, fastpath bool=null, waitstart timestamptz"
       ) { reader in
-        reader.session.observe(.locks) {
-          reader.session.engine.holders.flatMap { SystemLocks($0).rows }
-            + PredicateLocks(reader.session.engine).rows
-        }
+        reader.session.engine.holders.flatMap { SystemLocks($0).rows }
+          + PredicateLocks(reader.session.engine).rows
       },
       SystemTable(
         12_019, "pg_prepared_xacts", isView: true,

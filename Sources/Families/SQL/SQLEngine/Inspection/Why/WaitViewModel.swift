@@ -29,7 +29,7 @@ struct WaitViewModel: ViewModel {
     while !numbers.isEmpty, steps.count < Self.stepsShownMax {
       let number = numbers.removeFirst()
       guard seen.insert(number).inserted else { continue }
-      for edge in graph.edges[number] ?? [] {
+      for edge in graph.edges(from: number) {
         steps.append(
           Step(
             session: name(number), wanted: engine.description(of: edge.wait),

@@ -264,7 +264,9 @@ final class CursorLoopStep: PLpgSQLStep {
     _ = try open.run(frame)
     let cursor = try frame.cursor(variable)
     var found = false
+    frame.loopReaders.append(cursor.readAll)
     defer {
+      frame.loopReaders.removeLast()
       frame.session.cursors[cursor.name] = nil
       frame[variable] = before
       frame.setFound(found)

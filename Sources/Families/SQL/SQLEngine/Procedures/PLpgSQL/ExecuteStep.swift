@@ -28,7 +28,7 @@ final class ExecuteStep: PLpgSQLStep {
         // An error with a position reports the statement as its internal query, not as a context
         // line.
         guard error.span == nil else { throw error.inInternalQuery(text) }
-        if !error.isWait { frame.session.routines.addErrorContext("SQL statement \"\(text)\"") }
+        frame.session.routines.addErrorContext("SQL statement \"\(text)\"")
         throw error
       }
     }
@@ -39,7 +39,8 @@ final class ExecuteStep: PLpgSQLStep {
     _ statement: Statement, _ values: [SQLValue], _ types: [SQLType], _ into: IntoCode?,
     _ frame: PLpgSQLFrame
   ) throws(EngineError) {
-    let plan = try frame.session.keptPlan(statement, types)
+    let plan = try PreparedPlan(
+      statement, frame.session, scope: nil, parameterTypes: types.map { $0 })
     frame.rowCount = try frame.session.nested(frame.sharedVisibility) {
       (visibility) throws(EngineError) in
       let cursor = try plan.open(values, frame.session, visibility)

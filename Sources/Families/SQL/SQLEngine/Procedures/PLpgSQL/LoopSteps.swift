@@ -161,6 +161,8 @@ extension PLpgSQLFrame {
   ) throws(EngineError) -> PLpgSQLFlow {
     var found = false
     defer { setFound(found) }
+    loopReaders.append(cursor.readAll)
+    defer { loopReaders.removeLast() }
     while let row = try cursor.row() {
       found = true
       try assign(row, cursor.columns, to: targets)

@@ -35,7 +35,9 @@ final class PLpgSQLCode {
       compiled.target == target,
       compiled.shapes.allSatisfy({ frame.hasShape($0.variable, $0.fields) })
     {
-      return compiled.body
+      guard case .plan(let plan) = compiled.body, try !plan.lockIfCurrent(frame.session) else {
+        return compiled.body
+      }
     }
     let version = frame.session.catalogVersion
     let scope = PLpgSQLScope(namespace, frame)

@@ -188,22 +188,18 @@ final class PLpgSQLBlockStep: PLpgSQLStep {
   /// Runs the body in a subtransaction, which is rolled back if an error is caught.
   private func runGuarded(_ frame: PLpgSQLFrame) throws(EngineError) -> PLpgSQLFlow {
     let session = frame.session
-    let mark = try session.beginSubtransaction()
+    let mark = session.beginSubtransaction()
     let contextCount = session.routines.errorContext.count
     frame.subtransactionCount += 1
     do throws(EngineError) {
       let flow = try body.run(frame)
-      try session.journal.replayLockTimeout()
       frame.subtransactionCount -= 1
       session.endSubtransaction(mark)
       return flow
     } catch {
       frame.subtransactionCount -= 1
-      guard error.isCatchable else {
-        session.run?.waitsInExceptionBlock = true
-        throw error
-      }
-      try session.rollBackSubtransaction(mark)
+      guard !error.isTermination, session.fiber.unwindingError == nil else { throw error }
+      session.rollBackSubtransaction(mark)
       guard let handler = handlers.first(where: { $0.handles(error) }) else { throw error }
       return try handle(error, handler, contextCount, frame)
     }
@@ -232,9 +228,4 @@ extension String {
   fileprivate func isClass(of state: String) -> Bool {
     hasSuffix("000") && state.utf8.count == 5 && hasPrefix(String(state.prefix(2)))
   }
-}
-
-extension EngineError {
-  /// Whether an EXCEPTION clause can catch the error. Lock waits and terminations cannot be caught.
-  var isCatchable: Bool { !isWait && !isTermination }
 }

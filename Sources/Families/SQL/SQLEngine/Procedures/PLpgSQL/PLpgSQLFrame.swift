@@ -20,6 +20,8 @@ final class PLpgSQLFrame {
   var handled: [HandledError] = []
   /// The number of active blocks with exception handlers. COMMIT is not allowed inside them.
   var subtransactionCount = 0
+  /// Each reads the remaining rows of an open FOR loop.
+  var loopReaders: [() throws(EngineError) -> Void] = []
   /// The event that fired the trigger; nil unless this is a trigger function.
   var trigger: TriggerCall?
   /// The current statement's line, for error context. `activity` is the statement's name.
@@ -146,7 +148,7 @@ final class PLpgSQLFrame {
         try work(try plan.open(variables, session, visibility, reading: rowCount))
       }
     } catch {
-      if !error.isWait, let text = plan.text {
+      if let text = plan.text {
         session.routines.addErrorContext(
           "SQL \(isExpression ? "expression" : "statement") \"\(text)\"")
       }

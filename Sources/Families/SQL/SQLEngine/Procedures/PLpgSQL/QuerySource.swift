@@ -41,7 +41,9 @@ extension PLpgSQLFrame {
       guard statement.isPlanned else {
         throw .sql(.invalidCursorDefinition, "cannot open \(statement.commandName) query as cursor")
       }
-      return (try session.keptPlan(statement, types), values)
+      let plan = try PreparedPlan(
+        statement, session, scope: nil, parameterTypes: types.map { $0 })
+      return (plan, values)
     }
   }
 
@@ -52,7 +54,7 @@ extension PLpgSQLFrame {
     }
     if let sharedVisibility { return sharedVisibility }
     session.transaction?.commandID += 1
-    return try session.freshVisibility()
+    return session.freshVisibility()
   }
 
   /// Parses a dynamic query, which must be a single statement, and evaluates its USING values.

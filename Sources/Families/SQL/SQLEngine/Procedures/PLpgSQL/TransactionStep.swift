@@ -21,6 +21,7 @@ final class TransactionStep: PLpgSQLStep {
         .invalidTransactionTermination,
         "cannot \(isCommit ? "commit" : "roll back") while a subtransaction is active")
     }
+    try session.routines.materializeLoops()
     if isCommit {
       try session.catalogEditor.readBackDefinitions()
       try session.commit(isInProcedure: true)
@@ -32,7 +33,10 @@ final class TransactionStep: PLpgSQLStep {
     } else {
       try session.begin(isExplicit: false)
     }
-    frame.invalidateContext()
+    if let run = session.run { (run.snapshot, run.currentSnapshot) = (nil, nil) }
+    let now = session.engine.statementTime
+    session.transaction?.startMicroseconds = now
+    session.evaluation.transactionTime = now
     return .next
   }
 }
