@@ -136,14 +136,14 @@ public final class EngineHost {
     engine = try Self.openEngine(configuration, disk, clock, fibers, seed: segment.seed)
     attachEngine()
     self.journal = journal
-    do throws(EngineError) { try replay(from: first, upTo: end) } catch {
-      dropSessions()
-      throw error
-    }
+    try replay(from: first, upTo: end)
   }
 
-  // The engine, and with it the queue, can outlive the host.
-  deinit { queue.pausedStatements = { [] } }
+  deinit {
+    // The engine, and with it the queue, can outlive the host.
+    queue.pausedStatements = { [] }
+    fibers.abandon()
+  }
 
   private func attachEngine() {
     interleaving = engine as? any InterleavingEngine
@@ -192,7 +192,8 @@ public final class EngineHost {
   func adoptState(_ other: EngineHost, _ disk: any Disk) {
     dropSessions()
     (engine, clock, journal) = (other.engine, other.clock, other.journal)
-    (self.disk, fibers) = (disk, other.fibers)
+    self.disk = disk
+    swap(&fibers, &other.fibers)
     hostedSessions = other.hostedSessions
     for hosted in hostedSessions {
       hosted.host = self
