@@ -7,6 +7,7 @@ a disconnect must follow the real system's rule. The checks wait for conditions,
 """
 
 import json
+import resource
 import socket
 import sys
 import threading
@@ -126,6 +127,40 @@ def sql_redo_follows_a_rewind_into_a_wait(server: Server) -> None:
         for count in range(1, 6):
             assert "sql/client" not in server.control(f"\\rewind {count} sql", "\\redo")
     assert "held, done" in server.control("sql SELECT state FROM jobs")
+
+
+@check
+def sql_handler_catches_a_cancel_request(server: Server) -> None:
+    admin, holder, waiter = create_tables(server), connect(server), connect(server)
+    assert run(holder, "BEGIN; UPDATE jobs SET state = 'held'") == "done"
+    result = send(
+        waiter,
+        "DO $$ BEGIN DELETE FROM jobs; "
+        "EXCEPTION WHEN query_canceled THEN INSERT INTO jobs VALUES (2, 'caught'); END $$",
+    )
+    until_waiting(admin, waiter)
+    waiter.cancel()
+    assert result.result(TIMEOUT) == "done"
+    assert value(admin, "SELECT state FROM jobs WHERE id = 2") == "caught"
+
+
+@check
+def sql_500_waiters_need_little_memory(server: Server) -> None:
+    def size(field: str) -> int:
+        with open(f"/proc/{server.process.pid}/status") as status:
+            return next(int(line.split()[1]) << 10 for line in status if line.startswith(field))
+
+    admin, holder = create_tables(server), connect(server)
+    waiters = [connect(server) for _ in range(500)]
+    limit, before = size("VmSize") + (1 << 30), size("VmRSS")
+    resource.prlimit(server.process.pid, resource.RLIMIT_AS, (limit, limit))
+    assert run(holder, "BEGIN; DELETE FROM t WHERE v <= 500") == "done"
+    results = [send(db, f"DELETE FROM t WHERE v = {n + 1}") for n, db in enumerate(waiters)]
+    until(lambda: value(admin, "SELECT count(*) FROM pg_locks WHERE NOT granted") == 500)
+    assert size("VmRSS") - before < 100 << 20
+    assert run(holder, "ROLLBACK") == "done"
+    assert {result.result(TIMEOUT) for result in results} == {"done"}
+    assert value(admin, "SELECT count(*) FROM t") == 500
 
 
 @contextmanager

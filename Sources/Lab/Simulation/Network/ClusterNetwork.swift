@@ -85,6 +85,8 @@ package final class ClusterNetwork {
   private var jobs = SlotTable<Job>()
   private var sequence = 0
   private var isWaiting = false
+  /// The work that follows the running event; nil between events.
+  private var followUps: [() -> Void]?
 
   package init(time: any TimeSource, seed: UInt64) {
     self.time = time
@@ -352,10 +354,17 @@ package final class ClusterNetwork {
       }
       if isLost { return }
     }
-    let outer = activity
-    activity = job.activity
+    let outer = (activity, followUps)
+    (activity, followUps) = (job.activity, [])
     job.work()
-    activity = outer
+    let due = followUps ?? []
+    (activity, followUps) = outer
+    for work in due { work() }
+  }
+
+  /// Runs work when the running event has ended, or now if there is none.
+  package func afterEvent(_ work: @escaping () -> Void) {
+    if followUps == nil { work() } else { followUps?.append(work) }
   }
 
   /// Drops all pending jobs, and with them their references to the nodes.

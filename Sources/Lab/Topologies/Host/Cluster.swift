@@ -64,6 +64,8 @@ package final class Cluster {
   /// The node that the running statement has told to shut down, once the statement has ended.
   package var requestedStop: (node: Int, mode: StopMode)?
   var faultMemory = FaultMemory()
+  /// Whether the cluster has been dropped. Its disk may then belong to its successor.
+  private(set) var isShutDown = false
   private var seedCount: UInt64 = 0
 
   /// Storage for a service that runs beside the nodes and never fails, such as a lease store.
@@ -81,6 +83,7 @@ package final class Cluster {
 
   /// Breaks the reference cycles through pending work.
   func shutDown() {
+    isShutDown = true
     for statement in pending { (statement.done, statement.onCancel) = (nil, nil) }
     for node in nodes { node.detachEngines() }
     fibers.abandon()
@@ -195,6 +198,7 @@ package final class Cluster {
     assert(model?.engine(of: node) == nil, "a stopped node has no engine")
     engineWaits.removeAll { wait in engines.contains { ObjectIdentifier($0) == wait.engine } }
     dropConnections(to: node, with: error)
+    withExtendedLifetime(engines) { fibers.abandon(ownedBy: nodes[node]) }
     do throws(DiskError) { try nodes[node].disk.crash() } catch { throw .device(error) }
   }
 

@@ -122,9 +122,12 @@ final class ClusterSession: Session {
     let pending = submit(statement, isConcurrent: false) { result = $0 }
     network.activity = nil
     engine.lastStatement = (start, activity)
-    if result == nil {
+    while result == nil {
       let timeout = isLive ? min(pending.timeout, Self.driverTimeout) : pending.timeout
-      cluster.wait(atMost: timeout) { result != nil || pending.timeout == 0 }
+      let count = pending.progressCount
+      func hasProgressed() -> Bool { !isLive && pending.progressCount != count }
+      cluster.wait(atMost: timeout) { result != nil || pending.timeout == 0 || hasProgressed() }
+      guard hasProgressed() else { break }
     }
     cluster.awaitConditions()
     if !isLive {

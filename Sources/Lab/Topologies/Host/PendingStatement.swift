@@ -23,6 +23,10 @@ package final class PendingStatement {
   package internal(set) var node: Int?
   package private(set) var isFinished = false
   var done: Completion<Outcome>?
+  /// Runs the statement's code, which is unwound if the statement ends first.
+  var waiter: Waiter?
+  /// A script increases this after each of its commands, which restarts ``timeout``.
+  package var progressCount = 0
   /// Called with the first result. If it returns true, it delivers that result later.
   var postpone: ((PendingStatement, Result<Outcome, EngineError>) -> Bool)?
 
@@ -34,6 +38,7 @@ package final class PendingStatement {
   package func finish(_ result: Result<Outcome, EngineError>) {
     guard !isFinished, postpone.take()?(self, result) != true else { return }
     (isFinished, onCancel) = (true, nil)
+    waiter.take()?.abandon()
     done.take()?(result)
   }
 
@@ -45,5 +50,6 @@ package final class PendingStatement {
     guard !isFinished else { return }
     (isFinished, done) = (true, nil)
     onCancel.take()?()
+    waiter.take()?.abandon()
   }
 }

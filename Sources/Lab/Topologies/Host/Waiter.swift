@@ -5,98 +5,112 @@ import Simulation
 /// coordinator crashes first.
 package typealias Completion<Value> = (Result<Value, EngineError>) -> Void
 
-/// Lets an engine, which is synchronous, wait for other nodes.
+/// Lets synchronous code, such as an engine, wait for other nodes. The code runs on a `Fiber`, which
+/// ``wait(for:)`` suspends and the request's completion resumes.
 ///
-/// With one client, ``wait(for:)`` runs the network until the result is there. Concurrent clients
-/// cannot share the stack that way. For them it throws, and the work is run again from the start
-/// when the result arrives; each earlier `wait` then returns what it returned before.
+/// The code is unwound if its statement ends first, its node stops, or the cluster is dropped.
 package final class Waiter {
-  /// No script can catch an error of this category.
-  private static let suspension = EngineError("suspended", .interrupted, "waiting for replicas")
-
-  /// Runs the work again. Only the pending request keeps it, so the work is freed with that request
-  /// if the coordinator crashes.
-  private final class Resumption {
-    var resume: (() -> Void)?
+  /// The state of the cluster that belongs to the code that is running.
+  private struct Context {
+    var activity: Activity?
+    var defersInterrupts: Bool
   }
 
-  /// The longest blocking wait, and its error. Most requests have a shorter timeout of their own.
-  package var limit: (duration: Tick, error: () -> EngineError) = (
-    3600 * Ticks.second, { EngineError("timeout", .conflict, "no response within an hour") }
-  )
-  /// Ends a blocking wait early, because the client has its error already.
-  package var isAbandoned = { false }
-  private unowned let cluster: Cluster
-  private let isBlocking: Bool
-  /// The result of each request so far; nil while it is outstanding.
-  private var results: [Any?] = []
-  private var isGathering = false
-  private var nextIndex = 0
-  private var isSuspended = false
-  private var pending: Resumption?
+  private let cluster: Cluster
+  private let node: Int?
+  private let fiber: Fiber
+  /// The context of the caller while the fiber runs, and the fiber's own while it waits.
+  private var otherContext = Context(defersInterrupts: true)
 
-  package init(_ cluster: Cluster, isBlocking: Bool) {
-    (self.cluster, self.isBlocking) = (cluster, isBlocking)
+  /// - Parameter node: the node that runs the code; nil for a client.
+  package init(_ cluster: Cluster, on node: Int? = nil) {
+    (self.cluster, self.node) = (cluster, node)
+    fiber = cluster.fibers.makeFiber(ownedBy: node.map { cluster.nodes[$0] })
   }
 
-  /// A waiter of the same kind, for work that starts in a callback.
-  package func nested() -> Waiter { Waiter(cluster, isBlocking: isBlocking) }
+  /// Starts work that may call ``wait(for:)``. It can be interrupted only where it allows that.
+  /// - Parameter done: is not called if the work is abandoned.
+  package func run<Value>(
+    for pending: PendingStatement? = nil, _ work: @escaping () throws(EngineError) -> Value,
+    done: @escaping Completion<Value>
+  ) {
+    otherContext.activity = cluster.network.activity
+    pending?.waiter = self
+    fiber.start { [self] in
+      swapContexts()
+      let result = Result(catching: work)
+      swapContexts()
+      pending?.waiter = nil
+      guard fiber.unwindingError?.code == EngineError.abandoned.code else { return done(result) }
+      if let node { pending?.fail(cluster.family.replication.errors.lostConnection(to: node)) }
+    }
+  }
+
+  /// Unwinds the work, whose result is no longer needed.
+  package func abandon() { fiber.unwind() }
 
   /// Starts a request and returns its result.
   package func wait<Value>(for start: (@escaping Completion<Value>) -> Void) throws(EngineError)
     -> Value
   {
-    guard isBlocking else { return try recordedResult(of: start) }
+    if let error = fiber.unwindingError { throw error }
     var result: Result<Value, EngineError>?
-    start { result = $0 }
-    cluster.network.wait(atMost: limit.duration) {
-      cluster.collectEvents()
-      return result != nil || isAbandoned()
-    }
-    guard let result else { throw limit.error() }
-    return try result.get()
-  }
-
-  private func recordedResult<Value>(of start: (@escaping Completion<Value>) -> Void)
-    throws(EngineError) -> Value
-  {
-    let index = nextIndex
-    if index == results.count, !isSuspended || isGathering {
-      let resumption = pending ?? Resumption()
-      pending = resumption
-      results.append(nil)
-      start { [self] result in
-        results[index] = result
-        if results.allSatisfy({ $0 != nil }) { resumption.resume.take()?() }
+    var isSuspended = false
+    cluster.uninterrupted {
+      start { [fiber] in
+        if result == nil { result = $0 }
+        if isSuspended { fiber.resume() }
       }
     }
-    nextIndex += 1
-    guard index < results.count, let result = results[index] as? Result<Value, EngineError> else {
+    if result == nil {
+      if let node, cluster.network.state(of: node) == .stopped { abandon() }
       isSuspended = true
-      throw Self.suspension
+      swapContexts()
+      defer {
+        swapContexts()
+        isSuspended = false
+      }
+      try fiber.suspend()
     }
+    guard let result else { throw .abandoned }
     return try result.get()
   }
 
-  /// Sends requests in parallel. `work` may wait once for each item.
-  package func gather<Output>(_ items: [Int], _ work: (Int) throws(EngineError) -> Output)
+  /// Runs `work` for all items in parallel, each with a waiter of its own.
+  /// - Throws: the error of the first item that failed, after all have ended.
+  package func gather<Output>(_ items: [Int], _ work: (Int, Waiter) throws(EngineError) -> Output)
     throws(EngineError) -> [Output]
   {
-    isGathering = !isSuspended
-    let outputs = items.map { item in Result { () throws(EngineError) in try work(item) } }
-    isGathering = false
-    guard !isSuspended else { throw Self.suspension }
-    return try outputs.map { (output) throws(EngineError) in try output.get() }
+    guard items.count > 1 else {
+      return try items.map { (item) throws(EngineError) in try work(item, self) }
+    }
+    return try withoutActuallyEscaping(work) { (work) throws(EngineError) in
+      var borrowed = Optional(work)
+      var results = [Result<Output, EngineError>?](repeating: nil, count: items.count)
+      let children = items.map { _ in Waiter(cluster, on: node) }
+      // No child may use `work` after this call.
+      defer {
+        for child in children { child.abandon() }
+        borrowed = nil
+      }
+      try wait { (done: @escaping Completion<Void>) in
+        for (index, child) in children.enumerated() {
+          child.run { () throws(EngineError) -> Output in
+            guard let borrowed else { throw .abandoned }
+            return try borrowed(items[index], child)
+          } done: { result in
+            results[index] = result
+            if results.allSatisfy({ $0 != nil }) { done(.success(())) }
+          }
+        }
+      }
+      return try results.compactMap { $0 }.map { (result) throws(EngineError) in try result.get() }
+    }
   }
 
-  /// Runs work that calls ``wait(for:)``, restarting it after each suspension until it completes.
-  package func run<Value>(
-    _ work: @escaping (Waiter) throws(EngineError) -> Value, done: @escaping Completion<Value>
-  ) {
-    (nextIndex, isSuspended) = (0, false)
-    let result = Result { () throws(EngineError) in try work(self) }
-    guard isSuspended else { return done(result) }
-    pending?.resume = { [self] in run(work, done: done) }
-    pending = nil
+  private func swapContexts() {
+    swap(&cluster.network.activity, &otherContext.activity)
+    otherContext.defersInterrupts = cluster.budget.interrupt.setDeferred(
+      otherContext.defersInterrupts)
   }
 }

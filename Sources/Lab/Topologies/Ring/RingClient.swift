@@ -19,32 +19,31 @@ final class RingClient: ClusterConnection {
   func execute(_ pending: PendingStatement) throws(EngineError) {
     lastRun = nil
     let run = try cluster.begin(
-      pending.statement.label, at: pending.client.node ?? cluster.defaultNode,
-      isBlocking: !pending.isConcurrent)
+      pending.statement.label, at: pending.client.node ?? cluster.defaultNode)
+    // A repair or a long scan can take longer than a minute. Each request has its own timeout.
+    pending.timeout = 3600 * Ticks.second
     if pending.isConcurrent { pending.node = run.coordinator }
     var isTraced = false
-    run.waiter.run { [self] (_) throws(EngineError) in
+    run.waiter.run(for: pending) { [self] () throws(EngineError) in
       try cluster.cluster.interruptibly { () throws(EngineError) in
-        try attempt(pending.statement, run, &isTraced)
+        try execute(pending.statement, run, &isTraced)
       }.get()
     } done: { [self] result in
-      cluster.finish(run)
-      if !pending.isConcurrent { cluster.settle(run.activity) }
-      if !run.operations.isEmpty { lastRun = run }
-      pending.finish(result.map { isTraced ? Self.adding(trace(of: run), to: $0) : $0 })
+      cluster.network.afterEvent { [self] in
+        cluster.finish(run)
+        if !pending.isConcurrent { cluster.settle(run.activity) }
+        if !run.operations.isEmpty { lastRun = run }
+        pending.finish(result.map { isTraced ? Self.adding(trace(of: run), to: $0) : $0 })
+      }
     }
   }
 
   /// Reads all rows now, because fetching them advances the cluster, and `\undo` must replay that.
-  private func attempt(_ statement: ClientStatement, _ run: StatementRun, _ isTraced: inout Bool)
+  private func execute(_ statement: ClientStatement, _ run: StatementRun, _ isTraced: inout Bool)
     throws(EngineError) -> Outcome
   {
-    let outer = cluster.network.activity
     cluster.network.activity = run.activity
-    defer {
-      isTraced = connection.finish(run)
-      cluster.network.activity = outer
-    }
+    defer { isTraced = connection.finish(run) }
     let outcome = try connection.execute(statement, run)
     guard case .rows(let rows) = outcome else { return outcome }
     return .rows(try FetchedRows(rows, cluster.environment.budget))

@@ -278,7 +278,7 @@ package final class RingCluster: ClusterModel {
     RingClient(try database.connect(client, to: self), of: self)
   }
 
-  func begin(_ label: String, at coordinator: Int, isBlocking: Bool) throws(EngineError)
+  func begin(_ label: String, at coordinator: Int) throws(EngineError)
     -> StatementRun
   {
     let member = try presentMember(coordinator)
@@ -289,8 +289,11 @@ package final class RingCluster: ClusterModel {
         hint: "`\\advance 10s` lets it finish streaming.")
     }
     return StatementRun(
-      label, at: coordinator, Waiter(cluster, isBlocking: isBlocking), start: network.now)
+      label, at: coordinator, Waiter(cluster, on: coordinator), start: network.now)
   }
+
+  /// A waiter for a part of a statement that starts in a callback.
+  package func makeWaiter(for run: StatementRun) -> Waiter { Waiter(cluster, on: run.coordinator) }
 
   func finish(_ run: StatementRun) {
     run.end = network.now

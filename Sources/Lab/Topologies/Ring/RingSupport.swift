@@ -97,8 +97,8 @@ package protocol RingConnection: AnyObject {
   var local: any Session { get }
   /// Runs a statement with `run.coordinator` as its coordinator.
   ///
-  /// It must wait for other nodes only through `run.waiter`, and it can be called again for the
-  /// same statement: see ``Waiter``. Rows may be lazy until ``finish(_:)``.
+  /// It must wait for other nodes only through `run.waiter`. Other statements may use the node
+  /// meanwhile. Rows may be lazy until ``finish(_:)``.
   func execute(_ statement: ClientStatement, _ run: StatementRun) throws(EngineError) -> Outcome
   /// Called after each `execute`, once its rows have been read.
   /// - Returns: whether the client wants the statement's messages listed with its result.

@@ -56,8 +56,11 @@ final class RingClients: TrialClients {
     // The nodes' primary ranges together cover the ring.
     for table in cluster.database.tables {
       for member in cluster.present {
-        let run = try cluster.begin("repair", at: member.id, isBlocking: true)
-        _ = try run.waiter.wait { cluster.repair(table, isPrimaryOnly: true, run, done: $0) }
+        let run = try cluster.begin("repair", at: member.id)
+        var result: Result<RepairReport, EngineError>?
+        cluster.repair(table, isPrimaryOnly: true, run) { result = $0 }
+        cluster.cluster.wait(atMost: 3600 * Ticks.second) { result != nil }
+        guard try result?.get() != nil else { throw .cluster("the repair did not finish") }
       }
     }
     let remainingCount = try divergentCount()

@@ -100,6 +100,12 @@ package final class ShardClient {
   var hasLostTransaction = false
   /// The statement that waits on a shard.
   var blocked: PendingStatement?
+  /// The statement that the router is running.
+  var current: PendingStatement?
+  /// The results of the blocked statement's parts that have ended, by shard.
+  var shardResults: [Int: Result<Outcome, EngineError>] = [:]
+  /// Continues the blocked statement.
+  var resume: Completion<Void>?
   /// The route of the last statement, for `\why`.
   package var route = Route()
   /// The router's state for this client. If it conforms to `StatementPreparer`, it handles the

@@ -28,14 +28,16 @@ final class ShardConnection: ClusterConnection {
   }
 
   func execute(_ pending: PendingStatement) {
-    let result = cluster.cluster.interruptibly { () throws(EngineError) in
-      try cluster.execute(pending.statement, for: client)
+    Waiter(cluster.cluster).run(for: pending) { [self] () throws(EngineError) in
+      client.current = pending
+      return try cluster.cluster.interruptibly { () throws(EngineError) in
+        try cluster.execute(pending.statement, for: client)
+      }.get()
+    } done: { [self] result in
+      if client.routerSession == nil { renewLocal() }
+      if !cluster.isWaiting(client) { client.blocked.take()?.cancel() }
+      pending.finish(result)
     }
-    if client.routerSession == nil { renewLocal() }
-    if !cluster.isWaiting(client) { client.blocked.take()?.cancel() }
-    guard case .success(.blocked(let holder)) = result else { return pending.finish(result) }
-    (pending.timeout, pending.waitsFor, client.blocked) = (0, holder, pending)
-    pending.onCancel = { [unowned cluster, name] in cluster.cancelWaits(of: name) }
   }
 
   /// Lookups in words concern databases and users, which the home shard stores.

@@ -1,7 +1,7 @@
 import EngineAPI
 import Simulation
 
-/// Shard crashes, restarts and lock waits.
+/// Shard crashes and restarts.
 extension ShardedCluster {
   package func start(_ node: Int) throws(EngineError) {
     didApply(.start(node))
@@ -72,10 +72,12 @@ extension ShardedCluster {
       client.transaction?.statements[node] = nil
       client.transaction?.writers.remove(node)
       // The rollback cancels a wait on another shard, so that statement gets the error.
-      if isWaiting(client) {
+      if client.blocked != nil {
         cancelWaits(of: client.name)
         client.blocked.take()?.fail(ReplicationErrors.lostWait())
       }
+      // A transaction that the router opened for that statement has ended with it.
+      guard client.transaction != nil else { continue }
       rollBack(client)
       client.hasLostTransaction = true
     }
@@ -97,72 +99,5 @@ extension ShardedCluster {
       throw .cluster("n\(node + 1) is the only shard")
     }
     try beginMerge(of: node, into: neighbor)
-  }
-
-  // MARK: - Events
-
-  /// When a lock passes to another client, the waits for it can close a new cycle.
-  package func collectEvents() {
-    deliverEvents()
-    for (name, wait) in waits.sorted(by: { $0.key < $1.key }) {
-      guard let running = shards[wait.node].running, let session = running.sessions[name],
-        let holder = router.lockHolder(for: session).flatMap({ running.clients[$0] })
-      else { continue }
-      waits[name]?.holder = holder
-    }
-    for name in waits.keys.sorted() {
-      guard let client = clients[name], let error = router.breakDeadlock(of: client, on: self)
-      else { continue }
-      client.blocked.take()?.fail(error)
-      return collectEvents()
-    }
-  }
-
-  /// Collects the engines' pending events and maps their session names to client names.
-  private func deliverEvents() {
-    for node in shards.indices {
-      guard let running = shards[node].running, !running.engine.events.isEmpty else { continue }
-      for event in running.engine.events.take() {
-        guard let client = running.clients[event.session] else { continue }
-        switch event {
-        case .finished(let wait):
-          // If a client waits on several shards, the first result wins and the other waits are
-          // canceled.
-          guard running.waiting.remove(client) != nil else { continue }
-          let hasFailed = if case .failure = wait.result { true } else { false }
-          clients[client]?.transaction?.endWait(at: node, hasFailed: hasFailed)
-          cancelWaits(of: client)
-          clients[client]?.blocked.take()?.finish(wait.result)
-        case .pushed(let push, _): cluster.events.append(push, to: client)
-        case .dropped: break
-        }
-      }
-    }
-  }
-
-  /// Detects a distributed deadlock: a cycle of waits across shards, which no single shard can see.
-  /// - Returns: the waits in the cycle, starting at `client`; nil if there is no cycle.
-  package func deadlock(of client: String) -> [String]? {
-    var (steps, next) = ([String](), client)
-    while let wait = waits[next], steps.count <= waits.count {
-      steps.append("\(next) waits for \(wait.holder) on n\(wait.node + 1)")
-      next = wait.holder
-      if next == client { return steps }
-    }
-    return nil
-  }
-
-  package func isWaiting(_ client: ShardClient) -> Bool {
-    shards.contains { $0.running?.waiting.contains(client.name) == true }
-  }
-
-  /// Cancels a client's waits on all shards, which fails its transaction.
-  package func cancelWaits(of client: String) {
-    waits[client] = nil
-    for (node, shard) in shards.enumerated()
-    where shard.running?.waiting.remove(client) != nil {
-      shard.running?.sessions[client]?.cancelWait()
-      clients[client]?.transaction?.endWait(at: node, hasFailed: true)
-    }
   }
 }

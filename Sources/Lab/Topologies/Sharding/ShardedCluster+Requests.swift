@@ -21,6 +21,7 @@ extension ShardedCluster {
     _ nodes: [Int], _ words: String, for client: ShardClient,
     _ work: (Int) throws(EngineError) -> Result
   ) -> ShardResults<Result> {
+    guard !cluster.isShutDown else { return nodes.map { ($0, .failure(.abandoned)) } }
     let start = network.now
     let arrivals = nodes.map { (time: start + latency(to: $0), node: $0) }
       .sorted { ($0.time, $0.node) < ($1.time, $1.node) }
@@ -81,12 +82,8 @@ extension ShardedCluster {
       throw error
     }
     try flush(node)
-    guard case .blocked(let other) = outcome else { return outcome }
-    client.transaction?.recordStatus(.blocked, at: node)
-    running.waiting.insert(client.name)
-    let holder = other.flatMap { running.clients[$0] }
-    if let holder { waits[client.name] = Wait(holder: holder, node: node) }
-    return .blocked(waitsFor: holder)
+    if case .blocked = outcome { client.transaction?.recordStatus(.blocked, at: node) }
+    return noteWait(outcome, of: client, at: node)
   }
 
   package func session(of client: ShardClient, at node: Int) throws(EngineError) -> any Session {
@@ -120,11 +117,11 @@ extension ShardedCluster {
   {
     let start = network.now
     // The shard map must not change while a statement is executing.
-    isExecuting = true
+    executingCount += 1
     client.route = Route(statement: statement.label, shardCount: serving.count)
     defer {
-      isExecuting = false
-      continueSplit()
+      executingCount -= 1
+      if !cluster.isShutDown { continueSplit() }
       client.route.duration = network.now - start
     }
     if client.hasLostTransaction {
@@ -132,13 +129,13 @@ extension ShardedCluster {
       throw replication.errors.lostTransaction()
     }
     guard let node = client.node else {
-      return try router.execute(statement, for: client, on: self)
+      return try awaitResult(of: try router.execute(statement, for: client, on: self), for: client)
     }
     try router.checkDirect(statement, at: node, of: self)
     client.route.reason = "the statement was addressed to n\(node + 1)"
     let responses = dispatch([node], statement.label, for: client) { (node) throws(EngineError) in
       try run(statement, at: node, for: client)
     }
-    return try results(responses)[0]
+    return try awaitResult(of: try results(responses)[0], for: client)
   }
 }

@@ -169,7 +169,9 @@ extension ShardedCluster {
   private func openClients(of split: ShardSplit) -> [String] {
     // A merge also needs the target to be free of locks.
     let nodes = split.cut == .all ? [split.source, split.target] : [split.source]
-    var names: Set<String> = []
+    // A suspended statement may have chosen the shards for its next step.
+    var names = Set(
+      clients.values.filter { router.hasTransactions && $0.blocked != nil }.map(\.name))
     for node in nodes {
       names.formUnion(shards[node].running?.waiting ?? [])
       for client in clients.values where hasOpenTransaction(client, at: node) {

@@ -69,10 +69,11 @@ extension ShardedCluster {
     } else {
       let responses = dispatch(writers, "COMMIT", for: client) { (node) throws(EngineError) in
         let session = try session(of: client, at: node)
-        _ = try session.execute(router.statement(for: .committed))
+        let outcome = try session.execute(router.statement(for: .committed))
         try flush(node)
+        return noteWait(outcome, of: client, at: node)
       }
-      _ = try results(responses)
+      _ = try awaitResults(of: responses, for: client)
     }
     outcome = .committed
     for setting in transaction.settings { client.record(setting) }
@@ -82,7 +83,9 @@ extension ShardedCluster {
 
   /// Ends a client's transaction locally on one shard. A shard that is down has already lost it.
   private func end(_ client: ShardClient, at node: Int, with outcome: CommitNode.Outcome) {
-    guard let session = shards[node].running?.sessions[client.name] else { return }
+    guard !cluster.isShutDown, let session = shards[node].running?.sessions[client.name] else {
+      return
+    }
     do throws(EngineError) {
       _ = try session.execute(router.statement(for: outcome))
       try flush(node)

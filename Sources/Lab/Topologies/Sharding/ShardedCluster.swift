@@ -46,8 +46,11 @@ package final class ShardedCluster: ClusterModel {
   /// A pending crash, injected during two-phase commit.
   var trap: CommitTrap?
   var split: ShardSplit?
-  /// Whether a statement is executing.
-  var isExecuting = false
+  /// The statements that have started and are not waiting on a shard.
+  var executingCount = 0
+  var isExecuting: Bool { executingCount > 0 }
+  /// The clients whose waits have ended and whose statements have yet to continue, oldest first.
+  var unblocked: [ShardClient] = []
   /// Finished splits and merges, oldest first.
   var pastSplits: [ShardSplit] = []
   /// The number of faults, writes and splits so far.

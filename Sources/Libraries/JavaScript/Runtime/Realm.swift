@@ -7,7 +7,7 @@ import EngineAPI
 ///                                       └─► host objects: collections, cursors, BSON values
 ///
 /// Invariants:
-/// 1. Execution never blocks. Awaiting a promise that the script never settles is an error.
+/// 1. Only the host can block. Awaiting a promise that the script never settles is an error.
 /// 2. Every loop iteration and call polls the budget (``step()``), and every new object is charged
 ///    to it (``charge(bytes:)``).
 /// 3. Objects do not retain their realm, which outlives all code that runs in it.
@@ -140,6 +140,20 @@ public final class Realm {
     generator = nil
     sleptMilliseconds = 0
     reuse = nil
+  }
+
+  /// Lets other scripts run while the host has suspended this one inside a call.
+  /// - Returns: a function that must be called before it continues.
+  public func setAside() -> () -> Void {
+    let limits = (stack, generator, sleptMilliseconds)
+    let script = (shape, reuse, isStrict, position, thrown, returned, completion)
+    let pending = (output, jobs, jobsDone, rejections)
+    (output, jobs, jobsDone, rejections) = ("", [], 0, [])
+    return { [self] in
+      (stack, generator, sleptMilliseconds) = limits
+      (shape, reuse, isStrict, position, thrown, returned, completion) = script
+      (output, jobs, jobsDone, rejections) = pending
+    }
   }
 
   // Resource limits.

@@ -112,8 +112,7 @@ extension DocumentEngine {
     statementQueue.pausedStatements().first { $0.number == number }?.interrupt()
     statementQueue.statements.first { $0.number == number }?.failure = killed
     if let index = waits.firstIndex(where: { $0.session.shell.connection.client.id == id }) {
-      events.append(
-        FinishedWait(session: waits.remove(at: index).session.name, result: .failure(killed)))
+      waits[index].isKilled = true
     } else if let client = clients.first(where: { $0.id == id }), !isActive(client) {
       client.abortTransaction()
       cursors.removeAll(of: client)

@@ -18,29 +18,26 @@ extension DocumentSession {
       return try execute(words: request.storedWords)
     }
     defer { engine.resumeWaits() }
-    return try attempt(request)
+    guard let suspendable = SuspendableStatement(in: self) else { return try perform(request, nil) }
+    return try suspendable.start { () throws(EngineError) in try self.perform(request, suspendable)
+    }
   }
 
-  private func attempt(_ request: DocumentRequest) throws(EngineError) -> Outcome {
-    func refusal(_ error: EngineError) -> Outcome {
-      .reply(.bulk(BSONDocument(refusing: request.command, for: error).bytes))
-    }
-    engine.blockingTransaction = nil
+  private func perform(_ request: DocumentRequest, _ suspendable: SuspendableStatement?)
+    throws(EngineError) -> Outcome
+  {
     (running, runningRequest) = (.request(request), request)
     defer { (running, runningRequest) = (nil, nil) }
-    do throws(EngineError) { return .reply(.bulk(try reply(request).bytes)) } catch {
-      if error.category == .interrupted || error.category == .device { throw error }
-      guard let holder = engine.blockingTransaction else { return refusal(error) }
-      let time = engine.environment.time
-      let start = time.nowMilliseconds - time.queuedMilliseconds
-      var wait = TransactionWait(
-        session: self, holder: holder, startMilliseconds: start, request: request
-      ) { () throws(EngineError) in try self.attempt(request) }
-      if let limit = request.command["maxTimeMS"]?.integer, limit > 0 {
-        wait.deadlineMilliseconds = start + Int64(min(limit, Int(Int32.max)))
-        wait.expiry = .success(refusal(.stopped(.interrupted(.statementTimeout))))
+    do throws(EngineError) {
+      guard let suspendable else { return .reply(.bulk(try reply(request).bytes)) }
+      let document = try suspendable.retryingConflicts(of: request.command) {
+        () throws(EngineError) in try reply(request)
       }
-      return engine.wait(wait)
+      return .reply(.bulk(document.bytes))
+    } catch {
+      let isExternal = error.category == .interrupted || error.category == .device
+      if isExternal, suspendable?.hasTimedOut != true { throw error }
+      return .reply(.bulk(BSONDocument(refusing: request.command, for: error).bytes))
     }
   }
 

@@ -109,9 +109,9 @@ final class DirectCalls {
   func run(_ statement: StatementReader) throws(EngineError) -> Outcome? {
     // Recovery rebuilds the collections, so it must run before the call is resolved.
     try engine.recoverFromWALFailure()
-    // The profiler, a router and a remote server need commands in document form.
+    // The profiler, a router, a remote server and a retry need commands in document form.
     guard statement.isSingleCall, !engine.profiler.isOn, shell.server == nil,
-      engine.interceptor == nil,
+      engine.interceptor == nil, shell.suspendable == nil,
       let call = call(statement)
     else { return nil }
     let arguments = statement.literals

@@ -35,17 +35,21 @@ final class DocumentSession: Session {
 
   func execute(_ statement: Span<UInt8>, parameters: Parameters) throws(EngineError) -> Outcome {
     defer { engine.resumeWaits() }
-    return try attempt(statement, parameters)
+    guard let suspendable = SuspendableStatement(in: self) else {
+      return try perform(statement, parameters)
+    }
+    let text = statement.withUnsafeBufferPointer { Array($0) }
+    return try suspendable.start { [self] () throws(EngineError) in
+      shell.suspendable = suspendable
+      defer { shell.suspendable = nil }
+      return try perform(text.span, parameters)
+    }
   }
 
-  /// Runs a statement. A single call that conflicts with another session's transaction waits for
-  /// it. A script cannot be suspended, so it gets the conflict as an error.
-  private func attempt(_ statement: Span<UInt8>, _ parameters: Parameters) throws(EngineError)
+  private func perform(_ statement: Span<UInt8>, _ parameters: Parameters) throws(EngineError)
     -> Outcome
   {
     let state = stateForRetry(statement)
-    let changeCount = engine.changeCounter
-    engine.blockingTransaction = nil
     let client = shell.connection.client
     client.lastCommand = .script
     engine.lastClient = nil
@@ -58,18 +62,7 @@ final class DocumentSession: Session {
       client.lastCommand = .failed(error)
       explainedClient = nil
       rollBack(to: state)
-      guard let holder = engine.blockingTransaction, engine.changeCounter == changeCount,
-        !shell.sessions.contains(where: { $0.client.transaction === holder })
-      else { throw error }
-      let text = statement.withUnsafeBufferPointer { Array($0) }
-      let reader = StatementReader()
-      guard text.withUnsafeBufferPointer({ reader.extent(of: $0, isAtEnd: true) }) != nil,
-        reader.isSingleCall, text.starts(with: "db.".utf8)
-      else { throw error }
-      return engine.wait(
-        TransactionWait(
-          session: self, holder: holder, startMilliseconds: engine.environment.time.nowMilliseconds
-        ) { () throws(EngineError) in try self.attempt(text.span, parameters) })
+      throw error
     }
   }
 
@@ -150,7 +143,9 @@ final class DocumentSession: Session {
     }
   }
 
-  func cancelWait() { engine.waits.removeAll { $0.session === self } }
+  func cancelWait() {
+    for wait in engine.waits where wait.session === self { wait.statement.fiber.unwind() }
+  }
 
   func close() {
     cancelWait()

@@ -19,7 +19,7 @@ final class Shell {
   let connection: Connection
   let realm: Realm
   /// The reader for the statement being checked or run.
-  let statement = StatementReader()
+  private(set) var statement = StatementReader()
   private(set) lazy var calls = DirectCalls(self)
   /// Cached database objects, so that `db.getSiblingDB("a")` always returns the same object.
   private var databases: [String: ScriptObject] = [:]
@@ -27,6 +27,8 @@ final class Shell {
   var classes: [BSONClass: ScriptObject] = [:]
   /// The cursor that `it` continues.
   var lastCursor: CursorObject?
+  /// The running statement, if its commands can wait for transactions.
+  var suspendable: SuspendableStatement?
   /// The contents of the files that the running statement reads, by file name.
   var files: [String: [UInt8]] = [:]
   /// The `\import` that is in progress.
@@ -110,13 +112,31 @@ final class Shell {
     }
   }
 
+  /// Frees the shell for completion and for other statements, while the running one waits.
+  /// - Returns: a function that must be called before it continues.
+  func setAside() -> () -> Void {
+    let (saved, restoreRealm) = ((statement, files, suspendable), realm.setAside())
+    (statement, files, suspendable) = (StatementReader(), [:], nil)
+    return { [self] in
+      (statement, files, suspendable) = saved
+      restoreRealm()
+    }
+  }
+
   /// Sends a command to the engine, or to the remote server if there is one.
   func send(_ command: BSONDocument, in database: String, _ connection: Connection)
     throws(EngineError) -> BSONDocument
   {
     let command = connection.addingSessionFields(command)
     if let server { return try relay(command, in: database, connection, to: server) }
-    let reply = try engine.run(command, in: database, session: connection.client)
+    func run() throws(EngineError) -> BSONDocument {
+      // In a cluster, each command waits for the network.
+      let restore = engine.isClusterClient ? setAside() : nil
+      defer { restore?() }
+      return try engine.run(command, in: database, session: connection.client)
+    }
+    let reply =
+      if let suspendable { try suspendable.retryingConflicts(of: command, run) } else { try run() }
     // `createIndex()` returns only a name, which would hide the note.
     if command.firstName == "createIndexes", let note = reply["note"]?.text,
       note.hasSuffix("WiredTiger")

@@ -2,21 +2,21 @@ import EngineAPI
 
 /// A statement outside a transaction that waits for a transaction to end.
 struct TransactionWait {
-  let session: DocumentSession
+  let statement: SuspendableStatement
   let holder: Transaction
   let startMilliseconds: Int64
   /// The driver's request; nil for a shell statement.
   var request: DocumentRequest?
-  /// When the statement's `maxTimeMS` runs out.
+  /// When the command's `maxTimeMS` runs out.
   var deadlineMilliseconds: Int64?
-  /// Runs the statement again.
-  let retry: () throws(EngineError) -> Outcome
-  /// The statement's result if the deadline passes.
-  var expiry: Result<Outcome, EngineError> = .failure(.stopped(.interrupted(.statementTimeout)))
+  /// Set by `killOp`. The wait ends after the statement that sent it.
+  var isKilled = false
+
+  var session: DocumentSession { statement.session }
 }
 
-/// A write or DDL command that conflicts with an open transaction is rolled back, and runs again
-/// when that transaction ends.
+/// A write or DDL command that conflicts with an open transaction is rolled back, and is retried
+/// when that transaction ends, as in MongoDB. The script that sent it is suspended meanwhile.
 ///
 /// **Source:** MongoDB 7.0 manual, "In-progress Transactions and Write Conflicts". **Differs:** a
 /// transaction is aborted for its age only while a statement waits for it.
@@ -28,10 +28,10 @@ extension DocumentEngine {
     clients.first { $0.transaction === transaction }
   }
 
-  func wait(_ wait: TransactionWait) -> Outcome {
-    waits.append(wait)
+  /// The interim outcome of the statement that has just begun to wait.
+  var blockedOutcome: Outcome {
     // A session's additional clients are named after it, as in `a 1`.
-    let name = client(of: wait.holder)?.name.split(separator: " ").dropLast()
+    let name = waits.last.flatMap { client(of: $0.holder) }?.name.split(separator: " ").dropLast()
     return .blocked(waitsFor: name?.joined(separator: " "))
   }
 
@@ -58,10 +58,11 @@ extension DocumentEngine {
       !statementQueue.resumesWaits && isUnblocked(wait)
     }
     while let index = waits.firstIndex(where: {
-      retries($0) || now >= $0.deadlineMilliseconds ?? .max
+      $0.isKilled || retries($0) || now >= $0.deadlineMilliseconds ?? .max
     }) {
       let wait = waits.remove(at: index)
-      finish(wait, retries(wait) ? Result(catching: wait.retry) : wait.expiry)
+      let error = EngineError.stopped(.interrupted(wait.isKilled ? .request : .statementTimeout))
+      resume(wait, throwing: retries(wait) && !wait.isKilled ? nil : error)
     }
   }
 
@@ -73,18 +74,16 @@ extension DocumentEngine {
     guard let index = waits.firstIndex(where: { $0.session === session && isUnblocked($0) }) else {
       return nil
     }
-    let wait = waits.remove(at: index)
-    let result = Result(catching: wait.retry)
-    finish(wait, result)
-    guard case .failure(let error) = result else { return nil }
-    return error
+    return resume(waits.remove(at: index))
   }
 
-  private func finish(_ wait: TransactionWait, _ result: Result<Outcome, EngineError>) {
-    if case .success(.blocked) = result {
-      waits[waits.count - 1].deadlineMilliseconds = wait.deadlineMilliseconds
-    } else {
-      events.append(FinishedWait(session: wait.session.name, result: result))
-    }
+  /// - Returns: the statement's error, if it has ended with one.
+  @discardableResult
+  private func resume(_ wait: TransactionWait, throwing error: EngineError? = nil) -> EngineError? {
+    wait.statement.fiber.resume(throwing: error)
+    guard let result = wait.statement.result else { return nil }
+    events.append(FinishedWait(session: wait.session.name, result: result))
+    guard case .failure(let error) = result else { return nil }
+    return error
   }
 }

@@ -50,11 +50,13 @@ extension CommandRouter {
     // An ordered batch must stop at its first error, so each round goes to one shard.
     while start < owners.count, !isOrdered || reply.errors.isEmpty {
       let end = owners[start...].firstIndex { isOrdered && $0 != owners[start] } ?? owners.count
-      _ = try scatter(NodeSet(owners[start..<end]).nodes) { (shard, node) throws(EngineError) in
+      let replies = try scatter(NodeSet(owners[start..<end]).nodes) {
+        (shard, node) throws(EngineError) in
         let indexes = (start..<end).filter { owners[$0] == node }
         let part = header.setting("documents", .array(indexes.map { documents[$0] }))
-        reply.add(try shard.run(part, in: namespace.database), indexes: indexes)
+        return (try shard.run(part, in: namespace.database), indexes)
       }
+      for (part, indexes) in replies { reply.add(part, indexes: indexes) }
       start = end
     }
     return reply.document(for: command.name)

@@ -30,22 +30,21 @@ struct CommandCoordinator {
     } else if resolver.merging != .lastWriteWins || !command.isBlindWrite {
       states = try read(command.addresses)
     }
-    // The command runs inside a wait, so it executes only once even if this function is re-entered.
-    return try run.waiter.wait { (done: @escaping Completion<Outcome>) in
-      do throws(EngineError) {
-        try checkConflicts(in: states)
-        let values = try values(of: states)
-        let execution = try node.execute(command.description, in: session, on: values)
-        if case .blocked = execution.outcome {
-          session.cancelWait()
-          throw RingCommand.needsLeader("\(command.name.uppercased()) BLOCK")
-        }
-        let outcome = execution.outcome
-        try write(writes(of: execution, values), states, values) {
-          done($0.map { outcome }.mapError(\.asWriteFailure))
-        }
-      } catch { done(.failure(error.asWriteFailure)) }
-    }
+    do throws(EngineError) {
+      try checkConflicts(in: states)
+      let values = try values(of: states)
+      let execution = try node.execute(command.description, in: session, on: values)
+      if case .blocked = execution.outcome {
+        session.cancelWait()
+        throw RingCommand.needsLeader("\(command.name.uppercased()) BLOCK")
+      }
+      try run.waiter.wait { (done: @escaping Completion<Void>) in
+        do throws(EngineError) {
+          try write(writes(of: execution, values), states, values, done: done)
+        } catch { done(.failure(error)) }
+      }
+      return execution.outcome
+    } catch { throw error.asWriteFailure }
   }
 
   private func values(of states: States) throws(EngineError) -> [KeyAddress: EncodedValue] {

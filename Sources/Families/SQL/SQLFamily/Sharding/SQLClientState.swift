@@ -21,8 +21,6 @@ final class SQLClientState {
   var readNodes = NodeSet()
   var resultFormats: ResultFormats?
   var lastStatement: ClientStatement?
-  /// A session that still has `resultFormats`, because its statement waited for a lock.
-  var waitingSession: (any Session)?
 
   private unowned let client: ShardClient
   private unowned let cluster: ShardedCluster

@@ -17,7 +17,7 @@ extension SQLRequest {
       return outcome
     }
     var (rows, columns) = ([String](), [Column]())
-    for case .rows(let source) in try cluster.results(replies) {
+    for case .rows(let source) in try cluster.awaitResults(of: replies, for: client) {
       columns = source.columns
       for row in try source.cellTexts() {
         let cells = zip(row, columns).map { text, column in

@@ -16,11 +16,7 @@ extension SQLRequest {
   func result(of query: Query) throws(EngineError) -> Outcome {
     var request = request(Deparser.text(query))
     request.formats = nil
-    let outcome = try request.run(query)
-    guard case .blocked = outcome else { return outcome }
-    cluster.cancelWaits(of: client.name)
-    throw EngineError(
-      .lockNotAvailable, .conflict, "could not obtain lock on the rows of a subquery")
+    return try request.run(query)
   }
 
   /// Runs a query and returns its rows as constants.

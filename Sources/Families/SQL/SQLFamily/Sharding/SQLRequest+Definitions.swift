@@ -77,14 +77,11 @@ extension SQLRequest {
   /// Shard maintenance that runs inside the client's transaction.
   private func maintenance(at node: Int) -> SQLShardMaintenance {
     SQLShardMaintenance { (query) throws(EngineError) in
-      switch try cluster.run(ClientStatement(Array(query.utf8)), at: node, for: client) {
-      case .rows(let source): return try source.cellTexts()
-      case .blocked:
-        cluster.cancelWaits(of: client.name)
-        throw EngineError(
-          .lockNotAvailable, .conflict, "could not obtain lock on rows of n\(node + 1)")
-      default: return []
+      let outcome = try cluster.run(ClientStatement(Array(query.utf8)), at: node, for: client)
+      guard case .rows(let source) = try cluster.awaitResult(of: outcome, for: client) else {
+        return []
       }
+      return try source.cellTexts()
     }
   }
 

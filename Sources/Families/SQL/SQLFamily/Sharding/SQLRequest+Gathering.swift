@@ -27,22 +27,26 @@ extension SQLRequest {
     let home = try cluster.homeShard()
     state.readNodes = NodeSet(cluster.serving)
     let names = wanted.filter(\.isSharded).map(\.name).joined(separator: ", ")
+    var blocked: Outcome?
     let replies = cluster.dispatch(cluster.serving, "rows of \(names)", for: client) {
       (node) throws(EngineError) -> [[UInt8]] in
       var (texts, count) = ([[UInt8]](), 0)
-      for table in wanted {
+      for table in wanted where blocked == nil {
         guard table.isSharded || node == home else {
           texts.append([])
           continue
         }
         let question = ClientStatement(Array(Self.fetchStatement(for: table, filter).utf8))
-        let (lines, lineCount) = try cluster.run(question, at: node, for: client).lines()
+        let outcome = try cluster.run(question, at: node, for: client)
+        if case .blocked = outcome { blocked = outcome }
+        let (lines, lineCount) = try outcome.lines()
         texts.append(lines)
         if table.isSharded { count += lineCount }
       }
       client.route.recordMovedRows(count, from: node)
       return texts
     }
+    if let blocked { return try route(after: blocked) }
     let texts = try cluster.results(replies)
     guard client.route.movedCount <= Self.movedCountMax else {
       throw EngineError(
@@ -55,6 +59,16 @@ extension SQLRequest {
         (table, texts.flatMap { $0[index] })
       })
     return outcome.addingNotices(client.route.notice.map { [$0] } ?? [])
+  }
+
+  /// Waits for a table lock. As on one node, the query is then planned with the new definitions,
+  /// and takes its snapshot.
+  private func route(after blocked: Outcome) throws(EngineError) -> Outcome {
+    _ = try cluster.awaitResult(of: blocked, for: client)
+    return try router.route(
+      SQLRequest(
+        statement: statement, client: client, cluster: cluster, router: router,
+        tables: try router.tables(for: client, cluster), formats: formats))
   }
 
   /// The COPY statement that fetches a table's rows from a shard.

@@ -18,12 +18,9 @@ extension SQLRequest {
     }
     client.route.reason = "the router keeps prepared statements"
     let home = try homeSession()
-    let outcome = try statement.run(in: home)
-    if case .blocked = outcome {
-      home.cancelWait()
-      throw EngineError(
-        .lockNotAvailable, .conflict, "could not obtain lock to prepare \"\(name)\"")
-    }
+    let started = cluster.noteWait(
+      try statement.run(in: home), of: client, at: try cluster.homeShard())
+    let outcome = try cluster.awaitResult(of: started, for: client)
     state.prepared[name] = home.statementPreparer?.preparedStatement(named: name).map {
       PreparedText(text: text, parameterTypes: $0.parameterTypes)
     }

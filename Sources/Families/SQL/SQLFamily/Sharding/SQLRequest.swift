@@ -112,26 +112,31 @@ struct SQLRequest {
     in session: any Session, _ run: () throws(EngineError) -> Outcome
   ) throws(EngineError) -> Outcome {
     session.statementPreparer?.resultFormats = formats
-    var isWaiting = false
-    defer {
-      if isWaiting {
-        state.waitingSession = session
-      } else {
-        session.statementPreparer?.resultFormats = nil
-      }
-    }
-    let outcome = try run()
-    if case .blocked = outcome { isWaiting = true }
-    return outcome
+    defer { session.statementPreparer?.resultFormats = nil }
+    return try run()
   }
 
+  /// Runs the parts of a statement whose rows go to the client, and waits for those that block.
   private func runForClient(
-    _ statement: ClientStatement, at node: Int, at timeAndSeed: (Int64, UInt64)? = nil
-  ) throws(EngineError) -> Outcome {
-    let session = try cluster.session(of: client, at: node)
-    (session.statementPreparer as? any ShardSession)?.shardKeys = tables.shardKeys
-    return try withResultForms(in: session) { () throws(EngineError) in
-      try cluster.run(statement, at: node, for: client, at: timeAndSeed)
+    _ parts: [(node: Int, statement: ClientStatement)], isWrite: Bool,
+    at timeAndSeed: (Int64, UInt64)? = nil
+  ) throws(EngineError) -> [Outcome] {
+    var sessions: [any Session] = []
+    defer { for session in sessions { session.statementPreparer?.resultFormats = nil } }
+    let label = parts.count == 1 ? parts[0].statement.label : statement.label
+    let replies = cluster.dispatch(parts.map(\.node), label, for: client) {
+      (node) throws(EngineError) in
+      if isWrite { client.transaction?.writers.insert(node) }
+      let session = try cluster.session(of: client, at: node)
+      sessions.append(session)
+      (session.statementPreparer as? any ShardSession)?.shardKeys = tables.shardKeys
+      session.statementPreparer?.resultFormats = formats
+      let own = parts.first { $0.node == node }?.statement ?? statement
+      return try cluster.run(own, at: node, for: client, at: timeAndSeed)
+    }
+    // Read all rows now, or a later error could abort the transaction without the router noticing.
+    return try cluster.awaitResults(of: replies, for: client).map { (outcome) throws(EngineError) in
+      client.transaction == nil ? outcome : try outcome.materialized()
     }
   }
 
@@ -158,10 +163,7 @@ struct SQLRequest {
     client.route.reason = "the statement applies to every shard"
     let replayable = try cluster.replayable(statement)
     let nodes = cluster.serving.filter { cluster.shards[$0].running != nil }
-    let replies = cluster.dispatch(nodes, statement.label, for: client) {
-      (node) throws(EngineError) in try runForClient(statement, at: node).materialized()
-    }
-    let outcome = try cluster.results(replies)[0]
+    let outcome = try runForClient(nodes.map { ($0, statement) }, isWrite: false)[0]
     let setting = ShardClient.Setting(statement: statement, name: name)
     if client.transaction == nil { client.record(setting) }
     client.transaction?.opening.append(replayable)
@@ -206,7 +208,7 @@ struct SQLRequest {
     let replies = cluster.dispatch(nodes, statement.label, for: client) {
       (node) throws(EngineError) in try cluster.run(statement, at: node, for: client)
     }
-    let results = try cluster.results(replies)
+    let results = try cluster.awaitResults(of: replies, for: client)
     client.transaction?.opening.append(replayable)
     return results.first ?? .tag(tag, notices: [])
   }
@@ -217,7 +219,7 @@ struct SQLRequest {
     let replies = cluster.dispatch(cluster.serving, statement.label, for: client) {
       (node) throws(EngineError) in try cluster.run(statement, at: node, for: client)
     }
-    return try cluster.results(replies)[0]
+    return try cluster.awaitResults(of: replies, for: client)[0]
   }
 
   /// Runs the same statement on every shard, with the same result on each.
@@ -236,49 +238,18 @@ struct SQLRequest {
   func run(_ parts: [(node: Int, statement: ClientStatement)], isWrite: Bool, isSame: Bool = false)
     throws(EngineError) -> Outcome
   {
-    guard parts.count > 1 else { return try run(parts[0].statement, at: parts[0].node, isWrite) }
+    guard parts.count > 1 else { return try runForClient(parts, isWrite: isWrite)[0] }
     let isAlone = client.transaction == nil
     if isAlone { try cluster.begin(client) }
     let home = try cluster.running(at: try cluster.homeShard())
     let timeAndSeed = isSame ? (home.clock.nowMilliseconds, cluster.nextSeed()) : nil
-    let statements = Dictionary(uniqueKeysWithValues: parts.map { ($0.node, $0.statement) })
     do throws(EngineError) {
-      let replies = cluster.dispatch(parts.map(\.node), statement.label, for: client) {
-        (node) throws(EngineError) -> Outcome in
-        if isWrite { client.transaction?.writers.insert(node) }
-        let own = statements[node] ?? statement
-        let outcome = try runForClient(own, at: node, at: timeAndSeed)
-        guard case .blocked(let holder) = outcome else { return try outcome.materialized() }
-        throw EngineError(
-          .lockNotAvailable, .conflict, "could not obtain lock on rows of n\(node + 1)",
-          hint:
-            "\(holder ?? "Another session") holds the lock. A multi-shard statement does "
-            + "not wait for locks.")
-      }
-      let results = try cluster.results(replies)
+      let results = try runForClient(parts, isWrite: isWrite, at: timeAndSeed)
       let outcome = isSame ? results[0] : Outcome.joined(results)
       return outcome.addingNotices(isAlone ? try cluster.commit(client) : [])
     } catch {
-      cluster.cancelWaits(of: client.name)
       if isAlone { cluster.rollBack(client) }
       throw error
     }
-  }
-
-  private func run(_ statement: ClientStatement, at node: Int, _ isWrite: Bool)
-    throws(EngineError) -> Outcome
-  {
-    if isWrite { client.transaction?.writers.insert(node) }
-    let replies = cluster.dispatch([node], statement.label, for: client) {
-      (node) throws(EngineError) in try runForClient(statement, at: node)
-    }
-    let outcome = try cluster.results(replies)[0]
-    guard case .blocked = outcome else {
-      // Read all rows now, or a later error could abort the transaction without the router
-      // noticing.
-      return client.transaction == nil ? outcome : try outcome.materialized()
-    }
-    if let error = router.breakDeadlock(of: client, on: cluster) { throw error }
-    return outcome
   }
 }

@@ -51,8 +51,7 @@ final class SQLRouter: ShardRouter {
       }
       cluster.cancelWaits(of: client.name)
     }
-    state.waitingSession?.statementPreparer?.resultFormats = nil
-    (state.waitingSession, state.lastStatement) = (nil, statement)
+    state.lastStatement = statement
     if client.transaction == nil {
       // A shard crash has aborted the transaction, and that error ended the group.
       if state.wasInTransaction { state.isGrouping = false }
@@ -123,7 +122,7 @@ final class SQLRouter: ShardRouter {
   }
 
   /// The tables as the client sees them, with its uncommitted DDL and its search path.
-  private func tables(for client: ShardClient, _ cluster: ShardedCluster) throws(EngineError)
+  func tables(for client: ShardClient, _ cluster: ShardedCluster) throws(EngineError)
     -> SQLTables
   {
     var tables = try tables(of: cluster)

@@ -44,9 +44,7 @@ struct ByQueryAction {
     let shardCount = indices.map(\.index.shardCount).min() ?? 1
     let count = request.sliceCount ?? min(shardCount, 20, request.documentCountMax ?? .max)
     try SearchRequest.check(sliceCount: count, indices.first?.index.settings ?? IndexSettings())
-    let found: [Found]? = call.distributed?.writtenHits
-    let hits = try found.orMake(find(in: indices))
-    call.distributed?.hits = hits
+    let hits = try find(in: indices)
     var slices = [[Found]](repeating: [], count: count)
     for hit in hits {
       slices[SearchRequest.Slice.id(of: hit.document.id, count: count)].append(hit)
@@ -85,18 +83,16 @@ struct ByQueryAction {
     throws(SearchError) -> ByQueryStatus
   {
     var status = ByQueryStatus(total: min(hits.count, countMax))
-    // A coordinator sends all of its writes at once.
-    let size = call.distributed == nil ? request.search.size : max(1, hits.count)
+    let size = request.search.size
     for start in stride(from: 0, to: hits.count, by: size) {
       guard status.failures.isEmpty, status.writeCount < countMax else { break }
       status.batches += 1
       let batch = hits[start...].prefix(min(size, countMax - status.writeCount))
-      for write in try batch.map(prepare) {
-        try PlanRunner.poll(call.context.budget)
-        do throws(SearchError) { try apply(write, &status, &touched) } catch {
+      try writer.writeAll(try batch.map(prepare), apply) { (write, result) throws(SearchError) in
+        do throws(SearchError) { count(write, try result.get().outcome, &status, &touched) } catch {
           if error.engineError != nil { throw error }
           if error.status == 409 { status.conflicts += 1 }
-          guard error.status != 409 || request.abortsOnConflict else { continue }
+          guard error.status != 409 || request.abortsOnConflict else { return }
           status.failures.append([
             "index": .string(write.index), "type": "_doc",
             "id": write.id.map { .string($0) } ?? .null, "cause": error.description,
@@ -135,19 +131,28 @@ struct ByQueryAction {
     return write
   }
 
-  private func apply(_ write: Write, _ status: inout ByQueryStatus, _ touched: inout Set<String>)
-    throws(SearchError)
-  {
+  private func apply(_ write: Write) throws(SearchError) -> WriteResult {
+    try PlanRunner.poll(call.context.budget)
     switch write.operation {
-    case "noop": status.noops += 1
+    case "noop": return (.skipped, nil)
     case "delete":
       guard let id = write.id else { throw .validation("id is missing") }
-      touched.insert(try writer.delete(id, in: write.index, write.options).index)
-      status.deleted += 1
+      return (try writer.delete(id, in: write.index, write.options), nil)
     default:
-      let outcome = try writer.put(write.source, id: write.id, in: write.index, write.options)
-      touched.insert(outcome.index)
-      if outcome.result == "created" { status.created += 1 } else { status.updated += 1 }
+      return (try writer.put(write.source, id: write.id, in: write.index, write.options), nil)
+    }
+  }
+
+  private func count(
+    _ write: Write, _ outcome: WriteOutcome, _ status: inout ByQueryStatus,
+    _ touched: inout Set<String>
+  ) {
+    guard write.operation != "noop" else { return status.noops += 1 }
+    touched.insert(outcome.index)
+    switch (write.operation, outcome.result) {
+    case ("delete", _): status.deleted += 1
+    case (_, "created"): status.created += 1
+    default: status.updated += 1
     }
   }
 

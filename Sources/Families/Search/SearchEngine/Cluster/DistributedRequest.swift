@@ -2,84 +2,67 @@ import EngineAPI
 
 /// A client's request on its coordinating node, with the responses of the shards so far.
 ///
-/// The request runs in the same handler as on a single node, in passes. A pass that lacks a shard's
-/// response records the message to send, and its own response is discarded:
+/// The request runs once, in the same handler as on a single node. Where the handler needs other
+/// nodes, it sends messages and is suspended until their responses have been recorded:
 ///
-///     pass ─► needs segments, a document, an index or writes ─► messages ─► next pass
-///          └► needs nothing ─► response
+///     handler ─► needs segments, a document, an index or writes ─► messages ─► continues
 ///
 /// Invariants:
-/// 1. The writes of a request are sent once, by the first pass that lacks nothing else.
-/// 2. Later passes get the results of those writes in order, and run no pipeline again.
+/// 1. Each write is prepared and sent once.
+/// 2. A request whose reads have missed a shard, or whose wait has failed, sends no writes.
 package final class DistributedRequest {
-  /// The next action after a pass.
-  package enum Step {
-    case finished(Response)
-    case createIndices([String])
+  /// Messages that are sent in parallel.
+  package enum Messages {
+    case createIndex(String)
     case write([ShardBatch])
-    case fetchReplies([ShardRequest])
+    case read([ShardRequest])
   }
 
   package let request: RESTRequest
-  /// The cluster as seen by the node that runs the current pass.
+  /// The cluster as seen by the node that runs the handler.
   var view = ClusterView()
+  /// Sends messages and waits for their responses; nil where the handler cannot wait.
+  var exchange: ((Messages) throws(EngineError) -> Void)?
+  /// The error that ended a wait. It fails the request, even if the handler goes on without data.
+  private(set) var failure: EngineError?
   private(set) var replies: [ShardRequest: [ShardReply]] = [:]
-  /// The documents that a by-query request changes.
-  var hits: [(SearchIndex, StoredDocument)] = []
   var search: SearchRecord?
-  package private(set) var hasWritten = false
-  private var results: [ShardBatch.Item?] = []
+  private(set) var hasWritten = false
   private var writtenShards: Set<ShardID> = []
   /// The errors from the master's failed attempts to create indices, keyed by index name.
   private var creationErrors: [String: SearchError] = [:]
-  private var pass = Pass()
-  /// A sentinel error that aborts the preparation of a write whose result is not known yet.
-  private let suspension = SearchError("suspended", "")
-
-  private struct Pass {
-    var writeCount = 0
-    var batches: [ShardBatch] = []
-    var batchPositions: [ShardID: Int] = [:]
-    var missingIndices: [String] = []
-    var shardRequests: [ShardRequest] = []
-    var requested: Set<ShardRequest> = []
-    var readers: [String: [SegmentReader]] = [:]
-    var unavailable: [ShardID] = []
-  }
+  /// The writes that have not been sent yet.
+  private var batches: [ShardBatch] = []
+  private var batchPositions: [ShardID: Int] = [:]
+  private var isBatching = false
+  /// The results of the writes that are being sent, by slot.
+  private var results: [ShardBatch.Item?] = []
+  /// The reads that the handler needed while it could not wait.
+  private var missingReads: [ShardRequest] = []
+  private var readersByIndex: [String: [SegmentReader]] = [:]
+  private var unavailable: [ShardID] = []
 
   package init(_ request: RESTRequest) { self.request = request }
 
-  var writtenHits: [(SearchIndex, StoredDocument)]? { hasWritten ? hits : nil }
-
-  func beginPass(_ view: ClusterView) {
-    (self.view, pass) = (view, Pass())
-    if !hasWritten { results = [] }
+  /// The reads to send before a handler that could not wait has all its data. Refreshes come first.
+  func takeMissingReads() -> [ShardRequest] {
+    guard !missingReads.isEmpty else { return [] }
+    defer { (missingReads, readersByIndex, unavailable) = ([], [:], []) }
+    let maintenance = missingReads.filter(\.isMaintenance)
+    return maintenance.isEmpty ? missingReads : maintenance
   }
-
-  /// The messages that the pass needs; nil if its response is final.
-  func endPass() -> Step? {
-    let reads = pass.shardRequests.filter { !$0.isMaintenance }
-    if !pass.missingIndices.isEmpty || !pass.batches.isEmpty {
-      guard reads.isEmpty else { return .fetchReplies(reads) }
-      guard pass.missingIndices.isEmpty else { return .createIndices(pass.missingIndices) }
-      hasWritten = true
-      writtenShards = Set(pass.batches.map(\.shard))
-      return .write(pass.batches.take())
-    }
-    let maintenance = pass.shardRequests.filter(\.isMaintenance)
-    if !pass.shardRequests.isEmpty {
-      return .fetchReplies(maintenance.isEmpty ? reads : maintenance)
-    }
-    return nil
-  }
-
-  /// Whether the pass still needs shard reads, in which case its errors are not final.
-  var isIncomplete: Bool { pass.shardRequests.contains { !$0.isMaintenance } }
 
   /// The error for a request that read from too few shards and cannot report that in `_shards`.
   var unreportedFailure: SearchError? {
-    guard !pass.unavailable.isEmpty, !request.reportsShards else { return nil }
-    return .missingShards(pass.unavailable, isPartial: true)
+    guard !unavailable.isEmpty, !request.reportsShards else { return nil }
+    return .missingShards(unavailable, isPartial: true)
+  }
+
+  private func send(_ messages: Messages) throws(SearchError) {
+    if failure == nil, let exchange {
+      do throws(EngineError) { try exchange(messages) } catch { failure = error }
+    }
+    if let failure { throw SearchError(failure) }
   }
 
   // MARK: - Responses
@@ -101,64 +84,83 @@ package final class DistributedRequest {
 
   // MARK: - Writes
 
-  /// The result of the request's next write, or a placeholder if it has yet to be sent.
-  /// - Parameter prepare: runs the pipelines and enqueues the write.
-  func result(_ prepare: () throws(SearchError) -> WriteOutcome) throws(SearchError) -> (
-    outcome: WriteOutcome, source: JSON?
-  ) {
-    defer { pass.writeCount += 1 }
-    if !hasWritten {
-      do throws(SearchError) { results.append(.success((try prepare(), nil))) } catch {
-        results.append(error === suspension ? nil : .failure(error))
+  /// Prepares a write for each item, and sends them together, in one batch for each shard.
+  /// - Parameter prepare: calls ``write(_:in:)`` at most once.
+  func write<Item>(_ items: [Item], _ prepare: (Item) throws(SearchError) -> WriteResult)
+    throws(SearchError) -> [ShardBatch.Item]
+  {
+    isBatching = true
+    defer { (isBatching, results, batches, batchPositions) = (false, [], [], [:]) }
+    for (slot, item) in items.enumerated() {
+      let result = Result { () throws(SearchError) in try prepare(item) }
+      if case .failure(let error) = result, error.engineError != nil { throw error }
+      if results.count == slot { results.append(result) }
+      assert(results.count == slot + 1, "an item is at most one write")
+    }
+    if let unreportedFailure { throw unreportedFailure }
+    if !batches.isEmpty {
+      hasWritten = true
+      writtenShards.formUnion(batches.map(\.shard))
+      try send(.write(batches))
+    }
+    return results.map {
+      $0 ?? .failure(SearchError("illegal_state_exception", "a write has no result", status: 500))
+    }
+  }
+
+  /// Sends a write to its primary. Inside ``write(_:_:)`` it joins the batch, and the value that is
+  /// returned here is not used.
+  func write(_ write: ShardWrite, in index: SearchIndex) throws(SearchError) -> WriteResult {
+    guard isBatching else {
+      let sent = try self.write([write]) { (write) throws(SearchError) in
+        try self.write(write, in: index)
       }
+      return try sent[0].get()
     }
-    guard pass.writeCount < results.count else {
-      throw SearchError("illegal_state_exception", "the request changed as it ran", status: 500)
-    }
-    if let result = results[pass.writeCount] { return try result.get() }
-    return (WriteOutcome(index: "", id: "", version: 0, sequenceNumber: -2, result: "noop"), nil)
-  }
-
-  /// - Returns: the error that the caller must throw.
-  func enqueue(_ write: ShardWrite, in index: SearchIndex) -> SearchError {
     var write = write
-    write.slot = pass.writeCount
+    write.slot = results.count
+    results.append(nil)
     let shard = index.shardID(index.shardNumber(of: write.options.routing ?? write.id))
-    let position = pass.batchPositions[shard] ?? pass.batches.count
-    if position == pass.batches.count {
-      pass.batchPositions[shard] = position
-      pass.batches.append(ShardBatch(shard: shard))
+    let position = batchPositions[shard] ?? batches.count
+    if position == batches.count {
+      batchPositions[shard] = position
+      batches.append(ShardBatch(shard: shard))
     }
-    pass.batches[position].writes.append(write)
-    return suspension
+    batches[position].writes.append(write)
+    return (.skipped, nil)
   }
 
-  /// - Returns: the error that the caller must throw.
-  func requireIndex(_ name: String) -> SearchError {
-    if let fault = creationErrors[name] { return fault }
-    if !pass.missingIndices.contains(name) { pass.missingIndices.append(name) }
-    return suspension
+  /// Has the master create the index that a write names.
+  /// - Throws: if that has been tried, and the index is still missing.
+  func createIndex(_ name: String) throws(SearchError) {
+    if let fault = creationErrors[name] ?? unreportedFailure { throw fault }
+    guard exchange != nil else { throw .noIndex(name) }
+    try send(.createIndex(name))
   }
 
   // MARK: - Reads
 
-  /// - Returns: nil if the request has not been sent to the shard yet.
-  func fetchReplies(_ question: ShardRequest) -> [ShardReply]? {
-    if let known = replies[question] { return known }
-    if pass.requested.insert(question).inserted { pass.shardRequests.append(question) }
-    return nil
+  /// Sends those of the requests that have not been sent, and waits for their replies.
+  func fetch(_ requests: [ShardRequest]) {
+    var seen = Set(missingReads)
+    let missing = requests.filter { replies[$0] == nil && seen.insert($0).inserted }
+    guard !missing.isEmpty else { return }
+    guard exchange != nil else { return missingReads += missing }
+    // An error is kept in `failure`.
+    try? send(.read(missing))
   }
 
   /// A write refreshes only the shards that it changed.
   func refresh(_ index: SearchIndex) {
-    for shard in (0..<index.shardCount).map(index.shardID)
-    where !hasWritten || !request.namesDocuments || writtenShards.contains(shard) {
-      _ = fetchReplies(ShardRequest(shard, .refresh))
+    let shards = (0..<index.shardCount).map(index.shardID).filter {
+      !hasWritten || !request.namesDocuments || writtenShards.contains($0)
     }
+    fetch(shards.map { ShardRequest($0, .refresh) })
   }
 
   func document(_ question: ShardRequest) throws(SearchError) -> StoredDocument? {
-    guard let replies = fetchReplies(question), case .get(let id, _) = question.kind else {
+    fetch([question])
+    guard let replies = replies[question], case .get(let id, _) = question.kind else {
       return nil
     }
     guard let reply = replies.first else {
@@ -182,13 +184,15 @@ package final class DistributedRequest {
   }
 
   func readers(of index: SearchIndex) -> [SegmentReader] {
-    if let known = pass.readers[index.name] { return known }
+    if let known = readersByIndex[index.name] { return known }
     var readers: [SegmentReader] = []
-    for shard in searchedShards(of: index) {
-      guard let replies = fetchReplies(ShardRequest(shard, .query)) else { continue }
-      if let reply = replies.first { readers += reply.readers } else { pass.unavailable += [shard] }
+    let shards = searchedShards(of: index)
+    fetch(shards.map { ShardRequest($0, .query) })
+    for shard in shards {
+      guard let replies = replies[ShardRequest(shard, .query)] else { continue }
+      if let reply = replies.first { readers += reply.readers } else { unavailable += [shard] }
     }
-    pass.readers[index.name] = readers
+    readersByIndex[index.name] = readers
     return readers
   }
 
@@ -199,6 +203,7 @@ package final class DistributedRequest {
   /// - Throws: if no shard is available, or if one is missing and partial results are not allowed.
   func checkShards(of indices: [SearchIndex]) throws(SearchError) {
     let shards = indices.flatMap(searchedShards)
+    fetch(shards.map { ShardRequest($0, .query) })
     let missing = shards.filter(isUnavailable)
     guard !missing.isEmpty else { return }
     guard request.parameters.flag("allow_partial_search_results", view.allowsPartialResults) else {
@@ -227,11 +232,4 @@ package struct ClusterView {
   var allowsPartialResults = true
 
   package init() {}
-}
-
-extension Array {
-  fileprivate mutating func take() -> Self {
-    defer { self = [] }
-    return self
-  }
 }

@@ -119,37 +119,80 @@ package final class NodeCatalog {
 
   // MARK: - Requests
 
-  /// Runs one pass of a request. Only a draft may run a request that changes metadata.
-  package func run(_ request: DistributedRequest, _ view: ClusterView) throws(EngineError)
-    -> DistributedRequest.Step
-  {
-    var view = view
-    view.allowsPartialResults =
-      engine.catalog.clusterSetting("search.default_allow_partial_results")?.bool ?? true
-    for (question, replies) in request.replies where !question.isBroadcast {
-      if let identity = replies.first?.identity { access.identities[question.shard] = identity }
+  /// Runs a request that changes no metadata.
+  /// - Parameter exchange: sends messages, waits for the responses, and returns the node's new view.
+  package func run(
+    _ request: DistributedRequest, _ view: ClusterView,
+    exchange: @escaping (DistributedRequest.Messages) throws(EngineError) -> ClusterView
+  ) throws(EngineError) -> Response {
+    var stored = (engine.cursors, engine.asyncSearches)
+    request.exchange = { [self] (messages) throws(EngineError) in
+      // Other requests use the engine meanwhile.
+      let own = (access.request.take(), engine.requestSearch, engine.runningRequest.take())
+      defer {
+        (access.request, engine.requestSearch, engine.runningRequest) = own
+        stored = (engine.cursors, engine.asyncSearches)
+      }
+      setView(try exchange(messages), of: request)
+      guard case .read(let reads) = messages else { return }
+      for read in reads where !read.isBroadcast {
+        if let identity = request.replies[read]?.first?.identity {
+          access.identities[read.shard] = identity
+        }
+      }
     }
-    let saved = (engine.cursors, engine.asyncSearches, engine.nextTask)
-    request.beginPass(view)
-    (access.request, engine.requestSearch) = (request, nil)
-    let result = Result { () throws(EngineError) in try engine.respond(request.request) }
-    access.request = nil
-    if case .failure(let error) = result, !request.isIncomplete { throw error }
-    func refusal(_ fault: SearchError) -> DistributedRequest.Step {
-      .finished(ClusterFailure(fault).response(to: request.request))
-    }
-    var step = request.unreportedFailure.map { refusal($0) } ?? request.endPass()
-    if step == nil, !access.changes.isEmpty {
-      do throws(SearchError) { try checkChanges(view) } catch { step = refusal(error) }
-    }
-    if let step {
-      (engine.cursors, engine.asyncSearches, engine.nextTask) = saved
-      access.changes = []
-      return step
+    defer { request.exchange = nil }
+    let result = respond(to: request, view)
+    if let failure = request.failure { throw failure }
+    if let fault = request.unreportedFailure {
+      (engine.cursors, engine.asyncSearches) = stored
+      return ClusterFailure(fault).response(to: request.request)
     }
     request.search = engine.requestSearch
     if request.search != nil { lastSearch = request }
+    return try result.get()
+  }
+
+  package enum DraftResult {
+    case finished(Response)
+    /// The draft has no changes, because it lacks the replies to these requests.
+    case needs([ShardRequest])
+  }
+
+  /// Runs a request in a draft. The master computes a cluster state without waiting for shards, so
+  /// the coordinator fetches what the request needs from them, such as the sizes for a rollover.
+  package func runInDraft(_ request: DistributedRequest, _ view: ClusterView) throws(EngineError)
+    -> DraftResult
+  {
+    let result = respond(to: request, view)
+    do throws(SearchError) {
+      if let fault = request.unreportedFailure { throw fault }
+      let missing = request.takeMissingReads()
+      guard missing.isEmpty else {
+        access.changes = []
+        return .needs(missing)
+      }
+      if !access.changes.isEmpty { try checkChanges(view) }
+    } catch {
+      access.changes = []
+      return .finished(ClusterFailure(error).response(to: request.request))
+    }
     return .finished(try result.get())
+  }
+
+  private func respond(to request: DistributedRequest, _ view: ClusterView)
+    -> Result<Response, EngineError>
+  {
+    setView(view, of: request)
+    (access.request, engine.requestSearch) = (request, nil)
+    defer { access.request = nil }
+    return Result { () throws(EngineError) in try engine.respond(request.request) }
+  }
+
+  private func setView(_ view: ClusterView, of request: DistributedRequest) {
+    request.view = view
+    request.view.allowsPartialResults =
+      engine.catalog.clusterSetting("search.default_allow_partial_results")?.bool ?? true
   }
 
   /// Creates the index or data stream that a write names, in a draft.

@@ -1,7 +1,7 @@
 /// Connects the indices in a node's catalog to the request that the node is coordinating.
 final class ShardAccess {
   let node: Int
-  /// Nil between the passes of a request.
+  /// The request whose handler is running.
   var request: DistributedRequest?
   /// The metadata changes of the requests so far.
   var changes: [SearchChange] = []
@@ -15,8 +15,9 @@ final class ShardAccess {
   func refresh(_ index: SearchIndex) { request?.refresh(index) }
 
   func broadcast(_ kind: ShardRequest.Kind, to index: SearchIndex) -> [ShardReply] {
-    (0..<index.shardCount).flatMap {
-      request?.fetchReplies(ShardRequest(index.shardID($0), kind)) ?? []
-    }
+    guard let request else { return [] }
+    let requests = (0..<index.shardCount).map { ShardRequest(index.shardID($0), kind) }
+    request.fetch(requests)
+    return requests.flatMap { request.replies[$0] ?? [] }
   }
 }

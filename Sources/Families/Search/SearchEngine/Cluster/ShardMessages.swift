@@ -80,7 +80,7 @@ struct ShardWrite {
 
 /// The writes of one request to one shard, and their results so far.
 package struct ShardBatch {
-  typealias Item = Result<(outcome: WriteOutcome, source: JSON?), SearchError>
+  typealias Item = Result<WriteResult, SearchError>
 
   package let shard: ShardID
   var writes: [ShardWrite] = []

@@ -51,7 +51,10 @@ extension DocumentWriter {
     var stream = call.catalog.dataStream(name)
     // Only an external version is worth keeping after the deletion of a missing document.
     if stream == nil, options.operation == "delete", options.version == nil { throw .noIndex(name) }
-    if stream == nil, let request = call.distributed { throw request.requireIndex(name) }
+    if stream == nil, let request = call.distributed {
+      try request.createIndex(name)
+      return try target(given, options)
+    }
     if call.catalog.indices.values.first?.shard != nil {
       throw .unsupported("an update that moves a document to another index in a cluster")
     }

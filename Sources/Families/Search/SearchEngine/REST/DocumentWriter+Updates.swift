@@ -7,14 +7,10 @@ extension DocumentWriter {
     throws(SearchError) -> (WriteOutcome, JSON?)
   {
     var options = options
-    if let request = call.distributed {
-      let result = try request.result { () throws(SearchError) in
-        let index = try target(name, &options, id: id)
-        throw request.enqueue(ShardWrite(.update(update), id, options), in: index)
-      }
-      return (result.outcome, result.source)
-    }
     let index = try target(name, &options, id: id)
+    if let request = call.distributed {
+      return try request.write(ShardWrite(.update(update), id, options), in: index)
+    }
     options.requiresAlias = false
     guard let current = index.routedDocument(id, routing: options.routing) else {
       return try upsert(update, id: id, in: index, options)

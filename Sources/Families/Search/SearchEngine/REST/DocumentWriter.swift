@@ -1,5 +1,15 @@
 import EngineAPI
 
+/// The outcome of a write, and the new document if the request includes it in the response.
+typealias WriteResult = (outcome: WriteOutcome, source: JSON?)
+
+extension WriteOutcome {
+  /// The outcome of an item that has written nothing.
+  static var skipped: WriteOutcome {
+    WriteOutcome(index: "", id: "", version: 0, sequenceNumber: -2, result: "noop")
+  }
+}
+
 /// Indexes, updates and deletes individual documents.
 struct DocumentWriter {
   let call: Call
@@ -58,6 +68,25 @@ struct DocumentWriter {
 
   // Writes.
 
+  /// Runs a write for each item, and passes on the results in order. A cluster sends the writes
+  /// together, so it has run all of them before the first result.
+  func writeAll<Item>(
+    _ items: [Item], _ write: (Item) throws(SearchError) -> WriteResult,
+    take: (Item, Result<WriteResult, SearchError>) throws(SearchError) -> Void
+  ) throws(SearchError) {
+    var count = 0
+    func polled(_ item: Item) throws(SearchError) -> WriteResult {
+      if count % 1024 == 0 { try PlanRunner.poll(call.context.budget) }
+      count += 1
+      return try write(item)
+    }
+    if let request = call.distributed {
+      for (item, result) in zip(items, try request.write(items, polled)) { try take(item, result) }
+    } else {
+      for item in items { try take(item, Result { () throws(SearchError) in try polled(item) }) }
+    }
+  }
+
   /// - Parameter source: the raw JSON from the request.
   func put(_ source: [UInt8], id: String?, in name: String, _ options: WriteOptions)
     throws(SearchError) -> WriteOutcome
@@ -73,17 +102,6 @@ struct DocumentWriter {
 
   func put(
     _ json: JSON, _ source: [UInt8]? = nil, id: String?, in name: String, _ options: WriteOptions
-  ) throws(SearchError) -> WriteOutcome {
-    guard let request = call.distributed else {
-      return try ingest(json, source, id: id, in: name, options)
-    }
-    return try request.result { () throws(SearchError) in
-      try ingest(json, source, id: id, in: name, options)
-    }.outcome
-  }
-
-  private func ingest(
-    _ json: JSON, _ source: [UInt8]?, id: String?, in name: String, _ options: WriteOptions
   ) throws(SearchError) -> WriteOutcome {
     guard id?.isEmpty != true else {
       throw .illegalArgument("if _id is specified it must not be empty")
@@ -137,7 +155,8 @@ struct DocumentWriter {
       // A generated ID is new, so a retry after a failover may overwrite its first attempt.
       if id == nil { options.operation = "index" }
       let operation = ShardWrite.Operation.index(source ?? json.bytes)
-      throw request.enqueue(ShardWrite(operation, id ?? makeID(in: index), options), in: index)
+      return try request.write(ShardWrite(operation, id ?? makeID(in: index), options), in: index)
+        .outcome
     }
     let id = id ?? makeID(in: index)
     if let shard = index.shard, index.shardNumber(of: options.routing ?? id) != shard.number {
@@ -193,13 +212,10 @@ struct DocumentWriter {
   {
     var options = options
     options.operation = "delete"
-    if let request = call.distributed {
-      return try request.result { () throws(SearchError) in
-        let index = try target(name, &options, id: id)
-        throw request.enqueue(ShardWrite(.delete, id, options), in: index)
-      }.outcome
-    }
     let index = try target(name, &options, id: id)
+    if let request = call.distributed {
+      return try request.write(ShardWrite(.delete, id, options), in: index).outcome
+    }
     let current = index.documents[id]
     if current != nil, index.routedDocument(id, routing: options.routing) == nil {
       // The document is on another shard, so it is not deleted.

@@ -70,16 +70,17 @@ extension Router {
     var bulkResponse = BulkResponse(isShown: call.isShown("items"), refresh)
     let writer = try DocumentWriter(call)
     var shards: [String: Int] = [:]
-    for (number, action) in actions.enumerated() {
-      if number % 1024 == 0 { try PlanRunner.poll(call.context.budget) }
+    try writer.writeAll(actions) { (action) throws(SearchError) in
+      try run(action, text, writer)
+    } take: { (action, result) throws(SearchError) in
       do throws(SearchError) {
-        let (outcome, source) = try run(action, text, writer)
+        let (outcome, source) = try result.get()
         if bulkResponse.isShown, shards[outcome.index] == nil {
           shards[outcome.index] = (call.catalog.indices[outcome.index]?.replicaCount ?? 0) + 1
         }
         guard source != nil || outcome.result == "noop" || call.distributed != nil else {
           bulkResponse.add(action.name, outcome, shards: shards[outcome.index] ?? 1)
-          continue
+          return
         }
         bulkResponse.touched.insert(outcome.index)
         var item = writeResponse(outcome, call, refresh)
@@ -108,7 +109,7 @@ extension Router {
   }
 
   private static func run(_ action: BulkLines.Action, _ text: [UInt8], _ writer: DocumentWriter)
-    throws(SearchError) -> (WriteOutcome, source: JSON?)
+    throws(SearchError) -> WriteResult
   {
     let (id, name, options) = (action.id, action.index, action.options)
     switch action.content {

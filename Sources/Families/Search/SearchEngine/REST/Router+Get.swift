@@ -40,6 +40,16 @@ extension Router {
       storedFields = try options.names("stored_fields") ?? storedFields
     }
 
+    /// The request to the document's shard in a cluster; nil if it is invalid or must refresh first.
+    func shardRequest(_ call: Call) -> ShardRequest? {
+      guard !refreshes, let name = index, let id, let index = try? call.singleIndex(name) else {
+        return nil
+      }
+      let routing = try? index.routing(routing, through: name)
+      let shard = index.shardID(index.shardNumber(of: routing ?? id))
+      return ShardRequest(shard, .get(id, isRealtime: isRealtime))
+    }
+
     func find(_ call: Call) throws(SearchError) -> (SearchIndex, StoredDocument?) {
       let (name, id) = (self.index ?? "", id ?? "")
       let index = try call.singleIndex(name)
@@ -133,6 +143,7 @@ extension Router {
       if request.index == nil { throw .validation("index is missing for doc \(number)") }
       if request.id == nil { throw .validation("id is missing for doc \(number)") }
     }
+    call.distributed?.fetch(requests.compactMap { $0.shardRequest(call) })
     let documents = try requests.map { (request) throws(SearchError) -> JSON in
       try PlanRunner.poll(call.context.budget)
       do throws(SearchError) { return try request.response(call) } catch {

@@ -32,13 +32,14 @@ extension Router {
     var outcomes: [WriteOutcome] = []
     var failure: (error: SearchError, number: Int)?
     // A cluster sends all writes to its shards at once, and cannot roll them back.
-    for (offset, item) in items.enumerated() where failure == nil || call.distributed != nil {
-      do throws(SearchError) {
-        if offset % 1024 == 0 { try PlanRunner.poll(call.context.budget) }
-        outcomes.append(try write(item, to: name, writer, options, isStream: isStream))
-      } catch {
-        if error.engineError != nil, call.distributed != nil { throw error }
-        failure = failure ?? (error, offset + 1)
+    try writer.writeAll(Array(items.indices)) { (offset) throws(SearchError) in
+      guard failure == nil else { return (.skipped, nil) }
+      return (try write(items[offset], to: name, writer, options, isStream: isStream), nil)
+    } take: { offset, result in
+      guard failure == nil || call.distributed != nil else { return }
+      switch result {
+      case .success(let written): outcomes.append(written.outcome)
+      case .failure(let error): failure = failure ?? (error, offset + 1)
       }
     }
     if let (error, number) = failure {

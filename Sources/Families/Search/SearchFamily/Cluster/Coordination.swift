@@ -9,6 +9,8 @@ final class Coordination {
   private let node: SearchNode
   private let done: (Result<Response, EngineError>) -> Void
   private let startedAt: Tick
+  /// Runs the request's handler.
+  private var waiter: Waiter?
   private var network: ClusterNetwork { node.network }
 
   init(
@@ -18,7 +20,10 @@ final class Coordination {
 
   private func finish(_ response: Response) { done(.success(response)) }
 
-  private func fail(_ failure: ClusterFailure) { finish(failure.response(to: request.request)) }
+  private func fail(_ failure: ClusterFailure) {
+    waiter?.abandon()
+    finish(failure.response(to: request.request))
+  }
 
   private func deadline(_ timeout: RequestPlan.Timeout) -> Tick {
     startedAt + timeout.milliseconds * Ticks.millisecond
@@ -55,15 +60,28 @@ final class Coordination {
       done: { [self] reply in if reply == nil { fail(.masterNotDiscovered) } else { run(plan) } })
   }
 
-  /// Runs a pass on this node. Ctrl-C can interrupt it until the writes are sent.
+  /// Runs the handler on this node. Ctrl-C can interrupt it until its writes are sent.
   private func run(_ plan: RequestPlan) {
-    let interrupt = node.cluster.budget.interrupt
-    let wasDeferred = interrupt.setDeferred(request.hasWritten)
-    let step = Result { () throws(EngineError) in try node.catalog.run(request, node.view) }
-    interrupt.setDeferred(wasDeferred)
-    guard case .success(.finished(let response)) = step, plan.isHealthCheck, response.status == 408,
-      network.now < deadline(plan.timeout)
-    else { return performStep(step, plan) { [self] in run(plan) } }
+    let (waiter, interrupt) = (Waiter(node.cluster, on: node.id), node.cluster.budget.interrupt)
+    self.waiter = waiter
+    waiter.run { [self] () throws(EngineError) in
+      interrupt.setDeferred(false)
+      return try node.catalog.run(request, node.view) { [self] (messages) throws(EngineError) in
+        if case .write = messages { interrupt.setDeferred(true) }
+        try waiter.wait { (done: @escaping Completion<Void>) in
+          send(messages, plan) { done(.success(())) }
+        }
+        return node.view
+      }
+    } done: { [self] result in
+      guard case .success(let response) = result, plan.isHealthCheck, response.status == 408,
+        network.now < deadline(plan.timeout)
+      else { return done(result) }
+      checkHealthLater(plan)
+    }
+  }
+
+  private func checkHealthLater(_ plan: RequestPlan) {
     let version = node.state.version + 1
     node.wait(forVersion: version, atMost: deadline(plan.timeout) - network.now) { [self] _ in
       // Elasticsearch's master applies a new state after the other nodes.
@@ -71,21 +89,15 @@ final class Coordination {
     }
   }
 
-  private typealias StepResult = Result<DistributedRequest.Step, EngineError>
-
-  /// Sends the messages of a step.
-  /// - Parameter next: runs the next pass.
-  private func performStep(_ result: StepResult, _ plan: RequestPlan, next: @escaping () -> Void) {
-    switch result {
-    case .failure(let error): done(.failure(error))
-    case .success(.finished(let response)): finish(response)
-    case .success(.fetchReplies(let questions)):
-      inParallel(questions, then: next) { shardRequest, done in dispatch(shardRequest, plan, done) }
-    case .success(.createIndices(let names)):
-      whenWritable(plan) { [self] in
-        inParallel(names, then: next) { name, done in create(name, plan, done) }
-      }
-    case .success(.write(let batches)):
+  /// - Parameter next: runs when the request has all responses.
+  private func send(
+    _ messages: DistributedRequest.Messages, _ plan: RequestPlan, next: @escaping () -> Void
+  ) {
+    switch messages {
+    case .read(let reads):
+      inParallel(reads, then: next) { shardRequest, done in dispatch(shardRequest, plan, done) }
+    case .createIndex(let name): whenWritable(plan) { [self] in create(name, plan, next) }
+    case .write(let batches):
       whenWritable(plan) { [self] in
         inParallel(batches, then: next) { batch, done in write(batch, plan, done) }
       }
@@ -107,6 +119,8 @@ final class Coordination {
 
   // MARK: - Metadata
 
+  private typealias StepResult = Result<NodeCatalog.DraftResult, EngineError>
+
   private func runOnMaster(_ plan: RequestPlan) {
     let known = Set(node.state.indices.keys)
     let timeout = plan.timeout.milliseconds * Ticks.millisecond
@@ -116,7 +130,7 @@ final class Coordination {
         let version = master.state.version
         master.submit(
           edit: { draft, view in
-            StepResult { () throws(EngineError) in try draft.run(request, view) }
+            StepResult { () throws(EngineError) in try draft.runInDraft(request, view) }
           },
           done: { (step: StepResult?) in
             guard let step else { return respond(nil) }
@@ -127,7 +141,12 @@ final class Coordination {
       done: { [self] (reply: (StepResult, Bool)?) in
         guard let (step, isAcknowledged) = reply else { return fail(.masterNotDiscovered) }
         guard case .success(.finished(let response)) = step, response.status == 200 else {
-          return performStep(step, plan) { [self] in runOnMaster(plan) }
+          switch step {
+          case .success(.needs(let reads)): send(.read(reads), plan) { [self] in runOnMaster(plan) }
+          case .success(.finished(let response)): finish(response)
+          case .failure(let error): done(.failure(error))
+          }
+          return
         }
         let created = node.state.indices.keys.filter { !known.contains($0) }.sorted()
         awaitShards(of: created, plan) { [self] areActive in

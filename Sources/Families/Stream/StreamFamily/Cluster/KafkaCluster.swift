@@ -38,11 +38,11 @@ final class KafkaCluster: FamilyClusterModel {
   var leavingNode: Int?
   private(set) var gatewayIndex = 0
   private var gatewayChangeCount = 0
-  private var waiters: [Waiter] = []
+  private var conditions: [Condition] = []
   private var isSettling = false
   private var needsSettling = false
 
-  private final class Waiter {
+  private final class Condition {
     let isReady: () -> Bool
     var done: ((Bool) -> Void)?
 
@@ -197,10 +197,10 @@ final class KafkaCluster: FamilyClusterModel {
       for case .finished(let wait) in gateway.engine.events.take() {
         blocked.removeValue(forKey: wait.session)?(wait.result)
       }
-      for waiter in waiters where waiter.done != nil && waiter.isReady() {
-        waiter.done.take()?(true)
+      for condition in conditions where condition.done != nil && condition.isReady() {
+        condition.done.take()?(true)
       }
-      waiters.removeAll { $0.done == nil }
+      conditions.removeAll { $0.done == nil }
       if gateway.changeCount != gatewayChangeCount {
         (gatewayChangeCount, needsSettling) = (gateway.changeCount, true)
         cluster.changes += 1
@@ -213,9 +213,9 @@ final class KafkaCluster: FamilyClusterModel {
     atMost timeout: Tick, until isReady: @escaping () -> Bool, done: @escaping (Bool) -> Void
   ) {
     guard !isReady() else { return done(true) }
-    let waiter = Waiter(isReady, done)
-    waiters.append(waiter)
-    network.after(max(0, timeout), on: nil) { [weak waiter] in waiter?.done.take()?(false) }
+    let condition = Condition(isReady, done)
+    conditions.append(condition)
+    network.after(max(0, timeout), on: nil) { [weak condition] in condition?.done.take()?(false) }
   }
 
   // MARK: - Metadata changes

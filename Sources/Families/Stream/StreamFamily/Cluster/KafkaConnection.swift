@@ -16,23 +16,14 @@ final class KafkaConnection: ClusterConnection {
   /// How long a command waits for queries and transaction markers, so that the next one sees them.
   private static let backgroundWait = 100 * Ticks.millisecond
 
-  /// A statement from its first attempt to its result.
-  private final class Run {
-    let pending: PendingStatement
-    let request: KafkaRequest?
+  /// What the brokers have made of one request.
+  private struct Attempt {
+    var result: Result<Outcome, EngineError>
+    var effects: StatementEffects
+    /// The client's state before the request.
     var savepoint: GatewaySession.Savepoint
-    var deadline: Tick
-    var backoff = 2 * Ticks.millisecond
-    /// The attempts that appended records. A later leader may have the records of any of them.
-    var attempts: [(outcome: Outcome, effects: StatementEffects)] = []
-
-    init(
-      _ pending: PendingStatement, _ request: KafkaRequest?, _ savepoint: GatewaySession.Savepoint,
-      deadline: Tick
-    ) {
-      (self.pending, self.request) = (pending, request)
-      (self.savepoint, self.deadline) = (savepoint, deadline)
-    }
+    /// When its wait for records or for a group ended; nil if it did not wait.
+    var unblockedAt: Tick?
   }
 
   private unowned let model: KafkaCluster
@@ -89,126 +80,147 @@ final class KafkaConnection: ClusterConnection {
     var request = pending.statement.request as? KafkaRequest
     if request == nil { request = try KafkaRequest(storedWords: pending.statement.allWords) }
     if let request { noteNames(in: request) }
-    let run = Run(
-      pending, request, session.savepoint, deadline: network.now + KafkaCluster.clientTimeout)
     pending.timeout = 2 * KafkaCluster.clientTimeout
     model.settle()
-    afterBackground(run) { [self] in attempt(run) }
-  }
-
-  private func afterBackground(_ run: Run, _ work: @escaping () -> Void) {
-    guard run.request == nil else { return work() }
-    model.wait(atMost: Self.backgroundWait, until: { [gateway] in gateway.isFullyReplicated }) {
-      _ in work()
+    guard let request else {
+      let waiter = Waiter(model.cluster)
+      return waiter.run(
+        for: pending, { [self] () throws(EngineError) in try runCommand(pending, waiter) },
+        done: pending.finish)
+    }
+    send(pending, request) { [self] attempt in
+      do throws(EngineError) {
+        let attempt = try attempt.get()
+        respond(to: request, pending, try attempt.result.get(), attempt.effects)
+      } catch { pending.fail(error) }
     }
   }
 
-  private func attempt(_ run: Run) {
-    guard !run.pending.isFinished else { return }
-    guard client.node != nil || run.request != nil else { return perform(run) }
-    model.cluster.deliver(run.pending, to: node) { [self] in perform(run) }
+  /// Sends a command until its records are committed, as Kafka's clients do. It is sent again only
+  /// if a broker has refused it without effect, or a new leader has none of its records.
+  private func runCommand(_ pending: PendingStatement, _ waiter: Waiter) throws(EngineError)
+    -> Outcome
+  {
+    var (deadline, backoff) = (network.now + KafkaCluster.clientTimeout, 2 * Ticks.millisecond)
+    // A later leader may have the records of any attempt.
+    var accepted: [Attempt] = []
+    try awaitBackground(waiter)
+    while true {
+      let attempt: Attempt = try waiter.wait { send(pending, nil, done: $0) }
+      if let time = attempt.unblockedAt { deadline = time + KafkaCluster.clientTimeout }
+      var refusal: EngineError?
+      if case .failure(let error) = attempt.result {
+        guard error.isRetriableInCluster, !attempt.effects.hasProduced else { throw error }
+        session.rollBack(to: attempt.savepoint)
+        guard
+          client.node == nil || !attempt.effects.records.isEmpty || error.isConcurrentTransaction
+        else { throw error }
+        try waiter.wait { (done: @escaping Completion<Void>) in
+          network.after(backoff, on: nil) { done(.success(())) }
+        }
+        (refusal, backoff) = (error, min(2 * backoff, Self.backoffMax))
+      } else {
+        accepted.append(attempt)
+      }
+      if let outcome = try awaitCommit(of: accepted, until: deadline, waiter) { return outcome }
+      if refusal == nil { session.rollBack(to: attempt.savepoint) }
+      guard network.now < deadline else { throw refusal ?? .replicationTimeout }
+      accepted.removeAll { !$0.effects.hasProduced }
+    }
   }
 
-  private func perform(_ run: Run) {
-    let (target, engine) = session.route(run.request, at: node)
+  /// Waits until the records of one attempt are committed.
+  /// - Returns: nil if all are lost.
+  private func awaitCommit(of attempts: [Attempt], until deadline: Tick, _ waiter: Waiter)
+    throws(EngineError) -> Outcome?
+  {
+    let statuses = { [gateway, client] in
+      attempts.map { gateway.status(of: $0.effects, followsLeader: client.node == nil) }
+    }
+    let isDecided = try wait(waiter, atMost: deadline - network.now) {
+      !statuses().contains(.pending)
+    }
+    if !isDecided, let last = attempts.last { throw gateway.timeoutError(of: last.effects) }
+    if let index = statuses().firstIndex(of: .committed) {
+      try awaitBackground(waiter)
+      return try attempts[index].result.get()
+    }
+    for case .failed(let failure) in statuses() { throw failure }
+    // A command that has changed the metadata cannot be sent again.
+    guard let changed = attempts.first(where: { !$0.effects.records.isEmpty }) else { return nil }
+    guard !changed.effects.hasProduced else { throw .recordsLost }
+    return try changed.result.get()
+  }
+
+  private func awaitBackground(_ waiter: Waiter) throws(EngineError) {
+    _ = try wait(waiter, atMost: Self.backgroundWait) { [gateway] in gateway.isFullyReplicated }
+  }
+
+  private func wait(_ waiter: Waiter, atMost timeout: Tick, until holds: @escaping () -> Bool)
+    throws(EngineError) -> Bool
+  {
+    try waiter.wait { done in model.wait(atMost: timeout, until: holds) { done(.success($0)) } }
+  }
+
+  /// Runs a request or a command on the brokers, and commits its changes to the metadata.
+  private func send(
+    _ pending: PendingStatement, _ request: KafkaRequest?, done: @escaping Completion<Attempt>
+  ) {
+    guard client.node != nil || request != nil else { return perform(pending, request, done) }
+    model.cluster.deliver(pending, to: node) { [self] in perform(pending, request, done) }
+  }
+
+  private func perform(
+    _ pending: PendingStatement, _ request: KafkaRequest?, _ done: @escaping Completion<Attempt>
+  ) {
+    let (target, engine) = session.route(request, at: node)
     // Timers can send buffered records, which a retry must not bring back.
     try? engine.advance()
-    run.savepoint = session.savepoint
-    model.cluster.execute(run.pending, in: target, of: engine) { [self] result in
-      if session.isWaiting { block(run) } else { didRun(run, result, session.takeEffects()) }
+    let savepoint = session.savepoint
+    func propose(_ result: Result<Outcome, EngineError>, unblockedAt: Tick?) {
+      let attempt = Attempt(
+        result: result, effects: session.takeEffects(), savepoint: savepoint,
+        unblockedAt: unblockedAt)
+      // A topic is created in the background, while the client retries.
+      if request?.name == "Metadata" { pending.finish(result) }
+      model.propose(attempt.effects.records, via: client.node) { failure in
+        done(failure.map { .failure($0) } ?? .success(attempt))
+      }
+    }
+    model.cluster.execute(pending, in: target, of: engine) { [self] result in
+      guard session.isWaiting else { return propose(result, unblockedAt: nil) }
+      // It waits for records, or for the other members of a group.
+      pending.timeout = 0
+      pending.onCancel = { [self] in
+        model.blocked[client.name] = nil
+        local.cancelWait()
+      }
+      model.blocked[client.name] = { [self] in propose($0, unblockedAt: network.now) }
     }
     model.settle()
-  }
-
-  /// Waits for records, or for the other members of a group.
-  private func block(_ run: Run) {
-    run.pending.timeout = 0
-    run.pending.onCancel = { [self] in
-      model.blocked[client.name] = nil
-      local.cancelWait()
-    }
-    model.blocked[client.name] = { [self] result in
-      run.deadline = network.now + KafkaCluster.clientTimeout
-      didRun(run, result, session.takeEffects())
-    }
-  }
-
-  private func didRun(
-    _ run: Run, _ result: Result<Outcome, EngineError>, _ effects: StatementEffects
-  ) {
-    // A topic is created in the background, while the client retries.
-    if run.request?.name == "Metadata" { run.pending.finish(result) }
-    model.propose(effects.records, via: client.node) { [self] failure in
-      if let failure { return run.pending.fail(failure) }
-      switch result {
-      case .success(let outcome):
-        if let request = run.request { return respond(to: request, run, outcome, effects) }
-        run.attempts.append((outcome, effects))
-        resolve(run, after: nil)
-      case .failure(let error):
-        guard error.isRetriableInCluster, run.request == nil else { return run.pending.fail(error) }
-        guard !effects.hasProduced else { return run.pending.fail(error) }
-        session.rollBack(to: run.savepoint)
-        guard client.node == nil || !effects.records.isEmpty || error.isConcurrentTransaction else {
-          return run.pending.fail(error)
-        }
-        network.after(run.backoff, on: nil) { [self] in resolve(run, after: error) }
-        run.backoff = min(2 * run.backoff, Self.backoffMax)
-      }
-    }
-  }
-
-  /// Waits until one attempt's records are committed, or runs the statement again if all are lost.
-  private func resolve(_ run: Run, after error: EngineError?) {
-    let statuses = { [gateway, client] in
-      run.attempts.map { gateway.status(of: $0.effects, followsLeader: client.node == nil) }
-    }
-    let isDecided = { run.pending.isFinished || !statuses().contains(.pending) }
-    model.wait(atMost: run.deadline - network.now, until: isDecided) { [self] isDecided in
-      guard !run.pending.isFinished else { return }
-      if !isDecided, let last = run.attempts.last {
-        return run.pending.fail(gateway.timeoutError(of: last.effects))
-      }
-      let statuses = statuses()
-      if let index = statuses.firstIndex(of: .committed) {
-        let outcome = run.attempts[index].outcome
-        return afterBackground(run) { run.pending.finish(outcome) }
-      }
-      for case .failed(let failure) in statuses { return run.pending.fail(failure) }
-      // A statement that has changed the metadata cannot run again.
-      if let changed = run.attempts.first(where: { !$0.effects.records.isEmpty }) {
-        guard !changed.effects.hasProduced else { return run.pending.fail(.recordsLost) }
-        return run.pending.finish(changed.outcome)
-      }
-      if error == nil { session.rollBack(to: run.savepoint) }
-      guard network.now < run.deadline else {
-        return run.pending.fail(error ?? .replicationTimeout)
-      }
-      run.attempts.removeAll { !$0.effects.hasProduced }
-      attempt(run)
-    }
   }
 
   /// Responds to a driver when its writes are committed, or when this broker can no longer commit
   /// them.
   private func respond(
-    to request: KafkaRequest, _ run: Run, _ outcome: Outcome, _ effects: StatementEffects
+    to request: KafkaRequest, _ pending: PendingStatement, _ outcome: Outcome,
+    _ effects: StatementEffects
   ) {
     let isProduce = request.name == "Produce"
     let timeout =
       isProduce
       ? Int(request.fields.integer("timeout")) * Ticks.millisecond : Self.coordinatorTimeout
     let status = { [gateway] in gateway.status(of: effects, followsLeader: false) }
-    let isDecided = { run.pending.isFinished || status() != .pending }
+    let isDecided = { pending.isFinished || status() != .pending }
     model.wait(atMost: timeout, until: isDecided) { [gateway] _ in
       if isProduce {
-        return run.pending.finish(
+        return pending.finish(
           Result { () throws(EngineError) in try gateway.response(to: request, outcome, effects) })
       }
       switch status() {
-      case .committed: run.pending.finish(outcome)
-      case .failed(let error): run.pending.fail(error)
-      case .pending, .lost: run.pending.fail(.coordinatorNotAvailable)
+      case .committed: pending.finish(outcome)
+      case .failed(let error): pending.fail(error)
+      case .pending, .lost: pending.fail(.coordinatorNotAvailable)
       }
     }
   }

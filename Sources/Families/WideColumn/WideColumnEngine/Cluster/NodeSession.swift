@@ -54,6 +54,16 @@ package final class NodeSession {
     if let cluster { node.core.node.snitch = cluster.snitch }
   }
 
+  /// Frees the node's engine for other statements while this session's statement waits.
+  package func settingAsideStatement<Value>(_ wait: () throws(EngineError) -> Value)
+    throws(EngineError) -> Value
+  {
+    let context = node.core.node
+    let saved = (context.coordinator.take(), context.cluster.take())
+    defer { (context.coordinator, context.cluster) = saved }
+    return try wait()
+  }
+
   /// Makes the node's engine read and write through a coordinator, until it is set to nil.
   package func setCoordinator(_ coordinator: (any Coordinator)?) {
     node.core.node.coordinator = coordinator

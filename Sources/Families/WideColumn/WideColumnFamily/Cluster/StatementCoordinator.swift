@@ -39,6 +39,12 @@ final class StatementCoordinator: Coordinator {
     return .count(max(1, min(count, database.table(table)?.strategy.factor ?? count)))
   }
 
+  private func wait<Value>(for start: (@escaping Completion<Value>) -> Void) throws(EngineError)
+    -> Value
+  {
+    try session.settingAsideStatement { () throws(EngineError) in try waiter.wait(for: start) }
+  }
+
   private static func invalid(_ message: String) -> EngineError {
     EngineError("InvalidRequestException", .reference, message)
   }
@@ -56,7 +62,7 @@ final class StatementCoordinator: Coordinator {
           : "Counter operations are inherently non-serializable")
     }
     guard let counters else {
-      return try waiter.wait {
+      return try wait {
         cluster.write(updates, at: level, isLogged: isLogged, run, done: $0)
       }
     }
@@ -64,7 +70,7 @@ final class StatementCoordinator: Coordinator {
       throw Self.invalid(
         "Consistency level ANY is not yet supported for counter table \(counters.name)")
     }
-    try waiter.wait { (done: @escaping Completion<Void>) in
+    try wait { (done: @escaping Completion<Void>) in
       do throws(EngineError) {
         for update in updates {
           _ = try cluster.availablePlan(
@@ -93,13 +99,14 @@ final class StatementCoordinator: Coordinator {
           + " non-SERIAL reads\"")
     }
     let serial = session.settings.serialConsistency
-    let result: ConditionalResult? = try waiter.wait { done in
+    let result: ConditionalResult? = try wait { done in
       var latest: ConditionalResult?
       let request = PaxosRequest(
         Self.identity(of: partition, in: table), isLocal: serial == .localSerial,
         commitLevel: level(for: table, isRead: false)
       ) { [self] timestamp, decided in
-        waiter.nested().run { [self] (nested) throws(EngineError) in
+        let nested = cluster.makeWaiter(for: run)
+        nested.run { [self] () throws(EngineError) in
           let reader = StatementCoordinator(
             cluster, database, session, run, waiter: nested, paxosReadLevel: serial.level)
           return try session.node.coordinating(reader) { () throws(EngineError) in
@@ -158,7 +165,7 @@ final class StatementCoordinator: Coordinator {
     let request = PaxosRequest(
       Self.identity(of: prefix, in: read.table), isLocal: isLocal, commitLevel: nil
     ) { _, decided in decided(.success([])) }
-    try waiter.wait { cluster.runPaxos(request, run, done: $0) }
+    try wait { cluster.runPaxos(request, run, done: $0) }
     serialPartition = prefix
   }
 
@@ -174,7 +181,7 @@ final class StatementCoordinator: Coordinator {
         limit: .rows(rowCount)) ?? ReplicaPage()
     }
     request.isReversed = isReversed
-    let page = try waiter.wait { cluster.read(request, at: level, run, done: $0) }
+    let page = try wait { cluster.read(request, at: level, run, done: $0) }
     var covered = range
     if let boundary = page.boundary {
       if isReversed { covered.lower = boundary } else { covered.upper = boundary }
@@ -198,7 +205,7 @@ final class StatementCoordinator: Coordinator {
     }
     let (first, isIndex) = (token(of: range.lower), prefix != KeyRange.rowsPrefix)
     let tokens = first...max(first, token(of: range.upper))
-    let (page, last) = try waiter.wait { done in
+    let (page, last) = try wait { done in
       cluster.scan(
         table, tokens, at: level, allowsRepair: !isIndex, run,
         fetch: { (replica, tokens) throws(EngineError) in

@@ -6,9 +6,7 @@ import Topologies
 /// Runs the shells of a cluster's clients, and sends their commands to the nodes.
 final class ShellHost {
   /// The clients' clock, which no `\skew` affects.
-  final class Clock: TimeSource {
-    /// The start of the running statement.
-    var frozenMilliseconds: Int64?
+  private final class Clock: TimeSource {
     private let network: ClusterNetwork
     private weak var stopwatch: (any TimeSource)?
 
@@ -16,7 +14,7 @@ final class ShellHost {
       (self.network, self.stopwatch) = (network, stopwatch)
     }
 
-    var nowMilliseconds: Int64 { frozenMilliseconds ?? network.microseconds / 1000 }
+    var nowMilliseconds: Int64 { network.microseconds / 1000 }
     var monotonicNanoseconds: UInt64 { stopwatch?.monotonicNanoseconds ?? 0 }
   }
 
@@ -25,7 +23,6 @@ final class ShellHost {
 
   unowned let model: DocumentCluster
   let clients: ClientEngine
-  let clock: Clock
   /// The statement whose script is running.
   var statement: ShellStatement?
   private var sessions: [String: DriverSession] = [:]
@@ -44,7 +41,6 @@ final class ShellHost {
         return try host.intercept(command)
       }, didClose: { link.host?.close($0) })
     self.model = model
-    self.clock = clock
     identifiers = IdentifierSource(SeededRandom(seed: seed))
     link.host = self
   }

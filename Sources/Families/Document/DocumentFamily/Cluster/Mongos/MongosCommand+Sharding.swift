@@ -282,10 +282,8 @@ extension MongosCommand {
   {
     var saved = layout
     saved.hasOrphans = hasOrphans
-    try exchange.once { () throws(EngineError) in
-      try model.catalog.save(saved)
-      model.cluster.changes += 1
-    }
+    try model.catalog.save(saved)
+    model.cluster.changes += 1
   }
 
   private func fetch(_ namespace: Namespace, from shards: [Int], _ exchange: ShardExchange)

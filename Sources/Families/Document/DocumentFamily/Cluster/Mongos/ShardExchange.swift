@@ -4,16 +4,10 @@ import Simulation
 import Topologies
 
 /// Lets synchronous routing code send requests to shards that are replica sets.
-///
-/// A ``Waiter`` runs the code again after each round of responses. The code must therefore depend
-/// only on this object, and wrap every other effect in ``once(_:)``.
 final class ShardExchange: ShardTransport {
-  /// The documents that a shard's update check saw.
-  private typealias Checked = [(old: BSONDocument?, new: BSONDocument)]
-
   private let router: MongosCommand
   private let layouts: [ShardLayout]
-  /// Collection definitions, cached because each attempt must make the same requests.
+  /// Collection definitions, cached so that they do not change during the command.
   private var definitions: [Namespace: GatheredCollection?] = [:]
   private let waiter: Waiter
   /// The read concern that is added to each read.
@@ -27,7 +21,7 @@ final class ShardExchange: ShardTransport {
 
   init(_ router: MongosCommand) {
     (self.router, layouts) = (router, router.model.catalog.layouts)
-    waiter = Waiter(router.model.cluster, isBlocking: false)
+    waiter = Waiter(router.model.cluster, on: router.node)
     readConcern = router.command["readConcern"]
   }
 
@@ -37,34 +31,21 @@ final class ShardExchange: ShardTransport {
     _ body: @escaping (ShardExchange) throws(EngineError) -> BSONDocument,
     done: @escaping (Result<BSONDocument, EngineError>) -> Void
   ) {
-    waiter.run({ (_) throws(EngineError) in try body(self) }, done: done)
-  }
-
-  /// Runs an effect in the first attempt that reaches it.
-  func once(_ effect: () throws(EngineError) -> Void) throws(EngineError) {
-    try waiter.wait { done in done(Result(catching: effect)) }
+    waiter.run({ () throws(EngineError) in try body(self) }, done: done)
   }
 
   fileprivate func send(
     _ command: BSONDocument, in database: String, to shard: Int, _ mode: MemberRequest.Mode,
-    check: DocumentShard.UpdateCheck?
+    check: DocumentShard.UpdateCheck?, _ waiter: Waiter
   ) throws(EngineError) -> MemberResponse {
-    var isReplayed = true
-    let (response, checked): (MemberResponse, Checked) = try waiter.wait { done in
-      var (request, checked) = (router.request(command, in: database), Checked())
-      if let readConcern, command.isReadCommand {
-        request.command = command.setting("readConcern", readConcern)
-      }
-      (request.mode, isReplayed) = (mode, false)
-      if let check {
-        request.check = { (old, new) throws(EngineError) in
-          checked.append((old, new))
-          try check(old, new)
-        }
-      }
-      router.send(request, to: shard) { done(.success(($0, checked))) }
+    var request = router.request(command, in: database)
+    if let readConcern, command.isReadCommand {
+      request.command = command.setting("readConcern", readConcern)
     }
-    for (old, new) in checked where isReplayed { try? check?(old, new) }
+    (request.mode, request.check) = (mode, check)
+    let response: MemberResponse = try waiter.wait { done in
+      router.send(request, to: shard) { done(.success($0)) }
+    }
     if allowsPartialResults, mode == .fetch, response.error?.isUnavailable == true {
       isPartial = true
     } else if let error = response.error ?? (throwsConcernErrors ? response.concernError : nil) {
@@ -117,19 +98,19 @@ final class ShardExchange: ShardTransport {
     return found
   }
 
-  /// Runs `work` for each shard. It may send one request per shard.
   func scatter<Output>(
     _ shards: [Int], _ label: String,
     _ work: (any ShardConnection, Int) throws(EngineError) -> Output
   ) throws(EngineError) -> [Output] {
-    try waiter.gather(shards) { (shard) throws(EngineError) in
-      try work(Connection(exchange: self, shard: shard), shard)
+    try waiter.gather(shards) { (shard, waiter) throws(EngineError) in
+      try work(Connection(exchange: self, shard: shard, waiter: waiter), shard)
     }
   }
 
   private struct Connection: ShardConnection {
     let exchange: ShardExchange
     let shard: Int
+    let waiter: Waiter
 
     func collection(_ namespace: Namespace) -> GatheredCollection? {
       exchange.model.freshestMember(of: shard)?.store.collection(namespace)
@@ -137,16 +118,19 @@ final class ShardExchange: ShardTransport {
 
     func run(_ command: BSONDocument, in database: String, check: DocumentShard.UpdateCheck?)
       throws(EngineError) -> BSONDocument
-    { try exchange.send(command, in: database, to: shard, .command, check: check).result.get() }
+    {
+      try exchange.send(command, in: database, to: shard, .command, check: check, waiter).result
+        .get()
+    }
 
     func dryRun(
       _ command: BSONDocument, in database: String, check: @escaping DocumentShard.UpdateCheck
     ) throws(EngineError) {
-      _ = try exchange.send(command, in: database, to: shard, .dryRun, check: check)
+      _ = try exchange.send(command, in: database, to: shard, .dryRun, check: check, waiter)
     }
 
     func fetch(_ command: BSONDocument, in database: String) throws(EngineError) -> [BSONDocument] {
-      try exchange.send(command, in: database, to: shard, .fetch, check: nil).documents
+      try exchange.send(command, in: database, to: shard, .fetch, check: nil, waiter).documents
     }
   }
 }
