@@ -36,6 +36,8 @@ static _Thread_local loupe_fiber *current;
 static _Thread_local char *thread_top;
 static _Thread_local loupe_fiber *spares[SPARE_COUNT_MAX];
 static _Thread_local int spare_count;
+// The fibers that are running or paused, and so have their whole stack.
+static _Thread_local int awake_count;
 // Whether the address space was limited when the last stack was mapped.
 static _Thread_local bool is_limited;
 
@@ -52,15 +54,18 @@ static bool map_at(char *address, size_t size) {
   return true;
 }
 
+static bool has_room(size_t size) {
+  void *room = mmap(NULL, size, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+  return room != MAP_FAILED && munmap(room, size) == 0;
+}
+
 // The slots fill the second quarter of the address space.
 static char *map_stack(size_t size) {
   static _Atomic uintptr_t next_slot;
   struct rlimit limit;
   is_limited = getrlimit(RLIMIT_AS, &limit) == 0 && limit.rlim_cur != RLIM_INFINITY;
   // A stack must leave room for the heap.
-  void *room = mmap(NULL, 2 * size, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
-  if (room == MAP_FAILED) return NULL;
-  munmap(room, 2 * size);
+  if (!has_room(2 * size)) return NULL;
   loupe_stack_depth();
   uintptr_t slot_count = (uintptr_t)thread_top / 4 / SLOT_SIZE + 1;
   for (int probe = 0; probe < PROBE_COUNT_MAX; probe++) {
@@ -76,6 +81,8 @@ static void destroy(loupe_fiber *fiber) {
 }
 
 loupe_fiber *loupe_fiber_new(size_t stack_size, void (*function)(void *), void *argument) {
+  // A server starts fibers until it gets none. They must leave room for those that they start.
+  if (is_limited && !current && awake_count > 0 && !has_room(5 * stack_size)) return NULL;
   loupe_fiber *fiber = NULL;
   while (!fiber && spare_count > 0) {
     loupe_fiber *spare = spares[--spare_count];
@@ -99,7 +106,9 @@ loupe_fiber *loupe_fiber_new(size_t stack_size, void (*function)(void *), void *
 static void run(void) {
   loupe_fiber *fiber = current;
   for (;;) {
+    awake_count++;
     fiber->function(fiber->argument);
+    awake_count--;
     fiber->function = NULL;
     loupe_fiber_yield(fiber);
   }
@@ -140,7 +149,9 @@ bool loupe_fiber_sleep(loupe_fiber *fiber) {
   char *kept = (char *)((uintptr_t)__builtin_frame_address(0) & ~(uintptr_t)0xFFFF) - RESERVE_SIZE;
   size_t unused = is_limited && kept > fiber->bottom ? (size_t)(kept - fiber->bottom) : 0;
   if (unused) munmap(fiber->bottom, unused);
+  awake_count--;
   loupe_fiber_yield(fiber);
+  awake_count++;
   while (unused && !map_at(fiber->bottom, unused)) {
     if (spare_count == 0) {
       fiber->bottom = kept;
