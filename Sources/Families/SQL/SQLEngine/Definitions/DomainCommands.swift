@@ -149,6 +149,7 @@ struct DomainCommands {
     for relation in session.catalog.relations where relation.heap != 0 {
       for (index, column) in relation.liveColumns where isDomain(column.type.id, over: type.info.id)
       {
+        try session.lock(relation.id, .share)
         let binder = Binder(session: session, firstColumn: 1)
         let rows = try session.collect(
           .scan(

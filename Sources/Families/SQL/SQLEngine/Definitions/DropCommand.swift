@@ -22,6 +22,11 @@ struct DropCommand {
     for object in statement.objects {
       guard let part = try resolveTarget(object, statement), !parts.contains(part) else { continue }
       parts.append(part)
+      if statement.isConcurrent, case .name(let name) = object,
+        case .index(let index)? = session.names.findRelation(name)
+      {
+        try IndexLocks(session: session).waitForSuspendedWriters(of: index.relation)
+      }
     }
     try drop(parts, isCascade: statement.behavior == .cascade)
     return session.tag("DROP \(statement.kind.rawValue.uppercased())")

@@ -169,10 +169,10 @@ final class RowWriter {
     let others = plan.lossyIndexes.isEmpty ? [] : try lossyKeys(of: row, entersIndexes)
     if planWaitCount != context.session.waitCount {
       // A function in an index's key has waited.
-      let isTaken = (entries + [first].compactMap { $0 }).contains {
-        $0.index.isImmediateUnique && duplicate(of: $0.key, $0.index, except: old?.index) != nil
+      let keys = entries + [first].compactMap { $0 }
+      guard try !isTaken(keys, of: row, except: old?.index), try !refreshPlan() else {
+        return false
       }
-      if try refreshPlan() || isTaken { return false }
     }
     let (version, isHot) = store(row, replacing: old)
     let isUpdate = old != nil
@@ -187,6 +187,19 @@ final class RowWriter {
     (transaction.hasWritten, lastVersion) = (true, version)
     if plan.hasLateChecks { try queueChecks(of: row, version, old) }
     return true
+  }
+
+  /// Whether another row conflicts with one of the keys. Unique keys come last, because only an
+  /// exclusion check calls functions, which could wait again.
+  private func isTaken(
+    _ keys: [(index: WritePlan.Index, key: WritePlan.Key)], of row: [SQLValue], except old: Int?
+  ) throws(EngineError) -> Bool {
+    for (index, _) in keys where index.isImmediateExclusion {
+      if try findConflict(of: row, index, except: old) != nil { return true }
+    }
+    return keys.contains {
+      $0.index.isImmediateUnique && duplicate(of: $0.key, $0.index, except: old) != nil
+    }
   }
 
   /// Appends a row version to the heap and to its page model.
