@@ -5,8 +5,8 @@ import Simulation
 /// coordinator crashes first.
 package typealias Completion<Value> = (Result<Value, EngineError>) -> Void
 
-/// Lets synchronous code, such as an engine, wait for other nodes. The code runs on a `Fiber`, which
-/// ``wait(for:)`` suspends and the request's completion resumes.
+/// Lets synchronous code, such as an engine, wait for other nodes. The code runs on a `Fiber`,
+/// which ``wait(for:)`` suspends and the request's completion resumes.
 ///
 /// The code is unwound if its statement ends first, its node stops, or the cluster is dropped.
 package final class Waiter {

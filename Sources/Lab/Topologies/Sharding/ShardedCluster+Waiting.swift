@@ -8,10 +8,10 @@ extension ShardedCluster {
     guard case .blocked(let other) = outcome, let running = shards[node].running else {
       return outcome
     }
-    if !isWaiting(client) { client.shardResults = [:] }
+    if !isWaiting(client) { (client.shardResults, waits[client.name]) = ([:], nil) }
     running.waiting.insert(client.name)
     let holder = other.flatMap { running.clients[$0] }
-    if let holder { waits[client.name] = Wait(holder: holder, node: node) }
+    if let holder { waits[client.name, default: []].append(Wait(holder: holder, node: node)) }
     return .blocked(waitsFor: holder)
   }
 
@@ -81,11 +81,13 @@ extension ShardedCluster {
       deliverEvents()
     }
     for name in waits.keys.sorted() {
-      guard let node = shards.firstIndex(where: { $0.running?.waiting.contains(name) == true }),
-        let running = shards[node].running, let session = running.sessions[name],
-        let holder = router.lockHolder(for: session).flatMap({ running.clients[$0] })
-      else { continue }
-      waits[name] = Wait(holder: holder, node: node)
+      waits[name] = shards.indices.compactMap { node in
+        guard let running = shards[node].running, running.waiting.contains(name),
+          let session = running.sessions[name],
+          let holder = router.lockHolder(for: session).flatMap({ running.clients[$0] })
+        else { return nil }
+        return Wait(holder: holder, node: node)
+      }
     }
     for name in waits.keys.sorted() {
       guard let client = clients[name], let error = router.breakDeadlock(of: client, on: self)
@@ -109,7 +111,9 @@ extension ShardedCluster {
           let hasFailed = if case .failure = wait.result { true } else { false }
           client.transaction?.endWait(at: node, hasFailed: hasFailed)
           client.shardResults[node] = wait.result
-          // A transaction needs its locks on all shards. A wait for data ends with the first result.
+          waits[client.name]?.removeAll { $0.node == node }
+          // A transaction needs its locks on all shards. A wait for data ends with the first
+          // result.
           if router.hasTransactions, !hasFailed, isWaiting(client) { continue }
           cancelWaits(of: client.name)
           unblocked.append(client)
@@ -123,13 +127,27 @@ extension ShardedCluster {
   /// Detects a distributed deadlock: a cycle of waits across shards, which no single shard can see.
   /// - Returns: the waits in the cycle, starting at `client`; nil if there is no cycle.
   package func deadlock(of client: String) -> [String]? {
-    var (steps, next) = ([String](), client)
-    while let wait = waits[next], steps.count <= waits.count {
-      steps.append("\(next) waits for \(wait.holder) on n\(wait.node + 1)")
-      next = wait.holder
-      if next == client { return steps }
+    var (paths, seen) = ([(end: client, steps: [String]())], Set<String>())
+    while let path = paths.popLast() {
+      for wait in waits[path.end] ?? [] where seen.insert(wait.holder).inserted {
+        let steps = path.steps + ["\(path.end) waits for \(wait.holder) on n\(wait.node + 1)"]
+        if wait.holder == client { return steps }
+        paths.append((wait.holder, steps))
+      }
     }
     return nil
+  }
+
+  /// Ends the waits for a client's locks with an error, before the shards can continue them.
+  package func failWaiters(of holder: ShardClient, with error: EngineError) {
+    for name in waits.keys.sorted() {
+      guard let wait = waits[name]?.first(where: { $0.holder == holder.name }),
+        let client = clients[name]
+      else { continue }
+      cancelWaits(of: name)
+      client.shardResults = [wait.node: .failure(error)]
+      unblocked.append(client)
+    }
   }
 
   package func isWaiting(_ client: ShardClient) -> Bool {

@@ -59,7 +59,7 @@ package final class ShardedCluster: ClusterModel {
     set { cluster.changes = newValue }
   }
   /// The wait-for graph that the shards have reported, by waiting client.
-  var waits: [String: Wait] = [:]
+  var waits: [String: [Wait]] = [:]
   private var statementCount: UInt64 = 0
 
   /// The lock holder that a client is waiting for, and the shard of the lock.

@@ -117,6 +117,8 @@ struct SQLRequest {
   }
 
   /// Runs the parts of a statement whose rows go to the client, and waits for those that block.
+  /// - Parameter timeAndSeed: set if all parts must have the same effect. They cannot wait, because
+  ///   one that continued later would see other rows, another time and other sequence values.
   private func runForClient(
     _ parts: [(node: Int, statement: ClientStatement)], isWrite: Bool,
     at timeAndSeed: (Int64, UInt64)? = nil
@@ -125,14 +127,20 @@ struct SQLRequest {
     defer { for session in sessions { session.statementPreparer?.resultFormats = nil } }
     let label = parts.count == 1 ? parts[0].statement.label : statement.label
     let replies = cluster.dispatch(parts.map(\.node), label, for: client) {
-      (node) throws(EngineError) in
+      (node) throws(EngineError) -> Outcome in
       if isWrite { client.transaction?.writers.insert(node) }
       let session = try cluster.session(of: client, at: node)
       sessions.append(session)
       (session.statementPreparer as? any ShardSession)?.shardKeys = tables.shardKeys
       session.statementPreparer?.resultFormats = formats
       let own = parts.first { $0.node == node }?.statement ?? statement
-      return try cluster.run(own, at: node, for: client, at: timeAndSeed)
+      let outcome = try cluster.run(own, at: node, for: client, at: timeAndSeed)
+      guard timeAndSeed != nil, case .blocked(let holder) = outcome else { return outcome }
+      throw EngineError(
+        .lockNotAvailable, .conflict, "could not obtain lock on rows of n\(node + 1)",
+        hint:
+          "\(holder ?? "Another session") holds the lock. A change to a definition or to an "
+          + "unsharded table does not wait for locks.")
     }
     // Read all rows now, or a later error could abort the transaction without the router noticing.
     return try cluster.awaitResults(of: replies, for: client).map { (outcome) throws(EngineError) in

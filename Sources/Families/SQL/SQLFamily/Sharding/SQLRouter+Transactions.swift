@@ -54,11 +54,30 @@ extension SQLRouter {
     }
     client.route.reason = "the shards that take part in the transaction finish it"
     let warnings: [String]
-    do throws(EngineError) { warnings = try checkIsolation(request) } catch {
+    do throws(EngineError) {
+      warnings = try checkIsolation(request)
+      try failMisroutedWaiters(request)
+    } catch {
       cluster.rollBack(client)
       throw error
     }
     return .tag("COMMIT", notices: warnings + (try cluster.commit(client)))
+  }
+
+  /// The statements that wait for a transaction were routed by the tables as they were before it.
+  private func failMisroutedWaiters(_ request: SQLRequest) throws(EngineError) {
+    guard request.client.transaction?.hasDDL == true else { return }
+    let before = try tables(of: request.cluster).tables
+    let changed = request.tables.tables.first { new in
+      before.contains { $0.schema == new.schema && $0.name == new.name && !$0.isRouted(like: new) }
+    }
+    guard let changed else { return }
+    request.cluster.failWaiters(
+      of: request.client,
+      with: EngineError(
+        .serializationFailure, .conflict,
+        "the shard key of \"\(changed.name)\" changed while the statement waited",
+        hint: "Retry the transaction."))
   }
 
   /// Each shard takes its own snapshot and detects only its own conflicts.

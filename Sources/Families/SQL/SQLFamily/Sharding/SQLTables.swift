@@ -54,6 +54,11 @@ struct SQLTables: Sendable {
       columns.filter { !$0.isComputed }.map { Deparser.quoted($0.name) }.joined(separator: ", ")
     }
 
+    /// Whether any statement goes to the same shards for both tables.
+    func isRouted(like other: Table) -> Bool {
+      kind == other.kind && key == other.key && keyColumn == other.keyColumn
+    }
+
     /// A COPY … FROM STDIN statement, followed by the given data lines.
     func copyStatement(with lines: [UInt8]) -> [UInt8] {
       Array("COPY \(text) (\(insertableColumnList)) FROM STDIN;\n".utf8) + lines

@@ -120,7 +120,8 @@ package final class NodeCatalog {
   // MARK: - Requests
 
   /// Runs a request that changes no metadata.
-  /// - Parameter exchange: sends messages, waits for the responses, and returns the node's new view.
+  /// - Parameter exchange: sends messages, waits for the responses, and returns the node's new
+  /// view.
   package func run(
     _ request: DistributedRequest, _ view: ClusterView,
     exchange: @escaping (DistributedRequest.Messages) throws(EngineError) -> ClusterView

@@ -40,7 +40,8 @@ extension Router {
       storedFields = try options.names("stored_fields") ?? storedFields
     }
 
-    /// The request to the document's shard in a cluster; nil if it is invalid or must refresh first.
+    /// The request to the document's shard in a cluster; nil if it is invalid or must refresh
+    /// first.
     func shardRequest(_ call: Call) -> ShardRequest? {
       guard !refreshes, let name = index, let id, let index = try? call.singleIndex(name) else {
         return nil
