@@ -104,7 +104,7 @@ struct Program {
       if let address = options.serverAddress { try workbench.connect(to: address) }
       if options.command == .serve { gateway = try openGateway(workbench, options) }
     } catch {
-      for notice in error.notices { errors.write(notice + "\n") }
+      for notice in error.notices { errors.write(notice.text + "\n") }
       _ = reportUsageError(error.message, detail: error.detail, hint: error.hint)
       end(workbench, .cannotOpen)
     }
@@ -185,7 +185,7 @@ struct Program {
     }
     workbench.didChangeFolder?()
     workbench.reportRepair = { [errors] notice in
-      Renderer(Presentation()).render(noticesOf: .tag("", notices: [notice]), to: errors)
+      Renderer(Presentation()).render(noticesOf: .tag("", notices: [Notice(notice)]), to: errors)
       errors.flush()
     }
     workbench.findServer = { (address) throws(EngineError) in

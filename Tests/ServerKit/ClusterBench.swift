@@ -115,7 +115,7 @@ package final class ClusterBench {
       if name.hasPrefix("n"), Int(name.dropFirst()) != nil { name = "@\(name)" }
     }
     let outcome = try execute(text, in: name)
-    let remarks = outcome.notices.map { " (\($0))" }.joined()
+    let remarks = outcome.notices.map { " (\($0.text))" }.joined()
     let output = try Renderer.brief(outcome)
     return (output.isEmpty ? "nothing" : output) + remarks
   }

@@ -81,8 +81,8 @@ public struct ImportOptions: Equatable, Sendable {
   }
 
   /// One warning for each option that does not apply to a file.
-  public static func warnings(unused names: [String], file: String) -> [String] {
-    names.map { "WARNING:  the option `\($0)` has no effect on \(file)" }
+  public static func warnings(unused names: [String], file: String) -> [Notice] {
+    names.map { .warning("the option `\($0)` has no effect on \(file)") }
   }
 
   /// The option that gives a column a type, as a user would type it.

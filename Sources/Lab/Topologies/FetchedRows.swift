@@ -3,7 +3,7 @@ import EngineAPI
 /// Rows that have all been read into memory.
 package final class FetchedRows: RowSource {
   package let columns: [Column]
-  package var notices: [String]
+  package var notices: [Notice]
   package var tag: String?
   package let drawing: Figure?
   private var batches: ArraySlice<RowBatch> = []

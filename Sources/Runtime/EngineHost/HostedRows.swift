@@ -15,7 +15,7 @@ final class HostedRows: RowSource {
 
   var columns: [Column] { rows.columns }
   var tag: String? { rows.tag }
-  var notices: [String] { rows.notices }
+  var notices: [Notice] { rows.notices }
   var isStreaming: Bool { true }
 
   func nextBatch() throws(EngineError) -> RowBatch? {

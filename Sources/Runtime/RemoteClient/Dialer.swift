@@ -13,7 +13,7 @@ package final class Dialer {
   package let network: any Network
   package let budget: StatementBudget
   /// The driver's warnings that the session has not shown yet.
-  package var notices: [String] = []
+  package var notices: [Notice] = []
   /// When the current request stops retrying. It outlasts a reconnect.
   var retryDeadlineMilliseconds: Int64 = 0
   /// Loading certificates is slow, so the session's connections share them.
@@ -89,12 +89,12 @@ package final class Dialer {
   }
 
   /// Queues a notice for the user. Retries and result pages repeat a warning; it is shown once.
-  package func notify(_ notice: String) {
+  package func notify(_ notice: Notice) {
     guard notices.count < Self.noticeCountMax, !notices.suffix(20).contains(notice) else { return }
     notices.append(notice)
   }
 
-  package func warn(_ message: String) { notify("WARNING:  " + message) }
+  package func warn(_ message: String) { notify(.warning(message)) }
 
   /// The password for the login.
   /// - Throws: if neither the address nor an environment variable supplies one.

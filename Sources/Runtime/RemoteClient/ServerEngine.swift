@@ -19,7 +19,7 @@ final class ServerEngine: RemoteEngine {
   private let localEngine: any Engine
   private(set) var sessions: [ServerSession] = []
   var events = EventQueue()
-  var notices: [String] = []
+  var notices: [Notice] = []
   /// Details of the most recently opened connection.
   var connection = RemoteConnection()
   private var lastPollMilliseconds: Int64 = 0
@@ -85,7 +85,7 @@ final class ServerEngine: RemoteEngine {
 
   func close() { for session in sessions { session.close() } }
 
-  func takeNotices() -> [String] {
+  func takeNotices() -> [Notice] {
     for session in sessions {
       notices += session.dialer.notices
       session.dialer.notices = []

@@ -16,7 +16,7 @@ struct EscapingTests {
     return [
       rows(.text), rows(.line), .reply(.text(hostile)), .value(.text(hostile)),
       .json(.string(hostile)), .records([["a": .text(hostile)]]), .printed(hostile, then: nil),
-      .tag(hostile, notices: [hostile]),
+      .tag(hostile, notices: [Notice(hostile)]),
     ]
   }
 

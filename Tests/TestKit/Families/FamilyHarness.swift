@@ -64,7 +64,9 @@ public final class FamilyHarness {
         try runCommand(line.dropFirst().split(separator: " ").map(String.init), to: output)
       } else {
         try renderer.render(try execute(line), to: output)
-        renderer.render(noticesOf: .tag("", notices: last?.session.takeNotices() ?? []), to: output)
+        renderer.render(
+          noticesOf: .tag("", notices: last?.session.takeNotices().map { Notice($0) } ?? []),
+          to: output)
       }
     } catch {
       hadDiskError = error.category == .device

@@ -43,7 +43,7 @@ public struct EngineError: Error, Equatable, Sendable {
     set { update { $0.context = newValue } }
   }
   /// The notices that the engine emitted before the statement failed.
-  public var notices: [String] {
+  public var notices: [Notice] {
     get { box.parts.notices }
     set { update { $0.notices = newValue } }
   }
@@ -62,7 +62,7 @@ public struct EngineError: Error, Equatable, Sendable {
     var hint: String?
     var detail: String?
     var context: String?
-    var notices: [String] = []
+    var notices: [Notice] = []
     var driverFields: [String: String] = [:]
   }
 

@@ -1,39 +1,44 @@
-/// A parsed engine notice. Notices are passed as strings. Any severity other than NOTICE appears as
-/// a prefix, and the detail and hint have their own lines:
-///
-///     WARNING:  there is no transaction in progress
-///     HINT:  BEGIN starts one.
-public struct Notice: Equatable, Sendable {
-  private static let levels = ["DEBUG", "LOG", "INFO", "NOTICE", "WARNING"]
-  private static let (detailPrefix, hintPrefix) = ("DETAIL:  ", "HINT:  ")
-
-  /// The severity level, such as `NOTICE` or `WARNING`.
-  public var severity = "NOTICE"
-  /// The text after the severity prefix.
-  public var text: String
-
-  public init(_ text: String) {
-    self.text = text
-    for level in Self.levels where text.hasPrefix(level + ":  ") {
-      severity = level
-      self.text = String(text.dropFirst(level.utf8.count + 3))
-    }
+/// A message that accompanies a statement's result. A string literal is a plain NOTICE.
+public struct Notice: Equatable, Sendable, ExpressibleByStringInterpolation {
+  /// The levels, from the least to the most severe.
+  public enum Severity: String, CaseIterable, Sendable {
+    case debug = "DEBUG"
+    case log = "LOG"
+    case info = "INFO"
+    case notice = "NOTICE"
+    case warning = "WARNING"
   }
 
-  /// The text without its detail and its hint.
-  public var message: String { section(after: "") ?? "" }
-  public var detail: String? { section(after: Self.detailPrefix) }
-  public var hint: String? { section(after: Self.hintPrefix) }
+  public var severity: Severity
+  /// The system's own code, such as an SQLSTATE; nil for the severity's generic one.
+  public var code: String?
+  public var message: String
+  public var detail: String?
+  public var hint: String?
+  /// Further fields, which only drivers receive.
+  public var driverFields: [String: String] = [:]
 
-  /// Extracts the section that starts with the prefix `wanted` and ends at the next prefix.
-  private func section(after wanted: String) -> String? {
-    var current = ""
-    var found: [Substring] = []
-    for line in text.split(separator: "\n", omittingEmptySubsequences: false) {
-      let mark = [Self.detailPrefix, Self.hintPrefix].first { line.hasPrefix($0) }
-      if let mark { current = mark }
-      if current == wanted { found.append(line.dropFirst(mark?.count ?? 0)) }
-    }
-    return found.isEmpty ? nil : found.joined(separator: "\n")
+  public init(
+    _ message: String, severity: Severity = .notice, code: String? = nil, detail: String? = nil,
+    hint: String? = nil
+  ) {
+    (self.message, self.severity, self.code) = (message, severity, code)
+    (self.detail, self.hint) = (detail, hint)
   }
+
+  public init(stringLiteral message: String) { self.init(message, severity: .notice) }
+
+  public static func warning(_ message: String, detail: String? = nil, hint: String? = nil)
+    -> Notice
+  {
+    Notice(message, severity: .warning, detail: detail, hint: hint)
+  }
+
+  /// The message, followed by lines for the detail and the hint.
+  public var body: String {
+    message + (detail.map { "\nDETAIL:  \($0)" } ?? "") + (hint.map { "\nHINT:  \($0)" } ?? "")
+  }
+
+  /// The form that the pipe protocol sends, with any severity other than NOTICE as a prefix.
+  public var text: String { severity == .notice ? body : "\(severity.rawValue):  \(body)" }
 }

@@ -3,7 +3,7 @@
 /// Large cases are stored indirectly, because an outcome is passed through many calls.
 public enum Outcome {
   /// A command tag, such as `CREATE TABLE`, with any notices that the statement emitted.
-  case tag(String, notices: [String])
+  case tag(String, notices: [Notice])
   /// A result set, pulled one batch at a time.
   case rows(any RowSource)
   /// Documents, pulled one batch at a time.
@@ -31,7 +31,7 @@ public enum Outcome {
 
 extension Outcome {
   /// The notices that the statement emitted.
-  public var notices: [String] {
+  public var notices: [Notice] {
     switch self {
     case .tag(_, let notices): notices
     case .rows(let source): source.notices

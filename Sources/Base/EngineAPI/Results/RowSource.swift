@@ -41,7 +41,7 @@ public protocol RowSource: AnyObject {
   /// The command tag, such as `SELECT 3`. Available once all rows have been read.
   var tag: String? { get }
   /// The notices emitted while producing the first batch.
-  var notices: [String] { get }
+  var notices: [Notice] { get }
   /// Whether rows are still being computed on demand, so that the statement can still fail.
   var isStreaming: Bool { get }
   /// A figure for results that are more than a table, such as a subgraph; nil otherwise.
@@ -53,7 +53,7 @@ public protocol RowSource: AnyObject {
 extension RowSource {
   public var isStreaming: Bool { false }
 
-  public var notices: [String] { [] }
+  public var notices: [Notice] { [] }
 
   public var drawing: Figure? { nil }
 
@@ -130,7 +130,7 @@ public struct RowBatch: Equatable, Sendable {
 public final class RowList: RowSource {
   public let columns: [Column]
   public let tag: String?
-  public var notices: [String] = []
+  public var notices: [Notice] = []
   public var makeDrawing: (() -> Figure?)?
   private var batch: RowBatch?
 

@@ -166,7 +166,7 @@ final class BoltClient: ProtocolClient {
       if notification["severity"]?.string == "WARNING" {
         dialer.warn(text)
       } else {
-        dialer.notify(text)
+        dialer.notify(Notice(text))
       }
     }
   }

@@ -39,7 +39,7 @@ extension RESPClient {
       guard !error.endsConnection else { throw error }
       // Functions were added in Redis 7.
       if !error.message.hasPrefix("ERR unknown command") {
-        dialer.notices.append("WARNING:  the dump omits function libraries: \(error.message)")
+        dialer.warn("the dump omits function libraries: \(error.message)")
       }
       return
     }

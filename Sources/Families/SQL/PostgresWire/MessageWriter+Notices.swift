@@ -26,17 +26,14 @@ extension MessageWriter {
     write("E", severity: severity, fields, encoding, to: &output)
   }
 
-  /// - Parameter fields: nil to derive them from the notice's text.
-  static func write(
-    _ notice: Notice, _ fields: DiagnosticFields?, encoding: ClientEncoding?,
-    to output: inout [UInt8]
-  ) {
-    let fields =
-      fields ?? [
-        .code: state(of: notice), .message: notice.message, .detail: notice.detail,
-        .hint: notice.hint,
-      ]
-    write("N", severity: notice.severity, fields, encoding, to: &output)
+  static func write(_ notice: Notice, encoding: ClientEncoding?, to output: inout [UInt8]) {
+    var fields = notice.fields
+    let generic: SQLState = notice.severity == .warning ? .warning : .successfulCompletion
+    fields[.code] = notice.code ?? generic.rawValue
+    (fields[.message], fields[.detail], fields[.hint]) = (
+      notice.message, notice.detail, notice.hint
+    )
+    write("N", severity: notice.severity.rawValue, fields, encoding, to: &output)
   }
 
   private static func write(
@@ -93,23 +90,5 @@ extension MessageWriter {
     case .interrupted: .queryCanceled
     case .usage: .internalError
     }
-  }
-
-  /// The SQLSTATEs of specific engine notices, matched by message prefix and suffix.
-  private static let noticeStates: [(start: String, end: String, state: SQLState)] = [
-    ("there is already a transaction in progress", "", .activeSQLTransaction),
-    ("there is no transaction in progress", "", .noActiveSQLTransaction),
-    ("", "can only be used in transaction blocks", .noActiveSQLTransaction),
-    ("relation", "already exists, skipping", .duplicateTable),
-    ("schema", "already exists, skipping", .duplicateSchema),
-    ("column", "already exists, skipping", .duplicateColumn),
-    ("", "already exists, skipping", .duplicateObject),
-  ]
-
-  private static func state(of notice: Notice) -> String {
-    let message = notice.message
-    let known = noticeStates.first { message.hasPrefix($0.start) && message.hasSuffix($0.end) }
-    let generic: SQLState = notice.severity == "WARNING" ? .warning : .successfulCompletion
-    return (known?.state ?? generic).rawValue
   }
 }

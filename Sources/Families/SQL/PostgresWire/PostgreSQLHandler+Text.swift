@@ -43,13 +43,10 @@ extension PostgreSQLHandler {
     MessageWriter.write(error, in: text, encoding: encoding, to: &connection.output)
   }
 
-  func write(notices: [String]) {
-    for text in notices {
-      let notice = Notice(text)
-      // RAISE has applied the `client_min_messages` that its function ran with.
-      let fields = portalHost?.takeFields(ofNotice: text)
-      guard fields != nil || isWanted(notice) else { continue }
-      MessageWriter.write(notice, fields, encoding: encoding, to: &connection.output)
+  func write(notices: [Notice]) {
+    // RAISE has applied the `client_min_messages` that its function ran with.
+    for notice in notices where notice.fields[.context] != nil || isWanted(notice) {
+      MessageWriter.write(notice, encoding: encoding, to: &connection.output)
     }
   }
 
@@ -57,8 +54,8 @@ extension PostgreSQLHandler {
   private func isWanted(_ notice: Notice) -> Bool {
     let threshold = preparer?.setting("client_min_messages")?.lowercased()
     return switch notice.severity {
-    case "NOTICE": threshold != "warning" && threshold != "error"
-    case "WARNING": threshold != "error"
+    case .notice: threshold != "warning" && threshold != "error"
+    case .warning: threshold != "error"
     default: true
     }
   }

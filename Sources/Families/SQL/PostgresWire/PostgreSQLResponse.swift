@@ -21,7 +21,7 @@ struct PostgreSQLResponse {
   private let data: [UInt8]?
   private var columns: [Column]?
   private var batch = RowBatch(columnCount: 0)
-  private var notices: [String] = []
+  private var notices: [Notice] = []
   private(set) var error: EngineError?
   private(set) var tag = ""
 
@@ -111,11 +111,10 @@ struct ServerNotice {
   /// Whether the server closes the connection after this error.
   var isFatal: Bool { severity == "FATAL" || severity == "PANIC" }
 
-  /// The notice text in the format that ``Notice`` parses.
-  var notice: String {
-    (severity == "NOTICE" ? "" : "\(severity):  ") + message
-      + (fields["D"].map { "\nDETAIL:  \($0)" } ?? "")
-      + (fields["H"].map { "\nHINT:  \($0)" } ?? "")
+  var notice: Notice {
+    Notice(
+      message, severity: .init(rawValue: severity) ?? .warning, code: fields["C"],
+      detail: fields["D"], hint: fields["H"])
   }
 
   func error(in statement: [UInt8]) -> EngineError {

@@ -22,7 +22,7 @@ extension Response {
     }
     let items = actions + Self.elements(json["responses"])
     let count = items.count { $0["error"] != nil }
-    return count == 0 ? nil : "WARNING:  \(count) of \(counted(items.count, "item")) failed"
+    return count == 0 ? nil : "\(count) of \(counted(items.count, "item")) failed"
   }
 
   private func mentions(_ text: String) -> Bool {

@@ -171,7 +171,7 @@ extension CQLHandler {
         writeResult(
           .rows, texts.first ?? [], exchange,
           warnings: texts.dropFirst().map { String(decoding: $0, as: UTF8.self) })
-      case .tag(let text, let warnings): finish(text, warnings, keyspace, exchange)
+      case .tag(let text, let warnings): finish(text, warnings.map(\.message), keyspace, exchange)
       default: fail(Self.promptOnlyError, of: request, exchange)
       }
     }

@@ -61,13 +61,15 @@ public struct FormulaCheck {
   }
 
   /// A warning if there were such cells.
-  public var notices: [String] {
+  public var notices: [Notice] {
     guard count > 0 else { return [] }
     let cells =
       count == 1 ? "`\(example)` as a formula" : "\(count) cells as formulas, such as `\(example)`"
     return [
-      "WARNING:  a spreadsheet may evaluate \(cells)\nHINT:  Use \\export with an .xlsx file, or "
-        + "with `formulas escape` to put an apostrophe before such cells."
+      .warning(
+        "a spreadsheet may evaluate \(cells)",
+        hint: "Use \\export with an .xlsx file, or "
+          + "with `formulas escape` to put an apostrophe before such cells.")
     ]
   }
 }

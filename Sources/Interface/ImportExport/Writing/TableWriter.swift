@@ -124,11 +124,12 @@ public final class DelimitedWriter: TableWriter {
   }
 
   /// A warning if other programs will not read the same values.
-  public var notices: [String] {
+  public var notices: [Notice] {
     guard nullWordCount > 0 else { return [] }
     return [
-      "WARNING:  the word NULL marks \(counted(nullWordCount, "row")) without any value, and "
-        + "other programs may read it as text\nHINT:  A .json file needs no such mark."
+      .warning(
+        "the word NULL marks \(counted(nullWordCount, "row")) without any value, and "
+          + "other programs may read it as text", hint: "A .json file needs no such mark.")
     ]
   }
 

@@ -46,7 +46,7 @@ public final class WorkbookWriter: TableWriter {
   }
 
   /// Notices about values that were written in a different form.
-  public var notices: [String] {
+  public var notices: [Notice] {
     func values(_ count: Int) -> String { counted(count, "value") }
     var notices: [String] = []
     if cells.valueAsTextCount > 0 {
@@ -59,7 +59,7 @@ public final class WorkbookWriter: TableWriter {
         "wrote the control characters in \(values(cells.escapedTextCount)) as _xHHHH_; Excel and "
           + "\\import decode them, but openpyxl and pandas do not")
     }
-    return notices
+    return notices.map { Notice($0) }
   }
 
   public func begin(_ columns: [Column]) throws(EngineError) {

@@ -88,7 +88,7 @@ extension PipeResponse {
     }
     if !source.notices.isEmpty {
       output.append(contentsOf: ",\"notices\":".utf8)
-      JSON.array(source.notices.map { .string($0) }).write(to: &output)
+      JSON.array(source.notices.map { .string($0.text) }).write(to: &output)
     }
     output.append(UInt8(ascii: "}"))
   }

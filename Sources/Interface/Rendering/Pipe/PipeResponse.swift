@@ -61,7 +61,7 @@ public enum PipeResponse {
     if let context = error.context { members.append(JSON.Member("context", .string(context))) }
     if let scope = error.scope { members.append(JSON.Member("scope", .string(scope.rawValue))) }
     if !error.notices.isEmpty {
-      members.append(JSON.Member("notices", .array(error.notices.map { .string($0) })))
+      members.append(JSON.Member("notices", .array(error.notices.map { .string($0.text) })))
     }
     return .object(members)
   }
@@ -69,7 +69,8 @@ public enum PipeResponse {
   private static func members(of outcome: Outcome) throws(EngineError) -> [JSON.Member] {
     switch outcome {
     case .tag(let tag, let notices):
-      return kind("tag", ["tag": .string(tag), "notices": .array(notices.map { .string($0) })])
+      return kind(
+        "tag", ["tag": .string(tag), "notices": .array(notices.map { .string($0.text) })])
     case .rows(let source): return try members(of: source)
     case .documents(let source):
       var documents: [JSON] = []
@@ -111,7 +112,7 @@ public enum PipeResponse {
     var members = kind("rows", ["columns": .array(heads), "rows": .array(rows)])
     if let tag = source.tag { members.append(JSON.Member("tag", .string(tag))) }
     if !source.notices.isEmpty {
-      members.append(JSON.Member("notices", .array(source.notices.map { .string($0) })))
+      members.append(JSON.Member("notices", .array(source.notices.map { .string($0.text) })))
     }
     return members
   }

@@ -31,7 +31,7 @@ extension Renderer {
   /// Writes a command tag, preceded on a terminal by the engine's notices.
   ///
   /// When output is not a terminal, notices go to standard error: see ``render(noticesOf:to:)``.
-  func render(tag: String, notices: [String], to output: any TextOutput) {
+  func render(tag: String, notices: [Notice], to output: any TextOutput) {
     if presentation.isTerminal { write(notices: notices, to: output) }
     switch presentation.format {
     case .aligned, .box, .vertical, .graph, .tsv:
@@ -60,11 +60,10 @@ extension Renderer {
     write(notices: error.notices, to: output)
   }
 
-  func write(notices: [String], to output: any TextOutput) {
+  func write(notices: [Notice], to output: any TextOutput) {
     for notice in notices {
-      let remark = Notice(notice)
-      let label = palette.painted(remark.severity + ":", as: .warning)
-      let lines = VisibleText.lines(ArraySlice(remark.text.utf8))
+      let label = palette.painted(notice.severity.rawValue + ":", as: .warning)
+      let lines = VisibleText.lines(ArraySlice(notice.body.utf8))
       output.write("\(label) \(lines.joined(separator: "\n"))\n")
     }
   }

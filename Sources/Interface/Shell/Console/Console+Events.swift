@@ -8,7 +8,7 @@ extension Console {
   /// Shows a statement's remaining notices, the results of unblocked statements and any incoming
   /// messages.
   func showEvents(of session: HostedSession) {
-    printer.warn(session.session.takeNotices())
+    printer.warn(session.session.takeNotices().map { Notice($0) })
     show(session.host.takeEvents(), beside: session)
   }
 

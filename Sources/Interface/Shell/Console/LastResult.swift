@@ -85,7 +85,7 @@ private final class RetainedRows: RepeatableRows {
 
   var tag: String? { source?.tag ?? lastTag }
 
-  var notices: [String] { source?.notices ?? [] }
+  var notices: [Notice] { source?.notices ?? [] }
 
   var drawing: Figure? { source?.drawing }
 

@@ -3,11 +3,11 @@ import EngineAPI
 /// Passes rows through, shows each batch to an observer, and can add notices.
 final class ObservedRows: RowSource {
   private let source: any RowSource
-  private let addedNotices: [String]
+  private let addedNotices: [Notice]
   private let observe: (RowBatch) -> Void
 
   init(
-    _ source: any RowSource, notices: [String] = [],
+    _ source: any RowSource, notices: [Notice] = [],
     observe: @escaping (RowBatch) -> Void = { _ in }
   ) {
     (self.source, addedNotices, self.observe) = (source, notices, observe)
@@ -15,7 +15,7 @@ final class ObservedRows: RowSource {
 
   var columns: [Column] { source.columns }
   var tag: String? { source.tag }
-  var notices: [String] { addedNotices + source.notices }
+  var notices: [Notice] { addedNotices + source.notices }
   var isStreaming: Bool { source.isStreaming }
   var drawing: Figure? { source.drawing }
 

@@ -106,7 +106,7 @@ public final class ResultPrinter {
   }
 
   /// Writes notices to standard error, after the results so far.
-  func warn(_ notices: [String]) {
+  func warn(_ notices: [Notice]) {
     guard !notices.isEmpty else { return }
     output.flush()
     errorRenderer.render(noticesOf: .tag("", notices: notices), to: errors)

@@ -24,11 +24,11 @@ extension Workbench {
 
   /// Unpacks and decodes files as `\import` does. A script among them may read further files.
   private func read(_ names: [String], for hostedSession: HostedSession, _ files: any FileStore)
-    throws(EngineError) -> (files: [AttachedFiles.File], notices: [String])
+    throws(EngineError) -> (files: [AttachedFiles.File], notices: [Notice])
   {
     var open = names
     var found: [AttachedFiles.File] = []
-    var notices: [String] = []
+    var notices: [Notice] = []
     while let name = open.popLast() {
       if found.contains(where: { $0.name == name }) { continue }
       let source = try files.source(name, budget)

@@ -161,9 +161,9 @@ private struct ExportRequest {
 
   /// - Returns: the row count, and notices about how the rows were written.
   func write(_ rows: any RowSource, to output: any TextOutput, _ workbench: Workbench)
-    throws(EngineError) -> (count: Int, notices: [String])
+    throws(EngineError) -> (count: Int, notices: [Notice])
   {
-    var notices: [String] = []
+    var notices: [Notice] = []
     var unused = options.names + (escapesFormulas == nil ? [] : ["formulas"])
     var rowCount = 0
     let counted = ObservedRows(rows) { rowCount += $0.rowCount }
@@ -176,8 +176,9 @@ private struct ExportRequest {
       try renderer.render(.rows(checked), to: output)
       if invalidCount > 0 {
         notices = [
-          "WARNING:  bytes that are not UTF-8 were replaced in \(invalidCount) of the "
-            + "values\nHINT:  A .csv file keeps them."
+          .warning(
+            "bytes that are not UTF-8 were replaced in \(invalidCount) of the values",
+            hint: "A .csv file keeps them.")
         ]
       }
     case .delimited(let usual):

@@ -50,7 +50,7 @@ extension MetaCommand {
     let (report, reply) = try run.run(options, call.files)
     guard let reply, call.isReadByProgram else { return .view(name: "import", report) }
     let notices = report.assumptions.map {
-      "NOTICE:  \($0.text)" + ($0.otherwise.isEmpty ? "" : "\nHINT:  To override: \($0.otherwise)")
+      Notice($0.text, hint: $0.otherwise.isEmpty ? nil : "To override: \($0.otherwise)")
     }
     return call.result(reply, notices: notices)
   }
@@ -62,10 +62,11 @@ extension MetaCall {
   }
 
   /// Reports notices along with a result that has no field for them.
-  fileprivate func result(_ outcome: Outcome, notices: [String]) -> Outcome {
+  fileprivate func result(_ outcome: Outcome, notices: [Notice]) -> Outcome {
     console?.printer.warn(notices)
     guard console == nil, !notices.isEmpty else { return outcome }
-    return .printed(notices.map { $0 + "\n" }.joined(), then: outcome)
+    return .printed(
+      notices.map { "\($0.severity.rawValue):  \($0.body)\n" }.joined(), then: outcome)
   }
 }
 

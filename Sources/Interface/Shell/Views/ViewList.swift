@@ -53,7 +53,7 @@ struct ViewList {
     }
     let columns = ["view", "arguments", "what"].map { Column($0, type: "text", kind: .text) }
     let list = RowList(columns: columns, batch: batch)
-    list.notices = notices
+    list.notices = notices.map { Notice($0) }
     return .rows(list)
   }
 }

@@ -62,8 +62,8 @@ final class RingClient: ClusterConnection {
 
   private static func adding(_ lines: [String], to outcome: Outcome) -> Outcome {
     switch outcome {
-    case .tag(let text, let notices): return .tag(text, notices: notices + lines)
-    case .rows(let rows as FetchedRows): rows.notices += lines
+    case .tag(let text, let notices): return .tag(text, notices: notices + lines.map { Notice($0) })
+    case .rows(let rows as FetchedRows): rows.notices += lines.map { Notice($0) }
     default: break
     }
     return outcome

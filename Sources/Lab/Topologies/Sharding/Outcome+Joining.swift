@@ -14,7 +14,7 @@ extension Outcome {
 
   /// Concatenates the rows of the outcomes and adds up their row counts.
   package static func joined(_ outcomes: [Outcome]) -> Outcome {
-    var (tags, notices, lists) = ([String](), [String](), [RowList]())
+    var (tags, notices, lists) = ([String](), [Notice](), [RowList]())
     for outcome in outcomes {
       for notice in outcome.notices where !notices.contains(notice) { notices.append(notice) }
       switch outcome {
@@ -46,7 +46,7 @@ extension Outcome {
     return first[...blank] + "\(counts.reduce(0, +))"
   }
 
-  package func addingNotices(_ more: [String]) -> Outcome {
+  package func addingNotices(_ more: [Notice]) -> Outcome {
     guard !more.isEmpty else { return self }
     switch self {
     case .tag(let tag, let notices): return .tag(tag, notices: notices + more)

@@ -53,7 +53,7 @@ extension ShardedCluster {
   /// Commits a client's transaction on all participating shards.
   /// - Returns: notices for the client.
   /// - Throws: if the transaction was aborted or is in doubt.
-  package func commit(_ client: ShardClient) throws(EngineError) -> [String] {
+  package func commit(_ client: ShardClient) throws(EngineError) -> [Notice] {
     guard let transaction = client.transaction else { return [] }
     client.transaction = nil
     let writers = transaction.writers.nodes
@@ -78,7 +78,7 @@ extension ShardedCluster {
     outcome = .committed
     for setting in transaction.settings { client.record(setting) }
     if transaction.hasDDL { router.invalidateTables() }
-    return remarks
+    return remarks.map { Notice($0) }
   }
 
   /// Ends a client's transaction locally on one shard. A shard that is down has already lost it.

@@ -5,7 +5,7 @@ public protocol RemoteEngine: Engine {
   /// Details of the most recently opened connection.
   var connection: RemoteConnection { get }
   /// Removes and returns the connection notices collected since the last call.
-  func takeNotices() -> [String]
+  func takeNotices() -> [Notice]
   /// A result line from the built-in engine, without the details that a server does not report.
   func comparable(_ line: String) -> String
 }

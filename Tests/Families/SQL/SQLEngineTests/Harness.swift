@@ -154,7 +154,7 @@ final class Harness {
     rendered(notices: error.notices) + "\(error.code): \(error.message)"
   }
 
-  private func rendered(notices: [String]) -> String {
+  private func rendered(notices: [Notice]) -> String {
     guard showsNotices else { return "" }
     let output = TextBuffer()
     renderer.render(noticesOf: .tag("", notices: notices), to: output)

@@ -21,7 +21,7 @@ struct PostgreSQLLoginTests {
     for statement in statements {
       let session = try harness.workbench.hostedSession(family: 0, session: "main")
       let outcome = try harness.workbench.execute(Array(statement.utf8).span, in: session)
-      if case .tag(_, let given) = outcome { notices = given }
+      if case .tag(_, let given) = outcome { notices = given.map(\.text) }
     }
     return notices
   }

@@ -111,7 +111,7 @@ final class DocumentSession: Session {
     let written = shell.realm.takeOutput()
     guard !written.isEmpty else { return error }
     var error = error
-    error.notices = written.split(separator: "\n").map(String.init)
+    error.notices = written.split(separator: "\n").map { Notice(String($0)) }
     return error
   }
 

@@ -45,7 +45,7 @@ extension GraphSession {
   func outcome(of effect: SchemaChange.Effect, plan: PlanViewModel?) -> Outcome {
     guard packedForm != nil else {
       return plan.map { .plan($0.figure()) }
-        ?? .tag(effect.message, notices: ineffectiveSettings.takeNotices())
+        ?? .tag(effect.message, notices: ineffectiveSettings.takeNotices().map { Notice($0) })
     }
     let counts = effect.counterName.map { [($0, 1)] } ?? []
     return PackStreamResult(

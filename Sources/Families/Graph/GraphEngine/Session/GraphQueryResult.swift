@@ -32,7 +32,7 @@ struct GraphQueryResult {
   }
 
   var outcome: Outcome {
-    let words = counts.summary
+    let (words, notices) = (counts.summary, notices.map { Notice($0) })
     guard let columns else { return .tag(words.isEmpty ? "OK" : words, notices: notices) }
     let rows = RowList(columns: columns, batch: batch, tag: words.isEmpty ? nil : words)
     rows.notices = notices

@@ -66,7 +66,7 @@ enum DefinitionsFile {
     let (said, notices) = try add(file, to: broker)
     return .tag(
       said.isEmpty ? "the file defines nothing" : "imported: " + said.joined(separator: ", "),
-      notices: notices)
+      notices: notices.map { Notice($0) })
   }
 
   /// - Returns: a summary of the counts added for each kind, and notices about skipped definitions.

@@ -205,7 +205,7 @@ struct NameResolver {
     let relation = try relation(named: name.name)
     let index = try relation.existingAttribute(column)
     let type = relation.columns[index].type
-    session.notices.append(
+    session.notice(
       "type reference \(NameTable.key(name.name)).\(column.text)%TYPE converted to "
         + session.access.displayName(of: type))
     return type
@@ -248,7 +248,7 @@ struct NameResolver {
       throw .undefinedSchema(schema.text, at: schema.span)
     }
     guard ifExists else { throw .undefinedTable(shown, at: name.span) }
-    session.notices.append("relation \"\(shown)\" does not exist, skipping")
+    session.notice("relation \"\(shown)\" does not exist, skipping")
     return nil
   }
 

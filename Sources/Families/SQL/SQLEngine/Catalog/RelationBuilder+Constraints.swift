@@ -179,7 +179,7 @@ extension RelationBuilder {
     let id: ObjectID
     if let existing = key.existing, var index = session.catalog.index(existing) {
       if index.name != name {
-        session.notices.append(
+        session.notice(
           "ALTER TABLE / ADD CONSTRAINT USING INDEX will rename index \"\(index.name)\" to "
             + "\"\(name)\"")
         index.name = name

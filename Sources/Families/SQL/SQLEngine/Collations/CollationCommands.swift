@@ -15,7 +15,7 @@ struct CollationCommands {
     if let existing = existing(definition.name, in: schema) {
       let message = "collation \(Self.title(existing)) already exists"
       guard statement.ifNotExists else { throw .sql(.duplicateObject, message) }
-      session.notices.append(message + ", skipping")
+      session.notice(message + ", skipping", code: .duplicateObject)
     } else {
       definition.id = session.database.newObjectID()
       session.catalogEditor.put(.entry(definition.entry))
@@ -133,7 +133,7 @@ struct CollationCommands {
     var parts: [CatalogPart] = []
     for case .name(let name) in statement.objects {
       if statement.ifExists, session.collations.find(name) == nil {
-        session.notices.append("collation \"\(NameTable.key(name))\" does not exist, skipping")
+        session.notice("collation \"\(NameTable.key(name))\" does not exist, skipping")
       } else {
         parts.append(.object(try requireEntry(name).id))
       }

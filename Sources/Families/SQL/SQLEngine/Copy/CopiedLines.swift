@@ -4,7 +4,7 @@ import EngineAPI
 final class CopiedLines: RowSource {
   let columns = [Column("copy", type: "text", kind: .line)]
   private(set) var tag: String?
-  var notices: [String] = []
+  var notices: [Notice] = []
   private let rows: any RowSource
   private let format: CopyText
   private let encoding: ClientEncoding?

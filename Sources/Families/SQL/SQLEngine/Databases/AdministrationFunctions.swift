@@ -59,7 +59,7 @@ enum AdministrationFunctions {
         throw .sql(.numericValueOutOfRange, "\"timeout\" must not be negative")
       }
       if try session(context).signals.send(signal, to: Int(a[0].integer)) { return .bool(true) }
-      context.notices.append("WARNING:  PID \(a[0].integer) is not a PostgreSQL backend process")
+      context.notices.append(.warning("PID \(a[0].integer) is not a PostgreSQL backend process"))
       return .bool(false)
     }
   }

@@ -81,7 +81,7 @@ struct DatabaseCommands {
     guard database.allowsConnections || database.id != session.databaseID else {
       throw .sql(.invalidParameterValue, "cannot disallow connections for current database")
     }
-    if statement.refreshesCollationVersion { session.notices.append("version has not changed") }
+    if statement.refreshesCollationVersion { session.notice("version has not changed") }
     session.catalogEditor.put(.entry(database.entry))
     return session.tag("ALTER DATABASE")
   }
@@ -116,7 +116,7 @@ struct DatabaseCommands {
       throw .internalError("DROP DATABASE without a name")
     }
     if statement.ifExists, session.catalog.database(named: name.name.text) == nil {
-      session.notices.append("database \"\(name.name.text)\" does not exist, skipping")
+      session.notice("database \"\(name.name.text)\" does not exist, skipping")
       return session.tag("DROP DATABASE")
     }
     let database = try existing(name.name)

@@ -80,22 +80,23 @@ struct DatabaseOptions {
   }
 
   /// The warnings about options that have no effect on a new database.
-  func notices(about database: DatabaseDefinition) -> [String] {
-    var notices: [String] = []
+  func notices(about database: DatabaseDefinition) -> [Notice] {
+    var notices: [Notice] = []
     if self["location"] != nil {
       notices.append(
-        "WARNING:  LOCATION is not supported anymore\nHINT:  Consider using tablespaces instead.")
+        .warning("LOCATION is not supported anymore", hint: "Consider using tablespaces instead."))
     }
     if let name = self["encoding"], !Self.isUTF8(name) {
-      notices.append("WARNING:  text is stored as UTF-8, not in the encoding \(name)")
+      notices.append(.warning("text is stored as UTF-8, not in the encoding \(name)"))
     }
     let order = database.icuLocale ?? database.collation
     if !["c", "posix", "cutf8"].contains(Self.folded(order)),
       ["locale", "lc_collate", "icu_locale"].contains(where: { self[$0] != nil })
     {
       notices.append(
-        "WARNING:  text sorts by code point, not by the locale \"\(order)\"\nHINT:  For a "
-          + "linguistic order, add COLLATE \"und-x-icu\" to a column or an expression.")
+        .warning(
+          "text sorts by code point, not by the locale \"\(order)\"",
+          hint: "For a linguistic order, add COLLATE \"und-x-icu\" to a column or an expression."))
     }
     return notices
   }

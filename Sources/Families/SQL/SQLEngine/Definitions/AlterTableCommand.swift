@@ -109,7 +109,7 @@ struct AlterTableCommand {
         try CompositeChange(session: session, type: type, droppedIndex: nil).apply()
       case .dropAttribute(let column, let ifExists, _):
         if ifExists, !fields.contains(where: { $0.name == column.text }) {
-          session.notices.append(
+          session.notice(
             "column \"\(column.text)\" of relation \"\(type.name)\" does not exist, skipping")
           continue
         }

@@ -48,7 +48,8 @@ struct CastCommands {
     }
     for (type, word) in [(source, "source"), (target, "target")]
     where session.access.typeInfo(type.id)?.isDomain == true {
-      session.notices.append("cast will be ignored because the \(word) data type is a domain")
+      session.warn(
+        "cast will be ignored because the \(word) data type is a domain", code: .wrongObjectType)
     }
     let cast = UserCast(
       id: session.database.newObjectID(), source: source.id, target: target.id, context: context,
@@ -131,7 +132,7 @@ struct CastCommands {
     for case .cast(let source, let target) in statement.objects {
       do throws(EngineError) { parts.append(.object(try findCast(source, target).id)) } catch {
         guard statement.ifExists, error.sqlState == .undefinedObject else { throw error }
-        session.notices.append(error.message + ", skipping")
+        session.notice(error.message + ", skipping")
       }
     }
     try session.dropper.drop(parts, isCascade: statement.behavior == .cascade)

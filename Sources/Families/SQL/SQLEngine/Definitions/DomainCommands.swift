@@ -68,7 +68,7 @@ struct DomainCommands {
       guard domain.checks.contains(where: { $0.name == name.text }) else {
         let message = "constraint \"\(name.text)\" of domain \"\(type.name)\" does not exist"
         guard ifExists else { throw .sql(.undefinedObject, message, at: name.span) }
-        session.notices.append(message + ", skipping")
+        session.notice(message + ", skipping")
         return session.tag("ALTER DOMAIN")
       }
       domain.checks.removeAll { $0.name == name.text }

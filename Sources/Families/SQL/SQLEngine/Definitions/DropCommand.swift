@@ -66,11 +66,11 @@ struct DropCommand {
       guard isCascade else { throw dependentObjectsError(reported, to: parts) }
       let lines = reported.map { "drop cascades to \(session.describer.describe($0.part))" }
       if lines.count == 1 {
-        session.notices.append(lines[0])
+        session.notice(lines[0])
       } else {
-        session.notices.append(
-          "drop cascades to \(lines.count) other objects\nDETAIL:  "
-            + Self.shortened(lines).joined(separator: "\n"))
+        session.notice(
+          "drop cascades to \(lines.count) other objects",
+          detail: Self.shortened(lines).joined(separator: "\n"))
       }
     }
     for target in plan.targets where target.part == .object(target.part.object) {
@@ -137,7 +137,7 @@ struct DropCommand {
       missing = ("\(word) \"\(NameTable.key(name))\" does not exist", .undefinedObject)
     case .on(let name, let table):
       guard session.names.findRelation(table) != nil || !statement.ifExists else {
-        session.notices.append("relation \"\(NameTable.key(table))\" does not exist, skipping")
+        session.notice("relation \"\(NameTable.key(table))\" does not exist, skipping")
         return nil
       }
       let relation = try session.names.relation(named: table)
@@ -169,7 +169,7 @@ struct DropCommand {
     default: throw .unsupported("DROP \(word.uppercased())")
     }
     guard statement.ifExists else { throw .sql(missing.code, missing.message) }
-    session.notices.append("\(missing.message), skipping")
+    session.notice("\(missing.message), skipping")
     return nil
   }
 
@@ -196,7 +196,7 @@ struct DropCommand {
       return true
     }
     guard statement.ifExists else { throw .undefinedSchema(schema.text, at: schema.span) }
-    session.notices.append("schema \"\(schema.text)\" does not exist, skipping")
+    session.notice("schema \"\(schema.text)\" does not exist, skipping")
     return false
   }
 
@@ -212,7 +212,7 @@ struct DropCommand {
           statement.kind == .index ? .undefinedObject : .undefinedTable,
           "\(word) \"\(NameTable.key(name))\" does not exist", at: name.span)
       }
-      session.notices.append("\(word) \"\(NameTable.key(name))\" does not exist, skipping")
+      session.notice("\(word) \"\(NameTable.key(name))\" does not exist, skipping")
       return nil
     }
     let kind: ObjectKind =
@@ -239,7 +239,7 @@ struct DropCommand {
   {
     guard let id = session.names.schema(named: name.text) else {
       guard statement.ifExists else { throw .undefinedSchema(name.text, at: name.span) }
-      session.notices.append("schema \"\(name.text)\" does not exist, skipping")
+      session.notice("schema \"\(name.text)\" does not exist, skipping")
       return nil
     }
     if id == Catalog.systemSchema || id == Catalog.informationSchema {
@@ -259,7 +259,7 @@ struct DropCommand {
         throw .sql(
           .undefinedObject, "type \"\(NameTable.key(name))\" does not exist", at: name.span)
       }
-      session.notices.append("type \"\(NameTable.key(name))\" does not exist, skipping")
+      session.notice("type \"\(NameTable.key(name))\" does not exist, skipping")
       return nil
     }
     guard let type = session.access.userType(id) else {

@@ -23,7 +23,7 @@ struct ExtensionCommands {
         throw .sql(
           .duplicateObject, "extension \"\(name)\" already exists", at: statement.name.span)
       }
-      session.notices.append("extension \"\(name)\" already exists, skipping")
+      session.notice("extension \"\(name)\" already exists, skipping", code: .duplicateObject)
       return session.tag("CREATE EXTENSION")
     }
     guard let bundle = ExtensionLibrary.named(name) else {
@@ -48,7 +48,7 @@ struct ExtensionCommands {
       try LargeObjectExtension.createFunctions(of: id, in: schema, session)
     }
     for view in bundle.views { try createView(view.name, from: view.call, of: id, in: schema) }
-    if let remark = bundle.notice { session.notices.append(remark) }
+    if let remark = bundle.notice { session.notice(remark) }
     return session.tag("CREATE EXTENSION")
   }
 
@@ -95,7 +95,7 @@ struct ExtensionCommands {
     guard let found = findExtension(name.text) else {
       let message = "extension \"\(name.text)\" does not exist"
       guard statement.ifExists else { throw .sql(.undefinedObject, message, at: name.span) }
-      session.notices.append(message + ", skipping")
+      session.notice(message + ", skipping")
       return nil
     }
     guard found.id != Catalog.proceduralLanguage else {

@@ -25,7 +25,7 @@ struct IndexCommands {
         [relation.name] + index.attributeNames(of: relation) + ["idx"], in: relation.schema)
     if session.catalog.find(.relation, name, in: relation.schema) != nil {
       guard statement.ifNotExists else { throw .duplicateRelation(name) }
-      session.notices.append("relation \"\(name)\" already exists, skipping")
+      session.notice("relation \"\(name)\" already exists, skipping", code: .duplicateTable)
       return session.tag("CREATE INDEX")
     }
     index.name = name

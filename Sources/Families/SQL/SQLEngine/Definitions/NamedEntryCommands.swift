@@ -24,7 +24,7 @@ struct NamedEntryCommands {
     -> CatalogEntry?
   {
     guard ifExists, find(name, kind) == nil else { return try require(name, kind) }
-    session.notices.append(missing(name, kind).message + ", skipping")
+    session.notice(missing(name, kind).message + ", skipping")
     return nil
   }
 

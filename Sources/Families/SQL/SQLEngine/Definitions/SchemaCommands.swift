@@ -25,7 +25,7 @@ struct SchemaCommands {
       guard statement.ifNotExists else {
         throw .sql(.duplicateSchema, "schema \"\(name)\" already exists")
       }
-      session.notices.append("schema \"\(name)\" already exists, skipping")
+      session.notice("schema \"\(name)\" already exists, skipping", code: .duplicateSchema)
       return session.tag("CREATE SCHEMA")
     }
     let id = session.database.newObjectID()

@@ -11,7 +11,7 @@ struct SequenceCommands {
     let name = statement.name.name.text
     if session.catalog.find(.relation, name, in: schema) != nil {
       guard statement.ifNotExists else { throw .duplicateRelation(name) }
-      session.notices.append("relation \"\(name)\" already exists, skipping")
+      session.notice("relation \"\(name)\" already exists, skipping", code: .duplicateTable)
       return session.tag("CREATE SEQUENCE")
     }
     let id = try makeSequence(

@@ -59,7 +59,7 @@ extension TableAlteration {
       let sequence = builder.relation.columns[index].defaultValue?.sequence
     else {
       guard ifExists else { throw notIdentity(name) }
-      session.notices.append(
+      session.notice(
         "column \"\(name.text)\" of relation \"\(self.name)\" is not an identity column, skipping")
       return
     }

@@ -60,7 +60,9 @@ extension TableAlteration {
       throw .sql(.invalidParameterValue, "statistics target \(value) is too low")
     }
     let limit: Int64 = 10_000
-    if value > limit { session.notices.append("lowering statistics target to \(limit)") }
+    if value > limit {
+      session.warn("lowering statistics target to \(limit)", code: .invalidParameterValue)
+    }
     guard case .column(let name) = target else {
       throw .sql(.featureNotSupported, "cannot refer to non-index column by number")
     }

@@ -112,8 +112,9 @@ final class TableAlteration {
           .duplicateColumn, "column \"\(name)\" of relation \"\(self.name)\" already exists",
           at: definition.name.span)
       }
-      session.notices.append(
-        "column \"\(name)\" of relation \"\(self.name)\" already exists, skipping")
+      session.notice(
+        "column \"\(name)\" of relation \"\(self.name)\" already exists, skipping",
+        code: .duplicateColumn)
       return
     }
     let index = builder.relation.columns.count
@@ -136,7 +137,7 @@ final class TableAlteration {
           .featureNotSupported, "cannot drop system column \"\(name.text)\"", at: name.span)
       }
       guard ifExists else { throw .undefinedColumn(name.text, of: self.name, at: name.span) }
-      session.notices.append(
+      session.notice(
         "column \"\(name.text)\" of relation \"\(self.name)\" does not exist, skipping")
       return
     }
@@ -194,7 +195,7 @@ final class TableAlteration {
       let message =
         "column \"\(name.text)\" of relation \"\(self.name)\" is not a stored generated column"
       guard ifExists else { throw .sql(.objectNotInPrerequisiteState, message, at: name.span) }
-      session.notices.append(message + ", skipping")
+      session.notice(message + ", skipping")
       return
     }
     builder.relation.columns[index].defaultValue = nil
@@ -216,7 +217,7 @@ final class TableAlteration {
     throws(EngineError)
   {
     if ifExists, !builder.relation.constraints.contains(where: { $0.name == name.text }) {
-      session.notices.append(
+      session.notice(
         "constraint \"\(name.text)\" of relation \"\(self.name)\" does not exist, skipping")
       return
     }

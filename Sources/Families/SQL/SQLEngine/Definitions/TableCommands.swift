@@ -13,7 +13,7 @@ struct TableCommands {
     let name = statement.name.name.text
     if session.catalog.find(.relation, name, in: schema) != nil {
       guard statement.ifNotExists else { throw .duplicateRelation(name) }
-      session.notices.append("relation \"\(name)\" already exists, skipping")
+      session.notice("relation \"\(name)\" already exists, skipping", code: .duplicateTable)
       return session.tag("CREATE TABLE")
     }
     var relation = Relation(
@@ -106,7 +106,7 @@ struct TableCommands {
     let tagText = table.isMaterializedView ? "CREATE MATERIALIZED VIEW" : "CREATE TABLE AS"
     if session.catalog.find(.relation, name, in: schema) != nil {
       guard table.ifNotExists else { throw .duplicateRelation(name) }
-      session.notices.append("relation \"\(name)\" already exists, skipping")
+      session.notice("relation \"\(name)\" already exists, skipping", code: .duplicateTable)
       return session.tag(tagText)
     }
     let known = types + Array(repeating: nil, count: max(0, values.count - types.count))

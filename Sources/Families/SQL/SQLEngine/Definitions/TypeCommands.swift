@@ -73,7 +73,7 @@ struct TypeCommands {
       if type.labels.contains(where: { $0.name == label.text }) {
         let message = "enum label \"\(label.text)\" already exists"
         guard ifNotExists else { throw .sql(.duplicateObject, message, at: label.span) }
-        session.notices.append(message + ", skipping")
+        session.notice(message + ", skipping", code: .duplicateObject)
         return session.tag("ALTER TYPE")
       }
       guard label.text.utf8.count <= Catalog.nameByteCountMax else {

@@ -54,7 +54,7 @@ struct ViewCommands {
     guard names.relations.values.contains(where: session.temporaryTables.contains) else {
       return false
     }
-    session.notices.append("view \"\(statement.name.name.text)\" will be a temporary view")
+    session.notice("view \"\(statement.name.name.text)\" will be a temporary view")
     return true
   }
 

@@ -84,7 +84,7 @@ extension SQLSession {
     if let failure = engine.failure { throw failure }
     engine.finishRows(before: self)
     defer { becomeIdle() }
-    var warnings: [String] = []
+    var warnings: [Notice] = []
     switch request {
     case .connect(let database, let user, let settings):
       let key = DriverRequest.addressKey
@@ -116,7 +116,7 @@ extension SQLSession {
   /// - Returns: warnings about stored settings.
   private func connect(
     driverTo database: String, as user: String, _ given: [(name: String, value: String)]
-  ) throws(EngineError) -> [String] {
+  ) throws(EngineError) -> [Notice] {
     let isOwnName = database == user && catalog.database(named: database) == nil
     let role = try login.loginRole(named: user)
     // CREATE DATABASE has truncated a long name in the same way.

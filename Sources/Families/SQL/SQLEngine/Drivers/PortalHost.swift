@@ -15,8 +15,6 @@ package protocol PortalHost: AnyObject {
   /// Whether a statement must keep the result type that it had when it was prepared. FETCH and
   /// EXECUTE need not, because they return whatever their name refers to.
   func hasFixedResult(_ statement: Span<UInt8>, parameterTypes: [UInt32]) -> Bool
-  /// The fields of a notice that RAISE has sent; nil for any other notice.
-  func takeFields(ofNotice text: String) -> DiagnosticFields?
 }
 
 /// The statements that operate a portal as a cursor.
@@ -50,8 +48,6 @@ extension SQLSession: PortalHost {
     else { return nil }
     return Array(PortalText.declaration(name).utf8) + query.withUnsafeBufferPointer { Array($0) }
   }
-
-  func takeFields(ofNotice text: String) -> DiagnosticFields? { routines.raisedNotices.take(text) }
 
   func watchTransaction() -> () -> Bool {
     guard let transaction else { return { true } }

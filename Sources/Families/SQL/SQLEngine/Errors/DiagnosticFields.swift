@@ -87,9 +87,17 @@ extension EngineError {
   }
 }
 
+extension Notice {
+  package var fields: DiagnosticFields {
+    var fields: DiagnosticFields = [:]
+    fields.values = driverFields
+    return fields
+  }
+}
+
 extension SQLSession {
   /// An error as it leaves the engine: with its context and the notices that preceded it.
-  func reported(_ error: EngineError, after notices: [String] = []) -> EngineError {
+  func reported(_ error: EngineError, after notices: [Notice] = []) -> EngineError {
     var failure = routines.withErrorContext(error)
     failure.notices = notices
     return failure

@@ -13,7 +13,7 @@ final class PulledRows: RowSource {
 
   let columns: [Column]
   private(set) var tag: String?
-  var notices: [String] = []
+  var notices: [Notice] = []
   /// The statement text, for `\view sql.slow`.
   var text: [UInt8] = []
   /// The statement's statistics sample, completed after the last row is produced.

@@ -64,7 +64,7 @@ enum LockFunctions {
             let isHeld = try context.catalog.releaseLock(lock)
             if !isHeld {
               context.notices.append(
-                "WARNING:  you don't own a lock of type \(isShared ? "ShareLock" : "ExclusiveLock")"
+                .warning("you don't own a lock of type \(isShared ? "ShareLock" : "ExclusiveLock")")
               )
             }
             return .bool(isHeld)

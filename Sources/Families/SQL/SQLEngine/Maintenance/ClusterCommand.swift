@@ -113,11 +113,11 @@ struct ClusterCommand {
     }
     guard isVerbose else { return }
     let name = "\"\(session.catalog.schemaName(relation.schema)).\(relation.name)\""
-    session.notices.append(
-      index.map { "INFO:  clustering \(name) using index scan on \"\($0.name)\"" }
-        ?? "INFO:  vacuuming \(name)")
-    session.notices.append(
-      "INFO:  \(name): found \(max(0, before.deadCount - after.deadCount)) removable, "
+    session.inform(
+      index.map { "clustering \(name) using index scan on \"\($0.name)\"" }
+        ?? "vacuuming \(name)")
+    session.inform(
+      "\(name): found \(max(0, before.deadCount - after.deadCount)) removable, "
         + "\(kept.count) nonremovable row versions in \(old.blockCount) pages")
   }
 

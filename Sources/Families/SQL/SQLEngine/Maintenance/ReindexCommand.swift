@@ -26,7 +26,7 @@ struct ReindexCommand {
       let members = relation.isPartitioned ? session.catalog.hierarchy(of: relation.id) : [relation]
       let indexes = members.flatMap(\.indexes).compactMap { session.catalog.index($0) }
       if indexes.isEmpty {
-        session.notices.append(
+        session.notice(
           "table \"\(relation.name)\" has no indexes "
             + (options.isConcurrent ? "that can be reindexed concurrently" : "to reindex"))
       }
@@ -61,7 +61,7 @@ struct ReindexCommand {
     {
       try rebuild(relation.indexes.compactMap { session.catalog.index($0) }, options)
       if options.isVerbose {
-        session.notices.append("INFO:  table \"\(qualified(relation))\" was reindexed")
+        session.inform("table \"\(qualified(relation))\" was reindexed")
       }
     }
   }
@@ -83,8 +83,8 @@ struct ReindexCommand {
         continue
       }
       if options.isConcurrent, !index.exclusion.isEmpty {
-        session.notices.append(
-          "WARNING:  cannot reindex exclusion constraint index "
+        session.warn(
+          "cannot reindex exclusion constraint index "
             + "\"\(session.catalog.schemaName(index.schema)).\(index.name)\" concurrently, skipping"
         )
         continue
@@ -93,7 +93,7 @@ struct ReindexCommand {
       session.catalogEditor.put(.index(index))
       try session.indexBuilder.fill(index, relation)
       if options.isVerbose {
-        session.notices.append("INFO:  index \"\(index.name)\" was reindexed")
+        session.inform("index \"\(index.name)\" was reindexed")
       }
     }
   }

@@ -20,8 +20,8 @@ struct VacuumCommand {
     for target in statement.tables {
       let relation = try session.names.relation(named: target.table)
       guard session.database.heaps[relation.heap] != nil || relation.isPartitioned else {
-        session.notices.append(
-          "WARNING:  skipping \"\(relation.name)\" --- cannot vacuum non-tables or special "
+        session.warn(
+          "skipping \"\(relation.name)\" --- cannot vacuum non-tables or special "
             + "system tables"
         )
         continue
@@ -52,7 +52,7 @@ struct VacuumCommand {
       } else if var vacuum = Vacuum(relation, session.database) {
         vacuum.run(session.engine, options)
         if !relation.isTemporary { session.database.log.hasMaintenance = true }
-        if try flag("verbose") == true { session.notices.append(vacuum.report.text) }
+        if try flag("verbose") == true { session.inform(vacuum.report.text) }
       }
       guard analyzes, let current = session.catalog.relation(relation.id) else { continue }
       AnalyzeCommand(session: session).sample(current, of: attributes)
@@ -75,8 +75,8 @@ struct VacuumCommand {
     let lock = session.database.locks.states[.relation(relation.id)]
     guard lock?.blockers(of: mode, owner: session.number).isEmpty == false else { return false }
     if warns {
-      session.notices.append(
-        "WARNING:  skipping \(word) of \"\(relation.name)\" --- lock not available")
+      session.warn(
+        "skipping \(word) of \"\(relation.name)\" --- lock not available")
     }
     return true
   }
@@ -88,8 +88,8 @@ struct VacuumCommand {
       || session.roles.rolesHeld(by: session.roles.current.id).contains(
         session.privileges.owner(of: session.databaseID))
     if !isOwner {
-      session.notices.append(
-        "WARNING:  skipping \"\(relation.name)\" --- only table or database owner can \(word) it")
+      session.warn(
+        "skipping \"\(relation.name)\" --- only table or database owner can \(word) it")
     }
     return isOwner
   }
@@ -145,10 +145,10 @@ extension SQLEngine {
     guard oneStep else {
       database.vacuum = nil
       database.vacuumQueue = []
-      let reports = vacuumable.compactMap { relation -> String? in
+      let reports = vacuumable.compactMap { relation -> Notice? in
         guard var vacuum = nextVacuum(of: relation.id) else { return nil }
         vacuum.run(self, PageVacuum.Options(for: relation))
-        return vacuum.report.text
+        return Notice(vacuum.report.text)
       }
       return .tag("VACUUM", notices: reports)
     }
@@ -162,7 +162,7 @@ extension SQLEngine {
     guard var vacuum = database.vacuum else { return .tag("VACUUM", notices: []) }
     vacuum.step(self)
     database.vacuum = vacuum.isDone ? nil : vacuum
-    return .tag("VACUUM", notices: [vacuum.report.text])
+    return .tag("VACUUM", notices: [Notice(vacuum.report.text)])
   }
 
   private var vacuumable: [Relation] {

@@ -31,7 +31,7 @@ extension RelationBuilder {
   private func inherit(_ column: RelationColumn, of parent: Relation) throws(EngineError) -> Int {
     inheritedNames.insert(column.name)
     if let index = relation.attribute(named: column.name) {
-      session.notices.append("merging multiple inherited definitions of column \"\(column.name)\"")
+      session.notice("merging multiple inherited definitions of column \"\(column.name)\"")
       guard relation.columns[index].type == column.type else {
         throw .sql(
           .datatypeMismatch, "inherited column \"\(column.name)\" has a type conflict",
@@ -77,7 +77,7 @@ extension RelationBuilder {
     session.catalogEditor.put(.relation(relation))
     guard text(relation.constraints[index]).hasPrefix(text(new)) else { return false }
     relation.constraints[index].isAlsoLocal = !relation.isPartition
-    session.notices.append("merging constraint \"\(name)\" with inherited definition")
+    session.notice("merging constraint \"\(name)\" with inherited definition")
     return true
   }
 
@@ -93,7 +93,7 @@ extension RelationBuilder {
     }
     guard let typeName = definition.type else { return index }
     relation.columns[index].isAlsoLocal = true
-    session.notices.append("merging column \"\(name)\" with inherited definition")
+    session.notice("merging column \"\(name)\" with inherited definition")
     let type = try session.names.resolve(typeName)
     guard type == relation.columns[index].type else {
       throw .sql(

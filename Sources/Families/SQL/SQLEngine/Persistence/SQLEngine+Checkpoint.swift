@@ -53,7 +53,7 @@ extension SQLEngine {
     }
     guard pausedRuns.isEmpty, database.log.needsCheckpoint(database.heaps) else { return }
     do throws(EngineError) { try checkpoint(usesReserve: false) } catch {
-      session.notices.append("the automatic checkpoint failed: \(error.message)")
+      session.warn("the automatic checkpoint failed: \(error.message)")
       database.log.log?.postponeCheckpoint()
     }
   }

@@ -179,13 +179,13 @@ struct RoutineCommands {
       if statement.ifExists, let schema = signature.name.schema,
         session.names.schema(named: schema.text) == nil
       {
-        session.notices.append("schema \"\(schema.text)\" does not exist, skipping")
+        session.notice("schema \"\(schema.text)\" does not exist, skipping")
         continue
       }
       guard let routine = try findRoutine(signature, statement.kind) else {
         let error = missingRoutine(signature, statement.kind)
         guard statement.ifExists else { throw error }
-        session.notices.append(error.message + ", skipping")
+        session.notice(error.message + ", skipping")
         continue
       }
       guard routine.isA(statement.kind) else {

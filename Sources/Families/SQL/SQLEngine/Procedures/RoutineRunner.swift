@@ -26,8 +26,6 @@ final class RoutineRunner {
   fileprivate var frames: [PLpgSQLFrame] = []
   /// The context lines of the error being propagated, innermost first.
   fileprivate(set) var errorContext: [String] = []
-  /// The diagnostic fields of notices from RAISE, recorded only for wire protocol clients.
-  var raisedNotices = RaisedNotices()
   /// The trigger nesting depth, as returned by pg_trigger_depth().
   private(set) var triggerDepth = 0
   /// The transition tables named in the running trigger's REFERENCING clause.
@@ -266,7 +264,6 @@ extension RoutineRunner {
   /// Clears the per-statement state at the start of a client statement.
   func reset() {
     if !errorContext.isEmpty { errorContext = [] }
-    if !raisedNotices.isEmpty { raisedNotices = RaisedNotices() }
   }
 }
 

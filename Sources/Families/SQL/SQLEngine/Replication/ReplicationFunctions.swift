@@ -92,8 +92,9 @@ enum ReplicationFunctions {
       return ListProducer([])
     }
     context.notices.append(
-      "servers diverged at WAL location \(LogSequenceNumber.text(fork.lsn)) on timeline "
-        + "\(fork.timeline)")
+      Notice(
+        "servers diverged at WAL location \(LogSequenceNumber.text(fork.lsn)) on timeline "
+          + "\(fork.timeline)"))
     var rows: [[SQLValue]] = []
     for lost in engine.committedTransactions(from: fork.lsn) {
       rows.append([LogSequenceNumber.value(lost.lsn), .int(Int64(lost.id)), .text(lost.changes)])

@@ -109,9 +109,10 @@ struct GrantCommands {
     let (amount, verb) =
       statement.isGrant
       ? ("privileges were", "granted") : ("privileges could be", "revoked")
-    session.notices.append(
+    session.warn(
       "\(allowed.isEmpty ? "no" : "not all") \(amount) \(verb) for "
-        + "\"\(session.privileges.accessName(object))\""
+        + "\"\(session.privileges.accessName(object))\"",
+      code: statement.isGrant ? .privilegeNotGranted : .privilegeNotRevoked
     )
     return allowed
   }
@@ -147,8 +148,8 @@ struct GrantCommands {
     if !statement.isGrant, statement.grantees.contains(.isPublic) {
       throw .unsupported("revoking privileges on \(function) from PUBLIC", at: name.span)
     }
-    session.notices.append(
-      "WARNING:  privileges on \(function) are not stored, because every role may call it")
+    session.warn(
+      "privileges on \(function) are not stored, because every role may call it")
   }
 
   private static func isOf(_ object: CatalogObject, _ kind: ObjectKind) -> Bool {

@@ -80,7 +80,7 @@ struct LoginRules {
   func passwordVerifier(for text: String?, of role: Role) -> String? {
     guard let text else { return nil }
     if text.isEmpty || text == PasswordVerifier.md5("", role: role.name) {
-      session.notices.append("empty string is not a valid password, clearing password")
+      session.notice("empty string is not a valid password, clearing password")
       return nil
     }
     if PasswordVerifier.isMD5(text) || PasswordVerifier.isSCRAM(text) { return text }
@@ -99,11 +99,11 @@ struct LoginRules {
   func warnOfOpenLogin(as role: Role, hadPassword: Bool = false) {
     guard session.roles.storedSuperuser.passwordVerifier == nil else { return }
     if role.passwordVerifier != nil {
-      session.notices.append(
+      session.notice(
         "role \"\(Role.superuserName)\" has no password, so any client can still connect "
           + "as a superuser")
     } else if role.has(.login), hadPassword || hasPasswords {
-      session.notices.append(
+      session.notice(
         "role \"\(role.name)\" has no password, so any client can connect as it")
     }
   }

@@ -106,7 +106,7 @@ struct PolicyCommands {
     for case .on(let name, let table) in statement.objects {
       guard case .relation(let relation)? = session.names.findRelation(table) else {
         guard statement.ifExists else { throw .undefinedTable(table.name.text, at: table.span) }
-        session.notices.append("relation \"\(table.name.text)\" does not exist, skipping")
+        session.notice("relation \"\(table.name.text)\" does not exist, skipping")
         continue
       }
       guard
@@ -114,7 +114,7 @@ struct PolicyCommands {
       else {
         let error = missingPolicy(name, relation)
         guard statement.ifExists else { throw error }
-        session.notices.append(error.message + ", skipping")
+        session.notice(error.message + ", skipping")
         continue
       }
       session.catalogEditor.remove(entry.id)

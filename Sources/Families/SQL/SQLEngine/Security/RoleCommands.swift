@@ -114,7 +114,7 @@ struct RoleCommands {
     if role.id == Role.superuserID {
       // The bootstrap superuser keeps its attributes, even if a cluster dump tries to change them.
       if role.attributes != before.attributes {
-        session.notices.append(
+        session.notice(
           "the attributes of role \"\(role.name)\" cannot be changed, and were kept")
       }
       (role.attributes, role.memberships) = (before.attributes, before.memberships)
@@ -172,7 +172,7 @@ struct RoleCommands {
     // An MD5 verifier is salted with the role name, so renaming invalidates it.
     if role.passwordVerifier.map(PasswordVerifier.isMD5) == true {
       role.passwordVerifier = nil
-      session.notices.append("MD5 password cleared because of role rename")
+      session.notice("MD5 password cleared because of role rename")
       session.login.warnOfOpenLogin(as: role, hadPassword: true)
     }
     session.catalogEditor.put(.entry(role.entry))
@@ -184,7 +184,7 @@ struct RoleCommands {
       guard let role = session.roles.role(named: name.name.text) else {
         let message = "role \"\(name.name.text)\" does not exist"
         guard statement.ifExists else { throw .sql(.undefinedObject, message, at: name.span) }
-        session.notices.append(message + ", skipping")
+        session.notice(message + ", skipping")
         continue
       }
       if role.id == session.roles.current.id {

@@ -301,7 +301,7 @@ extension SQLSession {
 
   func tag(_ text: String) -> Outcome { .tag(text, notices: allNotices) }
 
-  var allNotices: [String] {
+  var allNotices: [Notice] {
     evaluation.notices.isEmpty ? notices : notices + evaluation.notices.filter(settings.sends)
   }
 

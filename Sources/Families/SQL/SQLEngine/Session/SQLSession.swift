@@ -53,7 +53,7 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
   let recorder = StatementRecorder()
   /// Whether one of the session's temporary tables has an ON COMMIT action.
   var hasCommitActions = false
-  var notices: [String] = [] {
+  var notices: [Notice] = [] {
     didSet { if let last = notices.last, !settings.sends(notice: last) { notices.removeLast() } }
   }
   /// The notices that a session gets only once, and has got. See ``noteOnce(_:)``.

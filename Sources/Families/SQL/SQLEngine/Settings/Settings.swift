@@ -98,10 +98,10 @@ struct Settings: Equatable {
   func milliseconds(of name: String) -> Int64 { Self.milliseconds(of: name, in: values) }
 
   /// Whether `client_min_messages` lets a notice through.
-  func sends(notice: String) -> Bool {
+  func sends(notice: Notice) -> Bool {
     let levels = ["debug", "log", "info", "notice", "warning", "error"]
     let threshold = (values["client_min_messages"] ?? "notice").prefix { !$0.isNumber }
-    let severity = Notice(notice).severity.lowercased()
+    let severity = notice.severity.rawValue.lowercased()
     return severity == "info"
       || levels.firstIndex(of: severity) ?? 0 >= levels.firstIndex(of: String(threshold)) ?? 0
   }

@@ -98,9 +98,9 @@ struct StoredSettingCommands {
   /// - Throws: if a value of the client is invalid.
   @discardableResult
   func applyInitialSettings(of client: [(name: String, value: String)] = []) throws(EngineError)
-    -> [String]
+    -> [Notice]
   {
-    var warnings: [String] = []
+    var warnings: [Notice] = []
     let (database, role) = (session.databaseID, session.roles.sessionRole.id)
     let scopes: [StoredSettings.Scope] = [
       .init(), .init(database: database), .init(role: role), .init(database: database, role: role),
@@ -108,7 +108,7 @@ struct StoredSettingCommands {
     for scope in scopes {
       for (name, value) in session.catalog.storedSettings(scope)?.items ?? [] {
         do throws(EngineError) { try apply(name.lowercased(), value, source: scope.source) } catch {
-          warnings.append("WARNING:  \(error.message)")
+          warnings.append(Notice(error.message, severity: .warning, code: error.code))
         }
       }
     }

@@ -104,8 +104,8 @@ struct TuningNotices {
 extension SQLSession {
   /// Sends a notice unless the session has received it before.
   func noteOnce(_ notice: String) {
-    guard !sentNotices.contains(notice), settings.sends(notice: notice) else { return }
+    guard !sentNotices.contains(notice), settings.sends(notice: Notice(notice)) else { return }
     sentNotices.append(notice)
-    notices.append(notice)
+    self.notice(notice)
   }
 }

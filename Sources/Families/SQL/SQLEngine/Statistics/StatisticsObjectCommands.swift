@@ -35,7 +35,7 @@ struct StatisticsObjectCommands {
     if taken.contains(name) {
       let message = "statistics object \"\(name)\" already exists"
       guard statement.ifNotExists else { throw .sql(.duplicateObject, message) }
-      session.notices.append(message + ", skipping")
+      session.notice(message + ", skipping", code: .duplicateObject)
       return session.tag("CREATE STATISTICS")
     }
     var entry = CatalogEntry(
@@ -113,7 +113,9 @@ struct StatisticsObjectCommands {
     guard target >= -1 else {
       throw .sql(.invalidParameterValue, "statistics target \(target) is too low")
     }
-    if target > 10_000 { session.notices.append("WARNING:  lowering statistics target to 10000") }
+    if target > 10_000 {
+      session.warn("lowering statistics target to 10000", code: .invalidParameterValue)
+    }
     if var entry = try session.namedEntries.find(name, .statistics, ifExists: ifExists) {
       entry["target"] = target < 0 ? nil : String(min(target, 10_000))
       session.catalogEditor.put(.entry(entry))

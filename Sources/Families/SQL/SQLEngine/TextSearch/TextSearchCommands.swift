@@ -114,7 +114,7 @@ struct TextSearchCommands {
         guard mappings.removeValue(forKey: token) == nil else { continue }
         let message = "mapping for token type \"\(token)\" does not exist"
         guard statement.ifExists else { throw .sql(.undefinedObject, message) }
-        session.notices.append(message + ", skipping")
+        session.notice(message + ", skipping")
       }
     }
     set(mappings, of: &entry)

@@ -15,7 +15,7 @@ extension SQLSession {
       }
       if transaction != nil {
         try apply(modes)
-        notices.append("WARNING:  there is already a transaction in progress")
+        notices.append(.transactionInProgress)
         return tag("BEGIN")
       }
       for mode in modes { try refuseOnStandby(mode: mode) }
@@ -40,11 +40,11 @@ extension SQLSession {
         throw .sql(
           .noActiveSQLTransaction, "\(word) AND CHAIN can only be used in transaction blocks")
       }
-      notices.append("WARNING:  there is no transaction in progress")
+      notices.append(.noTransaction)
       return tag(word)
     }
     if !current.isExplicit, isGrouping {
-      notices.append("WARNING:  there is no transaction in progress")
+      notices.append(.noTransaction)
     }
     let commits = word == "COMMIT" && !current.isFailed
     if commits { try commit() } else { rollBack() }
@@ -209,7 +209,7 @@ extension SQLSession {
   /// Warns about a statement whose effect ends with its own implicit transaction.
   func warnUnlessInBlock(_ command: String) {
     guard transaction?.isExplicit != true, !isGrouping, routines.depth == 0 else { return }
-    notices.append("WARNING:  \(command) can only be used in transaction blocks")
+    warn("\(command) can only be used in transaction blocks", code: .noActiveSQLTransaction)
   }
 
   /// Rejects a command inside a transaction block or a function, like `PreventInTransactionBlock`.

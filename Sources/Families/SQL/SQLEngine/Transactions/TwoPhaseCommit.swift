@@ -10,7 +10,7 @@ struct TwoPhaseCommit {
   /// Runs PREPARE TRANSACTION. As in PostgreSQL, any failure rolls the transaction back.
   func prepareTransaction(_ name: String) throws(EngineError) -> Outcome {
     guard let transaction = session.transaction else {
-      return .tag("ROLLBACK", notices: ["there is no transaction in progress"])
+      return .tag("ROLLBACK", notices: [.noTransaction])
     }
     guard !transaction.isFailed else {
       session.rollBack()

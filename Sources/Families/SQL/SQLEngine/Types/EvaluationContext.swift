@@ -18,7 +18,7 @@ struct EvaluationContext {
   var random = SeededRandom(seed: 0)
   var catalog: any CatalogAccess = BuiltinCatalog()
   /// The notices that functions have raised, in order, until the session collects them.
-  var notices: [String] = []
+  var notices: [Notice] = []
   /// A cache of recently used regular expressions.
   var regularExpressions = RegularExpressionCache()
   /// A cache of recently used SQL/JSON paths.

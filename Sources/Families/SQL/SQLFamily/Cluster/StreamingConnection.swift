@@ -9,9 +9,10 @@ import Topologies
 final class StreamingConnection: ClusterConnection {
   private static let retryInterval = 250 * Ticks.millisecond
   private static let cancelWarning =
-    "WARNING:  canceling wait for synchronous replication due to user request\n"
-    + "DETAIL:  The transaction has already committed locally, but might not have been replicated "
-    + "to the standby."
+    Notice.warning(
+      "canceling wait for synchronous replication due to user request",
+      detail: "The transaction has already committed locally, but might not have been replicated "
+        + "to the standby.")
 
   private let client: ClientIdentity
   private unowned let model: StreamingCluster

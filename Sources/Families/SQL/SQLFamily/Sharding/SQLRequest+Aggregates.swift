@@ -38,7 +38,7 @@ extension SQLRequest {
     return try withResultForms(in: session) { () throws(EngineError) in
       try sum.run(in: session).materialized()
     }
-    .addingNotices(client.route.notice.map { [$0] } ?? [])
+    .addingNotices(client.route.notice.map { [Notice($0)] } ?? [])
   }
 }
 

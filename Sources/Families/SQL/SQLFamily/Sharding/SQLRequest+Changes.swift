@@ -74,7 +74,8 @@ extension SQLRequest {
       client.route.reason = "no condition on the shard key selects a shard"
     }
     let outcome = try run(at: nodes, isWrite: true)
-    return nodes.count > 1 ? outcome.addingNotices(client.route.notice.map { [$0] } ?? []) : outcome
+    return nodes.count > 1
+      ? outcome.addingNotices(client.route.notice.map { [Notice($0)] } ?? []) : outcome
   }
 
   /// Rejects a write through a view, because the router cannot tell which shards hold its rows.

@@ -17,7 +17,7 @@ extension SQLRequest {
       let after = try router.loadTables(session)
       try after.checkKeys(since: before)
       let fresh = after.shardedTables.filter { before.table(like: $0)?.isSharded != true }
-      var remarks = fresh.map { "\"\($0.name)\" is sharded by \($0.keyName ?? "")" }
+      var remarks: [Notice] = fresh.map { "\"\($0.name)\" is sharded by \($0.keyName ?? "")" }
       if case .createTable(let create) = parsed {
         if let table = after.table(create.name), !table.isSharded {
           remarks.append("every shard has a full copy of \"\(table.name)\"")

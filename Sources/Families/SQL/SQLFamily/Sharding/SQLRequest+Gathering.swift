@@ -58,7 +58,7 @@ extension SQLRequest {
       over: wanted.enumerated().map { index, table in
         (table, texts.flatMap { $0[index] })
       })
-    return outcome.addingNotices(client.route.notice.map { [$0] } ?? [])
+    return outcome.addingNotices(client.route.notice.map { [Notice($0)] } ?? [])
   }
 
   /// Waits for a table lock. As on one node, the query is then planned with the new definitions,

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLEngine
 import SQLSyntax
 import Simulation
 import Topologies
@@ -25,7 +26,7 @@ extension SQLRouter {
           "BEGIN",
           notices: state.isImplicit
             ? request.isolationWarnings(modes, isBegin: true)
-            : ["WARNING:  there is already a transaction in progress"]
+            : [Notice.transactionInProgress]
               + request.isolationWarnings(modes, isBegin: false))
       }
       try cluster.begin(client, by: request.statement)
@@ -37,7 +38,7 @@ extension SQLRouter {
       let commits = transaction == .commit(andChain: false)
       let isInBlock = state.transactionState != .none
       return try end(commits: commits, request).addingNotices(
-        isInBlock ? [] : ["WARNING:  there is no transaction in progress"])
+        isInBlock ? [] : [.noTransaction])
     case .savepoint, .release, .rollbackTo: return try runSavepoint(transaction, request)
     case .commit, .rollback, .prepare, .commitPrepared, .rollbackPrepared:
       throw request.refused(
@@ -53,7 +54,7 @@ extension SQLRouter {
       return .tag("ROLLBACK", notices: [])
     }
     client.route.reason = "the shards that take part in the transaction finish it"
-    let warnings: [String]
+    let warnings: [Notice]
     do throws(EngineError) {
       warnings = try checkIsolation(request)
       try failMisroutedWaiters(request)
@@ -83,7 +84,7 @@ extension SQLRouter {
   /// Each shard takes its own snapshot and detects only its own conflicts.
   /// - Returns: a warning if the transaction may have seen an inconsistent state.
   /// - Throws: `0A000` for a serializable transaction that could commit a write skew.
-  private func checkIsolation(_ request: SQLRequest) throws(EngineError) -> [String] {
+  private func checkIsolation(_ request: SQLRequest) throws(EngineError) -> [Notice] {
     guard let transaction = request.client.transaction else { return [] }
     let nodes = NodeSet(request.state.readNodes.nodes + transaction.writers.nodes).nodes
     guard nodes.count > 1, let node = transaction.nodes.first else { return [] }
@@ -93,8 +94,9 @@ extension SQLRouter {
     guard level == "serializable" || level == "repeatable read", !request.state.readNodes.isEmpty
     else { return [] }
     return [
-      "WARNING:  \(level.uppercased()) held only within each shard: "
-        + "the shards took their snapshots at different times"
+      .warning(
+        "\(level.uppercased()) held only within each shard: "
+          + "the shards took their snapshots at different times")
     ]
   }
 
@@ -161,7 +163,7 @@ extension SQLRouter {
 extension SQLRequest {
   /// Warns that REPEATABLE READ and SERIALIZABLE hold only within each shard.
   /// - Parameter isBegin: whether the session's default level applies if the modes name none.
-  func isolationWarnings(_ modes: [TransactionMode], isBegin: Bool) -> [String] {
+  func isolationWarnings(_ modes: [TransactionMode], isBegin: Bool) -> [Notice] {
     let named = modes.compactMap { if case .isolation(let level) = $0 { level } else { nil } }
     let standard = isBegin ? state.setting("default_transaction_isolation") : nil
     guard cluster.serving.count > 1,
@@ -169,10 +171,11 @@ extension SQLRequest {
       level == .repeatableRead || level == .serializable
     else { return [] }
     return [
-      "WARNING:  \(level.rawValue.uppercased()) holds only within each shard: a shard takes its "
-        + "own snapshot when the transaction first uses it"
-        + (level == .serializable
-          ? ", and a transaction that writes and uses several shards cannot commit" : "")
+      .warning(
+        "\(level.rawValue.uppercased()) holds only within each shard: a shard takes its "
+          + "own snapshot when the transaction first uses it"
+          + (level == .serializable
+            ? ", and a transaction that writes and uses several shards cannot commit" : ""))
     ]
   }
 }

@@ -8,6 +8,8 @@ package enum SQLState: String, CaseIterable, Sendable {
   case successfulCompletion = "00000"
 
   case warning = "01000"
+  case privilegeNotRevoked = "01006"
+  case privilegeNotGranted = "01007"
 
   case sqlclientUnableToEstablishSqlconnection = "08001"
   case connectionFailure = "08006"

@@ -108,7 +108,7 @@ struct Call {
     return try broker.partition(name)
   }
 
-  func done(_ tag: String, notices: [String] = []) -> Outcome { .tag(tag, notices: notices) }
+  func done(_ tag: String, notices: [Notice] = []) -> Outcome { .tag(tag, notices: notices) }
 }
 
 extension Value {

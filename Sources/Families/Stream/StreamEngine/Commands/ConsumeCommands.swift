@@ -113,7 +113,7 @@ enum ConsumeCommands {
       if commits { try session.engine.commitPositions(of: consumer) }
       session.path = .polled(group, polled.map { ($0.partition, $0.message.offset) })
       guard !polled.isEmpty else { return nil }
-      let notices =
+      let notices: [Notice] =
         polled.count == countMax
         ? ["there may be more records: repeat the command, or raise max=N"] : []
       return .rows(try LogRows(RecordFeed(polled), showsHeaders: showsHeaders, notices: notices))

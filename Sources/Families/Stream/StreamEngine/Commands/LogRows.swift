@@ -5,13 +5,13 @@ import EngineAPI
 final class LogRows: RowSource {
   let columns: [Column]
   let tag: String? = nil
-  let notices: [String]
+  let notices: [Notice]
   private let feed: RecordFeed
   private let hasHeaders: Bool
 
   /// - Parameter showsHeaders: shows the headers column even if the first records have no headers.
   init(
-    _ feed: RecordFeed, showsHeaders: Bool = false, notices: [String] = []
+    _ feed: RecordFeed, showsHeaders: Bool = false, notices: [Notice] = []
   ) throws(EngineError) {
     self.feed = feed
     self.notices = notices
@@ -61,7 +61,7 @@ final class LineRows: RowSource {
 
   let columns = [Column("line", type: "text", kind: .line)]
   let tag: String? = nil
-  let notices: [String]
+  let notices: [Notice]
   private let feed: RecordFeed?
   private let line: (StreamEngine.PolledRecord) -> [UInt8]
   private var lines: [String]
@@ -71,7 +71,7 @@ final class LineRows: RowSource {
   /// Formats each record as one line.
   /// - Parameter line: formats a record as bytes, without a trailing newline.
   init(
-    _ feed: RecordFeed, notices: [String] = [],
+    _ feed: RecordFeed, notices: [Notice] = [],
     _ line: @escaping (StreamEngine.PolledRecord) -> [UInt8]
   ) {
     self.feed = feed
@@ -80,7 +80,7 @@ final class LineRows: RowSource {
     lines = []
   }
 
-  init(_ lines: [String], notices: [String] = []) {
+  init(_ lines: [String], notices: [Notice] = []) {
     self.lines = lines
     self.notices = notices
     feed = nil

@@ -61,7 +61,7 @@ enum TopicCommands {
   /// Returns a notice for each changed setting that has no effect.
   static func notices(
     _ changes: [ConfigurationChange], _ keys: [ConfigurationKey], _ session: StreamSession
-  ) -> [String] {
+  ) -> [Notice] {
     var idle = keys.filter { $0.support == .idle }
     if session.isStandalone { idle.append(TopicKeys.minInSyncReplicas) }
     if session.engine.broker.gateway == nil {
@@ -70,7 +70,7 @@ enum TopicCommands {
     return changes.filter { change in
       change.value != nil && idle.contains { $0.name == change.name }
     }
-    .map { SettingNotices.text(for: $0.name) }
+    .map { Notice(SettingNotices.text(for: $0.name)) }
   }
 
   private static func create(_ call: Call) throws(EngineError) -> Outcome {

@@ -23,7 +23,7 @@ extension KafkaCLI {
     guard type == "topics" else { return try alterBroker(name, changes) }
     guard let name else { throw .usage("an entity name must be specified with --alter of topics") }
     let outcome = try run("topic.alter", on: name, try topicSettings(changes))
-    let notices: [String] = if case .tag(_, let notices) = outcome { notices } else { [] }
+    let notices: [Notice] = if case .tag(_, let notices) = outcome { notices } else { [] }
     return lines(["Completed updating config for topic \(name)."], notices: notices)
   }
 

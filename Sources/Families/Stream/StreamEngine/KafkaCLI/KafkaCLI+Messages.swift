@@ -88,8 +88,9 @@ extension KafkaCLI {
     var notices = fileNotices
     if from == "latest" {
       notices.append(
-        "the consumer starts at the end and does not wait in Loupe; --from-beginning reads all "
-          + "records"
+        Notice(
+          "the consumer starts at the end and does not wait in Loupe; --from-beginning reads all "
+            + "records")
       )
     }
     return .rows(
@@ -263,7 +264,7 @@ extension KafkaCLI {
         ]
       }
     }
-    let notices = groups.filter { $0.members.isEmpty }.map {
+    let notices: [Notice] = groups.filter { $0.members.isEmpty }.map {
       "Consumer group '\($0.name)' has no active members."
     }
     return table(
@@ -286,7 +287,7 @@ extension KafkaCLI {
       })
   }
 
-  private func table(_ names: [String], _ rows: [[String?]], notices: [String] = []) -> Outcome {
+  private func table(_ names: [String], _ rows: [[String?]], notices: [Notice] = []) -> Outcome {
     var batch = RowBatch(columnCount: names.count)
     for row in rows { for cell in row { batch.append(cell) } }
     let list = RowList(

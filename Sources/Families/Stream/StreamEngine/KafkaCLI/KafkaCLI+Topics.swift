@@ -47,7 +47,7 @@ extension KafkaCLI {
       if isDeleting { try session.engine.checkDeletion(of: topic) }
       if let count = try options.number("--partitions") { try topic.checkGrowth(to: count) }
     }
-    var (tags, notices) = ([String](), [String]())
+    var (tags, notices) = ([String](), [Notice]())
     for topic in topics {
       let outcome = try run(isDeleting ? "topic.delete" : "topic.alter", on: topic.name, arguments)
       guard case .tag(let tag, let own) = outcome else { continue }

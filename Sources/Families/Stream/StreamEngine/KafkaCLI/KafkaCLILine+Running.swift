@@ -53,12 +53,12 @@ struct KafkaCLI {
     options.all(option).map { $0.isEmpty ? name : "\(name)=\($0)" }
   }
 
-  func lines(_ lines: [String], notices: [String] = []) -> Outcome {
+  func lines(_ lines: [String], notices: [Notice] = []) -> Outcome {
     .rows(LineRows(lines, notices: notices))
   }
 
   /// Notices that a client configuration file was not read.
-  var fileNotices: [String] {
+  var fileNotices: [Notice] {
     ["--producer.config", "--consumer.config", "-F"].filter(options.has).map {
       "the \($0) file is not read, so its settings have no effect"
     }

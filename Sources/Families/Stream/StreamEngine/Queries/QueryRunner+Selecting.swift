@@ -78,7 +78,7 @@ extension QueryRunner {
     }
     let feed = RecordFeed(
       stretches, isCommittedOnly: false, countMax: limit ?? Int.max, recorder: broker.itemRecorder)
-    let notices =
+    let notices: [Notice] =
       isFromBeginning
       ? [] : ["PRINT does not wait for new records; use PRINT \(name) FROM BEGINNING;"]
     return .rows(

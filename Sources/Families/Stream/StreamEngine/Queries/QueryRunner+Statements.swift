@@ -152,8 +152,9 @@ extension QueryRunner {
       notices: isFromStart || !hasPast
         ? []
         : [
-          "the query reads only new records; to read all, first run SET "
-            + "'auto.offset.reset'='earliest';"
+          Notice(
+            "the query reads only new records; to read all, first run SET "
+              + "'auto.offset.reset'='earliest';")
         ]
     )
   }

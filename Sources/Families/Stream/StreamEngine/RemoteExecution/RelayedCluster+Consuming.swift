@@ -18,7 +18,7 @@ extension RelayedCluster {
     var offsets: [TopicPartition: Int64] = [:]
     if let group { offsets = try committed(by: group, in: topic) }
     var polled: [StreamEngine.PolledRecord] = []
-    var notices: [String] = []
+    var notices: [Notice] = []
     let chosen = try call.arguments.number("partition", as: Int.self)
     for partition in chosen.map({ [$0] }) ?? Array(topic.leaders.indices) {
       let name = TopicPartition(topic.name, partition)

@@ -4,7 +4,7 @@ import EngineAPI
 /// Formats the rows of a COPY TO as CSV lines.
 final class CopiedRows: RowSource {
   let columns = [Column("line", type: "text", kind: .line)]
-  var notices: [String] { [] }
+  var notices: [Notice] { [] }
   private let rows: SelectRows
   private let types: [CQLType]
   private let copy: CopyStatement

@@ -19,12 +19,12 @@ extension WideColumnSession {
   }
 
   /// Formats trace steps as TRACING notices.
-  static func tracingNotices(_ steps: [String]) -> [String] { steps.map { "Tracing: \($0)" } }
+  static func tracingNotices(_ steps: [String]) -> [Notice] { steps.map { "Tracing: \($0)" } }
 
   /// The outcome of a write at the prompt.
   /// - Parameter rows: the `[applied]` result of a lightweight transaction.
   func outcome(ofWrite rows: TypedRows?) -> Outcome {
-    var notices: [String] = []
+    var notices: [Notice] = []
     if isTracing, engine.node.coordinator == nil, case .write(let trace)? = lastTrace {
       notices = Self.tracingNotices(engine.explainer.steps(of: trace))
     }
@@ -39,7 +39,7 @@ extension WideColumnSession {
 final class TracedRows: RowSource {
   let columns: [Column]
   let tag: String? = nil
-  let notices: [String]
+  let notices: [Notice]
   private var batches: ArraySlice<RowBatch> = []
 
   init(

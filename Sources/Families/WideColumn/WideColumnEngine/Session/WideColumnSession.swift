@@ -102,7 +102,7 @@ final class WideColumnSession: Session, PromptSupport, ImportExportSupport {
       _ = try engine.changeSchemaAndNotify(statement, context)
       lastTrace = .definition(context.summary)
       let inert = InertOptions.names(in: statement).filter { reportedOptions.insert($0).inserted }
-      return .tag("", notices: inert.map(SettingNotices.text(for:)))
+      return .tag("", notices: inert.map { Notice(SettingNotices.text(for: $0)) })
     }
   }
 

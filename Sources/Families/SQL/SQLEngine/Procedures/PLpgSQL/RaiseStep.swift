@@ -103,20 +103,15 @@ final class RaiseStep: PLpgSQLStep {
     return (state, text)
   }
 
-  private func addNotice(_ notice: EngineError, to session: SQLSession) {
-    let level = syntax.level
-    var text = (level == .notice ? "" : "\(level.rawValue.uppercased()):  ") + notice.message
-    if let detail = notice.detail { text += "\nDETAIL:  \(detail)" }
-    if let hint = notice.hint { text += "\nHINT:  \(hint)" }
-    guard session.settings.sends(notice: text) else { return }
+  private func addNotice(_ raised: EngineError, to session: SQLSession) {
+    var notice = Notice(
+      raised.message, severity: .init(rawValue: syntax.level.rawValue.uppercased()) ?? .notice,
+      code: raised.code, detail: raised.detail, hint: raised.hint)
+    guard session.settings.sends(notice: notice) else { return }
     if session.isDriver {
-      let parts: DiagnosticFields = [
-        .code: notice.code, .message: notice.message, .detail: notice.detail, .hint: notice.hint,
-        .context: session.routines.callStack,
-      ]
-      session.routines.raisedNotices.append(text, notice.with(parts).fields)
+      notice.driverFields = raised.with([.context: session.routines.callStack]).driverFields
     }
-    session.notices.append(text)
+    session.notices.append(notice)
   }
 
   /// Replaces each `%` in the format with an argument, and `%%` with a literal `%`.

@@ -56,13 +56,13 @@ struct RuleCommands {
     for case .on(let name, let table) in statement.objects {
       guard case .relation(let relation)? = session.names.findRelation(table) else {
         guard statement.ifExists else { throw .undefinedTable(table.name.text, at: table.span) }
-        session.notices.append("relation \"\(table.name.text)\" does not exist, skipping")
+        session.notice("relation \"\(table.name.text)\" does not exist, skipping")
         continue
       }
       guard relation.triggers.contains(where: { $0.rule != nil && $0.name == name.text }) else {
         let message = "rule \"\(name.text)\" for relation \"\(relation.name)\" does not exist"
         guard statement.ifExists else { throw .sql(.undefinedObject, message, at: name.span) }
-        session.notices.append(message + ", skipping")
+        session.notice(message + ", skipping")
         continue
       }
       session.catalogEditor.change(relation.id) {

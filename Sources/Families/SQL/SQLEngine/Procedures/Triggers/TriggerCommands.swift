@@ -222,7 +222,7 @@ struct TriggerCommands {
     for case .on(let name, let table) in statement.objects {
       guard case .relation(var relation)? = session.names.findRelation(table) else {
         guard statement.ifExists else { throw missingRelation(table) }
-        session.notices.append("relation \"\(table.name.text)\" does not exist, skipping")
+        session.notice("relation \"\(table.name.text)\" does not exist, skipping")
         continue
       }
       guard let index = relation.triggers.firstIndex(where: { $0.name == name.text }) else {
@@ -232,7 +232,7 @@ struct TriggerCommands {
             "trigger \"\(name.text)\" for table \"\(relation.name)\" does not exist",
             at: name.span)
         }
-        session.notices.append(
+        session.notice(
           "trigger \"\(name.text)\" for relation \"\(relation.name)\" does not exist, skipping")
         continue
       }
