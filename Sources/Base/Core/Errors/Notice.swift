@@ -28,6 +28,7 @@ public struct Notice: Equatable, Sendable, ExpressibleByStringInterpolation {
 
   public init(stringLiteral message: String) { self.init(message, severity: .notice) }
 
+  /// A notice with the severity WARNING.
   public static func warning(_ message: String, detail: String? = nil, hint: String? = nil)
     -> Notice
   {

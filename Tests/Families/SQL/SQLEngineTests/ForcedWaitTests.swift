@@ -139,7 +139,8 @@ struct ForcedWaitTests {
           try harness.engine.advance()
         }
         for case .finished(let wait) in harness.engine.events.take() {
-          outcome = try wait.result.get()
+          let result = try wait.result.get()
+          if wait.session == "main" { outcome = result }
         }
       }
       holders.forEach(harness.closeSession)
@@ -150,15 +151,21 @@ struct ForcedWaitTests {
       return try lines(of: outcome) + data
     }
 
+    private var isBuilding = false
+    /// A concurrent index build waits for the statement, and VACUUM would wait for the build.
+    private var idleTables: String { isBuilding ? "delivery" : "stock, delivery" }
+
     private func disturb() throws {
       let first = waitCount * 1000
       let series = "FROM generate_series(\(first), \(first + random.below(30))) i"
       switch random.below(6) {
       case 0: try execute("INSERT INTO stock SELECT i, i, 0 \(series)")
       case 1: try execute("INSERT INTO delivery SELECT i, 1 \(series)")
-      case 2: try execute("ANALYZE stock, delivery")
-      case 3: try execute("DELETE FROM stock WHERE id >= 1000", "VACUUM stock, delivery")
-      case 4: try execute("CREATE INDEX CONCURRENTLY IF NOT EXISTS by_units ON stock (units)")
+      case 2: try execute("ANALYZE \(idleTables)")
+      case 3: try execute("DELETE FROM stock WHERE id >= 1000", "VACUUM \(idleTables)")
+      case 4 where !isBuilding:
+        isBuilding = true
+        _ = try harness.session("builder").execute("CREATE INDEX CONCURRENTLY ON stock (units)")
       default: try execute("CREATE TABLE unrelated\(first) ()", "CHECKPOINT")
       }
     }

@@ -60,14 +60,14 @@ import Testing
     #expect(hasCheckpoint)
   }
 
-  @Test func `an expensive statement gets a custom plan for its literals`() throws {
+  @Test func `an expensive statement gets a custom plan for its values`() throws {
     let harness = try Harness()
     _ = harness.run("CREATE TABLE t AS SELECT n FROM generate_series(1, 1000) AS n")
-    var hitCount: Int? { (harness.session("probe") as? SQLSession)?.plans.hitCount }
-    for n in 1...4 { _ = harness.rows("SELECT count(*) FROM t a, t b WHERE a.n + b.n < \(n)") }
-    #expect(hitCount == 0)
-    for n in 1...4 { _ = harness.rows("SELECT count(*) FROM t WHERE n < \(n)") }
-    #expect(hitCount == 2)
+    _ = harness.run("PREPARE pairs AS SELECT count(*) FROM t a, t b WHERE a.n + b.n < $1")
+    _ = harness.run("PREPARE scan AS SELECT count(*) FROM t WHERE n < $1")
+    for n in 1...7 { for name in ["pairs", "scan"] { _ = harness.run("EXECUTE \(name) (\(n))") } }
+    let counts = "SELECT string_agg(name || generic_plans, ' ' ORDER BY name)"
+    #expect("\(harness.run(counts + " FROM pg_prepared_statements"))".contains("pairs0 scan2"))
   }
 
   @Test func `a pause resets a sustained statement rate, and a stopped clock never sets one`() {

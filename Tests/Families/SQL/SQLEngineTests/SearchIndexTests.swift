@@ -128,6 +128,7 @@ import Testing
     if expected.first?.dropFirst(5).hasPrefix(": ") == true { return "\(query): \(expected)" }
     for session in ["bitmap", "index"] {
       _ = harness.rows("DEALLOCATE ALL", in: session)
+      _ = harness.rows("SET plan_cache_mode = force_generic_plan", in: session)
       _ = harness.rows("PREPARE q AS \(start)\(search.condition)", in: session)
       for text in [query, "EXECUTE q(\(search.value))"] {
         let found = harness.rows(text, in: session).sorted()

@@ -295,7 +295,7 @@ extension Binder {
         throw .sql(.featureNotSupported, "jsonb subscript does not support slices")
       }
       let bound = try inClause(.update) { () throws(EngineError) in try bind(key) }
-      let isNumber = [.int2, .int4, .int8].contains(bound.type.id)
+      let isNumber = [.int2, .int4, .int8].contains(bound.type.id.base)
       guard let step = try coerced(bound, to: isNumber ? .int4 : .text, in: .assignment) else {
         throw .mismatch(
           "subscript type \(typeName(bound.type)) is not supported", at: key.span,

@@ -85,6 +85,8 @@ extension Binder {
       return .constant(.int(text.count + 1), .int4)
     }
     guard call.name.name.text == "pg_typeof", arguments.count == 1 else { return nil }
+    // A record variable, such as NEW, has the type of the row that it holds.
+    if arguments[0].isParameter, arguments[0].type == .record { return nil }
     return .constant(session.oids.value(of: arguments[0].type.id.rawValue), SQLType(.regtype))
   }
 

@@ -9,6 +9,12 @@ extension Binder {
   ) throws(EngineError) -> BoundExpression? {
     let source = expression.type
     if source == target { return expression }
+    if source.id == .unknown, case .column(let id, _) = expression,
+      let number = parameterColumns[id], parameterTypes[number - 1] != .text
+    {
+      return try coerced(
+        .parameter(number, parameterTypes[number - 1] ?? .unknown), to: target, in: context)
+    }
     let target = derived(target, from: source.collation)
     if let info = typeInfo(target), case .domain(let base) = info.kind {
       if source.id == target.id { return expression }
@@ -38,14 +44,15 @@ extension Binder {
     {
       return try row(parts, as: fields, target, in: context)
     }
-    if target.id == .record, typeInfo(source)?.isComposite == true { return expression }
+    if target.id == .record, session.access.isRow(source.id) { return expression }
     let path = CastRegistry.path(
       from: source.id, to: target.id, in: context, catalog: session.access)
     guard path != nil || source.id == .unknown else { return nil }
     if case .routine(let id)? = path, let call = try castCall(expression, id) {
       return try coerced(call, to: target, in: context)
     }
-    return folded(.cast(expression, to: target, isExplicit: context == .explicit))
+    return BoundExpression.cast(expression, to: target, isExplicit: context == .explicit)
+      .foldingCast(session)
   }
 
   /// Converts a quoted literal to a constant of the target type.
@@ -62,6 +69,10 @@ extension Binder {
     }
     // Use a copy, because domain checks need the session's evaluation context during parsing.
     var evaluation = session.evaluation
+    if let literalInput { (evaluation.settings, evaluation.transactionTime) = literalInput }
+    if !plain.isText, text.count < 200, Self.namesRelativeTime(text) {
+      literalTime = evaluation.transactionTime
+    }
     let parsed: SQLValue
     do throws(EngineError) { parsed = try TextForm.parse(text, as: plain, &evaluation) } catch {
       throw positioned(
@@ -75,6 +86,13 @@ extension Binder {
     return .constant(
       try CastRegistry.cast(
         parsed, from: plain, to: target, isExplicit: isExplicit, &evaluation), target)
+  }
+
+  private static func namesRelativeTime(_ text: [UInt8]) -> Bool {
+    text.split { !ASCII.isLetter($0) }.contains { word in
+      ["now", "today", "tomorrow", "yesterday"].contains(
+        String(decoding: word, as: UTF8.self).lowercased())
+    }
   }
 
   /// Infers a parameter's type from its context.
@@ -107,18 +125,6 @@ extension Binder {
       values.append(value)
     }
     return .row(values, fields, target)
-  }
-
-  /// Folds a cast of a constant, if the result cannot differ at run time.
-  private func folded(_ expression: BoundExpression) -> BoundExpression {
-    guard case .cast(.constant(let value, let source), let target, let isExplicit) = expression
-    else { return expression }
-    if value.isNull { return .constant(.null, target) }
-    guard source.id != .unknown, [.int2, .int4, .int8, .numeric, .float8].contains(target.id),
-      let result = try? CastRegistry.cast(
-        value, from: source, to: target, isExplicit: isExplicit, &session.evaluation)
-    else { return expression }
-    return .constant(result, target)
   }
 
   /// Coerces an expression implicitly, or throws 42846.

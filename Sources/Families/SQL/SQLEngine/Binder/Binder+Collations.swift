@@ -141,10 +141,7 @@ extension RelationBuilder {
   func bindKey(_ element: IndexElement, _ clause: Clause = .index) throws(EngineError)
     -> BoundExpression
   {
-    var plain = try bindOverColumns(element.expression, clause)
-    if case .column(let attribute, _) = plain, clause.name == Clause.index.name {
-      plain = indexKey(ofColumn: attribute)
-    }
+    let plain = try bindOverColumns(element.expression, clause)
     let bound = try Binder(session: session).collate(plain, element.collation)
     if bound.type.collation?.isConflict == true {
       throw .indeterminateCollation(for: String(clause.name.dropLast()))
@@ -157,15 +154,6 @@ extension RelationBuilder {
         "nondeterministic collations are not supported for operator class \"\(name)\"")
     }
     return bound
-  }
-
-  /// A column as an index key. A domain over a type such as citext is cast to that type, so that
-  /// the index equates and sorts the same values.
-  func indexKey(ofColumn attribute: Int) -> BoundExpression {
-    let type = relation.columns[attribute].type
-    let base = session.access.baseType(of: type)
-    guard base.id != type.id, base.id.hasOwnTextOrder else { return .column(attribute, type) }
-    return .cast(.column(attribute, type), to: base.collated(type.collation), isExplicit: false)
   }
 
   /// A stored key in the form in which its expression is bound now, without its own COLLATE clause.

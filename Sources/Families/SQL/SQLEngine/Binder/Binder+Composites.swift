@@ -166,7 +166,7 @@ extension Binder {
     throws(EngineError) -> BoundExpression
   {
     var value = try bind(base)
-    if let info = typeInfo(value.type), case .domain(let inner) = info.kind {
+    if case let inner = session.access.baseType(of: value.type), inner.id != value.type.id {
       value = .cast(value, to: inner, isExplicit: true)
     }
     if value.type.id == .jsonb { return try bindMembers(value, parts) }

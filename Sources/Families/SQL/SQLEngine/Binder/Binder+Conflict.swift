@@ -128,7 +128,7 @@ extension Binder {
         try builder.bindOverColumns(syntax, .whereClause), of: "WHERE", at: syntax.span)
     }
     let found = relation.indexes.filter { id in
-      guard let index = session.catalog.index(id), index.isUnique,
+      guard let index = session.catalog.index(id), index.isUnique, index.state == .valid,
         Set(index.keys.compactMap(\.attribute)) == columns
       else { return false }
       guard collated.allSatisfy(index.hasKey) else { return false }

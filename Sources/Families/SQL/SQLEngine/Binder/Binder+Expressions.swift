@@ -9,6 +9,8 @@ extension Binder {
       let bound = try withCollation(try bindKind(expression), for: expression)
       // A call does its work after its arguments are bound, so poll on the way up, too.
       try session.checkStack()
+      assert(
+        bound.type.id.base == session.access.resolved(bound.type.id).base, "a domain has its base")
       return bound
     } catch {
       throw positioned(error, at: expression.span)
@@ -252,8 +254,12 @@ extension Binder {
     // A COLLATE clause on one constant applies to the whole list.
     let isSimple =
       list.allSatisfy { (element: Expression) in
-        if case .literal = element.withoutCollation.kind { true } else { false }
-      } && (list.count > 2 || list.contains { $0 != $0.withoutCollation })
+        switch element.withoutCollation.kind {
+        case .literal: true
+        case .parameter: infersParameters
+        default: false
+        }
+      } && (list.count > (infersParameters ? 1 : 2) || list.contains { $0 != $0.withoutCollation })
     if isSimple {
       let left = try bind(operand)
       let elements = try bindAll(list)

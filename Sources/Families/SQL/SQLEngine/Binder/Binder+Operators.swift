@@ -129,10 +129,12 @@ extension Binder {
     let left = try bind(operand)
     var list = try bind(array)
     if list.type.id == .unknown {
-      let id = typeInfo(left.type.id == .unknown ? .text : left.type)?.arrayID ?? .textArray
+      var element = session.access.baseType(of: left.type)
+      if element.id == .unknown || element.id == .varchar && infersParameters { element = .text }
+      let id = typeInfo(element)?.arrayID ?? .textArray
       list = try require(list, SQLType(id))
     }
-    if let info = typeInfo(list.type), case .domain(let base) = info.kind {
+    if case let base = session.access.baseType(of: list.type), base.id != list.type.id {
       list = .cast(list, to: base, isExplicit: true)
     }
     guard let element = typeInfo(list.type)?.elementID else {

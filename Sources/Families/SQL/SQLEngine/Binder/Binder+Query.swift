@@ -23,9 +23,13 @@ extension Binder {
     switch query.body {
     case .select(let core): return try bindSelect(core, query)
     case .nested(let inner):
-      guard query.orderBy.isEmpty, query.limit == nil, query.offset == nil, query.locking.isEmpty
-      else { return try ordered(try bindQuery(inner, parent: level.parent), query) }
-      return try bindQuery(inner, parent: level.parent, keepsUnknown: keepsUnknown)
+      var inner = inner
+      inner.locking += query.locking
+      guard query.orderBy.isEmpty else {
+        return try ordered(try bindQuery(inner, parent: level.parent), query)
+      }
+      return try limited(
+        try bindQuery(inner, parent: level.parent, keepsUnknown: keepsUnknown), query, [])
     case .values(let rows): return try ordered(try bindValues(rows), query)
     case .setOperation(let operation):
       if let lock = query.locking.first {
@@ -184,10 +188,6 @@ extension Binder {
     var columns: [PlanColumn] = []
     for index in 0..<count {
       let cells = bound.map { $0[index] }
-      if cells.allSatisfy({ $0.type.id == .unknown }) {
-        columns.append(PlanColumn(id: newColumn(), name: "column\(index + 1)", type: .unknown))
-        continue
-      }
       let (unified, type) = try unify(cells, context: "VALUES")
       for row in bound.indices { bound[row][index] = unified[row] }
       columns.append(PlanColumn(id: newColumn(), name: "column\(index + 1)", type: type))

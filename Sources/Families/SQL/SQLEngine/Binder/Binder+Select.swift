@@ -193,6 +193,9 @@ extension Binder {
     _ core: SelectCore, _ query: Query, _ input: LogicalPlan, _ items: [Item],
     _ orderBy: [SortTerm], _ onKeys: [BoundExpression]
   ) throws(EngineError) -> BoundQuery {
+    for item in items where item.expression.type == .unknown && literals == nil {
+      if case .parameter(let number, _) = item.expression { parameterColumns[item.id] = number }
+    }
     for item in items where item.expression.type == .record {
       recordFields[item.id] = fields(of: item.expression)
     }
@@ -351,8 +354,7 @@ extension Binder {
         locks.append(
           RowLock(
             relation: relation, version: version, strength: clause.strength.rowLock,
-            wait: clause.wait, otherVersions: level.source.tables.compactMap(\.version),
-            isStepwise: query.limit != nil))
+            wait: clause.wait, otherVersions: level.source.tables.compactMap(\.version)))
       }
     }
     return locks

@@ -141,7 +141,10 @@ extension Binder {
         "RANGE with offset PRECEDING/FOLLOWING is not supported for column type "
           + "\(typeName(key))", at: frame.span)
     }
-    guard let value = try coerced(bound, to: wanted, in: .implicit) else {
+    let typed =
+      infersParameters && bound.isParameter && bound.type == .unknown && wanted == .int8
+      ? try require(bound, key) : bound
+    guard let value = try coerced(typed, to: wanted, in: .implicit) else {
       throw .sql(
         .featureNotSupported,
         "RANGE with offset PRECEDING/FOLLOWING is not supported for column type "

@@ -161,7 +161,7 @@ extension BoundExpression {
     switch (self, other) {
     case (.column(let a, _), .column(let b, _)): return a == b
     case (.constant(let a, let t), .constant(let b, let u)):
-      return t == u && t.collation == u.collation && String(describing: a) == String(describing: b)
+      return t == u && t.collation == u.collation && a.isIdentical(to: b)
     case (.parameter(let a, _), .parameter(let b, _)): return a == b
     case (.call(let a), .call(let b)):
       guard a.hasFunction(of: b) else { return false }

@@ -16,7 +16,8 @@ extension Catalog {
     var ids = Set([id] + objects(with: .reference(id)))
     ids.formUnion(objects(with: .reference(oids(around: id).oid(of: id))))
     switch objects[id] {
-    case .relation(let relation)?: ids.formUnion(relation.indexes + [rowType(of: id)?.id ?? id])
+    case .relation(let relation)?:
+      ids.formUnion(relation.indexes + [rowType(of: id)?.id ?? id] + referrers(ofRowsIn: relation))
     case .index(let index)?: ids.formUnion(referrers(of: index.relation))
     case .type(let type)? where type.relation != nil || type.info.isArray: break
     default: return nil
@@ -207,6 +208,15 @@ extension Catalog {
     case .foreignKey(let key):
       for column in key.targetColumns { result.add(part, on: .column(key.target, column)) }
       result.add(part, on: .object(key.targetIndex))
+      if let original = parents(of: constraint, in: relation).first,
+        let parent = relation.parents.first
+      {
+        result.add(part, on: .constraint(of: parent, original.id), .automatic)
+      } else if self.relation(key.target)?.isPartitioned == true {
+        for partition in hierarchy(of: key.target).dropFirst() {
+          result.add(part, on: .object(partition.id))
+        }
+      }
     }
   }
 

@@ -57,7 +57,7 @@ struct CatalogUpdate {
       throw .sql(.insufficientPrivilege, "permission denied for table \(table)")
     }
     let plan = try PreparedPlan(
-      .query(query), session, scope: nil, parameterTypes: session.parameterTypes(of: values))
+      .query(query), session, parameterTypes: session.parameterTypes(of: values))
     let cursor = try plan.open(values, session, session.visibility())
     var rows: [[SQLValue]] = []
     while let row = try cursor.row() { rows.append(row) }

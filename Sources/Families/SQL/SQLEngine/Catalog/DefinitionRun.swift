@@ -17,6 +17,8 @@ final class DefinitionRun {
   fileprivate let depth: Int
   /// The changes that other transactions have committed during the command's waits.
   var concurrentChanges: [CatalogChange] = []
+  /// The work that follows the command, in further transactions.
+  var indexChanges: [ConcurrentIndexChange] = []
   private var isOutdated = false
 
   init(_ session: SQLSession, _ transaction: Transaction) {
@@ -42,6 +44,7 @@ final class DefinitionRun {
       let writer = session.database.transactions.begin(under: transaction.id)
       transaction.liveIDs.append(writer)
       (transaction.writerID, concurrentChanges, isOutdated) = (writer, [], false)
+      indexChanges = []
       let result = Result(catching: command)
       transaction.writerID = parent
       if let error = session.fiber.unwindingError { throw error }
@@ -84,17 +87,38 @@ final class DefinitionRun {
 }
 
 extension SQLSession {
+  /// Runs a command that may change the catalog.
+  func define(_ command: () throws(EngineError) -> Outcome) throws(EngineError) -> Outcome {
+    guard definitionRun == nil, let run, let transaction else { return try command() }
+    let definition = DefinitionRun(self, transaction)
+    let outcome = try definition.perform(in: run, command)
+    try ConcurrentIndexChange.run(definition.indexChanges, self)
+    return outcome
+  }
+
   /// The definition command that is running, unless it is in a call of a routine.
   var definitionRun: DefinitionRun? {
     run?.definitions.last.flatMap { $0.depth == routines.depth ? $0 : nil }
   }
 }
 
-/// Definitions that commit while statements wait.
+/// A replaced heap or index that a waiting statement, a cursor or an unread result may still scan.
+struct RetiredStorage {
+  struct Reader {
+    var transaction: TransactionID?
+    weak var rows: PulledRows?
+  }
+
+  var storage: ObjectID
+  var object: ObjectID
+  var readers: [Reader]
+}
+
+/// Definitions that commit while other sessions have statements in progress.
 extension SQLEngine {
   /// Call before a transaction's definitions become visible.
   func notifyWaiters(ofDefinitionsIn transaction: Transaction) {
-    let others = waiting.filter { $0.transaction !== transaction }
+    let others = sessions.filter { $0.transaction !== transaction }
     guard !others.isEmpty else { return }
     for definition in others.flatMap({ $0.run?.definitions ?? [] }) {
       definition.concurrentChanges += transaction.catalogChanges
@@ -106,19 +130,26 @@ extension SQLEngine {
       }
       var table = change.id
       if case .index(let index)? = change.before { table = index.relation }
+      if let heap = transaction.catalog?.relation(table)?.heap {
+        database.serializable.transferLocks(from: storage, toHeap: heap)
+      }
       let owners = Set(database.locks.states[.relation(table)]?.holders.map(\.owner) ?? [])
-      let readers = others.filter { owners.contains($0.number) }.compactMap(\.run)
+      let readers = others.filter { owners.contains($0.number) }
       guard !readers.isEmpty else { continue }
       transaction.storages[storage] = nil
-      retiredStorages.append((storage, change.id, readers))
+      retiredStorages.append(
+        RetiredStorage(
+          storage: storage, object: change.id,
+          readers: readers.map { .init(transaction: $0.transaction?.id, rows: $0.pulledRows) }))
     }
   }
 
   func releaseRetiredStorages() {
-    let running = Set(waiting.compactMap(\.run).map(ObjectIdentifier.init))
-    let database = database
+    let (database, open) = (database, sessions.compactMap(\.transaction).map { Optional($0.id) })
     retiredStorages.removeAll { retired in
-      let isUnused = running.isDisjoint(with: retired.readers.map(ObjectIdentifier.init))
+      let isUnused = retired.readers.allSatisfy {
+        $0.rows?.isRunning != true && !open.contains($0.transaction)
+      }
       if isUnused { database.release([retired.storage: retired.object]) }
       return isUnused
     }

@@ -188,7 +188,9 @@ struct NameResolver {
       throw .undefinedSchema(schema.text, at: schema.span)
     }
     if resolvedID == nil { try session.privileges.requireUsage(of: name.name.schema) }
-    guard var id = resolvedID ?? session.access.typeID(named: text, schema: name.name.schema?.text)
+    guard
+      var id = resolvedID.map(session.access.resolved)
+        ?? session.access.typeID(named: text, schema: name.name.schema?.text)
     else { throw .undefinedType(NameTable.key(name.name), at: name.name.span) }
     let modifier = try typeModifier(name, id)
     if name.isArray, session.access.typeInfo(id)?.elementID == nil {

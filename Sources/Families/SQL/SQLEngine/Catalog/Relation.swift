@@ -226,6 +226,19 @@ struct IndexDefinition {
   var comment: String?
   /// For a partition's index, the parent index on the partitioned table.
   var parent: ObjectID?
+  /// See also ``Database/state(of:)``.
+  var state = State.valid
+  /// The search path and time zone with which user-defined functions were run to build the index.
+  var buildSettings: (searchPath: [String], timeZone: String)?
+
+  /// The steps of a concurrent build. A failed build leaves the index at the step it had reached.
+  enum State {
+    /// Neither writes nor queries use it: `indisready` and `indisvalid` are false.
+    case unbuilt
+    /// Writes maintain it and respect its uniqueness, but queries do not use it.
+    case ready
+    case valid
+  }
 
   struct Exclusion {
     /// The operator, such as `=` or `&&`.
@@ -246,6 +259,9 @@ struct IndexDefinition {
     /// The options of the operator class, such as `siglen=32`.
     var classOptions: [String] = []
   }
+
+  /// The keys and the predicate.
+  var expressions: [BoundExpression] { keys.map(\.bound) + (predicate.map { [$0.bound] } ?? []) }
 
   /// The key attributes; nil if any key is an expression.
   var attributes: [Int]? {

@@ -178,6 +178,9 @@ extension RelationBuilder {
       key.isPrimary ? [relation.name, "pkey"] : [relation.name] + names + ["key"])
     let id: ObjectID
     if let existing = key.existing, var index = session.catalog.index(existing) {
+      guard session.isValid(index) else {
+        throw .sql(.objectNotInPrerequisiteState, "index \"\(index.name)\" is not valid")
+      }
       if index.name != name {
         session.notice(
           "ALTER TABLE / ADD CONSTRAINT USING INDEX will rename index \"\(index.name)\" to "
@@ -196,7 +199,7 @@ extension RelationBuilder {
         relation: relation.id,
         keys: key.columns.map { attribute in
           IndexDefinition.Key(
-            attribute: attribute, bound: indexKey(ofColumn: attribute),
+            attribute: attribute, bound: .column(attribute, relation.columns[attribute].type),
             isDescending: false, nullsFirst: false)
         }, isUnique: true)
       index.isConstraint = true

@@ -71,7 +71,7 @@ extension RelationBuilder {
 
   private func copyIndexes(_ source: Relation, _ attributeMap: [Int: Int]) {
     for id in source.indexes {
-      guard let index = session.catalog.index(id) else { continue }
+      guard let index = session.catalog.index(id), index.state == .valid else { continue }
       let carried = source.constraints.first { $0.index == id }
       var copy = index
       for key in copy.keys.indices {
@@ -117,7 +117,7 @@ extension RelationBuilder {
     index.isNullsDistinct = other.isNullsDistinct
     index.predicate = other.predicate
     index.included = other.included
-    index.method = other.method
+    (index.method, index.buildSettings) = (other.method, other.buildSettings)
     index.options = other.options
     session.database.makeIndex(&index)
     session.database.indexes[index.storage]?.lossy = index.makeLossyIndex(session)

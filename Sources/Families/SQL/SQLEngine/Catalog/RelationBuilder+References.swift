@@ -134,7 +134,8 @@ extension RelationBuilder {
       columns.append(index)
     }
     for id in target.indexes {
-      guard let index = session.catalog.index(id), index.isUnique, index.predicate == nil,
+      guard let index = session.catalog.index(id), index.isUnique, index.state == .valid,
+        index.predicate == nil,
         let attributes = index.attributes, attributes.count == columns.count,
         Set(attributes) == Set(columns)
       else { continue }

@@ -54,8 +54,8 @@ extension SQLType {
 
   /// The ID to pass to ``ValueOrder``, ``KeyEncoding`` and ``KeyTable`` for values of this type.
   var comparedAs: TypeID {
-    guard let rules = collation?.rules, rules.isLinguistic else { return id }
-    return TypeID(id, comparingBy: rules)
+    guard let rules = collation?.rules, rules.isLinguistic else { return id.base }
+    return TypeID(id.base, comparingBy: rules)
   }
 
   /// Whether an index on this type can evaluate a comparison of operands of the other type.
@@ -83,7 +83,7 @@ extension TypeID {
   /// Whether text of this type is compared by a ``sortKey(of:)`` instead of its own bytes.
   var hasSortKeys: Bool { isCollated || self == .citext || self == .vector }
 
-  /// Whether text of this type is compared in a way that a domain's ID does not imply.
+  /// Whether text of this type is compared by something other than its exact bytes.
   var hasOwnTextOrder: Bool { hasSortKeys || self == .bpchar }
 
   /// The cheapest ID with the same equality. A deterministic collation equates only equal bytes.
@@ -102,7 +102,7 @@ extension TypeID {
 
   /// The ID for comparing the elements of an array that is compared under this one.
   func ofElements(_ element: TypeID) -> TypeID {
-    isCollated ? TypeID(element, comparingBy: rules) : element
+    isCollated ? TypeID(element.base, comparingBy: rules) : element.base
   }
 
   private var rules: CollationRules {
@@ -139,13 +139,6 @@ extension IndexDefinition {
     }
   }
 
-  /// Whether each key equates the same strings as its column does.
-  func hasEquality(of relation: Relation) -> Bool {
-    keys.allSatisfy { key in
-      guard let attribute = key.attribute else { return true }
-      return key.bound.type.hasCollation(of: relation.columns[attribute].type, forEquality: true)
-    }
-  }
 }
 
 extension BoundExpression {

@@ -64,6 +64,7 @@ struct CopyColumn {
   /// Appends a field's value, or NULL if `cell` is nil.
   mutating func append(_ cell: Cell?, _ context: inout EvaluationContext) throws(EngineError) {
     guard let cell else {
+      if type.id >= .firstUserDefined { _ = try ArrayText.nullValue(type, &context) }
       appendNull()
       return
     }

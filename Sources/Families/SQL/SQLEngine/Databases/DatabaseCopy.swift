@@ -71,7 +71,9 @@ struct DatabaseCopy {
     guard let table = session.catalog.relation(index.relation) else { return }
     session.security.definers.append(session.privileges.owner(of: table.id))
     defer { session.security.definers.removeLast() }
-    session.database.openIndex(index)
-    try session.indexBuilder.fill(index, table, isRecovery: true)
+    try session.indexBuilder.restore(index, table)
+    if let failure = session.database.indexes[index.storage]?.failure {
+      session.warn("the copy of index \"\(index.name)\" is invalid: \(failure)")
+    }
   }
 }

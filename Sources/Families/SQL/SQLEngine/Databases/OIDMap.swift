@@ -92,5 +92,8 @@ extension CatalogAccess {
     type < .firstUserDefined ? type.rawValue : oids.oid(of: type.rawValue)
   }
 
-  func type(withOID oid: ObjectID) -> TypeID { TypeID(self.oid(of: TypeID(oid))) }
+  func type(withOID oid: ObjectID) -> TypeID {
+    let id = TypeID(self.oid(of: TypeID(oid)))
+    return typeInfo(id)?.id ?? id
+  }
 }

@@ -34,7 +34,9 @@ struct Renumbering {
 
   func id(_ old: ObjectID) -> ObjectID { table[old] ?? old }
 
-  func typeID(_ old: TypeID) -> TypeID { old < .firstUserDefined ? old : TypeID(id(old.rawValue)) }
+  func typeID(_ old: TypeID) -> TypeID {
+    old < .firstUserDefined ? old : TypeID(id(old.rawValue), over: old)
+  }
 
   func type(_ old: SQLType) -> SQLType {
     var new = old

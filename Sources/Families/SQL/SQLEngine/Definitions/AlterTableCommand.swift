@@ -107,7 +107,7 @@ struct AlterTableCommand {
               try session.names.resolve(column.type), column.collation)))
         type.info.kind = .composite(fields: fields)
         try CompositeChange(session: session, type: type, droppedIndex: nil).apply()
-      case .dropAttribute(let column, let ifExists, _):
+      case .dropAttribute(let column, let ifExists, let behavior):
         if ifExists, !fields.contains(where: { $0.name == column.text }) {
           session.notice(
             "column \"\(column.text)\" of relation \"\(type.name)\" does not exist, skipping")
@@ -116,7 +116,8 @@ struct AlterTableCommand {
         let index = try fieldIndex(column)
         type.partComments[fields.remove(at: index).name] = nil
         type.info.kind = .composite(fields: fields)
-        try CompositeChange(session: session, type: type, droppedIndex: index).apply()
+        try CompositeChange(session: session, type: type, droppedIndex: index).apply(
+          isCascade: behavior == .cascade)
       case .alterAttribute(let column, let typeName, let collation, _):
         let index = try fieldIndex(column)
         try rejectRecursion(typeName, in: type)

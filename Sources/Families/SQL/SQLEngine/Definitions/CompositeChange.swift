@@ -13,7 +13,8 @@ struct CompositeChange {
   /// The former index of the dropped attribute; nil if an attribute was appended.
   let droppedIndex: Int?
 
-  func apply() throws(EngineError) {
+  /// - Parameter isCascade: whether to drop the views that need the old attributes.
+  func apply(isCascade: Bool = false) throws(EngineError) {
     let users = session.catalog.relations.filter { relation in
       [.table, .materializedView].contains(relation.kind)
         && relation.liveColumns.contains { holdsType($0.column.type) }
@@ -25,10 +26,14 @@ struct CompositeChange {
       (view) throws(EngineError) in (view, try columnTypes(of: view))
     }
     session.catalogEditor.put(.type(type))
-    for (view, types) in views where try columnTypes(of: view) != types {
-      throw dependent("view \(view.name)")
+    var broken: [Relation] = []
+    for (view, types) in views where try columnTypes(of: view) != types { broken.append(view) }
+    for view in broken where session.catalog.relation(view.id) != nil {
+      guard isCascade else { throw dependent("view \(view.name)") }
+      session.notice("drop cascades to \(session.describer.describe(.object(view.id)))")
+      try session.dropper.drop([.object(view.id)], isCascade: true)
     }
-    for user in users where !user.isPartitioned {
+    for user in users where !user.isPartitioned && session.catalog.relation(user.id) != nil {
       let alteration = TableAlteration(session: session, relation: user)
       alteration.compositeChange = self
       try alteration.finish()

@@ -28,7 +28,7 @@ struct DomainCommands {
       }
     }
     session.types.putType(
-      name: name, schema: schema, id: TypeID(session.database.newObjectID()),
+      name: name, schema: schema, id: TypeID(session.database.newObjectID(), over: base.id),
       arrayID: TypeID(session.database.newObjectID()), kind: .domain(base: base),
       category: session.access.typeInfo(base.id)?.category ?? .user, domain: domain)
     return session.tag("CREATE DOMAIN")

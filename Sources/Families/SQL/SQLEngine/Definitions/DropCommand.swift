@@ -22,13 +22,14 @@ struct DropCommand {
     for object in statement.objects {
       guard let part = try resolveTarget(object, statement), !parts.contains(part) else { continue }
       parts.append(part)
-      if statement.isConcurrent, case .name(let name) = object,
-        case .index(let index)? = session.names.findRelation(name)
-      {
-        try IndexLocks(session: session).waitForSuspendedWriters(of: index.relation)
-      }
     }
-    try drop(parts, isCascade: statement.behavior == .cascade)
+    if statement.isConcurrent, let index = parts.first.flatMap({ session.catalog.index($0.object) })
+    {
+      _ = try plan(parts, isCascade: false)
+      ConcurrentIndexChange.schedule(.drop, index, session)
+    } else {
+      try drop(parts, isCascade: statement.behavior == .cascade)
+    }
     return session.tag("DROP \(statement.kind.rawValue.uppercased())")
   }
 
@@ -43,6 +44,11 @@ struct DropCommand {
   /// - Parameter isCascade: whether other dependents are dropped too, instead of causing an error.
   func drop(_ parts: [CatalogPart], isCascade: Bool) throws(EngineError) {
     guard !parts.isEmpty else { return }
+    for target in try plan(parts, isCascade: isCascade).targets { discard(target.part) }
+  }
+
+  /// Checks that the parts can be dropped, and reports their dependents.
+  private func plan(_ parts: [CatalogPart], isCascade: Bool) throws(EngineError) -> DropPlan {
     for part in parts where part.object < Catalog.firstUserID {
       guard session.catalog.routine(part.object) != nil else { continue }
       throw .sql(
@@ -76,7 +82,7 @@ struct DropCommand {
     for target in plan.targets where target.part == .object(target.part.object) {
       try session.cursors.requireUnused(target.part.object, by: "DROP TABLE")
     }
-    for target in plan.targets { discard(target.part) }
+    return plan
   }
 
   /// Truncates a list of dependents to the 100 lines that are reported to the client.

@@ -22,7 +22,7 @@ extension TableAlteration {
     guard let relation = session.catalog.relation(before.id) else { return }
     builder.relation = relation
     guard [.table, .materializedView].contains(relation.kind) else { return }
-    let isRewritten = needsNewVersions || !newValues.isEmpty || compositeChange != nil
+    let isRewritten = needsNewVersions || !keepsValues || compositeChange != nil
     if needsNewVersions {
       try rewrite()
     } else {
@@ -33,7 +33,7 @@ extension TableAlteration {
       guard var index = session.catalog.index(id) else { continue }
       let old = oldIndexes.contains(id) ? session.database.indexes[index.storage]?.pages : nil
       session.database.makeIndex(&index)
-      try session.indexBuilder.fill(index, builder.relation, isNew: !keepsFiles || old == nil)
+      try session.indexBuilder.refill(index, builder.relation, isNew: !keepsFiles || old == nil)
       if keepsFiles, let old, let pages = session.database.indexes[index.storage]?.pages {
         pages.restore(old.structure)
         pages.log()
@@ -41,6 +41,16 @@ extension TableAlteration {
       session.catalogEditor.put(.index(index))
     }
     try validateForeignKeys()
+  }
+
+  /// Whether the stored rows are right as they are, because a column that they lack reads as NULL.
+  private var keepsValues: Bool {
+    let pages = session.database.heaps[before.heap]?.pages ?? []
+    return newValues.allSatisfy { index, value in
+      guard isNew(index), case .constant(.null, _) = value else { return false }
+      // A column that was rolled back may have left values of another type in dead rows.
+      return pages.allSatisfy { $0.width <= index }
+    }
   }
 
   /// Whether PostgreSQL would change only its catalog.
@@ -165,26 +175,9 @@ extension TableAlteration {
     for relation in holders.sorted().compactMap(session.catalog.relation) {
       for constraint in relation.constraints where unvalidated.contains(constraint.id) {
         guard case .foreignKey(let key) = constraint.kind else { continue }
-        try validateForeignKey(constraint, key, of: relation)
+        _ = try session.lockWithPartitions(relation.id, .rowShare)
+        try ForeignKeyCheck(constraint, key, of: relation, session.plainContext())?.validate()
       }
-    }
-  }
-
-  /// Checks that every row of a table satisfies one of its foreign keys.
-  func validateForeignKey(_ constraint: Constraint, _ key: ForeignKey, of relation: Relation)
-    throws(EngineError)
-  {
-    let binder = Binder(session: session, firstColumn: relation.columns.count + 1)
-    var outputs: [TableScan.Output] = []
-    for index in relation.columns.indices {
-      outputs.append(TableScan.Output(id: index, attribute: index))
-    }
-    let rows = try session.collect(
-      .scan(TableScan(relation: relation.id, outputs: outputs)), relation.columns.count, binder)
-    let references = References(context: session.plainContext(), parent: relation, isAtCommit: true)
-    for row in 0..<rows.count {
-      try references.checkPresent(
-        constraint, key, constraint.columns.map { rows.columns[$0][row] })
     }
   }
 }

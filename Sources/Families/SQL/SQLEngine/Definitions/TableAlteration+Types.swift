@@ -166,7 +166,7 @@ extension TableAlteration {
       for position in index.keys.indices {
         let collation = index.keys[position].bound.outerCollation
         if let attribute = index.keys[position].attribute {
-          index.keys[position].bound = builder.indexKey(ofColumn: attribute)
+          index.keys[position].bound = .column(attribute, builder.relation.columns[attribute].type)
         } else if let syntax = index.keys[position].syntax {
           index.keys[position].bound = try builder.bindOverColumns(syntax, .index)
         }

@@ -170,7 +170,8 @@ struct TableCommands {
     throws(EngineError)
     -> Batch
   {
-    let planner = try Planner(binder: binder, for: bound.plan, outputs: bound.columns.map(\.id))
+    let planner = try Planner(
+      session, .init(binder), for: bound.plan, outputs: bound.columns.map(\.id))
     let node = try planner.plan(bound.plan)
     let context = ExecutionContext(
       session: session, visibility: session.visibility(), parameters: values)
@@ -226,7 +227,8 @@ struct TableCommands {
     }
     let hasKey = relation.indexes.contains { id in
       guard let index = session.catalog.index(id) else { return false }
-      return index.isUnique && index.predicate == nil && index.attributes != nil
+      return index.isUnique && session.isValid(index) && index.predicate == nil
+        && index.attributes != nil
     }
     guard hasKey else {
       throw .sql(

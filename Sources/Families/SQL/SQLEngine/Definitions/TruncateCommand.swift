@@ -24,10 +24,12 @@ struct TruncateCommand {
       }
     }
     try addReferencingTables(statement, to: &targets)
+    for relation in targets { try session.lock(relation.id, .accessExclusive) }
+    let context = session.plainContext()
     var triggers: [TriggerSet] = []
     for relation in targets {
-      guard let set = try TriggerSet(relation, session.plainContext()) else { continue }
-      try set.fireStatement(.before, .truncate)
+      guard let set = try TriggerSet(relation, context) else { continue }
+      try set.begin([.truncate])
       triggers.append(set)
     }
     logTruncation(of: targets.filter { !$0.isPartitioned && !$0.isTemporary }, statement)
@@ -43,7 +45,8 @@ struct TruncateCommand {
       }
       try session.rewriter.replaceIndexes(of: relation)
     }
-    for set in triggers { try set.fireStatement(.after, .truncate) }
+    for set in triggers { try set.end([.truncate]) }
+    try context.endWrite()
     return session.tag("TRUNCATE TABLE")
   }
 
@@ -53,7 +56,7 @@ struct TruncateCommand {
   {
     var index = 0
     while index < targets.count {
-      for id in session.catalog.referrers(of: targets[index].id) {
+      for id in session.catalog.referrers(ofRowsIn: targets[index]) {
         guard !targets.contains(where: { $0.id == id }), let other = session.catalog.relation(id)
         else { continue }
         guard statement.behavior == .cascade else {

@@ -118,9 +118,6 @@ struct DriverExecutor {
         "bind message supplies \(types.count) parameters, but prepared statement \"\" requires "
           + "\(known.types.count)")
     }
-    if session.transaction == nil {
-      session.evaluation.transactionTime = session.evaluation.statementTime
-    }
     var values = try SQLText.values(.positional(parameters.map(\.value)))
     for (index, type) in known.types.enumerated() {
       guard case .text(let text) = values[index] else {
@@ -169,18 +166,19 @@ struct DriverExecutor {
   /// Runs a statement with its cached plan, replanning it if necessary.
   func run(_ known: DriverStatement, _ values: [SQLValue]) throws(EngineError) -> Outcome {
     guard let statement = known.statement else { throw .internalError("no statement") }
-    if let plan = known.plan {
-      for lock in plan.locks { try session.lockWithIndexes(lock.relation, lock.mode) }
-      if plan.isCurrent(for: session) {
-        let burst = session.engine.pace.burst
-        session.recorder.noteCachedPlan(isRepeat: burst != nil && known.burst == burst)
-        known.burst = burst
-        return try plan.run(values, session)
-      }
+    // Drivers send the same text for a new statement, in which `'now'` is read again.
+    if let cached = known.cached, cached.bound.hasCurrentTime(in: session),
+      let plan = try cached.planIfCurrent(for: values, session)
+    {
+      let burst = session.engine.pace.burst
+      session.recorder.noteCachedPlan(isRepeat: burst != nil && known.burst == burst)
+      known.burst = burst
+      return try plan.run(values, session)
     }
-    let plan = try StatementPlan(statement, session, parameterTypes: known.types)
-    known.plan = plan
-    return try plan.run(values, session)
+    let cached = CachedStatement<StatementPlan>(
+      try BoundStatement(statement, Binder(session: session, parameterTypes: known.types)))
+    known.cached = cached
+    return try cached.plan(for: values, session).run(values, session)
   }
 }
 

@@ -8,13 +8,11 @@ final class DriverStatement {
   /// The types of all parameters, whether declared by the driver or inferred from the statement.
   let types: [SQLType]
   let outline: StatementOutline
-  /// The cached plan from the last execution.
-  var plan: StatementPlan?
+  /// Created by the first execution.
+  var cached: CachedStatement<StatementPlan>?
   /// The burst of statements in which it last ran; see ``StatementPace``.
   var burst: Int?
-  /// The catalog version under which the statement was bound.
-  private let catalogVersion: Int
-  private let settings: Settings
+  private let context: PlanContext
 
   init(
     _ statement: Statement?, types: [SQLType] = [], columns: [Column]? = nil,
@@ -25,12 +23,11 @@ final class DriverStatement {
     outline = StatementOutline(
       parameterTypes: types.map { session.access.oid(of: $0.id) }, columns: columns,
       transfer: transfer)
-    catalogVersion = session.catalogVersion
-    settings = session.settings
+    context = session.planContext
   }
 
   func isCurrent(for session: SQLSession) -> Bool {
-    catalogVersion == session.catalogVersion && settings == session.settings
+    context == session.planContext
   }
 }
 
@@ -59,6 +56,8 @@ final class DriverStatements {
     else { return nil }
     return found.statement
   }
+
+  func removeAll() { entries = [:] }
 
   /// Caches a statement under both the declared and the resolved parameter types.
   func store(_ statement: DriverStatement, _ text: UnsafeBufferPointer<UInt8>, _ types: [UInt32]) {

@@ -29,6 +29,22 @@ final class ExecutionContext {
   /// column. A nil value means no row.
   var pinnedVersions: [ColumnID: Int?] = [:]
 
+  /// Nil until an event is queued.
+  private var queue: AfterTriggerQueue?
+
+  var afterTriggers: AfterTriggerQueue {
+    get {
+      if let queue { return queue }
+      let queue = AfterTriggerQueue()
+      self.queue = queue
+      return queue
+    }
+    set { queue = newValue }
+  }
+
+  /// Call after each write. Runs the queued events if that was the statement's last.
+  func endWrite() throws(EngineError) { try queue?.run(self) }
+
   /// State that operators share with each other or keep between batches.
   final class OperatorState {
     /// The results of common table expressions, by CTE index.

@@ -188,7 +188,8 @@ enum ArrayFunctions {
     let lower = array.dimensions.first?.lowerBound ?? 1
     return array.elements.indices.map { $0 + lower }.filter {
       $0 >= start
-        && ValueOrder.compareNullable(array.elements[$0 - lower], a[1], as: array.elementType) == 0
+        && ValueOrder.compareNullable(array.elements[$0 - lower], a[1], as: array.elementType.base)
+          == 0
     }
   }
 

@@ -8,7 +8,7 @@ enum ArrayOperators {
     if array.elements.count > 64 { try budget.check(taking: 0) }
     return !wanted.isNull
       && array.elements.contains {
-        !$0.isNull && ValueOrder.compare($0, wanted, as: array.elementType) == 0
+        !$0.isNull && ValueOrder.compare($0, wanted, as: array.elementType.base) == 0
       }
   }
 

@@ -8,8 +8,9 @@ enum MiscellaneousFunctions {
   }
 
   private static let system: [FunctionDefinition] = [
-    typedFunction("pg_typeof(any) regtype", strict: false, .stable) { _, types, _ in
-      .int(Int64(types.arguments.first?.id.rawValue ?? 0))
+    typedFunction("pg_typeof(any) regtype", strict: false, .stable) { a, types, context in
+      if case .record(let row) = a[0] { return .int(Int64(context.catalog.oid(of: row.type))) }
+      return .int(Int64(types.arguments.first?.id.rawValue ?? 0))
     },
     function("version() text", .stable) { _, _ in .text("PostgreSQL 15.18 (Loupe)") },
     function("current_setting(text) text", .stable) { a, context throws(EngineError) in

@@ -23,9 +23,9 @@ extension OverloadResolution {
     if argument == parameter || parameter == .any { return true }
     if parameter.isPolymorphic { return true }
     if argument == .unknown { return true }
-    if parameter == .record { return catalog.typeInfo(argument)?.isComposite == true }
+    if parameter == .record { return catalog.isRow(argument) }
     if parameter == .recordArray, let element = catalog.typeInfo(argument)?.elementID {
-      return catalog.typeInfo(element)?.isComposite == true
+      return catalog.isRow(element)
     }
     return CastRegistry.path(from: argument, to: parameter, in: .implicit, catalog: catalog) != nil
   }

@@ -27,7 +27,7 @@ struct InnerQueries {
       guard statements.count == 1, statements[0].isQuery else {
         throw .sql(.featureNotSupported, "the function's argument must be one SELECT statement")
       }
-      let plan = try PreparedPlan(statements[0], session, scope: nil)
+      let plan = try PreparedPlan(statements[0], session)
       guard !plan.writes else {
         throw .sql(
           .featureNotSupported, "a query that writes is not allowed in a non-volatile function")

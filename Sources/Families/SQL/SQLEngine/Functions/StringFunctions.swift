@@ -322,7 +322,7 @@ enum StringFunctions {
     function("quote_literal(text) text") { a, _ in .text(quotedLiteral(a[0].bytes)) },
     typedFunction("quote_literal(anyelement) text", .stable) {
       a, types, context throws(EngineError) in
-      .text(quotedLiteral(try TextForm.printed(a[0], as: types.arguments[0], &context)))
+      .text(quotedLiteral(try StringOperators.text(of: a[0], types.arguments[0], &context)))
     },
     function("quote_nullable(text) text", strict: false) { a, _ in
       .text(a[0].isNull ? Array("NULL".utf8) : quotedLiteral(a[0].bytes))
@@ -330,7 +330,7 @@ enum StringFunctions {
     typedFunction("quote_nullable(anyelement) text", strict: false, .stable) {
       a, types, context throws(EngineError) in
       if a[0].isNull { return .text("NULL") }
-      return .text(quotedLiteral(try TextForm.printed(a[0], as: types.arguments[0], &context)))
+      return .text(quotedLiteral(try StringOperators.text(of: a[0], types.arguments[0], &context)))
     },
     function("quote_ident(text) text") { a, context in
       .text(SQLIdentifiers.quoted(a[0].bytes, in: context))

@@ -4,13 +4,16 @@ import EngineAPI
 enum StringOperators {
   static var operators: [OperatorDefinition] { concatenation + patterns }
 
-  /// Casts a value to text. For booleans, this differs from their output format.
-  private static func text(
+  /// Casts a value to text. For some types, this differs from their output format.
+  static func text(
     of value: SQLValue, _ type: SQLType, _ context: inout EvaluationContext
   ) throws(EngineError) -> [UInt8] {
     if case .bool(let flag) = value { return Array((flag ? "true" : "false").utf8) }
+    if type.id.base == .inet {
+      return try CastRegistry.cast(value, from: type, to: .text, isExplicit: true, &context).bytes
+    }
     let text = try TextForm.printed(value, as: type, &context)
-    return type.id == .bpchar ? ValueOrder.withoutPadding(text) : text
+    return type.id.base == .bpchar ? ValueOrder.withoutPadding(text) : text
   }
 
   private static func joined(_ a: [UInt8], _ b: [UInt8], _ budget: StatementBudget)

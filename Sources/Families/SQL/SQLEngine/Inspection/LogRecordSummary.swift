@@ -190,8 +190,12 @@ struct TableText {
   }
 
   func text(of row: [SQLValue]) -> String {
-    let parts = row.enumerated().compactMap { attribute, value -> String? in
-      if let relation, attribute < relation.columns.count, relation.columns[attribute].isDropped {
+    let missing = max(0, (relation?.columns.count ?? 0) - row.count)
+    let parts = (row + repeatElement(.null, count: missing)).enumerated().compactMap {
+      attribute, value -> String? in
+      if let relation,
+        attribute < relation.columns.count ? relation.columns[attribute].isDropped : value.isNull
+      {
         return nil
       }
       return text(of: value, attribute: attribute)

@@ -31,6 +31,10 @@ struct RecoveryViewModel: ViewModel {
   var prepared: [String] = []
   var objectCount = 0
   var indexCount = 0
+  /// One sentence for each index that could not be rebuilt.
+  var warnings: [String] = []
+  /// The name of the view that shows the report.
+  var view = "recovery"
   /// The last records replayed from the WAL.
   var redone: [Line] = []
 
@@ -74,7 +78,7 @@ struct RecoveryViewModel: ViewModel {
   func figure() -> Figure {
     .panel(
       Figure.Panel(
-        title: "recovery", subject: "sql",
+        title: view, subject: "sql",
         facts: log.facts, body: .stack([.table(phases), .table(records)]), claim: claim))
   }
 
@@ -127,7 +131,7 @@ struct RecoveryViewModel: ViewModel {
   }
 
   var claim: Claim? {
-    var parts: [String] = []
+    var parts = warnings
     if let cut = log.cut {
       parts.append(
         "the last \(counted(cut.sizeBytes, "byte")) of \(cut.file) could not be read and "

@@ -139,6 +139,7 @@ struct RelationDescription {
     if constraint?.isDeferrable == true { text += " DEFERRABLE" }
     if constraint?.isInitiallyDeferred == true { text += " INITIALLY DEFERRED" }
     if relation.clusterIndex == index.id { text += " CLUSTER" }
+    if !session.isValid(index) { text += " INVALID" }
     return text
   }
 

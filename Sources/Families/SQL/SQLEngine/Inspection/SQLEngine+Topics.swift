@@ -37,6 +37,8 @@ extension SQLEngine {
       Topic("sql.wal", "the write-ahead log: its records, and which are durable", pane: 3),
       Topic("sql.recovery", "the WAL records that the last recovery replayed and rolled back"),
     ]
+      + (recoveryReport.warnings.isEmpty
+        ? [] : [Topic("sql.repair", "the indexes that the last recovery could not rebuild")])
   }
 
   func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel {
@@ -81,6 +83,10 @@ extension SQLEngine {
     case "sql.wal":
       if let viewModel = WALViewModel(self) { return viewModel }
     case "sql.recovery": return recoveryReport
+    case "sql.repair" where !recoveryReport.warnings.isEmpty:
+      var report = recoveryReport
+      report.view = "repair"
+      return report
     default: break
     }
     throw EngineError(

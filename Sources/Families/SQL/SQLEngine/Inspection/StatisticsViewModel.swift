@@ -165,7 +165,7 @@ private struct StatisticsReader {
     guard let statement = try SQLText.statements(query, for: session).first?.statement else {
       return nil
     }
-    let plan = try StatementPlan(statement, session)
+    let plan = try session.plan(statement, []).0
     let tree = PlanTreeBuilder(plan, session, meter: nil, isVerbose: false).tree()
     return StatisticsViewModel.Expectation(
       condition: condition, rowCount: tree.estimate.rows, query: query)

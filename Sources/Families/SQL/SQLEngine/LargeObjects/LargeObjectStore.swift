@@ -212,10 +212,12 @@ struct LargeObjectStore {
 
   /// - Returns: nil if the tables do not exist yet.
   private func plan(_ text: String, _ types: [SQLType]) throws(EngineError) -> PreparedPlan? {
+    // These plans are bound in a fixed context, in which only the catalog can change.
+    for lock in plans.byText[text]?.locks ?? [] { try session.lock(lock.relation, lock.mode) }
     if plans.catalogVersion != session.catalogVersion {
       (plans.byText, plans.catalogVersion) = ([:], session.catalogVersion)
     }
-    if let known = plans.byText[text], try known.lockIfCurrent(session) { return known }
+    if let known = plans.byText[text] { return known }
     guard table(Self.ownersName) != nil,
       let statement = try SQLText.statements(text, for: session).first?.statement
     else { return nil }
@@ -226,7 +228,7 @@ struct LargeObjectStore {
     for name in ["enable_seqscan", "enable_bitmapscan", "enable_sort"] {
       session.settings.put(name, "off", isLocal: false)
     }
-    let plan = try PreparedPlan(statement, session, scope: nil, parameterTypes: types)
+    let plan = try PreparedPlan(statement, session, parameterTypes: types)
     plans.byText[text] = plan
     return plan
   }

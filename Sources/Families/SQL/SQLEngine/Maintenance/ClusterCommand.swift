@@ -75,6 +75,10 @@ struct ClusterCommand {
         "cannot cluster on index \"\(name.text)\" because access method does not support "
           + "clustering", at: name.span)
     }
+    guard session.isValid(index) else {
+      throw .sql(
+        .featureNotSupported, "cannot cluster on invalid index \"\(name.text)\"", at: name.span)
+    }
     if index.predicate != nil {
       throw .sql(
         .featureNotSupported, "cannot cluster on partial index \"\(name.text)\"", at: name.span)

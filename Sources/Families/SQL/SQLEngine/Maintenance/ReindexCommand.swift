@@ -30,7 +30,7 @@ struct ReindexCommand {
           "table \"\(relation.name)\" has no indexes "
             + (options.isConcurrent ? "that can be reindexed concurrently" : "to reindex"))
       }
-      try rebuild(indexes, options)
+      try rebuild(skippingInvalid(indexes, options), options)
     case .schema(let name):
       try session.preventInTransactionBlock("REINDEX SCHEMA")
       let schema = try session.names.existingSchema(name)
@@ -59,10 +59,24 @@ struct ReindexCommand {
     where isIncluded(relation) && !relation.indexes.isEmpty
       && session.privileges.owns(.relation(relation))
     {
-      try rebuild(relation.indexes.compactMap { session.catalog.index($0) }, options)
+      try rebuild(
+        skippingInvalid(relation.indexes.compactMap(session.catalog.index), options), options)
       if options.isVerbose {
         session.inform("table \"\(qualified(relation))\" was reindexed")
       }
+    }
+  }
+
+  /// With CONCURRENTLY, an invalid index is rebuilt only if the statement names it.
+  private func skippingInvalid(_ indexes: [IndexDefinition], _ options: ReindexOptions)
+    -> [IndexDefinition]
+  {
+    indexes.filter { index in
+      guard options.isConcurrent, index.state != .valid else { return true }
+      session.warn(
+        "cannot reindex invalid index \"\(session.catalog.schemaName(index.schema))."
+          + "\(index.name)\" concurrently, skipping", code: .featureNotSupported)
+      return false
     }
   }
 
@@ -89,9 +103,12 @@ struct ReindexCommand {
         )
         continue
       }
-      session.database.makeIndex(&index)
-      session.catalogEditor.put(.index(index))
-      try session.indexBuilder.fill(index, relation)
+      if options.isConcurrent {
+        ConcurrentIndexChange.schedule(.rebuild, index, session)
+      } else {
+        try session.indexBuilder.rebuild(&index, relation)
+        session.catalogEditor.put(.index(index))
+      }
       if options.isVerbose {
         session.inform("index \"\(index.name)\" was reindexed")
       }

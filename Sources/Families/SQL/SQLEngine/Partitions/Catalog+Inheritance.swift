@@ -22,6 +22,21 @@ extension Catalog {
     }
   }
 
+  /// A table, and the partitioned tables that contain its rows.
+  func containers(of table: Relation) -> [Relation] {
+    [table] + (table.isPartition ? ancestors(of: table) : [])
+  }
+
+  /// The tables whose foreign keys can reference a table's rows, oldest first.
+  func referrers(ofRowsIn table: Relation) -> [ObjectID] {
+    Set(containers(of: table).flatMap { referrers(of: $0.id) }).sorted()
+  }
+
+  /// The tables that store a table's own rows: itself, or its leaf partitions.
+  func leaves(of table: Relation) -> [Relation] {
+    table.isPartitioned ? hierarchy(of: table.id).filter { !$0.isPartitioned } : [table]
+  }
+
   /// Marks the table's non-inherited columns and checks as local, so they stay so if later
   /// inherited.
   func markLocalDefinitions(of table: inout Relation) {
@@ -42,7 +57,7 @@ extension Catalog {
 
   /// Whether every partition of the index's table has an attached child index.
   func isComplete(_ index: IndexDefinition) -> Bool {
-    guard relation(index.relation)?.isPartitioned == true else { return true }
+    guard relation(index.relation)?.isPartitioned == true else { return index.state == .valid }
     return partitions(of: index).count(where: isComplete) == children(of: index.relation).count
   }
 }

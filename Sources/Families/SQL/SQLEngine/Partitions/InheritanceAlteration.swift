@@ -124,7 +124,7 @@ struct InheritanceAlteration {
       guard let child = session.catalog.relation(id) else { continue }
       let own = inherited.filter { $0.affects(child, session.catalog) }
       if !own.isEmpty {
-        try session.lock(id, .accessExclusive)
+        try session.lock(id, own.map(\.lockMode).max() ?? .accessExclusive)
         try TableAlteration(session: session, relation: child).run(own)
       }
       if parent.isPartitioned {

@@ -183,13 +183,15 @@ struct PartitionCommands {
     guard let parent = session.catalog.relation(parentID) else { return }
     for index in indexes ?? parent.indexes { try cloneIndex(id, withIndex: index, of: parent) }
     guard var partition = session.catalog.relation(id) else { return }
+    let partCount = partition.constraints.count + partition.triggers.count
     let attributeMap = partition.attributes(matching: parent)
     for constraint in parent.constraints {
-      guard case .foreignKey = constraint.kind,
+      guard case .foreignKey(var key) = constraint.kind,
         !partition.constraints.contains(where: { $0.name == constraint.name })
       else { continue }
+      key.setColumns = key.setColumns.compactMap { attributeMap[$0] }
       var copy = Constraint(
-        id: session.database.newObjectID(), name: constraint.name, kind: constraint.kind,
+        id: session.database.newObjectID(), name: constraint.name, kind: .foreignKey(key),
         columns: constraint.columns.compactMap { attributeMap[$0] })
       copy.isDeferrable = constraint.isDeferrable
       copy.isInitiallyDeferred = constraint.isInitiallyDeferred
@@ -199,7 +201,10 @@ struct PartitionCommands {
       guard !partition.triggers.contains(where: { $0.parent == trigger.id }) else { continue }
       partition.triggers.append(copy(of: trigger, attributeMap))
     }
-    session.catalogEditor.put(.relation(partition))
+    if partition.constraints.count + partition.triggers.count > partCount {
+      try session.lock(id, .shareRowExclusive)
+      session.catalogEditor.put(.relation(partition))
+    }
     for child in session.catalog.children(of: id) {
       try cloneDefinitions(child, from: id, indexes: [])
     }
@@ -228,12 +233,13 @@ struct PartitionCommands {
     guard let model = session.catalog.index(indexID), var partition = session.catalog.relation(id),
       !partition.indexes.contains(where: { session.catalog.index($0)?.parent == indexID })
     else { return }
+    try session.lock(id, .share)
     let attributes = partition.attributes(matching: parent)
     var attributeMap: [Int: Int] = [:]
     for (index, attribute) in attributes.enumerated() { attributeMap[index] = attribute }
     let carried = parent.constraints.first { $0.index == indexID }
     for own in partition.indexes {
-      guard var index = session.catalog.index(own), index.parent == nil,
+      guard var index = session.catalog.index(own), index.parent == nil, session.isValid(index),
         index.shape(on: partition) == model.shape(on: parent), index.isConstraint || carried == nil
       else { continue }
       index.parent = indexID
@@ -257,7 +263,7 @@ struct PartitionCommands {
     index.isNullsDistinct = model.isNullsDistinct
     index.predicate = model.predicate.map { ($0.syntax, $0.bound.renumbering(attributeMap)) }
     index.included = model.included.compactMap { attributeMap[$0] }
-    index.method = model.method
+    (index.method, index.buildSettings) = (model.method, model.buildSettings)
     index.options = model.options
     index.isConstraint = carried != nil
     index.parent = indexID
@@ -284,7 +290,8 @@ struct PartitionCommands {
   /// Checks that all rows of a table and its descendants satisfy their partition constraints.
   /// - Parameter message: builds the error message for a violation.
   func checkRows(of id: ObjectID, _ message: (Relation) -> String) throws(EngineError) {
-    let context = session.plainContext()
+    try session.lockHierarchy(of: id, .accessExclusive)
+    let context = session.latestContext()
     for member in session.catalog.hierarchy(of: id) where !member.isPartitioned {
       guard let heap = session.database.heaps[member.heap],
         let partition = PartitionGuard(member, context)

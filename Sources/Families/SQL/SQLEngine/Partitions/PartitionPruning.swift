@@ -2,8 +2,8 @@ import EngineAPI
 
 /// Partition pruning: skips partitions that cannot contain rows matching the scan's conditions.
 ///
-/// Only comparisons of a partition key column with a constant are used. Other conditions prune
-/// nothing.
+/// Only comparisons of a partition key column with constants are used, also under AND and OR.
+/// Other conditions prune nothing.
 ///
 /// **Source:** PostgreSQL 15, partitioning/partprune.c. **Differs from the source:** partitions are
 /// pruned only at plan time, never during execution.
@@ -20,84 +20,69 @@ struct PartitionPruning {
 
   /// The tables that remain to be scanned after pruning.
   func members(of relation: Relation) -> [Relation] {
-    let limits = self.comparisons(relation)
-    guard !limits.isEmpty, relation.isPartitioned else {
+    guard !conditions.isEmpty, relation.isPartitioned else {
       return session.catalog.hierarchy(of: relation.id)
     }
     var members = [relation]
     var next = 0
     while next < members.count {
-      members += partitions(of: members[next], limits)
+      members += partitions(of: members[next], in: relation)
       next += 1
     }
     return members
   }
 
   /// The direct partitions that may contain matching rows, oldest first.
-  private func partitions(of table: Relation, _ limits: [Comparison]) -> [Relation] {
+  private func partitions(of table: Relation, in root: Relation) -> [Relation] {
     guard let partitioning = table.partitioning else { return [] }
-    var own: [Comparison] = []
+    var found: Set<ObjectID>?
     if let key = partitioning.keys.first, let attribute = key.attribute,
-      key.bound.type.hasCollation(of: table.columns[attribute].type, forEquality: false)
+      key.bound.type.hasCollation(of: table.columns[attribute].type, forEquality: false),
+      case let scanned = root.attribute(named: table.columns[attribute].name),
+      let column = scan.outputs.first(where: { $0.attribute == scanned })?.id
     {
-      own = limits.filter { $0.column == table.columns[attribute].name }
+      found = partitions(matching: .and(conditions), on: column, table, partitioning)
     }
-    var candidates: Set<ObjectID>?
-    for limit in own where limit.symbol == "=" && partitioning.keys.count == 1 {
+    return (found?.sorted() ?? session.catalog.children(of: table.id)).compactMap(
+      session.catalog.relation)
+  }
+
+  /// - Returns: nil if the condition rules out no partition.
+  private func partitions(
+    matching condition: BoundExpression, on key: ColumnID, _ table: Relation,
+    _ partitioning: Partitioning
+  ) -> Set<ObjectID>? {
+    func each(_ parts: [BoundExpression]) -> [Set<ObjectID>?] {
+      parts.map { partitions(matching: $0, on: key, table, partitioning) }
+    }
+    switch condition {
+    case .and(let parts):
+      return each(parts).compactMap { $0 }.reduce(nil) { $0?.intersection($1) ?? $1 }
+    case .or(let parts):
+      return each(parts).reduce([]) { all, next in next.flatMap { all?.union($0) } }
+    case .call(let call) where call.isStrict && call.arguments.contains(where: \.isNullConstant):
+      return []
+    default: break
+    }
+    guard let (column, symbol, values) = condition.columnComparison, column == key else {
+      return nil
+    }
+    if symbol == "=", partitioning.keys.count == 1 {
       let index = session.writePlans.partitionIndex(of: table, partitioning, session)
-      let found = limit.values.compactMap {
-        $0.isNull ? nil : index.partition(of: [$0]) ?? index.defaultID
-      }
-      candidates = candidates?.intersection(found) ?? Set(found)
+      return Set(
+        values.compactMap { $0.isNull ? nil : index.partition(of: [$0]) ?? index.defaultID })
     }
-    return (candidates?.sorted() ?? session.catalog.children(of: table.id))
-      .compactMap(session.catalog.relation)
-      .filter { !excludes($0.partitionBound, own, partitioning.types[0]) }
-  }
-
-  /// A comparison of a named column with constants, extracted from a condition.
-  private struct Comparison {
-    var column: String
-    var symbol: String
-    var values: [SQLValue]
-  }
-
-  private func comparisons(_ relation: Relation) -> [Comparison] {
-    var names: [ColumnID: String] = [:]
-    for output in scan.outputs where output.attribute >= 0 {
-      names[output.id] = relation.columns[output.attribute].name
-    }
-    var result: [Comparison] = []
-    for condition in conditions {
-      guard let (column, symbol, values) = condition.columnComparison, let name = names[column]
-      else { continue }
-      result.append(Comparison(column: name, symbol: symbol, values: values))
-    }
-    return result
-  }
-
-  /// Whether a partition's bound rules out all matching rows.
-  private func excludes(_ bound: Partitioning.Bound?, _ limits: [Comparison], _ type: TypeID)
-    -> Bool
-  {
-    for limit in limits {
-      switch bound {
-      case .list(let values):
-        let isHeld = values.contains { value in
-          limit.values.contains { Self.satisfies(value, limit.symbol, $0, type) }
+    let type = partitioning.types[0]
+    return Set(session.catalog.children(of: table.id)).filter { id in
+      values.contains { value in
+        switch session.catalog.relation(id)?.partitionBound {
+        case .list(let held): held.contains { Self.satisfies($0, symbol, value, type) }
+        case .range(let from, let to):
+          Self.rangeMayMatch(from[0], to[0], isSingleColumn: from.count == 1, symbol, value, type)
+        case .hash, .isDefault, nil: true
         }
-        if !isHeld { return true }
-      case .range(let from, let to):
-        if !limit.values.contains(where: {
-          Self.rangeMayMatch(
-            from[0], to[0], isSingleColumn: from.count == 1, limit.symbol, $0, type)
-        }) {
-          return true
-        }
-      case .hash, .isDefault, nil: continue
       }
     }
-    return false
   }
 
   private static func satisfies(
@@ -139,6 +124,10 @@ struct PartitionPruning {
 }
 
 extension BoundExpression {
+  fileprivate var isNullConstant: Bool {
+    if case .constant(.null, _) = self { true } else { false }
+  }
+
   /// Matches `column op constant`, in either operand order, and `column = ANY (constants)`.
   fileprivate var columnComparison: (ColumnID, String, [SQLValue])? {
     switch self {
@@ -146,17 +135,24 @@ extension BoundExpression {
       let symbols = ["=": "=", "<": ">", ">": "<", "<=": ">=", ">=": "<="]
       guard let flipped = symbols[call.name] else { return nil }
       switch (call.arguments[0], call.arguments[1]) {
-      case (.column(let id, let type), .constant(let value, let other)) where type.id == other.id:
+      case (.column(let id, let type), .constant(let value, let other))
+      where ScannedTable.areKeyCompatible(type.id, other.id):
         return (id, call.name, [value])
-      case (.constant(let value, let other), .column(let id, let type)) where type.id == other.id:
+      case (.constant(let value, let other), .column(let id, let type))
+      where ScannedTable.areKeyCompatible(type.id, other.id):
         return (id, flipped, [value])
       default: return nil
       }
     case .quantified(let quantified) where !quantified.isAll && quantified.call.name == "=":
-      guard case .column(let id, let type) = quantified.left,
-        case .constant(.array(let array), _) = quantified.array, array.elementType == type.id
-      else { return nil }
-      return (id, "=", array.elements)
+      guard case .column(let id, let type) = quantified.left else { return nil }
+      if case .constant(.array(let array), _) = quantified.array, array.elementType == type.id {
+        return (id, "=", array.elements)
+      }
+      guard case .array(let parts, _, isNested: false) = quantified.array else { return nil }
+      let values = parts.compactMap { part -> SQLValue? in
+        if case .constant(let value, let other) = part, other.id == type.id { value } else { nil }
+      }
+      return values.count == parts.count ? (id, "=", values) : nil
     default: return nil
     }
   }

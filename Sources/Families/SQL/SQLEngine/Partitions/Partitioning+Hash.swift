@@ -13,7 +13,9 @@ extension Partitioning {
     guard !hasLegacyHash else { return Self.encodedHash(key) }
     var result: UInt64 = 0
     for (value, part) in zip(key, keys) where !value.isNull {
-      let own = Self.hash(value, of: part.bound.type.comparedAs.forEquality)
+      // Stored rows depend on this hash, so a domain's base type does not take part in it.
+      let type = SQLType(TypeID(part.bound.type.id.rawValue)).collated(part.bound.type.collation)
+      let own = Self.hash(value, of: type.comparedAs.forEquality)
       result ^= own &+ 0x49A0_F4DD_15E5_A8E3 &+ (result << 54) &+ (result >> 7)
     }
     return result

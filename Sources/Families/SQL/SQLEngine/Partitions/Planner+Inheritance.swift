@@ -59,10 +59,11 @@ extension Planner {
     let mode = locks.filter { $0.relation == relation.id }.map(\.mode).max() ?? .accessShare
     let members = try session.resolving { () throws(EngineError) in
       let members = PartitionPruning(scan, conditions, session).members(of: relation)
-      for member in members { try session.lock(member.id, mode) }
+      for member in members where !isTentative { try session.lock(member.id, mode) }
       return members
     }
     locks += members.filter { $0.id != relation.id }.map { ($0.id, mode) }
+    noteParameters(in: conditions, of: scan, pruning: members)
     var scans: [TableScan] = []
     for member in members where !member.isPartitioned {
       let attributes = member.attributes(matching: relation)

@@ -182,7 +182,7 @@ extension RelationBuilder {
     let isAlike =
       type.id == .bpchar
       ? found.type == .bpchar : strings.contains(type.id) && strings.contains(found.type)
-    guard isAlike, strategy != .range || type.comparedAs == type.id else {
+    guard isAlike, strategy != .range || type.comparedAs == type.id.base else {
       throw .unsupported("the operator class \(found.name) for this partition key", at: name.span)
     }
     return found.name

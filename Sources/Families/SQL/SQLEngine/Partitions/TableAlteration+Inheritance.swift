@@ -47,6 +47,10 @@ extension TableAlteration {
     }
     try session.partitions.checkDefault(of: parent, except: child.id)
     try session.partitions.cloneDefinitions(child.id, from: parent.id)
+    for constraint in session.catalog.relation(child.id)?.constraints ?? []
+    where !child.constraints.contains(where: { $0.id == constraint.id }) {
+      unvalidated.insert(constraint.id)
+    }
     if let relation = session.catalog.relation(before.id) { builder.relation = relation }
   }
 
@@ -90,6 +94,17 @@ extension TableAlteration {
         .undefinedTable,
         "relation \"\(child.name)\" is not a partition of relation \"\(self.name)\"")
     }
+    for id in [child.id] + session.catalog.objects(with: .defaultPartition(before.id)) {
+      try session.lockHierarchy(of: id, .accessExclusive)
+    }
+    for reference in WritePlan.references(to: before, session.catalog) {
+      try session.lockHierarchy(of: reference.child, .share)
+      guard let table = session.catalog.relation(reference.child) else { continue }
+      try ForeignKeyCheck(reference.constraint, reference.key, of: table, session.plainContext())?
+        .requireNoReferences(to: child)
+    }
+    session.triggerCommands.dropClones(
+      of: child.triggers.filter { $0.parent != nil }, below: child.id)
     child.parents = []
     child.partitionBound = nil
     child.triggers.removeAll { $0.parent != nil }

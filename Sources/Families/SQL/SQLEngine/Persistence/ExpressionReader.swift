@@ -10,27 +10,31 @@ struct ExpressionReader {
     self.session = session
   }
 
+  private mutating func sqlType() throws(RecordError) -> SQLType {
+    session.access.resolved(type: try reader.type())
+  }
+
   mutating func expression() throws(RecordError) -> BoundExpression {
     if session.stack.isExhausted { throw reader.makeError("expressions are nested too deeply") }
     let tag = try reader.byte()
     switch tag {
     case 0: throw reader.makeError("an expression that is not stored")
     case 1:
-      let type = try reader.type()
-      return .constant(try reader.value(), type)
+      let type = try sqlType()
+      return .constant(session.access.resolved(value: try reader.value()), type)
     case 2:
-      let type = try reader.type()
+      let type = try sqlType()
       return .column(try reader.number(), type)
     case 3:
-      let type = try reader.type()
+      let type = try sqlType()
       return .parameter(try reader.number(), type)
     case 4: return .call(try call())
     case 5:
-      let type = try reader.type()
+      let type = try sqlType()
       let isExplicit = try reader.flag()
       return .cast(try expression(), to: type, isExplicit: isExplicit)
     case 6:
-      let type = try reader.type()
+      let type = try sqlType()
       return .domain(try expression(), type)
     case 7: return .and(try list())
     case 8: return .or(try list())
@@ -57,7 +61,7 @@ struct ExpressionReader {
         BoundQuantified(
           left: try expression(), array: try expression(), call: try call(), isAll: isAll))
     }
-    let type = try reader.type()
+    let type = try sqlType()
     switch tag {
     case 13:
       var branches: [BoundExpression.Branch] = []
@@ -72,7 +76,8 @@ struct ExpressionReader {
       return .extreme(isGreatest: isGreatest, try list(), type)
     case 16: return .nullIf(try expression(), try expression(), type)
     case 18:
-      let fields = try reader.list { (reader) throws(RecordError) in try reader.field() }
+      let fields = try reader.list { (reader) throws(RecordError) in try reader.field() }.map(
+        session.access.resolved(field:))
       return .row(try list(), fields, type)
     case 19:
       let isNested = try reader.flag()
@@ -125,8 +130,9 @@ struct ExpressionReader {
     let routine: ObjectID = kind == 2 ? try reader.number() : 0
     let arguments = try list()
     let types = CallTypes(
-      arguments: try reader.list { (reader) throws(RecordError) in try reader.type() },
-      result: try reader.type(), isVariadicArray: try reader.flag())
+      arguments: try reader.list { (reader) throws(RecordError) in try reader.type() }.map(
+        session.access.resolved(type:)),
+      result: try sqlType(), isVariadicArray: try reader.flag())
     guard types.arguments.count == arguments.count else {
       throw reader.makeError("a call without the types of its arguments")
     }

@@ -178,9 +178,16 @@ extension ObjectCodec {
       bytes.append(number: target.value)
     }
     // Fields added in later releases go at the end and are written only if they are set.
-    bytes.append((index.isConstraint ? 1 : 0) | (index.exclusion.isEmpty ? 0 : 2))
+    var marks: UInt8 = index.isConstraint ? 1 : 0
+    if !index.exclusion.isEmpty { marks |= 2 }
+    if index.state != .valid { marks |= index.state == .ready ? 4 : 8 }
+    if index.buildSettings != nil { marks |= 16 }
+    bytes.append(marks)
     bytes.append(optional: index.comment) { $0.append(text: $1) }
     bytes.append(optional: index.parent) { $0.append(number: $1) }
+    if let (searchPath, timeZone) = index.buildSettings {
+      bytes.append(list: [timeZone] + searchPath) { $0.append(text: $1) }
+    }
     guard !index.exclusion.isEmpty else { return }
     bytes.append(list: index.exclusion) { bytes, part in
       bytes.append(text: part.symbol)

@@ -50,7 +50,7 @@ extension ObjectReader {
   }
 
   private mutating func column() throws(RecordError) -> RelationColumn {
-    var column = RelationColumn(name: try bytes.text(), type: try bytes.type())
+    var column = RelationColumn(name: try bytes.text(), type: try sqlType())
     column.isNotNull = try bytes.flag()
     column.defaultValue = try optional { (reader) throws(RecordError) in
       RelationColumn.DefaultValue(
@@ -129,7 +129,7 @@ extension ObjectReader {
 
   private mutating func sequence() throws(RecordError) -> SequenceParameters {
     SequenceParameters(
-      type: try bytes.type(), start: try bytes.signed(), increment: try bytes.signed(),
+      type: try sqlType(), start: try bytes.signed(), increment: try bytes.signed(),
       minimum: try bytes.signed(), maximum: try bytes.signed(), cache: try bytes.signed(),
       cycles: try bytes.flag())
   }
@@ -155,6 +155,10 @@ extension ObjectReader {
     index.isConstraint = marks & 1 != 0
     index.comment = try optionalText()
     index.parent = try bytes.optional { (bytes) throws(RecordError) in try bytes.number() }
+    index.state = marks & 8 != 0 ? .unbuilt : marks & 4 != 0 ? .ready : .valid
+    if marks & 16 != 0, case let stored = try texts(), let timeZone = stored.first {
+      index.buildSettings = (Array(stored.dropFirst()), timeZone)
+    }
     guard marks & 2 != 0 else { return index }
     index.exclusion = try bytes.list { (bytes) throws(RecordError) in
       IndexDefinition.Exclusion(

@@ -28,7 +28,7 @@ extension ObjectReader {
     let name = try bytes.text()
     let kind: Routine.Kind = try bytes.flag() ? .procedure : .function
     let parameters = try list { (reader) throws(RecordError) in try reader.parameter() }
-    let result = try bytes.type()
+    let result = try sqlType()
     let returnsSet = try bytes.flag()
     guard let language = Routine.Language(rawValue: try bytes.text()) else {
       throw bytes.makeError("unknown function language")
@@ -52,14 +52,14 @@ extension ObjectReader {
     var found = try declaration()
     found.kind = .aggregate
     var aggregate = UserAggregate(
-      stateType: try bytes.type(), initial: try optionalText(), transition: try name(),
+      stateType: try sqlType(), initial: try optionalText(), transition: try name(),
       final: try optional { (reader) throws(RecordError) in try reader.name() })
     while !bytes.isAtEnd {
       switch try bytes.byte() {
       case 5:
         let option = try bytes.text()
         aggregate.helpers[option] = try name()
-      case 6: aggregate.moving = (try bytes.type(), try optionalText())
+      case 6: aggregate.moving = (try sqlType(), try optionalText())
       case 7:
         let option = try bytes.text()
         aggregate.hints[option] = try bytes.text()
@@ -79,7 +79,7 @@ extension ObjectReader {
     Routine.Parameter(
       name: try bytes.text(),
       mode: try choice([.input, .output, .inputOutput, .variadic, .table]),
-      type: try bytes.type(),
+      type: try sqlType(),
       defaultValue: try optional { (reader) throws(RecordError) in try reader.syntax() })
   }
 

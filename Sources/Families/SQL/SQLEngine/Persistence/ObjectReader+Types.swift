@@ -11,7 +11,7 @@ extension ObjectReader {
     type.relation = try bytes.optional { (reader) throws(RecordError) in try reader.number() }
     type.comment = try optionalText()
     if case .range = type.info.kind {
-      type.range.collation = try bytes.type().collation
+      type.range.collation = try sqlType().collation
       type.range.differenceFunction = try optionalText()
       type.range.differenceRoutine = try bytes.optional { (reader) throws(RecordError) in
         try reader.number()
@@ -46,7 +46,7 @@ extension ObjectReader {
   }
 
   private mutating func typeInfo() throws(RecordError) -> TypeInfo {
-    let id = TypeID(try bytes.number())
+    var id = TypeID(try bytes.number())
     let name = try bytes.text()
     let displayName = try bytes.text()
     guard let letter = try bytes.text().first, let category = TypeInfo.Category(rawValue: letter)
@@ -56,18 +56,21 @@ extension ObjectReader {
     switch try bytes.byte() {
     case 0: kind = .base
     case 1: kind = .pseudo
-    case 2: kind = .array(element: TypeID(try bytes.number()))
-    case 3: kind = .domain(base: try bytes.type())
+    case 2: kind = .array(element: session.access.resolved(TypeID(try bytes.number())))
+    case 3: kind = .domain(base: try sqlType())
     case 4: kind = .enumeration
     case 5:
       kind = .composite(
-        fields: try bytes.list { (reader) throws(RecordError) in try reader.field() })
+        fields: try bytes.list { (reader) throws(RecordError) in try reader.field() }.map(
+          session.access.resolved(field:)))
     case 6:
       kind = .range(
-        subtype: TypeID(try bytes.number()), multirange: TypeID(try bytes.number()))
+        subtype: session.access.resolved(TypeID(try bytes.number())),
+        multirange: TypeID(try bytes.number()))
     case 7: kind = .multirange(range: TypeID(try bytes.number()))
     default: throw bytes.makeError("unknown kind of type")
     }
+    if case .domain(let base) = kind { id = TypeID(id.rawValue, over: base.id) }
     return TypeInfo(
       id: id, name: name, displayName: displayName, category: category, isPreferred: isPreferred,
       kind: kind, arrayID: TypeID(try bytes.number()), length: try bytes.number())

@@ -45,6 +45,10 @@ struct ObjectReader {
     return try result.get()
   }
 
+  mutating func sqlType() throws(RecordError) -> SQLType {
+    session.access.resolved(type: try bytes.type())
+  }
+
   private mutating func tableOutline() throws(RecordError) -> Relation? {
     guard try bytes.byte() == 2 else { return nil }
     var head = bytes

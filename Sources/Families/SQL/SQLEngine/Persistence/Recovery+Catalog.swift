@@ -64,30 +64,54 @@ extension Recovery {
     }
     for relation in relations {
       if relation.kind == .table || relation.kind == .materializedView { _ = heap(relation.heap) }
+      session.access.resolveValues(of: relation, in: database.heaps[relation.heap])
       session.completeLayout(of: relation)
       for id in relation.indexes {
         guard let index = database.catalog.index(id) else { continue }
         try fill(index, relation, session)
       }
+      if relation.isPartition { checkPlacement(in: relation, session) }
     }
     try fillPreparedIndexes()
     report.resolve(database, session)
   }
 
+  /// Earlier releases did not compare a domain as its base type when they chose a row's partition.
+  private func checkPlacement(in table: Relation, _ session: SQLSession) {
+    let ancestors = database.catalog.ancestors(of: table)
+    let types = ancestors.flatMap { $0.partitioning?.keys ?? [] }.map(\.bound.type.id)
+    guard types.contains(where: { $0 != $0.base }), let root = ancestors.last,
+      let heap = database.heaps[table.heap],
+      case let context = session.plainContext(), let partition = PartitionGuard(table, context)
+    else { return }
+    let isMisplaced = (0..<heap.versionCount).contains { version in
+      guard context.visibility.state(of: heap.version(version), index: version) == .live else {
+        return false
+      }
+      var row = heap.row(version)
+      while row.count < table.columns.count { row.append(.null) }
+      return (try? partition.accepts(row)) == false
+    }
+    guard isMisplaced else { return }
+    report.warnings.append(
+      "\"\(table.name)\" has rows that belong in another partition, so a key may repeat. "
+        + "To move them, update every row of \"\(root.name)\"")
+  }
+
   func fill(_ index: IndexDefinition, _ relation: Relation, _ session: SQLSession)
     throws(StorageError)
   {
-    database.openIndex(index)
     do throws(EngineError) {
-      var home: ObjectID = 0
-      if case .database(let id) = session.catalog.scope(of: .index(index)) { home = id }
-      try session.within(database: home) { () throws(EngineError) in
-        try session.indexBuilder.fill(index, relation, isRecovery: true)
-      }
+      try session.indexBuilder.restore(index, relation)
     } catch {
       throw .damaged(
         file: report.checkpointFile ?? TransactionLog.prefix, offset: 0,
         reason: "index \(index.name) can't be built: \(error.message)")
+    }
+    if let failure = database.indexes[index.storage]?.failure {
+      return report.warnings.append(
+        "index \"\(index.name)\" is invalid, because it could not be rebuilt: \(failure). "
+          + "Correct the cause and run REINDEX")
     }
     let pages = database.indexes[index.storage]?.pages
     if let stored = indexStructures[index.storage] {

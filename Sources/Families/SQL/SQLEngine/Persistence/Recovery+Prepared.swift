@@ -66,7 +66,7 @@ extension Recovery {
         if case .relation(let relation)? = change.after,
           relation.kind == .table || relation.kind == .materializedView
         {
-          _ = heap(relation.heap)
+          holder.access.resolveValues(of: relation, in: heap(relation.heap))
           holder.completeLayout(of: relation)
         }
       }

@@ -119,7 +119,10 @@ struct AccessPathSearch {
         bestCost = price
       }
     }
-    let found = IndexPath.all(table, conditions)
+    // A partial index limits the scan by its predicate alone.
+    let found = table.indexes.compactMap { IndexPath.path($0, table, conditions) }.filter {
+      $0.hasConditions || $0.index.predicate != nil
+    }
     // Only a bitmap scan can fall back to reading the table if a pattern has no prefix.
     for path in found.filter({ !$0.dependsOnPatterns }) + ordered(found) {
       for way in indexAccessPaths(path) { consider(way) }

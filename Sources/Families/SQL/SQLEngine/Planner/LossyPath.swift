@@ -77,7 +77,7 @@ struct LossyPath {
     }
     if case .isNull(let operand, let isNegated) = condition, table.isKey(operand, key) {
       // A row whose fields are all NULL also passes IS NULL.
-      guard table.session.access.typeInfo(operand.type.id)?.isComposite != true else { return nil }
+      guard !table.session.access.isRow(operand.type.id) else { return nil }
       return term(isNegated ? LossyCondition.isNotNull : LossyCondition.isNull)
     }
     if let array = table.membership(condition, key) { return term(LossyCondition.equalsAny, array) }

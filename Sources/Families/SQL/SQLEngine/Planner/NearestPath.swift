@@ -17,7 +17,7 @@ struct NearestPath {
       !term.isDescending, !term.nullsFirst, case .call(let call) = term.expression,
       call.isOperator, call.arguments.count == 2
     else { return [] }
-    return table.relation.indexes.compactMap(session.catalog.index).compactMap { index in
+    return session.searchableIndexes(of: table.relation).compactMap { index in
       guard let distance = VectorDistance.of(index), distance.symbol == call.name,
         IndexPath.path(index, table, conditions) != nil,
         let side = call.arguments.firstIndex(where: { table.isKey($0, index.keys[0]) })

@@ -12,10 +12,14 @@ extension Planner {
     }
     pullsRows = isPulled
     let main = try plan(body)
+    let hasRules = locks.contains { lock in
+      session.catalog.relation(lock.relation)?.triggers.contains { $0.rule != nil } == true
+    }
     let inputs = definitions.flatMap { [$0.base, $0.step].compactMap { $0 } } + [main]
     let result = PlanNode(
       "CTE", main.outputs, inputs: inputs,
-      running: CommonTableDefinitions(definitions: definitions, body: main, types: columnTypes))
+      running: CommonTableDefinitions(
+        definitions: definitions, body: main, types: columnTypes, hasRules: hasRules))
     result.facts = main.facts
     result.detail.commonTables = tables.map {
       NodeDetail.CommonTableName(name: $0.name, isRecursive: $0.recursion != nil)

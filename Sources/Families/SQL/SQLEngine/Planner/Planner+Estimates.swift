@@ -175,5 +175,5 @@ extension Planner {
 }
 
 extension BoundExpression {
-  fileprivate var isParameter: Bool { if case .parameter = self { true } else { false } }
+  var isParameter: Bool { if case .parameter = self { true } else { false } }
 }

@@ -77,7 +77,7 @@ extension Planner {
       }
     case .lossy(let index, _, _)
     where index.searched.allSatisfy({ reading.conditions[$0].patternMatch != nil }):
-      let scan = try LossyIndexScan(index, reading.relationID, compiler)
+      let scan = try LossyIndexScan(index, reading.heapID, compiler)
       return { (context) throws(EngineError) in try scan.matchesEveryRow(context) }
     default: return nil
     }
@@ -93,13 +93,13 @@ extension Planner {
       let probe = try IndexProbe(index, ExpressionCompiler([], self))
       node = PlanNode(
         "Bitmap Index Scan", [], scanned: reading.relationID,
-        running: BitmapIndexScan(probe: probe, relationID: reading.relationID))
+        running: BitmapIndexScan(probe: probe, heapID: reading.heapID))
       node.detail.index = NodeDetail.IndexName(id: index.index.id, name: index.index.name)
       node.detail.indexConditions = index.searched(of: conditions)
     case .lossy(let index, _, _):
       node = PlanNode(
         "Bitmap Index Scan", [], scanned: reading.relationID,
-        running: try LossyIndexScan(index, reading.relationID, ExpressionCompiler([], self)))
+        running: try LossyIndexScan(index, reading.heapID, ExpressionCompiler([], self)))
       node.detail.index = NodeDetail.IndexName(id: index.index.id, name: index.index.name)
       node.detail.indexConditions = index.searched.map { conditions[$0] }
     case .and(let parts, _, _):

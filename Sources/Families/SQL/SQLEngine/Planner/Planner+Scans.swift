@@ -42,6 +42,7 @@ extension Planner {
     {
       return try lookup(path, reading, size)
     }
+    noteParameters(in: conditions, of: table, best)
     let node = try pinned(try makeNode(best, reading), reading)
     node.facts.rows = rows
     node.facts.startCost = best.startupCost
@@ -51,10 +52,14 @@ extension Planner {
     return labeled(node, relation, scan)
   }
 
-  /// Plans the scan of a relation without a heap: a sequence or a system table.
+  /// Plans the scan of a relation without a heap: a partitioned table, sequence or system table.
   private func computedRows(
     of relation: Relation, _ outputs: [TableScan.Output], _ conditions: [BoundExpression]
   ) throws(EngineError) -> PlanNode? {
+    if relation.isPartitioned {
+      return PlanNode(
+        "Result", outputs.map(\.id), running: FixedRows(rows: .empty(columnCount: outputs.count)))
+    }
     if relation.kind == .sequence {
       let scan = SequenceScan(sequence: relation.heap, outputs: outputs)
       return PlanNode("Seq Scan", outputs.map(\.id), running: scan)

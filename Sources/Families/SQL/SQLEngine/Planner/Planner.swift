@@ -42,6 +42,10 @@ final class Planner {
   private(set) var isReadOnly = false
   /// The selectivities that took an evaluation of the condition on a column's statistics.
   var sampledSelectivities: [(condition: BoundExpression, share: Double)] = []
+  /// Whether the plan may never run, so that it must not lock partitions yet.
+  var isTentative = false
+  /// Whether some values of the parameters would let a scan read far less than this plan does.
+  var dependsOnValues = false
   private var nextColumn: ColumnID
   /// The locks of the statement's tables, and of the partitions and children that the plan scans.
   var locks: [(relation: ObjectID, mode: LockMode)] = []
@@ -58,20 +62,33 @@ final class Planner {
     settings = PlannerSettings(session)
   }
 
+  /// The binder's results besides the logical plan.
+  struct Bindings {
+    let locks: [BoundStatement.Lock]
+    fileprivate let columnTypes: [ColumnID: TypeID]
+    fileprivate let columnNames: [ColumnID: (table: String, name: String)]
+    fileprivate let columnCount: Int
+
+    /// - Throws: 42501 if the role lacks a privilege that the statement requires.
+    init(_ binder: Binder) throws(EngineError) {
+      try binder.checkAccessRequests()
+      (locks, columnTypes) = (binder.locks, binder.columnTypes)
+      (columnNames, columnCount) = (binder.columnNames, binder.columnCount)
+    }
+  }
+
   /// Creates a planner for a statement with the given output columns.
-  /// - Throws: 42501 if the role lacks a privilege that the statement requires.
-  convenience init(binder: Binder, for plan: LogicalPlan, outputs: [ColumnID])
-    throws(EngineError)
-  {
-    try binder.checkAccessRequests()
+  convenience init(
+    _ session: SQLSession, _ bindings: Bindings, for plan: LogicalPlan, outputs: [ColumnID]
+  ) {
     var needed = Set(outputs)
     plan.collectNeeded(into: &needed)
     self.init(
-      session: binder.session, needed: needed, columnTypes: binder.columnTypes,
-      nextColumn: max(binder.columnCount, 1) + 1)
+      session: session, needed: needed, columnTypes: bindings.columnTypes,
+      nextColumn: max(bindings.columnCount, 1) + 1)
     isReadOnly = plan.canBePulled
-    locks = binder.locks
-    for (id, column) in binder.columnNames {
+    locks = bindings.locks
+    for (id, column) in bindings.columnNames {
       columnOrigins[id] = .table(alias: column.table, name: column.name)
     }
   }
@@ -131,7 +148,19 @@ final class Planner {
       return try filtered(
         try requiring(needed) { () throws(EngineError) in try planOther(.aggregate(groups)) },
         others)
-    case .setOperation, .window, .projectSet, .distinct, .limit, .sort, .lockRows,
+    case .lockRows(let input, let locks):
+      // Filter first, so that only the rows that the query returns are locked.
+      func isLocal(_ condition: BoundExpression) -> Bool {
+        !condition.isVolatile && !condition.hasSubquery
+          && condition.columns.isSubset(of: input.outputs)
+      }
+      (wantedOrder, pullsRows) = (nil, pulls)
+      let rows = try requiring(needed) { () throws(EngineError) in
+        try plan(input, conditions: conditions.filter(isLocal))
+      }
+      return try filtered(
+        planLocks(rows, locks), conditions.filter { !isLocal($0) }, isPulled: pulls)
+    case .setOperation, .window, .projectSet, .distinct, .limit, .sort,
       .with, .commonTable, .values, .single, .nothing, .functions, .modify:
       wantedOrder = nil
       pullsRows = pulls
@@ -165,11 +194,8 @@ final class Planner {
     case .setOperation(let node): return try planSetOperation(node, isPulled: pulls)
     case .with(let tables, let body): return try planWith(tables, body, isPulled: pulls)
     case .commonTable(let index, let columns): return planCommonTable(index, columns)
-    case .lockRows(let input, let locks):
-      pullsRows = pulls
-      return planLocks(try plan(input), locks)
     case .modify(let node): return named(try planModify(node), after: node)
-    case .filter, .join, .scan, .project: throw .internalError("a plan out of place")
+    case .filter, .join, .scan, .project, .lockRows: throw .internalError("a plan out of place")
     }
   }
 

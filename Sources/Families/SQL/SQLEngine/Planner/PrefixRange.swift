@@ -25,7 +25,7 @@ struct PrefixRange {
       [.text, .varchar, .bpchar, .name].contains(searched.comparedAs),
       table.isKnownAtStart(pattern)
     else { return nil }
-    let isPadded = key.bound.type.id == .bpchar
+    let isPadded = key.bound.type.id.base == .bpchar
     switch table.session.plainPlanner().knownValue(pattern) {
     case .text(let text)?: known = PatternPrefix(text, syntax, isPadded: isPadded)
     case nil: known = nil
@@ -104,7 +104,6 @@ extension IndexDefinition.Key {
 
   /// The type of the values that the key can be searched for: its own, or a domain's base type.
   func searchedType(_ session: SQLSession) -> SQLType {
-    let base = session.access.baseType(of: bound.type)
-    return base.id.hasOwnTextOrder ? bound.type : base.collated(bound.type.collation)
+    session.access.baseType(of: bound.type).collated(bound.type.collation)
   }
 }

@@ -18,9 +18,7 @@ struct ScannedTable {
     oid = session.oids.oid(of: relation.id)
     self.scan = scan
     self.session = session
-    let stored = relation.indexes.compactMap { session.catalog.index($0) }.filter {
-      session.database.indexes[$0.storage] != nil
-    }
+    let stored = session.searchableIndexes(of: relation)
     indexes = stored.filter(\.isSearchable)
     lossyIndexes = stored.filter(\.isLossy)
     columnIDs = Set(scan.outputs.map(\.id))
@@ -142,7 +140,8 @@ struct ScannedTable {
   /// Whether the condition is `key IS NOT NULL`.
   func excludesNulls(_ condition: BoundExpression, _ key: IndexDefinition.Key) -> Bool {
     guard case .isNull(let operand, isNegated: true) = condition else { return false }
-    return isKey(operand, key)
+    // For a row value, the condition also tests each field.
+    return !session.access.isRow(operand.type.id) && isKey(operand, key)
   }
 
   /// Matches `key = ANY (array)` and returns the array.

@@ -1,25 +1,15 @@
 import EngineAPI
 import SQLSyntax
 
-/// A bound and planned query or DML statement, as stored by PREPARE and the plan cache.
-///
-/// It holds no execution state, so it can run many times.
-final class StatementPlan {
+/// The plan of a client's query or DML statement.
+final class StatementPlan: ReusablePlan {
   let statement: Statement
   let node: PlanNode
   let columns: [PlanColumn]
-  /// The types of the `$n` parameters; nil where unknown.
-  let parameterTypes: [SQLType?]
-  /// The locks to acquire when the plan is reused, since binding normally takes them.
+  /// The table locks that a run needs.
   let locks: [(relation: ObjectID, mode: LockMode)]
   let write: PlannedWrite?
-  /// The catalog version that the plan was built from.
-  let catalogVersion: Int
-  private let settings: Settings
-  /// The owners of the SECURITY DEFINER functions that were active during planning.
-  private let definers: [ObjectID]
-  /// The row version count of each scanned table at plan time.
-  private let sizes: [(heap: ObjectID, count: Int)]
+  let planContext: PlanContext
   private let isQuery: Bool
   private let tagWord: String
   /// The precomputed command tag for one affected row, the most common case.
@@ -40,16 +30,8 @@ final class StatementPlan {
   /// Whether the statement has no effects outside its session.
   private let isReadOnly: Bool
 
-  init(
-    _ statement: Statement, _ session: SQLSession, parameterTypes: [SQLType?] = [],
-    literals: LiteralSlots? = nil
-  ) throws(EngineError) {
-    // Read first, because the catalog can change while binding waits for a lock.
-    catalogVersion = session.catalogVersion
-    let binder = Binder(session: session, parameterTypes: parameterTypes)
-    binder.literals = literals
-    let bound = try binder.bindStatement(statement)
-    let planner = try Planner(binder: binder, for: bound.plan, outputs: bound.columns.map(\.id))
+  init(_ source: BoundStatement, _ planner: Planner) throws(EngineError) {
+    let (statement, bound, session) = (source.statement, source.query, planner.session)
     node = try planner.plan(bound.plan)
     columnOrigins = planner.columnOrigins
     subplans = planner.subplans
@@ -63,11 +45,7 @@ final class StatementPlan {
     singleRowTag = "\(tagWord) 1"
     columns = bound.columns
     locks = planner.locks
-    write = PlannedWrite(statement, binder)
-    settings = session.settings
-    definers = session.security.definers
-    sizes = node.heaps(session)
-    self.parameterTypes = binder.parameterTypes
+    (write, planContext) = (source.write, source.context)
 
     outputPositions = try node.positions(of: bound.columns)
     canBePulled = statement.isQuery && planner.isReadOnly
@@ -82,29 +60,14 @@ final class StatementPlan {
     }
   }
 
-  /// The total cost, counting each subquery once.
-  var cost: Double { subplans.reduce(node.facts.cost) { $0 + $1.node.facts.cost } }
-
-  /// Whether the plan is still valid: the catalog, settings and definers are unchanged, and no
-  /// table has grown substantially.
-  func isCurrent(for session: SQLSession) -> Bool {
-    let database = session.database
-    guard catalogVersion == session.catalogVersion, settings == session.settings,
-      definers == session.security.definers
-    else { return false }
-    for (heap, count) in sizes {
-      guard let now = database.heaps[heap]?.versionCount else { return false }
-      if now > count * 4 + 1000 { return false }
-    }
-    return true
-  }
-
   func context(_ parameters: [SQLValue], _ session: SQLSession) -> ExecutionContext {
     ExecutionContext(session: session, visibility: session.visibility(), parameters: parameters)
   }
 
   /// Runs the plan to completion, or up to the first rows of a long result; see ``PulledRows``.
   func run(_ parameters: [SQLValue], _ session: SQLSession) throws(EngineError) -> Outcome {
+    assert(planContext.fits(session), "a plan runs in the context in which it was bound")
+    assert(locks.allSatisfy { session.holdsLock(on: $0.relation, $0.mode) }, "a plan has its locks")
     try write?.check(in: session)
     let context = context(parameters, session)
     context.meter = session.recorder.meterIfMeasured(session)
@@ -175,14 +138,8 @@ final class StatementPlan {
 }
 
 extension PlanNode {
-  /// The heaps that this node and its descendants scan, with their current row version counts.
-  func heaps(_ session: SQLSession) -> [(heap: ObjectID, count: Int)] {
-    var found = inputs.flatMap { $0.heaps(session) }
-    if let scanned, let relation = session.catalog.relation(scanned) {
-      found.append((relation.heap, session.database.heaps[relation.heap]?.versionCount ?? 0))
-    }
-    return found
-  }
+  /// This node and its descendants.
+  var subtree: [PlanNode] { [self] + inputs.flatMap(\.subtree) }
 
   func positions(of columns: [PlanColumn]) throws(EngineError) -> [Int] {
     try columns.map { (column) throws(EngineError) in

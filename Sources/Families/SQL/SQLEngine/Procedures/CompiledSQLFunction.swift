@@ -6,7 +6,7 @@ import SQLSyntax
 /// **Source:** PostgreSQL 15, executor/functions.c: check_sql_fn_retval, fmgr_sql.
 final class CompiledSQLFunction: CompiledRoutine {
   private enum Step {
-    case plan(PreparedPlan)
+    case plan(CachedStatement<PreparedPlan>)
     /// A utility statement, such as DDL or SET, which has no plan.
     case utility(Statement)
   }
@@ -58,10 +58,10 @@ final class CompiledSQLFunction: CompiledRoutine {
         steps.append(.utility(statement))
         continue
       }
-      let plan = try makePlan(statement, isLast: index == statements.count - 1, session)
+      let cached = try bind(statement, isLast: index == statements.count - 1, session)
       if deferredError == nil { deferredError = volatilityError(statement) }
-      steps.append(.plan(plan))
-      referencedObjects.formUnion(plan.referencedObjects)
+      steps.append(.plan(cached))
+      referencedObjects.formUnion(cached.bound.referencedObjects)
     }
     let hasResult = last == statements.count - 1 && last != nil
     if !hasResult, result.id != .void, routine.kind == .function {
@@ -71,13 +71,16 @@ final class CompiledSQLFunction: CompiledRoutine {
     }
   }
 
-  private func makePlan(_ statement: Statement, isLast: Bool, _ session: SQLSession)
-    throws(EngineError) -> PreparedPlan
+  private func bind(_ statement: Statement, isLast: Bool, _ session: SQLSession) throws(EngineError)
+    -> CachedStatement<PreparedPlan>
   {
-    try PreparedPlan(statement, session, scope: scope, parameterTypes: inputTypes) {
-      (query, binder) throws(EngineError) in
+    let binder = Binder(session: session, parameterTypes: inputTypes)
+    binder.variables = scope
+    var bound = try BoundStatement(statement, binder) { (query, binder) throws(EngineError) in
       isLast ? try self.shaped(query, binder, self.resultType) : query
     }
+    bound.pullsRows = isLast && !routine.returnsSet && bound.query.plan.hasEffects
+    return CachedStatement(bound)
   }
 
   /// The error for a statement that a non-volatile function may not contain; nil if it is allowed.
@@ -209,9 +212,9 @@ final class CompiledSQLFunction: CompiledRoutine {
       throw deferredError
     }
     let inputs = Array(arguments.prefix(inputTypes.count))
-    for (index, step) in steps.enumerated() {
+    for index in steps.indices {
       do throws(EngineError) {
-        try run(step, isLast: index == steps.count - 1, inputs, session, visibility, last: last)
+        try run(step: index, inputs, session, visibility, last: last)
       } catch {
         session.routines.addErrorContext("SQL function \"\(routine.name)\" statement \(index + 1)")
         throw error
@@ -220,17 +223,25 @@ final class CompiledSQLFunction: CompiledRoutine {
   }
 
   private func run(
-    _ step: Step, isLast: Bool, _ inputs: [SQLValue], _ session: SQLSession,
+    step index: Int, _ inputs: [SQLValue], _ session: SQLSession,
     _ visibility: Visibility?, last: (PreparedPlan.Cursor) throws(EngineError) -> Void
   ) throws(EngineError) {
-    switch step {
+    let isLast = index == steps.count - 1
+    switch steps[index] {
     case .utility(let statement):
       _ = try session.nested(visibility) { (_) throws(EngineError) in
         try session.perform(statement, [])
       }
-    case .plan(var plan):
-      if try !plan.lockIfCurrent(session) {
-        plan = try makePlan(plan.statement, isLast: isLast, session)
+    case .plan(let cached):
+      let plan: PreparedPlan
+      if cached.bound.hasCurrentTime(in: session),
+        let known = try cached.planIfCurrent(for: inputs, session)
+      {
+        plan = known
+      } else {
+        let fresh = try bind(cached.bound.statement, isLast: isLast, session)
+        steps[index] = .plan(fresh)
+        plan = try fresh.plan(for: inputs, session)
       }
       try session.nested(visibility) { (visibility) throws(EngineError) in
         let cursor = try plan.open(

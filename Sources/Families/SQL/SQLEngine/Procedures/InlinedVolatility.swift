@@ -23,6 +23,24 @@ struct InlinedVolatility {
     }
   }
 
+  /// Whether the expression's value for one row can change.
+  func isMutable(_ expression: BoundExpression) -> Bool {
+    switch expression {
+    case .call(let call) where call.routineID != nil && call.volatility != .immutable:
+      guard let id = call.routineID, !enclosing.contains(id), let body = body(of: id, call.types),
+        !body.hasSubquery,
+        !InlinedVolatility(session: session, enclosing: enclosing + [id]).isMutable(body)
+      else { return true }
+    case .call(let call) where call.volatility == .volatile: return true
+    case .cast(let operand, let type, _)
+    where operand.type.isText && [.date, .timestamp, .timestamptz].contains(type.id): return true
+    default:
+      // Without its operands, so that a function among them can still be inlined.
+      if expression.mapChildren({ .column(0, SQLType($0.type.id.base)) }).isStable { return true }
+    }
+    return expression.children.contains(where: isMutable)
+  }
+
   private func body(of id: ObjectID, _ types: CallTypes) -> BoundExpression? {
     guard let routine = session.catalog.routine(id), !routine.isSecurityDefiner,
       routine.settings.isEmpty, case .statements(let statements) = routine.body,

@@ -1,17 +1,17 @@
 import EngineAPI
 import SQLSyntax
 
-/// A query or DML statement in a routine body, which is bound and planned once and run many times.
+/// A query or DML statement in a routine body or of a cursor.
 ///
 /// It holds no execution state, so a routine can call itself recursively.
-final class PreparedPlan {
+final class PreparedPlan: ReusablePlan {
   let columns: [PlanColumn]
   let isQuery: Bool
   /// Whether a cursor can read the plan backward; see ``LogicalPlan/readsBackward``.
   let readsBackward: Bool
   let statement: Statement
   /// The statement's source text in the routine body.
-  var text: String?
+  let text: String?
   /// The relations, functions and sequences that the statement references.
   let referencedObjects: Set<ObjectID>
   let node: PlanNode
@@ -20,23 +20,10 @@ final class PreparedPlan {
   let cursorStrategy: CursorQuery.Strategy
   let locks: [(relation: ObjectID, mode: LockMode)]
   private let write: PlannedWrite?
-  private let catalogVersion: Int
 
-  /// - Parameters:
-  ///   - pullsRows: see ``Planner/pullsRows``.
-  ///   - shaping: transforms the bound query before planning, to coerce its columns.
-  init(
-    _ statement: Statement, _ session: SQLSession, scope: (any VariableScope)?,
-    parameterTypes: [SQLType?] = [], pullsRows: Bool = false,
-    shaping: ((BoundQuery, Binder) throws(EngineError) -> BoundQuery)? = nil
-  ) throws(EngineError) {
-    catalogVersion = session.catalogVersion
-    let binder = Binder(session: session, parameterTypes: parameterTypes)
-    binder.variables = scope
-    var bound = try binder.bindStatement(statement)
-    if let shaping { bound = try shaping(bound, binder) }
-    let planner = try Planner(binder: binder, for: bound.plan, outputs: bound.columns.map(\.id))
-    planner.pullsRows = pullsRows
+  init(_ source: BoundStatement, _ planner: Planner) throws(EngineError) {
+    let (statement, bound) = (source.statement, source.query)
+    assert(source.context.fits(planner.session), "a statement is planned where it was bound")
     let node = try planner.plan(bound.plan)
 
     self.node = node
@@ -47,8 +34,18 @@ final class PreparedPlan {
     cursorStrategy = CursorQuery.Strategy(bound.plan, node)
     isQuery = statement.isQuery
     locks = planner.locks
-    write = PlannedWrite(statement, binder)
-    referencedObjects = binder.resolvedNames.objects.union(binder.resolvedNames.relations.values)
+    (write, text, referencedObjects) = (source.write, source.text, source.referencedObjects)
+  }
+
+  /// Plans a statement that is not cached.
+  /// - Parameter values: if given, the plan is right only for them.
+  convenience init(
+    _ statement: Statement, _ session: SQLSession, parameterTypes: [SQLType?] = [],
+    values: [SQLValue] = []
+  ) throws(EngineError) {
+    let binder = Binder(session: session, parameterTypes: parameterTypes)
+    let bound = try BoundStatement(statement, binder).inlining(values, session)
+    try self.init(bound, bound.planner(session))
   }
 
   var writes: Bool { write != nil }
@@ -61,6 +58,7 @@ final class PreparedPlan {
   )
     throws(EngineError) -> Cursor
   {
+    assert(locks.allSatisfy { session.holdsLock(on: $0.relation, $0.mode) }, "a plan has its locks")
     try authorize(session)
     let context = context(parameters, session, visibility)
     guard let rowCount, node.prefersRows(context) else {
@@ -75,14 +73,6 @@ final class PreparedPlan {
   }
 
   func authorize(_ session: SQLSession) throws(EngineError) { try write?.check(in: session) }
-
-  /// Takes the locks of a cached plan. Call it before taking the snapshot, because it may wait.
-  /// - Returns: false if the plan is outdated.
-  func lockIfCurrent(_ session: SQLSession) throws(EngineError) -> Bool {
-    guard catalogVersion == session.catalogVersion else { return false }
-    for lock in locks { try session.lockWithIndexes(lock.relation, lock.mode) }
-    return catalogVersion == session.catalogVersion
-  }
 
   func context(_ parameters: [SQLValue], _ session: SQLSession, _ visibility: Visibility)
     -> ExecutionContext

@@ -4,8 +4,8 @@ import SQLSyntax
 /// Executes user-defined routines and caches their compiled bodies.
 ///
 /// Invariants:
-/// 1. A cached body is used only for the same catalog version, search path and user. Otherwise the
-///    routine is recompiled.
+/// 1. A body is cached for the ``PlanContext`` in which it is called. It may change that context
+///    itself, so each of its statements checks the context again.
 /// 2. In a volatile routine, each statement is a separate command and sees earlier writes. A
 ///    non-volatile routine uses its caller's snapshot.
 /// 3. An error loses its source position when it leaves a routine, because the position does not
@@ -20,7 +20,6 @@ final class RoutineRunner {
   unowned let session: SQLSession
   private var compiled: [Key: any CompiledRoutine] = [:]
   private var catalogVersion = -1
-  private var searchPath: String?
   private(set) var depth = 0
   /// The PL/pgSQL call stack, outermost first.
   fileprivate var frames: [PLpgSQLFrame] = []
@@ -29,7 +28,7 @@ final class RoutineRunner {
   /// The trigger nesting depth, as returned by pg_trigger_depth().
   private(set) var triggerDepth = 0
   /// The transition tables named in the running trigger's REFERENCING clause.
-  private(set) var transitionTables: [TransitionTable] = []
+  private(set) var transitionTables: TransitionTables?
   fileprivate var portalCount = 0
   /// Whether COMMIT is allowed here, which requires that all callers up to the client are
   /// procedures.
@@ -42,8 +41,7 @@ final class RoutineRunner {
     var id: ObjectID
     var types: [SQLType]
     var collation: Collation?
-    /// The role whose privileges the statements were planned with; nil for a superuser.
-    var user: ObjectID?
+    var context: PlanContext
   }
 
   /// Calls a function that returns a single value.
@@ -77,14 +75,16 @@ final class RoutineRunner {
 
   /// Runs a trigger function. The EXECUTE privilege was checked when the trigger was created.
   /// - Parameter owner: for a rule, the table's owner, whose privileges its statements use.
-  func fire(_ routine: Routine, _ call: TriggerCall, ruleOwner owner: ObjectID?)
+  func fire(
+    _ routine: Routine, _ call: TriggerCall, _ tables: TransitionTables?, ruleOwner owner: ObjectID?
+  )
     throws(EngineError) -> SQLValue
   {
-    let before = mayEndTransaction
-    mayEndTransaction = false
+    let before = (mayEndTransaction, transitionTables)
+    (mayEndTransaction, transitionTables) = (false, tables)
     triggerDepth += 1
     defer {
-      mayEndTransaction = before
+      (mayEndTransaction, transitionTables) = before
       triggerDepth -= 1
     }
     if case .builtin(let trigger) = routine.body { return try trigger.fire(call, session) }
@@ -96,16 +96,6 @@ final class RoutineRunner {
       }
       return try body.fire(call, session)
     }
-  }
-
-  /// Makes a trigger's transition tables visible while `work` runs.
-  func withTransitionTables(
-    _ tables: [TransitionTable], _ work: () throws(EngineError) -> Void
-  ) throws(EngineError) {
-    let before = transitionTables
-    transitionTables = tables
-    defer { transitionTables = before }
-    try work()
   }
 
   /// Runs `work`, allowing it to end transactions if the client called it outside a transaction
@@ -175,19 +165,13 @@ final class RoutineRunner {
     -> any CompiledRoutine
   {
     if routine.id == 0 || session.security.isValidatingOnly { return try makeBody(routine, types) }
-    let path = session.settings.values["search_path"]
-    if session.catalogVersion != catalogVersion || path != searchPath
-      || compiled.count >= Self.compiledCountMax
-    {
-      compiled = [:]
-      catalogVersion = session.catalogVersion
-      searchPath = path
+    if session.catalogVersion != catalogVersion || compiled.count >= Self.compiledCountMax {
+      (compiled, catalogVersion) = ([:], session.catalogVersion)
     }
     let key = Key(
       id: routine.id, types: routine.isPolymorphic ? types.arguments + [types.result] : [],
       collation: types.collation,
-      user: session.security.ruleOwner
-        ?? (session.roles.isSuperuser ? nil : session.roles.current.id))
+      context: session.planContext)
     if let found = compiled[key] { return found }
     let body = try makeBody(routine, types)
     // Compilation can evaluate constant expressions, which may change the catalog version.

@@ -45,6 +45,7 @@ extension StandbyRedo {
     for relation in definitions.ids.compactMap({ database.catalog.relation($0) })
     where relation.heap != 0 && (relation.kind == .table || relation.kind == .materializedView) {
       _ = recovery.heap(relation.heap)
+      session.access.resolveValues(of: relation, in: database.heaps[relation.heap])
       session.completeLayout(of: relation)
     }
     for index in definitions.ids.compactMap({ database.catalog.index($0) })
@@ -68,22 +69,36 @@ extension StandbyRedo {
     return tables.byHeap[heap]
   }
 
-  /// Adds new row versions to their table's indexes. As in recovery, a row whose key cannot be
-  /// computed is skipped.
+  /// Adds new row versions to their table's indexes. As in recovery, an index becomes unusable if
+  /// a key cannot be computed.
   func index(_ versions: Range<Int>, of heap: Heap, _ session: SQLSession) {
     let database = session.database
     guard !versions.isEmpty, let table = table(of: heap.id, database) else { return }
+    if let relation = database.catalog.relation(table.id) {
+      session.access.resolveValues(of: relation, in: heap, from: versions.lowerBound)
+    }
     let indexes = table.indexes ?? compileIndexes(of: table.id, session)
     tables.byHeap[heap.id]?.indexes = indexes
     guard !indexes.isEmpty else { return }
     let context = session.plainContext()
-    for version in versions where !heap.version(version).isRemoved {
-      let row = heap.row(version)
-      for (tree, keys) in indexes {
-        guard let key = try? keys.key(of: row, context) else { continue }
-        tree.insert(key, version: version, in: heap)
-        tree.pages?.isStale = true
+    for (tree, keys) in indexes {
+      maintain(keys.definition, session) { () throws(EngineError) in
+        for version in versions where !heap.version(version).isRemoved {
+          guard let key = try keys.key(of: heap.row(version), context) else { continue }
+          tree.insert(key, version: version, in: heap)
+          tree.pages?.isStale = true
+        }
       }
+    }
+  }
+
+  private func maintain(
+    _ index: IndexDefinition, _ session: SQLSession, _ work: () throws(EngineError) -> Void
+  ) {
+    do throws(EngineError) { try session.indexBuilder.withSettings(of: index, work) } catch {
+      session.database.indexes[index.storage]?.failure = error.message
+      // A new catalog version outdates the plans that use the index.
+      _ = session.database.catalog.put(.index(index))
     }
   }
 
@@ -95,9 +110,11 @@ extension StandbyRedo {
     for id in relation.indexes {
       guard let index = session.catalog.index(id),
         let tree = session.database.indexes[index.storage],
-        let keys = try? IndexKeys(index, relation, session)
+        session.database.state(of: index) != .unbuilt
       else { continue }
-      found.append((tree, keys))
+      maintain(index, session) { () throws(EngineError) in
+        found.append((tree, try IndexKeys(index, relation, session)))
+      }
     }
     return found
   }
@@ -108,7 +125,7 @@ extension SQLEngine {
   /// The tables that the new definitions drop, rewrite or restructure.
   func tables(lockedBy definitions: StandbyRedo.Definitions) -> [ObjectID] {
     definitions.ids.compactMap { id in
-      if let index = database.catalog.index(id) {
+      if let index = database.catalog.index(id), index.state == .valid {
         return definitions.catalog.index(id)?.storage == index.storage ? nil : index.relation
       }
       guard let old = database.catalog.relation(id) else { return nil }

@@ -1,8 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// A session's named prepared statements, from PREPARE or from a driver's Parse message. EXECUTE
-/// plans a statement on first use and keeps the plan while it is valid.
+/// A session's named prepared statements, from PREPARE or from a driver's Parse message.
 final class PreparedStatements {
   struct Entry {
     var statement: Statement
@@ -16,10 +15,13 @@ final class PreparedStatements {
     var preparedAt: Int64?
     /// The result columns at prepare time. A schema change must not alter them.
     var result: [ResultColumn]?
-    /// The cached plan, created by the first EXECUTE.
-    var plan: StatementPlan?
-    /// The number of times that EXECUTE has run it, always with a generic plan.
-    var executionCount = 0
+    /// The settings at prepare time that decide what its date and time literals mean; nil in
+    /// sessions that an earlier release saved.
+    var literalSettings: [String: String]?
+    /// Created by the first EXECUTE.
+    var cached: CachedStatement<StatementPlan>?
+    var genericPlanCount = 0
+    var customPlanCount = 0
 
     /// The statement text without its PREPARE prefix.
     var innerText: [UInt8] {
@@ -42,7 +44,7 @@ final class PreparedStatements {
 
   func removeAll() { byName = [:] }
 
-  func forgetPlans() { for name in byName.keys { byName[name]?.plan = nil } }
+  func forgetPlans() { for name in byName.keys { byName[name]?.cached = nil } }
 
   func prepare(_ statement: PrepareStatement) throws(EngineError) -> Outcome {
     guard byName[statement.name.text] == nil else {
@@ -62,35 +64,50 @@ final class PreparedStatements {
     byName[statement.name.text] = Entry(
       statement: statement.statement, types: binder.parameterTypes,
       text: Array((source ?? "").utf8), preparedAt: session.evaluation.statementTime,
-      result: bound.columns.map { ResultColumn(session.results.column($0.name, $0.type)) })
+      result: bound.columns.map { ResultColumn(session.results.column($0.name, $0.type)) },
+      literalSettings: session.settings.values.filter {
+        ["timezone", "datestyle", "intervalstyle"].contains($0.key)
+      })
     return session.tag("PREPARE")
   }
 
   func execute(_ statement: ExecuteStatement) throws(EngineError) -> Outcome {
-    // Take a strong reference, to avoid a check and a retain on each use of the unowned one.
-    let session = session
-    let (found, values) = try resolve(statement)
-    if let plan = found.plan {
-      for lock in plan.locks { try session.lockWithIndexes(lock.relation, lock.mode) }
-      if plan.isCurrent(for: session) {
-        session.recorder.noteCachedPlan()
-        return try run(plan, values, named: statement.name.text)
-      }
-    }
-    let plan = try StatementPlan(found.statement, session, parameterTypes: found.types)
-    if let result = found.result, plan.displayColumns.map(ResultColumn.init) != result {
-      throw .changedResultType()
-    }
-    byName[statement.name.text]?.plan = plan
-    return try run(plan, values, named: statement.name.text)
+    let (plan, values) = try self.plan(statement)
+    return try plan.run(values, session)
   }
 
-  private func run(_ plan: StatementPlan, _ values: [SQLValue], named name: String)
-    throws(EngineError) -> Outcome
-  {
-    let outcome = try plan.run(values, session)
-    byName[name]?.executionCount += 1
-    return outcome
+  /// The plan for an EXECUTE, and its parameters.
+  func plan(_ statement: ExecuteStatement) throws(EngineError) -> (StatementPlan, [SQLValue]) {
+    // Take a strong reference, to avoid a check and a retain on each use of the unowned one.
+    let (session, name) = (session, statement.name.text)
+    var (entry, values) = try resolve(statement)
+    let plan: StatementPlan
+    if let known = try entry.cached?.planIfCurrent(for: values, session) {
+      session.recorder.noteCachedPlan()
+      plan = known
+    } else {
+      let cached = CachedStatement<StatementPlan>(try bind(entry))
+      plan = try cached.plan(for: values, session)
+      if let result = entry.result, plan.displayColumns.map(ResultColumn.init) != result {
+        throw .changedResultType()
+      }
+      entry.cached = cached
+    }
+    if entry.cached?.isGeneric(plan) == true {
+      entry.genericPlanCount += 1
+    } else {
+      entry.customPlanCount += 1
+    }
+    byName[name]? = entry
+    return (plan, values)
+  }
+
+  private func bind(_ entry: Entry) throws(EngineError) -> BoundStatement {
+    let binder = Binder(session: session, parameterTypes: entry.types)
+    if let settings = entry.literalSettings, let time = entry.preparedAt {
+      binder.literalInput = (SQLSettings { settings[$0] ?? SettingNames.defaults[$0] }, time)
+    }
+    return try BoundStatement(entry.statement, binder)
   }
 
   /// Looks up the prepared statement of an EXECUTE and evaluates its arguments.

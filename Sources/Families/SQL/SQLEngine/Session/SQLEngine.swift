@@ -50,7 +50,7 @@ final class SQLEngine: Engine {
   var lastDeadlock: WaitsViewModel.Deadlock?
 
   /// Replaced heaps and indexes, which stay until the statements whose plans read them have ended.
-  var retiredStorages: [(storage: ObjectID, object: ObjectID, readers: [StatementRun])] = []
+  var retiredStorages: [RetiredStorage] = []
 
   var pausedRuns: [PausedRun] = []
   /// The number of times that any statement has started or continued.

@@ -9,6 +9,15 @@ extension SQLSession {
     ExecutionContext(session: self, visibility: visibility(), parameters: parameters)
   }
 
+  /// A context that sees the latest committed data and all of the transaction's own changes.
+  func latestContext() -> ExecutionContext {
+    let visibility = Visibility(
+      manager: database.transactions, snapshot: freshSnapshot(),
+      transactionID: transaction?.id ?? 0,
+      command: (transaction?.commandID ?? 0) + 1)
+    return ExecutionContext(session: self, visibility: visibility, parameters: [])
+  }
+
   /// Evaluates an expression that references no columns.
   func evaluate(_ expression: BoundExpression, parameters: [SQLValue] = []) throws(EngineError)
     -> SQLValue
@@ -23,15 +32,9 @@ extension SQLSession {
     -> Batch
   {
     let outputs = Array(0..<columnCount)
-    let planner = try Planner(binder: binder, for: plan, outputs: outputs)
+    let planner = try Planner(self, .init(binder), for: plan, outputs: outputs)
     let node = try planner.plan(plan)
-    let manager = database.transactions
-    let context = ExecutionContext(
-      session: self,
-      visibility: Visibility(
-        manager: manager, snapshot: freshSnapshot(), transactionID: transaction?.id ?? 0,
-        command: (transaction?.commandID ?? 0) + 1),
-      parameters: [])
+    let context = latestContext()
     let rows = try node.open(context).collect(columnCount: node.outputs.count, context.budget)
     var columns: [ColumnVector] = []
     for id in outputs {

@@ -54,6 +54,7 @@ extension SQLSession {
   func start(_ statement: Span<UInt8>, _ parameters: Parameters) -> Result<Outcome, EngineError> {
     let engine = engine
     evaluation.statementTime = engine.statementTime
+    evaluation.transactionTime = transaction?.startMicroseconds ?? evaluation.statementTime
     Autovacuum(engine: engine).runIfDue(at: evaluation.statementTime)
     if !evaluation.notices.isEmpty { evaluation.notices = [] }
     if !notices.isEmpty { notices = [] }
@@ -75,7 +76,8 @@ extension SQLSession {
         let known = statement.withUnsafeBufferPointer({ plans.find($0, self) })
       {
         recorder.noteCachedPlan()
-        let begun = StatementRun(known.plan.statement, known.values, of: self, plan: known.plan)
+        let begun = StatementRun(
+          known.cached.bound.statement, known.values, of: self, cached: known.cached)
         let result = launch(begun, statement)
         // Copy the text only if the statement blocked, since a catalog change during the wait
         // forces a replan.
@@ -230,7 +232,7 @@ extension SQLSession {
     let outcome = try runStatement(run)
     if let error = fiber.unwindingError { throw error }
     try catalogEditor.readBackDefinitions(from: catalogCount)
-    if run.plan == nil, run.driverStatement?.plan == nil, !run.statement.isDescribedByPlan {
+    if run.cached == nil, run.driverStatement?.cached == nil, !run.statement.isDescribedByPlan {
       recorder.last.utilityResult = UtilityResult(
         statement: run.statement, before: UtilityResult.Block(transaction, database.log),
         changes: transaction.catalogChanges[catalogCount...])
@@ -241,15 +243,14 @@ extension SQLSession {
   }
 
   private func runStatement(_ run: StatementRun) throws(EngineError) -> Outcome {
-    if let known = run.driverStatement, known.plan != nil || run.statement.hasCacheablePlan {
+    if let known = run.driverStatement, known.cached != nil || run.statement.hasCacheablePlan {
       return try self.driver.run(known, run.values)
     }
-    guard let plan = run.plan else { return try perform(run.statement, run.values) }
-    for lock in plan.locks { try lockWithIndexes(lock.relation, lock.mode) }
-    guard plan.catalogVersion != catalogVersion, let text = run.text else {
+    guard let cached = run.cached else { return try perform(run.statement, run.values) }
+    if let plan = try cached.planIfCurrent(for: run.values, self) {
       return try plan.run(run.values, self)
     }
-    guard let parsed = try SQLText.parse(text.span, for: self) else {
+    guard let text = run.text, let parsed = try SQLText.parse(text.span, for: self) else {
       throw .internalError("a statement without a text")
     }
     return try perform(parsed.statement, [])

@@ -6,12 +6,8 @@ extension SQLSession {
   func perform(_ statement: Statement, _ values: [SQLValue]) throws(EngineError) -> Outcome {
     try refuseIfReadOnly(statement)
     if replication != nil { try refuseOnStandby(statement) }
-    guard statement.isDefinition, definitionRun == nil, let run, let transaction else {
-      return try dispatch(statement, values)
-    }
-    return try DefinitionRun(self, transaction).perform(in: run) { () throws(EngineError) in
-      try dispatch(statement, values)
-    }
+    guard statement.isDefinition else { return try dispatch(statement, values) }
+    return try define { () throws(EngineError) in try dispatch(statement, values) }
   }
 
   private func dispatch(_ statement: Statement, _ values: [SQLValue]) throws(EngineError) -> Outcome
@@ -167,18 +163,34 @@ extension SQLSession {
 
   /// Plans and runs a query or DML statement.
   func performPlan(_ statement: Statement, _ values: [SQLValue]) throws(EngineError) -> Outcome {
+    let (plan, parameters) = try self.plan(statement, values)
+    return try plan.run(parameters, self)
+  }
+
+  /// Plans a statement for one run.
+  /// - Returns: the plan and its parameters.
+  func plan(_ statement: Statement, _ values: [SQLValue]) throws(EngineError) -> (
+    StatementPlan, [SQLValue]
+  ) {
+    let bound = try BoundStatement(
+      statement, Binder(session: self, parameterTypes: parameterTypes(of: values)))
+    let parameters = try typed(values, for: bound)
+    return (try StatementPlan(bound, for: parameters, self), parameters)
+  }
+
+  /// Converts the parameters that came as untyped text to the types that the statement gives them.
+  func typed(_ values: [SQLValue], for bound: BoundStatement) throws(EngineError) -> [SQLValue] {
     let types = parameterTypes(of: values)
-    let plan = try StatementPlan(statement, self, parameterTypes: types)
     var parameters: [SQLValue] = []
     var evaluation = evaluation
-    for (index, (value, type)) in zip(values, plan.parameterTypes).enumerated() {
+    for (index, (value, type)) in zip(values, bound.parameterTypes).enumerated() {
       guard case .text(let text) = value, let type, types[index] == nil else {
         parameters.append(value)
         continue
       }
       parameters.append(try TextForm.parse(text, as: type, &evaluation))
     }
-    return try plan.run(parameters, self)
+    return parameters
   }
 
   func discard(_ target: DiscardTarget) throws(EngineError) -> Outcome {

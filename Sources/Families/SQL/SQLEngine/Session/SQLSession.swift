@@ -35,9 +35,12 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
   var transaction: Transaction?
   var settings = Settings() {
     didSet {
-      if settings != oldValue, !isEvaluating { evaluation.settings = SQLSettings(setting) }
+      guard settings != oldValue else { return }
+      settingsNumbers.current = nil
+      if !isEvaluating { evaluation.settings = SQLSettings(setting) }
     }
   }
+  var settingsNumbers = SettingsNumbers()
   /// True during `set_config`, when the borrower of `evaluation` applies the changed setting
   /// itself.
   private var isEvaluating = false
@@ -225,6 +228,7 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
     plans = PlanCache()
     writePlans.removeAll()
     prepared.forgetPlans()
+    drivers.removeAll()
     routines = RoutineRunner(session: self)
   }
 

@@ -6,11 +6,11 @@ import SQLSyntax
 ///
 /// | Part | Contents |
 /// | --- | --- |
-/// | version | 3; version 1 lacks the time and columns of prepared statements, and 2 the page model |
+/// | version | 4; 1 lacks prepared statements' time and columns, 2 the page model, 3 their zone |
 /// | session | its number, the current user, the state of its random number generator |
 /// | settings | assigned values; since version 2, initial values, custom names and the clock |
 /// | sequences | the last value of each, and the sequence used last |
-/// | prepared statements | name, text, whether PREPARE created it, parameter types, time, columns |
+/// | prepared statements | name, text, origin, parameter types, time, columns, date settings |
 /// | held cursors | ``Cursor/append(to:)`` |
 /// | temporary objects | ``TemporaryObjects`` |
 /// | activity | ``SessionActivity`` |
@@ -20,7 +20,7 @@ struct SavedSession {
 
   /// The maximum number of cursor and temporary table rows that a saved session can hold.
   private static let savedRowCountMax = 10_000
-  private static let savedVersion: UInt8 = 3
+  private static let savedVersion: UInt8 = 4
 
   /// Empty, because ``encoded`` holds all the state; nil if the session cannot be saved.
   var restoreStatements: [String]? {
@@ -66,6 +66,11 @@ struct SavedSession {
       }
       bytes.append(optional: item.value.preparedAt) { $0.append(number: $1) }
       bytes.append(optional: item.value.result) { $0.append(list: $1) { $1.append(to: &$0) } }
+      bytes.append(optional: item.value.literalSettings) { bytes, settings in
+        bytes.append(list: settings.sorted { $0.key < $1.key }) { bytes, setting in
+          for text in [setting.key, setting.value] { bytes.append(text: text) }
+        }
+      }
     }
     bytes.append(list: session.cursors.sorted) { $1.value.append(to: &$0) }
     TemporaryObjects(session).append(to: &bytes)
@@ -133,12 +138,20 @@ struct SavedSession {
     var entry = PreparedStatements.Entry(
       statement: statement,
       types: try reader.list { (reader) throws(RecordError) in
-        try reader.optional { (reader) throws(RecordError) in try reader.type() }
+        try reader.optional { (reader) throws(RecordError) in try reader.type() }.map(
+          session.access.resolved(type:))
       }, text: Array(text.utf8), isFromSQL: isFromSQL)
     guard version >= 2 else { return entry }
     entry.preparedAt = try reader.optional { (reader) throws(RecordError) in try reader.signed() }
     entry.result = try reader.optional { (reader) throws(RecordError) in
       try reader.list { (reader) throws(RecordError) in try ResultColumn(&reader) }
+    }
+    guard version >= 4 else { return entry }
+    entry.literalSettings = try reader.optional { (reader) throws(RecordError) in
+      let pairs = try reader.list { (reader) throws(RecordError) in
+        (try reader.text(), try reader.text())
+      }
+      return Dictionary(pairs) { $1 }
     }
     return entry
   }

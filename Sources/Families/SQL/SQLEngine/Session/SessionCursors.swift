@@ -71,13 +71,14 @@ final class SessionCursors {
     throws(EngineError) -> Cursor
   {
     var tables: [(relation: ObjectID, version: ColumnID)] = []
-    let plan = try PreparedPlan(
-      .query(statement.query), session, scope: nil,
-      parameterTypes: session.parameterTypes(of: values), pullsRows: true
-    ) { bound, _ in
+    let binder = Binder(session: session, parameterTypes: session.parameterTypes(of: values))
+    var bound = try BoundStatement(.query(statement.query), binder) { bound, _ in
       tables = Cursor.tables(in: bound)
       return Self.query(bound, withVersions: tables.map(\.version))
     }
+    bound.pullsRows = true
+    let values = try session.typed(values, for: bound)
+    let plan = try PreparedPlan(bound, for: values, session)
     let cursor = Cursor(
       name: statement.name.text,
       text: session.run?.source.map { PortalText.shown($0, of: statement.name.text) }
@@ -92,13 +93,9 @@ final class SessionCursors {
     return cursor
   }
 
-  /// Appends the columns that WHERE CURRENT OF needs, and has rows locked only as they are fetched.
+  /// Appends the columns that WHERE CURRENT OF needs.
   private static func query(_ bound: BoundQuery, withVersions versions: [ColumnID]) -> BoundQuery {
-    guard case .project(var input, let items) = bound.plan else { return bound }
-    if case .lockRows(let rows, var locks) = input {
-      for index in locks.indices { locks[index].isStepwise = true }
-      input = .lockRows(rows, locks)
-    }
+    guard case .project(let input, let items) = bound.plan else { return bound }
     let known = Set(items.map(\.id))
     let extra = versions.filter { !known.contains($0) }.map {
       LogicalPlan.Computed(id: $0, expression: .column($0, .int8))

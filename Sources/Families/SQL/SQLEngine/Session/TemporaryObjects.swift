@@ -89,12 +89,12 @@ struct TemporaryObjects {
     }
     for relation in session.catalog.relations where relation.schema == session.temporarySchema {
       if relation.onCommit != .preserve { session.hasCommitActions = true }
+      session.access.resolveValues(of: relation, in: database.heaps[relation.heap])
       session.completeLayout(of: relation)
       for id in relation.indexes {
         guard let index = session.catalog.index(id) else { continue }
-        database.openIndex(index)
         do throws(EngineError) {
-          try session.indexBuilder.fill(index, relation, isNew: false)
+          try session.indexBuilder.restore(index, relation)
         } catch {
           throw reader.makeError("index \(index.name) can't be built: \(error.message)")
         }

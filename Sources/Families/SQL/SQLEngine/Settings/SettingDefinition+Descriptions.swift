@@ -70,6 +70,7 @@ extension SettingDefinition {
     "pg_stat_statements.track_utility": "Whether pg_stat_statements counts utility statements.",
     "primary_conninfo": "The server from which a standby streams WAL.",
     "quote_all_identifiers": "Whether quote_ident() and format() quote every name.",
+    "plan_cache_mode": "Whether a repeated statement gets a generic plan or custom plans.",
     "random_page_cost": "The planner's cost of reading one page out of order.",
     "row_security": "If off, a query that a row security policy would filter fails instead.",
     "search_path": "The schemas that are searched for unqualified names.",

@@ -12,7 +12,7 @@ import EngineAPI
 ///     ALTER DATABASE … SET               ┘
 ///     the server's value, the default       not stored here
 ///
-/// Savepoints and cached plans keep a copy. Copying and comparing unchanged settings costs one
+/// Savepoints keep a copy. Copying and comparing unchanged settings costs one
 /// reference, because each change creates a new immutable box.
 ///
 /// **Source:** PostgreSQL 15, manual, "SET" and "Setting Parameters".
@@ -106,7 +106,7 @@ struct Settings: Equatable {
       || levels.firstIndex(of: severity) ?? 0 >= levels.firstIndex(of: String(threshold)) ?? 0
   }
 
-  /// Two settings are equal if a plan made under one is valid under the other.
+  /// Compares the effective values.
   static func == (a: Settings, b: Settings) -> Bool {
     a.box === b.box || a.box.values == b.box.values
   }

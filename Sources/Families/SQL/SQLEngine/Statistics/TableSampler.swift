@@ -21,7 +21,7 @@ struct TableSampler {
     var columns: [Int: ColumnStatistics] = [:]
     for (index, (attribute, column)) in relation.liveColumns.enumerated() {
       columns[attribute] = Self.statistics(
-        of: batch.columns[index], type: column.type.id, rowCount: rowCount)
+        of: batch.columns[index], type: column.type.id.base, rowCount: rowCount)
     }
     return TableStatistics(
       heap: heap.id, rowCount: rowCount, versionCount: heap.versionCount, columns: columns,

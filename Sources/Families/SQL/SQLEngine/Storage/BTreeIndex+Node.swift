@@ -44,6 +44,13 @@ extension BTreeIndex {
       isPacked ? packed.lowerBound(key) : BTreeIndex.lowerBound(keys, key)
     }
 
+    /// Whether the subtree has an entry. Unlike a search, this leaves no trace in the views.
+    func contains(_ entry: TreeKey) -> Bool {
+      let position = lowerBound(entry)
+      let isEqual = position < count && !(entry < self[position])
+      return isLeaf ? isEqual : children[isEqual ? position + 1 : position].contains(entry)
+    }
+
     /// Packs a leaf if its entries allow it.
     func pack() {
       guard let entries = keys.withUnsafeBufferPointer({ PackedKeys($0) }) else { return }

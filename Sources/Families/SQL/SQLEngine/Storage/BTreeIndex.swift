@@ -40,6 +40,8 @@ final class BTreeIndex {
   /// The number of levels, including the root and the leaves.
   private(set) var height = 1
   var usage = UsageCounts()
+  /// The error that kept recovery or a standby from adding a row. The tree is then unusable.
+  var failure: String?
   /// Entries that no snapshot can see, such as a queue's finished jobs. Index scans skip them.
   var deadRange: Range<TreeKey>?
   /// The pages that PostgreSQL would keep these entries in; nil unless the method is `btree`.

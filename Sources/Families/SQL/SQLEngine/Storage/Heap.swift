@@ -122,7 +122,8 @@ final class Heap {
       || visibility.sees(page.versions[index % HeapPage.rowCountMax])
   }
 
-  /// The column values of a version. Trailing columns that were added later may be missing.
+  /// The column values of a version. Trailing columns that were added later may be missing,
+  /// and those that were rolled back may remain.
   func row(_ index: Int) -> [SQLValue] { page(of: index).row(index % HeapPage.rowCountMax) }
 
   /// One column value of a version; NULL if the column was added later.

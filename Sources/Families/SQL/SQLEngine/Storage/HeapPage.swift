@@ -213,10 +213,16 @@ final class HeapPage {
   }
 
   private func rebuild(_ attribute: Int, replacing slot: Int, with value: SQLValue) {
+    map(attribute) { $0 == slot ? value : $1 }
+  }
+
+  /// Replaces each value of a column.
+  func map(_ attribute: Int, _ change: (_ slot: Int, SQLValue) -> SQLValue) {
+    guard attribute < columns.count else { return }
     let before = column(attribute)
     clear(attribute)
     for index in 0..<count {
-      let value = index == slot ? value : before[index]
+      let value = change(index, before[index])
       if columns[attribute] != nil {
         columns[attribute]?.append(value)
       } else if !value.isNull {

@@ -148,19 +148,49 @@ struct SearchParser {
   /// Scans a file path, made of names separated by slashes or dots: `/usr/lib/x.so`, `one/two`,
   /// `a.b.c`.
   private func endOfFile() -> Int? {
-    func isPart(_ scalar: Unicode.Scalar) -> Bool {
-      scalar.isASCII && (Self.isAlphanumeric(scalar) || scalar == "_" || scalar == "-")
-    }
     // The first name has no hyphen or underscore, and a dot after digits begins a fraction.
-    var offset = endOfLabel(from: index)
-    let start = offset
-    if at(offset) == ".", text[index..<offset].allSatisfy(Self.isDigit) { return nil }
-    while at(offset) == "/" || at(offset) == "." {
-      let name = at(offset) == "/" && at(offset + 1) == "." ? offset + 2 : offset + 1
-      guard isPart(at(name)), at(name) != "-" else { break }
-      offset = end(from: name, while: isPart)
+    let start = endOfLabel(from: index)
+    var state = PathState.name
+    if start > index {
+      guard at(start) == "/" || at(start) == "." && !text[index..<start].allSatisfy(Self.isDigit)
+      else { return nil }
+    } else {
+      // Only a slash ends a run of separators.
+      guard at(start) == "/" || tokens.last?.kind != .separator || tokens.last?.range.count != 1
+      else { return nil }
+      state = .start
     }
-    return offset > start ? offset : nil
+    var end: Int?
+    for offset in start..<text.count {
+      guard let next = state.next(text[offset]) else { break }
+      state = next
+      let following = at(offset + 1)
+      let endsName = following == "/" || following == "\0" || following.properties.isWhitespace
+      if state == .name || state == .parent && endsName { end = offset + 1 }
+    }
+    return end
+  }
+
+  /// The last part of a path that has been read.
+  private enum PathState {
+    case start, slash, tilde, firstDot, dotAfterSlash, parent, name, dotInName
+
+    func next(_ scalar: Unicode.Scalar) -> PathState? {
+      if scalar.isASCII, SearchParser.isAlphanumeric(scalar) || scalar == "_" {
+        return [.start, .firstDot, .parent].contains(self) ? nil : .name
+      }
+      switch (self, scalar) {
+      case (.slash, "/"), (.dotInName, "/"): return nil
+      case (_, "/"): return .slash
+      case (.start, "~"), (.slash, "~"): return .tilde
+      case (.start, "."): return .firstDot
+      case (.slash, "."): return .dotAfterSlash
+      case (.firstDot, "."), (.dotAfterSlash, "."): return .parent
+      case (.name, "."): return .dotInName
+      case (.name, "-"): return .name
+      default: return nil
+      }
+    }
   }
 
   // MARK: - Numbers and words

@@ -44,18 +44,6 @@ struct IndexLocks {
     }
   }
 
-  /// For DROP INDEX CONCURRENTLY: a waiting statement may rely on the index for ON CONFLICT.
-  func waitForSuspendedWriters(of table: ObjectID) throws(EngineError) {
-    while true {
-      let holders = session.database.locks.states[.relation(table)]?.holders ?? []
-      let owners = Set(holders.filter { $0.mode == .rowExclusive }.map(\.owner))
-      let writers = session.engine.waiting.filter { $0 !== session && owners.contains($0.number) }
-      guard let transaction = writers.first?.transaction else { return }
-      try session.wait(forTransactions: [transaction.id])
-      try session.definitionRun?.requireCurrentCatalog()
-    }
-  }
-
   /// Waits until no REINDEX holds or awaits an index of the table.
   fileprivate func lockIndexes(of table: ObjectID) throws(EngineError) {
     let database = session.database

@@ -87,6 +87,12 @@ final class LockManager {
     return result != .refused
   }
 
+  /// Whether an owner holds a lock that is at least as strong as `mode`.
+  func isHeld(_ target: LockTarget, _ mode: LockMode, by owner: Int) -> Bool {
+    let holders = table[target]?.holders ?? fastPath.filter { $0.target == target }.map(\.holder)
+    return holders.contains { $0.owner == owner && $0.mode >= mode }
+  }
+
   private func acquireOnFastPath(_ target: LockTarget, _ new: Holder) {
     let index = fastPath.firstIndex {
       $0.target == target && $0.holder.owner == new.owner && $0.holder.mode == new.mode

@@ -34,7 +34,7 @@ struct RowClaims {
 
     init(_ relation: Relation, _ session: SQLSession) {
       name = relation.name
-      types = relation.columns.map(\.type.id)
+      types = relation.columns.map(\.type.id.base)
       var columns: [Int] = []
       for id in relation.indexes {
         guard let index = session.catalog.index(id), index.isUnique, index.predicate == nil,

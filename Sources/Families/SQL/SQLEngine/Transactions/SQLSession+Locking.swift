@@ -37,6 +37,19 @@ extension SQLSession {
     return true
   }
 
+  /// Locks a table with all its partitions or inheritance children.
+  func lockHierarchy(of table: ObjectID, _ mode: LockMode, noWait: Bool = false) throws(EngineError)
+  {
+    try lock(table, mode, noWait: noWait)
+    for child in catalog.children(of: table) { try lockHierarchy(of: child, mode, noWait: noWait) }
+  }
+
+  /// For assertions. Work outside a statement takes no locks.
+  func holdsLock(on relation: ObjectID, _ mode: LockMode) -> Bool {
+    relation < Catalog.firstUserID || run == nil || fiber.isSuspended
+      || database.locks.isHeld(.relation(relation), mode, by: number)
+  }
+
   /// Joins a lock's queue, and returns when the session holds the lock.
   func waitForLock(_ target: LockTarget, _ mode: LockMode, subtransaction: TransactionID)
     throws(EngineError)

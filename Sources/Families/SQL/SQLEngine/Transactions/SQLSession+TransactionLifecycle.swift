@@ -155,14 +155,16 @@ extension SQLSession {
     while !transaction.deferredChecks.isEmpty {
       let due = transaction.deferredChecks
       transaction.deferredChecks = []
-      try References.run(due, plainContext(), isAtCommit: true)
+      let context = plainContext()
+      for check in due { try check.run(context) }
     }
   }
 
   /// Runs the pending checks of constraints that have become IMMEDIATE.
   func runImmediateChecks(_ transaction: Transaction) throws(EngineError) {
     let due = transaction.deferredChecks.filter { !$0.check.isDeferred(in: transaction) }
-    try References.run(due, plainContext(), isAtCommit: true)
+    let context = plainContext()
+    for check in due { try check.run(context) }
     transaction.deferredChecks.removeAll { !$0.check.isDeferred(in: transaction) }
   }
 

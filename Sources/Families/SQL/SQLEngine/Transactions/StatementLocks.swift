@@ -25,14 +25,17 @@ struct StatementLocks {
       try lock(name, copy.direction == .from ? .rowExclusive : .accessShare)
     case .drop(let drop): try takeLocks(for: drop)
     case .createIndex(let index):
-      try lock(index.table, index.isConcurrent ? .shareUpdateExclusive : .share)
+      try lock(
+        index.table, index.isConcurrent ? .shareUpdateExclusive : .share,
+        withPartitions: !index.isOnly)
       try session.cursors.requireUnused(index.table, by: "CREATE INDEX")
     case .alterTable(let alter): try takeLocks(for: alter)
     case .rename(let rename): try lock(rename.object, .accessExclusive)
     case .setSchema(let change): try lock(change.object, .accessExclusive)
     case .alterSequence(let alter): try lock(alter.name, .shareRowExclusive)
     case .comment(let comment): try lock(comment.object, .shareUpdateExclusive)
-    case .createTrigger(let trigger): try lock(trigger.table, .shareRowExclusive)
+    case .createTrigger(let trigger):
+      try lock(trigger.table, .shareRowExclusive, withPartitions: trigger.forEachRow)
     case .createRule(let rule): try lock(rule.table, .accessExclusive)
     case .refresh(let refresh):
       try lock(refresh.name, refresh.isConcurrent ? .exclusive : .accessExclusive)
@@ -41,21 +44,32 @@ struct StatementLocks {
       let isFull = try vacuum.options.last { $0.name.text == "full" }?.flag() ?? false
       let skipsLocked = try vacuum.options.last { $0.name.text == "skip_locked" }?.flag() ?? false
       for table in vacuum.tables where !skipsLocked {
-        try lock(table.table, isFull ? .accessExclusive : .shareUpdateExclusive)
+        try lock(
+          table.table, isFull ? .accessExclusive : .shareUpdateExclusive, withPartitions: true)
+      }
+    case .analyze(let analyze):
+      guard try analyze.options.last(where: { $0.name.text == "skip_locked" })?.flag() != true
+      else { break }
+      for table in analyze.tables {
+        try lock(table.table, .shareUpdateExclusive, withPartitions: true)
       }
     case .createTable(let create): try takeLocks(for: create)
     default: break
     }
   }
 
-  private func lock(_ name: QualifiedName, _ mode: LockMode, noWait: Bool = false)
+  private func lock(_ name: QualifiedName, _ mode: LockMode, withPartitions: Bool = false)
     throws(EngineError)
   {
     switch session.names.findRelation(name) {
-    case .relation(let relation): try session.lock(relation.id, mode, noWait: noWait)
+    case .relation(let relation):
+      try session.lock(relation.id, mode)
+      if withPartitions, relation.isPartitioned { try session.lockHierarchy(of: relation.id, mode) }
     case .index(let index):
-      try session.lock(index.relation, mode, noWait: noWait)
-      try session.lock(index.id, mode, noWait: noWait)
+      for member in session.catalog.indexTree(of: index.id) {
+        try session.lock(member.relation, mode)
+      }
+      try session.lock(index.id, mode)
     default: break
     }
   }
@@ -69,6 +83,14 @@ struct StatementLocks {
 
   private func takeLocks(for drop: DropStatement) throws(EngineError) {
     for object in drop.objects {
+      if drop.kind == .trigger, case .on(let name, let table) = object,
+        case .relation(let relation)? = session.names.findRelation(table),
+        !relation.triggers.contains(where: { $0.name == name.text })
+      {
+        // PostgreSQL needs only this lock to find that the trigger is missing.
+        try session.lock(relation.id, .accessShare)
+        continue
+      }
       switch drop.kind {
       case .table, .view, .materializedView, .sequence, .index, .trigger, .rule, .foreignTable:
         try lock(object, drop.isConcurrent ? .shareUpdateExclusive : .accessExclusive)
@@ -78,6 +100,9 @@ struct StatementLocks {
       guard drop.kind == .table, case .name(let name) = object,
         case .relation(let relation)? = session.names.findRelation(name)
       else { continue }
+      for parent in relation.parents where relation.isPartition {
+        try session.lock(parent, .accessExclusive)
+      }
       for constraint in relation.constraints {
         guard case .foreignKey(let key) = constraint.kind else { continue }
         try session.lock(key.target, .accessExclusive)
@@ -146,6 +171,9 @@ struct StatementLocks {
       default: try session.privileges.require(.update, .delete, .truncate, on: .relation(relation))
       }
       try session.lock(relation.id, mode, noWait: statement.noWait)
+      if !table.isOnly {
+        try session.lockHierarchy(of: relation.id, mode, noWait: statement.noWait)
+      }
       for dependency in relation.view?.dependencies ?? [] {
         try session.lock(dependency, mode, noWait: statement.noWait)
       }
@@ -157,7 +185,7 @@ extension AlterTableAction {
   /// The lock that the action needs on its table.
   ///
   /// **Source:** PostgreSQL 15, `AlterTableGetLockLevel`.
-  fileprivate var lockMode: LockMode {
+  var lockMode: LockMode {
     switch self {
     case .addConstraint(let constraint):
       if case .foreignKey = constraint.kind { .shareRowExclusive } else { .accessExclusive }

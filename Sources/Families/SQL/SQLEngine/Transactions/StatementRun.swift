@@ -5,8 +5,8 @@ import SQLSyntax
 final class StatementRun {
   let statement: Statement
   let values: [SQLValue]
-  /// The cached plan, if there is one. ``values`` then holds the statement's literals.
-  let plan: StatementPlan?
+  /// Set if the plan cache has the statement. ``values`` then holds the statement's literals.
+  let cached: CachedStatement<StatementPlan>?
   /// Set if a driver sent the statement with its parameters.
   let driverStatement: DriverStatement?
   /// The text of a statement with a cached plan, saved when it has to wait.
@@ -46,11 +46,11 @@ final class StatementRun {
 
   init(
     _ statement: Statement, _ values: [SQLValue], of session: SQLSession,
-    plan: StatementPlan? = nil, driverStatement: DriverStatement? = nil
+    cached: CachedStatement<StatementPlan>? = nil, driverStatement: DriverStatement? = nil
   ) {
     self.statement = statement
     self.values = values
-    self.plan = plan
+    self.cached = cached
     self.driverStatement = driverStatement
     timeoutMilliseconds = session.settings.timeoutMilliseconds
     startMilliseconds =

@@ -257,6 +257,9 @@ extension CatalogAccess {
     return type
   }
 
+  /// Whether the values are rows, also through a domain.
+  func isRow(_ id: TypeID) -> Bool { typeInfo(baseType(of: SQLType(id)).id)?.isComposite == true }
+
   /// The type's name as format_type prints it, with its modifier.
   func displayName(of type: SQLType) -> String { TypeNames.display(type, self) }
 }

@@ -3,10 +3,28 @@
 /// Built-in types have the same OIDs as in PostgreSQL. The catalog assigns IDs from
 /// ``firstUserDefined`` upward to user-defined types and their array types.
 struct TypeID: RawRepresentable, Hashable, Comparable, Sendable {
-  var rawValue: UInt32
+  let rawValue: UInt32
+  /// For a domain over a built-in type, that type; otherwise 0. It is not part of the identity.
+  private var baseValue: UInt16 = 0
 
   init(rawValue: UInt32) { self.rawValue = rawValue }
   init(_ rawValue: UInt32) { self.rawValue = rawValue }
+
+  /// The ID of a domain.
+  init(_ rawValue: UInt32, over type: TypeID) {
+    self.rawValue = rawValue
+    if type.base < .firstUserDefined { baseValue = UInt16(type.base.rawValue) }
+  }
+
+  /// The type whose order and equality apply to the values, which for a domain is its base type.
+  ///
+  /// The ID carries this, so that it is known inside arrays and rows and without a catalog. Stored
+  /// IDs are plain numbers: see ``SessionAccess/resolved(_:)``.
+  var base: TypeID { baseValue == 0 ? self : TypeID(UInt32(baseValue)) }
+
+  static func == (a: TypeID, b: TypeID) -> Bool { a.rawValue == b.rawValue }
+
+  func hash(into hasher: inout Hasher) { hasher.combine(rawValue) }
 
   /// The lowest ID that the catalog can assign.
   static let firstUserDefined = TypeID(16384)

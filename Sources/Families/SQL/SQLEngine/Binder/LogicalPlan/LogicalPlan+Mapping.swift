@@ -1,11 +1,15 @@
 /// Rewriting of all expressions in a plan tree.
 extension LogicalPlan {
-  /// A copy with `change` applied to every expression, including those of descendant nodes.
+  /// A copy with `change` applied to every expression, including those of descendant nodes. Of a
+  /// write, only the input is changed.
   func mapExpressions<E: Error>(_ change: (BoundExpression) throws(E) -> BoundExpression)
     throws(E) -> LogicalPlan
   {
     switch self {
-    case .single, .nothing, .scan, .commonTable, .modify: return self
+    case .single, .nothing, .scan, .commonTable: return self
+    case .modify(var node):
+      node.input = try node.input.mapExpressions(change)
+      return .modify(node)
     case .values(let ids, let rows):
       var changed: [[BoundExpression]] = []
       for row in rows {

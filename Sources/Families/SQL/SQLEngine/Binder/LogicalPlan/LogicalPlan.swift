@@ -170,6 +170,4 @@ struct RowLock: Sendable {
   var wait: LockingClause.Wait
   /// The row version columns of the other joined tables, which stay fixed during a recheck.
   var otherVersions: [ColumnID] = []
-  /// Whether rows are locked one at a time as they are fetched, as with LIMIT or a cursor.
-  var isStepwise = false
 }

@@ -17,27 +17,49 @@ struct CommonTableDefinitions: RowOperator {
   let body: PlanNode
   /// The types of the columns that are compared by value.
   let types: [ColumnID: TypeID]
+  /// A rule's action checks its constraints at once, so it needs the writes of WITH before it.
+  let hasRules: Bool
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    try define(context)
-    return try body.open(context)
-
+    define(context)
+    return try isModifying ? .over(runWithWrites(context)) : body.open(context)
   }
 
-  private func define(_ context: ExecutionContext) throws(EngineError) {
+  private var isModifying: Bool { definitions.contains { $0.table.isModifying } }
+
+  /// Runs the main statement, then the writes that it has not read, and then all AFTER triggers.
+  ///
+  /// **Source:** PostgreSQL 15, `ExecPostprocessPlan`, which also starts with the last write.
+  private func runWithWrites(_ context: ExecutionContext) throws(EngineError) -> Batch {
+    let wasHeld = context.afterTriggers.isHeld
+    context.afterTriggers.isHeld = true
+    func completeWrites() throws(EngineError) {
+      for definition in definitions.reversed() where definition.table.isModifying {
+        try context.operatorState.commonTables[definition.table.index]?.complete(context)
+      }
+    }
+    if hasRules { try completeWrites() }
+    let rows = try body.collect(context)
+    try completeWrites()
+    context.afterTriggers.isHeld = wasHeld
+    try context.endWrite()
+    return rows
+  }
+
+  private func define(_ context: ExecutionContext) {
     // The row-at-a-time path bypasses the plan nodes, so EXPLAIN ANALYZE disables it.
     let isCounted = context.meter?.isExact == true
     for definition in definitions {
       let table = CommonTableState(definition, stepsByRow: !isCounted, types)
       context.operatorState.commonTables[definition.table.index] = table
-      if definition.table.isModifying { _ = try table.all(context) }
     }
   }
 
   var canPush: Bool { body.canPush }
 
   func push(_ context: ExecutionContext, to take: RowConsumer) throws(EngineError) {
-    try define(context)
+    define(context)
+    if isModifying { return try BatchStream.over(runWithWrites(context)).push(to: take) }
     try body.push(context, to: take)
   }
 }

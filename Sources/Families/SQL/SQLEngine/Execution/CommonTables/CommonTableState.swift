@@ -21,10 +21,8 @@ final class CommonTableState {
     self.types = types
   }
 
-  /// Runs the CTE to completion and returns all rows.
-  func all(_ context: ExecutionContext) throws(EngineError) -> [Batch] {
+  func complete(_ context: ExecutionContext) throws(EngineError) {
     while !isComplete { try advance(context) }
-    return batches
   }
 
   /// Streams the rows from the beginning, computing them on demand.
@@ -34,6 +32,7 @@ final class CommonTableState {
   func stream(_ context: ExecutionContext) -> BatchStream {
     var next = 0
     var wanted = 1
+    let wantedMax = definition.table.plan.locksRows ? 1 : ColumnVector.batchRowCountMax
     return BatchStream { () throws(EngineError) in
       var result: Batch?
       while result?.count ?? 0 < wanted {
@@ -49,7 +48,7 @@ final class CommonTableState {
         }
         next += 1
       }
-      wanted = min(wanted + (result?.count ?? 0), ColumnVector.batchRowCountMax)
+      wanted = min(wanted + (result?.count ?? 0), wantedMax)
       return result
     }
   }
@@ -104,6 +103,14 @@ final class CommonTableState {
 }
 
 extension LogicalPlan {
+  fileprivate var locksRows: Bool {
+    switch self {
+    case .lockRows: true
+    case .project(let input, _), .filter(let input, _): input.locksRows
+    default: false
+    }
+  }
+
   /// Whether the plan is certain to end, so that it can run ahead of its reader.
   fileprivate var isBounded: Bool {
     switch self {

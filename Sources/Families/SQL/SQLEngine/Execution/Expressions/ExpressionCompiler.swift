@@ -64,7 +64,7 @@ struct ExpressionCompiler {
     case .or(let parts): return LogicEvaluator(isAnd: false, try parts.map(narrow))
     case .not(let operand): return TestEvaluator(try compile(operand), .not)
     case .isNull(let operand, let negated):
-      let isRecord = planner.session.access.typeInfo(operand.type.id)?.isComposite == true
+      let isRecord = planner.session.access.isRow(operand.type.id)
       return TestEvaluator(
         try compile(operand), .isNull(isNegated: negated), isRecord: isRecord)
     case .isTruth(let operand, let truth, let negated):

@@ -113,7 +113,10 @@ final class SubqueryEvaluator: Evaluator {
       }
     }
     guard subquery.kind == .array else { return values.first ?? .null }
-    let isNested = values.contains { if case .array = $0 { true } else { false } }
+    // The values of a domain over an array are elements, not further dimensions.
+    let isNested =
+      context.session.access.typeInfo(context.session.access.baseType(of: SQLType(elementType)).id)?
+      .isArray != true && values.contains { if case .array = $0 { true } else { false } }
     return try ValueConstructors.array(values, element: elementType, isNested: isNested)
   }
 

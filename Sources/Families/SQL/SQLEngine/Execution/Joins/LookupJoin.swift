@@ -26,7 +26,8 @@ struct LookupJoin: RowOperator {
 
   func push(_ context: ExecutionContext, to take: RowConsumer) throws(EngineError) {
     let database = context.session.database
-    guard let heap = database.heaps[reading.heapID], let index = database.indexes[probe.storage],
+    let (heap, index) = (try database.heap(reading.heapID), try database.tree(probe.storage))
+    guard
       context.session.transaction?.serializable == nil
     else { return try open(context).push(to: take) }
     heap.recorder?.noteSearch(of: probe.storage, in: heap)

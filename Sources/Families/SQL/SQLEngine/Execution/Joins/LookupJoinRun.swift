@@ -30,9 +30,7 @@ final class LookupJoinRun {
 
   func open() throws(EngineError) -> BatchStream {
     let database = context.session.database
-    guard let heap = context.session.heap(of: join.reading.relationID),
-      let index = database.indexes[probe.storage]
-    else { throw .internalError("an index that is gone") }
+    let (heap, index) = (try database.heap(join.reading.heapID), try database.tree(probe.storage))
     let reader = join.reading.reader(heap)
     heap.recorder?.noteSearch(of: probe.storage, in: heap)
     let left = try join.outer.open(context)

@@ -13,7 +13,7 @@ struct BitmapHeapScan: RowOperator {
   let hasWholeBlocks: Bool
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    guard let heap = context.session.heap(of: reading.relationID) else { return .empty }
+    let heap = try context.session.database.heap(reading.heapID)
     let versions = try visibleVersions(heap, context)
     let isExact = try (versions.count > 8 ? source.lossyScan : nil)?.isExact(context) == true
     let reader = reading.reader(heap, onlyKept: isExact && filter.condition == nil)
@@ -40,7 +40,7 @@ struct BitmapHeapScan: RowOperator {
   var canPush: Bool { recheck.condition == nil && source.facts.rows <= 32 }
 
   func push(_ context: ExecutionContext, to take: RowConsumer) throws(EngineError) {
-    guard let heap = context.session.database.heaps[reading.heapID] else { return }
+    let heap = try context.session.database.heap(reading.heapID)
     _ = try reading.push(visibleVersions(heap, context), of: heap, filter, context, to: take)
   }
 

@@ -3,12 +3,11 @@ import EngineAPI
 /// Returns the row version numbers that an index lookup finds, in ascending order.
 struct BitmapIndexScan: PlanOperator {
   let probe: IndexProbe
-  let relationID: ObjectID
+  let heapID: ObjectID
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    guard let heap = context.session.heap(of: relationID),
-      let run = try IndexScanRun(probe, heap, context)
-    else { return .empty }
+    let heap = try context.session.database.heap(heapID)
+    let run = try IndexScanRun(probe, heap, context)
     return .over(versions: try run.allVersions().sorted())
   }
 }

@@ -31,10 +31,9 @@ struct IndexOnlyScan: RowOperator {
   }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    guard let heap = context.session.heap(of: reading.relationID),
-      let index = context.session.database.indexes[probe.storage],
-      let run = try IndexScanRun(probe, heap, context)
-    else { return .empty }
+    let heap = try context.session.database.heap(reading.heapID)
+    let index = try context.session.database.tree(probe.storage)
+    let run = try IndexScanRun(probe, heap, context)
     return BatchStream { () throws(EngineError) in
       while let entries = try run.nextEntries() {
         let batch =
@@ -62,9 +61,8 @@ struct IndexOnlyScan: RowOperator {
   }
 
   func push(_ context: ExecutionContext, to take: RowConsumer) throws(EngineError) {
-    guard let heap = context.session.database.heaps[reading.heapID],
-      let run = try IndexScanRun(probe, heap, context)
-    else { return }
+    let heap = try context.session.database.heap(reading.heapID)
+    let run = try IndexScanRun(probe, heap, context)
     while let entries = try run.nextEntries(),
       try reading.push(entries.map(\.version), of: heap, filter, context, to: take)
     {}

@@ -8,9 +8,8 @@ struct IndexScan: RowOperator {
   let filter: RowFilter
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    guard let heap = context.session.heap(of: reading.relationID),
-      let run = try IndexScanRun(probe, heap, context)
-    else { return .empty }
+    let heap = try context.session.database.heap(reading.heapID)
+    let run = try IndexScanRun(probe, heap, context)
     let reader = reading.reader(heap)
     return BatchStream { [filter] () throws(EngineError) in
       while let versions = try run.nextVersions() {
@@ -22,9 +21,8 @@ struct IndexScan: RowOperator {
   }
 
   func push(_ context: ExecutionContext, to take: RowConsumer) throws(EngineError) {
-    guard let heap = context.session.database.heaps[reading.heapID],
-      let run = try IndexScanRun(probe, heap, context)
-    else { return }
+    let heap = try context.session.database.heap(reading.heapID)
+    let run = try IndexScanRun(probe, heap, context)
     while let versions = try run.nextVersions(),
       try reading.push(versions, of: heap, filter, context, to: take)
     {}

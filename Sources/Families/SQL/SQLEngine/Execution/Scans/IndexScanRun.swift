@@ -21,8 +21,8 @@ final class IndexScanRun {
   /// Whether ``pages`` has descended the index for the current range.
   private var hasDescended = false
 
-  init?(_ probe: IndexProbe, _ heap: Heap, _ context: ExecutionContext) throws(EngineError) {
-    guard let index = context.session.database.indexes[probe.storage] else { return nil }
+  init(_ probe: IndexProbe, _ heap: Heap, _ context: ExecutionContext) throws(EngineError) {
+    let index = try context.session.database.tree(probe.storage)
     self.heap = heap
     batchSize = max(1, min(context.wantedRowCount ?? .max, Self.initialBatchSize))
     context.wantedRowCount = nil

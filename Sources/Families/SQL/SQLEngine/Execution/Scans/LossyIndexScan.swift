@@ -4,14 +4,14 @@ import EngineAPI
 /// candidates, in ascending order.
 struct LossyIndexScan: PlanOperator {
   private let storage: ObjectID
-  private let relationID: ObjectID
+  private let heapID: ObjectID
   private let terms: [(condition: LossyCondition, value: (any Evaluator)?)]
 
-  init(_ path: LossyPath, _ relationID: ObjectID, _ compiler: ExpressionCompiler)
+  init(_ path: LossyPath, _ heapID: ObjectID, _ compiler: ExpressionCompiler)
     throws(EngineError)
   {
     storage = path.index.storage
-    self.relationID = relationID
+    self.heapID = heapID
     terms = try path.terms.map { (term) throws(EngineError) in
       (
         LossyCondition(keyPosition: term.keyPosition, symbol: term.symbol),
@@ -51,9 +51,9 @@ struct LossyIndexScan: PlanOperator {
   }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    guard let heap = context.session.heap(of: relationID),
-      let index = context.session.database.indexes[storage], let lossy = index.lossy
-    else { return .empty }
+    let heap = try context.session.database.heap(heapID)
+    let index = try context.session.database.tree(storage)
+    guard let lossy = index.lossy else { throw .internalError("an index without contents") }
     let found = try lossy.candidates(for: try conditions(context), in: heap, context)
     index.usage.scanCount += 1
     heap.recorder?.noteSearch(of: storage, in: heap)

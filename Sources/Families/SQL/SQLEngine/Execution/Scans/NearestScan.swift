@@ -21,9 +21,8 @@ struct NearestScan: PlanOperator {
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     let session = context.session
-    guard let heap = session.heap(of: reading.relationID),
-      let tree = session.database.indexes[path.index.storage]
-    else { return .empty }
+    let heap = try session.database.heap(reading.heapID)
+    let tree = try session.database.tree(path.index.storage)
     tree.usage.scanCount += 1
     try SerializableReads(context)?.readTable(heap)
     let cache = try VectorIndexCache.current(

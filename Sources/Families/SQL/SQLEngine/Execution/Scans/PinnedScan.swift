@@ -12,7 +12,7 @@ struct PinnedScan: RowOperator {
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     guard let pin = context.pinnedVersions[column] else { return try scan.open(context) }
     guard let version = pin.flatMap({ RowAddress.version($0, in: reading.relationID) }),
-      let heap = context.session.heap(of: reading.relationID),
+      case let heap = try context.session.database.heap(reading.heapID),
       let batch = try filter.apply(reading.reader(heap).batch(of: [version]), context)
     else { return .empty }
     return .over(batch)

@@ -12,7 +12,7 @@ struct SequentialScan: PlanOperator {
   }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    guard let heap = context.session.heap(of: reading.relationID) else { return .empty }
+    let heap = try context.session.database.heap(reading.heapID)
     try SerializableReads(context)?.readTable(heap)
     heap.usage.scanCount += 1
     heap.recorder?.noteUse(of: heap.collection)

@@ -24,9 +24,7 @@ struct ColumnwiseInsert: PlanOperator {
   }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    guard input.facts.rows > 1 || !input.prefersRows(context),
-      let plan = try context.session.writePlans.plan(node.relation, context.session),
-      RowWriter.supportsBulkInsert(plan, context.session)
+    guard let plan = try WriteFastPath.columnwiseInsert.plan(for: node.relation, input, context)
     else { return try fallback.open(context) }
     let writer = try RowWriter(plan, context)
     let stream = try input.open(context)
@@ -43,7 +41,8 @@ struct ColumnwiseInsert: PlanOperator {
       try writer.insert(columns, count: batch.count)
       if node.isCounted { context.affectedCount += batch.count }
     }
-    try writer.finish()
+    writer.finish()
+    try context.endWrite()
     return .empty
   }
 }

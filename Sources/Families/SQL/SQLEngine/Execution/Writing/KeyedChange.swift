@@ -33,18 +33,18 @@ final class KeyedChange: PlanOperator {
   }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    guard context.meter == nil, context.session.transaction?.serializable == nil,
-      let plan = try context.session.writePlans.plan(node.relation, context.session), plan.isPlain,
+    guard let plan = try WriteFastPath.keyedChange.plan(for: node.relation, input, context),
       let tree = row.tree(in: plan)
     else { return try fallback.open(context) }
-    let writer = try RowWriter(plan, context)
-    if !plan.generated.isEmpty { writer.changedColumns = node.changedColumns }
+    let writer = try RowWriter(
+      plan, changed: plan.generated.isEmpty ? [] : node.changedColumns, context)
     let versions = try row.versions(tree, plan.heap, fetching: allAttributes, context)
     if changed != nil { tree.prefetchForInsert() }
     for version in versions where plan.heap.isVisible(version, to: context.visibility) {
       if try change(version, writer), node.isCounted { context.affectedCount += 1 }
     }
-    try writer.finish()
+    writer.finish()
+    try context.endWrite()
     return noRows
   }
 

@@ -1,16 +1,17 @@
 import EngineAPI
 
-/// Locks rows for FOR UPDATE, FOR SHARE, and the other locking clauses.
+/// Locks rows for FOR UPDATE, FOR SHARE, and the other locking clauses. A row is locked only when
+/// it is fetched, because the reader may stop early.
 struct LockRows: RowOperator {
   let input: PlanNode
   let locks: [RowLock]
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    let (stream, isStepwise) = (try input.open(context), locks.contains(where: \.isStepwise))
+    let stream = try input.open(context)
     var (batch, next) = (Batch.empty(columnCount: 0), 0)
     return BatchStream { () throws(EngineError) in
       var rows: [[SQLValue]] = []
-      while rows.isEmpty || !isStepwise && next < batch.count {
+      while rows.isEmpty {
         guard next < batch.count else {
           guard let following = try stream.next() else { return nil }
           (batch, next) = (following, 0)

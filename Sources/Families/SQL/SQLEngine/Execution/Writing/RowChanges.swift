@@ -71,6 +71,7 @@ final class RowChanges: RowOperator {
       (context.writtenRow, number) = (nil, number + 1)
     }
     try writer.finish()
+    try context.endWrite()
     for index in written.indices where !returnsEachRow {
       try context.checkInterrupt(atRow: index)
       written[index] = try returning.values(written[index], context)
@@ -116,11 +117,9 @@ final class RowChanges: RowOperator {
     -> [[SQLValue]]
   {
     guard let view = context.session.catalog.relation(node.relation),
-      let triggers = try TriggerSet(view, context)
+      let triggers = try TriggerSet(view, changed: changedColumns, context)
     else { throw .internalError("a view without triggers") }
-    for operation in operations {
-      try triggers.fireStatement(.before, operation, changed: changedColumns)
-    }
+    try triggers.begin(operations)
     var written: [[SQLValue]] = []
     try forEachSource(context, isInterleaved: false) { (source) throws(EngineError) in
       let old = columns.isEmpty ? nil : columns.map { source[$0] }
@@ -132,15 +131,13 @@ final class RowChanges: RowOperator {
       case .merge: throw .unsupported("MERGE into a view with INSTEAD OF triggers")
       }
       let values = try triggers.fireRow(
-        .insteadOf, operations[0], old: old, new: operations[0] == .delete ? nil : new,
-        changed: changedColumns)
+        .insteadOf, operations[0], old: old, new: operations[0] == .delete ? nil : new)
       guard let values else { return }
       if node.returning != nil { written.append(returningInput(values, source)) }
       if node.isCounted { context.affectedCount += 1 }
     }
-    for operation in operations {
-      try triggers.fireStatement(.after, operation, changed: changedColumns)
-    }
+    try triggers.end(operations)
+    try context.endWrite()
     return try written.map { (row) throws(EngineError) in try returning.values(row, context) }
   }
 

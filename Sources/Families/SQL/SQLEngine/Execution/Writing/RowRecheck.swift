@@ -26,7 +26,7 @@ struct RowRecheck {
   func run(_ row: [SQLValue], _ changed: [ColumnID: Int]) throws(EngineError) -> [SQLValue]? {
     let again = ExecutionContext(
       session: context.session, visibility: context.visibility, parameters: context.parameters)
-    again.outer = context.outer
+    (again.outer, again.afterTriggers) = (context.outer, context.afterTriggers)
     again.operatorState.commonTables = context.operatorState.commonTables
     for column in versions {
       guard let columnIndex = input.outputs.firstIndex(of: column) else { continue }

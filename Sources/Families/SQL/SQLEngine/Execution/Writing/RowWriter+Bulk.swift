@@ -2,15 +2,6 @@ import EngineAPI
 
 /// Bulk inserts.
 extension RowWriter {
-  /// Whether rows can be inserted in columnar batches, which requires that only the table's
-  /// immediate constraints apply to them.
-  static func supportsBulkInsert(_ plan: WritePlan, _ session: SQLSession) -> Bool {
-    guard let transaction = session.transaction, transaction.serializable == nil else {
-      return false
-    }
-    return plan.isPlain && plan.indexes.allSatisfy { $0.deferrable == nil && $0.exclusion == nil }
-      && plan.foreignKeys.allSatisfy { !transaction.defers($0.constraint) }
-  }
 
   /// Inserts rows given in columnar form.
   ///
@@ -22,6 +13,7 @@ extension RowWriter {
       references = plan.foreignKeys.map { ReferenceBatch($0.constraint, $0.key, of: relation) }
     }
     try refreshPlan()
+    if let refusal = plan.refusal { throw refusal }
     let waitCount = context.session.waitCount
     let completed = try complete(columns, count)
     var others: [[(tree: BTreeIndex, values: [SQLValue])]] = []
@@ -58,6 +50,7 @@ extension RowWriter {
       for (tree, values) in keys { tree.insert(values, version: version, in: heap) }
     }
     transaction.hasWritten = true
+    assert(versions.suffix(1).allSatisfy(isIndexed), "each index has the rows")
     for index in references.indices {
       try references[index].add(columns, count: count, after: insertedCount, context.budget)
     }

@@ -59,7 +59,7 @@ extension RowWriter {
     let old = stored(version)
     guard
       let row = try fireBeforeUpdate(
-        version, old, Self.merged(old, changes), Set(changes.map(\.0)))
+        version, old, Self.merged(old, changes))
     else { return nil }
     return try replace(VersionedRow(index: version, row: old), try complete(row), moves: moves)
   }
@@ -67,13 +67,13 @@ extension RowWriter {
   /// Fires BEFORE UPDATE row triggers and returns the resulting row, or nil if a trigger skips the
   /// update.
   func fireBeforeUpdate(
-    _ version: Int, _ old: [SQLValue], _ new: [SQLValue], _ changed: Set<Int>
+    _ version: Int, _ old: [SQLValue], _ new: [SQLValue]
   ) throws(EngineError) -> [SQLValue]? {
     guard let triggers, triggers.has(.before, .update) else { return new }
     var new = new
     // Generated columns are computed after the triggers have run.
     for item in plan.generated { new[item.attribute] = .null }
-    let row = try triggers.fireRow(.before, .update, old: old, new: new, changed: changed)
+    let row = try triggers.fireRow(.before, .update, old: old, new: new)
     if row != nil { try requireUntouched(version, "updated") }
     return row
   }
@@ -97,37 +97,31 @@ extension RowWriter {
 
   /// Replaces a row version that the transaction has locked with a new version.
   func replace(_ old: VersionedRow, _ row: [SQLValue], moves: Mover?) throws(EngineError)
-    -> [SQLValue]
+    -> [SQLValue]?
   {
     try requireSameShardKey(old.row, row)
     if let partition, try !partition.accepts(row) {
       guard let moves else {
         throw .partitionViolation(relation, row: try describe(row), context.session)
       }
-      try remove(old.index, old.row, movedTo: row)
+      if let triggers, triggers.has(.before, .delete) {
+        guard try triggers.fireRow(.before, .delete, old: old.row, new: nil) != nil else {
+          return nil
+        }
+        try requireUntouched(old.index, "deleted")
+      }
+      try expire(old.index, isMove: true)
+      try queueEvents(.delete, old: old, new: row, isMove: true)
       try moves(row)
       return row
     }
     while try !write(row, replacing: old) {}
-    try queueReferenceChecks(before: old.row, after: row)
-    triggers?.queueEvent(.update, old: old.row, new: row)
+    try queueEvents(.update, old: old, new: row)
     return row
   }
 
   /// Inserts an updated row into its new partition.
   typealias Mover = ([SQLValue]) throws(EngineError) -> Void
-
-  /// Deletes a row that an update is moving to another partition.
-  private func remove(_ version: Int, _ before: [SQLValue], movedTo row: [SQLValue])
-    throws(EngineError)
-  {
-    if let triggers, triggers.has(.before, .delete) {
-      guard try triggers.fireRow(.before, .delete, old: before, new: nil) != nil else { return }
-    }
-    try expire(version, isMove: true)
-    try queueReferenceChecks(before: before, after: row)
-    triggers?.queueEvent(.delete, old: before, new: nil)
-  }
 
   /// Locks a row that the statement has read, before MERGE commits to an action for it.
   /// - Parameter changes: the assignments, or nil for a delete.
@@ -164,8 +158,7 @@ extension RowWriter {
     }
     try expire(version)
     lastVersion = version
-    try queueReferenceChecks(before: before, after: nil)
-    triggers?.queueEvent(.delete, old: before, new: nil)
+    try queueEvents(.delete, old: VersionedRow(index: version, row: before), new: nil)
     return before
   }
 }

@@ -41,7 +41,7 @@ extension RowWriter {
       try requireVisible(existing)
       return try resolve(conflict, existing, row)
     }
-    triggers?.queueEvent(.insert, old: nil, new: row)
+    try queueEvents(.insert, old: nil, new: row, isMove: event == .updated)
     return row
   }
 
@@ -93,8 +93,7 @@ extension RowWriter {
     for (attribute, value) in conflict.values {
       row[attribute] = try value.value(input, context)
     }
-    let changed = Set(conflict.values.map(\.attribute))
-    guard let row = try fireBeforeUpdate(existing, before, row, changed) else { return nil }
+    guard let row = try fireBeforeUpdate(existing, before, row) else { return nil }
     lastHadConflict = true
     return try replace(VersionedRow(index: existing, row: before), try complete(row), moves: nil)
   }

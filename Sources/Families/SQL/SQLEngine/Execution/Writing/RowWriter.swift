@@ -1,22 +1,25 @@
 import EngineAPI
+import SQLSyntax
 
 /// Writes rows to one table for one statement and enforces the table's constraints.
 ///
-/// Rows go to the heap and the indexes immediately. Foreign keys are checked at the end of the
-/// statement.
+/// Rows go to the heap and the indexes immediately. Foreign keys and AFTER triggers go to the
+/// statement's ``AfterTriggerQueue``. Every write to a live table passes through this class.
 final class RowWriter {
   private(set) var plan: WritePlan
-  /// ``SQLSession/waitCount`` when the plan was last known to be current.
-  private var planWaitCount: Int
+  /// The catalog version at which the plan was last known to be current.
+  private var catalogVersion: Int
   let context: ExecutionContext
   let heap: Heap
   let transaction: Transaction
-  var pending: [ReferenceCheck] = []
+  /// The triggers whose transition tables get the rows: the table's own, and those of the parent
+  /// that the statement names, with this table's attribute for each of the parent's.
+  var transitions: [(triggers: TriggerSet, attributes: [Int?]?)] = []
   /// The foreign key values of the rows inserted in bulk, and the number of those rows.
   var references: [ReferenceBatch] = []
   var insertedCount = 0
-  /// The columns that the statement assigns, for `UPDATE OF` triggers and generated columns.
-  var changedColumns: Set<Int> = []
+  /// The columns that the statement assigns.
+  private let changedColumns: Set<Int>
   let database: Database
   let tracker: SerializableWrites?
   let triggers: TriggerSet?
@@ -30,28 +33,22 @@ final class RowWriter {
   /// True if rows arrive by partition routing, so they are known to belong to this partition.
   var isRouted = false
 
-  convenience init(_ relationID: ObjectID, _ context: ExecutionContext) throws(EngineError) {
-    try context.session.lockWhileRunning(relationID, .rowExclusive)
-    guard let plan = try context.session.writePlans.plan(relationID, context.session) else {
-      throw .internalError("a table without rows")
-    }
-    try self.init(plan, context)
-  }
-
-  init(_ plan: WritePlan, _ context: ExecutionContext) throws(EngineError) {
+  init(_ plan: WritePlan, changed: Set<Int> = [], _ context: ExecutionContext) throws(EngineError) {
     let session = context.session
     guard let transaction = session.transaction else {
       throw .internalError("a change without a transaction")
     }
 
-    (self.plan, planWaitCount) = (plan, session.waitCount)
+    assert(session.holdsLock(on: plan.relationID, .rowExclusive), "a writer has locked its table")
+    (self.plan, catalogVersion, changedColumns) = (plan, plan.catalogVersion, changed)
     self.context = context
     heap = plan.heap
     self.transaction = transaction
     database = session.database
-    triggers = plan.isPlain ? nil : try TriggerSet(plan.relation, context)
+    triggers = plan.isPlain ? nil : try TriggerSet(plan.relation, changed: changed, context)
     partition = plan.isPlain ? nil : PartitionGuard(plan.relation, context)
     tracker = transaction.serializable == nil ? nil : SerializableWrites(session, plan.heap)
+    if let triggers, triggers.hasTransitionTables { transitions = [(triggers, nil)] }
     adoptShape()
   }
 
@@ -61,15 +58,20 @@ final class RowWriter {
     heap.layout.catalogVersion = plan.catalogVersion
   }
 
-  /// After a wait, adopts the indexes that other sessions have built or dropped concurrently.
+  /// Adopts the indexes that a function, or another session during a wait, has built or dropped.
   /// - Returns: whether the indexes have changed.
   @discardableResult
   func refreshPlan() throws(EngineError) -> Bool {
     let session = context.session
-    guard planWaitCount != session.waitCount else { return false }
-    planWaitCount = session.waitCount
-    guard let current = try session.writePlans.plan(plan.relationID, session), current !== plan,
-      current.heap === heap, current.columnCount == plan.columnCount,
+    guard catalogVersion != session.catalogVersion else { return false }
+    catalogVersion = session.catalogVersion
+    guard let current = try session.writePlans.plan(plan.relationID, session),
+      current.heap === heap, current.columnCount == plan.columnCount
+    else {
+      throw .sql(
+        .objectInUse, "table \"\(relation.name)\" was altered while a statement wrote to it")
+    }
+    guard
       (current.indexes + current.lossyIndexes).map(\.storage)
         != (plan.indexes + plan.lossyIndexes).map(\.storage)
     else { return false }
@@ -97,20 +99,29 @@ final class RowWriter {
       row[item.attribute] = try item.value.value(row, context)
     }
     try policies?.check(row, event, context)
+    guard let violation = try violation(by: row) else { return row }
+    // A row that leaves this partition is subject to the constraints of its new one.
+    if isRouted, try partition?.accepts(row) == false { return row }
+    throw violation
+  }
+
+  private func violation(by row: [SQLValue]) throws(EngineError) -> EngineError? {
     for index in plan.notNullColumns.indices where row[plan.notNullColumns[index].attribute].isNull
     {
-      throw .notNull(
+      return .notNull(
         plan.notNullColumns[index].name, of: relation, row: try describe(row), context.session)
     }
     for check in plan.checks {
       if case .bool(false) = try check.condition.value(row, context) {
-        throw .check(check.name, of: relation, row: try describe(row), context.session)
+        return .check(check.name, of: relation, row: try describe(row), context.session)
       }
     }
-    return row
+    return nil
   }
 
   func expire(_ version: Int, isMove: Bool = false) throws(EngineError) {
+    try refreshPlan()
+    assert(isIndexed(version), "each index has a row that is deleted")
     try tracker?.change(version)
     heap.usage.deleteCount += 1
     if isMove {
@@ -125,6 +136,8 @@ final class RowWriter {
   func stored(_ version: Int) -> [SQLValue] {
     var row = heap.row(version)
     while row.count < plan.columnCount { row.append(.null) }
+    // The page can have a column whose addition was rolled back.
+    if row.count > plan.columnCount { row.removeLast(row.count - plan.columnCount) }
     return row
   }
 
@@ -141,6 +154,8 @@ final class RowWriter {
     throws(EngineError) -> Bool
   {
     try refreshPlan()
+    if let refusal = plan.refusal { throw refusal }
+    let waitCount = context.session.waitCount
     // Most tables have only one index, so avoid allocating an array for the first.
     var first: (index: WritePlan.Index, key: WritePlan.Key)?
     var entries: [(index: WritePlan.Index, key: WritePlan.Key)] = []
@@ -167,7 +182,7 @@ final class RowWriter {
       if first == nil { first = (index, key) } else { entries.append((index, key)) }
     }
     let others = plan.lossyIndexes.isEmpty ? [] : try lossyKeys(of: row, entersIndexes)
-    if planWaitCount != context.session.waitCount {
+    if waitCount != context.session.waitCount {
       // A function in an index's key has waited.
       let keys = entries + [first].compactMap { $0 }
       guard try !isTaken(keys, of: row, except: old?.index), try !refreshPlan() else {
@@ -185,7 +200,7 @@ final class RowWriter {
         to: RowLocks.Row(heap: heap.id, version: version))
     }
     (transaction.hasWritten, lastVersion) = (true, version)
-    if plan.hasLateChecks { try queueChecks(of: row, version, old) }
+    assert(isIndexed(version) && isIndexed(old?.index ?? version), "each index has the row")
     return true
   }
 
@@ -242,23 +257,17 @@ final class RowWriter {
     return keys
   }
 
-  /// Queues the checks that run after all rows have been written.
-  private func queueChecks(of row: [SQLValue], _ version: Int, _ old: VersionedRow?)
-    throws(EngineError)
-  {
-    for index in plan.indexes {
-      guard let constraint = index.deferrable, let key = try index.key(row, context) else {
-        continue
-      }
-      let id = index.definition.id
-      pending.append(
-        index.exclusion == nil
-          ? .unique(constraint, index: id, key: key)
-          : .excluded(constraint, index: id, version: version))
-    }
-    for (constraint, key) in plan.foreignKeys where needsForeignKeyCheck(constraint, old, row) {
-      pending.append(
-        .present(constraint, key, constraint.columns.map { row[$0] }, version: version))
+  /// Whether a version is in each B-tree on plain columns that the catalog lists, for assertions.
+  func isIndexed(_ version: Int) -> Bool {
+    let catalog = context.session.catalog
+    return (catalog.relation(plan.relationID)?.indexes ?? []).allSatisfy { id in
+      guard let index = catalog.index(id), database.state(of: index) != .unbuilt, !index.isLossy,
+        index.predicate == nil, let attributes = index.attributes,
+        let tree = database.indexes[index.storage]
+      else { return true }
+      var entry = tree.key(attributes.map { heap.value(version, $0) })
+      entry.version = version
+      return tree.root.contains(entry)
     }
   }
 }

@@ -27,8 +27,7 @@ final class SingleRowInsert: PlanOperator {
   }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    guard let plan = try context.session.writePlans.plan(node.relation, context.session),
-      plan.isPlain
+    guard let plan = try WriteFastPath.singleRowInsert.plan(for: node.relation, input, context)
     else { return try fallback.open(context) }
     let writer = try RowWriter(plan, context)
     var values: [SQLValue] = []
@@ -44,7 +43,8 @@ final class SingleRowInsert: PlanOperator {
       }
     }
     let written = try writer.insert(values, conflict: nil)
-    try writer.finish()
+    writer.finish()
+    try context.endWrite()
     if written != nil, node.isCounted { context.affectedCount += 1 }
     return noRows
   }

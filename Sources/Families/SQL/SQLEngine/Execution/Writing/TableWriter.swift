@@ -66,28 +66,29 @@ final class TableWriter {
     self.operations = operations
     self.changed = changed
     self.policies = policies
-    triggers = try TriggerSet(relation, context)
+    triggers = try TriggerSet(relation, changed: changed, context)
     rootGuard = relation.isPartitioned ? PartitionGuard(relation, context) : nil
-    for operation in operations {
-      try triggers?.fireStatement(.before, operation, changed: changed)
-    }
+    try triggers?.begin(operations)
     if !relation.isPartitioned { _ = try member(relation.id) }
   }
 
   private func member(_ id: ObjectID) throws(EngineError) -> Member {
     if let found = members[id] { return found }
-    let writer = try RowWriter(id, context)
-    writer.isRouted = relation.isPartitioned
+    let plan = try WritePlan.locking(id, context.session)
     let isOwn = id == relation.id
-    let attributes = isOwn ? [] : writer.relation.attributes(matching: relation)
+    let attributes = isOwn ? [] : plan.relation.attributes(matching: relation)
     let isSame =
       isOwn
-      || writer.relation.columns.count == relation.columns.count
+      || plan.columnCount == relation.columns.count
         && attributes.enumerated().allSatisfy { $0.element == nil || $0.element == $0.offset }
-    let member = Member(writer: writer, attributes: attributes, hasSameLayout: isSame)
+    let writer = try RowWriter(
+      plan, changed: isSame ? changed : Set(changed.compactMap { attributes[$0] }), context)
+    writer.isRouted = relation.isPartitioned
     writer.policies = policies?.remapped(isSame ? nil : attributes)
-    writer.changedColumns =
-      isSame ? changed : Set(changed.compactMap { attributes[$0] })
+    if !isOwn, let triggers, triggers.hasTransitionTables {
+      writer.transitions.append((triggers, isSame ? nil : attributes))
+    }
+    let member = Member(writer: writer, attributes: attributes, hasSameLayout: isSame)
     members[id] = member
     order.append(id)
     return member
@@ -230,13 +231,10 @@ final class TableWriter {
     }.map(member.toTargetLayout)
   }
 
-  /// Runs the end-of-statement constraint checks and fires the AFTER triggers.
+  /// Queues the events that follow the last row.
   func finish() throws(EngineError) {
-    for id in order { try members[id]?.writer.finish() }
-    for operation in operations.reversed() {
-      try (members[relation.id]?.writer.triggers ?? triggers)?
-        .fireStatement(.after, operation, changed: changed)
-    }
+    for id in order { members[id]?.writer.finish() }
+    try triggers?.end(operations)
   }
 
   /// The system column values of the row most recently written or deleted.

@@ -105,6 +105,8 @@ final class WritePlan {
   let indexes: [Index]
   /// The GIN and BRIN indexes, which enforce no constraints and take values, not encoded keys.
   let lossyIndexes: [Index]
+  /// Set if the index of a constraint is unusable, so that no new row can be accepted.
+  private(set) var refusal: EngineError?
   let checks: [(name: String, condition: any Evaluator)]
   let generated: [(attribute: Int, value: any Evaluator, inputs: [Int])]
   /// The NOT NULL columns.
@@ -131,8 +133,14 @@ final class WritePlan {
     var indexes: [Index] = []
     for id in relation.indexes {
       guard let definition = session.catalog.index(id),
-        let tree = session.database.indexes[definition.storage]
+        let tree = session.database.indexes[definition.storage], definition.state != .unbuilt
       else { continue }
+      if let failure = tree.failure {
+        if definition.isUnique || definition.isConstraint {
+          refusal = .unusableConstraint(definition, failure)
+        }
+        continue
+      }
       // An index that was created with its table has not been filled.
       if tree.pages == nil, tree.entryCount == 0 {
         session.indexBuilder.buildPages(of: definition, tree, relation, heap, [])
@@ -172,15 +180,23 @@ final class WritePlan {
     isPlain = relation.triggers.isEmpty && !relation.isPartitioned && !relation.isPartition
   }
 
-  /// Returns the foreign keys that reference a table or one of its partitioned ancestors.
-  private static func references(to relation: Relation, _ catalog: Catalog) -> [Reference] {
-    let targets = [relation] + (relation.isPartition ? catalog.ancestors(of: relation) : [])
+  /// Locks a table for writing, and returns the plan that holds from then on.
+  static func locking(_ table: ObjectID, _ session: SQLSession) throws(EngineError) -> WritePlan {
+    try session.lockWhileRunning(table, .rowExclusive)
+    if let plan = try session.writePlans.plan(table, session) { return plan }
+    throw .internalError("a table without rows")
+  }
+
+  /// Returns the foreign keys that reference a table or one of its partitioned ancestors. A
+  /// partitioned table's key stands for the copies on its partitions.
+  static func references(to relation: Relation, _ catalog: Catalog) -> [Reference] {
+    let targets = catalog.containers(of: relation)
     var references: [Reference] = []
-    let referrers = Set(targets.flatMap { catalog.referrers(of: $0.id) }).sorted()
-    for other in referrers.compactMap({ catalog.relation($0) }) where !other.isPartitioned {
+    for other in catalog.referrers(ofRowsIn: relation).compactMap(catalog.relation) {
       for constraint in other.constraints {
         guard case .foreignKey(let key) = constraint.kind,
-          let target = targets.first(where: { $0.id == key.target })
+          let target = targets.first(where: { $0.id == key.target }),
+          catalog.parents(of: constraint, in: other).isEmpty
         else { continue }
         references.append(
           Reference(

@@ -6,8 +6,7 @@ final class WritePlanCache {
   /// The most recent hit, which saves a hash lookup per statement.
   private var last: WritePlan?
   private var partitionIndexes: [ObjectID: PartitionIndex] = [:]
-  private var triggers: [ObjectID: (key: TriggerKey, compiled: [CompiledTrigger])] = [:]
-  private typealias TriggerKey = (catalogVersion: Int, Settings, definers: [ObjectID])
+  private var triggers: [ObjectID: (context: PlanContext, compiled: [CompiledTrigger])] = [:]
 
   func plan(_ id: ObjectID, _ session: SQLSession) throws(EngineError) -> WritePlan? {
     // Catalog versions are unique, even across a recovery.
@@ -42,10 +41,10 @@ final class WritePlanCache {
   /// A table's enabled triggers. They depend on the settings, and on the role's privileges.
   func triggers(of table: Relation, _ session: SQLSession) throws(EngineError) -> [CompiledTrigger]
   {
-    let key: TriggerKey = (session.catalogVersion, session.settings, session.security.definers)
-    if let known = triggers[table.id], known.key == key { return known.compiled }
+    let context = session.planContext
+    if let known = triggers[table.id], known.context == context { return known.compiled }
     let compiled = try session.triggers.compile(table)
-    triggers[table.id] = (key, compiled)
+    triggers[table.id] = (context, compiled)
     return compiled
   }
 

@@ -12,7 +12,7 @@ enum JSONConversion {
       // Check the size here too, because JSON aggregates also nest their input.
       try ExpandedSize(checking: value, context.budget)
       return node
-    case .text(let text) where type.id == .json: return try JSONText.parse(text)
+    case .text(let text) where type.id.base == .json: return try JSONText.parse(text)
     case .text(let text) where type.id == .text || type.id == .varchar: return .string(text)
     case .int(let number)
     where (type.id == .int4 || type.id == .int8) && number.magnitude < 1 << 50:
@@ -28,6 +28,17 @@ enum JSONConversion {
     return try JSONText.parse(text(value, type, &context))
   }
 
+  /// A value as the key of an object.
+  static func key(_ value: SQLValue, _ type: SQLType, _ context: inout EvaluationContext)
+    throws(EngineError) -> [UInt8]
+  {
+    switch type.id.base {
+    case .bool, .date, .timestamp, .timestamptz:
+      try text(value, type, &context).filter { $0 != UInt8(ascii: "\"") }
+    default: try TextForm.printed(value, as: type, &context)
+    }
+  }
+
   /// Returns a value's text as type `json`.
   /// - Parameter hasLineFeeds: whether to put each top-level element on its own line.
   static func text(
@@ -38,22 +49,26 @@ enum JSONConversion {
     case .null: return Array("null".utf8)
     case .bool(let flag): return Array((flag ? "true" : "false").utf8)
     case .jsonb(let node): return JSONText.printed(node)
-    case .text(let text) where type.id == .json: return text
+    case .text(let text) where type.id.base == .json: return text
     case .array(let array):
       var index = 0
       return try arrayText(array, depth: 0, hasLineFeeds, &index, &context)
     case .record(let record): return try recordText(record, hasLineFeeds, &context)
     default: break
     }
-    var printed = try TextForm.printed(value, as: type, &context)
+    // JSON has ISO 8601 dates under every DateStyle.
+    let dateStyle = context.settings.dateStyle
     let base = context.catalog.baseType(of: type).id
+    if base == .date || base == .timestamp || base == .timestamptz {
+      context.settings.dateStyle = .iso
+    }
+    defer { context.settings.dateStyle = dateStyle }
+    var printed = try TextForm.printed(value, as: type, &context)
     let isNumber =
       [.int2, .int4, .int8, .float4, .float8, .numeric].contains(base)
       && printed.last.map { (48...57).contains($0) } == true
     if isNumber { return printed }
-    if base == .timestamp || base == .timestamptz, let space = printed.firstIndex(of: 0x20),
-      context.settings.dateStyle == .iso
-    {
+    if base == .timestamp || base == .timestamptz, let space = printed.firstIndex(of: 0x20) {
       printed[space] = UInt8(ascii: "T")
       if base == .timestamptz, printed.count > 3, [43, 45].contains(printed[printed.count - 3]) {
         printed += Array(":00".utf8)

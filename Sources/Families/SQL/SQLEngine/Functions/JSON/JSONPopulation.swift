@@ -20,7 +20,7 @@ struct JSONPopulation {
     for (index, field) in fields.enumerated() {
       let before = base.map { index < $0.values.count ? $0.values[index] : .null }
       if let member = members[Array(field.name.utf8)] {
-        values.append(try value(member, as: field.type, name: field.name, &context))
+        values.append(try value(member, as: field.type, name: field.name, base: before, &context))
       } else if let before {
         values.append(before)
       } else {
@@ -31,11 +31,14 @@ struct JSONPopulation {
   }
 
   func value(
-    _ source: JSONSource, as type: SQLType, name: String, _ context: inout EvaluationContext
+    _ source: JSONSource, as type: SQLType, name: String, base before: SQLValue? = nil,
+    _ context: inout EvaluationContext
   ) throws(EngineError) -> SQLValue {
-    guard let info = context.catalog.typeInfo(type.id) else { return .null }
+    guard let info = context.catalog.typeInfo(type.id) else {
+      throw .sql(.undefinedObject, "type with OID \(type.id.rawValue) does not exist")
+    }
     if case .domain(let base) = info.kind {
-      let value = try value(source, as: base, name: name, &context)
+      let value = try value(source, as: base, name: name, base: before, &context)
       try context.catalog.checkDomain(value, type: type.id, &context)
       return value
     }
@@ -49,8 +52,8 @@ struct JSONPopulation {
         throw .invalidParameter(
           "cannot call populate_composite on \(source.kind == .array ? "an array" : "a scalar")")
       }
-      return .record(
-        try record(source, type: type.id, fields: fields, base: nil, &context))
+      let base: SQLRecord? = if case .record(let record)? = before { record } else { nil }
+      return .record(try record(source, type: type.id, fields: fields, base: base, &context))
     default: break
     }
     switch type.id {

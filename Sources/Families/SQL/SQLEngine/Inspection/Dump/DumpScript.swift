@@ -324,7 +324,7 @@ struct DumpScript {
       addKey(index)
     }
     for index in relation.indexes.compactMap({ catalog.index($0) })
-    where index.parent == nil && !index.isConstraint {
+    where index.parent == nil && !index.isConstraint && index.state == .valid {
       if let text = session.printer.indexDefinition(of: index, isRecursive: true) { add(text) }
     }
     if let index = relation.clusterIndex.flatMap({ catalog.index($0) }) {

@@ -51,11 +51,9 @@ struct ExplainCommand {
   {
     switch statement {
     case .query, .insert, .update, .delete, .merge:
-      let types = session.parameterTypes(of: values)
-      return (try StatementPlan(statement, session, parameterTypes: types), values)
+      return try session.plan(statement, values)
     case .execute(let execute):
-      let (found, values) = try session.prepared.resolve(execute)
-      return (try StatementPlan(found.statement, session, parameterTypes: found.types), values)
+      return try session.prepared.plan(execute)
     case .declareCursor(let declare):
       return try planToExplain(.query(declare.query), values, isRun: isRun)
     case .createTableAs(let table):

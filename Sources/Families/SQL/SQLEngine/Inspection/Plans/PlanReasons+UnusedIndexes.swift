@@ -26,6 +26,8 @@ extension PlanReasons {
     guard let first = index.keys.first, index.keys.contains(where: { !using($0).isEmpty }) else {
       return nil
     }
+    guard session.isValid(index) else { return "it is invalid; REINDEX rebuilds it" }
+    guard session.isImmutable(index) else { return "its expression is not IMMUTABLE" }
     if let distance = VectorDistance.of(index) {
       return "a vector index serves only ORDER BY with \(distance.symbol) and a LIMIT"
     }

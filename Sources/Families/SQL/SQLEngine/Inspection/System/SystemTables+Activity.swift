@@ -50,14 +50,15 @@ extension SystemTables {
     SystemTable(
       12_012, "pg_prepared_statements", isView: true,
       "name text, statement text, prepare_time timestamptz, parameter_types _regtype,"
-        + " from_sql bool, generic_plans int8, custom_plans int8=0"
+        + " from_sql bool, generic_plans int8, custom_plans int8"
     ) { reader in
       reader.session.prepared.sorted.map { name, prepared in
         let types = prepared.types.map { CatalogReader.id(($0 ?? .text).id.rawValue) }
         return [
           .text(name), .text(prepared.text), prepared.preparedAt.map { .int($0) } ?? .null,
           .array(SQLArray(types, of: .regtype)),
-          .bool(prepared.isFromSQL), prepared.isFromSQL ? .int(prepared.executionCount) : .null,
+          .bool(prepared.isFromSQL), prepared.isFromSQL ? .int(prepared.genericPlanCount) : .null,
+          .int(prepared.customPlanCount),
         ]
       }
     },

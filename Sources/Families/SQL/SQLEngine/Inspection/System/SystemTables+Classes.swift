@@ -261,14 +261,16 @@ extension SystemTables {
     let constraint = relation?.declaredConstraints.first { $0.index == index.id }
     var isPrimary = false
     if case .primaryKey? = constraint?.kind { isPrimary = true }
+    let state = index.id < Catalog.firstUserID ? .valid : reader.session.database.state(of: index)
     let written = index.declaredKeyOrder.map { index.keys[$0] }
     let keys = written.map { $0.attribute.map { $0 + 1 } ?? 0 } + index.included.map { $0 + 1 }
     return [
       CatalogReader.id(index.id), CatalogReader.id(index.relation), .int(keys.count),
       .int(index.keys.count), .bool(index.isUnique), .bool(!index.isNullsDistinct),
       .bool(isPrimary), .bool(!index.exclusion.isEmpty), .bool(constraint?.isDeferrable != true),
-      .bool(relation?.clusterIndex == index.id), .bool(reader.catalog.isComplete(index)),
-      .bool(true), .bool(true), .bool(relation?.replicaIndex == index.id),
+      .bool(relation?.clusterIndex == index.id),
+      .bool(state == .valid && reader.catalog.isComplete(index)), .bool(state != .unbuilt),
+      .bool(true), .bool(relation?.replicaIndex == index.id),
       CatalogReader.vector(keys),
       CatalogReader.vector(
         written.map { key in

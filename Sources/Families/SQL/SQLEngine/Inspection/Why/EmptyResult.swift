@@ -31,7 +31,7 @@ struct EmptyResult {
   init?(_ last: LastPlan, _ session: SQLSession) {
     guard let visibility = last.visibility, last.work.written == 0,
       last.step == session.engine.stepCount, !session.recorder.last.hasWaited,
-      last.plan.catalogVersion == session.catalogVersion
+      last.plan.planContext.catalogVersion == session.catalogVersion
     else { return nil }
     self.last = last
     self.session = session

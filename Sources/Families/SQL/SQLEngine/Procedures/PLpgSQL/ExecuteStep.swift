@@ -40,7 +40,7 @@ final class ExecuteStep: PLpgSQLStep {
     _ frame: PLpgSQLFrame
   ) throws(EngineError) {
     let plan = try PreparedPlan(
-      statement, frame.session, scope: nil, parameterTypes: types.map { $0 })
+      statement, frame.session, parameterTypes: types, values: values)
     frame.rowCount = try frame.session.nested(frame.sharedVisibility) {
       (visibility) throws(EngineError) in
       let cursor = try plan.open(values, frame.session, visibility)

@@ -8,16 +8,23 @@ final class PLpgSQLCode {
   private var compiled: Compiled?
   /// Whether the code is run for its rows rather than for a single value.
   private var isQuery = false
+  /// Whether only the first row is read.
+  var stopsEarly = false
 
   init(_ syntax: PLpgSQLExpression, _ namespace: Namespace) {
     self.syntax = syntax
     self.namespace = namespace
   }
 
+  private enum Form {
+    case expression(Body)
+    case statement(CachedStatement<PreparedPlan>)
+  }
+
   /// The cached compilation, and the conditions under which it is valid.
   private struct Compiled {
-    var body: Body
-    var catalogVersion: Int
+    var form: Form
+    var context: PlanContext
     var target: SQLType?
     var shapes: [(variable: Int, fields: [TypeInfo.Field])]
   }
@@ -31,23 +38,27 @@ final class PLpgSQLCode {
   /// - Parameter target: the type to convert the value to by assignment rules; nil for no
   ///   conversion.
   func body(_ frame: PLpgSQLFrame, as target: SQLType?) throws(EngineError) -> Body {
-    if let compiled, compiled.catalogVersion == frame.session.catalogVersion,
-      compiled.target == target,
+    let (session, context) = (frame.session, frame.session.planContext)
+    if let compiled, compiled.context == context, compiled.target == target,
       compiled.shapes.allSatisfy({ frame.hasShape($0.variable, $0.fields) })
     {
-      guard case .plan(let plan) = compiled.body, try !plan.lockIfCurrent(frame.session) else {
-        return compiled.body
+      switch compiled.form {
+      case .expression(let body): return body
+      case .statement(let cached):
+        if let plan = try cached.planIfCurrent(for: frame.variables, session) { return .plan(plan) }
       }
     }
-    let version = frame.session.catalogVersion
     let scope = PLpgSQLScope(namespace, frame)
-    let body: Body
-    do throws(EngineError) { body = try make(frame, scope, target) } catch {
+    do throws(EngineError) {
+      let form = try make(frame, scope, target)
+      compiled = Compiled(form: form, context: context, target: target, shapes: scope.shapes)
+      switch form {
+      case .expression(let body): return body
+      case .statement(let cached): return .plan(try cached.plan(for: frame.variables, session))
+      }
+    } catch {
       throw error.inInternalQuery(syntax.text, prefixSizeBytes: prefixSizeBytes)
     }
-    compiled = Compiled(
-      body: body, catalogVersion: version, target: target, shapes: scope.shapes)
-    return body
   }
 
   /// The length of the SELECT prefix that an expression is parsed with, which shifts its positions.
@@ -58,7 +69,7 @@ final class PLpgSQLCode {
     return "SELECT ".utf8.count
   }
 
-  /// Compiles the code as a query plan, even if it is a simple expression.
+  /// A plan for the variables' current values, even if the code is a simple expression.
   func plan(_ frame: PLpgSQLFrame) throws(EngineError) -> PreparedPlan {
     isQuery = true
     guard case .plan(let plan) = try body(frame, as: nil) else {
@@ -68,7 +79,7 @@ final class PLpgSQLCode {
   }
 
   private func make(_ frame: PLpgSQLFrame, _ scope: PLpgSQLScope, _ target: SQLType?)
-    throws(EngineError) -> Body
+    throws(EngineError) -> Form
   {
     let session = frame.session
     let types = frame.code.variables.map { Optional($0.type) }
@@ -82,12 +93,14 @@ final class PLpgSQLCode {
       if isPlain, !bound.hasSubquery {
         let compiler = ExpressionCompiler([], session.plainPlanner())
         return .expression(
-          try compiler.compile(bound), bound.type, try AppendExpression(bound, compiler))
+          .expression(
+            try compiler.compile(bound), bound.type, try AppendExpression(bound, compiler)))
       }
     }
-    let plan = try PreparedPlan(
-      syntax.statement, session, scope: scope, parameterTypes: types
-    ) { (query, binder) throws(EngineError) in
+    let binder = Binder(session: session, parameterTypes: types)
+    binder.variables = scope
+    var bound = try BoundStatement(syntax.statement, binder) {
+      (query, binder) throws(EngineError) in
       guard let target, query.columns.count == 1 else { return query }
       let column = query.columns[0]
       let value = try self.converted(.column(column.id, column.type), to: target, binder)
@@ -96,16 +109,16 @@ final class PLpgSQLCode {
         plan: .project(query.plan, [LogicalPlan.Computed(id: id, expression: value)]),
         columns: [PlanColumn(id: id, name: column.name, type: target)])
     }
-    plan.text = text(of: plan)
-    return .plan(plan)
+    (bound.text, bound.pullsRows) = (text, stopsEarly && bound.query.plan.hasEffects)
+    return .statement(CachedStatement(bound))
   }
 
   /// The plan's SQL text, restoring the SELECT that PERFORM and similar queries are written
   /// without.
-  private func text(of plan: PreparedPlan) -> String {
+  private var text: String {
     let first = syntax.text.prefix { $0.isLetter }.lowercased()
     let isWhole =
-      !plan.isQuery || ["select", "with", "values", "table"].contains(first)
+      !syntax.statement.isQuery || ["select", "with", "values", "table"].contains(first)
       || syntax.text.hasPrefix("(")
     return isWhole || !isQuery ? syntax.text : "SELECT " + syntax.text
   }

@@ -42,7 +42,7 @@ extension PLpgSQLFrame {
         throw .sql(.invalidCursorDefinition, "cannot open \(statement.commandName) query as cursor")
       }
       let plan = try PreparedPlan(
-        statement, session, scope: nil, parameterTypes: types.map { $0 })
+        statement, session, parameterTypes: types, values: values)
       return (plan, values)
     }
   }

@@ -36,6 +36,7 @@ final class QueryStep: PLpgSQLStep {
   init(_ code: PLpgSQLCode, into: IntoCode?) {
     self.code = code
     self.into = into
+    code.stopsEarly = into != nil
   }
 
   func run(_ frame: PLpgSQLFrame) throws(EngineError) -> PLpgSQLFlow {

@@ -6,6 +6,9 @@ final class CompiledTrigger {
   let definition: Trigger
   /// The WHEN condition, over the columns of OLD followed by those of NEW.
   var condition: (any Evaluator)?
+  /// Whether it fires before a row's foreign keys are handled. PostgreSQL does that in triggers,
+  /// which take part in the order by name.
+  let precedesForeignKeys: Bool
   private let routine: Routine
   private let rowType: TypeID
   private let liveColumns: [Int]
@@ -19,6 +22,7 @@ final class CompiledTrigger {
       throw .sql(.undefinedFunction, "function with OID \(trigger.routine) does not exist")
     }
     (definition, self.routine) = (trigger, routine)
+    precedesForeignKeys = trigger.name.utf8.lexicographicallyPrecedes("RI_ConstraintTrigger".utf8)
     rowType = session.names.rowType(of: relation).id
     let live = relation.liveColumns
     liveColumns = live.map(\.index)
@@ -36,12 +40,14 @@ final class CompiledTrigger {
   }
 
   /// - Returns: the function's result: a record or NULL.
-  func fire(_ event: TriggerEvent, _ session: SQLSession) throws(EngineError) -> SQLValue {
+  func fire(_ event: TriggerEvent, _ tables: TransitionTables?, _ session: SQLSession)
+    throws(EngineError) -> SQLValue
+  {
     var call = template
     (call.values[0], call.values[1]) = (record(event.new), record(event.old))
     call.values[2] = .text(event.operation.rawValue)
     let owner = definition.rule == nil ? nil : session.privileges.owner(of: event.relation)
-    return try session.routines.fire(routine, call, ruleOwner: owner)
+    return try session.routines.fire(routine, call, tables, ruleOwner: owner)
   }
 
   private func record(_ row: [SQLValue]?) -> SQLValue {

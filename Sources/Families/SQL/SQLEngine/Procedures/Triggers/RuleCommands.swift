@@ -43,6 +43,13 @@ struct RuleCommands {
       })
     trigger.dependencies = resolver.needs
     _ = try RuleDefinition.routine(of: trigger)
+    if operation == .insert, !statement.isInstead,
+      relation.columns.contains(where: { $0.defaultValue?.bound.isVolatile == true })
+    {
+      session.warn(
+        "in Loupe, NEW in rule \"\(name)\" is the stored row; PostgreSQL would evaluate a "
+          + "volatile default, such as nextval(), a second time")
+    }
     if let existing {
       relation.triggers[existing] = trigger
     } else {

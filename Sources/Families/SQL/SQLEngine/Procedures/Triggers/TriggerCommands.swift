@@ -21,6 +21,7 @@ struct TriggerCommands {
       routine: try triggerRoutine(statement))
     try apply(statement, to: &trigger, relation)
     if let index = existing {
+      dropClones(of: [relation.triggers[index]], below: relation.id)
       relation.triggers[index] = trigger
     } else {
       relation.triggers.append(trigger)
@@ -244,8 +245,11 @@ struct TriggerCommands {
           hint: "You can drop trigger \(name.text) on table \(parentName(relation)) instead.")
       }
       let trigger = relation.triggers.remove(at: index)
+      if relation.isPartitioned, trigger.isForEachRow {
+        try session.lockHierarchy(of: relation.id, .accessExclusive)
+      }
       session.catalogEditor.put(.relation(relation))
-      dropClones(of: trigger.id, below: relation.id)
+      dropClones(of: [trigger], below: relation.id)
     }
     return session.tag("DROP TRIGGER")
   }
@@ -254,14 +258,14 @@ struct TriggerCommands {
     relation.parents.first.flatMap { session.catalog.relation($0)?.name } ?? ""
   }
 
-  /// Recursively drops a trigger's clones from the partitions of a table.
-  private func dropClones(of trigger: ObjectID, below id: ObjectID) {
+  /// Recursively drops the clones of triggers from the partitions of a table.
+  func dropClones(of triggers: [Trigger], below id: ObjectID) {
+    func isClone(_ other: Trigger) -> Bool { triggers.contains { $0.id == other.parent } }
     for child in session.catalog.children(of: id) {
-      guard var relation = session.catalog.relation(child) else { continue }
-      let copies = relation.triggers.filter { $0.parent == trigger }
-      relation.triggers.removeAll { $0.parent == trigger }
-      session.catalogEditor.put(.relation(relation))
-      for copy in copies { dropClones(of: copy.id, below: child) }
+      let clones = session.catalog.relation(child)?.triggers.filter(isClone) ?? []
+      guard !clones.isEmpty else { continue }
+      session.catalogEditor.change(child) { $0.triggers.removeAll(where: isClone) }
+      dropClones(of: clones, below: child)
     }
   }
 

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// The triggers of a table that one statement may fire.
+/// The triggers of a table that one write may fire.
 ///
 ///     BEFORE STATEMENT ─► per row: BEFORE ROW ─► constraints ─► written ─► event queued
 ///                                                    end of statement: AFTER ROW, AFTER STATEMENT
@@ -12,19 +12,28 @@ final class TriggerSet {
   let relation: Relation
   let context: ExecutionContext
   private let triggers: [CompiledTrigger]
-  /// Rows written so far, for AFTER triggers and transition tables.
-  private var events: [TriggerEvent] = []
-  private let keepsEvents: Bool
+  /// The columns that count for UPDATE OF.
+  private var changed: Set<Int>
 
+  /// - Parameter changed: the columns that the write assigns.
   /// - Returns: nil if no trigger of the table can fire.
-  init?(_ relation: Relation, _ context: ExecutionContext) throws(EngineError) {
+  init?(_ relation: Relation, changed: Set<Int> = [], _ context: ExecutionContext)
+    throws(EngineError)
+  {
     guard !relation.triggers.isEmpty else { return nil }
     triggers = try context.session.writePlans.triggers(of: relation, context.session)
     guard !triggers.isEmpty else { return nil }
-    (self.relation, self.context) = (relation, context)
-    keepsEvents = triggers.contains {
-      $0.definition.timing == .after
-        && ($0.definition.isForEachRow || $0.definition.hasTransitionTables)
+    (self.relation, self.context, self.changed) = (relation, context, changed)
+    guard !changed.isEmpty, triggers.contains(where: { !$0.definition.columns.isEmpty }) else {
+      return
+    }
+    // A generated column changes with its inputs, and a BEFORE trigger may change any of them.
+    for (index, column) in relation.liveColumns where column.isGenerated {
+      if has(.before, .update)
+        || column.defaultValue?.bound.columns.isDisjoint(with: changed) == false
+      {
+        self.changed.insert(index)
+      }
     }
   }
 
@@ -46,15 +55,13 @@ final class TriggerSet {
   /// Runs a row's BEFORE or INSTEAD OF triggers, passing each one the previous one's result.
   /// - Returns: the row to write (the old row for a DELETE); nil to skip the operation.
   func fireRow(
-    _ timing: Trigger.Timing, _ operation: Trigger.Operation, old: [SQLValue]?, new: [SQLValue]?,
-    changed: Set<Int> = []
+    _ timing: Trigger.Timing, _ operation: Trigger.Operation, old: [SQLValue]?, new: [SQLValue]?
   ) throws(EngineError) -> [SQLValue]? {
     var row = new
     for trigger in matching(timing, operation, isForEachRow: true) {
-      guard trigger.definition.matchesColumns(operation, changed), try passes(trigger, old, row)
-      else { continue }
+      guard try passes(trigger, operation, old, row) else { continue }
       let event = TriggerEvent(operation: operation, relation: relation.id, old: old, new: row)
-      let result = try trigger.fire(event, context.session)
+      let result = try trigger.fire(event, nil, context.session)
       guard case .record(let record) = result else { return nil }
       if operation != .delete { row = try values(of: record) }
     }
@@ -80,81 +87,81 @@ final class TriggerSet {
     return row
   }
 
-  private func passes(_ trigger: CompiledTrigger, _ old: [SQLValue]?, _ new: [SQLValue]?)
+  /// Whether an event satisfies a trigger's UPDATE OF list and WHEN condition.
+  private func passes(
+    _ trigger: CompiledTrigger, _ operation: Trigger.Operation, _ old: [SQLValue]?,
+    _ new: [SQLValue]?
+  )
     throws(EngineError) -> Bool
   {
+    let columns = trigger.definition.columns
+    if operation == .update, !columns.isEmpty, !columns.contains(where: changed.contains) {
+      return false
+    }
     guard let condition = trigger.condition else { return true }
     let none = [SQLValue](repeating: .null, count: relation.columns.count)
     return try condition.isTrue((old ?? none) + (new ?? none), context)
   }
 
-  /// Runs the statement-level triggers.
-  func fireStatement(
-    _ timing: Trigger.Timing, _ operation: Trigger.Operation, changed: Set<Int> = []
-  ) throws(EngineError) {
-    for trigger in matching(timing, operation, isForEachRow: false) {
-      guard trigger.definition.matchesColumns(operation, changed), try passes(trigger, nil, nil)
-      else { continue }
+  private func due(statement timing: Trigger.Timing, _ operation: Trigger.Operation)
+    throws(EngineError) -> [CompiledTrigger]
+  {
+    var due: [CompiledTrigger] = []
+    for trigger in matching(timing, operation, isForEachRow: false)
+    where try passes(trigger, operation, nil, nil) {
+      due.append(trigger)
+    }
+    return due
+  }
+
+  /// Runs the BEFORE STATEMENT triggers, unless an earlier write of the statement has.
+  func begin(_ operations: [Trigger.Operation]) throws(EngineError) {
+    for operation in operations where !matching(.before, operation, isForEachRow: false).isEmpty {
+      let changes = context.afterTriggers.changes(to: relation, operation)
+      guard !changes.hasFiredBefore else { continue }
+      changes.hasFiredBefore = true
       let event = TriggerEvent(operation: operation, relation: relation.id)
-      try fire(trigger, event, operation)
+      for trigger in try due(statement: .before, operation) {
+        _ = try trigger.fire(event, nil, context.session)
+      }
     }
   }
 
   // MARK: - AFTER triggers
 
-  func queueEvent(_ operation: Trigger.Operation, old: [SQLValue]?, new: [SQLValue]?) {
-    guard keepsEvents else { return }
-    events.append(
-      TriggerEvent(operation: operation, relation: relation.id, old: old, new: new))
-  }
-
-  /// Runs or defers the AFTER triggers for all rows that the statement has written.
-  func fireEvents(changed: Set<Int>) throws(EngineError) {
-    let due = events
-    for event in due {
-      for trigger in matching(.after, event.operation, isForEachRow: true) {
-        guard trigger.definition.matchesColumns(event.operation, changed),
-          try passes(trigger, event.old, event.new)
-        else { continue }
-        if let transaction = context.session.transaction, transaction.defers(trigger.definition) {
-          transaction.deferredChecks.append(
-            DeferredCheck(check: .trigger(trigger.definition, event), relation: relation.id))
-          continue
-        }
-        try fire(trigger, event, event.operation)
-      }
+  /// Queues the AFTER STATEMENT triggers.
+  func end(_ operations: [Trigger.Operation]) throws(EngineError) {
+    for operation in operations.reversed()
+    where !matching(.after, operation, isForEachRow: false).isEmpty {
+      let queue = context.afterTriggers
+      queue.append(
+        statementTriggers: try due(statement: .after, operation),
+        for: queue.changes(to: relation, operation))
     }
   }
 
-  private func fire(
-    _ trigger: CompiledTrigger, _ event: TriggerEvent, _ operation: Trigger.Operation
-  ) throws(EngineError) {
-    guard trigger.definition.hasTransitionTables else {
-      _ = try trigger.fire(event, context.session)
-      return
-    }
-    let rows = events.filter { $0.operation == operation }
-    var tables: [TransitionTable] = []
-    if let name = trigger.definition.oldTable {
-      tables.append(
-        TransitionTable(
-          name: name, isNew: false, relation: relation, rows: rows.compactMap(\.old)))
-    }
-    if let name = trigger.definition.newTable {
-      tables.append(
-        TransitionTable(
-          name: name, isNew: true, relation: relation, rows: rows.compactMap(\.new)))
-    }
-    try context.session.routines.withTransitionTables(tables) { () throws(EngineError) in
-      _ = try trigger.fire(event, context.session)
+  /// Queues those of a row's AFTER triggers that fire before its foreign keys, or the others.
+  func queue(_ event: TriggerEvent, beforeForeignKeys: Bool) throws(EngineError) {
+    for trigger in triggers
+    where trigger.precedesForeignKeys == beforeForeignKeys
+      && trigger.definition.timing == .after && trigger.definition.isForEachRow
+      && trigger.definition.operations.contains(event.operation)
+    {
+      guard try passes(trigger, event.operation, event.old, event.new) else { continue }
+      let queue = context.afterTriggers
+      let changes =
+        trigger.definition.hasTransitionTables ? queue.changes(to: relation, event.operation) : nil
+      queue.append(.trigger(trigger, event, changes))
     }
   }
-}
 
-extension Trigger {
-  /// Whether the changed columns satisfy the trigger's UPDATE OF list.
-  func matchesColumns(_ operation: Operation, _ changed: Set<Int>) -> Bool {
-    operation != .update || columns.isEmpty || columns.contains(where: changed.contains)
+  var hasTransitionTables: Bool { triggers.contains { $0.definition.hasTransitionTables } }
+
+  /// Adds a row to the transition tables.
+  func capture(_ operation: Trigger.Operation, old: [SQLValue]?, new: [SQLValue]?) {
+    let changes = context.afterTriggers.changes(to: relation, operation)
+    if let old { changes.oldRows.append(old) }
+    if let new { changes.newRows.append(new) }
   }
 }
 

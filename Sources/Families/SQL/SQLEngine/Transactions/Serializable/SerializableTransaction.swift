@@ -82,4 +82,10 @@ enum ReadTarget: Hashable, Sendable {
   case row(ObjectID, Int)
   /// A whole index, including keys inserted later.
   case index(ObjectID)
+
+  var storage: ObjectID {
+    switch self {
+    case .heap(let id), .page(let id, _), .row(let id, _), .index(let id): id
+    }
+  }
 }

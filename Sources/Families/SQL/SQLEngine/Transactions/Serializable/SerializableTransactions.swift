@@ -113,6 +113,16 @@ final class SerializableTransactions {
     ranges[index, default: []].append(range)
   }
 
+  /// Locks a whole table for the readers of an index or a heap that is dropped or replaced.
+  ///
+  /// **Source:** `TransferPredicateLocksToHeapRelation` in PostgreSQL's predicate.c.
+  func transferLocks(from storage: ObjectID, toHeap heap: ObjectID) {
+    for range in ranges[storage] ?? [] { addLock(.heap(heap), by: range.reader) }
+    for reader in all where reader.targets.contains(where: { $0.storage == storage }) {
+      addLock(.heap(heap), by: reader)
+    }
+  }
+
   /// A transaction's locks without those that a coarser lock covers. Its key ranges on an index
   /// count as one lock.
   func distinctLocks(of reader: SerializableTransaction) -> [ReadTarget] {

@@ -7,15 +7,13 @@ struct IndexBuilder {
 
   /// Bulk-loads an index: sorts the keys of all rows, then builds the tree in one pass. A GIN or
   /// BRIN index takes the rows one by one.
-  /// - Parameter isRecovery: the rows were validated when written, so a function that now fails or
-  ///   returns other values must not block startup. A row whose key cannot be computed is skipped,
-  ///   since no query could look it up by that key.
+  /// - Parameter isRecovery: the rows were validated when written, so constraints are not checked.
   /// - Parameter isNew: whether PostgreSQL would build the index too, and count the table's rows.
   func fill(
     _ index: IndexDefinition, _ relation: Relation, isRecovery: Bool = false, isNew: Bool = true
   ) throws(EngineError) {
     guard let heap = session.database.heaps[relation.heap],
-      let tree = session.database.indexes[index.storage]
+      let tree = session.database.indexes[index.storage], index.state != .unbuilt
     else { return }
     session.completeLayout(of: relation)
     let context = session.plainContext()
@@ -36,6 +34,8 @@ struct IndexBuilder {
     }
     // Under CONCURRENTLY, other sessions can add rows while a key's function waits.
     var next = 0
+    // An expression must not fail on a row that was deleted to make the build possible.
+    var dead = index.hasExpressions ? DeadVersions(session.engine) : nil
     while next < heap.versionCount {
       try context.checkInterrupt()
       let (number, start) = next.quotientAndRemainder(dividingBy: HeapPage.rowCountMax)
@@ -43,18 +43,12 @@ struct IndexBuilder {
       next = first + page.count
       let slots = page.versions.indices.dropFirst(start).filter { slot in
         context.visibility.state(of: page.versions[slot], index: first + slot) != .dead
+          && dead?.contains(page.versions[slot]) != true
       }
-      do throws(EngineError) {
-        try add(slots, ofPage: number)
-      } catch {
-        guard isRecovery, ![.limit, .interrupted].contains(error.category) else { throw error }
-        for slot in slots {
-          do throws(EngineError) { try add([slot], ofPage: number) } catch { continue }
-        }
-      }
+      try add(slots, ofPage: number)
     }
     try entries.sortEntries(polling: context.budget)
-    if index.isUnique, !isRecovery {
+    if index.isUnique, !isRecovery, index.state == .valid {
       try rejectDuplicates(in: entries, keys, heap, relation, context)
     }
     tree.build(sorted: entries)
@@ -65,6 +59,79 @@ struct IndexBuilder {
       heap.layout.storeStatistics(heap.layout.census(session.database.transactions, own: own))
     }
     if !index.exclusion.isEmpty, !isRecovery { try requireExclusion(index, relation, heap) }
+  }
+
+  /// Builds an index in new storage, which makes it valid. The caller stores the definition.
+  func rebuild(_ index: inout IndexDefinition, _ relation: Relation) throws(EngineError) {
+    index.state = .valid
+    noteSettings(in: &index)
+    session.database.makeIndex(&index)
+    // The transaction's end frees the storage unless the definition uses it.
+    session.transaction?.storages[index.storage] = index.id
+    try fill(index, relation)
+  }
+
+  /// Builds an existing index for a copy of the rows. Its functions run as the table's owner.
+  func refill(_ index: IndexDefinition, _ relation: Relation, isNew: Bool) throws(EngineError) {
+    guard index.buildSettings != nil, !isNew else { return try fill(index, relation, isNew: isNew) }
+    session.security.definers.append(session.privileges.owner(of: relation.id))
+    defer { session.security.definers.removeLast() }
+    try withSettings(of: index) { () throws(EngineError) in try fill(index, relation, isNew: false)
+    }
+  }
+
+  /// Rebuilds a stored index. If one of its expressions fails now, the index becomes unusable.
+  func restore(_ index: IndexDefinition, _ relation: Relation) throws(EngineError) {
+    session.database.openIndex(index)
+    do throws(EngineError) {
+      try withSettings(of: index) { () throws(EngineError) in
+        try fill(index, relation, isRecovery: true)
+      }
+    } catch {
+      guard error.category != .interrupted, index.hasExpressions else {
+        throw error
+      }
+      session.database.indexes[index.storage]?.failure = error.message
+    }
+  }
+
+  /// Records the session's settings, if the index calls functions that may depend on them.
+  private func noteSettings(in index: inout IndexDefinition) {
+    guard index.callsRoutines else { return }
+    index.buildSettings = (
+      session.names.listedSchemas.map(session.catalog.schemaName),
+      session.settings.values["timezone"] ?? "UTC"
+    )
+  }
+
+  /// Runs `work` in the index's database and with its settings. All other schemas follow, because
+  /// a schema may have been renamed, and earlier releases stored no path.
+  func withSettings(of index: IndexDefinition, _ work: () throws(EngineError) -> Void)
+    throws(EngineError)
+  {
+    guard index.hasExpressions || index.isLossy else {
+      return try work()
+    }
+    var home: ObjectID = 0
+    if case .database(let id) = session.catalog.scope(of: .index(index)) { home = id }
+    try session.within(database: home) { () throws(EngineError) in
+      session.settings.put("timezone", index.buildSettings?.timeZone, isLocal: false)
+      let others = [index.schema] + session.catalog.objects(with: .schema)
+      let names =
+        (index.buildSettings?.searchPath ?? []) + ["public"]
+        + others.filter { $0 >= Catalog.firstUserID }.map(session.catalog.schemaName)
+      session.settings.put(
+        "search_path", names.map { Deparser.quoted($0) }.joined(separator: ", "), isLocal: false)
+      try work()
+    }
+  }
+
+  /// Checks the rows that are in a unique index.
+  func rejectDuplicates(in index: IndexDefinition, _ relation: Relation) throws(EngineError) {
+    guard index.isUnique else { return }
+    try rejectDuplicates(
+      in: Array(session.database.tree(index.storage).entries), IndexKeys(index, relation, session),
+      session.database.heap(relation.heap), relation, session.plainContext())
   }
 
   /// Builds the page model of a B-tree.
@@ -147,6 +214,16 @@ struct IndexBuilder {
           "Key (\(names))=(\(try definition.declaredKeyTexts(key, context))) conflicts with key "
           + "(\(names))=(\(try definition.declaredKeyTexts(other, context)))."
       ).about(relation, in: session, constraint: definition.name)
+    }
+  }
+}
+
+extension IndexDefinition {
+  fileprivate var hasExpressions: Bool { attributes == nil || predicate != nil }
+
+  fileprivate var callsRoutines: Bool {
+    expressions.contains {
+      $0.contains { if case .call(let call) = $0 { call.routineID != nil } else { false } }
     }
   }
 }

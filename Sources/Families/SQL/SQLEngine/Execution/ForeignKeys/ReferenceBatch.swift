@@ -15,7 +15,9 @@ struct ReferenceBatch {
   init(_ constraint: Constraint, _ key: ForeignKey, of relation: Relation) {
     self.constraint = constraint
     self.key = key
-    keys = KeyTable(types: constraint.columns.map { relation.columns[$0].type.id })
+    // The referenced column may distinguish strings that this one equates.
+    let types = constraint.columns.map { relation.columns[$0].type.id.base }
+    keys = KeyTable(types: types.map { $0 == .citext ? .text : $0 })
   }
 
   /// - Parameters:
@@ -30,16 +32,21 @@ struct ReferenceBatch {
   }
 
   /// Returns the first row whose key is missing from the referenced table, with its error.
-  private func firstViolation(_ references: References) throws(EngineError) -> (
-    row: Int, EngineError
-  )? {
-    let finder = try references.finder(constraint, key)
+  private func firstViolation(in table: Relation, _ context: ExecutionContext) throws(EngineError)
+    -> (
+      row: Int, EngineError
+    )?
+  {
+    guard let check = ForeignKeyCheck(constraint, key, of: table, context) else { return nil }
+    var searches: [KeySearch]?
     for number in firstRows.indices {
-      if number % ColumnVector.batchRowCountMax == 0 { try references.context.checkInterrupt() }
+      if number % ColumnVector.batchRowCountMax == 0 { try context.checkInterrupt() }
       let values = keys.columns.map { $0[number] }
-      if let finder, try finder.containsKey(values) { continue }
+      if searches == nil, !values.contains(where: \.isNull) {
+        searches = try check.targetSearches()
+      }
       do throws(EngineError) {
-        try references.checkPresent(constraint, key, values)
+        try check.requireTarget(of: values, in: searches)
       } catch {
         guard error.sqlState == .foreignKeyViolation else { throw error }
         return (firstRows[number], error)
@@ -48,35 +55,15 @@ struct ReferenceBatch {
     return nil
   }
 
-  static func check(_ batches: [ReferenceBatch], _ references: References) throws(EngineError) {
+  static func check(_ batches: [ReferenceBatch], of id: ObjectID, _ context: ExecutionContext)
+    throws(EngineError)
+  {
+    guard let table = context.session.catalog.relation(id) else { return }
     var first: (row: Int, error: EngineError)?
     for batch in batches {
-      guard let found = try batch.firstViolation(references) else { continue }
+      guard let found = try batch.firstViolation(in: table, context) else { continue }
       if found.row < first?.row ?? .max { first = found }
     }
     if let first { throw first.error }
-  }
-}
-
-/// Looks up foreign key values in the referenced table's index.
-struct KeyFinder {
-  let heap: Heap
-  let index: BTreeIndex
-  let visibility: Visibility
-  let claims: RowClaims
-  /// For each index column, the position of its value in the foreign key.
-  let valuePositions: [Int]
-
-  /// Whether a row with this key exists. The row is locked FOR KEY SHARE so that the key cannot
-  /// disappear.
-  /// - Returns: false also if the row was changed concurrently, in which case the caller must run
-  ///   the full check.
-  func containsKey(_ values: [SQLValue]) throws(EngineError) -> Bool {
-    guard !values.contains(where: \.isNull) else { return false }
-    for version in index.versions(equalTo: valuePositions.map { values[$0] })
-    where visibility.sees(heap.version(version)) {
-      if case .current = try claims.claim(version, .keyShare, keepsLock: true) { return true }
-    }
-    return false
   }
 }

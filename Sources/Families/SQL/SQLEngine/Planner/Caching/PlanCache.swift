@@ -1,44 +1,39 @@
 import EngineAPI
 import SQLSyntax
 
-/// Caches plans for statements that differ only in their literals.
+/// Caches statements that differ only in their literals.
 ///
 ///     INSERT INTO t VALUES (1, 'a')   seen
 ///     INSERT INTO t VALUES (2, 'b')   parsed, bound with $1 and $2 for its literals, cached
-///     INSERT INTO t VALUES (3, 'c')   cache hit: skips the parser, binder and planner
+///     INSERT INTO t VALUES (3, 'c')   cache hit: skips the parser and the binder
 ///
-/// A plan stays valid until the catalog or the settings change, or one of its tables grows
-/// substantially.
+/// ``CachedStatement`` decides whether they also share a plan.
 final class PlanCache {
   /// The cache is cleared when it reaches this many shapes, since a session repeats few statements.
   static let shapeCountMax = 1024
-
-  /// The cost limit for a generic plan. Above it, planning time is negligible and guessed
-  /// selectivities could give a worse plan, so the statement is planned with its actual literals.
-  static let genericCostMax = 2_000.0
 
   /// The cache state of a statement shape.
   private enum ShapeState {
     /// The shape has occurred once and has no plan yet.
     case seen
-    /// No single plan suits all statements of this shape.
+    /// Statements of this shape cannot be bound with parameters.
     case unsuitable
     case planned(Entry)
   }
 
   private final class Entry {
     let key: [UInt8]
-    let plan: StatementPlan
+    let cached: CachedStatement<StatementPlan>
     let slots: [LiteralSlots.Slot]
     /// The literals that are built into the plan, with their positions in the statement.
     let fixed: [(number: Int, text: [UInt8])]
 
     init(
-      _ key: [UInt8], _ plan: StatementPlan, _ slots: [LiteralSlots.Slot],
+      _ key: [UInt8], _ bound: BoundStatement, _ slots: [LiteralSlots.Slot],
       fixed: [(number: Int, text: [UInt8])]
     ) {
       self.key = key
-      self.plan = plan
+      cached = CachedStatement(bound)
       self.slots = slots
       self.fixed = fixed
     }
@@ -56,20 +51,22 @@ final class PlanCache {
 
   /// Returns a cached plan for a statement, along with the values of its literals.
   func find(_ text: UnsafeBufferPointer<UInt8>, _ session: SQLSession)
-    -> (plan: StatementPlan, values: [SQLValue])?
+    -> (cached: CachedStatement<StatementPlan>, values: [SQLValue])?
   {
     guard !isDisabled, shape.read(text) else { return nil }
     let key = shape.key.withUnsafeBytes { Int(truncatingIfNeeded: StableHash.hash($0, seed: 0)) }
     switch shapes[key] {
     case .planned(let entry)?:
-      guard TextBytes.areEqual(entry.key, shape.key), entry.plan.isCurrent(for: session) else {
+      guard TextBytes.areEqual(entry.key, shape.key), entry.cached.isCurrent(for: session),
+        entry.cached.bound.hasCurrentTime(in: session)
+      else {
         return make(text, key, session)
       }
       guard entry.fixed.allSatisfy({ self.text(of: $0.number, text).elementsEqual($0.text) }),
         let values = values(entry, text, session)
       else { return nil }
       hitCount += 1
-      return (entry.plan, values)
+      return (entry.cached, values)
     case .seen?: return make(text, key, session)
     case .unsuitable?: return nil
     case nil:
@@ -93,35 +90,33 @@ final class PlanCache {
     controls = controls.suffix(3) + [(Array(text), statement)]
   }
 
-  /// Plans the statement with its literals as parameters. Errors are ignored here; the uncached
+  /// Binds the statement with its literals as parameters. Errors are ignored here; the uncached
   /// path raises them again.
-  /// - Parameter kept: the literals that stay in the plan, because an index expression has them.
+  /// - Parameter kept: the literals that stay in the plan, because an index definition has them.
   private func make(
     _ text: UnsafeBufferPointer<UInt8>, _ key: Int, _ session: SQLSession,
     keeping kept: Set<Int> = []
-  ) -> (plan: StatementPlan, values: [SQLValue])? {
+  ) -> (cached: CachedStatement<StatementPlan>, values: [SQLValue])? {
     shapes[key] = .unsuitable
     let slots = LiteralSlots(shape.literals, keeping: kept)
+    let binder = Binder(session: session, parameterTypes: slots.parameterTypes)
+    binder.literals = slots
     guard let parsed = try? SQLText.parse(Span(_unsafeElements: text), for: session),
-      let plan = try? StatementPlan(
-        parsed.statement, session, parameterTypes: slots.parameterTypes, literals: slots),
+      let bound = try? BoundStatement(parsed.statement, binder),
       !slots.isContradictory
     else { return nil }
     var fixed: [(number: Int, text: [UInt8])] = []
     for (number, slot) in slots.slots.enumerated() where !slot.isParameter {
       fixed.append((number, Array(self.text(of: number, text))))
     }
-    let entry = Entry(shape.key, plan, slots.slots, fixed: fixed)
+    let entry = Entry(shape.key, bound, slots.slots, fixed: fixed)
     guard let values = values(entry, text, session) else { return nil }
     if kept.isEmpty {
-      let needed = plan.parameters(completingIndexesWith: values, session)
+      let needed = bound.parameters(completingIndexesWith: values, session)
       if !needed.isEmpty { return make(text, key, session, keeping: needed) }
     }
-    guard plan.cost <= Self.genericCostMax || !slots.slots.contains(where: \.isParameter) else {
-      return nil
-    }
     shapes[key] = .planned(entry)
-    return (plan, values)
+    return (entry.cached, values)
   }
 
   private func text(of number: Int, _ text: UnsafeBufferPointer<UInt8>)
@@ -153,7 +148,7 @@ final class PlanCache {
       case .string:
         let inner = text[(literal.start + 1)..<(literal.end - 1)]
         let bytes = literal.hasQuotes ? Self.unquoted(inner) : Array(inner)
-        guard let type = entry.plan.parameterTypes[number] else {
+        guard let type = entry.cached.bound.parameterTypes[number] else {
           values.append(.text(bytes))
           continue
         }
@@ -169,9 +164,6 @@ final class PlanCache {
   {
     switch type.id {
     case .text, .varchar: return .text(bytes)
-    case .date, .time, .timetz, .timestamp, .timestamptz:
-      // Skip special values such as 'now', which change once the transaction has begun.
-      if bytes.contains(where: { $0 | 0x20 >= UInt8(ascii: "a") }) { return nil }
     case .firstUserDefined...:
       // A domain check nested in the type uses the session's own context, so work on a copy.
       var copy = session.evaluation

@@ -29,8 +29,18 @@ struct IndexCommands {
       return session.tag("CREATE INDEX")
     }
     index.name = name
-    session.database.makeIndex(&index)
-    try session.indexBuilder.fill(index, relation)
+    if !session.isImmutable(index) {
+      session.warn(
+        "queries will not use index \"\(name)\", because its expression is not IMMUTABLE; "
+          + "PostgreSQL refuses such an index")
+    }
+    if statement.isConcurrent, !relation.isPartitioned {
+      index.state = .unbuilt
+      session.database.makeIndex(&index)
+      ConcurrentIndexChange.schedule(.create, index, session)
+    } else {
+      try session.indexBuilder.rebuild(&index, relation)
+    }
     session.catalogEditor.put(.index(index))
     relation.indexes.append(index.id)
     session.catalogEditor.put(.relation(relation))

@@ -1,0 +1,121 @@
+import EngineAPI
+import SQLSyntax
+
+/// Finds the rows of one table that have a foreign key's value, through an index if one fits.
+struct KeySearch {
+  let table: ObjectID
+  let heap: Heap
+  let columns: [Int]
+  private let claims: RowClaims
+  private let columnTypes: [SQLType]
+  /// The types of the referenced columns, which decide equality.
+  private let keyTypes: [SQLType]
+  /// An index, with the position in the foreign key of each of its leading columns.
+  private var index: (tree: BTreeIndex, positions: [Int])?
+  /// A wait may let another session replace the index, which then misses new rows.
+  private let waitCount: Int
+
+  init(_ table: Relation, _ columns: [Int], keyTypes: [SQLType], _ session: SQLSession)
+    throws(EngineError)
+  {
+    assert(session.holdsLock(on: table.id, .rowShare), "both tables of a foreign key are locked")
+    guard let claims = try RowClaims(table.id, session) else {
+      throw .internalError("a table without rows")
+    }
+    (self.table, self.claims, heap, waitCount) = (table.id, claims, claims.heap, session.waitCount)
+    (self.columns, self.keyTypes) = (columns, keyTypes)
+    columnTypes = columns.map { table.columns[$0].type }
+    index = try findIndex()
+  }
+
+  private func findIndex() throws(EngineError) -> (tree: BTreeIndex, positions: [Int])? {
+    for index in try claims.session.writePlans.plan(table, claims.session)?.indexes ?? [] {
+      guard index.hasEveryRow, index.definition.state == .valid, let attributes = index.attributes,
+        columns.allSatisfy(attributes.prefix(columns.count).contains)
+      else { continue }
+      let positions = attributes.prefix(columns.count).compactMap(columns.firstIndex)
+      // The index must keep together all values that the referenced column equates.
+      let fits = zip(positions, index.tree.order.terms).allSatisfy { position, term in
+        let equality = keyTypes[position].comparedAs.forEquality
+        return ScannedTable.areKeyCompatible(equality, term.type.forEquality)
+          || !equality.hasOwnTextOrder && equality != .float4 && equality != .float8
+      }
+      if fits, positions.count == columns.count { return (index.tree, positions) }
+    }
+    return nil
+  }
+
+  /// - Parameter key: values of the referenced columns' types.
+  func versions(with key: [SQLValue], _ visibility: Visibility) throws(EngineError) -> [Int] {
+    guard !key.contains(where: \.isNull) else { return [] }
+    var found: [Int] = []
+    func consider(_ version: Int) throws(EngineError) {
+      if visibility.sees(heap.version(version)), try matches(version, key) { found.append(version) }
+    }
+    guard let (tree, positions) = waitCount == claims.session.waitCount ? index : try findIndex()
+    else {
+      for version in 0..<heap.versionCount { try consider(version) }
+      return found
+    }
+    let prefix = try positions.map { (position) throws(EngineError) in
+      try claims.session.keyValue(key[position], keyTypes[position], as: columnTypes[position])
+    }
+    guard !prefix.contains(where: \.isNull) else { return [] }
+    for version in tree.versions(equalTo: prefix) { try consider(version) }
+    return found
+  }
+
+  func matches(_ version: Int, _ key: [SQLValue]) throws(EngineError) -> Bool {
+    for (position, column) in columns.enumerated() {
+      let type = keyTypes[position]
+      let value = try claims.session.keyValue(
+        heap.value(version, column), columnTypes[position], as: type)
+      if value.isNull || ValueOrder.compare(value, key[position], as: type.comparedAs) != 0 {
+        return false
+      }
+    }
+    return true
+  }
+
+  /// Locks a row with the key FOR KEY SHARE.
+  /// - Returns: false if there is none.
+  func locksRow(with key: [SQLValue], _ visibility: Visibility) throws(EngineError) -> Bool {
+    for version in try versions(with: key, visibility) {
+      switch try claims.claim(version, .keyShare, keepsLock: true) {
+      case .current: return true
+      case .gone: continue
+      case .changed(let newest): if try matches(newest, key) { return true }
+      }
+    }
+    return false
+  }
+}
+
+extension SQLSession {
+  /// Converts a value to the type on the other side of a foreign key.
+  /// - Returns: NULL if no value of that type is equal to it.
+  func keyValue(_ value: SQLValue, _ source: SQLType, as target: SQLType) throws(EngineError)
+    -> SQLValue
+  {
+    guard source.id != target.id, !value.isNull else { return value }
+    let (from, to) = (
+      SQLType(access.baseType(of: source).id), SQLType(access.baseType(of: target).id)
+    )
+    if ScannedTable.areKeyCompatible(from.id, to.id) { return value }
+    var context = evaluation
+    do throws(EngineError) {
+      let result = try CastRegistry.cast(value, from: from, to: to, isExplicit: true, &context)
+      if to.isText
+        || CastRegistry.path(from: from.id, to: to.id, in: .implicit, catalog: access) != nil
+      {
+        return result
+      }
+      let back = try CastRegistry.cast(result, from: to, to: from, isExplicit: true, &context)
+      return ValueOrder.compare(value, back, as: from.id) == 0 ? result : .null
+    } catch {
+      // Class 22 says that the value is out of the type's range.
+      guard error.code.hasPrefix("22") else { throw error }
+      return .null
+    }
+  }
+}

@@ -1,0 +1,101 @@
+import EngineAPI
+import SQLSyntax
+
+/// A query or DML statement whose names, types and privileges are resolved. It can be planned many
+/// times.
+struct BoundStatement {
+  typealias Lock = (relation: ObjectID, mode: LockMode)
+
+  let statement: Statement
+  let context: PlanContext
+  private(set) var query: BoundQuery
+  /// The types of the `$n` parameters; nil where unknown.
+  let parameterTypes: [SQLType?]
+  let write: PlannedWrite?
+  /// The relations, functions and sequences that the statement references.
+  let referencedObjects: Set<ObjectID>
+  /// The time that a literal such as `'now'` stands for; nil if there is no such literal.
+  let literalTime: Int64?
+  let bindings: Planner.Bindings
+  /// See ``Planner/pullsRows``.
+  var pullsRows = false
+  /// The statement's source text in a routine body.
+  var text: String?
+
+  /// - Parameter shaping: transforms the bound query, to coerce its columns.
+  init(
+    _ statement: Statement, _ binder: Binder,
+    shaping: ((BoundQuery, Binder) throws(EngineError) -> BoundQuery)? = nil
+  ) throws(EngineError) {
+    // Read first, because the catalog can change while binding waits for a lock.
+    context = binder.session.planContext
+    self.statement = statement
+    query = try binder.bindStatement(statement)
+    if let shaping { query = try shaping(query, binder) }
+    bindings = try Planner.Bindings(binder)
+    (parameterTypes, literalTime) = (binder.parameterTypes, binder.literalTime)
+    write = PlannedWrite(statement, binder)
+    referencedObjects = binder.resolvedNames.objects.union(binder.resolvedNames.relations.values)
+  }
+
+  /// Whether a literal such as `'now'` would still have the same value.
+  func hasCurrentTime(in session: SQLSession) -> Bool {
+    literalTime == nil || literalTime == session.evaluation.transactionTime
+  }
+
+  func planner(_ session: SQLSession) -> Planner {
+    let planner = Planner(session, bindings, for: query.plan, outputs: query.columns.map(\.id))
+    planner.pullsRows = pullsRows
+    return planner
+  }
+
+  /// Whether a parameter is in a position where its value can affect the plan.
+  var hasParameters: Bool {
+    var isFound = false
+    func visit(_ expression: BoundExpression) -> BoundExpression {
+      isFound = isFound || expression.isParameter
+      return isFound ? expression : expression.mapChildren(visit)
+    }
+    _ = query.plan.mapExpressions(visit)
+    return isFound
+  }
+
+  /// The statement as if it had been written with these values as literals.
+  func inlining(_ values: [SQLValue], _ session: SQLSession) -> BoundStatement {
+    guard !values.isEmpty else { return self }
+    var result = self
+    result.query.plan = query.plan.mapExpressions { $0.inlining(values, session) }
+    return result
+  }
+}
+
+extension BoundExpression {
+  /// The expression with its parameters replaced by their values.
+  /// - Parameter session: nil to leave the casts of those values unevaluated.
+  func inlining(_ values: [SQLValue], _ session: SQLSession? = nil) -> BoundExpression {
+    if case .parameter(let number, let type) = self, values.indices.contains(number - 1) {
+      return .constant(values[number - 1], type)
+    }
+    let result = mapChildren { $0.inlining(values, session) }
+    if case .field(.constant(.record(let record), _), let index, let type) = result,
+      index < record.values.count
+    {
+      return .constant(record.values[index], type)
+    }
+    // A cast of a literal has been folded already, if that is possible.
+    if case .cast(.constant, _, _) = self { return result }
+    return session.map(result.foldingCast) ?? result
+  }
+
+  /// Folds a cast of a constant, if the result cannot differ at run time.
+  func foldingCast(_ session: SQLSession) -> BoundExpression {
+    guard case .cast(.constant(let value, let source), let target, let isExplicit) = self
+    else { return self }
+    if value.isNull { return .constant(.null, target) }
+    guard source.id != .unknown, [.int2, .int4, .int8, .numeric, .float8].contains(target.id),
+      let result = try? CastRegistry.cast(
+        value, from: source, to: target, isExplicit: isExplicit, &session.evaluation)
+    else { return self }
+    return .constant(result, target)
+  }
+}
