@@ -92,6 +92,7 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
   var resultFormats: ResultFormats?
   /// The name of each sharded table's key column, keyed by schema and table. See ``ShardSession``.
   var shardKeys: [[String]: String] = [:]
+  var skippedRows: Set<[UInt8]>?
   /// Whether a driver's statements are grouped in an implicit transaction, without BEGIN.
   var isGrouping = false
   /// The statements received while another is blocked, oldest first.

@@ -34,22 +34,6 @@ extension SQLRequest {
       hasWith: delete.with != nil)
   }
 
-  /// A query or a foreign key locks rows of an unsharded table on one shard only. SKIP LOCKED would
-  /// then choose different rows in each copy.
-  private func requireSameLocks(on tables: [SQLTables.Table]) throws(EngineError) {
-    let query = """
-      SELECT count(*) FROM pg_locks WHERE mode = 'RowShareLock' AND pid <> pg_backend_pid()
-        AND relation IN (\(tables.map(\.identifier).joined(separator: ", ")));
-      """
-    let counts = try cluster.serving.map { (node) throws(EngineError) in
-      try cluster.session(of: client, at: node).rows(query)
-    }
-    guard Set(counts).count > 1 else { return }
-    throw EngineError(
-      .lockNotAvailable, .conflict, "cannot skip rows that are locked on only some shards",
-      hint: "Retry when the transaction that locked them has ended.")
-  }
-
   /// Runs an UPDATE or DELETE on each shard's own rows.
   private func change(
     _ table: SQLTables.Table, _ target: TableReference, _ parsed: Statement,
@@ -58,9 +42,6 @@ extension SQLRequest {
     try requireTable(table)
     let references = SQLReferences(parsed, in: tables)
     if !table.isSharded, !references.needsShards {
-      if Deparser.text(parsed)?.contains(" SKIP LOCKED") == true {
-        try requireSameLocks(on: [table] + references.tables)
-      }
       return try runEverywhere()
     }
     let scope = SQLScope([.table(target)] + others, where: filter, in: tables)

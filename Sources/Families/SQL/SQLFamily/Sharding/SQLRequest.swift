@@ -124,6 +124,7 @@ struct SQLRequest {
     at timeAndSeed: (Int64, UInt64)? = nil
   ) throws(EngineError) -> [Outcome] {
     var sessions: [any Session] = []
+    var skipped: Set<Set<[UInt8]>?> = []
     defer { for session in sessions { session.statementPreparer?.resultFormats = nil } }
     let label = parts.count == 1 ? parts[0].statement.label : statement.label
     let replies = cluster.dispatch(parts.map(\.node), label, for: client) {
@@ -131,10 +132,20 @@ struct SQLRequest {
       if isWrite { client.transaction?.writers.insert(node) }
       let session = try cluster.session(of: client, at: node)
       sessions.append(session)
-      (session.statementPreparer as? any ShardSession)?.shardKeys = tables.shardKeys
+      let shard = session.statementPreparer as? any ShardSession
+      shard?.shardKeys = tables.shardKeys
+      if timeAndSeed != nil { shard?.skippedRows = [] }
+      defer { shard?.skippedRows = nil }
       session.statementPreparer?.resultFormats = formats
       let own = parts.first { $0.node == node }?.statement ?? statement
       let outcome = try cluster.run(own, at: node, for: client, at: timeAndSeed)
+      // A query or a foreign key locks rows of an unsharded table on one shard only.
+      skipped.insert(shard?.skippedRows)
+      guard skipped.count == 1 else {
+        throw EngineError(
+          .lockNotAvailable, .conflict, "cannot skip rows that are locked on only some shards",
+          hint: "Retry when the transaction that locked them has ended.")
+      }
       guard timeAndSeed != nil, case .blocked(let holder) = outcome else { return outcome }
       throw EngineError(
         .lockNotAvailable, .conflict, "could not obtain lock on rows of n\(node + 1)",

@@ -7,6 +7,8 @@ package protocol ShardSession: AnyObject {
   var lockHolder: String? { get }
   /// The shard key column of each table, by schema and table name.
   var shardKeys: [[String]: String] { get set }
+  /// Collects the values of the rows that SKIP LOCKED passes over, unless it is nil.
+  var skippedRows: Set<[UInt8]>? { get set }
 }
 
 extension SQLSession: ShardSession {}
