@@ -164,8 +164,7 @@ extension SQLRequest {
   private func nodes(within bound: SQLScope.Bound, of table: SQLTables.Table)
     throws(EngineError) -> [Int]?
   {
-    guard let key = table.key else { return nil }
-    let column = table.columns[key]
+    guard let column = table.keyColumn, column.hasCanonicalKeys else { return nil }
     if let values = bound.values {
       var found = NodeSet()
       for value in values {

@@ -92,6 +92,7 @@ struct SQLRequest {
     case .vacuum, .analyze, .reindex, .cluster, .checkpoint, .createDatabase:
       return try runMaintenance()
     case .createIndex(let index) where index.isConcurrent: return try runMaintenance()
+    case .drop(let drop) where drop.isConcurrent: return try runMaintenance()
     case .truncate, .lock: return try runEverywhere()
     case .merge, .declareCursor, .fetch, .closeCursor, .call,
       .doBlock, .refresh:

@@ -125,6 +125,13 @@ extension SQLTables.Column {
     return ShardKey("\(number)")
   }
 
+  /// Whether equal values have the same shard key, unlike `a` and `A` in citext. Saved clusters
+  /// have placed the values of a domain by their text, in which 2 and 2.0 differ.
+  var hasCanonicalKeys: Bool {
+    guard let baseType else { return type != "citext" && !type.hasPrefix("interval") }
+    return ["integer", "bigint", "smallint", "text", "character varying", "uuid"].contains(baseType)
+  }
+
   var isInteger: Bool { ["integer", "bigint", "smallint"].contains(type) }
 
   /// Whether the column's values sort like their shard keys, so that a range of values maps to a

@@ -17,6 +17,8 @@ struct SQLTables: Sendable {
     /// columns.
     var identity: String
     var isComputed: Bool
+    /// The type that the column's domain is defined over; nil if it has no domain.
+    var baseType: String?
 
     var isIdentity: Bool { !identity.isEmpty }
     var isGeneratedAlways: Bool { identity == "a" }
@@ -98,7 +100,9 @@ struct SQLTables: Sendable {
       pg_get_expr(d.adbin, d.adrelid), a.attgenerated, a.attnum,
       pg_get_serial_sequence(quote_ident(n.nspname) || '.' || quote_ident(c.relname), a.attname),
       a.attidentity, c.oid, c.oid IN (SELECT inhrelid FROM pg_inherits)
-        OR c.oid IN (SELECT inhparent FROM pg_inherits)
+        OR c.oid IN (SELECT inhparent FROM pg_inherits),
+      CASE WHEN a.atttypid >= 16384 THEN (SELECT format_type(typbasetype, NULL) FROM pg_type
+        WHERE oid = a.atttypid AND typtype = 'd') END
     FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
       JOIN pg_attribute a ON a.attrelid = c.oid AND a.attnum > 0 AND NOT a.attisdropped
       LEFT JOIN pg_attrdef d ON d.adrelid = c.oid AND d.adnum = a.attnum
@@ -122,7 +126,8 @@ struct SQLTables: Sendable {
       tables[tables.count - 1].columns.append(
         Column(
           name: row[3] ?? "", number: row[7] ?? "", type: row[4] ?? "", defaultText: row[5],
-          sequence: row[8], identity: row[9] ?? "", isComputed: row[6]?.isEmpty == false))
+          sequence: row[8], identity: row[9] ?? "", isComputed: row[6]?.isEmpty == false,
+          baseType: row[12]))
     }
     functions = Set(try session.rows(Self.functionQuery).compactMap { $0[0] })
     let indexes = try UniqueIndex.all(in: session)
