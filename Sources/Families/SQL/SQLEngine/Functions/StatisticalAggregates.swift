@@ -69,7 +69,9 @@ enum StatisticalAggregates {
     return values[row - 1]
   }
 
-  private static func continuous(_ values: [SQLValue], _ fraction: Double) -> SQLValue {
+  private static func continuous(_ values: [SQLValue], _ fraction: Double) throws(EngineError)
+    -> SQLValue
+  {
     let position = fraction * Double(values.count - 1)
     let first = Int(position.rounded(.down))
     let second = Int(position.rounded(.up))
@@ -78,20 +80,19 @@ enum StatisticalAggregates {
     if case .double(let low) = values[first], case .double(let high) = values[second] {
       return .double(low + share * (high - low))
     }
-    guard case .interval(let low) = values[first], case .interval(let high) = values[second],
-      let difference = try? IntervalMath.subtract(high, low),
-      let part = try? IntervalMath.multiply(difference, by: share),
-      let sum = try? IntervalMath.add(low, part)
-    else { return .null }
-    return .interval(sum)
+    guard case .interval(let low) = values[first], case .interval(let high) = values[second] else {
+      return .null
+    }
+    let part = try IntervalMath.multiply(IntervalMath.subtract(high, low), by: share)
+    return .interval(try IntervalMath.add(low, part))
   }
 
   private static func each(
-    _ fractions: SQLValue, _ type: TypeID, _ body: (Double) -> SQLValue
+    _ fractions: SQLValue, _ type: TypeID, _ body: (Double) throws(EngineError) -> SQLValue
   ) throws(EngineError) -> SQLValue {
     var array = fractions.array
     for index in array.elements.indices where !array.elements[index].isNull {
-      array.elements[index] = body(try fraction(array.elements[index]))
+      array.elements[index] = try body(fraction(array.elements[index]))
     }
     array.elementType = type
     return .array(array)
@@ -103,13 +104,14 @@ enum StatisticalAggregates {
       p.isNull ? .null : discrete(values, try fraction(p))
     },
     orderedSet("percentile_cont(float8, float8) float8") { values, p, _ throws(EngineError) in
-      p.isNull ? .null : continuous(values, try fraction(p))
+      p.isNull ? .null : try continuous(values, fraction(p))
     },
     orderedSet("percentile_cont(float8, interval) interval") { values, p, _ throws(EngineError) in
-      p.isNull ? .null : continuous(values, try fraction(p))
+      p.isNull ? .null : try continuous(values, fraction(p))
     },
     orderedSet("percentile_cont(float8[], float8) float8[]") { values, p, _ throws(EngineError) in
-      p.isNull ? .null : try each(p, .float8) { continuous(values, $0) }
+      p.isNull
+        ? .null : try each(p, .float8) { (p) throws(EngineError) in try continuous(values, p) }
     },
     orderedSet("percentile_disc(float8[], anyelement) anyarray") {
       values, p, types throws(EngineError) in
@@ -117,7 +119,8 @@ enum StatisticalAggregates {
     },
     orderedSet("percentile_cont(float8[], interval) interval[]") {
       values, p, _ throws(EngineError) in
-      p.isNull ? .null : try each(p, .interval) { continuous(values, $0) }
+      p.isNull
+        ? .null : try each(p, .interval) { (p) throws(EngineError) in try continuous(values, p) }
     },
     orderedSet("mode(anyelement) anyelement") { values, _, types throws(EngineError) in
       let order = types.arguments.last?.comparedAs ?? .none
