@@ -144,8 +144,14 @@ struct StatementLocks {
           case .foreignKey(let key) = constraint.kind
         else { continue }
         try session.lock(key.target, .rowShare)
-      case .attachPartition(let name, _): try lock(name, .accessExclusive)
-      case .detachPartition(let name, _, _): try lock(name, .accessExclusive)
+      case .attachPartition(let name, _), .detachPartition(let name, _, _):
+        // The rows that the default partition accepts change too.
+        if case .relation(let table)? = session.names.findRelation(alter.table.name),
+          let id = session.catalog.objects(with: .defaultPartition(table.id)).first
+        {
+          try session.lock(id, .accessExclusive)
+        }
+        try lock(name, .accessExclusive)
       case .inherit(let name), .noInherit(let name): try lock(name, .shareUpdateExclusive)
       default: continue
       }
