@@ -48,6 +48,7 @@ extension Binder {
       relation: relation.id, input: plan,
       action: .merge(version: rows.version, branches), rowColumns: [])
     node.otherVersions = source.source.tables.compactMap(\.version)
+    node.sourceColumns = Set(source.plan.outputs)
     let row = rowTable(relation, alias: rows.alias, &node)
     node.policyChecks = try policyChecks(
       target, Set(branches.flatMap(\.policyEvents)).sorted { $0.rawValue < $1.rawValue }, over: row,

@@ -20,6 +20,8 @@ struct ModifyNode: Sendable {
   var systemColumns: [ColumnID] = []
   /// The row version columns of the FROM or USING tables.
   var otherVersions: [ColumnID] = []
+  /// The columns of a MERGE's source.
+  var sourceColumns: Set<ColumnID>?
   /// Whether the affected rows count toward the command tag. False inside WITH.
   var isCounted = true
   /// The RETURNING list; nil if there is none.

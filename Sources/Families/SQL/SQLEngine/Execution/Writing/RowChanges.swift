@@ -83,7 +83,8 @@ final class RowChanges: RowOperator {
     _ context: ExecutionContext, isInterleaved: Bool,
     _ body: (ModifiedRow) throws(EngineError) -> Void
   ) throws(EngineError) {
-    let recheck = RowRecheck(input, context, node.otherVersions)
+    var recheck = RowRecheck(input, context, node.otherVersions)
+    recheck.sourceColumns = node.sourceColumns
     var count = 0
     func take(_ row: [SQLValue]) throws(EngineError) -> Bool {
       if count % ColumnVector.batchRowCountMax == 0 {

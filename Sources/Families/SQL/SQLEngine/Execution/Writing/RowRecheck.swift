@@ -15,6 +15,8 @@ struct RowRecheck {
   let context: ExecutionContext
   /// The columns that hold each table's row version number.
   let versions: [ColumnID]
+  /// The columns of a MERGE's source; nil for other statements.
+  var sourceColumns: Set<ColumnID>?
 
   init(_ input: PlanNode, _ context: ExecutionContext, _ versions: [ColumnID]) {
     self.input = input
@@ -34,11 +36,28 @@ struct RowRecheck {
         row[columnIndex].isNull ? nil : Int(row[columnIndex].integer))
     }
     for (column, version) in changed { again.pinnedVersions[column] = .some(version) }
-    let stream = try input.open(again)
-    while let result = try stream.next() {
-      if result.count > 0 { return result.row(0) }
+    return try closest(to: row, in: input.open(again), having: Set(changed.keys))
+  }
+
+  /// VALUES and subqueries have no row versions to pin, so the plan can return a row for each of
+  /// theirs. The right one keeps the most values. In a tie, it is the one that found the target.
+  private func closest(to row: [SQLValue], in stream: BatchStream, having targets: Set<ColumnID>)
+    throws(EngineError) -> [SQLValue]?
+  {
+    let outputs = input.outputs
+    let compared = outputs.indices.filter { sourceColumns?.contains(outputs[$0]) ?? true }
+    let required = outputs.indices.filter { targets.contains(outputs[$0]) }
+    var (best, bestRank) = ([SQLValue]?.none, (-1, -1))
+    while let batch = try stream.next() {
+      for candidate in (0..<batch.count).lazy.map({ batch.row($0) }) {
+        let rank = (
+          compared.count { candidate[$0].isIdentical(to: row[$0]) },
+          required.count { !candidate[$0].isNull }
+        )
+        if rank > bestRank { (best, bestRank) = (candidate, rank) }
+      }
     }
-    return nil
+    return best
   }
 }
 
