@@ -34,8 +34,6 @@ struct IndexBuilder {
     }
     // Under CONCURRENTLY, other sessions can add rows while a key's function waits.
     var next = 0
-    // An expression must not fail on a row that was deleted to make the build possible.
-    var dead = index.hasExpressions ? DeadVersions(session.engine) : nil
     while next < heap.versionCount {
       try context.checkInterrupt()
       let (number, start) = next.quotientAndRemainder(dividingBy: HeapPage.rowCountMax)
@@ -43,9 +41,15 @@ struct IndexBuilder {
       next = first + page.count
       let slots = page.versions.indices.dropFirst(start).filter { slot in
         context.visibility.state(of: page.versions[slot], index: first + slot) != .dead
-          && dead?.contains(page.versions[slot]) != true
       }
-      try add(slots, ofPage: number)
+      let entryCount = entries.count
+      do throws(EngineError) { try add(slots, ofPage: number) } catch {
+        guard error.category != .interrupted else { throw error }
+        // The row on which an expression fails may have been deleted.
+        var dead = DeadVersions(session.engine)
+        entries.removeLast(entries.count - entryCount)
+        try add(slots.filter { !dead.contains(page.versions[$0]) }, ofPage: number)
+      }
     }
     try entries.sortEntries(polling: context.budget)
     if index.isUnique, !isRecovery, index.state == .valid {
