@@ -70,7 +70,9 @@ extension PipelineParser {
         throw .server(40236, "The field name '\(name)' cannot be an operator name")
       }
       guard let inner = value.document, let (word, operand) = inner.first(where: { _ in true })
-      else { throw .server(40234, "The field '\(name)' must be an accumulator object") }
+      else {
+        throw .server(40234, "The field '\(name)' must be an accumulator object")
+      }
       guard inner.count == 1 else {
         throw .server(40238, "The field '\(name)' must specify one accumulator")
       }

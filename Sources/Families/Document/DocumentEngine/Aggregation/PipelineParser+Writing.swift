@@ -101,7 +101,9 @@ private struct Output {
         && Set(index.fields.map(\.path)) == Set(merge.paths)
     }
     guard index != nil || merge.paths == ["_id"] && context.catalog.collection(namespace) == nil
-    else { throw .server(51183, "Cannot find index to verify that join fields will be unique") }
+    else {
+      throw .server(51183, "Cannot find index to verify that join fields will be unique")
+    }
     // Use the unique index's collation, which guarantees that a result matches at most one
     // document.
     context.collation = index?.collation

@@ -12,7 +12,9 @@ extension DocumentEngine {
     _ document: BSONDocument, in database: String, session client: ClientSession,
     skipsInterceptor: Bool = false
   ) throws(EngineError) -> BSONDocument {
-    guard let name = document.firstName else { throw .server(.failedToParse, "an empty command") }
+    guard let name = document.firstName else {
+      throw .server(.failedToParse, "an empty command")
+    }
     guard let entry = CommandTable.entries[name] ?? (isClusterClient ? CommandTable.unknown : nil)
     else { throw CommandTable.unknownCommandError(name) }
     let database = document["$db"]?.text ?? database

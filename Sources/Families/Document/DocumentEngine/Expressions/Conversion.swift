@@ -42,7 +42,9 @@ enum Conversion {
     case .objectID:
       if value.type == type { return value }
       guard let text = value.text else { throw unsupported(value, type) }
-      guard let id = ObjectID(text) else { throw fail("Failed to parse objectId '\(text)'") }
+      guard let id = ObjectID(text) else {
+        throw fail("Failed to parse objectId '\(text)'")
+      }
       return .objectID(id)
     default: throw unsupported(value, type)
     }

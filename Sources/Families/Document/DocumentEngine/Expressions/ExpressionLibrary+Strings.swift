@@ -223,7 +223,9 @@ extension ExpressionLibrary {
         "$split requires an expression that evaluates to a string as a second argument,"
           + " found: \(typeName(b))")
     }
-    guard !separator.isEmpty else { throw .server(40087, "$split requires a non-empty separator") }
+    guard !separator.isEmpty else {
+      throw .server(40087, "$split requires a non-empty separator")
+    }
     return .array(ByteStringSearch.split(text, separator).map { .string($0) })
   }
 }

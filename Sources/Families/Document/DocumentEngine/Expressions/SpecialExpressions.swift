@@ -156,7 +156,9 @@ extension SpecialExpressions {
     ) { (options) throws(EngineError) in
       (try options.array("branches", wrongType: 40061) ?? [], options.value("default"))
     }
-    guard !branches.isEmpty else { throw .server(40068, "$switch requires at least one branch.") }
+    guard !branches.isEmpty else {
+      throw .server(40068, "$switch requires at least one branch.")
+    }
     var cases: [(test: Expression, result: Expression)] = []
     for branch in branches {
       let (test, result) = try parser.arguments(

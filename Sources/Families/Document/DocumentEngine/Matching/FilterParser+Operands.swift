@@ -23,7 +23,9 @@ extension FilterParser {
   func pattern(_ value: BSONValue, _ options: BSONValue?) throws(EngineError) -> Pattern {
     var letters = ""
     if let options {
-      guard let text = options.text else { throw .server(.badValue, "$options has to be a string") }
+      guard let text = options.text else {
+        throw .server(.badValue, "$options has to be a string")
+      }
       letters = text
     }
     switch value {

@@ -172,7 +172,9 @@ struct FilterParser {
     for (name, value) in document {
       switch name {
       case "$options":
-        guard document["$regex"] != nil else { throw .server(.badValue, "$options needs a $regex") }
+        guard document["$regex"] != nil else {
+          throw .server(.badValue, "$options needs a $regex")
+        }
       case "$maxDistance", "$minDistance", "$uniqueDocs":
         // These options are parsed together with `$near`, `$nearSphere` or `$geoNear`.
         guard document.names.contains(where: ["$near", "$nearSphere", "$geoNear"].contains) else {

@@ -83,12 +83,16 @@ enum ClientCommand {
 
   private static func setInformation(_ call: Call) throws(EngineError) -> Reply {
     guard call.count == 4 else { throw .wrongArgumentCount("client|setinfo") }
-    let (isName, value) = (call.isWord(2, "lib-name"), call[3].text)
+    let isName = call.isWord(2, "lib-name")
     guard isName || call.isWord(2, "lib-ver") else {
       throw .reply("ERR Unrecognized option '\(call[2].text.prefix(128))'")
     }
     try checkName(call[3], of: call[2].text)
-    if isName { call.client.library.name = value } else { call.client.library.version = value }
+    if isName {
+      call.client.library.name = call[3].text
+    } else {
+      call.client.library.version = call[3].text
+    }
     return .ok
   }
 

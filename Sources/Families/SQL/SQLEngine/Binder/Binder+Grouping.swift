@@ -51,7 +51,9 @@ extension Binder {
       }
       return sets.reversed()
     case .cube(let parts):
-      guard parts.count <= 12 else { throw .sql(.tooManyColumns, "CUBE is limited to 12 elements") }
+      guard parts.count <= 12 else {
+        throw .sql(.tooManyColumns, "CUBE is limited to 12 elements")
+      }
       var sets: [[Int]] = [[]]
       for part in parts {
         let keys = try bindKeys(part, items, &grouping)

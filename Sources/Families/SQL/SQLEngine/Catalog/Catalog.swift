@@ -193,7 +193,9 @@ struct Catalog {
 
   func oids(ofDatabase id: ObjectID) -> OIDMap { tables.oidMaps[id] ?? OIDMap() }
 
-  var approximateObjectCount: Int { tables.objects.approximateCount + SystemTables.all.count }
+  var approximateObjectCount: Int {
+    tables.objects.approximateCount + SystemTables.all.count
+  }
 
   /// The entries of a kind, oldest first.
   func entries(of kind: CatalogEntry.Kind) -> [CatalogEntry] {

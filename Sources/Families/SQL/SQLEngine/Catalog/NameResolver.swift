@@ -191,7 +191,9 @@ struct NameResolver {
     guard
       var id = resolvedID.map(session.access.resolved)
         ?? session.access.typeID(named: text, schema: name.name.schema?.text)
-    else { throw .undefinedType(NameTable.key(name.name), at: name.name.span) }
+    else {
+      throw .undefinedType(NameTable.key(name.name), at: name.name.span)
+    }
     let modifier = try typeModifier(name, id)
     if name.isArray, session.access.typeInfo(id)?.elementID == nil {
       guard let array = session.access.typeInfo(id)?.arrayID, array != .none else {

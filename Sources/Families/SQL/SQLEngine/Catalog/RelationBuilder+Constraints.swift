@@ -95,7 +95,9 @@ extension RelationBuilder {
     _ constraint: TableConstraint
   ) throws(EngineError) {
     guard case .index(let index)? = session.catalog.find(.relation, name.text, in: relation.schema)
-    else { throw .sql(.undefinedObject, "index \"\(name.text)\" does not exist", at: name.span) }
+    else {
+      throw .sql(.undefinedObject, "index \"\(name.text)\" does not exist", at: name.span)
+    }
     if index.isConstraint {
       throw .sql(
         .objectNotInPrerequisiteState,

@@ -123,7 +123,9 @@ struct CollationNames {
   /// The type of a column of a view, or of a table that is created from a query.
   func stored(_ column: PlanColumn, of word: String = "column") throws(EngineError) -> SQLType {
     guard column.type.collation?.isConflict == true else { return column.type.asColumn }
-    guard word == "column" else { throw .indeterminateCollation(for: "\(word) \"\(column.name)\"") }
+    guard word == "column" else {
+      throw .indeterminateCollation(for: "\(word) \"\(column.name)\"")
+    }
     throw .sql(
       .indeterminateCollation,
       "no collation was derived for column \"\(column.name)\" with collatable type "

@@ -78,7 +78,9 @@ struct CastCommands {
       throw refuse(
         "return data type of cast function must match or be binary-coercible to target data type")
     }
-    guard routine.kind == .function else { throw refuse("cast function must be a normal function") }
+    guard routine.kind == .function else {
+      throw refuse("cast function must be a normal function")
+    }
     if routine.returnsSet { throw refuse("cast function must not return a set") }
     guard inputs.count == 1 else {
       throw .unsupported("a cast function that is told the length of its type")

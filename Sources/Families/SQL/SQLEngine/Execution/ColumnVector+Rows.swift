@@ -283,7 +283,9 @@ extension ColumnVector {
 
   /// The indexes of the rows whose value is true.
   var trueRows: [Int] {
-    guard case .bools(let values) = storage else { return (0..<count).filter { isTrue(at: $0) } }
+    guard case .bools(let values) = storage else {
+      return (0..<count).filter { isTrue(at: $0) }
+    }
     return values.withUnsafeBufferPointer { values in
       guard hasNulls else { return SelectionVector.rows(below: values.count) { values[$0] } }
       precondition(nulls.count == values.count)

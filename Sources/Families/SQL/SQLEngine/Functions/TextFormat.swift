@@ -64,7 +64,9 @@ enum TextFormat {
     }
 
     private mutating func argument() throws(EngineError) -> Int {
-      guard next < values.count else { throw .invalidParameter("too few arguments for format()") }
+      guard next < values.count else {
+        throw .invalidParameter("too few arguments for format()")
+      }
       next += 1
       return next - 1
     }

@@ -69,7 +69,9 @@ extension SQLEngine {
   func lossyIndexView(method: String, _ name: String?) throws(EngineError) -> any ViewModel {
     var found = lossyIndexes(method: method).last
     if let name { found = try index(named: name) }
-    guard let found else { return NoTableViewModel(view: method, table: lastWrittenTable?.name) }
+    guard let found else {
+      return NoTableViewModel(view: method, table: lastWrittenTable?.name)
+    }
     if method == "gin" { return try GINViewModel(self, found) }
     return try BRINViewModel(self, found)
   }

@@ -100,7 +100,9 @@ struct PlanViewModel: ViewModel {
   }
 
   func figure() -> Figure {
-    guard let run else { return panel([], .text("Session \(session) has not run a query yet.")) }
+    guard let run else {
+      return panel([], .text("Session \(session) has not run a query yet."))
+    }
     let shown = nodes.prefix(Self.nodesShownMax)
     let isTimed = nodes.contains { $0.nanoseconds > 0 }
     let isLooped = nodes.contains { $0.loops > 1 }

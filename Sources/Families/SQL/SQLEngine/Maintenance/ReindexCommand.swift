@@ -119,7 +119,9 @@ struct ReindexCommand {
   func maintenanceTarget(_ name: QualifiedName) throws(EngineError) -> Relation {
     guard case .relation(let relation)? = try session.names.target(name, ifExists: false),
       relation.kind == .table || relation.kind == .materializedView
-    else { throw .wrongObject(name.name.text, isNot: "table or materialized view", at: name.span) }
+    else {
+      throw .wrongObject(name.name.text, isNot: "table or materialized view", at: name.span)
+    }
     try session.names.rejectSystemRelation(relation)
     return relation
   }

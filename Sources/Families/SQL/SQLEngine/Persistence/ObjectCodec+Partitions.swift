@@ -53,7 +53,9 @@ extension ObjectReader {
     guard
       let strategy = word == ObjectCodec.portableHash
         ? .hash : Partitioning.Strategy(rawValue: word)
-    else { throw bytes.makeError("unknown partitioning strategy") }
+    else {
+      throw bytes.makeError("unknown partitioning strategy")
+    }
     var keys = try list { (reader) throws(RecordError) in
       Partitioning.Key(
         attribute: try reader.bytes.optional { (bytes) throws(RecordError) in

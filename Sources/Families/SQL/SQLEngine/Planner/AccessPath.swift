@@ -313,7 +313,9 @@ extension [SortTerm] {
   func renamed(_ items: [LogicalPlan.Computed]) -> [SortTerm] {
     var result: [SortTerm] = []
     for term in self {
-      guard let item = items.first(where: { $0.expression.matches(term.expression) }) else { break }
+      guard let item = items.first(where: { $0.expression.matches(term.expression) }) else {
+        break
+      }
       var renamed = term
       renamed.expression = .column(item.id, item.expression.type)
       result.append(renamed)

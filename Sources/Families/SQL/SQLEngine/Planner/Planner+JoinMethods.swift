@@ -210,7 +210,9 @@ extension Planner {
       let node = try self.joinNode("Merge Join", task, leftSorted, rightSorted, .merge)
       node.detail.mergeConditions = task.equalities
       node.detail.joinFilter = task.rest
-      if [.inner, .semi, .anti].contains(task.kind) { node.facts.order = terms(task.leftKeys) }
+      if [.inner, .semi, .anti].contains(task.kind) {
+        node.facts.order = terms(task.leftKeys)
+      }
       return node
     }
   }

@@ -173,7 +173,9 @@ extension Planner {
     let count = parts.nodes.count
     if count == 1 { return .table(0) }
     // With too many tables for a bit mask, join them in the order written.
-    guard count <= 60 else { return (1..<count).reduce(.table(0)) { .join($0, .table($1)) } }
+    guard count <= 60 else {
+      return (1..<count).reduce(.table(0)) { .join($0, .table($1)) }
+    }
     var tables = parts.nodes.map { JoinOrder.Table(rows: $0.facts.rows, cost: $0.facts.cost) }
     var links = conditions.map { condition in
       var set: UInt64 = 0

@@ -39,7 +39,9 @@ enum AccessListFunctions {
     a, session throws(EngineError) in
     let name = a[2].string.lowercased()
     guard let privilege = AccessRules.Privilege(rawValue: name == "temp" ? "temporary" : name)
-    else { throw .sql(.invalidParameterValue, "unrecognized privilege type: \"\(a[2].string)\"") }
+    else {
+      throw .sql(.invalidParameterValue, "unrecognized privilege type: \"\(a[2].string)\"")
+    }
     var item = AccessItem(grantee: a[0].objectID, grantor: a[1].objectID)
     item.privileges[privilege] = a[3].boolean
     return .text(item.text(session))

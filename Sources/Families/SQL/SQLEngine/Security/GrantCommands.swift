@@ -176,7 +176,9 @@ struct GrantCommands {
     case (.schema, .name(let name)):
       guard let id = session.names.schema(named: name.name.text),
         let schema = session.catalog.objects[id]
-      else { throw .undefinedSchema(name.name.text, at: name.span) }
+      else {
+        throw .undefinedSchema(name.name.text, at: name.span)
+      }
       return schema
     case (.type, .name(let name)), (.domain, .name(let name)):
       return .type(try session.names.userType(name))

@@ -28,7 +28,9 @@ struct PrivilegeInquiry {
         column = Int(number) - 1
       } else {
         column = relation.attribute(named: Self.string(asked))
-        guard column != nil else { throw .undefinedColumn(Self.string(asked), of: relation.name) }
+        guard column != nil else {
+          throw .undefinedColumn(Self.string(asked), of: relation.name)
+        }
       }
     }
     var isHeld = false

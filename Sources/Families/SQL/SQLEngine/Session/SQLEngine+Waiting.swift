@@ -174,6 +174,8 @@ extension SQLEngine {
       failWait(of: due.session, due.error)
       resumeUnblocked()
     }
-    if waiting.contains(where: { $0.run?.wait?.deadlineMilliseconds != nil }) { resumeUnblocked() }
+    if waiting.contains(where: { $0.run?.wait?.deadlineMilliseconds != nil }) {
+      resumeUnblocked()
+    }
   }
 }

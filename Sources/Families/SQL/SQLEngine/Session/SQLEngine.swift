@@ -119,7 +119,9 @@ final class SQLEngine: Engine {
     forgetPreparedReads()
   }
 
-  var changeCount: Int? { earlierChangeCount + database.changeCount + database.log.recordCount }
+  var changeCount: Int? {
+    earlierChangeCount + database.changeCount + database.log.recordCount
+  }
 
   /// Stops an engine that its host has dropped, so that unwinding statements write nothing.
   func detachFromDisk() {

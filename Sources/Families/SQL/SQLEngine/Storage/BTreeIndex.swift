@@ -90,7 +90,9 @@ final class BTreeIndex {
     insert(values, version: version)
   }
 
-  func insert(_ values: [SQLValue], version: Int) { insert(key(values, version: version)) }
+  func insert(_ values: [SQLValue], version: Int) {
+    insert(key(values, version: version))
+  }
 
   /// Adds an entry. Two shortcuts avoid the search from the root: an insert next to the last
   /// lookup, and an append after the highest key.
@@ -129,7 +131,9 @@ final class BTreeIndex {
   private func appendToRightmostLeaf(_ key: TreeKey) -> Bool {
     var edge = root
     while let child = edge.children.last { edge = child }
-    guard edge.keys.count < Self.fanOut, let last = edge.keys.last, last < key else { return false }
+    guard edge.keys.count < Self.fanOut, let last = edge.keys.last, last < key else {
+      return false
+    }
     edge.keys.append(key)
     return true
   }

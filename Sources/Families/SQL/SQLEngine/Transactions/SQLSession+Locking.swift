@@ -10,7 +10,9 @@ extension SQLSession {
   /// - Throws: 55P03 under NOWAIT.
   func lock(_ relation: ObjectID, _ mode: LockMode, noWait: Bool = false) throws(EngineError) {
     guard !tryLock(relation, mode) else { return }
-    guard !noWait else { throw .lockNotAvailable(relation: catalog.objects[relation]?.name ?? "?") }
+    guard !noWait else {
+      throw .lockNotAvailable(relation: catalog.objects[relation]?.name ?? "?")
+    }
     try waitForLock(.relation(relation), mode, subtransaction: lockSubtransaction)
     try definitionRun?.requireCurrentCatalog()
   }

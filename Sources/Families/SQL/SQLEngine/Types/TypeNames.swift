@@ -5,7 +5,9 @@ enum TypeNames {
     if case .array(let element) = info.kind, !type.id.isVector {
       return display(SQLType(element, modifier: type.modifier), catalog) + "[]"
     }
-    guard type.modifier >= 0 else { return catalog.shownName(of: info) }
+    guard type.modifier >= 0 else {
+      return catalog.shownName(of: info)
+    }
     return withModifier(type, catalog.shownName(of: info))
   }
 

@@ -75,7 +75,9 @@ struct Lexer {
         skipLine()
       case UInt8(ascii: "/") where byte(position + 1) == UInt8(ascii: "*"):
         let start = position
-        guard skipComment() else { return token(.unterminatedComment, from: start, to: text.count) }
+        guard skipComment() else {
+          return token(.unterminatedComment, from: start, to: text.count)
+        }
       default:
         return nil
       }

@@ -111,7 +111,9 @@ extension PLpgSQLParser {
     } else if takeWord("scroll") {
       isScrollable = true
     }
-    guard takeWord("for") else { return .open(cursor, .bound(arguments: try cursorArguments())) }
+    guard takeWord("for") else {
+      return .open(cursor, .bound(arguments: try cursorArguments()))
+    }
     return .open(
       cursor, .query(try anyQuery(until: .semicolon), isScrollable: isScrollable))
   }

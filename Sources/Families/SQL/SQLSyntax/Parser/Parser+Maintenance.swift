@@ -83,7 +83,9 @@ extension Parser {
     advance()
     let options = atToken(.leftParenthesis) ? try optionList() : []
     let kind = token.keyword
-    guard [.index, .table, .schema, .database, .system].contains(kind) else { throw unexpected() }
+    guard [.index, .table, .schema, .database, .system].contains(kind) else {
+      throw unexpected()
+    }
     advance()
     let isConcurrent = take(.concurrently)
     let target: ReindexStatement.Target
@@ -105,7 +107,9 @@ extension Parser {
     } else if take(.verbose) {
       options = [OptionSetting(name: Identifier("verbose", span: previous.span))]
     }
-    guard !atToken(.end), !atToken(.semicolon) else { return ClusterStatement(options: options) }
+    guard !atToken(.end), !atToken(.semicolon) else {
+      return ClusterStatement(options: options)
+    }
     let name = try qualifiedName()
     if take(.on) {
       let table = try qualifiedName()

@@ -56,7 +56,9 @@ struct ComparisonLoops: Sendable {
   }
 
   private func flagged(in column: ColumnVector, among rows: [Int]?, _ value: SQLValue) -> [Int]? {
-    guard let rows else { return compare(column, value).map { ColumnVector(.bools($0)).trueRows } }
+    guard let rows else {
+      return compare(column, value).map { ColumnVector(.bools($0)).trueRows }
+    }
     return compare(column.gathering(rows), value).map { flags in
       ColumnVector(.bools(flags)).trueRows.map { rows[$0] }
     }

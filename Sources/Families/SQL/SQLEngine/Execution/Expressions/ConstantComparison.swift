@@ -34,7 +34,9 @@ final class ConstantComparison: Evaluator {
 
   /// - Returns: nil if the call is not a supported comparison with a constant.
   init?(_ call: BoundCall, _ general: CallEvaluator) {
-    guard call.isOperator, call.arguments.count == 2, let test = Test(call.name) else { return nil }
+    guard call.isOperator, call.arguments.count == 2, let test = Test(call.name) else {
+      return nil
+    }
     let isMirrored = call.arguments[0].isFixed
     guard isMirrored != call.arguments[1].isFixed else { return nil }
     let operandIndex = isMirrored ? 1 : 0

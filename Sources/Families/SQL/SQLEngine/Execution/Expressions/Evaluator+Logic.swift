@@ -238,7 +238,9 @@ final class ConditionalEvaluator: Evaluator {
       }
       open = left
     }
-    if !open.isEmpty { parts.append((open, try otherwise.evaluate(batch, rows: open, context))) }
+    if !open.isEmpty {
+      parts.append((open, try otherwise.evaluate(batch, rows: open, context)))
+    }
     if let integers = Self.integers(parts, count: batch.count) {
       return ColumnVector(.ints(integers))
     }

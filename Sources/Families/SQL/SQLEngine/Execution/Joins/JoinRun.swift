@@ -67,7 +67,9 @@ final class JoinRun {
     rightWidthBytes = right.sizeBytes / max(1, right.count)
     if emitsUnmatchedRight { isMatched = Array(repeating: false, count: right.count) }
     try build()
-    if right.count == 0, kind == .inner || kind == .semi || kind == .right { return .empty }
+    if right.count == 0, kind == .inner || kind == .semi || kind == .right {
+      return .empty
+    }
     let left: BatchStream
     if let early { left = early } else { left = try open(join.left, filteringBy: table) }
     var isLeftDone = false
@@ -115,7 +117,9 @@ final class JoinRun {
       try context.budget.check()
       columns = try join.rightKeys.evaluate(batch, context)
       let kept = wanted.rows(in: columns, count: batch.count)
-      if !kept.isEmpty { parts.append(kept.count == batch.count ? batch : batch.gathering(kept)) }
+      if !kept.isEmpty {
+        parts.append(kept.count == batch.count ? batch : batch.gathering(kept))
+      }
     }
     right =
       try Batch(joining: &parts, context.budget)

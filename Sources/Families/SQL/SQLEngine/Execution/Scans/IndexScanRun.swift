@@ -154,6 +154,8 @@ final class IndexScanRun {
 
   private func recordReads(_ versions: [Int]) throws(EngineError) {
     guard let reads else { return }
-    for version in versions where version < heap.versionCount { try reads.readRow(heap, version) }
+    for version in versions where version < heap.versionCount {
+      try reads.readRow(heap, version)
+    }
   }
 }

@@ -72,7 +72,9 @@ final class CompiledPLpgSQL: CompiledRoutine {
 
   /// The values of the output parameters, as a record if there are several.
   func outputs(_ frame: PLpgSQLFrame) -> SQLValue {
-    if outputVariables.count == 1, routine.kind == .function { return frame[outputVariables[0]] }
+    if outputVariables.count == 1, routine.kind == .function {
+      return frame[outputVariables[0]]
+    }
     let fields = outputVariables.enumerated().map { index, variable in
       TypeInfo.Field(
         name: index < routine.outputs.count ? routine.outputs[index].name : "",

@@ -200,7 +200,9 @@ final class PLpgSQLBlockStep: PLpgSQLStep {
       frame.subtransactionCount -= 1
       guard !error.isTermination, session.fiber.unwindingError == nil else { throw error }
       session.rollBackSubtransaction(mark)
-      guard let handler = handlers.first(where: { $0.handles(error) }) else { throw error }
+      guard let handler = handlers.first(where: { $0.handles(error) }) else {
+        throw error
+      }
       return try handle(error, handler, contextCount, frame)
     }
   }

@@ -140,7 +140,9 @@ extension PLpgSQLCompiler {
       }
       return ReturnStep(nil, isOutputs: true, type: nil)
     }
-    guard let value else { throw .sql(.syntaxError, "missing expression at or near \";\"") }
+    guard let value else {
+      throw .sql(.syntaxError, "missing expression at or near \";\"")
+    }
     let isRow = isComposite(result) || result.id == .trigger
     return ReturnStep(code(value), isOutputs: false, type: isRow ? nil : result)
   }
@@ -157,7 +159,9 @@ extension PLpgSQLCompiler {
       }
       return ReturnNextStep(nil, type: nil)
     }
-    guard let value else { throw .sql(.syntaxError, "missing expression at or near \";\"") }
+    guard let value else {
+      throw .sql(.syntaxError, "missing expression at or near \";\"")
+    }
     return ReturnNextStep(code(value), type: isComposite(result) ? nil : result)
   }
 

@@ -38,7 +38,9 @@ enum RuleDefinition {
   }
 
   private static func text(of action: Statement) throws(EngineError) -> String {
-    guard let text = Deparser.text(action) else { throw .unsupported("this statement in a rule") }
+    guard let text = Deparser.text(action) else {
+      throw .unsupported("this statement in a rule")
+    }
     return text
   }
 }

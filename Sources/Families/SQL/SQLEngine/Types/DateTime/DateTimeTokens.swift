@@ -91,7 +91,9 @@ struct DateTimeToken {
       let word = String(decoding: text[start..<index], as: UTF8.self)
       isDate = DateTimeWords.meaning(of: word) == nil
     }
-    guard isDate else { return DateTimeToken(kind: .string, text: Array(text[start..<index])) }
+    guard isDate else {
+      return DateTimeToken(kind: .string, text: Array(text[start..<index]))
+    }
     while isDigit(at(index)) || isLetter(at(index)) || "+-/_.:".utf8.contains(at(index)) {
       index += 1
     }
