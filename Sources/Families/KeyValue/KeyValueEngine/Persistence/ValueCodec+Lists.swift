@@ -23,6 +23,9 @@ extension ValueCodec {
       }
       list.append(element, limit: .standard, heap: heap)
     }
+    #if DEBUG
+      list.checkInvariants()
+    #endif
     return Decoded(kind: .quickList, payload: list.payload)
   }
 

@@ -38,6 +38,9 @@ extension ValueCodec {
       }
       set.pointee.set(member, score)
     }
+    #if DEBUG
+      set.pointee.scores.checkInvariants()
+    #endif
     return Decoded(kind: .treeSortedSet, payload: UInt64(UInt(bitPattern: set)))
   }
 

@@ -20,7 +20,8 @@
 /// 4. All leaves are at the same depth, because levels are added and removed only at the root.
 ///
 /// A split asserts 1 to 3 for its two halves, and a bulk load asserts 1. Every change of height
-/// asserts 4 along one path. Tests check the whole tree with ``checkInvariants()``.
+/// asserts 4 along one path. Debug builds check the whole tree with ``checkInvariants()`` after a
+/// bulk load or a bulk delete.
 ///
 /// **Source:** Comer, "The Ubiquitous B-Tree", 1979; PostgreSQL's nbtree. **Differs:** nodes are
 /// objects in memory that hold a fixed number of entries, not 8 kB pages, and recovery rebuilds the
@@ -257,6 +258,7 @@ final class BTreeIndex {
     removeEntries(below: root, isDead)
     if entryCount == 0 { return removeAll() }
     collapseRoot()
+    assertInvariants()
   }
 
   private func removeEntries(below node: Node, _ isDead: (Int) -> Bool) {
@@ -292,6 +294,14 @@ final class BTreeIndex {
   /// Asserts invariant 4 along the path to the first leaf.
   private func assertLeafDepth() {
     assert(path(to: .below([])).count == height - 1, "every leaf is at the bottom level")
+  }
+
+  /// Checks the whole tree in a debug build.
+  /// - Complexity: O(entries).
+  private func assertInvariants() {
+    #if DEBUG
+      if let violation = checkInvariants() { assertionFailure(violation) }
+    #endif
   }
 
   /// All entries, in ascending order.
@@ -341,7 +351,7 @@ final class BTreeIndex {
       }
     }
     root = level.first ?? Node([])
-    assertLeafDepth()
+    assertInvariants()
   }
 
   /// Whether no entry is less than the one before it, for assertions.
