@@ -25,7 +25,7 @@ bench: build
 	@Benchmarks/run $(if $(PSQL),-- $(PSQL))
 
 conformance:
-	@Tests/conformance
+	@Tests/EndToEnd/conformance/run
 
 pictures:
 	@Scripts/build debug

@@ -28,10 +28,10 @@ jobs:
         run: test "$(.build/release/loupe --version)" = "loupe ${GITHUB_REF_NAME#v}"
       - name: Check the packages
         run: |
-          Tests/drivers --install
-          Tests/packaging
+          Tests/EndToEnd/drivers/run --install
+          Tests/EndToEnd/packages/run
           .build/release/loupe test --strict Tutorials
-          Tests/drivers
+          Tests/EndToEnd/drivers/run
       - uses: actions/upload-artifact@v4
         with:
           name: packages-${{ matrix.runner }}

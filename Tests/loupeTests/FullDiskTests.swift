@@ -1,7 +1,7 @@
 import Testing
 
 /// A write whose log record does not fit on the disk is not acknowledged, however the client is
-/// connected. `Tests/Failover/full_disk_checks.py` covers all families and clusters.
+/// connected. `Tests/EndToEnd/drivers/full_disk_checks.py` covers all families and clusters.
 @Suite struct FullDiskTests {
   /// kv buffers its log, so `SET` itself does not see the error. The file size limit is 8 kB.
   private static let prelude = """

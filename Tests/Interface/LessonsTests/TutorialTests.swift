@@ -50,11 +50,11 @@ import Testing
     }
   }
 
-  @Test(arguments: ["Limits", "Incidents"])
+  @Test(arguments: ["documented-limits", "public-incidents"])
   func `the stated limits still hold, and the public incidents reproduce`(folder: String) {
     let output = TextBuffer()
     let status = LessonRunner(with: LessonFixture().configuration, output: output, errors: output)
-      .test(["\(LessonFixture.root)/Tests/\(folder)"])
+      .test(["\(LessonFixture.root)/Tests/EndToEnd/\(folder)"])
     #expect(status == .ok, "\(output.text)")
   }
 

@@ -1,6 +1,6 @@
 """Checks faults, resets and `serve --shake` through real drivers.
 
-    python Tests/Failover/fault_checks.py PROGRAM [NAME…]
+    python Tests/EndToEnd/drivers/fault_checks.py PROGRAM [NAME…]
 
 SHAKE_RUNS sets the runs of each correct program. The default tries each single fault once.
 """
@@ -24,7 +24,7 @@ import redis
 from served import Server
 
 PROGRAM = os.path.abspath(sys.argv[1])
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[3]
 
 
 def serve(*commands):
@@ -63,7 +63,8 @@ with w.Server(program={PROGRAM!r}) as server:
     report = server.shake(lambda: c.run(family), check=lambda: c.check(family), runs=runs)
     assert report.count(" 0 not tried") == 2, report
 """
-    path = os.pathsep.join(str(ROOT / name) for name in ("Tests/Failover", "Packaging/python"))
+    folders = ("Tests/EndToEnd/drivers", "Packaging/python")
+    path = os.pathsep.join(str(ROOT / name) for name in folders)
 
     def shake(family):
         command, variables = [sys.executable, "-c", script, family], {"PYTHONPATH": path}

@@ -1,6 +1,6 @@
 """Plays failures of a Neo4j cluster through the Python driver, against Loupe only.
 
-    python Tests/Failover/cypher_scenarios.py PROGRAM
+    python Tests/EndToEnd/drivers/cypher_scenarios.py PROGRAM
 
 The expectations follow Neo4j's manual (see docs/clusters/cypher.md). They were not recorded from a
 real cluster, which needs the Enterprise Edition.

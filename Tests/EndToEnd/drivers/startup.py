@@ -1,6 +1,6 @@
 """Measures how soon a new cluster of each family serves its first driver connection.
 
-    python Tests/Failover/startup.py PROGRAM [FAMILY…]
+    python Tests/EndToEnd/drivers/startup.py PROGRAM [FAMILY…]
 
 The time runs from the start of the process until the family's driver has connected to n1 and
 received a response. It is the median of five runs. The exit status is 1 if a family takes longer

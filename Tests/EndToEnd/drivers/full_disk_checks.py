@@ -1,6 +1,6 @@
 """Checks that no acknowledged write is lost when the disk fills up.
 
-    python Tests/Failover/full_disk_checks.py PROGRAM [FAMILY…]
+    python Tests/EndToEnd/drivers/full_disk_checks.py PROGRAM [FAMILY…]
 
 For each family, write concern and topology, a driver writes numbered values until the server's files
 reach a size limit. The server is then killed and started again without the limit. Each write must

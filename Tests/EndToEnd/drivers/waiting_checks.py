@@ -1,6 +1,6 @@
 """Checks what real drivers see while another client's statement runs for a long time.
 
-    python Tests/Failover/waiting_checks.py PROGRAM [NAME…]
+    python Tests/EndToEnd/drivers/waiting_checks.py PROGRAM [NAME…]
 
 Waiting statements must be visible, cancelable and served in order. Commits and timers must work, and
 a disconnect must follow the real system's rule. The checks wait for conditions, not for fixed times.

@@ -1,6 +1,6 @@
 """Checks that Kafka's Python drivers work through failures of a Loupe cluster.
 
-    python Tests/Failover/stream_checks.py PROGRAM [NAME…]
+    python Tests/EndToEnd/drivers/stream_checks.py PROGRAM [NAME…]
 
 Unlike the scenarios of other families, these were not recorded from the real system. They assert
 the behavior for which docs/clusters/stream.md cites Kafka's manual and source.

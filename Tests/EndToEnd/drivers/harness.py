@@ -1,7 +1,7 @@
 """Plays failure scenarios through a real driver, against Loupe or against the real system.
 
-    python Tests/Failover/sql_scenarios.py PROGRAM [NAME…]   compares Loupe with expected/sql.json
-    python Tests/Failover/sql_scenarios.py --real [NAME…]    records that file from the real system
+    python sql_scenarios.py PROGRAM [NAME…]   compares Loupe with expected/sql.json
+    python sql_scenarios.py --real [NAME…]    records that file from the real system
 
 A scenario is a function that takes a cluster and returns what its client saw, as JSON values. It
 uses only the methods of `Cluster`, so the same code runs on both sides.
