@@ -35,7 +35,7 @@ format:
 	@$(SWIFT) format --in-place --recursive $(wildcard $(SOURCES))
 
 lint:
-	@$(SWIFT) format lint --strict --recursive $(wildcard $(SOURCES))
+	@$(SWIFT) format lint --strict --parallel --recursive $(wildcard $(SOURCES))
 
 install: build
 	@Scripts/install
@@ -43,10 +43,11 @@ install: build
 uninstall:
 	@Scripts/install remove
 
-package: build
+# LOUPE=PROGRAM packages a program that is already built.
+package: $(if $(LOUPE),,build)
 	@Scripts/package
 
-dist: build
+dist: $(if $(LOUPE),,build)
 	@Scripts/dist
 
 clean:

@@ -19,6 +19,7 @@ import PackagePlugin
     ]
   }
 
+  /// `Scripts/cached-build` must hash every file that is listed here.
   private func lessonPaths(in root: URL) throws -> [String] {
     try FileManager.default.subpathsOfDirectory(atPath: root.path + "/Tutorials")
       .filter { $0.hasSuffix(".md") || $0.hasPrefix("data/") || $0.hasPrefix("labs/") }
