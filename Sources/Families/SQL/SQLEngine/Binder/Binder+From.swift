@@ -53,13 +53,27 @@ extension Binder {
   /// - Parameter left: the preceding FROM items, which LATERAL may reference.
   func bindTableExpression(_ item: TableExpression, left: Source) throws(EngineError) -> FromItem {
     try session.checkStack()
+    var bound = try bindItem(item, left: left)
+    if case .join = item { return bound }
+    if bound.source.tables.count == 1, bound.source.tables[0].version == nil {
+      var outer: Set<ColumnID> = []
+      if bound.isLateral { bound.plan.collectFreeColumns(into: &outer) }
+      bound.source.tables[0].isRepeatable = outer.isEmpty && bound.plan.canBePulled
+    }
+    return bound
+  }
+
+  private func bindItem(_ item: TableExpression, left: Source) throws(EngineError) -> FromItem {
     switch item {
     case .table(let reference): return try bindTableReference(reference)
     case .query(let reference):
-      let query = try withSource(left, isReachable: reference.isLateral) {
-        () throws(EngineError) in try bindQuery(reference.query, parent: level)
+      return try withLocking(reference.query, alias: reference.alias?.name?.text ?? "") {
+        (syntax) throws(EngineError) in
+        let query = try withSource(left, isReachable: reference.isLateral) {
+          () throws(EngineError) in try bindQuery(syntax, parent: level)
+        }
+        return try derived(query, reference, isLateral: reference.isLateral)
       }
-      return try derived(query, reference, isLateral: reference.isLateral)
     case .function(let reference):
       return try withSource(left, isReachable: true) { () throws(EngineError) in
         try bindFunction(reference)
@@ -127,9 +141,17 @@ extension Binder {
     if let rows = try bindTransitionTable(reference) { return rows }
     if let rows = try bindCopySource(reference) { return rows }
     let relation = try relation(named: reference.name, lockedIn: .accessShare)
-    if relation.kind == .view {
-      return try withAccessChecks(relation) { () throws(EngineError) in
-        try bindView(relation, reference)
+    let alias = reference.alias?.name?.text ?? reference.name.name.text
+    let isLocked = !lockingClauses(for: alias).isEmpty
+    if relation.kind == .view, let definition = relation.view {
+      return try withAccessChecks(relation, isLocked: isLocked) { () throws(EngineError) in
+        // As in PostgreSQL, a locking clause does not reach into a view that is a UNION.
+        if case .setOperation = definition.query.body { return try bindView(relation, reference) }
+        return try withLocking(definition.query, alias: alias) { (query) throws(EngineError) in
+          var view = relation
+          view.view?.query = query
+          return try bindView(view, reference)
+        }
       }
     }
     guard relation.kind != .composite else {
@@ -143,7 +165,7 @@ extension Binder {
         "materialized view \"\(relation.name)\" has not been populated",
         hint: "Use the REFRESH MATERIALIZED VIEW command.")
     }
-    return try withAccessChecks(relation) { () throws(EngineError) in
+    return try withAccessChecks(relation, isLocked: isLocked) { () throws(EngineError) in
       try bindScan(relation, reference)
     }
   }

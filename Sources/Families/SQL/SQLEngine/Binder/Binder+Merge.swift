@@ -47,7 +47,7 @@ extension Binder {
     var node = ModifyNode(
       relation: relation.id, input: plan,
       action: .merge(version: rows.version, branches), rowColumns: [])
-    node.otherVersions = source.source.tables.compactMap(\.version)
+    node.joined = JoinedRows(source.source.tables)
     node.sourceColumns = Set(source.plan.outputs)
     let row = rowTable(relation, alias: rows.alias, &node)
     node.policyChecks = try policyChecks(

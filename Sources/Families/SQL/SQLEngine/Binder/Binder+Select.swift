@@ -12,6 +12,7 @@ extension Binder {
 
   func bindSelect(_ core: SelectCore, _ query: Query) throws(EngineError) -> BoundQuery {
     if core.into != nil { throw .unsupported("SELECT INTO here", at: core.span) }
+    level.locking = query.locking
     let from = try inClause(.fromItems) { () throws(EngineError) in try bindFrom(core.from) }
     level.source = from.source
     level.namedWindows = core.windows
@@ -218,12 +219,7 @@ extension Binder {
       if case .column(let id, _) = outputColumn(key) { keyColumns.append(id) }
     }
     let locks = try bindLocking(query, core)
-    if !locks.isEmpty {
-      for version in level.source.tables.compactMap(\.version) {
-        computed.append(
-          LogicalPlan.Computed(id: version, expression: .column(version, .int8)))
-      }
-    }
+    computed += locks.passedColumns
     for item in computed { columnTypes[item.id] = item.expression.type.comparedAs }
     try checkDistinct(core, isExtended: computed.count > items.count, orderBy, onKeys)
     var plan = try planDistinctAndSort(input, computed, items, core.distinct, terms, by: keyColumns)
@@ -318,60 +314,8 @@ extension Binder {
       }
     }
   }
-
-  private func bindLocking(_ query: Query, _ core: SelectCore) throws(EngineError) -> [RowLock] {
-    var locks: [RowLock] = []
-    for clause in query.locking {
-      let word = clause.strength.rowLock.keywords
-      if core.groupBy != nil || !level.aggregates.isEmpty {
-        let what = core.groupBy != nil ? "GROUP BY clause" : "aggregate functions"
-        throw .sql(.featureNotSupported, "\(word) is not allowed with \(what)", at: clause.span)
-      }
-      if core.distinct != .all {
-        throw .sql(
-          .featureNotSupported, "\(word) is not allowed with DISTINCT clause", at: clause.span)
-      }
-      if !level.windows.isEmpty {
-        throw .sql(
-          .featureNotSupported, "\(word) is not allowed with window functions", at: clause.span)
-      }
-      for name in clause.tables
-      where !level.source.tables.contains(where: { $0.alias == name.name.text }) {
-        throw .sql(
-          .undefinedTable,
-          "relation \"\(name.name.text)\" in \(word) clause not found in FROM clause",
-          at: name.span)
-      }
-      for table in level.source.tables {
-        guard let relation = table.relation, let version = table.version else { continue }
-        if !clause.tables.isEmpty,
-          !clause.tables.contains(where: { $0.name.text == table.alias })
-        {
-          continue
-        }
-        try lock(relation, .rowShare)
-        firstRowLockStrength = firstRowLockStrength ?? clause.strength
-        locks.append(
-          RowLock(
-            relation: relation, version: version, strength: clause.strength.rowLock,
-            wait: clause.wait, otherVersions: level.source.tables.compactMap(\.version)))
-      }
-    }
-    return locks
-  }
 }
 
 extension SelectCore.Distinct {
   var isOn: Bool { if case .on = self { true } else { false } }
-}
-
-extension LockingClause.Strength {
-  var rowLock: RowLockStrength {
-    switch self {
-    case .keyShare: .keyShare
-    case .share: .share
-    case .noKeyUpdate: .noKeyUpdate
-    case .update: .update
-    }
-  }
 }

@@ -24,7 +24,7 @@ extension Binder {
     var node = ModifyNode(
       relation: target.relation.id, input: .project(changed.plan, items),
       action: .update(version: changed.version, values), rowColumns: [])
-    node.otherVersions = changed.source.tables.dropFirst().compactMap(\.version)
+    node.joined = JoinedRows(Array(changed.source.tables.dropFirst()))
     node.viewRow = changed.viewRow
     let row = rowTable(target.relation, alias: target.relation.name, &node)
     node.viewChecks = try viewChecks(target, over: row)
@@ -44,7 +44,7 @@ extension Binder {
     var node = ModifyNode(
       relation: target.relation.id, input: changed.plan,
       action: .delete(version: changed.version), rowColumns: [])
-    node.otherVersions = changed.source.tables.dropFirst().compactMap(\.version)
+    node.joined = JoinedRows(Array(changed.source.tables.dropFirst()))
     node.viewRow = changed.viewRow
     let row = rowTable(target.relation, alias: target.relation.name, &node)
     changed.source.replaceFirst(

@@ -19,6 +19,10 @@ struct SourceTable {
   var systemColumns: [SourceColumn] = []
   /// The column that holds the row version, for FOR UPDATE.
   var version: ColumnID?
+  /// For a view or a subquery, the row locks that the enclosing query takes on its tables.
+  var innerLocks: [RowLock] = []
+  /// Whether a second run returns the same rows, whatever they are joined with.
+  var isRepeatable = false
   /// The type of a whole-row reference.
   var rowType: SQLType = .record
   /// Whether this is a scalar function, whose alias also names its only column.
@@ -98,6 +102,7 @@ final class QueryLevel {
   /// The entries of ``sets`` that were expanded early for GROUP BY.
   var expandedSets: [ColumnID] = []
   var namedWindows: [NamedWindow] = []
+  var locking: [LockingClause] = []
   var groupings: [(id: ColumnID, arguments: [BoundExpression])] = []
   /// Whether an aggregate's arguments are being bound.
   var isInAggregate = false

@@ -22,10 +22,10 @@ extension LogicalPlan {
         columns.formUnion(table.recursion?.columns ?? [])
       }
     case .lockRows(_, let locks):
-      columns.formUnion(locks.flatMap { [$0.version] + $0.otherVersions })
+      columns.formUnion(locks.flatMap(\.joined.versions))
     case .modify(let node):
       columns.formUnion(node.inputColumns)
-      columns.formUnion(node.otherVersions)
+      columns.formUnion(node.joined.versions)
       columns.formUnion(node.viewRow ?? [])
       columns.formUnion(node.returning?.map(\.id) ?? [])
     default: break

@@ -24,12 +24,18 @@ extension Binder {
 
   /// Requests SELECT on a relation in FROM and applies its row security policies. A view's request
   /// precedes those of its underlying tables.
-  func withAccessChecks(_ relation: Relation, _ bind: () throws(EngineError) -> FromItem)
+  /// - Parameter isLocked: whether its rows are locked, which also needs what an UPDATE needs.
+  func withAccessChecks(
+    _ relation: Relation, isLocked: Bool, _ bind: () throws(EngineError) -> FromItem
+  )
     throws(EngineError) -> FromItem
   {
     guard !skipsPrivilegeChecks else { return try bind() }
     let request = accessRequests.count
     accessRequests.append(AccessRequest(relation: relation.id, role: role, privilege: .select))
+    if isLocked {
+      accessRequests.append(AccessRequest(relation: relation.id, role: role, privilege: .update))
+    }
     let item = try bind()
     guard let table = item.source.tables.first else { return item }
     var result = item
@@ -38,7 +44,8 @@ extension Binder {
       session.privileges.accessRules(of: relation.id)?.hasRowSecurity == true
     else { return result }
     let (plan, row) = withAllColumns(item.plan, relation)
-    if let condition = try rowCondition(relation, [.select], over: row, isCheck: false) {
+    let commands: [PolicyStatement.Command] = isLocked ? [.update, .select] : [.select]
+    if let condition = try rowCondition(relation, commands, over: row, isCheck: false) {
       result.plan = .filter(plan, condition)
     }
     return result

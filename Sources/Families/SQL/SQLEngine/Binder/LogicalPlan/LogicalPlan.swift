@@ -168,6 +168,5 @@ struct RowLock: Sendable {
   var version: ColumnID
   var strength: RowLockStrength
   var wait: LockingClause.Wait
-  /// The row version columns of the other joined tables, which stay fixed during a recheck.
-  var otherVersions: [ColumnID] = []
+  var joined = JoinedRows()
 }

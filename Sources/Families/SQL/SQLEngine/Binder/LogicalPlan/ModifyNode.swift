@@ -18,8 +18,8 @@ struct ModifyNode: Sendable {
   /// The IDs of the row's system columns for RETURNING, in the order of ``Binder/systemColumns``.
   /// Empty for a view.
   var systemColumns: [ColumnID] = []
-  /// The row version columns of the FROM or USING tables.
-  var otherVersions: [ColumnID] = []
+  /// The rows of FROM or USING.
+  var joined = JoinedRows()
   /// The columns of a MERGE's source.
   var sourceColumns: Set<ColumnID>?
   /// Whether the affected rows count toward the command tag. False inside WITH.

@@ -76,7 +76,7 @@ final class KeyedChange: PlanOperator {
     -> [(Int, SQLValue)]?
   {
     let unknown = input.outputs.map { _ in SQLValue.null }
-    return try ModifiedRow(unknown, RowRecheck(input, context, []))
+    return try ModifiedRow(unknown, RowRecheck(input, context, JoinedRows()))
       .changes(node, movedTo: newest)
   }
 }

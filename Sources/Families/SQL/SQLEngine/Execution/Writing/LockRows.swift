@@ -53,7 +53,6 @@ struct LockRows: RowOperator {
       }
     }
     if changed.isEmpty { return row }
-    let versions = locks.flatMap { [$0.version] + $0.otherVersions }
-    return try RowRecheck(input, context, versions).run(row, changed)
+    return try RowRecheck(input, context, locks[0].joined).run(row, changed)
   }
 }

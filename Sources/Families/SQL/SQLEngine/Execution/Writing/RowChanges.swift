@@ -83,7 +83,7 @@ final class RowChanges: RowOperator {
     _ context: ExecutionContext, isInterleaved: Bool,
     _ body: (ModifiedRow) throws(EngineError) -> Void
   ) throws(EngineError) {
-    var recheck = RowRecheck(input, context, node.otherVersions)
+    var recheck = RowRecheck(input, context, node.joined)
     recheck.sourceColumns = node.sourceColumns
     var count = 0
     func take(_ row: [SQLValue]) throws(EngineError) -> Bool {

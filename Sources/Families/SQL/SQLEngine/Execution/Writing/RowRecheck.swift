@@ -13,15 +13,14 @@ import EngineAPI
 struct RowRecheck {
   let input: PlanNode
   let context: ExecutionContext
-  /// The columns that hold each table's row version number.
-  let versions: [ColumnID]
+  let joined: JoinedRows
   /// The columns of a MERGE's source; nil for other statements.
   var sourceColumns: Set<ColumnID>?
 
-  init(_ input: PlanNode, _ context: ExecutionContext, _ versions: [ColumnID]) {
+  init(_ input: PlanNode, _ context: ExecutionContext, _ joined: JoinedRows) {
     self.input = input
     self.context = context
-    self.versions = versions
+    self.joined = joined
   }
 
   /// Reruns the plan with the `changed` row versions. Returns nil if the row no longer matches.
@@ -30,7 +29,7 @@ struct RowRecheck {
       session: context.session, visibility: context.visibility, parameters: context.parameters)
     (again.outer, again.afterTriggers) = (context.outer, context.afterTriggers)
     again.operatorState.commonTables = context.operatorState.commonTables
-    for column in versions {
+    for column in joined.versions {
       guard let columnIndex = input.outputs.firstIndex(of: column) else { continue }
       again.pinnedVersions[column] = .some(
         row[columnIndex].isNull ? nil : Int(row[columnIndex].integer))
@@ -40,16 +39,19 @@ struct RowRecheck {
   }
 
   /// VALUES and subqueries have no row versions to pin, so the plan can return a row for each of
-  /// theirs. The right one keeps the most values. In a tie, it is the one that found the target.
+  /// theirs. The right one has the same values or, if the source is volatile, keeps the most. In a
+  /// tie, it is the one that found the target.
   private func closest(to row: [SQLValue], in stream: BatchStream, having targets: Set<ColumnID>)
     throws(EngineError) -> [SQLValue]?
   {
     let outputs = input.outputs
     let compared = outputs.indices.filter { sourceColumns?.contains(outputs[$0]) ?? true }
     let required = outputs.indices.filter { targets.contains(outputs[$0]) }
+    let fixed = joined.values.compactMap { outputs.firstIndex(of: $0.id) }
     var (best, bestRank) = ([SQLValue]?.none, (-1, -1))
     while let batch = try stream.next() {
       for candidate in (0..<batch.count).lazy.map({ batch.row($0) }) {
+        guard fixed.allSatisfy({ candidate[$0].isIdentical(to: row[$0]) }) else { continue }
         let rank = (
           compared.count { candidate[$0].isIdentical(to: row[$0]) },
           required.count { !candidate[$0].isNull }
