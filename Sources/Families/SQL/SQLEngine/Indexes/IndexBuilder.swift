@@ -225,7 +225,7 @@ struct IndexBuilder {
 extension IndexDefinition {
   fileprivate var hasExpressions: Bool { attributes == nil || predicate != nil }
 
-  fileprivate var callsRoutines: Bool {
+  var callsRoutines: Bool {
     expressions.contains {
       $0.contains { if case .call(let call) = $0 { call.routineID != nil } else { false } }
     }

@@ -71,7 +71,7 @@ extension StandbyRedo {
 
   /// Adds new row versions to their table's indexes. As in recovery, an index becomes unusable if
   /// a key cannot be computed.
-  func index(_ versions: Range<Int>, of heap: Heap, _ session: SQLSession) {
+  func index(_ versions: Range<Int>, of heap: Heap, writer: TransactionID, _ session: SQLSession) {
     let database = session.database
     guard !versions.isEmpty, let table = table(of: heap.id, database) else { return }
     if let relation = database.catalog.relation(table.id) {
@@ -80,6 +80,17 @@ extension StandbyRedo {
     let indexes = table.indexes ?? compileIndexes(of: table.id, session)
     tables.byHeap[heap.id]?.indexes = indexes
     guard !indexes.isEmpty else { return }
+    // A function that is wrongly declared IMMUTABLE must see the rows that it saw on the primary.
+    if indexes.contains(where: { $0.keys.definition.callsRoutines }) {
+      session.transaction = Transaction(
+        id: writer, isolation: .readCommitted, isExplicit: true, startMicroseconds: 0)
+      session.transaction?.commandID = 1
+    }
+    defer {
+      if session.transaction.take() != nil {
+        database.locks.releaseTransaction(owner: session.number)
+      }
+    }
     let context = session.plainContext()
     for (tree, keys) in indexes {
       maintain(keys.definition, session) { () throws(EngineError) in

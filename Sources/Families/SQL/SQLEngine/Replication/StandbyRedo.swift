@@ -148,7 +148,7 @@ final class StandbyRedo {
       if let table = table(of: heap.id, database).flatMap({ session.catalog.relation($0.id) }) {
         session.completeLayout(of: table)
       }
-      index(first..<heap.versionCount, of: heap, session)
+      index(first..<heap.versionCount, of: heap, writer: local.transaction, session)
     case .object(let images, let writer):
       _ = localWriter(writer, database)
       running[writer.transaction]?.changes.append((writer.part, images.id, images.after))
