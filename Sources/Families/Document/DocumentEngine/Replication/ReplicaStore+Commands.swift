@@ -24,7 +24,7 @@ extension ReplicaStore {
     if let reply = try documents.catalog.sessions.reply(to: command) {
       return reply.setting("ok", 1.0)
     }
-    documents.updateCheck = check
+    (documents.updateCheck, documents.blockingTransaction) = (check, nil)
     defer { documents.updateCheck = nil }
     switch caller {
     case .session(let name):
@@ -43,6 +43,27 @@ extension ReplicaStore {
       try checkTransaction(of: client, for: command)
       return try documents.run(forDriver: command, in: database, client)
     }
+  }
+
+  /// An open transaction that a command outside any transaction has to wait for.
+  package struct Conflict {
+    package let sessionName: String?
+    /// The time until the transaction is too old.
+    package let millisecondsLeft: Int
+    package let hasEnded: () -> Bool
+    package let abort: () -> Void
+  }
+
+  /// The conflict on which the last command failed, if any.
+  package func takeConflict() -> Conflict? {
+    guard let holder = documents.blockingTransaction.take() else { return nil }
+    let engine = documents
+    let end = holder.startMilliseconds + DocumentEngine.lifetimeMillisecondsMax
+    return Conflict(
+      sessionName: engine.sessionName(of: holder),
+      millisecondsLeft: Int(max(0, end - engine.environment.time.nowMilliseconds)),
+      hasEnded: { engine.client(of: holder) == nil },
+      abort: { engine.client(of: holder)?.abortTransaction() })
   }
 
   /// After a failover, a session can have moved on to transactions that this member never saw.

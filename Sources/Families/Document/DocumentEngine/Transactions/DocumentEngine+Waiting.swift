@@ -22,7 +22,7 @@ struct TransactionWait {
 /// transaction is aborted for its age only while a statement waits for it.
 extension DocumentEngine {
   /// MongoDB's `transactionLifetimeLimitSeconds`.
-  private static let lifetimeMillisecondsMax: Int64 = 60_000
+  static let lifetimeMillisecondsMax: Int64 = 60_000
 
   func client(of transaction: Transaction) -> ClientSession? {
     clients.first { $0.transaction === transaction }
@@ -30,9 +30,12 @@ extension DocumentEngine {
 
   /// The interim outcome of the statement that has just begun to wait.
   var blockedOutcome: Outcome {
+    .blocked(waitsFor: waits.last.flatMap { sessionName(of: $0.holder) })
+  }
+
+  func sessionName(of transaction: Transaction) -> String? {
     // A session's additional clients are named after it, as in `a 1`.
-    let name = waits.last.flatMap { client(of: $0.holder) }?.name.split(separator: " ").dropLast()
-    return .blocked(waitsFor: name?.joined(separator: " "))
+    client(of: transaction)?.name.split(separator: " ").dropLast().joined(separator: " ")
   }
 
   /// When the transaction that a statement waits for is aborted; nil if it cannot be now.

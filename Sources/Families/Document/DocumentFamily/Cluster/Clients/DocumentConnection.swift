@@ -46,6 +46,7 @@ final class DocumentConnection: ClusterConnection {
     model.cluster.deliver(pending, to: node) { [self] () throws(EngineError) in
       guard let member = model.members[node] else { throw ReplicationErrors.down(node) }
       var request = MemberRequest(command, in: database, from: .connection(client.name))
+      request.pending = pending
       let mode = command.value(at: "$readPreference.mode")
       request.allowsSecondary = mode != nil && mode != "primary"
       explanation = .member(node, session: client.name)

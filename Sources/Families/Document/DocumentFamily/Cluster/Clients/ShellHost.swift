@@ -110,6 +110,7 @@ final class ShellHost {
       done(isDriver ? response.wireReply(to: document) : response.shellReply)
     }
     var request = session.request(document, in: command.database)
+    request.pending = statement.pending
     do throws(EngineError) {
       let preference = try ReadPreference.forSelecting(document)
       if model.isSharded {

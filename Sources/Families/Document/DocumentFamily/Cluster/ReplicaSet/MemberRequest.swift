@@ -1,5 +1,6 @@
 import DocumentEngine
 import EngineAPI
+import Topologies
 
 /// A client's command to one member of a replica set.
 struct MemberRequest {
@@ -19,6 +20,8 @@ struct MemberRequest {
   var clusterTime: BSONTimestamp
   var mode = Mode.command
   var check: DocumentShard.UpdateCheck?
+  /// The client's statement, which is blocked while the command waits for a transaction.
+  weak var pending: PendingStatement?
 
   init(_ command: BSONDocument, in database: String, from caller: ReplicaStore.Caller) {
     (self.command, self.database, self.caller) = (command, database, caller)

@@ -160,6 +160,16 @@ extension ReplicaMember {
       model.cluster.crash(id, because: failure)
       return done(MemberResponse(.failure(failure)))
     }
+    // As on one node, a shell does not wait for a transaction that only it could end.
+    if let conflict = store.takeConflict(), case .failure = result, let pending = request.pending,
+      pending.client.isDriver || conflict.sessionName != pending.client.name
+    {
+      return awaitEnd(of: conflict, for: pending, limits: timeLimits(of: command)) { [self] error in
+        if let error { return done(self.response(.failure(error))) }
+        execute(request, read, write, done: done)
+      }
+    }
+    defer { if command["autocommit"] != nil { resumeWaiters() } }
     var response = response(result)
     response.documents = documents
     if readsCommitted(request, read) { response.operationTime = store.commitPoint.timestamp }
@@ -180,6 +190,21 @@ extension ReplicaMember {
     awaitMajority(limits: timeLimits(of: command)) { error in
       if let error { response.result = .failure(error) }
       done(response)
+    }
+  }
+
+  /// Waits for a transaction, and aborts it when it is too old.
+  private func awaitEnd(
+    of conflict: ReplicaStore.Conflict, for pending: PendingStatement, limits: [Limit],
+    done: @escaping (EngineError?) -> Void
+  ) {
+    (pending.timeout, pending.waitsFor) = (0, conflict.sessionName)
+    network.after(conflict.millisecondsLeft * Ticks.millisecond, on: id) { [weak self] in
+      conflict.abort()
+      self?.resumeWaiters()
+    }
+    wait(until: conflict.hasEnded, needsPrimary: true, limits: limits) { error in
+      if !pending.isFinished { done(error) }
     }
   }
 
