@@ -6,10 +6,9 @@ extension DocumentSession {
   /// Statements that restore the session; nil if it has state that cannot be restored, such as an
   /// open transaction, a cursor or a closure.
   var restoreStatements: [String]? {
-    guard shell.sessions.isEmpty, !engine.hasLogicalTransaction(of: self.name),
-      let variables = savedVariables
+    guard shell.sessions.isEmpty, shell.connection.client.transaction == nil,
+      !engine.hasLogicalTransaction(of: self.name), savedVariables != nil
     else { return nil }
-    _ = variables
     let name = shell.current?.name ?? "test"
     return name == "test" ? [] : ["use \(name)"]
   }

@@ -69,7 +69,14 @@ extension GraphSession: RemoteExecution {
   private func outcome(_ names: [String], _ rows: ArraySlice<GraphValue>, _ summary: GraphMap)
     throws(EngineError) -> Outcome
   {
-    let words = GraphTransaction.Counts(summary["stats"]).summary
+    var words = GraphTransaction.Counts(summary["stats"]).summary
+    if case .map(let counters)? = summary["stats"] {
+      for effect in SchemaChange.Effect.allCases {
+        if case .integer(1)? = effect.counterName.flatMap({ counters[$0] }) {
+          words = effect.message
+        }
+      }
+    }
     guard !names.isEmpty else { return .tag(words.isEmpty ? "OK" : words, notices: []) }
     var batch = RowBatch(columnCount: names.count)
     var kinds: [Column.Kind?] = names.map { _ in nil }

@@ -10,7 +10,7 @@ struct SchemaChange {
   let options: GraphValue?
 
   /// The effect of a schema command.
-  enum Effect {
+  enum Effect: CaseIterable {
     case none, indexAdded, indexRemoved, constraintAdded, constraintRemoved
 
     var message: String {

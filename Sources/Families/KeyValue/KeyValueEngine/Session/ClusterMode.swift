@@ -90,6 +90,8 @@ package protocol ClusterNodeSession: Session {
   var queuedCommands: [[[UInt8]]]? { get }
   /// Whether the transaction cannot move to another node, because of WATCH or an error.
   var isTransactionBound: Bool { get }
+  /// Whether a command of the session is waiting.
+  var isBlocked: Bool { get }
   /// Whether the session accepts only the commands of pub/sub.
   var isSubscriber: Bool { get }
   /// Subjects the session to ``ServerDelegate/admit(_:)``.
@@ -103,6 +105,8 @@ package protocol ClusterNodeSession: Session {
 
 extension KeyValueSession: ClusterNodeSession {
   func requireAdmission() { needsAdmission = true }
+
+  var isBlocked: Bool { wait != nil }
 
   var isTransactionBound: Bool { isDirtyExec || !watchedKeys.isEmpty }
 

@@ -198,6 +198,7 @@ final class KeyValueSession: Session, PromptSupport, ImportExportSupport {
     if let tracking { statements.append(ClientCommand.statement(for: tracking)) }
     if isMonitoring { statements.append("MONITOR") }
     if replyMode == .all { statements.append("CLIENT REPLY OFF") }
+    if replyMode == .next { statements.append("CLIENT REPLY SKIP") }
     return statements
   }
 

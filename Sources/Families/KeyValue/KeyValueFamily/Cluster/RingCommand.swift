@@ -43,6 +43,10 @@ struct RingCommand {
   func checkSupport() throws(EngineError) {
     if Self.leaderCommands.contains(name) { throw Self.needsLeader(name.uppercased()) }
     if name == "client", option(1) == "pause" { throw Self.needsLeader("CLIENT PAUSE") }
+    // No single node sees every write, so none could report them all.
+    if name == "client", option(1) == "tracking", option(2) == "on" {
+      throw Self.needsLeader("CLIENT TRACKING")
+    }
     for key in description.keys { try Self.checkSize(of: key) }
   }
 

@@ -41,6 +41,7 @@ struct CastCommands {
     if source.id == target.id {
       throw .sql(.invalidObjectDefinition, "source data type and target data type are the same")
     }
+    session.access.refreshCasts()
     if CastTable.context(from: source.id, to: target.id) != nil
       || session.access.userCast(from: source.id, to: target.id) != nil
     {

@@ -67,6 +67,8 @@ final class RedisConnection: ClusterConnection {
     let attempt = Attempt(
       pending: pending, command: command, deadline: network.now + timeout + 10 * Ticks.second)
     if let node = client.node { return run(attempt, on: node) }
+    // A blocked session stays on its server, which refuses further commands.
+    if session.isBlocked, !server.isStopped { return run(attempt, on: server.id) }
     pending.timeout += timeout
     if let reply = try replyFromAllNodes(to: command) { return pending.finish(.reply(reply)) }
     route(attempt)

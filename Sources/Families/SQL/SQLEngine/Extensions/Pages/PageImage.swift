@@ -66,7 +66,7 @@ struct PageImage {
     bytes.put(next.block >> 16 | (next.block & 0xFFFF) << 16 | next.offset << 32, at: 12, size: 6)
     let second = [
       (line.link != 0, 0x4000), (line.isHeapOnly, 0x8000), (!isWhole, Self.withoutData),
-      (line.isEnded && changesKey(line.version, to: header.next), 0x2000),
+      (line.isEnded && line.link == 0 && changesKey(line.version, to: header.next), 0x2000),
     ]
     bytes.put(second.reduce(columns.count) { $0 | ($1.0 ? $1.1 : 0) }, at: 18, size: 2)
     let (inserter, deleter) = (transactions.status(of: xmin), transactions.status(of: xmax))
