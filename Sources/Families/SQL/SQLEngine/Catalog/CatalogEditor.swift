@@ -113,7 +113,10 @@ struct CatalogEditor {
     for id in Set(transaction.catalogChanges[first...].map(\.id)).sorted() {
       guard let object = catalog.objects[id], object.isLogged else { continue }
       let bytes = ObjectCodec.encoded(object)
-      guard bytes.count > Self.shallowSizeBytes else { continue }
+      // A view is stored as printed text, so a fault of the printer must fail here too.
+      guard bytes.count > Self.shallowSizeBytes || catalog.relation(id)?.view != nil else {
+        continue
+      }
       do throws(RecordError) { _ = try ObjectReader.object(bytes, session) } catch {
         throw .sql(
           .statementTooComplex, "stack depth limit exceeded",

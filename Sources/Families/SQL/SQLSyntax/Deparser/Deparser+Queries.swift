@@ -40,7 +40,7 @@ extension Deparser {
       return
     }
     writeClause(" FETCH FIRST ", plus: 0)
-    if isPrimary(count) {
+    if case .literal = count.kind {
       write(count)
     } else {
       write("(")

@@ -202,7 +202,14 @@ extension Parser {
   /// Parses the row count of FETCH FIRST: a signed number or a primary expression.
   private mutating func fetchCount() throws(EngineError) -> Expression {
     if atToken(.plus) || atToken(.minus) { return try prefix(isRestricted: false) }
-    return try primary()
+    var count = try primary()
+    // PostgreSQL needs parentheses around a cast, but earlier releases stored views without them.
+    while atToken(.typecast) {
+      advance()
+      let type = try typeName()
+      count = Expression(.cast(count, type), span: span(from: count.span))
+    }
+    return count
   }
 
   private mutating func offsetClause(_ query: inout Query) throws(EngineError) {
