@@ -37,6 +37,16 @@ extension Binder {
         onKeys.append(try bindOrderKey(expression, items, core.items, clause: "DISTINCT ON"))
       }
     }
+    if let literals {
+      // These keys must match the select list, which equal literals would not as two parameters.
+      let groupKeys = keys?.keys ?? []
+      var matched = (groupKeys + terms.map(\.expression) + onKeys).filter(\.isVolatile)
+      if keys?.sets != nil { matched += groupKeys }
+      if keys != nil { matched += level.sets.map(\.expression) }
+      if matched.contains(where: { $0.contains(where: \.isParameter) }) {
+        literals.isContradictory = true
+      }
+    }
     try checkWindowDefinitions(core.windows)
     if keys != nil || !level.aggregates.isEmpty || having != nil || !level.groupings.isEmpty {
       plan = expandSets(plan, in: keys)

@@ -15,7 +15,7 @@ final class LiteralSlots {
   private let literals: [StatementShape.Literal]
   /// Literal indexes, keyed by end offset in the statement text.
   private let numbers: [Int32: Int]
-  /// Set if a literal was bound with two types or its sign is unknown. The plan cannot be shared.
+  /// Set if a literal has two types, an unknown sign, or must equal another. No plan is shared.
   var isContradictory = false
 
   /// - Parameter kept: the one-based numbers of literals that must stay in the plan.
