@@ -44,6 +44,13 @@ extension GraphSession: RemoteExecution {
     while let last = query.last, ASCII.isSpace(last) || last == UInt8(ascii: ";") {
       query.removeLast()
     }
+    // The prompt takes the first word of `CYPHER 5 …` or `CYPHER runtime=…` for the family's name.
+    let start = query.drop(while: ASCII.isSpace)
+    if start.first.map(ASCII.isDigit) == true
+      || start.drop(while: ASCII.isLetter).first == UInt8(ascii: "=")
+    {
+      query = Array("CYPHER ".utf8) + query
+    }
     var writer = PackStreamWriter(nil, .init())
     writer.write(.map(parameters))
     guard

@@ -55,10 +55,10 @@ extension Binder {
     try session.checkStack()
     var bound = try bindItem(item, left: left)
     if case .join = item { return bound }
-    if bound.source.tables.count == 1, bound.source.tables[0].version == nil {
+    if bound.isLateral {
       var outer: Set<ColumnID> = []
-      if bound.isLateral { bound.plan.collectFreeColumns(into: &outer) }
-      bound.source.tables[0].isRepeatable = outer.isEmpty && bound.plan.canBePulled
+      bound.plan.collectFreeColumns(into: &outer)
+      bound.source.tables[0].isDependent = !outer.isEmpty
     }
     return bound
   }

@@ -82,7 +82,8 @@ extension Binder {
     }
     var columns = source.columns
     for (index, name) in alias.columns.enumerated() { columns[index].name = name.text }
-    return Source(SourceTable(alias: alias.name?.text ?? "", columns: columns))
+    return Source(
+      SourceTable(alias: alias.name?.text ?? "", columns: columns, joined: source.tables))
   }
 
   /// Binds a USING or NATURAL join, in which each pair of join columns appears once.

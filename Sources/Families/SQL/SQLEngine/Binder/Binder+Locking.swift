@@ -37,7 +37,8 @@ extension Binder {
 
   func bindLocking(_ query: Query, _ core: SelectCore) throws(EngineError) -> [RowLock] {
     guard !query.locking.isEmpty else { return [] }
-    var locks = level.source.tables.flatMap(\.innerLocks)
+    let tables = level.source.tables.flatMap(\.members)
+    var locks = tables.flatMap(\.innerLocks)
     for clause in query.locking {
       let word = clause.strength.rowLock.keywords
       if core.groupBy != nil || !level.aggregates.isEmpty {
@@ -59,7 +60,14 @@ extension Binder {
           "relation \"\(name.name.text)\" in \(word) clause not found in FROM clause",
           at: name.span)
       }
-      for table in level.source.tables {
+      if let join = level.source.tables.first(where: { table in
+        !table.joined.isEmpty && clause.tables.contains { $0.name.text == table.alias }
+      }) {
+        throw .sql(
+          .featureNotSupported, "\(word) cannot be applied to the join \"\(join.alias)\"",
+          at: clause.span)
+      }
+      for table in tables {
         guard let relation = table.relation, let version = table.version else { continue }
         if !clause.tables.isEmpty,
           !clause.tables.contains(where: { $0.name.text == table.alias })
@@ -87,6 +95,7 @@ extension LogicalPlan {
     case .lockRows(let input, let locks): (input, locks)
     case .project(let input, let items):
       input.withoutRowLocks.map { (.project($0, items + $1.passedColumns), $1) }
+    case .with(let tables, let body): body.withoutRowLocks.map { (.with(tables, $0), $1) }
     default: nil
     }
   }

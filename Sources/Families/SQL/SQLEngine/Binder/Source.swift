@@ -21,8 +21,10 @@ struct SourceTable {
   var version: ColumnID?
   /// For a view or a subquery, the row locks that the enclosing query takes on its tables.
   var innerLocks: [RowLock] = []
-  /// Whether a second run returns the same rows, whatever they are joined with.
-  var isRepeatable = false
+  /// Whether its rows depend on a row to its left, through LATERAL.
+  var isDependent = false
+  /// For a join with an alias, the tables that the alias hides.
+  var joined: [SourceTable] = []
   /// The type of a whole-row reference.
   var rowType: SQLType = .record
   /// Whether this is a scalar function, whose alias also names its only column.
@@ -31,6 +33,9 @@ struct SourceTable {
   var isNullable = false
   /// Whether references to the table are forbidden here, as in a subquery without LATERAL.
   var isUnreachable = false
+
+  /// The table itself, or those that it joins.
+  var members: [SourceTable] { joined.isEmpty ? [self] : joined.flatMap(\.members) }
 }
 
 /// The tables and columns that a FROM clause brings into scope.

@@ -28,6 +28,8 @@ final class ExecutionContext {
   /// During a ``RowRecheck``, the row version that each scan must return, keyed by its version
   /// column. A nil value means no row.
   var pinnedVersions: [ColumnID: Int?] = [:]
+  /// During a ``RowRecheck``, the values that the other FROM items must return.
+  var pinnedValues: [ColumnID: SQLValue] = [:]
 
   /// Nil until an event is queued.
   private var queue: AfterTriggerQueue?

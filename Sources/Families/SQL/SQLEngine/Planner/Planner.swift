@@ -46,6 +46,8 @@ final class Planner {
   var isTentative = false
   /// Whether some values of the parameters would let a scan read far less than this plan does.
   var dependsOnValues = false
+  /// The ``JoinedRows/values`` of the writes and locking clauses that are being planned.
+  var pinnedColumns: Set<ColumnID> = []
   private var nextColumn: ColumnID
   /// The locks of the statement's tables, and of the partitions and children that the plan scans.
   var locks: [(relation: ObjectID, mode: LockMode)] = []
@@ -127,6 +129,7 @@ final class Planner {
     -> PlanNode
   {
     try session.checkStack()
+    if let pinned = try planPinnedSource(logical, conditions) { return pinned }
     let pulls = takePullsRows()
     switch logical {
     case .filter(let input, let condition):
@@ -155,6 +158,7 @@ final class Planner {
           && condition.columns.isSubset(of: input.outputs)
       }
       (wantedOrder, pullsRows) = (nil, pulls)
+      pinnedColumns.formUnion(locks[0].joined.values.map(\.id))
       let rows = try requiring(needed) { () throws(EngineError) in
         try plan(input, conditions: conditions.filter(isLocal))
       }
@@ -194,7 +198,9 @@ final class Planner {
     case .setOperation(let node): return try planSetOperation(node, isPulled: pulls)
     case .with(let tables, let body): return try planWith(tables, body, isPulled: pulls)
     case .commonTable(let index, let columns): return planCommonTable(index, columns)
-    case .modify(let node): return named(try planModify(node), after: node)
+    case .modify(let node):
+      pinnedColumns.formUnion(node.joined.values.map(\.id))
+      return named(try planModify(node), after: node)
     case .filter, .join, .scan, .project, .lockRows: throw .internalError("a plan out of place")
     }
   }

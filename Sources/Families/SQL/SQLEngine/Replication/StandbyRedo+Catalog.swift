@@ -9,6 +9,7 @@ extension StandbyRedo {
     let catalog: Catalog
     /// The IDs of the objects that the transaction changed, in ascending order.
     let ids: [ObjectID]
+    let writer: TransactionID
   }
 
   /// - Returns: nil if the transaction has changed no definition.
@@ -28,7 +29,7 @@ extension StandbyRedo {
     do throws(StorageError) {
       try recovery.read(present, session) { _ = draft.catalog?.put($0) }
     } catch { throw error.engineError }
-    return draft.catalog.map { Definitions(catalog: $0, ids: ids) }
+    return draft.catalog.map { Definitions(catalog: $0, ids: ids, writer: transaction.localID) }
   }
 
   /// Installs a catalog as the committed one, builds its new indexes and frees unused storage.
@@ -51,6 +52,8 @@ extension StandbyRedo {
     for index in definitions.ids.compactMap({ database.catalog.index($0) })
     where database.indexes[index.storage] == nil {
       guard let relation = database.catalog.relation(index.relation) else { continue }
+      if index.callsRoutines { join(definitions.writer, session) }
+      defer { leaveWriter(session) }
       do throws(StorageError) { try recovery.fill(index, relation, session) } catch {
         throw error.engineError
       }
@@ -80,17 +83,8 @@ extension StandbyRedo {
     let indexes = table.indexes ?? compileIndexes(of: table.id, session)
     tables.byHeap[heap.id]?.indexes = indexes
     guard !indexes.isEmpty else { return }
-    // A function that is wrongly declared IMMUTABLE must see the rows that it saw on the primary.
-    if indexes.contains(where: { $0.keys.definition.callsRoutines }) {
-      session.transaction = Transaction(
-        id: writer, isolation: .readCommitted, isExplicit: true, startMicroseconds: 0)
-      session.transaction?.commandID = 1
-    }
-    defer {
-      if session.transaction.take() != nil {
-        database.locks.releaseTransaction(owner: session.number)
-      }
-    }
+    if indexes.contains(where: { $0.keys.definition.callsRoutines }) { join(writer, session) }
+    defer { leaveWriter(session) }
     let context = session.plainContext()
     for (tree, keys) in indexes {
       maintain(keys.definition, session) { () throws(EngineError) in
@@ -101,6 +95,18 @@ extension StandbyRedo {
         }
       }
     }
+  }
+
+  /// A function that is wrongly declared IMMUTABLE must see the rows that it saw on the primary.
+  private func join(_ writer: TransactionID, _ session: SQLSession) {
+    session.transaction = Transaction(
+      id: writer, isolation: .readCommitted, isExplicit: true, startMicroseconds: 0)
+    session.transaction?.commandID = 1
+  }
+
+  private func leaveWriter(_ session: SQLSession) {
+    guard session.transaction.take() != nil else { return }
+    session.database.locks.releaseTransaction(owner: session.number)
   }
 
   private func maintain(

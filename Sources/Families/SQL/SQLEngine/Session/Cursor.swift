@@ -48,12 +48,12 @@ final class Cursor {
   static func tables(in query: BoundQuery) -> [(relation: ObjectID, version: ColumnID)] {
     guard case .project(let input, _) = query.plan else { return [] }
     let reachable = Set(input.outputs)
-    return query.source.tables.compactMap { table in
-      guard let relation = table.relation, let version = table.version,
-        reachable.contains(version)
-      else { return nil }
-      return (relation, version)
-    }
+    return query.source.tables.flatMap { table in
+      guard let relation = table.relation, let version = table.version else {
+        return table.innerLocks.map { (relation: $0.relation, version: $0.version) }
+      }
+      return [(relation: relation, version: version)]
+    }.filter { reachable.contains($0.version) }
   }
 
   /// Decodes a held cursor written by ``append(to:)``.

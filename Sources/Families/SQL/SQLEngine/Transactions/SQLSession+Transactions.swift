@@ -5,23 +5,23 @@ import SQLSyntax
 extension SQLSession {
   func runControl(_ control: TransactionStatement) throws(EngineError) -> Outcome {
     switch control {
-    case .begin(let modes):
+    case .begin(let modes, let word):
       if transaction?.isFailed == true { throw .failedTransaction() }
       if let transaction, !transaction.isExplicit {
         // Earlier statements in the driver's implicit transaction become part of the block.
         transaction.isExplicit = true
         try apply(modes)
-        return .tag("BEGIN", notices: [])
+        return .tag(word, notices: [])
       }
       if transaction != nil {
         try apply(modes)
         notices.append(.transactionInProgress)
-        return tag("BEGIN")
+        return tag(word)
       }
       for mode in modes { try refuseOnStandby(mode: mode) }
       try begin(isExplicit: true)
       try apply(modes)
-      return .tag("BEGIN", notices: [])
+      return .tag(word, notices: [])
     case .commit(let chain): return try endBlock(chain: chain, word: "COMMIT")
     case .rollback(let chain): return try endBlock(chain: chain, word: "ROLLBACK")
     case .savepoint(let name): return try setSavepoint(name)

@@ -15,15 +15,14 @@ extension SQLRouter {
   {
     let (client, cluster, state) = (request.client, request.cluster, request.state)
     switch transaction {
-    case .begin(let modes):
-      let tag = request.statement.words.first?.uppercased().hasPrefix("START") == true
+    case .begin(let modes, let tag):
       if let open = client.transaction {
         if open.hasFailed { throw Self.failedTransaction }
         // The shards are in a transaction block already, and apply only the modes.
         if !modes.isEmpty { _ = try request.runOnParticipants("BEGIN") }
         defer { state.isImplicit = false }
         return .tag(
-          "BEGIN",
+          tag,
           notices: state.isImplicit
             ? request.isolationWarnings(modes, isBegin: true)
             : [Notice.transactionInProgress]
@@ -32,7 +31,7 @@ extension SQLRouter {
       try cluster.begin(client, by: request.statement)
       client.route.reason = "each shard begins the transaction when it is first used"
       return .tag(
-        tag ? "START TRANSACTION" : "BEGIN",
+        tag,
         notices: request.isolationWarnings(modes, isBegin: true))
     case .commit(false), .rollback(false):
       let commits = transaction == .commit(andChain: false)

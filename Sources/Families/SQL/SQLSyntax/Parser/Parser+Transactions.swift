@@ -8,11 +8,11 @@ extension Parser {
     case .begin:
       advance()
       takeTransactionWord()
-      return .transaction(.begin(try transactionModesIfAny()))
+      return .transaction(.begin(try transactionModesIfAny(), tag: "BEGIN"))
     case .start:
       advance()
       try expect(.transaction)
-      return .transaction(.begin(try transactionModesIfAny()))
+      return .transaction(.begin(try transactionModesIfAny(), tag: "START TRANSACTION"))
     case .commit, .end: return try commit()
     case .rollback, .abort: return try rollback()
     case .savepoint:

@@ -1,7 +1,7 @@
 /// A transaction control or savepoint statement.
 public enum TransactionStatement: Equatable, Sendable {
   /// BEGIN and START TRANSACTION.
-  case begin([TransactionMode])
+  case begin([TransactionMode], tag: String)
   /// COMMIT and END.
   case commit(andChain: Bool)
   /// ROLLBACK and ABORT.

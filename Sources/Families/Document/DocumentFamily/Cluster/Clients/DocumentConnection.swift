@@ -92,5 +92,6 @@ final class DocumentConnection: ClusterConnection {
   func close() {
     local.close()
     host.close(client.name)
+    host.resumeWaiters()
   }
 }

@@ -57,6 +57,13 @@ final class ShellHost {
     for member in model.members.values { member.store.close(name) }
   }
 
+  /// Continues the commands that waited for a closed session. No script may be running.
+  func resumeWaiters() {
+    for id in model.members.keys.sorted() where model.cluster.isRunning(id) {
+      model.members[id]?.resumeWaiters()
+    }
+  }
+
   private func intercept(_ command: InterceptedCommand) throws(EngineError) -> BSONDocument {
     guard command.name == "getMore" || command.name == "killCursors" else {
       if let statement { return try statement.intercept(command) }

@@ -33,6 +33,7 @@ final class ShellStatement {
     } done: { [self] result in
       if case .failure = result { connection.explanation = nil }
       pending.finish(result)
+      if host.statement == nil { host.resumeWaiters() }
     }
   }
 

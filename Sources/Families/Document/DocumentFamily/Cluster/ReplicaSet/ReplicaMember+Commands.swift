@@ -169,7 +169,9 @@ extension ReplicaMember {
         execute(request, read, write, done: done)
       }
     }
-    defer { if command["autocommit"] != nil { resumeWaiters() } }
+    defer {
+      if command["autocommit"] != nil || request.name.hasSuffix("Sessions") { resumeWaiters() }
+    }
     var response = response(result)
     response.documents = documents
     if readsCommitted(request, read) { response.operationTime = store.commitPoint.timestamp }
@@ -199,11 +201,14 @@ extension ReplicaMember {
     done: @escaping (EngineError?) -> Void
   ) {
     (pending.timeout, pending.waitsFor) = (0, conflict.sessionName)
+    var isWaiting = true
     network.after(conflict.millisecondsLeft * Ticks.millisecond, on: id) { [weak self] in
+      guard isWaiting, !pending.isFinished else { return }
       conflict.abort()
       self?.resumeWaiters()
     }
     wait(until: conflict.hasEnded, needsPrimary: true, limits: limits) { error in
+      isWaiting = false
       if !pending.isFinished { done(error) }
     }
   }

@@ -8,8 +8,8 @@ import EngineAPI
 /// are not picked up, because the statement keeps its snapshot.
 ///
 /// **Source:** PostgreSQL 15, `src/backend/executor/README`, "EvalPlanQual (READ COMMITTED Update
-/// Checking)". **Differs from the source:** subqueries and functions in FROM are rerun instead of
-/// returning their original row.
+/// Checking)". **Differs from the source:** a LATERAL item is always rerun instead of returning
+/// its original row.
 struct RowRecheck {
   let input: PlanNode
   let context: ExecutionContext
@@ -34,24 +34,26 @@ struct RowRecheck {
       again.pinnedVersions[column] = .some(
         row[columnIndex].isNull ? nil : Int(row[columnIndex].integer))
     }
+    for (id, _) in joined.values {
+      again.pinnedValues[id] = input.outputs.firstIndex(of: id).map { row[$0] } ?? .null
+    }
     for (column, version) in changed { again.pinnedVersions[column] = .some(version) }
     return try closest(to: row, in: input.open(again), having: Set(changed.keys))
   }
 
-  /// VALUES and subqueries have no row versions to pin, so the plan can return a row for each of
-  /// theirs. The right one has the same values or, if the source is volatile, keeps the most. In a
-  /// tie, it is the one that found the target.
+  /// A LATERAL item is not pinned, so the plan can return a row for each of its rows. The right one
+  /// keeps the most values. In a tie, it is the one that found the target.
   private func closest(to row: [SQLValue], in stream: BatchStream, having targets: Set<ColumnID>)
     throws(EngineError) -> [SQLValue]?
   {
     let outputs = input.outputs
     let compared = outputs.indices.filter { sourceColumns?.contains(outputs[$0]) ?? true }
     let required = outputs.indices.filter { targets.contains(outputs[$0]) }
-    let fixed = joined.values.compactMap { outputs.firstIndex(of: $0.id) }
+
     var (best, bestRank) = ([SQLValue]?.none, (-1, -1))
     while let batch = try stream.next() {
       for candidate in (0..<batch.count).lazy.map({ batch.row($0) }) {
-        guard fixed.allSatisfy({ candidate[$0].isIdentical(to: row[$0]) }) else { continue }
+
         let rank = (
           compared.count { candidate[$0].isIdentical(to: row[$0]) },
           required.count { !candidate[$0].isNull }
