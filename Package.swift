@@ -318,6 +318,9 @@ let testTargets: [Target] = [
   .testTarget(
     name: "TidyTests",
     swiftSettings: rules + [.unsafeFlags(["-O"])]),
+  .testTarget(
+    name: "ModeTests", dependencies: (["ServerKit"] + everyFamily).map { .byName(name: $0) },
+    exclude: ["Scripts"], swiftSettings: rules),
   tests(of: "Base/EngineAPI"),
   tests(of: "Base/Core"),
   tests(of: "Libraries/Compression"),

@@ -13,6 +13,8 @@ package final class LoopbackNetwork: Network, @unchecked Sendable {
   package var alter: ([UInt8]) -> [UInt8] = { $0 }
   /// The server runs the next request that contains this text, and then the connection breaks.
   package var lostResponseMarker: String?
+  /// Replaces the next request. It can exchange messages of its own with the server first.
+  package var rewriteNext: ((_ request: [UInt8], _ exchange: ([UInt8]) -> [UInt8]) -> [UInt8])?
   /// Mock handlers for non-default ports.
   package var mockPorts: [Int: ([UInt8]) -> [UInt8]] = [:]
   package var variables = ["USER": "postgres"]
@@ -35,6 +37,10 @@ package final class LoopbackNetwork: Network, @unchecked Sendable {
     return LoopbackLink(
       exchange: { [self] bytes in
         guard server === self.server else { return nil }
+        var bytes = bytes
+        if !bytes.isEmpty, let rewrite = rewriteNext.take() {
+          bytes = rewrite(bytes) { server.send($0, from: id) }
+        }
         if !bytes.isEmpty { sent[index].append(bytes) }
         if let response = server.handleEarly(at: bytes) { return response }
         let response = bytes.isEmpty ? server.take(id) : server.send(bytes, from: id)

@@ -100,7 +100,8 @@ import Testing
 
   @Test func `tests are at the same path as their module`() {
     let modules = Set(tree.swiftFiles.filter { !$0.isTest }.map { "\($0.group)/\($0.module)Tests" })
-    for file in tree.swiftFiles where file.module.hasSuffix("Tests") && file.module != "TidyTests" {
+    for file in tree.swiftFiles
+    where file.module.hasSuffix("Tests") && !["TidyTests", "ModeTests"].contains(file.module) {
       expect(
         modules.contains("\(file.group)/\(file.module)"), file, 1,
         "no module in Sources has this path: move the tests")

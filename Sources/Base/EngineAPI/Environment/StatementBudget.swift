@@ -28,6 +28,8 @@ public final class StatementBudget {
   public private(set) var memoryStopCount = 0
   /// Pauses long statements; nil if no other client can be waiting.
   public var scheduler: (any StatementScheduler)?
+  /// See ``forces(_:)``.
+  public var forcedPath: ForcedPath?
   private let memory: (any MemoryGauge)?
   private let timer: (any StatementTimer)?
   private let secondCore: (any SecondCore)?

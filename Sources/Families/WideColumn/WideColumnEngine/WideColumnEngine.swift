@@ -65,7 +65,7 @@ final class WideColumnEngine: Engine {
     node = NodeContext(dataCenters: dataCenters)
     activity = RecentActivity()
     settings = SettingsTable(store: store, activity: activity)
-    planner = StatementPlanner(schema: schema)
+    planner = StatementPlanner(schema: schema, budget: environment.budget)
     partitionReader = PartitionReader(store: store, node: node)
     systemTables = SystemTableReader(
       store: store, schema: schema, node: node, activity: activity, settings: settings)

@@ -38,7 +38,7 @@ import Testing
     let names = ["main", "B", "C"]
     var (waitCount, unmeasuredCount) = (0, 0)
     func compare(_ line: String) {
-      for name in names { (planned.session(name) as? SQLSession)?.plans.isDisabled = true }
+      planned.engine.environment.budget.forcedPath = .general
       for name in names { _ = keyed.session(name) }
       let output = keyed.run(line)
       if output.contains("(blocked)") { waitCount += 1 }

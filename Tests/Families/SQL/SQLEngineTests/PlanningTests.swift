@@ -64,7 +64,7 @@ import Testing
     var random = SeededRandom(seed: seed)
     let first = try Harness(seed: seed)
     let second = try Harness(seed: seed)
-    (second.session() as? SQLSession)?.plans.isDisabled = true
+    second.engine.environment.budget.forcedPath = .general
     let shapes: [(inout SeededRandom) -> String] = [
       { "INSERT INTO p VALUES (\($0.below(200)), 'n\($0.below(20))', \($0.below(99)).5)" },
       { "SELECT * FROM p WHERE id = \($0.below(200))" },

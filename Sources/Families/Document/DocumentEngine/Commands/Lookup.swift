@@ -8,6 +8,8 @@ extension Command {
   /// - Returns: nil if the filter is anything else. Otherwise the record number, or `.some(nil)` if
   ///   no document matches.
   func lookUp(_ filter: BSONDocument, _ collection: Collection) -> Int?? {
+    // The commands for users rely on this lookup.
+    if context.budget.forces(.general), !collection.name.hasPrefix("admin.") { return nil }
     guard let found = filter.withView({ Self.find($0, collection, context.collation) }) else {
       return nil
     }

@@ -100,6 +100,7 @@ struct Planner {
   // MARK: - Candidates
 
   private func candidates() throws(EngineError) -> [AccessPath] {
+    if hint == nil, context.budget.forces(.noIndexes) { return [] }
     let hinted = try hintedIndex()
     let positions = hinted.map { [$0] } ?? visibleIndexes
     var found = positions.flatMap { scans(of: $0, isHinted: hinted != nil) }.map(AccessPath.index)

@@ -112,6 +112,7 @@ final class DirectCalls {
     // The profiler, a router, a remote server and a retry need commands in document form.
     guard statement.isSingleCall, !engine.profiler.isOn, shell.server == nil,
       engine.interceptor == nil, shell.suspendable == nil,
+      !engine.environment.budget.forces(.general),
       let call = call(statement)
     else { return nil }
     let arguments = statement.literals

@@ -166,7 +166,7 @@ final class UpdatePlan {
       new = writer.finish()
     case .steps(let steps, let renames):
       let id = { old["_id"].map { ExtendedJSONWriter.text(of: $0) } ?? "null" }
-      if isTopLevelOnly {
+      if isTopLevelOnly, !context.budget.forces(.general) {
         new = try change(old, steps, isInsert: isInsert, context, id)
         if !steps.contains(where: { $0.path == "_id" }), dollarPaths.isEmpty { return new }
         break

@@ -155,3 +155,11 @@ struct CompiledQuery {
   var slotCount: Int
   var isWriting: Bool
 }
+
+extension PlannerChoices {
+  init(forcedBy budget: StatementBudget) {
+    self.init(
+      usesIndexes: !budget.forces(.noIndexes), usesBatches: !budget.forces(.rows),
+      separatesClauses: budget.forces(.general))
+  }
+}

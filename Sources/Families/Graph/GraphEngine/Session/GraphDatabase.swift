@@ -19,7 +19,7 @@ final class GraphDatabase {
   private(set) var markedSessions: [GraphSession] = []
   let projections = Projections()
   /// Planner options, which tests override.
-  var choices = PlannerChoices()
+  lazy var choices = PlannerChoices(forcedBy: environment.budget)
   let plans = PlanCache()
   var pausedQueries: [PausedQuery] = []
   var statementQueue = StatementQueue()

@@ -25,7 +25,8 @@ extension PlanNode {
 
   /// The choice depends only on the plan, so that a replay repeats the same steps.
   func prefersRows(_ context: ExecutionContext) -> Bool {
-    canPush && facts.cost <= Self.rowwiseCostMax && context.meter?.isExact != true
+    canPush && (facts.cost <= Self.rowwiseCostMax || context.budget.forces(.rows))
+      && !context.budget.forces(.batches) && context.meter?.isExact != true
   }
 
   /// Passes the node's rows to a parent that runs row by row.

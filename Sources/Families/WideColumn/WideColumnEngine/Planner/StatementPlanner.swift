@@ -8,12 +8,16 @@ final class StatementPlanner {
   /// The ``SchemaManager/changeCount`` for which the cached plans were made.
   private var schemaChangeCount = 0
   private let schema: SchemaManager
+  private let budget: StatementBudget
 
-  init(schema: SchemaManager) { self.schema = schema }
+  init(schema: SchemaManager, budget: StatementBudget) {
+    (self.schema, self.budget) = (schema, budget)
+  }
 
   /// The cached plan for a statement that differs from an earlier one only in its values.
   /// - Parameter parser: positioned at the start of the statement.
   func cachedPlan(_ parser: CQLParser, _ context: StatementContext) throws(EngineError) -> Plan? {
+    if budget.forces(.general) { return nil }
     discardOutdatedPlans()
     return try cache.find(parser, context)?.instantiated(from: parser, context)
   }
@@ -27,6 +31,9 @@ final class StatementPlanner {
       statement, table: try schema.table(statement.table, context), context: context)
     discardOutdatedPlans()
     cache.insert(parser, context) { CachedPlan(plan, of: statement, parser) }
+    if budget.forces(.cachedPlans), case .select(let cached)? = try cachedPlan(parser, context) {
+      return cached
+    }
     return plan
   }
 
@@ -37,6 +44,11 @@ final class StatementPlanner {
     let plan = try plan(modification, context: context)
     discardOutdatedPlans()
     cache.insert(parser, context) { CachedPlan(plan, of: modification, parser) }
+    if budget.forces(.cachedPlans),
+      case .modification(let cached)? = try cachedPlan(parser, context)
+    {
+      return cached
+    }
     return plan
   }
 

@@ -19,6 +19,7 @@ final class KeyedRow {
   /// - Parameter outputs: the plan's output columns.
   /// - Returns: nil if the plan is not a unique key lookup.
   init?(_ plan: LogicalPlan, _ outputs: [ColumnID], _ planner: Planner) throws(EngineError) {
+    if planner.session.engine.environment.budget.forces(.general) { return nil }
     var input = plan
     var computed: [LogicalPlan.Computed] = []
     if case .project(let below, let items) = plan {

@@ -10,7 +10,9 @@ enum WriteFastPath {
   static func operation(
     for node: ModifyNode, _ input: PlanNode, otherwise general: RowChanges, _ planner: Planner
   ) throws(EngineError) -> (any PlanOperator)? {
-    guard general.isPlain, node.viewRow == nil else { return nil }
+    guard general.isPlain, node.viewRow == nil,
+      !planner.session.engine.environment.budget.forces(.general)
+    else { return nil }
     if case .insert(let given, _) = node.action {
       if node.input.isSingleRow { return SingleRowInsert(input, given, node, otherwise: general) }
       return general.isInterleaved ? nil : ColumnwiseInsert(given, node, input, otherwise: general)

@@ -99,7 +99,9 @@ final class CachedStatement<Plan: ReusablePlan> {
 
   private func chooseIfDue(_ session: SQLSession) throws(EngineError) {
     let mode = session.settings.values["plan_cache_mode"]
-    let isForced = mode == "force_generic_plan" || trials.isEmpty && !bound.hasParameters
+    let isForced =
+      mode == "force_generic_plan" || trials.isEmpty && !bound.hasParameters
+      || session.engine.environment.budget.forces(.cachedPlans)
     guard isForced || trials.count >= Self.trialCount else { return }
     let planner = bound.planner(session)
     planner.isTentative = true

@@ -47,13 +47,12 @@ final class PlanCache {
   private var shape = StatementShape()
   /// The number of cache hits, for tests.
   private(set) var hitCount = 0
-  var isDisabled = false
 
   /// Returns a cached plan for a statement, along with the values of its literals.
   func find(_ text: UnsafeBufferPointer<UInt8>, _ session: SQLSession)
     -> (cached: CachedStatement<StatementPlan>, values: [SQLValue])?
   {
-    guard !isDisabled, shape.read(text) else { return nil }
+    guard !session.engine.environment.budget.forces(.general), shape.read(text) else { return nil }
     let key = shape.key.withUnsafeBytes { Int(truncatingIfNeeded: StableHash.hash($0, seed: 0)) }
     switch shapes[key] {
     case .planned(let entry)?:
@@ -71,6 +70,7 @@ final class PlanCache {
     case .unsuitable?: return nil
     case nil:
       if shapes.count >= Self.shapeCountMax { shapes.removeAll() }
+      if session.engine.environment.budget.forces(.cachedPlans) { return make(text, key, session) }
       shapes[key] = .seen
       return nil
     }
