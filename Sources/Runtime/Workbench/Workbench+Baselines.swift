@@ -8,6 +8,7 @@ struct Baseline {
   var images: [(familyIndex: Int, image: EngineHost.Image)] = []
   /// A copy of each cluster, whose time stands still.
   var clusters: [(familyIndex: Int, topology: Topology, host: EngineHost)] = []
+  let recoveryCache = RecoveryCache()
   var flows: [LiveFlow]
   var clockMovedMilliseconds: Int64
 }
@@ -52,6 +53,8 @@ extension Workbench {
 
   func restore(_ baseline: Baseline) throws(EngineError) {
     try waitForStatements()
+    budget.recoveryCache = baseline.recoveryCache
+    defer { budget.recoveryCache = nil }
     var restored = families.map { _ in FamilySlot() }
     for (index, image) in baseline.images {
       let host = try EngineHost(image, as: hostConfiguration(for: families[index], on: disks))

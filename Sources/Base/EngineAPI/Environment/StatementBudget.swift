@@ -30,6 +30,14 @@ public final class StatementBudget {
   public var scheduler: (any StatementScheduler)?
   /// See ``forces(_:)``.
   public var forcedPath: ForcedPath?
+  /// Set while engines open files that are likely to be opened again.
+  public var recoveryCache: RecoveryCache?
+  /// The number of polls so far: a measure of work that does not depend on the machine.
+  public private(set) var pollCount = 0
+  /// The sum of the hashes of all writes. A replay must add the same amount as the original run.
+  public var writeDigest: UInt64 = 0
+  /// The total size of the writes in ``writeDigest``.
+  public private(set) var writtenBytes = 0
   private let memory: (any MemoryGauge)?
   private let timer: (any StatementTimer)?
   private let secondCore: (any SecondCore)?
@@ -55,6 +63,7 @@ public final class StatementBudget {
   /// - Returns: nil if it may, or else the reason to stop.
   public func poll(taking sizeBytes: Int = batchSizeBytes) -> Stop? {
     if interrupt.isPauseRequested { scheduler?.pause() }
+    pollCount &+= 1
     allocatedBytes &+= sizeBytes
     if allocatedBytes >= intervalBytes, let stop = readMemory(sizeBytes) { return stop }
     return interrupt.isSet ? interrupt.cause.map { .interrupted($0) } : nil
@@ -68,6 +77,17 @@ public final class StatementBudget {
     memoryStopCount += 1
     return .memory(wantedBytes: wantedBytes, freeBytes: max(0, free))
   }
+
+  /// Adds a write to ``writeDigest``.
+  /// - Parameter bytes: the user's data, without log positions or other bookkeeping that can differ
+  ///   in an engine that was opened from an image.
+  public func noteWrite(_ bytes: UnsafeRawBufferPointer) {
+    writeDigest &+= StableHash.hash(bytes)
+    writtenBytes &+= bytes.count
+  }
+
+  /// Like the above, for an array.
+  public func noteWrite(_ bytes: [UInt8]) { bytes.withUnsafeBytes { noteWrite($0) } }
 
   /// Starts `work` early on the second core, if there is one; see ``SecondCore/offer(_:)``.
   public func offer<Result: Sendable>(_ work: @escaping @Sendable () -> Result) -> () -> Result {

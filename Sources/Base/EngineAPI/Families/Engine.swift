@@ -45,6 +45,9 @@ public protocol Engine: AnyObject {
   /// The number of data changes so far; nil if the engine does not count them. `\undo` skips
   /// statements that changed nothing.
   var changeCount: Int? { get }
+  /// How well a restart from the files stands in for an exact image. It matters only for an engine
+  /// that never has ``restoreStatements``, such as a cluster.
+  var restartFidelity: RestartFidelity { get }
 }
 
 extension Engine {
@@ -81,6 +84,18 @@ extension Engine {
   public var restoreStatements: [String]? { [] }
 
   public var changeCount: Int? { nil }
+
+  public var restartFidelity: RestartFidelity { .unneeded }
+}
+
+/// What an engine that restarts from another's files has in common with it.
+public enum RestartFidelity: Sendable {
+  /// The engine takes exact images instead.
+  case unneeded
+  /// Only its durable data.
+  case data
+  /// Everything that a new client can observe, apart from statistics.
+  case complete
 }
 
 /// A maintenance task that an engine runs on request.

@@ -70,7 +70,8 @@ package final class ClusterEngine: Engine {
   package var unsyncedWrites: UnsyncedWrites { model.unsyncedWrites }
   package func close() throws(EngineError) { try model.close() }
   package var recovery: any ViewModel { model.nodesView }
-  /// No statements can restore the messages in flight, so the journal begins with the cluster.
+  /// No statements can restore the messages in flight, so a cluster has no exact image.
   package var restoreStatements: [String]? { nil }
+  package var restartFidelity: RestartFidelity { model.survivesRestart ? .complete : .data }
   package var changeCount: Int? { cluster.changes }
 }

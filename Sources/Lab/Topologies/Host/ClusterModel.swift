@@ -29,6 +29,8 @@ package protocol ClusterModel: AnyObject {
   func didSkip(_ duration: Tick) throws(EngineError)
   /// Whether the cluster accepts writes, and its reachable replicas have caught up.
   var isSettled: Bool { get }
+  /// Whether a restart from the files would give new clients the same data, roles and settings.
+  var survivesRestart: Bool { get }
   /// The counters that drivers expect never to decrease, such as terms and transaction IDs.
   var epochs: [Int] { get }
   func join() throws(EngineError)
@@ -99,6 +101,7 @@ extension ClusterModel {
     }
   }
   package var epochs: [Int] { [] }
+  package var survivesRestart: Bool { false }
   package var memberNodes: [Int] { cluster.present.map(\.id) }
   package func acceptsClients(on node: Int) -> Bool { true }
   package var hasSinglePrimary: Bool { false }
