@@ -100,10 +100,11 @@ package final class ClusterBench {
   }
 
   package func undo(stepCount: Int, skipsIdle: Bool) throws(EngineError) {
-    guard let way = host.journal.undoPath(stepCount: stepCount, skipsIdle: skipsIdle) else {
+    guard let position = host.journal.undoPosition(stepCount: stepCount, skipsIdle: skipsIdle)
+    else {
       throw EngineError("history", .usage, "nothing has been changed yet")
     }
-    try host.rewind(to: way.position)
+    try host.rewind(to: position)
   }
 
   private func execute(_ line: String) throws(EngineError) -> String {

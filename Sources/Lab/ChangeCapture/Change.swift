@@ -29,13 +29,17 @@ package struct Change: Equatable {
   package var source: String?
   /// The ``FlowShape/version`` under which it was captured; nil in records of earlier releases.
   package var schema: String?
+  /// What ``number`` adds to the source's own number, since the source was replaced by older data.
+  var shift = 0
 
   package var json: JSON {
-    [
+    let json: JSON = [
       "number": .int(number), "operation": .string(operation.rawValue), "key": .object(key),
       "row": row.map { .object($0) } ?? .null, "source": .string(source ?? ""),
       "schema": .string(schema ?? ""),
     ]
+    guard shift != 0, case .object(let members) = json else { return json }
+    return .object(members + [.init("shift", .int(shift))])
   }
 
   /// - Returns: nil if the record is not a change event, as when another producer writes to the
@@ -47,6 +51,7 @@ package struct Change: Equatable {
     else { return nil }
     (self.number, self.operation, self.key) = (number, operation, key)
     (self.name, source, schema) = (name, json["source"]?.stringValue, json["schema"]?.stringValue)
+    if case .number(let digits)? = json["shift"] { shift = Int(digits) ?? 0 }
     if case .object(let row)? = json["row"] { self.row = row }
     if row == nil, operation != .delete, operation != .truncate { return nil }
   }

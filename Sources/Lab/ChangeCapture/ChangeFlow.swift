@@ -48,10 +48,14 @@ public struct ChangeFlow: Sendable {
   private var offsets: [(offset: Int, version: DatabaseVersion)?]
   /// The version of the source in which ``shape`` was last confirmed.
   private var shapeVersion: DatabaseVersion?
+  /// The ``Change/shift`` of the topic's newest change; nil if it has to be read.
+  private var shift: Int?
 
   /// The name of the source family.
   public var sourceFamily: String { source.family }
   public var table: String { shape.table }
+  /// The source, the stream, and the targets.
+  package var families: [String] { [source.family, topic.family] + targets.map(\.family) }
 
   /// - Parameter capture: nil keeps the method already in use, or selects the default.
   /// - Throws: `usage` if a family does not support its role.
@@ -101,17 +105,37 @@ public struct ChangeFlow: Sendable {
   }
 
   /// Creates the required objects in each database, and starts the initial snapshot.
+  /// - Parameter startsOver: whether to send all rows again, instead of resuming a capture.
   /// - Throws: `conflict` if other data already uses the names that the flow would write to.
-  public mutating func begin(_ databases: any Databases) throws(EngineError) {
+  public mutating func begin(_ databases: any Databases, startsOver: Bool = false)
+    throws(EngineError)
+  {
     try adoptActiveSource(databases)
     shape = try source.shape(databases)
     for target in targets { try target.expectFree(shape, databases) }
     let newest = try topic.open(databases)
+    try expectTargetsOfTopic(databases)
+    if startsOver { try end(databases) }
+    (shift, shapeVersion) = (newest?.shift ?? 0, nil)
     for index in targets.indices { try open(index, databases) }
     try source.begin(shape, isResnapshot: newest != nil, databases)
     // The table may have been altered while no flow ran.
-    if let schema = newest?.schema { shape.version = schema }
+    if !startsOver, let schema = newest?.schema { shape.version = schema }
   }
+
+  /// Only the topic knows which rows to delete from a target, so none may be ahead of it.
+  private func expectTargetsOfTopic(_ databases: any Databases) throws(EngineError) {
+    let end = try topic.newest(databases).map { $0.offset + 1 } ?? 0
+    for target in targets where try target.storedOffset(shape, databases) ?? 0 > end {
+      throw EngineError(
+        "flow", .conflict,
+        "\(target.family) holds changes to \(table) that \(topic.family) no longer has",
+        hint: "Delete the flow's rows and its offset there, or use `\\reset \(target.family)`.")
+    }
+  }
+
+  /// Discards what is known about the topic, which may have gone back in time.
+  package mutating func forgetTopic() { shift = nil }
 
   /// Switches to a capture method that is already active on the table, if there is one.
   private mutating func adoptActiveSource(_ databases: any Databases) throws(EngineError) {
@@ -165,7 +189,9 @@ public struct ChangeFlow: Sendable {
   }
 
   /// Stops capturing changes. Data already delivered to the targets is kept.
-  public func end(_ databases: any Databases) throws(EngineError) { try source.end(databases) }
+  public func end(_ databases: any Databases) throws(EngineError) {
+    if (try? source.isCapturing(databases)) != false { try source.end(databases) }
+  }
 
   /// Moves pending changes from the source to the stream.
   private mutating func relay(_ databases: any Databases) {
@@ -187,11 +213,28 @@ public struct ChangeFlow: Sendable {
     var change = change
     (change.key, change.schema) = (shape.ordered(change.key), shape.version)
     if change.name.isEmpty { change.name = RecordKey.of(change.key, in: shape) }
+    try renumber(&change, databases)
     try topic.append(change, databases)
     streamStage.changeCount += 1
     if !unacknowledged.insert("\(change.number) \(change.name)").inserted {
       streamStage.repeatedCount += 1
     }
+  }
+
+  /// Targets ignore a change with a lower number than they have seen, so a source that starts over
+  /// continues after the topic's newest change.
+  private mutating func renumber(_ change: inout Change, _ databases: any Databases)
+    throws(EngineError)
+  {
+    if shift == nil || change.operation == .truncate {
+      let newest = try topic.newest(databases)?.change
+      shift = newest?.shift ?? 0
+      if let newest, change.operation == .truncate {
+        shift = max(newest.shift, newest.number + 1 - change.number)
+      }
+    }
+    change.shift = shift ?? 0
+    change.number += change.shift
   }
 
   /// Moves changes from the stream to the targets, round-robin, so that each batch is read only

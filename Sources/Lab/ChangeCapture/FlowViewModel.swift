@@ -8,8 +8,11 @@ public struct FlowViewModel: ViewModel {
   /// The pipeline's stages in order: the source, the stream, then the targets.
   var stations: [ChangeFlow.PipelineStage]
   package var isPaused = false
+  /// Why the flow cannot use the current data, as a sentence.
+  package var obstacle: String?
 
   public var claim: Claim? {
+    if let obstacle { return Claim(obstacle, .observation) }
     if isPaused {
       let backlog = "\(Self.waiting(stations[0])) in \(stations[0].family)"
       return Claim("the flow is paused, and \(backlog); \\flow resume continues it", .observation)

@@ -1,14 +1,28 @@
 import EngineAPI
 
 extension EngineHost {
-  func beginJournal(seed: UInt64, cause: UndoHistory.Cause?) {
-    guard configuration.journalDisabledReason == nil else { return }
-    do throws(DiskError) {
-      let image = try disk.image()
+  /// The polls of a statement that is too slow to repeat at every undo.
+  private static let slowPollCount = 2000
+
+  /// Opening can write files and draw random numbers, so a replay has to start before it.
+  static func imageBeforeOpening(_ disk: any Disk, _ configuration: Configuration)
+    -> Result<DiskImage, DiskError>?
+  {
+    guard configuration.journalDisabledReason == nil else { return nil }
+    return Result { () throws(DiskError) in try disk.image() }
+  }
+
+  func beginJournal(
+    from image: Result<DiskImage, DiskError>?, seed: UInt64, cause: UndoHistory.Cause?
+  ) {
+    switch image {
+    case .success(let image)?:
       journal.begin(
-        image: image, seed: seed, engineStatements: [], sessions: [], clock: clock, cause: cause)
-    } catch {
-      journal.discard(error.description)
+        .init(
+          image: image, seed: seed, nowMilliseconds: clock.nowMilliseconds, cause: cause,
+          holdsChanges: holdsChanges))
+    case .failure(let error)?: journal.discard(error.description)
+    case nil: break
     }
   }
 
@@ -23,10 +37,8 @@ extension EngineHost {
   public func runStep<Result>(
     named name: String, sizeBytes: Int, _ work: () throws(EngineError) -> Result
   ) throws(EngineError) -> Result {
-    guard isWorthImage(sizeBytes), restorableSessions() != nil, engine.restoreStatements != nil
-    else {
-      return try work()
-    }
+    guard isWorthImage(sizeBytes), restorableSessions() != nil else { return try work() }
+    takeImageBeforeStep()
     journal.isPaused = true
     var cause = UndoHistory.Cause(description: name, step: configuration.steps.next())
     do throws(EngineError) {
@@ -50,36 +62,73 @@ extension EngineHost {
       !journal.isPaused
     else { return }
     guard !isBusy else { return isImageDue = true }
-    guard let sessions = restorableSessions(), let engineStatements = engine.restoreStatements
-    else {
-      if journal.isOverfull || cause != nil {
-        let isOpen = hostedSessions.contains { $0.session.restoreStatements == nil }
-        journal.discard(
-          isOpen || cause != nil
-            ? "a transaction was open for too many statements"
-            : "the undo history has exceeded its size limit")
+    let isExact = unmovableSession == nil && engine.restoreStatements != nil
+    guard isExact || needsRestartImage(after: cause) else {
+      guard journal.isOverfull || cause != nil else { return }
+      guard engine.restartFidelity != .unneeded else {
+        return restartJournal("a transaction was open for too many statements")
       }
-      return
+      return journal.discard("the undo history has exceeded its size limit")
     }
-    (isImageDue, awaitsJournalRestart) = (false, false)
+    (isImageDue, awaitsJournalRestart, stepAwaitingImage) = (false, false, nil)
     if !configuration.hasCheapImages, cause == nil, isImageTooExpensive { return }
     // Short statements do not report their allocations, so check the memory gauge once per image.
     _ = configuration.budget.poll(taking: StatementBudget.readingIntervalBytes)
-    let seed = takeSeed()
     do throws(EngineError) {
-      try flushBuffers()
-      do throws(DiskError) {
-        let image = try disk.image()
-        engine.reseed(seed)
-        journal.begin(
-          image: image, seed: seed, engineStatements: engineStatements, sessions: sessions,
-          clock: clock, cause: cause)
-      } catch {
-        journal.discard(error.description)
-      }
+      var segment = try segmentFromFiles(seed: seeds.next())
+      segment.cause = cause
+      engine.reseed(segment.seed)
+      journal.begin(segment)
     } catch {
       journal.discard(error.message)
     }
+  }
+
+  /// A cluster is replayed from its start for as long as possible, because only that is exact.
+  private func needsRestartImage(after cause: UndoHistory.Cause?) -> Bool {
+    let isExhausted =
+      journal.isNearlyFull || journal.endsAfterRestartImage || !journal.isRecording
+      || journal.segments.last?.isReplayable == false
+    return (isExhausted || cause != nil) && takesRestartImages
+  }
+
+  private var takesRestartImages: Bool {
+    configuration.hasCheapImages && engine.restartFidelity != .unneeded
+  }
+
+  /// The files and sessions as they are now. Open transactions are lost, as in a crash.
+  func segmentFromFiles(seed: UInt64) throws(EngineError) -> UndoHistory.Segment {
+    let statements = engine.restoreStatements
+    let sessions = hostedSessions.map {
+      $0.restorable ?? UndoHistory.RestorableSession(client: $0.client, restoreStatements: [])
+    }
+    try flushBuffers()
+    do throws(DiskError) {
+      return UndoHistory.Segment(
+        image: try disk.image(), seed: seed, engineStatements: statements ?? [], sessions: sessions,
+        nowMilliseconds: clock.nowMilliseconds, opensSessionsAfterSeed: statements == nil,
+        isRestart: statements == nil, holdsChanges: holdsChanges)
+    } catch { throw .device(error) }
+  }
+
+  func noteWork(pollCount: Int) {
+    if pollCount >= Self.slowPollCount, engine.restartFidelity == .unneeded {
+      stepAwaitingImage = configuration.steps.last
+    }
+  }
+
+  /// Takes an image if the last step was slow, or cannot be replayed. Waiting for the next step
+  /// lets views and `\prove` see the engine as the last one left it.
+  func takeImageBeforeStep() {
+    guard let step = stepAwaitingImage, !isBusy,
+      !configuration.steps.isHeld || step != configuration.steps.last
+    else { return }
+    takeImage()
+  }
+
+  /// An image for each request would slow down a served cluster.
+  func takeImage(beforeStatementOf hosted: HostedSession) {
+    if !hosted.client.isDriver || !journal.endsAfterRestartImage { takeImageBeforeStep() }
   }
 
   /// Discards the journal if the engine reports that a replay could give other data.
@@ -98,6 +147,9 @@ extension EngineHost {
 
   private func isWorthImage(_ sizeBytes: Int) -> Bool {
     guard journal.isRecording, sizeBytes > UndoHistory.sizeBytesPerImage else { return false }
+    guard engine.restoreStatements != nil else {
+      return takesRestartImages && sizeBytes > UndoHistory.sizeBytesMax / 4 * 3
+    }
     return configuration.hasCheapImages
       || sizeBytes > min(journal.imageSizeBytes, UndoHistory.sizeBytesMax / 2)
   }
@@ -110,16 +162,15 @@ extension EngineHost {
   }
 
   func restorableSessions() -> [UndoHistory.RestorableSession]? {
-    var restorable: [UndoHistory.RestorableSession] = []
-    for hosted in hostedSessions {
-      guard !hosted.isWaiting, let restoreStatements = hosted.session.restoreStatements else {
-        return nil
-      }
-      restorable.append(
-        UndoHistory.RestorableSession(
-          client: hosted.client, restoreStatements: restoreStatements,
-          savedState: hosted.session.savedState))
-    }
-    return restorable
+    let sessions = hostedSessions.compactMap(\.restorable)
+    return sessions.count == hostedSessions.count ? sessions : nil
+  }
+}
+
+extension HostedSession {
+  /// Nil while the session waits or is in a transaction.
+  fileprivate var restorable: UndoHistory.RestorableSession? {
+    guard !isWaiting, let statements = session.restoreStatements else { return nil }
+    return .init(client: client, restoreStatements: statements, savedState: session.savedState)
   }
 }

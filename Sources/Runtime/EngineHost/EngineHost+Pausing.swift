@@ -29,7 +29,7 @@ extension EngineHost {
   package func pause(_ hosted: HostedSession) -> () -> Void {
     // The timers that ran before this statement must also precede the others in a replay.
     if !hosted.isOverlapping {
-      journal.record(.advance, isStep: false, by: origin(0, isStep: false))
+      journal.record(.advance, by: origin(0, isStep: false))
     }
     hosted.isOverlapping = true
     if hosted.arrivalNumber == nil { hosted.arrivalNumber = nextArrivalNumber() }
@@ -40,11 +40,13 @@ extension EngineHost {
     let restoreClock = clock.setAside()
     let restoreEngine = interleaving?.setAsideStatement(of: hosted.session)
     let changeCount = interleaving?.changeCount ?? 0
+    let digest = configuration.budget.writeDigest
     return { [self] in
       pausedSessions.removeAll { $0 === hosted }
       let othersChangeCount = (interleaving?.changeCount ?? 0) - changeCount
       hosted.othersChangeCount += othersChangeCount
       if othersChangeCount != 0 { isImageDue = true }
+      configuration.budget.writeDigest = digest
       restoreClock()
       restoreEngine?()
     }

@@ -3,16 +3,21 @@ import EngineAPI
 extension EngineHost {
   /// Replays events over a segment's image, from which the engine has just been opened. Results are
   /// discarded, because they were shown when the statements first ran.
-  func replay(from first: Int, upTo end: UndoHistory.Position) throws(EngineError) {
+  func replay(from first: Int) throws(EngineError) {
+    holdsChanges = journal.segments[first].holdsChanges
     try runRestoreStatements(journal.segments[first])
-    for segment in first...end.segment {
+    for segment in journal.segments.indices[first...] {
       if segment > first {
         // This segment's image was discarded, but the engine was reseeded when it was taken.
         clock.nowMilliseconds = journal.segments[segment].nowMilliseconds
         engine.reseed(journal.segments[segment].seed)
       }
-      try replay(segment, eventCount: segment == end.segment ? end.event : .max)
+      journal.digest = 0
+      try replay(.init(segment: segment, event: 0), of: journal)
     }
+    // This engine was opened from the image, so what it does from now on can be replayed.
+    if journal.endsAfterRestartImage { journal.segments[first].isReplayable = true }
+    journal.segments[first].isRestart = false
     journal.continueFrom(milliseconds: clock.nowMilliseconds)
     _ = takeEngineEvents()
   }
@@ -25,24 +30,28 @@ extension EngineHost {
     guard start.segment == journal.end.segment else {
       throw EngineError("usage", .usage, "a step that reopens the database cannot be replayed")
     }
-    let copy = try EngineHost(
-      replaying: journal, upTo: start, of: configuration, disk: MemoryDisk())
+    let copy = try copied(as: configuration, at: start)
+
     observe(copy.engine)
-    try copy.replay(start.segment, from: start.event, eventCount: .max)
+    try copy.replay(start, of: journal)
     return copy
   }
 
-  private func replay(_ segment: Int, from first: Int = 0, eventCount: Int) throws(EngineError) {
-    var parameters = Parameters.none
-    var position = UndoHistory.Position(segment: segment, event: first)
-    while position.event < eventCount, let event = journal.event(at: position) {
+  /// Replays the rest of a segment, and compares each event's writes with the original ones.
+  private func replay(_ start: UndoHistory.Position, of source: UndoHistory) throws(EngineError) {
+    let segment = source.segments[start.segment]
+    var (position, parameters) = (start, Parameters.none)
+    while let event = source.event(at: position) {
       clock.nowMilliseconds &+= event.elapsedMilliseconds
       if event.kind == .parameters, case .text(let text) = event.payload {
         parameters = Parameters(journalText: text)
       } else {
-        try replay(event, parameters, journal.segments[segment].elapsedTimes[position.event])
+        try replay(event, parameters, segment.elapsedTimes[position.event])
         parameters = .none
       }
+      let check = segment.checks[position.event]
+      guard check.accepts(journal.digest ?? 0) else { throw .replayDiffers(in: family.name) }
+      if check.isFlushed { try? engine.flushBuffers() }
       position.event += 1
     }
   }
@@ -53,16 +62,24 @@ extension EngineHost {
       for statement in segment.engineStatements { _ = try session.execute(statement) }
       session.close()
     }
+    guard !segment.opensSessionsAfterSeed else {
+      return segment.sessions.forEach(restoreIfAccepted)
+    }
     for saved in segment.sessions { try restore(saved) }
     // Restore statements may draw random numbers that the original run did not draw after its
     // image.
     let hasRun =
       !segment.engineStatements.isEmpty
       || segment.sessions.contains { !$0.restoreStatements.isEmpty }
-    if hasRun, !segment.opensSessionsAfterSeed { engine.reseed(segment.seed) }
+    if hasRun { engine.reseed(segment.seed) }
   }
 
-  func restore(_ saved: UndoHistory.RestorableSession) throws(EngineError) {
+  /// Skips a session that the engine refuses, such as one on a node that has left its cluster.
+  func restoreIfAccepted(_ saved: UndoHistory.RestorableSession) {
+    if (try? restore(saved)) == nil { existingSession(named: saved.name).map(remove) }
+  }
+
+  private func restore(_ saved: UndoHistory.RestorableSession) throws(EngineError) {
     let hosted = try addSession(saved.client, journal.number(of: saved.client))
     for statement in saved.restoreStatements { _ = try hosted.session.execute(statement) }
     if !saved.savedState.isEmpty { try hosted.session.restore(saved.savedState) }
@@ -74,6 +91,7 @@ extension EngineHost {
     let client = journal.clients[event.session] ?? ClientIdentity(HostedSession.mainName)
     // Like a statement, a maintenance task runs the engine's timers first.
     if event.isStep, event.kind != .open, event.payload == .none { try? engine.advance() }
+    if event.isWrite, client.kind != .control { holdsChanges = true }
     switch event.kind {
     case .statement, .words:
       try replayStatement(event, parameters, elapsed, in: try sessionForReplay(client))
@@ -91,7 +109,7 @@ extension EngineHost {
     case .flush: _ = try? engine.perform(.flush)
     case .compact: _ = try? engine.perform(.compact(oneStep: false))
     case .compactStep: _ = try? engine.perform(.compact(oneStep: true))
-    case .parameters: break
+    case .parameters, .command: break
     }
     _ = takeEngineFinishedWaits()
   }
@@ -106,7 +124,10 @@ extension EngineHost {
   ) {
     if event.wasInterrupted { configuration.budget.interrupt.set() }
     if let elapsed { clock.beginReplaying(elapsed) }
-    _ = resuming?.continueStatement(of: hosted.session)
+    let digest = configuration.budget.writeDigest
+    if resuming?.continueStatement(of: hosted.session) == nil {
+      journal.digest? &+= configuration.budget.writeDigest &- digest
+    }
     clock.endStatement()
     if event.wasInterrupted { configuration.budget.interrupt.clear() }
   }
@@ -123,6 +144,7 @@ extension EngineHost {
       var outcome: Outcome?
       do {
         if let elapsed { clock.beginReplaying(elapsed) }
+        let digest = configuration.budget.writeDigest
         defer { clock.endStatement() }
         switch event.payload {
         case .text(let text):
@@ -130,6 +152,7 @@ extension EngineHost {
         case .words(let words): outcome = try hosted.session.execute(words: words)
         default: break
         }
+        journal.digest? &+= configuration.budget.writeDigest &- digest
       }
       while case .printed(_, let next)? = outcome { outcome = next }
       switch outcome {
@@ -143,6 +166,16 @@ extension EngineHost {
     } catch {
       if error.category == .interrupted, !event.wasInterrupted { throw error }
     }
+  }
+}
+
+extension EngineError {
+  static func replayDiffers(in family: String) -> EngineError {
+    EngineError(
+      "history", .limit,
+      "a replay of \(family)'s history wrote different data, so nothing was changed",
+      hint:
+        "A statement may have stored statistics or been interrupted. Later changes can be undone.")
   }
 }
 

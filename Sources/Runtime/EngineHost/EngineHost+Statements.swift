@@ -5,6 +5,7 @@ extension EngineHost {
   public func execute(
     _ statement: Span<UInt8>, parameters: Parameters = .none, in hosted: HostedSession
   ) throws(EngineError) -> Outcome {
+    if stepAwaitingImage != nil { takeImage(beforeStatementOf: hosted) }
     let engine = engine
     configuration.clock.set(clock)
     hosted.interrupt.begin()
@@ -29,13 +30,29 @@ extension EngineHost {
     _ statement: Span<UInt8>, _ parameters: Parameters, in hosted: HostedSession
   ) throws(EngineError) -> Outcome {
     beginMeasuring(for: hosted)
+    let start = meter
+    var hasFailed = true
     defer {
-      let origin = origin(hosted.journalNumber, isStep: true)
+      let origin = origin(hosted.journalNumber, isStep: !hosted.isBackground)
       if let json = parameters.json { journal.record(parameters: json, by: origin) }
       journal.record(statement: statement, by: origin)
+      recordWork(since: start, hasFailed: hasFailed)
       if let elapsed = clock.endStatement() { journal.record(elapsed) }
     }
-    return try hosted.session.execute(statement, parameters: parameters)
+    let outcome = try hosted.session.execute(statement, parameters: parameters)
+    hasFailed = false
+    return outcome
+  }
+
+  /// The budget's running totals.
+  private var meter: (digest: UInt64, pollCount: Int) {
+    (configuration.budget.writeDigest, configuration.budget.pollCount)
+  }
+
+  /// How far a failed statement got can depend on its batches, so its writes do not count.
+  private func recordWork(since start: (digest: UInt64, pollCount: Int), hasFailed: Bool) {
+    journal.record(written: hasFailed ? 0 : configuration.budget.writeDigest &- start.digest)
+    noteWork(pollCount: configuration.budget.pollCount &- start.pollCount)
   }
 
   private func beginMeasuring(for hosted: HostedSession) {
@@ -71,13 +88,15 @@ extension EngineHost {
     hosted.isOverlapping = isBusy
     let changes = changeCountExcludingOthers(of: hosted)
     beginMeasuring(for: hosted)
+    let start = meter
     let failure = resuming?.continueStatement(of: hosted.session)
-    journal.record(.unblock, isStep: false, by: origin(hosted.journalNumber, isStep: false))
+    journal.record(.unblock, by: origin(hosted.journalNumber, isStep: false))
+    recordWork(since: start, hasFailed: failure != nil)
     if let elapsed = clock.endStatement() { journal.record(elapsed) }
     hosted.hasChangedData = changes != changeCountExcludingOthers(of: hosted)
     if hosted.hasChangedData {
       journal.markLastStepAsChange()
-      noteChange()
+      noteChange(by: hosted)
     }
     discardJournalIfBroken()
     if let failure { noteFailure(failure, in: hosted) }
@@ -93,12 +112,17 @@ extension EngineHost {
     defer { hosted.interrupt.end() }
     configuration.budget.statement.set(input)
     memoryStopCount = configuration.budget.memoryStopCount
+    let digest = configuration.budget.writeDigest
     // If the engine cannot advance, the first statement reports that when it runs by itself.
     try? hosted.session.execute(pipeline: input, into: &results)
     guard !results.statements.isEmpty else { return }
     journal.record(
       results.statements, of: input, session: hosted.journalNumber, configuration.steps, clock)
-    if results.statements.contains(where: \.hasChangedData) { noteChange() }
+    let written = configuration.budget.writeDigest &- digest
+    // The writes of a failed statement cannot be told from those before it.
+    if results.error != nil, written != 0 { journal.digest = nil }
+    journal.record(written: written)
+    if results.statements.contains(where: \.hasChangedData) { noteChange(by: hosted) }
     hosted.hasChangedData = results.statements.last?.hasChangedData == true
     if let error = results.error { noteFailure(error, in: hosted) } else { takeImageIfDue() }
   }
@@ -118,6 +142,7 @@ extension EngineHost {
   private func execute(
     _ request: (any Request)?, storedAs words: [[UInt8]], in hosted: HostedSession
   ) throws(EngineError) -> Outcome {
+    if stepAwaitingImage != nil { takeImage(beforeStatementOf: hosted) }
     let (engine, session) = (engine, hosted.session)
     configuration.clock.set(clock)
     hosted.interrupt.begin()
@@ -133,8 +158,11 @@ extension EngineHost {
     let outcome: Outcome
     do throws(EngineError) {
       takeQueuedTime(of: hosted)
+      let start = meter
+      var hasFailed = true
       defer {
-        journal.record(words: words, by: origin(hosted.journalNumber, isStep: true))
+        journal.record(words: words, by: origin(hosted.journalNumber, isStep: !hosted.isBackground))
+        recordWork(since: start, hasFailed: hasFailed)
         if let elapsed = clock.endStatement() { journal.record(elapsed) }
       }
       outcome =
@@ -143,6 +171,7 @@ extension EngineHost {
         } else {
           try session.execute(words: words)
         }
+      hasFailed = false
     } catch {
       finish(hosted, changes, error)
       throw error
@@ -208,12 +237,18 @@ extension EngineHost {
     discardJournalIfBroken()
     if hosted.isOverlapping { journal.markLastSkippingTimers() }
     hosted.hasChangedData = changes == nil || changes != changeCountExcludingOthers(of: hosted)
-    if hosted.hasChangedData { noteChange() } else { journal.markLastIdle() }
+    if hosted.hasChangedData { noteChange(by: hosted) } else { journal.markLastIdle() }
   }
 
-  private func noteChange() {
+  private func noteChange(by hosted: HostedSession) {
     hasBufferedChanges = true
-    if !redoStack.isEmpty { redoStack.removeAll() }
+    if !holdsChanges, hosted.client.kind != .control { holdsChanges = true }
+
+    if journal.endsAfterRestartImage { stepAwaitingImage = configuration.steps.last }
+    // A redo that includes all of a flow's databases also reverts what it has caught up on since.
+    if !redoStack.isEmpty, !hosted.isBackground || redoStack.last?.partners.isEmpty == true {
+      redoStack.removeAll()
+    }
     if !journal.isRecording { journal.noteUnrecorded(configuration.steps.last) }
   }
 }

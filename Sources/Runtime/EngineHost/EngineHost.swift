@@ -41,10 +41,10 @@ public final class EngineHost {
   }
 
   let configuration: Configuration
-  private(set) var disk: any Disk
+  var disk: any Disk
   private(set) var clock: StatementClock
   private var fibers: FiberGroup
-  public private(set) var engine: any Engine {
+  public internal(set) var engine: any Engine {
     didSet {
       engineNumber = configuration.steps.nextEngineNumber()
       attachEngine()
@@ -59,13 +59,16 @@ public final class EngineHost {
   var arrivalCount = 0
   /// Identifies the engine among all that the workbench has had.
   package private(set) var engineNumber: Int
+  /// Identifies the data across restarts, undo and `\save`. A fork or a cluster has its own.
+  package let lineage: Int
+  /// Whether a statement has changed data since the host was opened or reset.
+  package internal(set) var holdsChanges = false
   public private(set) var hostedSessions: [HostedSession] = []
-  public internal(set) var journal: UndoHistory
+  public package(set) var journal: UndoHistory
   /// The redo stack, with the most recent undo last. The next change clears it.
-  public internal(set) var redoStack: [RedoEntry] = []
+  public package(set) var redoStack: [RedoEntry] = []
   private var byName: [String: HostedSession] = [:]
-  /// The number of seeds taken for images and restarts.
-  var seedCount: UInt64 = 0
+  var seeds: SeedSequence
   /// ``StatementBudget/memoryStopCount`` when the last statement began.
   var memoryStopCount = 0
   /// The sessions whose statement is paused, oldest first.
@@ -79,15 +82,10 @@ public final class EngineHost {
   /// Data has changed during a paused statement. A replay runs the two one after the other, which
   /// gives the same data but may store it differently.
   var isImageDue = false
+  /// A step after which the next one should start with an image; see ``takeImageBeforeStep()``.
+  var stepAwaitingImage: UInt64?
 
   public var family: Family { configuration.family }
-
-  /// Returns a seed that has never been used with this data. Reusing a seed would generate UUIDs
-  /// that the engine has already stored.
-  func takeSeed() -> UInt64 {
-    seedCount += 1
-    return StableHash.hash(seedCount, seed: configuration.seed)
-  }
 
   /// Opens the engine from a disk's contents.
   public convenience init(_ configuration: Configuration, disk: any Disk) throws(EngineError) {
@@ -111,32 +109,39 @@ public final class EngineHost {
     configuration.clock.set(clock)
     journal =
       configuration.journalDisabledReason.map { UndoHistory(unavailable: $0) } ?? UndoHistory()
+    (lineage, seeds) = (engineNumber, SeedSequence(base: configuration.seed))
+    let image = Self.imageBeforeOpening(disk, configuration)
     engine = try open(
       Self.environment(configuration, disk, clock, fibers, seed: configuration.seed))
     attachEngine()
-    beginJournal(seed: configuration.seed, cause: nil)
+    beginJournal(from: image, seed: configuration.seed, cause: nil)
   }
 
-  /// Creates a host that continues from another's state, for a fork.
-  public init(
-    replaying journal: UndoHistory, upTo end: UndoHistory.Position, of configuration: Configuration,
-    disk: any Disk
-  ) throws(EngineError) {
+  /// Creates a host in the state of a snapshot. Every copy and every undo is made this way.
+  /// - Parameter disk: its files are replaced.
+  /// - Throws: a `history` error if the snapshot's journal does not reproduce its state.
+  public init(_ snapshot: Snapshot, as configuration: Configuration, disk: any Disk = MemoryDisk())
+    throws(EngineError)
+  {
+    try snapshot.expectRestorable()
     self.configuration = configuration
     self.disk = disk
     fibers = FiberGroup(callDepthMax: configuration.callDepthMax)
     queue = StatementQueue(resumesWaits: configuration.resumesWaits)
     engineNumber = configuration.steps.nextEngineNumber()
-    self.journal = UndoHistory()
-    let (first, image) = journal.baseImage(before: end)
-    let segment = journal.segments[first]
+    (journal, lineage, seeds) = (snapshot.journal, snapshot.lineage, snapshot.seeds)
+    let (first, image) = snapshot.journal.baseImage(before: snapshot.journal.end)
+    let segment = snapshot.journal.segments[first]
     clock = StatementClock(
       nowMilliseconds: segment.nowMilliseconds, stopwatch: configuration.clock.stopwatch)
     do throws(DiskError) { try disk.restore(image) } catch { throw .device(error) }
     engine = try Self.openEngine(configuration, disk, clock, fibers, seed: segment.seed)
     attachEngine()
-    self.journal = journal
-    try replay(from: first, upTo: end)
+    do throws(EngineError) { try replay(from: first) } catch {
+      dropSessions()
+      throw error
+    }
+    if let reason = configuration.journalDisabledReason { journal.discard(reason) }
   }
 
   deinit {
@@ -192,6 +197,7 @@ public final class EngineHost {
   func adoptState(_ other: EngineHost, _ disk: any Disk) {
     dropSessions()
     (engine, clock, journal) = (other.engine, other.clock, other.journal)
+    (holdsChanges, stepAwaitingImage) = (other.holdsChanges, other.stepAwaitingImage)
     self.disk = disk
     swap(&fibers, &other.fibers)
     hostedSessions = other.hostedSessions
@@ -219,12 +225,12 @@ public final class EngineHost {
     let number = journal.number(of: client)
     do throws(EngineError) {
       let hosted = try addSession(client, number)
-      journal.record(.open, isStep: false, by: origin(number, isStep: false))
+      journal.record(.open, by: origin(number, isStep: false))
       return hosted
     } catch {
       // A cluster may have opened a node's engine meanwhile, so a replay must repeat the attempt.
       if error.category != .usage {
-        journal.record(.open, isStep: true, by: origin(number, isStep: true))
+        journal.record(.open, by: origin(number, isStep: true))
         journal.markLastIdle()
       }
       journal.release(session: client.name)
@@ -243,7 +249,7 @@ public final class EngineHost {
   }
 
   public func close(_ hosted: HostedSession) {
-    journal.record(.close, isStep: false, by: origin(hosted.journalNumber, isStep: false))
+    journal.record(.close, by: origin(hosted.journalNumber, isStep: false))
     journal.release(session: hosted.name)
     remove(hosted)
   }
@@ -271,10 +277,22 @@ public final class EngineHost {
   func origin(_ session: Int, isStep: Bool) -> UndoHistory.Origin {
     UndoHistory.Origin(
       session: session, step: isStep ? configuration.steps.next() : configuration.steps.last,
-      clock: clock)
+      clock: clock, isStep: isStep)
+  }
+
+  /// Puts a command of the workbench on this host's timeline, as a change.
+  /// - Returns: its step.
+  package func record(command: String) -> UInt64 {
+    takeImageBeforeStep()
+    let origin = origin(0, isStep: true)
+    journal.record(command: command, by: origin)
+    redoStack.removeAll()
+    if !journal.isRecording { journal.noteUnrecorded(origin.step) }
+    return origin.step
   }
 
   public func perform(_ task: MaintenanceTask) throws(EngineError) -> Outcome {
+    takeImageBeforeStep()
     configuration.clock.set(clock)
     try engine.advance()
     let kind: UndoHistory.Kind =
@@ -283,7 +301,7 @@ public final class EngineHost {
       case .flush: .flush
       case .compact(let oneStep): oneStep ? .compactStep : .compact
       }
-    journal.record(kind, isStep: true, by: origin(0, isStep: true))
+    journal.record(kind, by: origin(0, isStep: true))
     // Maintenance changes no data, so `\undo` skips it.
     journal.markLastIdle()
     return try engine.perform(task)
@@ -292,7 +310,7 @@ public final class EngineHost {
   /// Runs the engine's timers up to the current time.
   public func advance() throws(EngineError) {
     configuration.clock.set(clock)
-    journal.record(.advance, isStep: false, by: origin(0, isStep: false))
+    journal.record(.advance, by: origin(0, isStep: false))
     guard !isBusy else {
       journal.markLastSkippingTimers()
       defer { discardJournalIfBroken() }
@@ -301,7 +319,7 @@ public final class EngineHost {
     }
     try engine.advance()
     // The timers of a served cluster fill the journal even if no statement ever runs.
-    if journal.isOverfull { takeImage() }
+    if journal.isNearlyFull { takeImage() }
   }
 
   /// Writes the engine's buffers to the disk when no more input is pending.
@@ -310,6 +328,7 @@ public final class EngineHost {
       guard case .run = admission(of: .flushBuffers) else { return }
     }
     hasBufferedChanges = false
+    journal.markLastFlushed()
     do throws(EngineError) { try engine.flushBuffers() } catch {
       failedFlushCount += 1
       throw error
@@ -324,7 +343,7 @@ public final class EngineHost {
   public func cancelWait(of hosted: HostedSession) {
     configuration.clock.set(clock)
     journal.record(
-      .cancelWait, isStep: false, by: origin(hosted.journalNumber, isStep: false))
+      .cancelWait, by: origin(hosted.journalNumber, isStep: false))
     hosted.session.cancelWait()
     hosted.waitCount = 0
   }

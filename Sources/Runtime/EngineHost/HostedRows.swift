@@ -7,6 +7,8 @@ final class HostedRows: RowSource {
   /// The journal position after the statement.
   private let end: UndoHistory.Position
 
+  private var pollCount = 0
+
   init(_ rows: any RowSource, of host: EngineHost) {
     self.rows = rows
     self.host = host
@@ -19,6 +21,11 @@ final class HostedRows: RowSource {
   var isStreaming: Bool { true }
 
   func nextBatch() throws(EngineError) -> RowBatch? {
+    let start = host.configuration.budget.pollCount
+    defer {
+      pollCount += host.configuration.budget.pollCount &- start
+      host.noteWork(pollCount: pollCount)
+    }
     do throws(EngineError) { return try rows.nextBatch() } catch {
       if error.category == .interrupted, host.journal.end == end {
         host.journal.markLastInterrupted()

@@ -13,6 +13,8 @@ public final class HostedSession {
   public let session: any Session
   /// Whether neither its user nor an engine restart has closed the session.
   public internal(set) var isOpen = true
+  /// Whether its statements are only consequences of other steps, as a flow's are.
+  package var isBackground = false
   /// The number of this session's statements that are still waiting.
   var waitCount = 0
   /// The real time since its running statement was first paused; nil if it has not been.

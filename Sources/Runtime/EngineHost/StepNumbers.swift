@@ -1,10 +1,11 @@
-/// Numbers the input across all hosts: one number per statement or command, and one for a whole
-/// file that a command runs. `\undo` reverts the highest number.
+/// Numbers the input across all hosts: one number per statement or command.
 public final class StepNumbers {
   package private(set) var last: UInt64 = 0
   private var holdCount = 0
   private var engineCount = 0
   private var names: [UInt64: String] = [:]
+  /// The steps of each script that has ended, in order. A script includes those that it ran.
+  private var scripts: [(steps: ClosedRange<UInt64>, name: String)] = []
 
   public init() {}
 
@@ -17,7 +18,7 @@ public final class StepNumbers {
   }
 
   /// A number that no other engine of these hosts has had.
-  func nextEngineNumber() -> Int {
+  package func nextEngineNumber() -> Int {
     engineCount += 1
     return engineCount
   }
@@ -35,6 +36,21 @@ public final class StepNumbers {
   public func holdLast() { holdCount += 1 }
 
   public func release() { holdCount -= 1 }
+
+  /// Makes `\undo` revert all steps after `start` together.
+  package func endScript(named name: String, after start: UInt64) {
+    guard last > start else { return }
+    while let inner = scripts.last, inner.steps.lowerBound > start { scripts.removeLast() }
+    scripts.append((start + 1...last, name))
+  }
+
+  /// The finished script that a step was part of.
+  package func script(containing step: UInt64) -> (firstStep: UInt64, name: String)? {
+    guard let script = scripts.last(where: { $0.steps.lowerBound <= step }),
+      script.steps.contains(step)
+    else { return nil }
+    return (script.steps.lowerBound, script.name)
+  }
 
   /// Names a step that has grown since it began.
   package func rename(_ step: UInt64, to name: String) { names[step] = name }

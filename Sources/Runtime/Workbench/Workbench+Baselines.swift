@@ -3,14 +3,13 @@ import EngineAPI
 import EngineHost
 
 /// A point-in-time copy of the committed data of all families, which a test suite can restore.
-struct Baseline {
-  /// An image of each family that was open.
-  var images: [(familyIndex: Int, image: EngineHost.Image)] = []
-  /// A copy of each cluster, whose time stands still.
-  var clusters: [(familyIndex: Int, topology: Topology, host: EngineHost)] = []
+final class Baseline {
+  let snapshot: Snapshot
   let recoveryCache = RecoveryCache()
-  var flows: [LiveFlow]
-  var clockMovedMilliseconds: Int64
+  /// How the last restore left each lineage. One that has not been used since needs no other.
+  var restored: [Int: (engineNumber: Int, end: UndoHistory.Position)] = [:]
+
+  init(_ snapshot: Snapshot) { self.snapshot = snapshot }
 }
 
 extension Workbench {
@@ -22,23 +21,22 @@ extension Workbench {
   func makeBaseline() throws(EngineError) -> Baseline {
     try expectMemoryForBaselines()
     try waitForStatements()
-    var baseline = Baseline(flows: flows, clockMovedMilliseconds: clock.movedMilliseconds)
-    for (index, host) in openHostsByFamily {
-      var source = host
-      if let cluster = slots[index].cluster, let served = ServedCluster(host.engine) {
-        let copy = try copyOfHost(index)
-        copy.closeSessions()
-        if served.timeMode == .real { try announce(served.addresses, timeMode: .frozen, to: copy) }
-        baseline.clusters.append((index, cluster.topology, copy))
-        source = slots[index].clusterSource ?? host
-      }
-      guard let image = try source.image() else {
-        throw EngineError(
-          "unsupported", .unsupported, "a baseline cannot include this fork of \(host.family.name)")
-      }
-      baseline.images.append((index, image))
+    return Baseline(try snapshot(taking: snapshotForBaseline))
+  }
+
+  private func snapshotForBaseline(of host: EngineHost) throws(EngineError) -> EngineHost.Snapshot {
+    let snapshot = try host.snapshotOfData()
+    guard let served = ServedCluster(host.engine) else { return snapshot }
+    guard !snapshot.journal.endsAfterRestartImage else {
+      if host.engine.restartFidelity != .complete { noteRestart(of: host.family) }
+      return snapshot
     }
-    return baseline
+    // The copy's time stands still until it is restored.
+    let copy = try start(snapshot)
+    defer { copy.dropSessions() }
+    copy.closeSessions()
+    if served.timeMode == .real { try announce(served.addresses, timeMode: .frozen, to: copy) }
+    return copy.snapshot()
   }
 
   /// Discards all data, sessions, forks, clusters, faults and clients since a baseline. After an
@@ -55,20 +53,20 @@ extension Workbench {
     try waitForStatements()
     budget.recoveryCache = baseline.recoveryCache
     defer { budget.recoveryCache = nil }
-    var restored = families.map { _ in FamilySlot() }
-    for (index, image) in baseline.images {
-      let host = try EngineHost(image, as: hostConfiguration(for: families[index], on: disks))
-      restored[index].add(host, named: Self.mainFork)
-    }
     for index in families.indices { noteEpochs(of: index) }
-    for (index, topology, host) in baseline.clusters {
-      let configuration = hostConfiguration(for: try clusterFamily(index, on: topology), on: disks)
-      restored[index].addCluster(try host.copied(as: configuration), on: topology)
+    var snapshot = baseline.snapshot
+    for (index, layout) in snapshot.layouts.enumerated() where clusterEpochs[index] != nil {
+      guard let cluster = layout.selection.cluster else { continue }
+      // Drivers reject lower terms than they have seen, and terms are part of what is written.
+      snapshot.hosts[cluster.lineage]?.family = try clusterFamily(index, on: cluster.topology)
+      snapshot.hosts[cluster.lineage]?.journal.removeDigests()
     }
-    (failovers, requestLog) = ([], nil)
-    for (_, host) in slots.flatMap(\.forks) { host.dropSessions() }
-    (slots, flows, clientFaults) = (restored, baseline.flows, [])
-    setClock(moved: baseline.clockMovedMilliseconds)
+    try restore(snapshot) { (state) throws(EngineError) in try start(state, of: baseline) }
+    for host in slots.flatMap(\.hosts.values) {
+      (host.journal.barrier, host.redoStack) = ((steps.last, nil), [])
+      baseline.restored[host.lineage] = (host.engineNumber, host.journal.end)
+    }
+    (failovers, requestLog, clientFaults) = ([], nil, [])
     clearCachedState()
     switchTo(family: currentFamilyIndex)
     for client in clients {
@@ -76,6 +74,20 @@ extension Workbench {
       client.resume()
     }
     didChangeCluster?()
+  }
+
+  private func start(_ state: EngineHost.Snapshot, of baseline: Baseline) throws(EngineError)
+    -> EngineHost
+  {
+    if let host = host(ofLineage: state.lineage), let restored = baseline.restored[state.lineage],
+      restored == (host.engineNumber, host.journal.end), host.journal.isRecording,
+      host.journal.lastUnreachableStep == host.journal.barrier.step
+    {
+      return host
+    }
+    let host = try start(state)
+    host.closeSessions()
+    return host
   }
 
   private func expectMemoryForBaselines() throws(EngineError) {

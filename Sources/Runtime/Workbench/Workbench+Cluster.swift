@@ -12,6 +12,9 @@ extension Workbench {
   package func replicate(_ familyIndex: Int, on topology: Topology) throws(EngineError) -> String {
     let family = try clusterFamily(familyIndex, on: topology)
     let current = try host(familyIndex)
+    advanceFlows()
+    steps.hold(as: "\\topology \(family.name) \(topology.settings.joined(separator: " "))")
+    defer { steps.release() }
     let source = isReplicated(familyIndex) ? slots[familyIndex].clusterSource ?? current : current
     if let hosted = source.unmovableSession { throw .unmovableSession(hosted) }
     try slots[familyIndex].mainCluster?.flushBuffers()
@@ -20,7 +23,7 @@ extension Workbench {
     }
     let host = try source.moved(
       to: MemoryDisk(), as: hostConfiguration(for: family, on: .memory), reseeds: false)
-    try enterCluster(host, of: familyIndex, on: topology)
+    try enterCluster(host, of: familyIndex, on: topology, copying: source)
     return unsavedWarnings(of: [familyIndex])
   }
 
@@ -54,7 +57,7 @@ extension Workbench {
       // Restart a resumed cluster so that, like a new one, it starts without faults.
       if host.engine.changeCount != 0 { try host.restartKeepingSessions() }
     } else if let found {
-      host = try EngineHost(configuration, disk: try store.disk(of: found))
+      host = try openHost(of: family, try store.disk(of: found), on: disks)
       host.copySessions(from: slots[familyIndex].current ?? source)
       try store.write(entries.filter { $0 != found } + [found])
     } else {
@@ -68,7 +71,7 @@ extension Workbench {
         return host
       }
     }
-    try enterCluster(host, of: familyIndex, on: topology)
+    try enterCluster(host, of: familyIndex, on: topology, copying: found == nil ? source : nil)
     var lines =
       found == nil
       ? "The \(name) cluster is saved in \(folder).\n"
@@ -82,17 +85,17 @@ extension Workbench {
     return lines
   }
 
-  private func enterCluster(_ host: EngineHost, of familyIndex: Int, on topology: Topology)
+  private func enterCluster(
+    _ host: EngineHost, of familyIndex: Int, on topology: Topology, copying source: EngineHost?
+  )
     throws(EngineError)
   {
     let previous = slots[familyIndex].mainCluster
-    if previous === host {
-      _ = slots[familyIndex].select(FamilySlot.name(of: topology))
-    } else {
-      dropCluster(familyIndex)
-      slots[familyIndex].addCluster(host, on: topology)
+    changeTopology(of: familyIndex, copying: source) { slot in
+      guard previous !== host else { return slot.layout.selection.current = host.lineage }
+      slot.leaveCluster()
+      slot.addCluster(host, on: topology)
     }
-    clearCachedState()
     switchTo(family: familyIndex)
     try alignClusterClocks()
     didChangeCluster?()
@@ -104,6 +107,7 @@ extension Workbench {
   /// - Returns: message lines that say what was deleted; nil if there was no cluster.
   package func leaveCluster(_ familyIndex: Int) throws(EngineError) -> String? {
     let family = families[familyIndex]
+    advanceFlows()
     let isFromFork = slots[familyIndex].cluster?.isFromMain == false
     guard !isFromFork, let store = ClusterStore(family, on: disks), store.exists else {
       return dropCluster(familyIndex) ? "" : nil
@@ -122,13 +126,48 @@ extension Workbench {
   /// - Returns: whether there was a cluster, or the current fork was a copy of one.
   @discardableResult
   private func dropCluster(_ familyIndex: Int) -> Bool {
-    let (isInside, cluster) = (isReplicated(familyIndex), slots[familyIndex].cluster)
-    noteEpochs(of: familyIndex)
-    if let cluster { _ = slots[familyIndex].remove(cluster.name) }
-    if isInside { _ = slots[familyIndex].select(slots[familyIndex].clusterOrigin) }
-    clearCachedState()
+    guard isReplicated(familyIndex) || slots[familyIndex].cluster != nil else { return false }
+    steps.hold(as: "\\topology \(families[familyIndex].name) standalone")
+    defer { steps.release() }
+    changeTopology(of: familyIndex, copying: nil) { $0.leaveCluster() }
     if currentSessionName.contains("@") { switchTo(family: currentFamilyIndex) }
-    return cluster != nil || isInside
+    return true
+  }
+
+  /// Changes a family's selection as a step, which the caller holds.
+  /// - Parameter source: the host whose data the new current one has just copied, if any.
+  private func changeTopology(
+    of index: Int, copying source: EngineHost?, _ change: (inout FamilySlot) -> Void
+  ) {
+    guard let left = slots[index].current else { return }
+    let before = slots[index].layout.selection
+    let cluster = before.cluster.flatMap { slots[index].hosts[$0.lineage] }
+    noteEpochs(of: index)
+    let step = left.record(command: "\\topology")
+    let canUndo =
+      isInMemory && left.journal.isRecording && cluster?.snapshot().journal.isRecording != false
+    change(&slots[index])
+    clearCachedState()
+    guard let entered = slots[index].current else { return }
+    if canUndo {
+      slots[index].noteChange(step, from: before)
+    } else {
+      slots[index].forgetChanges()
+      left.journal.hideCommand(ofStep: step)
+      entered.redoStack = []
+      entered.journal.barrier = (
+        step,
+        isInMemory
+          ? left.journal.unavailableReason : "in a data folder, `\\topology` cannot be undone"
+      )
+    }
+    if cluster?.holdsChanges == true, isInMemory || before.cluster?.isFromMain == false {
+      let remedy = canUndo ? "; \\undo restores them" : ""
+      notices.append(
+        Notice("discarded the writes to the previous \(left.family.name) cluster\(remedy)"))
+    }
+    if entered !== left { moveFlows(from: left, to: entered, isCopy: source === left, in: step) }
+
   }
 
   /// The engine of the current family; nil if it is not open.

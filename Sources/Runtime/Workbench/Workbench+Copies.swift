@@ -18,51 +18,48 @@ extension Workbench {
       options: options)
     // The copied journals continue the same step numbering.
     copy.steps = steps
-    for (index, host) in openHostsByFamily {
-      var name = Self.mainFork
-      if isReplicated(index), let source = slots[index].clusterSource {
-        let copied = try self.copied(source, for: copy)
-        copy.slots[index].add(copied, named: name)
-        name = slots[index].currentName
-      }
-      let copied = try self.copied(host, for: copy)
-      if let cluster = slots[index].cluster, cluster.name == name {
-        copy.slots[index].addCluster(copied, on: cluster.topology)
-      } else {
-        copy.slots[index].add(copied, named: name)
-      }
-      if lastSession?.host === host, let name = lastSession?.name {
-        copy.lastSession = copied.existingSession(named: name)
-      }
+    var snapshot = try snapshot(taking: snapshotForCopy)
+    snapshot.clockMovedMilliseconds = 0
+    try copy.restore(snapshot, starting: copy.start)
+    if let lastSession {
+      copy.lastSession = copy.host(ofLineage: lastSession.host.lineage)?.existingSession(
+        named: lastSession.name)
     }
-    copy.lastFailure = lastFailure
-    (copy.flows, copy.baselines) = (flows, baselines)
+    (copy.lastFailure, copy.baselines) = (lastFailure, baselines)
     copy.switchTo(family: currentFamilyIndex, session: currentSessionName)
     return copy
   }
 
   /// Without a journal, a copy starts from the files. No transaction may be open, and a cluster
   /// starts without its faults.
-  private func copied(_ host: EngineHost, for copy: Workbench) throws(EngineError) -> EngineHost {
-    let configuration = copy.hostConfiguration(for: host.family, on: copy.disks)
-    guard !options.keepsJournal else { return try host.copied(as: configuration) }
-    return try Topology.isReplicated(host.engine)
-      ? host.restarted(on: MemoryDisk(), as: configuration)
-      : host.moved(to: MemoryDisk(), as: configuration)
+  private func snapshotForCopy(of host: EngineHost) throws(EngineError) -> EngineHost.Snapshot {
+    var snapshot = host.snapshot()
+    if !snapshot.journal.isRecording {
+      if let hosted = host.unmovableSession, !Topology.isReplicated(host.engine) {
+        throw .unmovableSession(hosted)
+      }
+      snapshot = try host.snapshotOfFiles()
+    }
+    if snapshot.journal.endsAfterRestartImage, options.keepsJournal { noteRestart(of: host.family) }
+    return snapshot
   }
 
   // Fork management.
 
-  /// A separate engine that starts from a family's current state.
-  func copyOfHost(_ familyIndex: Int) throws(EngineError) -> EngineHost {
-    let source = try localHost(familyIndex)
-    return try source.copied(as: hostConfiguration(for: source.family, on: disks))
-  }
-
   /// Copies a family's current state into a new fork and switches to it.
   package func fork(_ familyIndex: Int, named name: String) throws(EngineError) {
     try flushBeforeLeaving(familyIndex)
-    slots[familyIndex].add(try copyOfHost(familyIndex), named: name)
+    let source = try localHost(familyIndex)
+    var snapshot = try snapshotForCopy(of: source)
+    // The cluster and the flows stay with the original.
+    for step in slots[familyIndex].layout.changes.map(\.step) + flowHistory.entries.map(\.step) {
+      snapshot.journal.hideCommand(ofStep: step)
+    }
+    snapshot.lineage = steps.nextEngineNumber()
+    do throws(EngineError) { slots[familyIndex].add(try start(snapshot), named: name) } catch {
+      source.abandonReplay(after: error)
+      throw error
+    }
     cachedSession = nil
   }
 
@@ -73,9 +70,9 @@ extension Workbench {
     return slots[familyIndex].select(name)
   }
 
-  /// ``flushBuffers()`` reaches only the current fork, so the log of the fork being left would stay
-  /// buffered.
+  /// Flows and ``flushBuffers()`` reach only the current fork.
   private func flushBeforeLeaving(_ familyIndex: Int) throws(EngineError) {
+    advanceFlows()
     if !isInMemory { try slots[familyIndex].current?.flushBuffers() }
   }
 

@@ -12,15 +12,26 @@ extension Workbench {
     slot.add(try openMain(of: family, on: disks), named: Self.mainFork)
     if let store = ClusterStore(family, on: disks), let entry = try store.entries().last {
       let (clustered, topology) = try store.clustered(family, as: entry)
-      let host = try EngineHost(
-        hostConfiguration(for: clustered, on: disks), disk: try store.disk(of: entry))
+      let host = try openHost(of: clustered, try store.disk(of: entry), on: disks)
       slot.addCluster(host, on: topology)
     }
     return slot
   }
 
   func openMain(of family: Family, on disks: DiskProvider) throws(EngineError) -> EngineHost {
-    try EngineHost(hostConfiguration(for: family, on: disks), disk: openDisk(of: family, on: disks))
+    try openHost(of: family, openDisk(of: family, on: disks), on: disks)
+  }
+
+  /// Existing files change the seed. Otherwise, a fixed seed would generate their IDs again.
+  func openHost(of family: Family, _ disk: any Disk, on disks: DiskProvider) throws(EngineError)
+    -> EngineHost
+  {
+    var configuration = hostConfiguration(for: family, on: disks)
+    for name in (try? disk.names()) ?? [] {
+      let size = (try? disk.open(name, create: false).sizeBytes) ?? 0
+      configuration.seed = StableHash.hash("\(name) \(size) \(openCount)", seed: configuration.seed)
+    }
+    return try EngineHost(configuration, disk: disk)
   }
 
   /// Saves the current data to a new folder and continues there. On failure, nothing changes.
@@ -36,7 +47,7 @@ extension Workbench {
         guard let host = slot.main else { continue }
         let disk = try openDisk(of: host.family, on: folder.disks)
         let configuration = hostConfiguration(for: host.family, on: folder.disks)
-        moved[index].replace(host, with: try host.moved(to: disk, as: configuration))
+        moved[index].put(try host.moved(to: disk, as: configuration))
         try saveClusters(of: &moved[index], host.family, on: folder.disks)
       }
       do throws(DiskError) { try folder.finish() } catch { throw .cannotOpen(error) }
@@ -44,6 +55,8 @@ extension Workbench {
       folder.discard()
       throw error
     }
+    for index in moved.indices { moved[index].forgetChanges() }
+    for host in moved.flatMap(\.savedHosts) { host.journal.barrier = (steps.last, nil) }
     try resume(in: folder, with: moved)
     let restarts = slots.compactMap(\.mainCluster).map { host in
       "The \(host.family.name) cluster restarted from its saved files, without faults or "
@@ -69,9 +82,9 @@ extension Workbench {
     }
     guard let host = slot.mainCluster, let topology = slot.cluster?.topology else { return }
     let copy = try store.add(topology.settings) { (disk) throws(EngineError) in
-      try host.restarted(on: disk, as: hostConfiguration(for: host.family, on: target))
+      try host.moved(to: disk, as: hostConfiguration(for: host.family, on: target))
     }
-    slot.replace(host, with: copy)
+    slot.put(copy)
   }
 
   /// Says which of the families are in a fork that the folder will not open in.
@@ -99,13 +112,28 @@ extension Workbench {
     guard folder.path != folderPath else { throw .usage("\(folder.path) is already open") }
     try expectMovableSessions()
     let unsaved = slots.flatMap(\.forks).map(\.host)
-    if isInMemory, let host = unsaved.first(where: { $0.engine.changeCount != 0 }) {
+    if isInMemory,
+      let host = unsaved.first(where: { $0.holdsChanges || $0.engine.changeCount != 0 })
+    {
       throw .onlyInMemory(host.family.name)
     }
+    openCount += 1
     let opened = try families.map { (family) throws(EngineError) in
       folder.familyNames.contains(family.name)
         ? try openSlot(of: family, on: folder.disks) : FamilySlot()
     }
+    advanceFlows()
+    for slot in slots {
+      for (name, host) in slot.forks where !slot.savedHosts.contains(where: { $0 === host }) {
+        notices.append(
+          Notice("discarded the fork \(name) of \(host.family.name), which was only in memory"))
+        host.dropSessions()
+      }
+    }
+    for live in flows {
+      notices.append(Notice("\(live.name) stays with its data, and has stopped"))
+    }
+    (flows, flowHistory) = ([], FlowHistory())
     try resume(in: folder, with: opened)
   }
 

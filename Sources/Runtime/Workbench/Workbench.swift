@@ -76,7 +76,13 @@ public final class Workbench {
   /// The nodes' load in the last run of `\judge`.
   package var capacity = CapacityViewModel()
   /// The running flows, which propagate table changes to other families.
-  package var flows: [LiveFlow] = []
+  package internal(set) var flows: [LiveFlow] = []
+  var flowHistory = FlowHistory()
+  /// What the running command has discarded or restarted. The shell shows and removes them.
+  package var notices: [Notice] = []
+  /// The number of times that `\open` has run.
+  var openCount: UInt64 = 0
+  private var isClosed = false
   /// External clients, in the order in which they connected.
   public internal(set) var clients: [Client] = []
   var hasHadClients = false
@@ -140,6 +146,12 @@ public final class Workbench {
       budget: StatementBudget(interrupt: interrupt), options: options)
   }
 
+  /// A host and its sessions retain each other.
+  deinit {
+    guard !isClosed else { return }
+    for host in slots.flatMap(\.hosts.values) + copies.map(\.host) { host.dropSessions() }
+  }
+
   public var interrupt: InterruptFlag { budget.interrupt }
 
   public var familyNames: [String] { families.map(\.name) }
@@ -160,7 +172,7 @@ public final class Workbench {
     families.isEmpty ? nil : families[currentFamilyIndex]
   }
 
-  package func isOpen(_ familyIndex: Int) -> Bool { !slots[familyIndex].forks.isEmpty }
+  package func isOpen(_ familyIndex: Int) -> Bool { slots[familyIndex].current != nil }
 
   /// The local engine that a family's commands act on, opened if necessary.
   /// - Throws: `unsupported` while the family is connected to a real server.
@@ -371,6 +383,7 @@ public final class Workbench {
   /// Closes the engines. In-memory data is left for process exit to free, which is faster.
   public func close() throws(EngineError) {
     for server in servers { disconnect(server.familyIndex) }
+    isClosed = true
     guard !disks.isInMemory else { return }
     var failure: EngineError?
     for host in slots.flatMap(\.savedHosts) {

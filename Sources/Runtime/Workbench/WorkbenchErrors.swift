@@ -40,8 +40,10 @@ extension EngineError {
       hint: "Save them with `\\save DIR`, or discard them with `\\reset \(family)`.")
   }
 
-  static func noHistory(_ reason: String, verb: String = "go back") -> EngineError {
-    EngineError("history", .limit, "can't \(verb): \(reason)")
+  static func noHistory(_ reason: String, verb: String = "go back", hint: String? = nil)
+    -> EngineError
+  {
+    EngineError("history", .limit, "can't \(verb): \(reason)", hint: hint)
   }
 
   /// The error for a family's disk that failed to open.

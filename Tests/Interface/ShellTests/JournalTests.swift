@@ -172,10 +172,9 @@ import Testing
 
   @Test func `names of closed sessions count toward the size of the history`() {
     var history = UndoHistory()
-    let (count, clock) = (UndoHistory.sizeBytesMax / 64 / 8, StatementClock())
+    let count = UndoHistory.sizeBytesMax / 64 / 8
     for image in 0..<10 {
-      history.begin(
-        image: DiskImage(), seed: 0, engineStatements: [], sessions: [], clock: clock, cause: nil)
+      history.begin(.init(image: DiskImage(), seed: 0, nowMilliseconds: 0))
       for name in (0..<count).lazy.map({ "\(image).\($0)" }) {
         _ = history.number(of: ClientIdentity(name))
         history.release(session: name)
@@ -217,8 +216,9 @@ import Testing
     let statement = [UInt8](repeating: 0x61, count: 4000)
     for image in 0..<200 {
       journal.begin(
-        image: DiskImage(), seed: UInt64(image), engineStatements: [], sessions: [], clock: clock,
-        cause: image % 7 == 0 ? UndoHistory.Cause(description: "\\reset", step: step) : nil)
+        .init(
+          image: DiskImage(), seed: UInt64(image), nowMilliseconds: 0,
+          cause: image % 7 == 0 ? UndoHistory.Cause(description: "\\reset", step: step) : nil))
       for _ in 0..<100 {
         step += 1
         let origin = UndoHistory.Origin(session: 0, step: step, clock: clock)
@@ -228,7 +228,7 @@ import Testing
     let size = journal.segments.reduce(0) { $0 + $1.bytes.count }
     check(journal.imageCount <= UndoHistory.imageCountMax, "bounded images")
     check(size <= UndoHistory.sizeBytesMax + (1 << 20), "bounded bytes: \(size)")
-    check(journal.undoPath(stepCount: 100, skipsIdle: false) != nil, "reaches back")
+    check(journal.undoPosition(stepCount: 100, skipsIdle: false) != nil, "reaches back")
     let position = UndoHistory.Position(segment: 0, event: 0)
     check(journal.event(at: position)?.payload == .text(statement), "events can be read")
   }

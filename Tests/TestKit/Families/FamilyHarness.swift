@@ -110,10 +110,10 @@ public final class FamilyHarness {
     case "crash": try host.crash()
     case "restart": try host.restart()
     case "undo":
-      guard let way = host.journal.undoPath(stepCount: 1, skipsIdle: true) else {
+      guard let position = host.journal.undoPosition(stepCount: 1, skipsIdle: true) else {
         throw EngineError("history", .usage, "nothing has been changed yet")
       }
-      try host.rewind(to: way.position)
+      try host.rewind(to: position)
     case "redo": try host.redo()
     case "checkpoint": try renderer.render(try host.perform(.checkpoint), to: output)
     case "flush": try renderer.render(try host.perform(.flush), to: output)

@@ -53,8 +53,8 @@ public final class CaseRun {
       case .crash: try host.crash()
       case .restart: try host.restart()
       case .undo:
-        if let path = host.journal.undoPath(stepCount: 1, skipsIdle: true) {
-          try host.rewind(to: path.position)
+        if let position = host.journal.undoPosition(stepCount: 1, skipsIdle: true) {
+          try host.rewind(to: position)
         }
       }
     } catch { result.error = error }

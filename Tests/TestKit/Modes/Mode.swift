@@ -91,9 +91,7 @@ extension Mode {
     Mode("fork") { statement, plain, run in
       guard !plain.isRead else { return run.execute(statement) }
       shortenReplays(run)
-      let journal = run.host.journal
-      let fork = try EngineHost(
-        replaying: journal, upTo: journal.end, of: run.configuration, disk: MemoryDisk())
+      let fork = try run.host.copied(as: run.configuration)
       _ = run.execute(statement)
       run.host = fork
       return run.execute(statement)

@@ -36,8 +36,7 @@ public final class StatementBudget {
   public private(set) var pollCount = 0
   /// The sum of the hashes of all writes. A replay must add the same amount as the original run.
   public var writeDigest: UInt64 = 0
-  /// The total size of the writes in ``writeDigest``.
-  public private(set) var writtenBytes = 0
+
   private let memory: (any MemoryGauge)?
   private let timer: (any StatementTimer)?
   private let secondCore: (any SecondCore)?
@@ -83,7 +82,7 @@ public final class StatementBudget {
   ///   in an engine that was opened from an image.
   public func noteWrite(_ bytes: UnsafeRawBufferPointer) {
     writeDigest &+= StableHash.hash(bytes)
-    writtenBytes &+= bytes.count
+
   }
 
   /// Like the above, for an array.

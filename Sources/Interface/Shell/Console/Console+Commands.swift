@@ -24,7 +24,10 @@ extension Console {
       let isLogged = !player.isControl(call) && recoveryLog.append(call)
       if isLogged { recoveryLog.statementLog?.note(isRunning: true) }
       defer { if isLogged { recoveryLog.statementLog?.note(isRunning: false) } }
-      if let outcome = try call.run() {
+      workbench.notices = []
+      let outcome = try call.run()
+      printer.warn(exchange(&workbench.notices, with: []))
+      if let outcome {
         printer.showNotices(of: outcome)
         try render(outcome, to: isRecording ? printer.target : printer.output)
       }
@@ -49,10 +52,10 @@ extension Console {
   func runFile(_ path: String, showsResults: Bool) throws(EngineError) -> Outcome? {
     try script.checkDepth()
     let name = "\\run \(path)"
-    workbench.steps.hold(as: name)
+    let start = workbench.steps.last
     recoveryLog.statementLog?.append([LoggedStatement(session: "", text: name)])
     defer {
-      workbench.steps.release()
+      workbench.steps.endScript(named: name, after: start)
       recoveryLog.statementLog?.append([LoggedStatement(session: "", text: "")])
     }
     let source = try openScript(path)

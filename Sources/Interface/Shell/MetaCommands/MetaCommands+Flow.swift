@@ -28,6 +28,9 @@ extension MetaCommand {
         + "all flows but keeps the data that was already delivered. A flow also stops when "
         + "Loupe exits; run the same command again to resume "
         + "from the stored offset.",
+      "A flow belongs to the data that it was started on. It waits while one of its families is "
+        + "in another fork, and stops if its source or the stream is reset. `\\undo` reverts "
+        + "a change together with its copies, and also reverts \\flow itself.",
     ],
     examples: [
       .init(
@@ -40,12 +43,9 @@ extension MetaCommand {
     switch (words.first, words.count) {
     case (nil, _): break
     case ("pause", 1), ("resume", 1):
-      for index in workbench.flows.indices {
-        workbench.flows[index].isPaused = words[0] == "pause"
-      }
+      try workbench.setFlowsPaused(words[0] == "pause")
     case ("off", 1):
-      for live in workbench.flows { try workbench.end(live.flow) }
-      workbench.flows = []
+      try workbench.endFlows()
       return .message("all flows are stopped")
     default:
       guard words.count > 3, words[2] == "to" else { throw call.usageError() }

@@ -11,8 +11,9 @@ extension MetaCommand {
       details: [
         "\\undo reverts the most recent change in any family. If you specify FAMILY, it "
           + "reverts the most recent change in that family. Statements that changed nothing are "
-          + "skipped. A command such as \\reset or \\crash counts as one step, and so does a "
-          + "script file. All of the family's sessions are restored together, including open "
+          + "skipped. A command such as \\reset, \\topology or \\flow counts as one step. After "
+          + "\\run, one \\undo reverts the whole file. "
+          + "All of the family's sessions are restored together, including open "
           + "transactions. The clock is not set back.",
         "`\\redo` reapplies the change.",
         "Undo requires an in-memory copy of the data files, so it may be unavailable when "
@@ -22,7 +23,7 @@ extension MetaCommand {
       try call.expect(0...1)
       let family = call.arguments.isEmpty ? nil : try call.family()
       let undone = try call.workbench.undo(in: family)
-      let names = undone.map(call.workbench.name(of:)).map(call.workbench.hidingPassword)
+      let names = undone.map(call.workbench.name(of:))
       return .message("undone: \(names.joined(separator: "; "))")
     },
     MetaCommand(
@@ -46,9 +47,8 @@ extension MetaCommand {
       try call.expect(1...2)
       guard let count = Int(call.arguments[0]), count > 0 else { throw call.usageError() }
       let family = try call.family(at: 1)
-      let undone = try call.workbench.rewind(family, stepCount: count)
-      let steps = counted(undone.count, "step")
-      let text = call.workbench.hidingPassword(undone.last?.description ?? "")
+      let text = try call.workbench.rewind(family, stepCount: count)
+      let steps = counted(count, "step")
       return .message("went back \(steps), to before: \(text)")
     },
     MetaCommand(
@@ -88,7 +88,7 @@ extension MetaCommand {
     ) { (call) throws(EngineError) in
       try call.expect(0...1)
       let family = try call.family()
-      try call.workbench.host(family).reset()
+      try call.workbench.reset(family)
       return .message("\(call.workbench.families[family].name) is empty")
     },
     MetaCommand(

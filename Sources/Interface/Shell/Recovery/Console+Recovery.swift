@@ -13,17 +13,17 @@ extension Console {
       files: files)
     let original = (family: workbench.currentFamilyIndex, session: workbench.currentSessionName)
     defer { workbench.switchTo(family: original.family, session: original.session) }
-    var heldCount = 0
-    defer { for _ in 0..<heldCount { workbench.steps.release() } }
+    var scripts: [(name: String, start: UInt64)] = []
+    defer {
+      if let (name, start) = scripts.first { workbench.steps.endScript(named: name, after: start) }
+    }
     for entry in entries {
       if !entry.session.isEmpty {
         replay(entry, by: quiet)
       } else if !entry.text.isEmpty {
-        workbench.steps.hold(as: entry.text)
-        heldCount += 1
-      } else if heldCount > 0 {
-        workbench.steps.release()
-        heldCount -= 1
+        scripts.append((entry.text, workbench.steps.last))
+      } else if let (name, start) = scripts.popLast() {
+        workbench.steps.endScript(named: name, after: start)
       }
       _ = discarded.take()
       if workbench.interrupt.isSet { return false }

@@ -10,18 +10,16 @@ extension MetaCommand {
       name: "timeline", group: .time,
       summary: "list recent statements and faults, and mark the current position",
       details: [
-        "Each statement, fault, script file or clock advance counts as one step. Use "
+        "Each statement, fault or clock advance counts as one step, also in a script. Use "
           + "`\\back` and `\\forward` to move between steps."
       ]
     ) { (call) throws(EngineError) in
       try call.expect(0...0)
       let count = TimelineViewModel.entryCountMax
-      var timeline =
+      let timeline =
         call.console?.player.timeline(entryCountMax: count)
         ?? Timeline(call.workbench, entryCountMax: count)
-      for index in timeline.entries.indices {
-        timeline.entries[index].text = call.workbench.hidingPassword(timeline.entries[index].text)
-      }
+
       let viewModel = TimelineViewModel(
         subject: call.console?.player.playback?.playback.title ?? "all families", timeline: timeline
       )
@@ -107,7 +105,7 @@ enum TimelineCommand {
         "\(Ticks.clockText(time.now))  \(time.eventText ?? ClusterTime.noEventsMessage)")
     }
     let (direction, side) = isForward ? ("forward", "after") : ("back", "before")
-    let text = call.workbench.hidingPassword(steps.last?.text.trimmed ?? "")
+    let text = steps.last?.text.trimmed ?? ""
     return .message("went \(direction) \(counted(steps.count, "step")), to \(side): \(text)")
   }
 

@@ -48,7 +48,7 @@ package final class Cluster {
   let environment: Environment
   /// The fibers of the nodes' engines and of the clients' statements.
   let fibers: FiberGroup
-  let topology: Topology
+  package let topology: Topology
   var pacing = Pacing()
   /// Whether `loupe serve` gives each node a port.
   var hasNodePorts = true

@@ -1,27 +1,6 @@
 import EngineAPI
 
 extension EngineHost {
-  /// Returns an independent in-memory copy of this host, including open sessions and their
-  /// transactions.
-  ///
-  /// - Parameter position: the journal position to copy; nil for the current state.
-  /// - Throws: a `history` error if the journal cannot reproduce the state.
-  public func copied(as configuration: Configuration, at position: UndoHistory.Position? = nil)
-    throws(EngineError) -> EngineHost
-  {
-    if awaitsJournalRestart { takeImage() }
-    guard journal.isRecording else {
-      let reason = journal.unavailableReason ?? "nothing has been recorded"
-      throw EngineError("history", .limit, "can't copy the \(family.name) family: \(reason)")
-    }
-    var configuration = configuration
-    configuration.hasCheapImages = true
-    let copy = try EngineHost(
-      replaying: journal, upTo: position ?? journal.end, of: configuration, disk: MemoryDisk())
-    copy.seedCount = seedCount
-    return copy
-  }
-
   /// Selects a part of an engine, such as one node of a cluster, with its open sessions. For an
   /// experiment that starts with a power cut, it gets the running engine and must not change it.
   public typealias Isolation =

@@ -22,6 +22,9 @@ extension UndoHistory {
     public var elapsedMilliseconds: Int64
     public var payload: Payload
 
+    /// Whether the event is a statement that changed data.
+    var isWrite: Bool { !isIdle && (kind == .statement || kind == .words) }
+
     /// A short, human-readable description of the event.
     var description: String {
       switch payload {
@@ -56,7 +59,7 @@ extension UndoHistory {
     else { return nil }
     var payload = Event.Payload.none
     switch kind {
-    case .statement, .parameters:
+    case .statement, .parameters, .command:
       guard let text = readBytes(bytes, &offset) else { return nil }
       payload = .text(text)
     case .words:
@@ -81,107 +84,5 @@ extension UndoHistory {
     }
     defer { offset += Int(count) }
     return Array(bytes[offset..<offset + Int(count)])
-  }
-
-  /// A position to rewind to, and the steps after it, newest first.
-  public struct UndoPath: Equatable, Sendable {
-    public var position: Position
-    public var undone: [UndoneStep]
-  }
-
-  /// One step's effect on this host.
-  public struct UndoneStep: Equatable, Sendable {
-    public var step: UInt64
-    /// The number of statements and commands in the step.
-    public var count: Int
-    /// The journal position at which the step begins.
-    var position: Position
-  }
-
-  /// The newest step that changed data, or that was discarded and may have; nil if there is none.
-  public var newestChange: UInt64? {
-    var position = end
-    while position.segment >= 0 {
-      while position.event > 0 {
-        position.event -= 1
-        if let event = event(at: position), event.isStep, !event.isIdle { return event.step }
-      }
-      if let cause = segments[position.segment].cause, !cause.isIdle { return cause.step }
-      position.segment -= 1
-      if position.segment >= 0 { position.event = segments[position.segment].offsets.count }
-    }
-    return lastDiscardedStep > 0 ? lastDiscardedStep : nil
-  }
-
-  /// A human-readable description of a step's first statement or command.
-  public func description(of undone: UndoneStep) -> String {
-    if let first = firstEvent(of: undone) { return first.description }
-    let next = undone.position.segment + 1
-    return next < segments.count ? segments[next].cause?.description ?? "" : ""
-  }
-
-  /// The session that ran the step; nil for a workbench command.
-  public func session(of undone: UndoneStep) -> String? {
-    firstEvent(of: undone).flatMap { clients[$0.session]?.name }
-  }
-
-  private func firstEvent(of undone: UndoneStep) -> Event? {
-    var position = undone.position
-    while let event = event(at: position) {
-      if event.isStep { return event }
-      position.event += 1
-    }
-    return nil
-  }
-
-  /// Walks back from the end of the journal by whole steps.
-  /// - Parameters:
-  ///   - stepCount: the number of steps to undo, at least 1.
-  ///   - skipsIdle: whether steps that changed no data are excluded from the count.
-  /// - Returns: nil if the journal does not go back that far.
-  public func undoPath(stepCount: Int, skipsIdle: Bool) -> UndoPath? {
-    guard isRecording else { return nil }
-    var path = UndoPath(position: end, undone: [])
-    var position = end
-    while true {
-      while position.event > 0 {
-        position.event -= 1
-        guard let event = event(at: position) else { return nil }
-        let isCounted = event.isStep && !(skipsIdle && event.isIdle)
-        let isOver = path.undone.count == stepCount && path.undone.last?.step != event.step
-        if isOver { return path }
-        path.extend(to: position, event.step, isStep: event.isStep, isCounted: isCounted)
-      }
-      guard position.segment > 0 else { break }
-      let cause = segments[position.segment].cause
-      position = Position(
-        segment: position.segment - 1, event: segments[position.segment - 1].offsets.count)
-      guard let cause else { continue }
-      if path.undone.count == stepCount, path.undone.last?.step != cause.step { return path }
-      let isCounted = !(skipsIdle && cause.isIdle)
-      path.extend(to: position, cause.step, isStep: true, isCounted: isCounted)
-    }
-    guard path.undone.count == stepCount, let first = path.undone.last,
-      first.step > lastDiscardedStep
-    else { return nil }
-    return path
-  }
-}
-
-extension UndoHistory.UndoPath {
-  /// Extends the path back by one event. Preceding events of the same step, such as a statement's
-  /// parameters, are included.
-  fileprivate mutating func extend(
-    to position: UndoHistory.Position, _ step: UInt64, isStep: Bool, isCounted: Bool
-  ) {
-    if let last = undone.indices.last, undone[last].step == step {
-      undone[last].position = position
-      if isStep { undone[last].count += 1 }
-    } else if isCounted {
-      undone.append(.init(step: step, count: 1, position: position))
-    } else {
-      return
-    }
-    self.position = position
   }
 }

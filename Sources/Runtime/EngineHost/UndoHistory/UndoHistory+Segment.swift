@@ -24,9 +24,16 @@ extension UndoHistory {
     /// Whether the segment's sessions were restored after the engine was seeded, rather than
     /// before.
     var opensSessionsAfterSeed = false
+    /// Whether the image holds only the files of a cluster that kept running. It opens as a
+    /// restarted cluster, on which the segment's changes cannot be replayed.
+    var isRestart = false
+    /// ``EngineHost/holdsChanges`` when the image was taken.
+    var holdsChanges = false
     public var bytes: [UInt8] = []
     /// The start offset of each event in `bytes`.
     public var offsets: [UInt32] = []
+    /// One for each event.
+    var checks: [Check] = []
     /// The step that the last event belongs to.
     var newestStep: UInt64?
     /// The elapsed-time readings of the statements that made any, keyed by event index.
@@ -37,7 +44,7 @@ extension UndoHistory {
 
     /// The approximate size in memory, without the image.
     var sizeBytes: Int {
-      256 + bytes.count + offsets.count * 4 + elapsedSizeBytes + closedSessions.count * 64
+      256 + bytes.count + offsets.count * 8 + elapsedSizeBytes + closedSessions.count * 64
     }
   }
 }
@@ -53,6 +60,7 @@ extension UndoHistory.Segment {
     count: Int? = nil
   ) {
     offsets.append(UInt32(bytes.count))
+    checks.append(UndoHistory.Check())
     bytes.append(atMost: Self.headerSizeBytesMax) { head in
       head.put(
         head: kind.rawValue | (isStep ? UndoHistory.stepFlag : 0), session: origin.session,
@@ -66,7 +74,7 @@ extension UndoHistory.Segment {
     statement: Span<UInt8>, by origin: UndoHistory.Origin, elapsedMilliseconds: Int64
   ) {
     begin(
-      .statement, isStep: true, by: origin, elapsedMilliseconds: elapsedMilliseconds,
+      .statement, isStep: origin.isStep, by: origin, elapsedMilliseconds: elapsedMilliseconds,
       count: statement.count)
     statement.withUnsafeBufferPointer { bytes.append(contentsOf: $0) }
   }
@@ -95,13 +103,15 @@ extension UndoHistory.Segment {
         bytes.append(contentsOf: events.written)
       }
     }
+    checks += repeatElement(UndoHistory.Check(), count: statements.count)
     newestStep = steps.last
   }
 
   mutating func append(words: [[UInt8]], by origin: UndoHistory.Origin, elapsedMilliseconds: Int64)
   {
     begin(
-      .words, isStep: true, by: origin, elapsedMilliseconds: elapsedMilliseconds, count: words.count
+      .words, isStep: origin.isStep, by: origin, elapsedMilliseconds: elapsedMilliseconds,
+      count: words.count
     )
     for word in words { append(text: word) }
   }
@@ -112,6 +122,11 @@ extension UndoHistory.Segment {
     var text: [UInt8] = []
     parameters.write(to: &text)
     append(text: text)
+  }
+
+  mutating func append(command: String, by origin: UndoHistory.Origin) {
+    begin(.command, isStep: true, by: origin, elapsedMilliseconds: 0)
+    append(text: Array(command.utf8))
   }
 
   private mutating func append(text: [UInt8]) {

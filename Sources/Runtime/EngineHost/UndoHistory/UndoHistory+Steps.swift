@@ -19,16 +19,45 @@ extension UndoHistory {
     var session: Int?
     /// The journal position just after this mark.
     var end: Position
+
+    /// The position of the mark's event.
+    var start: Position { Position(segment: end.segment, event: end.event - 1) }
   }
 
   /// The newest step that can no longer be undone; 0 if all can.
   package var lastUnreachableStep: UInt64 {
-    max(lastDiscardedStep, segments.first?.cause?.step ?? 0)
+    max(lastDiscardedStep, segments.first?.cause?.step ?? 0, barrier.step)
+  }
+
+  /// The newest step that changed data, or that was discarded and may have; nil if there is none.
+  public var newestChange: UInt64? {
+    let newest = stepNumbers(countMax: 1, skipsIdle: true).first ?? lastDiscardedStep
+    return newest > barrier.step ? newest : barrier.reason.map { _ in barrier.step }
+  }
+
+  /// The newest steps, newest first.
+  /// - Parameter skipsIdle: whether to leave out those that changed no data.
+  public func stepNumbers(countMax: Int, skipsIdle: Bool) -> [UInt64] {
+    var numbers: [UInt64] = []
+    func isComplete(with number: UInt64, isIdle: Bool) -> Bool {
+      if !(skipsIdle && isIdle), numbers.last != number { numbers.append(number) }
+      return numbers.count == countMax
+    }
+    for index in segments.indices.reversed() {
+      for event in segments[index].offsets.indices.reversed() {
+        let mark = mark(ofEvent: event, in: index)
+        if mark.isStep, isComplete(with: mark.number, isIdle: mark.isIdle) { return numbers }
+      }
+      if let cause = segments[index].cause, isComplete(with: cause.step, isIdle: cause.isIdle) {
+        break
+      }
+    }
+    return numbers
   }
 
   /// The position to rewind to in order to undo a step. If its session was opened just for it, that
   /// is undone too, because opening a session on a cluster can wait for an election.
-  func position(undoing step: UInt64) -> Position {
+  package func position(undoing step: UInt64) -> Position {
     let position = position(before: step)
     let previous = Position(segment: position.segment, event: position.event - 1)
     guard previous.event >= 0, let event = event(at: previous), event.kind == .open, !event.isStep,
@@ -38,7 +67,7 @@ extension UndoHistory {
   }
 
   /// The position before all events of this step and of later ones. Needs ``isRecording``.
-  private func position(before step: UInt64) -> Position {
+  public func position(before step: UInt64) -> Position {
     for index in segments.indices {
       if index > 0, let cause = segments[index].cause, cause.step >= step {
         return Position(segment: index - 1, event: segments[index - 1].offsets.count)
@@ -76,22 +105,19 @@ extension UndoHistory {
 
   func stepNumber(at position: Position) -> UInt64? { mark(at: position)?.number }
 
-  /// The step's first statement on this host; nil if it ran nothing here, or only in the ignored
-  /// session.
-  package func start(ofStep step: UInt64, ignoring ignored: String) -> StepStart? {
+  /// The step's first statement on this host; nil if it ran nothing here.
+  package func start(ofStep step: UInt64) -> StepStart? {
     var next = firstMark(from: step)
     while let mark = next, mark.number == step {
       guard let session = mark.session else {
         let text = segments[mark.end.segment].cause?.description ?? ""
         return StepStart(text: text, session: nil, isIdle: mark.isIdle)
       }
-      if mark.isStep,
-        let event = event(at: .init(segment: mark.end.segment, event: mark.end.event - 1))
-      {
-        let name = event.payload == .none ? nil : clients[session]?.name
-        if name != ignored {
-          return StepStart(text: event.description, session: name, isIdle: mark.isIdle)
-        }
+      if mark.isStep, let event = event(at: mark.start) {
+        let isCommand = event.payload == .none || event.kind == .command
+        return StepStart(
+          text: event.description, session: isCommand ? nil : clients[session]?.name,
+          isIdle: mark.isIdle)
       }
       next = self.mark(at: mark.end)
     }
@@ -107,6 +133,40 @@ extension UndoHistory {
       next = self.mark(at: mark.end)
     }
     return false
+  }
+
+  /// Whether a session changed data in this step or a later one.
+  package func hasWrite(by session: String, from step: UInt64) -> Bool {
+    var next = firstMark(from: step)
+    while let mark = next {
+      if !mark.isIdle, mark.session.flatMap({ clients[$0]?.name }) == session,
+        event(at: mark.start)?.isWrite == true
+      {
+        return true
+      }
+      next = self.mark(at: mark.end)
+    }
+    return false
+  }
+
+  /// Whether the engine has seen nothing after a position.
+  func hasOnlyCommands(from position: Position) -> Bool {
+    position.segment == end.segment
+      && (position.event..<end.event).allSatisfy {
+        event(at: Position(segment: position.segment, event: $0))?.kind == .command
+      }
+  }
+
+  /// Takes a step's workbench command off the timeline, because it does not apply to this data.
+  package mutating func hideCommand(ofStep step: UInt64) {
+    var next = firstMark(from: step)
+    while let mark = next, mark.number == step {
+      if mark.session != nil, event(at: mark.start)?.kind == .command {
+        let offset = Int(segments[mark.start.segment].offsets[mark.start.event])
+        segments[mark.start.segment].bytes[offset] &= ~Self.stepFlag
+      }
+      next = self.mark(at: mark.end)
+    }
   }
 
   private func firstMark(from step: UInt64) -> Mark? {

@@ -40,6 +40,8 @@ public struct UndoHistory {
   public enum Kind: UInt8, Sendable {
     case statement, words, open, close, advance, cancelWait, checkpoint, flush, compact,
       compactStep, parameters, unblock
+    /// A step of the workbench, such as `\topology`, that the engine does not see.
+    case command
   }
 
   /// The information needed to restore a session.
@@ -74,9 +76,10 @@ public struct UndoHistory {
     var session: Int
     var step: UInt64
     var clock: StatementClock
+    var isStep = true
   }
 
-  public private(set) var segments: [Segment] = []
+  public internal(set) var segments: [Segment] = []
   public private(set) var clients: [Int: ClientIdentity] = [:]
   /// The numbers of the open sessions, by name.
   private var sessionNumbers: [String: Int] = [:]
@@ -85,6 +88,11 @@ public struct UndoHistory {
   public private(set) var unavailableReason: String?
   /// The newest step whose history has been partly or fully discarded.
   private(set) var lastDiscardedStep: UInt64 = 0
+  /// The step before which the data cannot return, although its events may still be here. Without
+  /// a reason, the history simply starts there.
+  package var barrier: (step: UInt64, reason: String?) = (0, nil)
+  /// The digest of the writes since the last image; nil if a replay cannot be checked.
+  var digest: UInt64? = 0
   private var lastMilliseconds: Int64 = 0
   /// Whether recording is suspended, because an image will follow.
   var isPaused = false
@@ -138,6 +146,16 @@ public struct UndoHistory {
     !segments.isEmpty && segments[segments.count - 1].bytes.count > Self.sizeBytesMax
   }
 
+  /// Whether the last segment is about to exceed that limit.
+  var isNearlyFull: Bool {
+    !segments.isEmpty && segments[segments.count - 1].sizeBytes > Self.sizeBytesMax / 16 * 15
+  }
+
+  /// See ``Segment/isRestart``.
+  package var endsAfterRestartImage: Bool {
+    !segments.isEmpty && segments[segments.count - 1].isRestart
+  }
+
   /// The number that identifies a session in events, assigned on first use.
   mutating func number(of client: ClientIdentity) -> Int {
     let name = client.name
@@ -159,11 +177,11 @@ public struct UndoHistory {
 
   // Recording events.
 
-  mutating func record(_ kind: Kind, isStep: Bool, by origin: Origin) {
+  mutating func record(_ kind: Kind, by origin: Origin) {
     let last = segments.count - 1
     guard last >= 0, !isPaused else { return }
     let passed = advanceTime(to: origin.clock)
-    segments[last].begin(kind, isStep: isStep, by: origin, elapsedMilliseconds: passed)
+    segments[last].begin(kind, isStep: origin.isStep, by: origin, elapsedMilliseconds: passed)
   }
 
   mutating func record(statement: Span<UInt8>, by origin: Origin) {
@@ -171,6 +189,11 @@ public struct UndoHistory {
     guard last >= 0, !isPaused else { return }
     let passed = advanceTime(to: origin.clock)
     segments[last].append(statement: statement, by: origin, elapsedMilliseconds: passed)
+  }
+
+  mutating func record(command: String, by origin: Origin) {
+    guard isRecording else { return }
+    segments[segments.count - 1].append(command: command, by: origin)
   }
 
   /// Records the statements of a pipeline, each as a step.
@@ -257,21 +280,18 @@ public struct UndoHistory {
   // Segment management.
 
   /// Starts a new segment with a freshly taken image.
-  mutating func begin(
-    image: DiskImage, seed: UInt64, engineStatements: [String], sessions: [RestorableSession],
-    clock: StatementClock, cause: Cause?
-  ) {
-    unavailableReason = nil
-    lastMilliseconds = clock.nowMilliseconds
-    var segment = Segment(
-      image: image, seed: seed, engineStatements: engineStatements, sessions: sessions,
-      nowMilliseconds: lastMilliseconds, cause: cause, newestStep: cause?.step)
+  mutating func begin(_ start: Segment) {
+    var segment = start
+    (unavailableReason, lastMilliseconds) = (nil, segment.nowMilliseconds)
+    (segment.newestStep, digest) = (segment.cause?.step, segment.isRestart ? nil : 0)
+    if segment.isRestart { keepNextImage() }
     swap(&segment.bytes, &spareBytes)
     segment.bytes.removeAll(keepingCapacity: segment.bytes.count <= 2 * Self.sizeBytesPerImage)
     if let last = segments.last {
       // Reserve about as much as the previous segment used, to avoid reallocating.
       segment.bytes.reserveCapacity(min(last.bytes.count * 9 / 8, 2 * Self.sizeBytesPerImage))
       segment.offsets.reserveCapacity(min(last.offsets.count, Self.eventCountPerImage))
+      segment.checks.reserveCapacity(segment.offsets.capacity)
     }
     segments.append(segment)
     trimHistory()
@@ -301,6 +321,7 @@ public struct UndoHistory {
     if position.event < offsets.count {
       segments[position.segment].bytes.removeSubrange(Int(offsets[position.event])...)
       segments[position.segment].offsets.removeSubrange(position.event...)
+      segments[position.segment].checks.removeSubrange(position.event...)
       let kept = segments[position.segment].elapsedTimes.filter { $0.key < position.event }
       segments[position.segment].elapsedTimes = kept
       segments[position.segment].elapsedSizeBytes = kept.values.reduce(0) { $0 + $1.sizeBytes }

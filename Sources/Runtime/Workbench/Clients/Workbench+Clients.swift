@@ -27,13 +27,9 @@ extension Workbench {
   }
 
   private func copyOfData(_ familyIndex: Int) throws(EngineError) -> EngineHost {
-    let source = try localHost(familyIndex)
-    if let image = try source.image() {
-      return try EngineHost(image, as: hostConfiguration(for: source.family, on: disks))
-    }
-    let replayed = try copyOfHost(familyIndex)
-    replayed.closeSessions()
-    return replayed
+    let copy = try start(try localHost(familyIndex).snapshotOfData())
+    copy.closeSessions()
+    return copy
   }
 
   /// Removes a client from a copy, and discards the copy when its last client leaves.

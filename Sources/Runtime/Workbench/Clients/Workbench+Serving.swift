@@ -4,12 +4,12 @@ import Simulation
 import Topologies
 
 extension Workbench {
-  package var hasForks: Bool { slots.indices.contains { slots[$0].forks.count > 1 } }
+  package var hasForks: Bool { slots.indices.contains { slots[$0].layout.forks.count > 1 } }
 
   /// The cluster that a family's clients reach, and its host; nil for a single node.
   package func servedCluster(of familyIndex: Int) -> (host: EngineHost, cluster: ServedCluster)? {
     // A cluster is never a family's only fork.
-    guard slots[familyIndex].forks.count > 1, let host = slots[familyIndex].current else {
+    guard slots[familyIndex].layout.forks.count > 1, let host = slots[familyIndex].current else {
       if !servedClusters.isEmpty { servedClusters[familyIndex] = nil }
       return nil
     }

@@ -15,8 +15,12 @@ extension Workbench {
   /// Goes to the previous event of an `\advance`, or else to before the last step.
   /// - Returns: that step; nil at an event.
   package func goBackOneEvent() throws(EngineError) -> Step? {
-    _ = try clusterHost()
-    guard let last = pastSteps(countMax: 1).steps.first, last.duration != nil else {
+    let (host, last) = (try clusterHost(), pastSteps(countMax: 1).steps.first)
+    let changes = slots.flatMap(\.layout.changes)
+    if changes.contains(where: { $0.step == last?.number && $0.after.current == host.lineage }) {
+      throw .noHistory("this is the start of the cluster", hint: "`\\back` goes to before it.")
+    }
+    guard let last, last.duration != nil else {
       return try goBack(stepCount: 1).last
     }
     let target = clusterTime?.previousEventTime ?? 0
@@ -85,7 +89,7 @@ extension Workbench {
       camera = (engine as? ClusterEngine).map(ClusterCamera.init)
       camera?.shoot(caption: "The cluster before the step.")
     }
-    defer { withExtendedLifetime(copy) {} }
+    defer { copy.dropSessions() }
     return camera?.takeShots(endingWith: "The cluster after the step.").frames ?? []
   }
 }

@@ -10,7 +10,7 @@ import EngineHost
 /// A statement that changes data discards the redo history. One that does not (9) is a detour:
 /// going forward drops it, so that step 4 is reapplied to the same state as the first time.
 extension Workbench {
-  /// A statement, a command or a script.
+  /// A statement or a command.
   package struct Step {
     package var number: UInt64
     /// The step's text, as it would be typed in the current family.
@@ -39,7 +39,7 @@ extension Workbench {
 
   // Listing steps.
 
-  private var journals: [FamilyJournal] { openHostsByFamily.map { ($0, $1.journal) } }
+  private var journals: [FamilyJournal] { tracks.map { ($0, $1.journal) } }
 
   /// The steps that `\back` would undo.
   package func pastSteps(countMax: Int) -> StepWindow {
@@ -95,7 +95,8 @@ extension Workbench {
 
   /// The undone step sequences that can still be redone, nearest first.
   private var futures: [Future] {
-    let hosts = openHostsByFamily
+    dropBrokenRedos()
+    let hosts = tracks
     var earlier = hosts.map(\.host.journal)
     var futures: [Future] = []
     for number in Set(hosts.flatMap { $0.host.redoStack.map(\.number) }).sorted(by: >) {
@@ -115,13 +116,13 @@ extension Workbench {
   private func step(_ number: UInt64, in journals: [FamilyJournal]) -> Step? {
     let name = steps.name(of: number)
     for (familyIndex, journal) in journals {
-      guard let start = journal.start(ofStep: number, ignoring: Self.flowSession) else { continue }
+      guard let start = journal.start(ofStep: number) else { continue }
       let suffix = start.session.map(HostedSession.suffix) ?? ""
       let isHere = familyIndex == currentFamilyIndex && suffix.isEmpty
       let needsPrefix = !isHere && !start.text.hasPrefix("\\")
       let prefix = needsPrefix ? "\(families[familyIndex].name)\(suffix) " : ""
       return Step(
-        number: number, text: name ?? prefix + start.text, session: start.session,
+        number: number, text: hidingPassword(name ?? prefix + start.text), session: start.session,
         isIdle: start.isIdle)
     }
     return clockMoves.milliseconds(of: number).map { duration in
@@ -135,21 +136,17 @@ extension Workbench {
   /// Restores all families and the clock to their state before the last steps.
   /// - Returns: the steps, the newest first; fewer than `count` at the start of the timeline.
   package func goBack(stepCount count: Int) throws(EngineError) -> [Step] {
-    try expectLocalEngine(currentFamilyIndex)
+    var snapshot = try prepareToGoBack(in: nil).present
     let past = pastSteps(countMax: count).steps
     guard let newest = past.first?.number, let target = past.last?.number else {
-      let reason = openHosts.compactMap(\.journal.unavailableReason).first
+      let reason = journals.compactMap { $1.unavailableReason ?? $1.barrier.reason }.first
       throw .noHistory(reason ?? "this is the start of the timeline", verb: "go back")
     }
-    let departure: EngineHost.UndoStart
-    if let future = futures.first, newest < future.nextStep {
-      departure = future.undoStart
-    } else {
-      undoCount += 1
-      departure = .init(number: undoCount, steps: steps, clock: clock)
-    }
-    for host in hosts(affectedFrom: target) { try host.rewind(before: target, departure) }
-    setClock(moved: clockMoves.total(before: target))
+    let start =
+      futures.first.flatMap { newest < $0.nextStep ? $0.undoStart : nil } ?? nextUndoStart()
+    try rewind(&snapshot, hosts(affectedFrom: target), before: target, start, closesSession: true)
+    snapshot.clockMovedMilliseconds = clockMoves.total(before: target)
+    try restoreInPlace(snapshot)
     return past
   }
 
@@ -177,16 +174,19 @@ extension Workbench {
       let first = part.undone.journal.stepNumber(from: part.undone.nextStep) ?? 0
       return first < target ?? .max
     }
+    var snapshot = snapshot()
+    let redone = try redo(&snapshot, moving.map(\.host), before: target ?? .max)
     var moved = clock.movedMilliseconds
     if let last = pastSteps(countMax: 1).steps.first, last.number > future.undoStart.lastStep {
       let detour = firstStep(after: future.undoStart.lastStep)
-      for host in hosts(affectedFrom: detour) where !moving.contains(where: { $0.host === host }) {
-        try host.dropSteps(from: detour)
+      for host in hosts(affectedFrom: detour) where !redone.contains(host.lineage) {
+        snapshot.hosts[host.lineage]?.dropSteps(from: detour)
       }
       moved = clockMoves.total(before: detour)
     }
-    for part in moving { try part.host.fastForward(before: target ?? .max) }
-    setClock(moved: max(moved, target.map(clockMoves.total) ?? future.undoStart.clockMilliseconds))
+    snapshot.clockMovedMilliseconds = max(
+      moved, target.map(clockMoves.total) ?? future.undoStart.clockMilliseconds)
+    try restoreInPlace(snapshot)
   }
 
   /// Whether a step ran after `\back`, so that going forward would drop it.
@@ -196,7 +196,11 @@ extension Workbench {
 
   /// Undoes the last step, so that it cannot be redone.
   func drop(_ step: Step) throws(EngineError) {
-    for host in hosts(affectedFrom: step.number) { try host.dropSteps(from: step.number) }
+    var snapshot = snapshot()
+    for host in hosts(affectedFrom: step.number) {
+      snapshot.hosts[host.lineage]?.dropSteps(from: step.number)
+    }
+    try restoreInPlace(snapshot)
   }
 
   private func firstStep(after step: UInt64) -> UInt64 {
@@ -212,15 +216,10 @@ extension Workbench {
   /// The hosts whose state depends on a step or on later ones.
   private func hosts(affectedFrom step: UInt64) -> [EngineHost] {
     let movesClock = clockMoves.lastStep >= step
-    return openHosts.filter { host in
+    return tracks.map(\.host).filter { host in
       host.journal.hasStep(from: step, skipsIdle: false)
         || movesClock && host.journal.stepNumber(from: step) != nil
     }
   }
 
-  func setClock(moved total: Int64) {
-    guard total != clock.movedMilliseconds else { return }
-    clock.restore(movedMilliseconds: total)
-    clockMoves.note(step: steps.next(), total: total)
-  }
 }

@@ -160,10 +160,12 @@ private final class ModelRun {
       (state, history) = (State(), [])
       state.ready = kept
     case .undo:
-      guard !history.isEmpty, let way = host.journal.undoPath(stepCount: 1, skipsIdle: true) else {
+      guard !history.isEmpty,
+        let position = host.journal.undoPosition(stepCount: 1, skipsIdle: true)
+      else {
         return
       }
-      try host.rewind(to: way.position)
+      try host.rewind(to: position)
       state = history.removeLast()
     }
   }

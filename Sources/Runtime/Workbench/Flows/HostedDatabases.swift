@@ -1,0 +1,65 @@
+import ChangeCapture
+import EngineAPI
+import EngineHost
+
+/// Gives a flow access to the data that it belongs to, through dedicated sessions.
+final class HostedDatabases: Databases {
+  private static let catalogVersionQuery = ["catalog", "version"].map { Array($0.utf8) }
+
+  private let workbench: Workbench
+  private let live: LiveFlow
+  private let onlyHost: EngineHost?
+
+  /// - Parameter host: receives all statements, even if it is not the current fork.
+  init(_ workbench: Workbench, _ live: LiveFlow, only host: EngineHost? = nil) {
+    (self.workbench, self.live, onlyHost) = (workbench, live, host)
+  }
+
+  /// Why the flow cannot use a family's current data; nil if it can.
+  func obstacle(in family: String) -> String? {
+    if let reason = live.stopReason { return "the flow has stopped, because \(reason)" }
+    guard let index = workbench.families.firstIndex(where: { $0.name == family }),
+      let lineage = live.flow.families.firstIndex(of: family).map({ live.lineages[$0] }),
+      workbench.slots[index].current?.lineage != lineage
+    else { return nil }
+    return workbench.slots[index].layout.name(of: lineage).map {
+      "the flow waits until \(family) returns to the fork \($0)"
+    } ?? "the flow has stopped, because its fork of \(family) is gone"
+  }
+
+  func run(_ statement: RawStatement, in family: String) throws(EngineError) -> Outcome {
+    if onlyHost == nil, let obstacle = obstacle(in: family) {
+      throw EngineError("flow", .conflict, obstacle)
+    }
+    let host =
+      if let onlyHost { onlyHost } else {
+        try workbench.localHost(workbench.familyIndex(named: family))
+      }
+    let hosted = try host.hostedSession(named: Workbench.flowSession)
+    hosted.isBackground = true
+    let outcome: Outcome
+    switch statement {
+    case .text(let text): outcome = try host.execute(text.span, in: hosted)
+    case .words(let words): outcome = try host.execute(words: words, in: hosted)
+    }
+    guard case .blocked(let holder) = outcome else { return outcome }
+    host.cancelWait(of: hosted)
+    throw EngineError(
+      "waits", .conflict,
+      "\(family) would have to wait" + (holder.map { " for session \($0)" } ?? ""))
+  }
+
+  func version(of family: String) -> DatabaseVersion? {
+    // A family with forks may be a cluster, whose failover changes data without a statement.
+    guard let index = try? workbench.familyIndex(named: family),
+      workbench.slots[index].layout.forks.count == 1, let host = workbench.slots[index].current,
+      !host.isBusy, let changeCount = host.engine.changeCount,
+      let session = host.existingSession(named: Workbench.flowSession)?.session
+    else { return nil }
+    var definitions = changeCount
+    if case .value(.int64(let version))? = try? session.peek(words: Self.catalogVersionQuery) {
+      definitions = Int(version)
+    }
+    return DatabaseVersion(engine: host.engineNumber, data: changeCount, definitions: definitions)
+  }
+}
