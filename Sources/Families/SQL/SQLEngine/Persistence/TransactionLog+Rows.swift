@@ -6,6 +6,7 @@ extension TransactionLog {
   private static let packedRowCountMin = 64
 
   func insert(heap: ObjectID, index: Int, row: [SQLValue], by writer: LogRecord.Writer) {
+    noteWrite(RowDigest.of(row))
     begin(.insert, writer)
     appendLocation(heap, index)
     scratch.append(1)
@@ -19,6 +20,7 @@ extension TransactionLog {
     heap: ObjectID, first: Int, columns: [ColumnVector], rows: Range<Int>,
     by writer: LogRecord.Writer
   ) {
+    noteWrite(RowDigest.of(columns, rows: rows))
     // Split the batch to limit the record size, and with it the amount that a view must decode.
     var start = rows.lowerBound
     while start < rows.upperBound {
@@ -44,6 +46,7 @@ extension TransactionLog {
     heap: ObjectID, old: Int, new: Int, before: [SQLValue], after: [SQLValue],
     by writer: LogRecord.Writer
   ) {
+    noteWrite(RowDigest.of(after))
     begin(.update, writer)
     scratch.append(atMost: 5 * Varint.sizeBytesMax) { head in
       head.put(varint: UInt64(heap))
@@ -99,6 +102,9 @@ extension TransactionLog {
   }
 
   func delete(heap: ObjectID, index: Int, row: [SQLValue], by writer: LogRecord.Writer) {
+    // Subtract, so that the dead versions that a table rewrite copies and deletes cancel out. An
+    // engine that was opened from a checkpoint does not have them.
+    noteWrite(0 &- RowDigest.of(row))
     begin(.delete, writer)
     appendLocation(heap, index)
     appendRow(row)

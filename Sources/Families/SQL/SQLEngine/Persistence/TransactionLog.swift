@@ -77,6 +77,9 @@ final class TransactionLog {
   var reserve = DiskReserve()
   /// The buffer size that triggers a write before commit. It is raised after a failed write.
   private var earlyWriteSizeBytes = bufferSizeBytesMax
+  private let budget: StatementBudget
+
+  init(budget: StatementBudget) { self.budget = budget }
 
   /// Starts appending to the WAL that recovery has read.
   func adopt(_ log: WriteAheadLog, _ counters: LogRecord.Counters, commitCount: Int) {
@@ -123,6 +126,12 @@ final class TransactionLog {
     statistics.sizeBytes += WriteAheadLog.recordHeaderSizeBytes + scratch.count
     log.append(scratch)
     if log.bufferedSizeBytes >= earlyWriteSizeBytes { writeEarly(log) }
+  }
+
+  /// Adds a ``RowDigest`` to the statement's writes. Recovery and a standby's redo add nothing.
+  @inline(__always)
+  func noteWrite(_ digest: @autoclosure () -> UInt64) {
+    if log != nil, !isReadOnly { budget.writeDigest &+= digest() }
   }
 
   /// Writes a full buffer to disk. On failure the buffer is kept; the commit retries the write and
