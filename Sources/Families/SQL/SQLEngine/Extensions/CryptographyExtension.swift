@@ -45,7 +45,7 @@ enum CryptographyExtension {
   ]
 
   private static func randomByte(_ context: inout EvaluationContext) -> UInt8 {
-    UInt8(truncatingIfNeeded: context.random.next() >> 24)
+    UInt8(truncatingIfNeeded: context.random.nextUnique() >> 24)
   }
 
   private static let passwords: [FunctionDefinition] = [

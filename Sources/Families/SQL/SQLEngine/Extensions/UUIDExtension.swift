@@ -43,7 +43,7 @@ enum UUIDExtension {
     let ticks = UInt64(bitPattern: now &+ UUIDFunctions.gregorianOffsetMicroseconds) &* 10
     let high =
       (ticks & 0xFFFF_FFFF) << 32 | (ticks >> 32 & 0xFFFF) << 16 | 0x1000 | ticks >> 48 & 0xFFF
-    let drawn = context.random.next()
+    let drawn = context.random.nextUnique()
     return .uuid(
       UUIDValue(
         high: high, low: drawn & 0x3FFF_FFFF_FFFF_FFFF | 0x8000_0100_0000_0000))

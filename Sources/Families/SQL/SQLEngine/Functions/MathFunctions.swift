@@ -188,7 +188,7 @@ enum MathFunctions {
       guard (-1...1).contains(seed) else {
         throw .invalidParameter("setseed parameter \(seed) is out of allowed range [-1,1]")
       }
-      context.random = SeededRandom(seed: seed.bitPattern)
+      context.random.setSeed(seed)
       return .text([])
     },
   ]

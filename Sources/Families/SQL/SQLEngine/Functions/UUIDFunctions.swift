@@ -37,12 +37,12 @@ enum UUIDFunctions {
   /// Generates a random (version 4) UUID.
   static func random(_ context: inout EvaluationContext) -> UUIDValue {
     UUIDValue(
-      high: context.random.next() & 0xFFFF_FFFF_FFFF_0FFF | 0x4000, low: randomHalf(&context))
+      high: context.random.nextUnique() & 0xFFFF_FFFF_FFFF_0FFF | 0x4000, low: randomHalf(&context))
   }
 
   /// The low half of a UUID: the variant bits and 62 random bits.
   private static func randomHalf(_ context: inout EvaluationContext) -> UInt64 {
-    context.random.next() & 0x3FFF_FFFF_FFFF_FFFF | 0x8000_0000_0000_0000
+    context.random.nextUnique() & 0x3FFF_FFFF_FFFF_FFFF | 0x8000_0000_0000_0000
   }
 
   /// Version 7: 48 bits of Unix milliseconds, the version, and 12 bits of a millisecond's fraction.

@@ -108,7 +108,7 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
     activity = SessionActivity(startMicroseconds: engine.microseconds)
     stack = StackMeter(sizeBytes: engine.environment.stackSizeBytes)
     evaluation = EvaluationContext(
-      random: engine.random(for: name),
+      random: SessionRandom(primary: engine.seeds.next(for: name)),
       budget: engine.environment.budget)
     evaluation.time = engine.environment.time
     evaluation.catalog = access
@@ -182,7 +182,7 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
   /// Implements `SET seed`.
   func seedRandom(_ seed: Double) throws(EngineError) {
     if isEvaluating { throw .unsupported("set_config of \"seed\"").withHint("Use setseed().") }
-    evaluation.random = SeededRandom(seed: seed.bitPattern)
+    evaluation.random.setSeed(seed)
   }
 
   /// The value of a setting, by its lowercase name; nil if there is no such setting.
@@ -211,6 +211,7 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
       // Only a corrupt catalog can cause this, and there is no client left to report it to.
     }
     database.locks.releaseAll(owner: number) { _, _ in true }
+    engine.seeds.release(evaluation.random.primary, of: name)
     engine.sessions.removeAll { $0 === self }
     tearDown()
     engine.resumeUnblocked()

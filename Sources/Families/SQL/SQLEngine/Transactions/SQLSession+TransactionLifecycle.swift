@@ -139,6 +139,9 @@ extension SQLSession {
     database.locks.releaseTransaction(owner: number)
     if !transaction.storages.isEmpty { database.release(transaction.storages) }
     self.transaction = nil
+    if evaluation.random.isShared {
+      evaluation.random.stopSharing(engineSeed: engine.environment.seed)
+    }
     // The ID cannot be reused if anything may refer to it. Waiters, for example, check its status.
     guard !transaction.hasWritten, !transaction.isIDExposed, transaction.serializable == nil,
       engine.waiting.isEmpty

@@ -14,8 +14,7 @@ struct EvaluationContext {
   var settings = SQLSettings()
   /// The encoding of text within binary values; nil for UTF-8.
   var binaryEncoding: ClientEncoding?
-  /// The generator for `random()`, which `setseed()` replaces.
-  var random = SeededRandom(seed: 0)
+  var random = SessionRandom(primary: SeededRandom(seed: 0))
   var catalog: any CatalogAccess = BuiltinCatalog()
   /// The notices that functions have raised, in order, until the session collects them.
   var notices: [Notice] = []

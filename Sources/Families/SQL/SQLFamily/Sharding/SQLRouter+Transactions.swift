@@ -145,9 +145,9 @@ extension SQLRouter {
   }
 
   func seed(_ session: any Session, with seed: UInt64) {
-    let share = Double(seed >> 11) / Double(1 << 53)
-    // Ignore an error: an aborted transaction generates no random numbers.
-    do throws(EngineError) { _ = try session.rows("SELECT setseed(\(share));") } catch {}
+    // Prepared transactions store their seeds, so this conversion must not change.
+    let fraction = Double(seed >> 11) / Double(1 << 53)
+    (session as? any ShardSession)?.shareRandom(seed: fraction.bitPattern)
   }
 
   func prepareCommit(in session: any Session) throws(EngineError) {

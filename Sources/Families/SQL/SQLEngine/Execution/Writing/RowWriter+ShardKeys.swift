@@ -9,9 +9,15 @@ package protocol ShardSession: AnyObject {
   var shardKeys: [[String]: String] { get set }
   /// Collects the values of the rows that SKIP LOCKED passes over, unless it is nil.
   var skippedRows: Set<[UInt8]>? { get set }
+  /// Makes all random values, including UUIDs, follow from a seed until the transaction ends.
+  func shareRandom(seed: UInt64)
 }
 
-extension SQLSession: ShardSession {}
+extension SQLSession: ShardSession {
+  func shareRandom(seed: UInt64) {
+    evaluation.random = SessionRandom(primary: SeededRandom(seed: seed), isShared: true)
+  }
+}
 
 extension RowWriter {
   /// Rejects a shard key change made by a trigger, rule, or referential action. The router sees
