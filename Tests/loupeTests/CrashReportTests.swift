@@ -38,7 +38,8 @@ import Testing
     kill(try #require(Int32(digits)), SIGSEGV)
     try terminal.type("", until: "modes restored")
     let report = String(decoding: terminal.output[start...], as: UTF8.self)
-    #expect(report.contains("CREATE ROLE ann PASS ...") && !report.contains("tiger"), "\(report)")
+    #expect(
+      report.contains("CREATE ROLE ann PASSWORD ...") && !report.contains("tiger"), "\(report)")
     #expect(report.contains("To continue, run: loupe shop") && report.contains("\u{1B}[?2004l"))
   }
 }

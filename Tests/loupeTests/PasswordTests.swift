@@ -59,10 +59,31 @@ import Testing
       ["\\topology sql raft", "CREATE ROLE ann PASSWORD 'Sesame';", "\\view replication"],
       "ROLE ann …"
     ),
+    (
+      ["\\topology sql sharded", "CREATE ROLE ann PASSWORD 'Sesame';", "\\view messages"],
+      "ROLE ann …"
+    ),
+    (
+      ["sql", "\\compare default vs raft", "CREATE ROLE ann PASSWORD 'Sesame';", "\\back"],
+      "with a password"
+    ),
   ])
   func `a log does not show a password`(lines: [String], shown: String) throws {
     let output = try ScratchHome().run(lines: lines)
     #expect(!output.contains("Sesame") && output.contains(shown), "\(output)")
+  }
+
+  @Test(arguments: ["", "\\panes"])
+  func `no frame of an animation has a password`(opening: String) throws {
+    let home = try ScratchHome()
+    let lines = Self.secret.filter { !$0.contains("connect") && !$0.hasPrefix("\\") }
+    let script = ([opening] + lines.flatMap { [$0, "\\back"] }).joined(separator: "\n")
+    try script.write(
+      to: home.url.appendingPathComponent("s.txt"), atomically: true, encoding: .utf8)
+    _ = try home.run(["run", "s.txt", "--keep-going", "--svg", "s.svg", "--animate"])
+    let picture = try #require(home.text(of: "s.svg"))
+    let showsPassword = picture.contains("Sesame")
+    #expect(!showsPassword)
   }
 
   @Test func `neither the history nor the session file has a password`() throws {

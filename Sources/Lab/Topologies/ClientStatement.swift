@@ -11,22 +11,26 @@ package struct ClientStatement: Sendable {
   private static let labelLengthMax = 160
 
   private let content: Content
-  /// The start of the statement on a single line, for display.
+  /// The start of the statement on a single line, for display. It ends before any password.
   package let label: String
 
   package init(_ text: [UInt8], _ parameters: Parameters = .none) {
     content = .text(text, parameters)
-    label = Excerpt.line(of: text[...], lengthMax: Self.labelLengthMax)
+    label = Self.label(of: text)
   }
 
   package init(words: [[UInt8]]) {
     content = .words(words)
-    label = Excerpt.line(of: Excerpt.text(ofWords: words)[...], lengthMax: Self.labelLengthMax)
+    label = Self.label(of: Excerpt.text(ofWords: words))
   }
 
   package init(request: any Request) {
     content = .request(request)
-    label = Excerpt.line(of: Array(request.summary.line.utf8)[...], lengthMax: Self.labelLengthMax)
+    label = Self.label(of: Array(request.summary.line.utf8))
+  }
+
+  private static func label(of text: [UInt8]) -> String {
+    SecretWords.truncating(Excerpt.line(of: text[...], lengthMax: labelLengthMax))
   }
 
   /// The decoded request; nil for text and words, including a request that was read from disk.

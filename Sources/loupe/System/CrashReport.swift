@@ -15,11 +15,6 @@ import LineEditor
 enum CrashReport {
   private static let signals = [SIGILL, SIGTRAP, SIGSEGV, SIGBUS, SIGABRT, SIGFPE]
   private static let stackSizeBytes = 64 << 10
-  /// A password may follow one of these words, so the statement is truncated there.
-  private static let secretWords: [StaticString] = [
-    "pass", "pwd", "auth", "add_user", "createuser", "updateuser", "setuser", "curl", "://",
-    "\\set",
-  ]
 
   // Only the engines' thread sets these, and never while it is in the handler.
   nonisolated(unsafe) private static var statement: StatementCopy?
@@ -35,7 +30,6 @@ enum CrashReport {
 
   static func install(showing statement: StatementCopy) {
     self.statement = statement
-    _ = secretWords
     var stack = stack_t()
     (stack.ss_sp, stack.ss_size) = (malloc(stackSizeBytes), stackSizeBytes)
     sigaltstack(&stack, nil)
@@ -74,7 +68,8 @@ enum CrashReport {
   private static func putStatement(_ bytes: UnsafeRawBufferPointer) {
     put("Last statement: ")
     var end = 0
-    while end < bytes.count, !endsWithSecretWord(bytes, end) {
+    let shownCount = SecretWords.firstRange(in: bytes)?.upperBound ?? bytes.count
+    while end < shownCount {
       // Control characters must not reach the terminal: C0, DEL, and C1 in UTF-8.
       let isC1 = bytes[end] == 0xC2 && end + 1 < bytes.count && bytes[end + 1] < 0xA0
       if isC1 || bytes[end] < 0x20 || bytes[end] == 0x7F {
@@ -85,16 +80,6 @@ enum CrashReport {
       end += isC1 ? 2 : 1
     }
     put(end < bytes.count || bytes.count == StatementCopy.sizeBytesMax ? " ...\n" : "\n")
-  }
-
-  private static func endsWithSecretWord(_ bytes: UnsafeRawBufferPointer, _ end: Int) -> Bool {
-    for word in secretWords where word.utf8CodeUnitCount <= end {
-      let start = end - word.utf8CodeUnitCount
-      var index = start
-      while index < end, bytes[index] | 0x20 == word.utf8Start[index - start] | 0x20 { index += 1 }
-      if index == end { return true }
-    }
-    return false
   }
 
   private static func put(_ text: StaticString, to descriptor: Int32 = STDERR_FILENO) {

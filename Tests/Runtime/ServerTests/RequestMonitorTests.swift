@@ -114,6 +114,11 @@ struct RequestMonitorTests {
     let (kv, sql) = (harness.connect(), connectSQL())
     func check() throws {
       for row in try view().requests { #expect(try !details(row).contains("hunter2")) }
+      for client in harness.workbench.clients {
+        #expect(!client.redactedLastStatement.contains("hunter2"))
+        guard case .view(_, let why)? = try client.why() else { continue }
+        #expect(!why.figure().texts.joined().contains("hunter2"))
+      }
     }
     for command in [
       "AUTH hunter2", "auth ann hunter2", "AUHT hunter2", "HELLO 2 AUTH ann hunter2",
@@ -129,8 +134,10 @@ struct RequestMonitorTests {
       "CREATE TABLE u (id int, password text)", "SELECT * FROM u WHERE 'hunter2' = password",
       "INSERT INTO u (id, password) VALUES (1, 'hunter2')", "SELECT 'pg://a:hunter2@db'::int",
       "SELECT id, password FROM u",
-    ] { query(text, from: sql) }
-    try check()
+    ] {
+      query(text, from: sql)
+      try check()
+    }
     #expect(try view().requests[0].statement == "SELECT id, password FROM u")
   }
 

@@ -110,7 +110,7 @@ final class ComparedSide {
       return execute(.init(text: text, isNamed: false), step: step)
     }
     // Going back undoes the setting together with the statement.
-    workbench.steps.hold(as: Excerpt.line(of: Array(text.utf8)[...], lengthMax: 60))
+    workbench.steps.hold(as: stepName(text))
     defer { workbench.steps.release() }
     for statement in sessionSetup { _ = execute(statement, step: 0) }
     return execute(.init(text: text, isNamed: false), step: step)
@@ -144,10 +144,14 @@ final class ComparedSide {
     guard let host = try? workbench.host(workbench.currentFamilyIndex),
       let session = try? host.hostedSession(named: ClusterCommand.sessionName)
     else { return }
-    workbench.steps.hold(as: Excerpt.line(of: Array(name.utf8)[...], lengthMax: 60))
+    workbench.steps.hold(as: stepName(name))
     _ = try? host.execute([UInt8]().span, in: session)
     workbench.steps.release()
     if !workbench.isReplicated(workbench.currentFamilyIndex) { host.close(session) }
+  }
+
+  private func stepName(_ text: String) -> String {
+    Excerpt.line(of: ArraySlice(workbench.hidingPassword(text).utf8), lengthMax: 60)
   }
 
   /// Records a command that has run.
@@ -162,7 +166,8 @@ final class ComparedSide {
     RecordedOperation(
       kind: kind, text: text, family: workbench.currentFamilyIndex,
       session: workbench.currentSessionName, time: 0, step: step,
-      undoStep: workbench.newestUndoStep, clockMilliseconds: workbench.clock.nowMilliseconds)
+      undoStep: workbench.newestUndoStep, clockMilliseconds: workbench.clock.nowMilliseconds,
+      hasPassword: workbench.hasPassword(in: text))
   }
 
   /// Completes the newest operation, or the blocked one of a session.

@@ -125,6 +125,12 @@ final class Comparison {
   /// - Parameter results: nil for a side that has nothing to show.
   func step(_ line: String, number: Int?, results: [RecordedResult?]) -> Step {
     let presentation = console.printer.presentation
+    let results = results.map { result in
+      guard let error = result?.failure, console.workbench.hasPassword(in: line) else {
+        return result
+      }
+      return RecordedResult { () throws(EngineError) in throw error.hidingStatement }
+    }
     func lines(as format: OutputFormat) -> [[String]] {
       zip(sides, results).map { side, result in
         result.map { side.lines(of: $0, as: format, usesASCII: presentation.usesASCII) } ?? []
@@ -144,7 +150,8 @@ final class Comparison {
       $0.takeEvents(step: number ?? $0.history.stepCount, usesASCII: presentation.usesASCII)
     }
     return Step(
-      number: number, line: line, results: zip(own, events).map { $0 + $1 },
+      number: number, line: console.workbench.hidingPassword(line),
+      results: zip(own, events).map { $0 + $1 },
       failures: results.map { $0?.failure != nil },
       isDifferent: events.contains { $0 != events[0] },
       plainResults: zip(sides, results).map { side, result in

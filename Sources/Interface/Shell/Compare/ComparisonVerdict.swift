@@ -104,7 +104,8 @@ struct ComparisonVerdict: Equatable, Sendable, CustomReflectable {
       notes: steps.sorted { $0.time < $1.time }.map { operation in
         let client = FigureText(operation.client + ">", .participant(operation.client))
         return FigureNote(
-          "step \(operation.step)", "\(client) \(operation.line) → \(operation.summary, .accent)")
+          "step \(operation.step)",
+          "\(client) \(operation.shownLine) → \(operation.summary, .accent)")
       })
     // The last fault before the witness is usually its cause.
     let faults = operations.filter {
@@ -112,7 +113,7 @@ struct ComparisonVerdict: Equatable, Sendable, CustomReflectable {
     }
     let earlier = faults.filter { $0.time < start }.suffix(1)
     diagram.faults = (earlier + faults.filter { $0.time > start }).suffix(faultCountMax).map {
-      SpaceTimeDiagram.Fault(time: $0.time, label: String($0.line.dropFirst()))
+      SpaceTimeDiagram.Fault(time: $0.time, label: String($0.shownLine.trimmingPrefix("\\")))
     }
     return diagram
   }
@@ -120,7 +121,8 @@ struct ComparisonVerdict: Equatable, Sendable, CustomReflectable {
   private static func label(of transaction: RecordedTransaction) -> String {
     func label(_ operation: RecordedOperation, isShort: Bool) -> String {
       let verb = String(operation.line.prefix { $0 != " " && $0 != ";" })
-      let text = isShort || operation.line.count > 20 ? verb : operation.line
+      let text =
+        isShort || operation.hasPassword || operation.line.count > 20 ? verb : operation.line
       let isTag =
         operation.summary == "OK" || operation.summary.lowercased().hasPrefix(verb.lowercased())
       return isTag ? text : "\(text) → \(operation.summary)"

@@ -220,8 +220,12 @@ public final class Console {
     if let recorder, recorder.form == .lesson {
       printer.renderer.render(error, in: statement, to: recorder.transcript)
     }
-    printer.render(
-      hints.adding(to: error, of: statement, in: workbench), in: statement, at: location)
+    if let hidden = screen?.hidingPassword(in: error, of: statement) {
+      printer.render(hidden, in: "", at: location)
+    } else {
+      printer.render(
+        hints.adding(to: error, of: statement, in: workbench), in: statement, at: location)
+    }
     // Check the flag, because a statement can also be canceled by its own timeout or the memory
     // limit.
     if error.category == .interrupted, workbench.interrupt.isSet {

@@ -101,10 +101,7 @@ final class Recorder {
       isOmitting = true
       return
     }
-    let command = AddressSecret.removed(from: line)
-    guard !PasswordText.isIn(command), !PasswordText.hasAmbiguousAddress(line) else {
-      return omit(of: console)
-    }
+    guard let command = PasswordText.removed(fromCommand: line) else { return omit(of: console) }
     guard runDepth == 0 else { return }
     write(command: command, in: Self.dependsOnSession(call) ? console.workbench.currentLabel : nil)
   }

@@ -86,7 +86,7 @@ private enum ClientList {
       let suffix = client.copyName ?? client.node.map { "n\($0 + 1)" }
       batch.append(workbench.families[client.familyIndex].name + (suffix.map { "@\($0)" } ?? ""))
       batch.append(client.address)
-      batch.append(client.program.isEmpty ? nil : client.program)
+      batch.append(client.program.isEmpty ? nil : workbench.hidingPassword(client.program))
       batch.append(client.isRunning ? "runs" : client.isWaiting || client.isQueued ? "waits" : nil)
       batch.append("\(client.statementCount)")
       batch.append(client.redactedLastStatement)
@@ -102,10 +102,7 @@ private enum ClientList {
       throw EngineError(
         "reference", .reference, "there is no client '\(word)'", hint: "\\clients lists them")
     }
-    guard let why = try client.why() else {
-      return .message("client \(word) has not run anything yet")
-    }
-    return .view(name: "why", why)
+    return try client.why() ?? .message("client \(word) has not run anything yet")
   }
 }
 

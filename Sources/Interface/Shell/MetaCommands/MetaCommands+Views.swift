@@ -47,9 +47,7 @@ extension MetaCommand {
       guard let why = call.workbench.why() else {
         return .message("there is no statement to explain; run one, and then \\why")
       }
-      guard !call.workbench.hasPassword(in: why) else {
-        return .message("the last statement is not shown, because it has a password")
-      }
+      guard !call.workbench.hasPassword(in: why) else { return .hiddenExplanation }
       call.workbench.lastView = .why
       return .view(name: "why", why)
     },

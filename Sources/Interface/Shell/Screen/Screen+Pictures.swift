@@ -35,7 +35,7 @@ extension Screen {
     let prompt = label.map { $0 + "> " } ?? console.prompt
     // A picture is made to be shared.
     let shown =
-      assistant.isSensitive(typed)
+      assistant.isSensitive(typed) || console.workbench.hasPassword(in: typed)
       ? palette.painted(PasswordText.placeholder, as: .dim)
       : Self.colored(typed, from: prefix.utf8.count, assistant, palette)
     let lines = shown.split(separator: "\n", omittingEmptySubsequences: false)
@@ -45,6 +45,17 @@ extension Screen {
       shownAs: lines.enumerated().map {
         ($0 == 0 ? prompt : palette.painted(continuation, as: .dim)) + $1
       })
+  }
+
+  /// The error to show for a line with a password; nil if there is nothing to hide. A user at the
+  /// prompt still needs the message.
+  func hidingPassword(in error: EngineError, of statement: String) -> EngineError? {
+    guard isPicture || isOpen && lessonLines == nil,
+      hidesTypedLine || console.workbench.hasPassword(in: statement)
+    else { return nil }
+    var shown = isPicture ? error.hidingStatement : error
+    shown.span = nil
+    return shown
   }
 
   private static func colored(

@@ -61,6 +61,8 @@ public final class Screen {
   /// Whether the screen is drawn for a picture, which has a transcript even while no panes are
   /// open.
   var isPicture = false
+  /// Whether the current line has a password.
+  private(set) var hidesTypedLine = false
   public private(set) var size: Area
 
   // The state captured by `refresh()`.
@@ -218,7 +220,10 @@ public final class Screen {
       scrollback.sessions.first { typed.hasPrefix($0 + " ") } ?? console.workbench.currentLabel
     scrollback.beginEntry()
     showsGreeting = false
-    for line in lines { scrollback.append(line) }
+    // A lesson's passwords are examples. A picture's lines arrive hidden, with their own prompt.
+    hidesTypedLine = lessonLines == nil && console.workbench.hasPassword(in: typed)
+    let shown = hidesTypedLine && !isPicture ? [console.prompt + PasswordText.placeholder] : lines
+    for line in shown { scrollback.append(line) }
     let name = typed.hasPrefix("\\") ? typed.dropFirst().prefix { !$0.isWhitespace } : ""
     let command = MetaCommand.named(String(name))?.name ?? ""
     runsClusterCommand =

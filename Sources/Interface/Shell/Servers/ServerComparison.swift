@@ -102,7 +102,9 @@ struct ServerComparison: ViewModel {
       let step = index < here.count ? here[index] : there[index]
       if sides[0].sorted() != sides[1].sorted() {
         differences.append(
-          Difference(line: step.line, statement: step.statement, here: sides[0], there: sides[1]))
+          Difference(
+            line: step.line, statement: console.workbench.hidingPassword(step.statement),
+            here: sides[0], there: sides[1]))
       } else if sides[0] != sides[1] {
         reorderedCount += 1
       }

@@ -61,13 +61,7 @@ struct LogsViewModel: ViewModel {
       return entry?.isMembershipChange == true ? "membership change" : "no-op of a new leader"
     }
     guard let summary = steps.summary(of: number) else { return "a statement" }
-    // Truncate the text where a password may begin.
-    let words = summary.label.split(separator: " ", omittingEmptySubsequences: false)
-    let secret = words.firstIndex { word in
-      ["password", "pwd", "add_user"].contains { word.lowercased().contains($0) }
-    }
-    let label = secret.map { (words[..<$0] + ["…"]).joined(separator: " ") } ?? summary.label
-    return "\(label) (\(summary.sizeBytes) B)"
+    return "\(summary.label) (\(summary.sizeBytes) B)"
   }
 
   var claim: Claim? {

@@ -19,7 +19,7 @@ public final class Client {
   public var program = ""
   public private(set) var statementCount = 0
   /// The first bytes of the client's last statement.
-  public private(set) var lastStatement: [UInt8] = []
+  private(set) var lastStatement: [UInt8] = []
   /// The name of the data copy that the client uses; nil for the original data.
   public private(set) var copyName: String?
   /// All copies that the client has used. They are kept until it disconnects.
@@ -231,18 +231,22 @@ public final class Client {
   }
 
   /// The start of the last statement, cut off where a secret may begin.
-  package var redactedLastStatement: String {
+  package var redactedLastStatement: String { redacted.line }
+
+  private var redacted: RedactedText {
     let support = workbench.families[familyIndex].support(MonitorSupport.self) ?? MonitorSupport()
     let readable = support.readable(lastStatement, nil)
     return RedactedText(
       readable.hasSecret ? readable.text : Array(lastStatementText.utf8), isCut: readable.hasSecret
-    ).line
+    )
   }
 
   /// The execution path of the first session's last statement, for `\why`.
-  package func why() throws(EngineError) -> (any ViewModel)? {
+  package func why() throws(EngineError) -> Outcome? {
     if let host = sessions.first?.host { try workbench.waitUntilFree(host) }
-    return sessions.first?.session.why()
+    guard let why = sessions.first?.session.why() else { return nil }
+    let hasSecret = redacted.hasSecret || why.figure().texts.contains { RedactedText($0).hasSecret }
+    return hasSecret ? .hiddenExplanation : .view(name: "why", why)
   }
 
   /// The `\fault` action for the statement that was just noted.

@@ -14,7 +14,13 @@ struct FailureViewModel: ViewModel {
   var context: String?
 
   init(_ statement: [UInt8], _ error: EngineError) {
-    self.statement = Excerpt.line(of: statement[...], lengthMax: Self.excerptLengthMax)
+    // The error can quote a password that is beyond the excerpt.
+    let hasPassword = PasswordText.isIn(String(decoding: statement, as: UTF8.self))
+    let error = hasPassword ? error.hidingStatement : error
+    self.statement =
+      hasPassword
+      ? PasswordText.placeholder
+      : Excerpt.line(of: statement[...], lengthMax: Self.excerptLengthMax)
     code = error.code
     message = error.message
     detail = error.detail

@@ -1,5 +1,6 @@
 import EngineAPI
 import EngineHost
+import Workbench
 
 /// One statement or command in the history of a side.
 struct RecordedOperation {
@@ -36,12 +37,16 @@ struct RecordedOperation {
   var undoStep: UInt64 = 0
   /// The side's own clock time, which only `\clock` changes.
   var clockMilliseconds: Int64
+  var hasPassword = false
   var wasInTransaction = false
   /// The operation's completion; nil while the statement is blocked.
   var completion: Completion?
 
   /// The statement on one line.
   var line: String { text.split(whereSeparator: \.isWhitespace).joined(separator: " ") }
+
+  /// The statement as a witness shows it.
+  var shownLine: String { hasPassword ? PasswordText.placeholder : line }
 
   /// The statement's words in lowercase, without punctuation.
   var words: [Substring] { text.lowercased().split { !$0.isLetter } }

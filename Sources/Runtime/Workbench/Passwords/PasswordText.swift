@@ -1,11 +1,9 @@
 import EngineAPI
-import EngineHost
-import Workbench
 
 /// Detects a password in a statement or command of any family, even if it is mistyped or sent to
 /// the wrong family. A column that is merely named `password` does not count.
-enum PasswordText {
-  static let placeholder = "(a statement with a password)"
+package enum PasswordText {
+  package static let placeholder = "(a statement with a password)"
 
   private static let endings = ["password", "passwd", "pwd", "passphrase", "apikey", "api_key"]
   /// In statements with one of these words, a password may be far from the word `password`.
@@ -14,7 +12,8 @@ enum PasswordText {
   /// After these, `@` names a private copy of a database under `loupe serve`.
   private static let loopbackHosts = ["localhost:", "127.0.0.1:", "[::1]:"]
 
-  static func isIn(_ text: String) -> Bool {
+  package static func isIn(_ text: String) -> Bool {
+    guard SecretWords.isIn(text) else { return false }
     if AddressSecret.isIn(text) || hasAmbiguousAddress(text) { return true }
     let bytes = text.utf8.map { (0x41...0x5A).contains($0) ? $0 + 0x20 : $0 }
     let words = bytes.split { !ASCII.isWord($0) }
@@ -28,9 +27,29 @@ enum PasswordText {
     return (has("curl") || has("rabbitmqadmin")) && hasLoginOption(bytes) || setsSecret(bytes)
   }
 
+  /// A backslash command without the passwords of its addresses; nil if a password would remain.
+  package static func removed(fromCommand line: String) -> String? {
+    let command = AddressSecret.removed(from: line)
+    return isIn(command) || hasAmbiguousAddress(line) ? nil : command
+  }
+
+  /// Whether a command takes a password by position, as in `AUTH x`. A session knows this exactly,
+  /// but a past statement can outlive every session of its family.
+  static func isLogin(_ text: String) -> Bool {
+    let words = text.lowercased().split { $0.isWhitespace || "'\"".contains($0) }.dropLast()
+    let signs: [Substring] =
+      switch words.first {
+      case "auth", "hello", "migrate": ["auth", "auth2"]
+      case "acl": ["setuser"]
+      case "config", "sentinel": ["requirepass", "masterauth", "auth-pass", "sentinel-pass"]
+      default: ["add_user", "change_password", "authenticate_user"]
+      }
+    return words.contains(where: signs.contains) || text.contains(".auth(")
+  }
+
   /// Whether an address may have a password with an unescaped `/`, `?` or space, so that the
   /// password's end is unknown. In `ann:123/x@host`, its start even looks like a port.
-  static func hasAmbiguousAddress(_ text: String) -> Bool {
+  private static func hasAmbiguousAddress(_ text: String) -> Bool {
     guard text.utf8.contains(UInt8(ascii: "@")) else { return false }
     return text.split(whereSeparator: \.isNewline).contains { line in
       let isCommand = line.split(separator: " ").prefix(2).contains { $0.hasPrefix("\\") }
@@ -77,57 +96,5 @@ enum PasswordText {
       guard words.count == 3, words[0].elementsEqual("\\set".utf8) else { return false }
       return variableParts.contains { words[1].contains($0.utf8) }
     }
-  }
-}
-
-extension Session {
-  /// Whether a statement has a password, which must not be written to a file.
-  func hasPassword(in statement: String) -> Bool {
-    promptSupport?.isSensitive(statement) == true || PasswordText.isIn(statement)
-  }
-}
-
-extension Workbench {
-  /// Redacts a past statement for display. It may belong to any family, so every open session
-  /// checks it, but no new session is opened.
-  func hidingPassword(_ text: String) -> String {
-    let sessions = activeHosts.compactMap(\.hostedSessions.first?.session)
-    let rest = String(text.drop { $0 != " " }.dropFirst())
-    let isSensitive = [text, rest].contains { text in
-      PasswordText.isIn(text) || sessions.contains { $0.hasPassword(in: text) }
-    }
-    return isSensitive ? PasswordText.placeholder : text
-  }
-
-  /// Whether a view quotes a statement that has a password.
-  func hasPassword(in viewModel: any ViewModel) -> Bool {
-    viewModel.figure().texts.contains { hidingPassword($0) != $0 }
-  }
-
-  /// Whether typed lines have a password. Each may be a command or be addressed to any family.
-  func hasPassword(inLines text: String) -> Bool {
-    if PasswordText.isIn(text) { return true }
-    var session: (any Session)?
-    var statement = ""
-    // The current session is opened only if a line is for it.
-    func isSensitive() -> Bool {
-      guard !statement.isEmpty else { return false }
-      let reader = session ?? (try? currentSession())?.session
-      return reader?.promptSupport?.isSensitive(statement) == true
-    }
-    for line in text.split(whereSeparator: \.isNewline) {
-      let bytes = Array(line.utf8.drop(while: Whitespace.contains))
-      if bytes.isEmpty || bytes[0] == UInt8(ascii: "\\") { continue }
-      guard let route = self.route(bytes.span, in: bytes.indices) else {
-        statement += line + "\n"
-        continue
-      }
-      if isSensitive() { return true }
-      let name = route.session.map { String(decoding: bytes[$0], as: UTF8.self) }
-      session =
-        (try? hostedSession(family: route.familyIndex, session: name ?? Self.mainSession))?.session
-      statement = String(decoding: bytes[route.bodyStart...], as: UTF8.self) + "\n"
-    }
-    return isSensitive()
   }
 }

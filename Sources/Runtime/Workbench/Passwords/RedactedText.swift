@@ -3,7 +3,7 @@ import EngineAPI
 /// A client's text on one line, cut off where a secret may begin.
 ///
 /// The end of a secret cannot be found in a mistyped or truncated statement, so nothing after its
-/// start is shown.
+/// start is shown. It hides more than ``PasswordText``, because the user did not type this text.
 struct RedactedText {
   private static let markers = [
     "passw", "pwd", "passphrase", "secret", "apikey", "api_key", "access_key", "credential",
@@ -47,6 +47,12 @@ struct RedactedText {
       let rest = text[offset...]
       let mayHaveLogin = rest.contains(0x40) || text.count >= MonitorSupport.textSizeBytesMax
       if mayHaveLogin, rest.prefix(while: { $0 != 0x2F }).contains(0x3A) { ends.append(offset) }
+    }
+    if let word = text.withUnsafeBytes(SecretWords.firstRange), ends.isEmpty {
+      let line = String(decoding: text, as: UTF8.self)
+      if PasswordText.isLogin(line) || start == 0 && PasswordText.isIn(line) {
+        return word.upperBound
+      }
     }
     return ends.min()
   }
