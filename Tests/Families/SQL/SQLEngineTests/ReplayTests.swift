@@ -110,11 +110,23 @@ import Testing
     return lines
   }
 
+  /// Returns a line's output and the digest of its writes. `close A` closes a session.
+  private static func run(_ line: String, in harness: Harness) -> String {
+    if line.hasPrefix("close ") {
+      harness.closeSession(String(line.dropFirst("close ".count)))
+      return ""
+    }
+    let budget = harness.engine.environment.budget
+    budget.writeDigest = 0
+    let output = harness.run(line)
+    return "\(output), digest \(budget.writeDigest)"
+  }
+
   private static func check(
     _ before: ArraySlice<String>, _ after: ArraySlice<String>, _ count: inout Int
   ) throws -> String? {
     let first = try Harness()
-    for line in preparation + before { _ = first.run(line) }
+    for line in preparation + before { _ = run(line, in: first) }
     for session in first.engine.sessions { _ = first.run("\(session.name): ROLLBACK") }
     let sessions = first.engine.sessions.map { ($0.name, $0.restoreStatements, $0.savedState) }
     if sessions.contains(where: { $0.1 == nil }) { return nil }
@@ -127,7 +139,7 @@ import Testing
     }
     for line in after {
       count += 1
-      let outputs = [first.run(line), second.run(line)]
+      let outputs = [run(line, in: first), run(line, in: second)]
       if outputs[0] != outputs[1] { return "\(line): \(outputs[0]), replayed \(outputs[1])" }
     }
     for session in first.engine.sessions {
@@ -179,6 +191,55 @@ import Testing
     ]
     var count = 0
     #expect(Self.mismatch(lines, &count) == nil)
+  }
+
+  @Test func `a replay gives seeded and reopened sessions the same random values`() {
+    let draw = "A: SELECT random(), gen_random_uuid()"
+    let lines = [
+      draw, "close A", "A: SELECT setseed(0.5)", draw, Self.image, draw, "close A", draw, "close A",
+      draw,
+    ]
+    var count = 0
+    #expect(Self.mismatch(lines, &count) == nil)
+  }
+
+  @Test func `the write digest depends on the values and not on batches`() throws {
+    let harness = try Harness()
+    let budget = harness.engine.environment.budget
+    func digest(_ lines: [String]) -> UInt64 {
+      budget.writeDigest = 0
+      for line in lines { _ = harness.run(line) }
+      return budget.writeDigest
+    }
+    func row(_ n: String) -> String {
+      "\(n), nullif('t' || \(n), 't3'), \(n) * 1.5, \(n), ARRAY[\(n)], to_jsonb(\(n))"
+    }
+    _ = harness.run("CREATE TABLE t (a int, b text, c numeric, d float8, e int[], f jsonb)")
+    let batch = digest(["INSERT INTO t SELECT \(row("n")) FROM generate_series(1, 70) n"])
+    #expect(batch != 0)
+    #expect(digest(["reopen"]) == 0)
+    #expect(digest(["DELETE FROM t"]) == 0 &- batch)
+    #expect(digest((1...70).map { "INSERT INTO t VALUES (\(row("\($0)")))" }) == batch)
+    #expect(digest(["UPDATE t SET b = 'x'"]) != digest(["UPDATE t SET b = 'y'"]))
+  }
+
+  @Test func `an image waits while a permanent object needs a temporary one`() throws {
+    let harness = try Harness()
+    _ = harness.run("CREATE TEMP TABLE t (a serial PRIMARY KEY)")
+    #expect(harness.session().restoreStatements == [])
+    _ = harness.run("CREATE DOMAIN d AS t[]")
+    #expect(harness.session().restoreStatements == nil)
+    _ = harness.run("DROP DOMAIN d")
+    #expect(harness.session().restoreStatements == [])
+  }
+
+  @Test(arguments: ["nextval('s')", "setval('s', 5)"])
+  func `moving a temporary sequence is a change`(call: String) throws {
+    let harness = try Harness()
+    _ = harness.run("CREATE TEMP SEQUENCE s")
+    let before = harness.engine.changeCount
+    _ = harness.run("SELECT \(call)")
+    #expect(harness.engine.changeCount != before)
   }
 
   @Test func `a restored session keeps its role`() throws {

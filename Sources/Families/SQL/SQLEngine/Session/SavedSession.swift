@@ -14,7 +14,8 @@ import SQLSyntax
 /// | held cursors | ``Cursor/append(to:)`` |
 /// | temporary objects | ``TemporaryObjects`` |
 /// | activity | ``SessionActivity`` |
-/// | notices | those that are sent only once; omitted if there are none |
+/// | notices | those that are sent only once; omitted if there are none and nothing follows |
+/// | `setseed()` | the state of its generator; omitted if it was not called |
 struct SavedSession {
   let session: SQLSession
 
@@ -28,10 +29,11 @@ struct SavedSession {
       session.database.locks.held(by: session.number).isEmpty,
       session.prepared.sorted.allSatisfy({ !$0.value.text.isEmpty })
     else { return nil }
+    let temporary = TemporaryObjects(session)
     let rowCount =
       session.cursors.sorted.reduce(0) { $0 + $1.value.bufferedRows.count }
-      + TemporaryObjects(session).heaps.reduce(0) { $0 + $1.liveCount }
-    return rowCount <= Self.savedRowCountMax ? [] : nil
+      + temporary.heaps.reduce(0) { $0 + $1.liveCount }
+    return rowCount <= Self.savedRowCountMax && !temporary.hasPermanentDependents ? [] : nil
   }
 
   var encoded: [UInt8] {
@@ -39,7 +41,7 @@ struct SavedSession {
     let layers = session.settings.layers
     bytes.append(number: session.number)
     bytes.append(text: session.roles.currentUser)
-    withUnsafeBytes(of: session.evaluation.random) { bytes.append(contentsOf: $0) }
+    withUnsafeBytes(of: session.evaluation.random.primary) { bytes.append(contentsOf: $0) }
     bytes.append(list: layers.assigned.sorted { $0.key < $1.key }) { bytes, setting in
       bytes.append(text: setting.key)
       bytes.append(text: setting.value)
@@ -75,9 +77,11 @@ struct SavedSession {
     bytes.append(list: session.cursors.sorted) { $1.value.append(to: &$0) }
     TemporaryObjects(session).append(to: &bytes)
     session.activity.append(to: &bytes)
-    if !session.sentNotices.isEmpty {
+    let repeatable = session.evaluation.random.repeatable
+    if !session.sentNotices.isEmpty || repeatable != nil {
       bytes.append(list: session.sentNotices) { $0.append(text: $1) }
     }
+    if let repeatable { withUnsafeBytes(of: repeatable) { bytes.append(contentsOf: $0) } }
     return bytes
   }
 
@@ -103,11 +107,8 @@ struct SavedSession {
     if !session.engine.sessions.contains(where: { $0.number == number }) { session.number = number }
     // Skip the current user, which is restored with the settings.
     _ = try reader.text()
-    var random = session.evaluation.random
-    for offset in 0..<MemoryLayout<SeededRandom>.size {
-      let byte = try reader.byte()
-      withUnsafeMutableBytes(of: &random) { $0[offset] = byte }
-    }
+    let random = SessionRandom(primary: try generator(&reader))
+    session.engine.seeds.release(session.evaluation.random.primary, of: session.name)
     session.evaluation.random = random
     try loadSettings(&reader, version: version)
     for _ in 0..<(try reader.count()) {
@@ -128,6 +129,16 @@ struct SavedSession {
     if !reader.isAtEnd { session.activity = try SessionActivity(&reader) }
     guard !reader.isAtEnd else { return }
     session.sentNotices = try reader.list { (reader) throws(RecordError) in try reader.text() }
+    if !reader.isAtEnd { session.evaluation.random.repeatable = try generator(&reader) }
+  }
+
+  private func generator(_ reader: inout RecordReader) throws(RecordError) -> SeededRandom {
+    var random = SeededRandom(seed: 0)
+    for offset in 0..<MemoryLayout<SeededRandom>.size {
+      let byte = try reader.byte()
+      withUnsafeMutableBytes(of: &random) { $0[offset] = byte }
+    }
+    return random
   }
 
   private func preparedStatement(_ reader: inout RecordReader, version: UInt8)

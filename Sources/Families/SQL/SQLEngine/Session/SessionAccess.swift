@@ -207,8 +207,14 @@ final class SessionAccess: CatalogAccess {
       }
     }
     state.isCalled = true
-    session.database.setSequence(relation.heap, state, isTemporary: relation.isTemporary)
+    store(state, of: relation)
     return state.last
+  }
+
+  private func store(_ state: SequenceState, of sequence: Relation) {
+    session.database.setSequence(sequence.heap, state, isTemporary: sequence.isTemporary)
+    // The change of a permanent sequence is counted through its WAL record.
+    if sequence.isTemporary { session.database.changeCount += 1 }
   }
 
   private func notSequence(_ id: UInt32) -> EngineError {
@@ -252,9 +258,7 @@ final class SessionAccess: CatalogAccess {
         "setval: value \(value) is out of bounds for sequence \"\(relation.name)\" "
           + "(\(parameters.minimum)..\(parameters.maximum))")
     }
-    session.database.setSequence(
-      relation.heap, SequenceState(last: value, isCalled: isCalled),
-      isTemporary: relation.isTemporary)
+    store(SequenceState(last: value, isCalled: isCalled), of: relation)
     if isCalled { session.sequences.values[id] = value }
   }
 

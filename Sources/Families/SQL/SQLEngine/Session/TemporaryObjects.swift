@@ -26,6 +26,22 @@ struct TemporaryObjects {
 
   var heaps: [Heap] { storageIDs.compactMap { session.database.heaps[$0] } }
 
+  /// Whether a permanent object needs a temporary one, as a domain over a temporary table's row
+  /// type does. Recovery drops such an object, so a disk image would lose it.
+  var hasPermanentDependents: Bool {
+    let ids = Set(objects.map(\.id)).subtracting([session.temporarySchema])
+    guard !ids.isEmpty else { return false }
+    let catalog = session.catalog
+    return catalog.sorted.contains { object in
+      // An ordinary temporary table can have an owner, which must not prevent images.
+      if case .entry(let entry) = object, entry.kind == .access { return false }
+      return object.id >= Catalog.firstUserID && object.isLogged
+        && catalog.dependencies(of: object).contains {
+          ids.contains($0.referenced.object) && !ids.contains($0.dependent.object)
+        }
+    }
+  }
+
   func append(to bytes: inout [UInt8]) {
     let encoded = objects.map(ObjectCodec.encoded)
     let order = encoded.indices.sorted {
