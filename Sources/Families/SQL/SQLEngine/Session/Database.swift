@@ -19,7 +19,7 @@ final class Database {
   let localBuffers = BufferCache(capacity: BufferCache.localCapacity)
   private(set) var sequences: [ObjectID: SequenceState] = [:]
   /// The write-ahead log.
-  let log = TransactionLog()
+  let log: TransactionLog
   let transactions = TransactionManager()
   let locks = LockManager()
   /// Replication slots by name. While any exist, the WAL includes extra data for logical decoding
@@ -48,6 +48,7 @@ final class Database {
   /// - Parameter lastVersion: the last version of the catalog that this database replaces.
   init(environment: Environment, lastVersion: Int = 0) {
     self.environment = environment
+    log = TransactionLog(budget: environment.budget)
     openedMicroseconds = environment.time.nowMicroseconds
     catalog = Catalog(numbers: CatalogNumbers(lastVersion: lastVersion))
   }

@@ -40,8 +40,7 @@ final class SQLEngine: Engine {
   var lastClockReading = Int64.min
   /// When the next round of ``Autovacuum`` is due. Sessions save it too.
   var nextAutovacuumMicroseconds = Int64.min
-  /// The seed from which each session's random number generator is derived.
-  private var seed: UInt64
+  var seeds: SessionSeeds
   /// The change count of the `Database` instances that have been replaced.
   private var earlierChangeCount = 0
   /// The sessions with a blocked statement, in the order in which they began to wait.
@@ -63,7 +62,7 @@ final class SQLEngine: Engine {
   init(environment: Environment, replication: Replication? = nil) throws(EngineError) {
     self.environment = environment
     self.replication = replication
-    seed = environment.seed
+    seeds = SessionSeeds(seed: environment.seed)
     database = Database(environment: environment)
     do throws(StorageError) { try recover() } catch { throw error.engineError }
   }
@@ -94,22 +93,18 @@ final class SQLEngine: Engine {
     while sessions.contains(where: { $0.number == number }) { number += 1 }
     let session = SQLSession(name: name, number: number, engine: self)
     sessions.append(session)
+    seeds.take(for: name)
     _ = try? StoredSettingCommands(session: session).applyInitialSettings()
     return session
   }
 
   var recovery: any ViewModel { recoveryReport }
 
-  /// The generator for a session's `random()`.
-  func random(for session: String) -> SeededRandom {
-    SeededRandom(seed: StableHash.hash("sql.random.\(session)", seed: seed))
-  }
-
   /// Sets the seed for future sessions, and discards in-memory state that can affect results:
   /// plans, automatic table samples and a partial VACUUM. Open sessions keep their generators,
   /// which are part of their saved state.
   func reseed(_ seed: UInt64) {
-    self.seed = seed
+    seeds = SessionSeeds(seed: seed)
     if sessions.isEmpty { (lastClockReading, nextAutovacuumMicroseconds) = (.min, .min) }
     for session in sessions { session.forgetPlans() }
     database.statistics.forgetSamples()
