@@ -11,6 +11,8 @@ final class StreamEngine: Engine {
   let broker: Broker
   /// Generates member ID suffixes and chooses partitions for records without a key.
   var random: SeededRandom
+  /// Each load test generates its values from a copy of this generator.
+  private(set) var loadRandom: SeededRandom
   var events = EventQueue()
   private(set) var sessions: [StreamSession] = []
   /// Polls that are waiting for records, in FIFO order.
@@ -23,6 +25,7 @@ final class StreamEngine: Engine {
     self.environment = environment
     broker = try Broker(environment)
     random = environment.random(for: "stream")
+    loadRandom = environment.random(for: "perf")
     // Process the records that queries had not consumed when the previous process exited.
     if !broker.definitions.isEmpty { queries.runUntilIdle() }
   }
@@ -160,6 +163,7 @@ extension StreamEngine {
 
   func reseed(_ seed: UInt64) {
     random = SeededRandom(seed: StableHash.hash("stream", seed: seed))
+    loadRandom = SeededRandom(seed: StableHash.hash("perf", seed: seed))
   }
 
   var changeCount: Int? { broker.changeCount }

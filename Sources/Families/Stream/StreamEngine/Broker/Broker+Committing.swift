@@ -79,12 +79,22 @@ extension Broker {
       try partition.appendDirectly(batch, header, isSynced: isSynced)
     } catch { throw .storage(.device(error)) }
     changeCount += 1
+    noteWrite(batch, to: partition.id)
     directSizeBytes += header.sizeBytes
     itemRecorder?.noteAppend(header, to: partition)
     appendedPartitions.insert(partition.id)
     if partition.segments[0] === partition.active { scheduleExpiry(of: partition) }
     member?.didAppend(to: partition, from: header.baseOffset)
     if directSizeBytes > Self.directSizeBytesMax { checkpointAutomatically() }
+  }
+
+  /// Adds a user topic's records and their partition to the write digest. The header is left out,
+  /// because producer IDs can differ after a restart.
+  private func noteWrite(_ batch: UnsafeRawBufferPointer, to partitionID: PartitionID) {
+    guard partitionID.topicNumber >= StreamTopic.firstNumber else { return }
+    let budget = environment.budget
+    budget.noteWrite(UnsafeRawBufferPointer(rebasing: batch.dropFirst(BatchHeader.headerSizeBytes)))
+    withUnsafeBytes(of: partitionID.partition) { budget.noteWrite($0) }
   }
 
   // MARK: - Applying
@@ -98,6 +108,7 @@ extension Broker {
       let result = batch.withUnsafeBytes { bytes -> Result<Void, EngineError> in
         guard let header = BatchHeader(bytes) else { return .success(()) }
         partition.accept(bytes, header)
+        noteWrite(bytes, to: partitionID)
         itemRecorder?.noteAppend(header, to: partition)
         if let member { return .success(member.didAppend(to: partition, from: header.baseOffset)) }
         do throws(EngineError) {

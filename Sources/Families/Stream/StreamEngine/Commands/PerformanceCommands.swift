@@ -98,7 +98,7 @@ enum PerformanceCommands {
       self.delivery = delivery
       engine = call.engine
       now = call.now
-      var random = call.engine.environment.random(for: "perf")
+      var random = call.engine.loadRandom
       letters = (0..<2 * letterCount).map { _ in UInt8(ascii: "A") + UInt8(random.below(26)) }
     }
 

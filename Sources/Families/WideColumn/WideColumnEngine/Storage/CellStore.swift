@@ -148,6 +148,11 @@ final class CellStore {
     try log.log.retryingIfDiskFull { () throws(StorageError) in try prepare(for: mutation) }
     let record = CommitLogRecord(lastTimestamp: lastTimestamp, mutation: mutation)
     let position = try log.append(record)
+    // Later parts can be changes of views, which depend on the tombstones that compaction has kept.
+    for case .put(let key, let cell) in mutation.parts.first?.changes ?? [] {
+      environment.budget.noteWrite(key)
+      environment.budget.noteWrite(cell)
+    }
     note(lastTimestamp: lastTimestamp)
     for part in mutation.parts {
       guard let tree = trees[part.table] else { continue }
