@@ -127,6 +127,12 @@ public final class Realm {
     }
   }
 
+  /// Breaks the reference cycles among the objects that the globals and the host's prototypes
+  /// reach. No script may run afterward.
+  public func releaseObjects(including hostPrototypes: [ScriptObject]) {
+    Release.everything(from: hostPrototypes + globals.values.compactMap(\.value.object))
+  }
+
   /// The next random value for `Math.random`.
   package func nextUnitRandom() -> Double {
     var current = generator ?? SeededRandom(seed: makeSeed())

@@ -14,7 +14,8 @@ final class Shell {
   /// The number of documents fetched and displayed per batch.
   static let batchCount = 20
 
-  let engine: DocumentEngine
+  /// Unowned, because the engine owns the shell of its server-side scripts.
+  unowned let engine: DocumentEngine
   /// The connection that `db` uses.
   let connection: Connection
   let realm: Realm
@@ -61,6 +62,11 @@ final class Shell {
     realm.hostNames = ShellGlobals.names
     realm.makeGlobal = { [unowned self] name throws(ScriptError) in try makeGlobal(name) }
     realm.setGlobal("db", .object(database("test", connection)))
+  }
+
+  deinit {
+    for database in databases.values { (database.host as? DatabaseObject)?.releaseCollections() }
+    realm.releaseObjects(including: Array(prototypes.values) + Array(classes.values))
   }
 
   // MARK: - Databases

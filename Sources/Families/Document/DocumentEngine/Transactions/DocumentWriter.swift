@@ -166,6 +166,7 @@ final class DocumentWriter {
   func finish(isDurable: Bool) throws(EngineError) {
     guard transaction == nil, !batch.isEmpty else { return }
     let count = batch.count
+    batch.noteWrites(in: context.budget)
     try engine.log(batch.take(), timestamp, count: count, isDurable: isDurable)
   }
 

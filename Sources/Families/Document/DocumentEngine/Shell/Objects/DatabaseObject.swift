@@ -29,6 +29,9 @@ final class DatabaseObject: HostObject {
     }
   }
 
+  /// Breaks the reference cycles between the database and its cached collections.
+  func releaseCollections() { collections = [:] }
+
   func collection(_ name: String) -> ScriptObject {
     if let known = collections[name] { return known }
     // Bound the cache, in case a script generates collection names in a loop.

@@ -3,7 +3,7 @@ import JavaScript
 
 /// The server connection object returned by `db.getMongo()` and `new Mongo()`.
 final class ConnectionObject: HostObject {
-  private let shell: Shell
+  private unowned let shell: Shell
   private let connection: Connection
 
   private init(_ shell: Shell, _ connection: Connection) {

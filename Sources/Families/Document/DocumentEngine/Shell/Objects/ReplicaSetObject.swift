@@ -3,7 +3,7 @@ import JavaScript
 
 /// `rs`: the methods for a replica set.
 final class ReplicaSetObject: HostObject {
-  private let shell: Shell
+  private unowned let shell: Shell
 
   init(_ shell: Shell) { self.shell = shell }
 

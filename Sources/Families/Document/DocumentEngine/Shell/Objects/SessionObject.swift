@@ -4,7 +4,7 @@ import JavaScript
 /// A session from `db.getMongo().startSession()`. It has its own connection and can run
 /// transactions.
 final class SessionObject: HostObject {
-  let shell: Shell
+  unowned let shell: Shell
   let connection: Connection
   private var databases: [String: ScriptObject] = [:]
   private(set) var hasEnded = false

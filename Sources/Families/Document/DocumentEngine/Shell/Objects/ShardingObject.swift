@@ -3,7 +3,7 @@ import JavaScript
 
 /// `sh`: the methods for a sharded cluster.
 final class ShardingObject: HostObject {
-  private let shell: Shell
+  private unowned let shell: Shell
 
   init(_ shell: Shell) { self.shell = shell }
 
