@@ -4,6 +4,7 @@ import Storage
 /// The `Engine` methods that the shell calls between statements.
 extension KeyValueEngine {
   func advance() throws(EngineError) {
+    if restoredPause != nil { pause = restoredPause.take() }
     let now = environment.time.nowMilliseconds
     if keyspace.waits.nextDeadline.map({ $0 <= now }) == true { endDueWaits(now: now) }
     if keyspace.hasDueKeys(now: now) { keyspace.expireDue(now: now, limit: 1000) }
@@ -83,7 +84,7 @@ extension KeyValueEngine {
   private static let rereadKeyCountMax = 10_000
 
   var restoreStatements: [String]? {
-    ConfigCommand.statements(for: keyspace.settings.pointee) + scripts.statements
+    ConfigCommand.statements(for: keyspace.settings.pointee) + scripts.statements + pauseStatements
   }
 
   var changeCount: Int? { keyspace.changeCount }

@@ -51,7 +51,7 @@ extension KeyValueEngine {
       keyspace.changed(key, databaseIndex: databaseIndex, "evicted", .evicted)
     }
     let deletion = [[Array("DEL".utf8), key]]
-    store.append(deletion, databaseIndex: databaseIndex, at: now)
+    store.append(deletion, databaseIndex: databaseIndex, at: now, isInDigest: false)
     try commitLog()
     propagate(deletion, databaseIndex: databaseIndex, at: now)
   }

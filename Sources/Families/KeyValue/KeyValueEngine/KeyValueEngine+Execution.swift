@@ -220,6 +220,19 @@ extension KeyValueEngine {
     return logged
   }
 
+  /// Logs a read that has cached its result in a value, so that recovery rebuilds the same bytes.
+  /// It does not count as a change. In a cluster, each node keeps its own cache.
+  func logCacheUpdate(_ call: Call) {
+    guard !keyspace.isReplaying, isStandalone, store.health.isHealthy else { return }
+    let (commands, index) = ([call.words.map(\.copied)], call.client.databaseIndex)
+    guard transactionRecord == nil else {
+      transactionRecord?.append(contentsOf: selecting(index, commands))
+      return
+    }
+    store.append(commands, databaseIndex: index, at: call.now, isInDigest: false)
+    if keyspace.settings.pointee.logSync.isAlways { syncPeriodically(call.now) }
+  }
+
   /// Prefixes commands with SELECT, because a transaction may switch databases between commands.
   func selecting(_ databaseIndex: Int, _ commands: [[[UInt8]]]) -> [[[UInt8]]] {
     [[Array("SELECT".utf8), Array(String(databaseIndex).utf8)]] + commands

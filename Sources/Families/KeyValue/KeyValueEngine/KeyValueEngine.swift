@@ -33,6 +33,11 @@ final class KeyValueEngine: Engine {
   /// Set on a node of a ring: builds the keyspace of the whole cluster, for `\dump`.
   var dumpSource: (() throws(EngineError) -> Keyspace)?
   var isRingNode: Bool { dumpSource != nil }
+  /// Set by the `raft` and `replicas` topologies.
+  var replicaNodes = ReplicaNodes.single
+  var isStandalone: Bool {
+    delegate == nil && clusterMode == nil && !isRingNode && replicaNodes == .single
+  }
   /// The script cache used by EVALSHA.
   var scripts = ScriptCache()
   private var cachedScriptRuntime: ScriptRuntime?
@@ -46,6 +51,9 @@ final class KeyValueEngine: Engine {
   var hasRunScripts: Bool { cachedScriptRuntime != nil }
   /// Set by CLIENT PAUSE.
   var pause: Pause?
+  /// The pause of a disk image. It takes effect before the next statement, so that it does not
+  /// postpone the commands that restore the sessions.
+  var restoredPause: Pause?
   /// The number of sessions in MONITOR mode.
   var monitorCount = 0
   /// While a script runs, the error that prevents writing to the log, if any.
@@ -55,7 +63,7 @@ final class KeyValueEngine: Engine {
     self.environment = environment
     keyspace = Keyspace(
       environment: environment, hashSeed: Self.hashSeed(environment))
-    store = CommandLog(disk: environment.disk)
+    store = CommandLog(disk: environment.disk, budget: environment.budget)
     try recover()
   }
 

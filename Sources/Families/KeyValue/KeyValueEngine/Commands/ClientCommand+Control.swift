@@ -108,6 +108,18 @@ extension ClientCommand {
     return .ok
   }
 
+  /// CLIENT RESTORE-PAUSE unix-time-milliseconds WRITE | ALL, which is Loupe's own. A new cluster
+  /// ignores it.
+  static func restorePause(_ call: Call) throws(EngineError) -> Reply {
+    guard call.count == 4, let end = call[2].integer, end >= 0, end < Int64.max / 4 * 3 else {
+      throw .syntax
+    }
+    if call.client.engine.isStandalone {
+      call.client.engine.restoredPause = Pause(end: end, isWritesOnly: call.isWord(3, "write"))
+    }
+    return .ok
+  }
+
   /// CLIENT REPLY ON | OFF | SKIP
   static func reply(_ call: Call) throws(EngineError) -> Reply {
     guard call.count == 3 else { throw .wrongArgumentCount("client|reply") }
@@ -148,6 +160,14 @@ extension KeyValueSession {
 }
 
 extension KeyValueEngine {
+  /// The statement that restores an active pause.
+  var pauseStatements: [String] {
+    guard let pause = restoredPause ?? pause, environment.time.nowMilliseconds < pause.end else {
+      return []
+    }
+    return ["CLIENT RESTORE-PAUSE \(pause.end) \(pause.isWritesOnly ? "WRITE" : "ALL")"]
+  }
+
   /// Whether a command has to wait until the pause is over.
   func isPaused(_ words: Words, for session: KeyValueSession) -> Bool {
     guard let pause else { return false }

@@ -62,6 +62,7 @@ enum ClientCommand {
     case "unblock": return try unblock(call)
     case "kill": return try kill(call)
     case "pause": return try pause(call)
+    case "restore-pause": return try restorePause(call)
     case "unpause":
       session.engine.pause = nil
       for wait in call.keyspace.waits.postponed { session.engine.resume(wait) }

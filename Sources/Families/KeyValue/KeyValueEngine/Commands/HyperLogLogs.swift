@@ -136,6 +136,7 @@ enum HyperLogLogCommands {
         of: estimate.littleEndian, toByteOffset: 8, as: UInt64.self)
       // Caching the count changes the string's bytes.
       call.keyspace.watches.signalModifiedKey(entry.key, databaseIndex: call.client.databaseIndex)
+      call.client.engine.logCacheUpdate(call)
     }
     return .integer(Int64(estimate))
   }

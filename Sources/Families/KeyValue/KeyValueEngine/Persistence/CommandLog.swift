@@ -17,6 +17,7 @@ final class CommandLog {
   static let bufferSizeMax = 64 << 10
 
   let disk: any Disk
+  private let budget: StatementBudget
   var log: WriteAheadLog?
   /// The recovery work that is pending after a disk error.
   var health = LogHealth.healthy
@@ -25,7 +26,7 @@ final class CommandLog {
   /// The error of the last automatic log rewrite; nil if it succeeded.
   var rewriteFailure: StorageError?
 
-  init(disk: any Disk) { self.disk = disk }
+  init(disk: any Disk, budget: StatementBudget) { (self.disk, self.budget) = (disk, budget) }
 
   // MARK: - Writing
 
@@ -39,14 +40,18 @@ final class CommandLog {
     }
   }
 
+  /// - Parameter isInDigest: false for a record that a replay need not repeat exactly.
   @discardableResult
-  func append(_ commands: [[[UInt8]]], databaseIndex: Int, at now: Int64) -> Range<UInt64> {
+  func append(_ commands: [[[UInt8]]], databaseIndex: Int, at now: Int64, isInDigest: Bool = true)
+    -> Range<UInt64>
+  {
     let room = commands.joined().reduce((3 + commands.count) * Varint.sizeBytesMax) {
       $0 + Varint.sizeBytesMax + $1.count
     }
-    return append(atMost: room, databaseIndex: databaseIndex, at: now, commandCount: commands.count)
-    {
-      record in
+    return append(
+      atMost: room, databaseIndex: databaseIndex, at: now, commandCount: commands.count,
+      isInDigest: isInDigest
+    ) { record in
       for words in commands {
         record.put(varint: UInt64(words.count))
         for word in words { word.withUnsafeBytes { record.put(sized: $0) } }
@@ -56,15 +61,20 @@ final class CommandLog {
 
   @inline(__always)
   private func append(
-    atMost room: Int, databaseIndex: Int, at now: Int64, commandCount: Int,
+    atMost room: Int, databaseIndex: Int, at now: Int64, commandCount: Int, isInDigest: Bool = true,
     _ putCommands: (inout ByteWriter) -> Void
   ) -> Range<UInt64> {
     guard let log else { return 0..<0 }
     return ByteWriter.with(capacity: room) { record in
       record.put(signed: now)
+      let timeSizeBytes = record.written.count
       record.put(varint: UInt64(databaseIndex))
       record.put(varint: UInt64(commandCount))
       putCommands(&record)
+      if isInDigest {
+        let bytes = UnsafeRawBufferPointer(record.written)
+        budget.noteWrite(UnsafeRawBufferPointer(rebasing: bytes[timeSizeBytes...]))
+      }
       return log.append(record.written)..<log.endLSN
     }
   }

@@ -104,3 +104,12 @@ extension KeyValueSession {
     return session
   }
 }
+
+extension KeyValueSession: Replicable {
+  var replicationRequirement: ReplicationRequirement? { nil }
+
+  var replicaNodes: ReplicaNodes {
+    get { engine.replicaNodes }
+    set { engine.replicaNodes = newValue }
+  }
+}

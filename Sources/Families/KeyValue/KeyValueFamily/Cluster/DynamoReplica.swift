@@ -17,6 +17,7 @@ final class DynamoReplica: Replica {
   private(set) var lastTimestamp: Int64 = 0
   private let tree: LSMTree
   private let time: NodeTime
+  private let budget: StatementBudget
   private let resolver: ConflictResolver
 
   init(_ environment: Environment, time: NodeTime, _ resolver: ConflictResolver) throws(EngineError)
@@ -25,7 +26,7 @@ final class DynamoReplica: Replica {
     options.durability = .group
     options.memtableSizeBytesMax = 1 << 20
     options.blockCacheSizeBytesMax = 1 << 20
-    (self.time, self.resolver) = (time, resolver)
+    (self.time, self.resolver, budget) = (time, resolver, environment.budget)
     node = try KeyValueNode(environment.withEmptyDisk)
     do throws(StorageError) {
       tree = try LSMTree.open(on: environment.disk, options: options, time: time)
@@ -60,7 +61,9 @@ final class DynamoReplica: Replica {
     let merged = resolver.merge(own, try KeyState(update.cells))
     guard merged != own else { return [] }
     var batch = WriteBatch()
-    batch.put(Self.treeKey(update), merged.encoded)
+    let encoded = merged.encoded
+    budget.noteWrite(encoded)
+    batch.put(Self.treeKey(update), encoded)
     batch.put([Self.timestampTag], time.latestTimestamp.orderedBytes)
     try write(batch)
     if !isBulkLoad { try sync() }
