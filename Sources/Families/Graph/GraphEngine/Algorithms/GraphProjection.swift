@@ -80,7 +80,12 @@ struct GraphProjection {
 
 /// The catalog of named graphs. It is kept in memory only.
 final class Projections {
-  var graphs: [String: GraphProjection] = [:]
+  var graphs: [String: GraphProjection] = [:] {
+    didSet { (changeCount, encodedGraphs) = (changeCount + 1, [:]) }
+  }
+  private(set) var changeCount = 0
+  /// Cached restore statements, by graph name, which successive images share.
+  private var encodedGraphs: [String: String] = [:]
 
   func graph(named name: GraphValue) throws(EngineError) -> GraphProjection {
     guard let graph = graphs[ValueText.plain(name)] else {
@@ -91,11 +96,28 @@ final class Projections {
     return graph
   }
 
-  /// The statements that project the same graphs again; nil if that is no longer possible.
-  func statements(atStoreVersion version: Int) -> [String]? {
-    let origins = graphs.sorted { $0.key < $1.key }.map(\.value.origin)
-    guard origins.allSatisfy({ $0?.storeVersion == version }) else { return nil }
-    return origins.compactMap { $0?.statement }
+  /// The statements that restore the graphs. A graph that cannot be projected again is encoded.
+  func statements(atStoreVersion version: Int) -> [String] {
+    graphs.sorted { $0.key < $1.key }.map { name, graph in
+      if let origin = graph.origin, origin.storeVersion == version { return origin.statement }
+      if let statement = encodedGraphs[name] { return statement }
+      var bytes: [UInt8] = []
+      bytes.append(text: name)
+      graph.append(to: &bytes)
+      let statement = ":restore-projection \(Base64.text(of: bytes))"
+      encodedGraphs[name] = statement
+      return statement
+    }
+  }
+
+  /// Runs `:restore-projection`.
+  func restore(_ text: String) throws(EngineError) {
+    let saved = (Base64.bytes(of: text) ?? []).withUnsafeBytes { bytes in
+      var reader = RecordReader(bytes)
+      return try? (name: reader.text(), graph: GraphProjection(reading: &reader))
+    }
+    guard let saved else { throw .syntax("Invalid input: a saved projection was expected") }
+    graphs[saved.name] = saved.graph
   }
 }
 

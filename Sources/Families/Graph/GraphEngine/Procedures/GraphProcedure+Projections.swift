@@ -57,7 +57,9 @@ extension GraphProcedure {
   ) { (arguments, frame, emit) throws(EngineError) in
     let (name, catalog) = (ValueText.plain(arguments[0]), frame.context.projections)
     if arguments[1].isTrue { _ = try catalog.graph(named: arguments[0]) }
-    if let graph = catalog.graphs.removeValue(forKey: name) { _ = try emit(row(name, graph)) }
+    guard let graph = catalog.graphs[name] else { return }
+    catalog.graphs[name] = nil
+    _ = try emit(row(name, graph))
   }
 
   private static let list = GraphProcedure(

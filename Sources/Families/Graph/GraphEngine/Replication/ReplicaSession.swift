@@ -26,6 +26,8 @@ package final class ReplicaSession {
   }
 
   package var session: any Session { graphSession }
+  /// Counts the changes of projected graphs, which stay on this server.
+  package var projectionChangeCount: Int { replica.database.projections.changeCount }
   package var isInReadMode: Bool { graphSession.isInReadMode }
 
   /// Includes an aborted transaction whose error the client has not seen yet.
@@ -44,7 +46,7 @@ package final class ReplicaSession {
   package static func isClientCommand(_ text: [UInt8]) -> Bool {
     switch ShellCommand(text) {
     case .parameters, .clearParameters, .setParameter, .use, .accessMode, .bookmark, .help: true
-    case .begin, .commit, .rollBack, .schema, .play, .export, nil: false
+    case .begin, .commit, .rollBack, .schema, .play, .export, .restoreProjection, nil: false
     }
   }
 

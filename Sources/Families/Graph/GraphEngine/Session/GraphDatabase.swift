@@ -7,7 +7,8 @@ final class GraphDatabase {
   let store = GraphStore()
   let log: SnapshotLog
   var events = EventQueue()
-  private(set) var changeCount: Int? = 0
+  private var commitCount = 0
+  var changeCount: Int? { commitCount + projections.changeCount }
   private var random: SeededRandom
   /// The session with uncommitted changes. No other session may write until its transaction ends.
   private(set) weak var writer: GraphSession?
@@ -197,7 +198,8 @@ final class GraphDatabase {
 
   func write(_ record: [UInt8]) throws(EngineError) {
     do throws(StorageError) { try log.commit(record) } catch { throw error.engineError }
-    changeCount = (changeCount ?? 0) + 1
+    commitCount += 1
+    environment.budget.noteWrite(record)
   }
 
   /// Checkpoints if the log needs it. This runs only between transactions, because a snapshot must

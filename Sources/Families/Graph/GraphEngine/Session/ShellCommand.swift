@@ -17,6 +17,8 @@ enum ShellCommand {
   case play(String)
   /// The request of `\export`: an output format, and a query or a label.
   case export(GraphWriter.Form, String)
+  /// Restores a projected graph after a disk image.
+  case restoreProjection(String)
   case help
 
   /// - Returns: nil if the text is not a shell command.
@@ -31,6 +33,7 @@ enum ShellCommand {
     let rest = String(decoding: line[word.endIndex...].drop(while: ASCII.isSpace), as: UTF8.self)
     switch name {
     case "auto": return nil
+    case "restore-projection": self = .restoreProjection(rest)
     case "begin" where rest.isEmpty: self = .begin
     case "commit" where rest.isEmpty: self = .commit
     case "rollback" where rest.isEmpty: self = .rollBack
@@ -89,6 +92,9 @@ extension GraphSession {
       for entry in (name.map { [$0: value] } ?? GraphMap(value)).entries {
         parameters.set(entry.name, entry.value)
       }
+      return .tag("OK", notices: [])
+    case .restoreProjection(let text):
+      try database.projections.restore(text)
       return .tag("OK", notices: [])
     case .accessMode(let mode): return try changeAccessMode(to: mode)
     case .bookmark(let text): return try changeBookmark(to: text)

@@ -132,9 +132,11 @@ final class GraphConnection: ClusterConnection {
     }
     node = server.node
     guard !session.takeAbort() else { return fail(pending, unlessRollback: .leaseExpired()) }
+    let changeCount = session.projectionChangeCount
     let step = interruptibly {
       session.run(writeRefusal: server.writeRefusal, servers: servers, pending.statement.run)
     }
+    if session.projectionChangeCount != changeCount { model.cluster.changes += 1 }
     switch step {
     case .needsServers:
       server.collectStatus { [unowned server] in self.run(pending, on: server, servers: $0) }
