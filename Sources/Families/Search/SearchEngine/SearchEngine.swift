@@ -113,6 +113,10 @@ final class SearchEngine {
     do throws(StorageError) {
       try isSynced ? log.commit(record) : log.commitWithoutSync(record)
       changeCount = (changeCount ?? 0) + 1
+      for case .document(_, var id, _, _, _, let source) in changes {
+        id.withUTF8 { environment.budget.noteWrite(UnsafeRawBufferPointer($0)) }
+        environment.budget.noteWrite(source)
+      }
       if log.needsCheckpoint { try? checkpoint() }
     } catch {
       // The in-memory state may now be ahead of the disk, so reload it.
@@ -192,12 +196,12 @@ extension SearchEngine: Engine {
     try log.close()
   }
 
-  /// Also refreshes all indices, as opening does, so that a running engine matches a reopened one.
+  var restoreStatements: [String]? { TransientState(engine: self).statements }
+
   func reseed(_ seed: UInt64) {
     random = SeededRandom(seed: StableHash.hash("search", seed: seed))
-    cursors = CursorTable()
     idleLifecycles = nil
-    catalog.refresh(now: now, environment.budget)
+    TransientState(engine: self).refreshUnsavedIndices()
   }
 
   func perform(_ task: MaintenanceTask) throws(EngineError) -> Outcome {
@@ -232,7 +236,8 @@ struct Cursor {
 /// Scrolls and points in time, keyed by ID.
 struct CursorTable {
   private var cursors: [String: Cursor] = [:]
-  private var next = 1
+  /// The number in the next ID.
+  var next = 1
   /// No cursor expires before this time.
   private var earliestExpiry = Int64.max
   /// In a cluster, the ID suffix that identifies the node holding the cursor.

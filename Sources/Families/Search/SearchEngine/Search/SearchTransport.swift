@@ -50,6 +50,23 @@ struct SearchTransport {
     }
   }
 
+  init(scrollOptions reader: inout RecordReader) throws(RecordError) {
+    scroll = try reader.optional { (reader) throws(RecordError) in try reader.text() }
+    showsNamedScores = try reader.flag()
+    routings = try reader.list { (reader) throws(RecordError) in try reader.text() }
+    shards = try reader.optional { (reader) throws(RecordError) in
+      try reader.list { (reader) throws(RecordError) in try reader.number(Int.self) }
+    }
+  }
+
+  /// Encodes the options that affect the later pages of a scroll.
+  func appendScrollOptions(to bytes: inout [UInt8]) {
+    bytes.append(optional: scroll) { $0.append(text: $1) }
+    bytes.append(flag: showsNamedScores)
+    bytes.append(list: routings) { $0.append(text: $1) }
+    bytes.append(optional: shards) { $0.append(list: $1) { $0.append(number: $1) } }
+  }
+
   var withoutOverrides: SearchTransport {
     var transport = self
     transport.overrides = []

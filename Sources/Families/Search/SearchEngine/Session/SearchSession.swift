@@ -24,6 +24,11 @@ final class SearchSession: Session {
   }
 
   func execute(_ statement: Span<UInt8>, parameters: Parameters) throws(EngineError) -> Outcome {
+    if statement.withUnsafeBufferPointer({ TransientState.isStatement($0) }) {
+      let text = statement.withUnsafeBufferPointer { Array($0) }
+      try TransientState(engine: engine).restore(from: text)
+      return .tag("", notices: [])
+    }
     do throws(EngineError) { return try run(try request(in: statement)) } catch {
       last = .failed(error)
       throw error
