@@ -65,7 +65,14 @@ final class QueueEngine: Engine {
   private func run(
     _ first: [UInt8], _ words: [[UInt8]], _ attachment: [UInt8], _ session: QueueSession
   ) throws(EngineError) -> Outcome {
-    if let call = try Call(words) { return try session.perform(call) }
+    if let call = try Call(words) {
+      do throws(EngineError) { return try session.perform(call) } catch {
+        // `peek` is not an AMQP method, so its failure leaves the channel open.
+        var error = error
+        if call.command.name == "peek", error.scope == .channel { error.scope = nil }
+        throw error
+      }
+    }
     let name = String(decoding: first, as: UTF8.self)
     if name == TransientState.command {
       return try TransientState.resume(words.dropFirst().first ?? [], broker)

@@ -95,7 +95,10 @@ final class LogShippingConnection: ClusterConnection {
     try running.engine.flushBuffers()
     running.pendingOperations += running.disk.takeOperations()
     (last.session as? any Replicable)?.replicaNodes = model.replicaNodes(with: leader)
+    let changeCount = running.engine.changeCount
     let result = result(of: statement)
+    // A change in memory, such as a transient message, adds no log entry but is a step for `\undo`.
+    if running.engine.changeCount != changeCount { cluster.changes += 1 }
     let outcome = try? result.get()
     switch outcome {
     case nil where requirement?.wantsFollower == true:

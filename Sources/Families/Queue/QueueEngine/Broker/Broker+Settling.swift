@@ -167,10 +167,10 @@ extension Broker {
 
   /// Tears down a channel: requeues its unacknowledged messages and removes its consumers.
   func release(_ channel: Channel) throws(EngineError) {
+    if channel.hasState { changeCount += 1 }
     channel.isOpen = false
     RemoteQueueClient(self)?.release(channel)
     connections.setReplyConsumer(nil, of: channel)
-    changeCount += 1
     var held = channel.unacked.takeAll()
     for (_, deliveries) in channel.transaction?.dispositions ?? [] { held += deliveries }
     channel.transaction = nil

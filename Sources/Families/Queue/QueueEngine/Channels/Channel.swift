@@ -50,6 +50,12 @@ final class Channel {
       || isClosing
   }
 
+  /// Whether closing the channel would requeue a message, or discard a consumer or a setting.
+  var hasState: Bool {
+    !unacked.isEmpty || !consumers.isEmpty || replyConsumer != nil || transaction != nil
+      || isConfirming || prefetchCount > 0 || sharedPrefetchCount > 0
+  }
+
   /// The maximum number of messages sent to an idle session, which bounds its unread backlog.
   static let sentCountMax = 10_000
 

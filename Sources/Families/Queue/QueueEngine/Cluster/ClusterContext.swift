@@ -177,7 +177,11 @@ final class ClusterContext {
       channel: channel.map { name(of: $0, using: queue) } ?? "", operation: operation)
     let run = isPartOfStatement ? run : nil
     run?.openCount += 1
-    if case .count(false) = operation {} else { run?.hasChanged = true }
+    switch operation {
+    // The channel's own broker decides whether closing it is a change.
+    case .count, .closeChannel: break
+    default: run?.hasChanged = true
+    }
     remote.pending.append(RemoteQueue.Pending(command: command, run: run, key: key))
     output.commands.append((remote.placement, command))
   }

@@ -27,6 +27,7 @@ struct PublishHandler {
         "cannot publish to internal \(connection.host.resource("exchange", exchange.name))")
     }
     let message = try message(request)
+    broker.environment.budget.noteWrite(message.body)
     broker.trace.begin(message, exchange)
     broker.lastPublication.begin(message, in: connection.host)
     let route = broker.route(message, from: exchange, in: connection.host)

@@ -48,6 +48,7 @@ struct QueueHandler {
         throw .precondition("Cannot declare a server-named queue for type rabbit_\(type)_queue")
       }
       plan.name = broker.names.makeName("amq.gen")
+      broker.environment.budget.noteWrite(Array(plan.name.utf8))
     } else if plan.name.hasPrefix("amq.") {
       throw .reservedName("queue", plan.name)
     }
