@@ -56,6 +56,7 @@ extension EngineHost {
   package func snapshotOfFiles(reseeds: Bool = true) throws(EngineError) -> Snapshot {
     var journal = UndoHistory()
     journal.begin(try segmentFromFiles(seed: reseeds ? seeds.next() : seeds.base))
+    if family.support(CopySupport.self) == .filesOnly { journal.segments[0].engineStatements = [] }
     guard !journal.endsAfterRestartImage || engine.restartFidelity != .unneeded else {
       throw .unsettled(family)
     }

@@ -66,7 +66,8 @@ extension Mode {
         return result
       }
       if afterCheckpoint { _ = try run.host.perform(.checkpoint) }
-      run.host = try run.host.moved(to: MemoryDisk(), as: run.configuration)
+      run.host.takeImage()
+      run.host = try run.host.copied(as: run.configuration)
       run.effectCount += 1
       return result
     }.with { $0.obstacle = dependsOnHistory }

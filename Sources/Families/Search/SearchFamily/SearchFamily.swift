@@ -1,5 +1,6 @@
 import ChangeCapture
 import EngineAPI
+import EngineHost
 import HTTPWire
 import Samples
 import SearchEngine
@@ -16,6 +17,8 @@ public var searchFamily: Family {
     .adding { ClusterSupport.search }
     .adding { ShakeSupport.search }
     .adding { shellSupport }
+    // A test finds the documents that were loaded for it, even without a refresh.
+    .adding { CopySupport.filesOnly }
     .adding {
       FaultSupport(isCode: { (400..<600).contains(Int($0) ?? 0) }, retryableCode: { _ in "429" })
     }
