@@ -375,6 +375,9 @@ package final class ClusterNetwork {
 
   // MARK: - Faults
 
+  /// Whether a fault affects a link or a clock.
+  package var hasFaults: Bool { links.hasFaults || machines.contains { !$0.clock.isAccurate } }
+
   /// Applies a fault to the links, clocks and node states. The owner closes or opens the engine.
   package func apply(_ fault: Fault) {
     record(fault.description, .fault, nil)

@@ -33,6 +33,11 @@ package struct Network: Equatable, Sendable {
   /// Whether the link from one node to another drops all messages.
   package func isCut(from: Int, to: Int) -> Bool { isCut[from * nodeCount + to] }
 
+  /// Whether ``heal()`` would change anything.
+  var hasFaults: Bool {
+    isCut.contains(true) || delays.contains { $0 != 0 } || lossShare > 0 || duplicateShare > 0
+  }
+
   /// Cuts a link in one direction only.
   mutating func cut(from: Int, to: Int) { isCut[from * nodeCount + to] = true }
 

@@ -27,6 +27,8 @@ package struct NodeClock: Equatable, Sendable {
     driftPartsPerMillion = max(partsPerMillion, -999_999)
   }
 
+  var isAccurate: Bool { offset == 0 && driftPartsPerMillion == 0 }
+
   /// The clock's offset from true time.
   package func error(at now: Tick) -> Tick { reading(at: now) - now }
 }

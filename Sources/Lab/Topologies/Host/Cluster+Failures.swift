@@ -15,6 +15,16 @@ package enum StopMode: String {
 extension Cluster {
   package static let roleNames = ["primary", "leader", "replica"]
 
+  /// Whether a node is down, or a fault affects a link, a clock or a disk. A restart of the cluster
+  /// would end these faults.
+  package var hasFaults: Bool {
+    network.hasFaults
+      || present.contains { node in
+        !isRunning(node.id) || !node.isReachable || network.unplugged.contains(node.id)
+          || node.disk.capacityBytes != nil || node.disk.didSync != nil
+      }
+  }
+
   /// The running nodes that a node can exchange messages with, itself included.
   package func reachable(from node: Int) -> [Int] {
     guard isRunning(node) else { return [] }

@@ -7,7 +7,7 @@ import Testing
 /// Replaying the same statements on the same disk image gives the same results and state. `\undo`,
 /// `\rewind` and `\fork` depend on this.
 @Suite struct ReplayTests {
-  private static let preparation = [
+  static let preparation = [
     "CREATE SEQUENCE s", "CREATE SCHEMA other", "CREATE TABLE other.b (id int, x int, n bigint)",
     "CREATE TABLE a (id serial PRIMARY KEY, x int, t text, "
       + "g int GENERATED ALWAYS AS (x * 2) STORED)",
@@ -18,7 +18,7 @@ import Testing
     "INSERT INTO b SELECT n, n % 5, n FROM generate_series(1, 20) AS n",
   ]
 
-  private static func statement(_ random: inout SeededRandom) -> String {
+  static func statement(_ random: inout SeededRandom) -> String {
     let number = random.below(30)
     let table = ["a", "b"][random.below(2)]
     switch random.below(5) {
@@ -100,7 +100,7 @@ import Testing
   }
 
   /// Returns the observable state, including each row's ctid, in physical order.
-  private static func observableState(of harness: Harness) -> [String] {
+  static func observableState(of harness: Harness) -> [String] {
     var lines = harness.rows(
       "SELECT oid, relname, relnamespace, relfilenode, reltuples FROM pg_class ORDER BY oid")
     lines += harness.rows("SELECT * FROM pg_sequences ORDER BY 1, 2")

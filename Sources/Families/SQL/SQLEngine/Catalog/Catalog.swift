@@ -95,6 +95,13 @@ struct Catalog {
     for object in routines + DatabaseDefinition.builtInObjects { _ = put(object) }
   }
 
+  /// A copy for another engine, which allocates its own IDs and versions.
+  init(copying other: Catalog) {
+    (tables, version) = (other.tables, other.version)
+    numbers = CatalogNumbers(lastVersion: other.numbers.lastVersion)
+    numbers.skip(to: other.numbers.nextID)
+  }
+
   /// Adds or replaces an object.
   /// - Returns: the change, to be undone by ``undo(_:)``.
   mutating func put(_ object: CatalogObject) -> CatalogChange {

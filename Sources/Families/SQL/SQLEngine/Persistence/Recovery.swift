@@ -45,7 +45,7 @@ final class Recovery {
 
   /// The other transactions without a commit or abort record. On a standby they are still running,
   /// and include the prepared ones.
-  private(set) var unfinished: [(id: TransactionID, open: OpenTransaction)] = []
+  var unfinished: [(id: TransactionID, open: OpenTransaction)] = []
 
   /// A transaction that has written records but has no commit or abort record yet.
   struct OpenTransaction {
@@ -102,6 +102,11 @@ final class Recovery {
     database.transactions.restore(
       nextID: counters.nextTransaction, committed: committed, aborted: aborted, running: running)
     try readCatalog()
+    finish(appendingTo: log)
+  }
+
+  /// Connects the recovered data to the WAL and the buffer cache.
+  func finish(appendingTo log: WriteAheadLog) {
     database.log.adopt(log, counters, commitCount: report.committedCount)
     for heap in database.heaps.values { heap.layout.file.cache = database.sharedBuffers }
     for tree in database.indexes.values { tree.pages?.file.cache = database.sharedBuffers }

@@ -10,8 +10,8 @@ package final class ReplicatedDatabase {
   private let sql: SQLEngine
   private let replication: Replication
 
-  package init(_ environment: Environment, isStandby: Bool) throws(EngineError) {
-    replication = Replication(isStandby: isStandby)
+  package init(_ environment: Environment, node: Int, isStandby: Bool) throws(EngineError) {
+    replication = Replication(node: node, isStandby: isStandby)
     sql = try SQLEngine(environment: environment, replication: replication)
   }
 
@@ -37,6 +37,12 @@ package final class ReplicatedDatabase {
   package var endLSN: UInt64 { sql.database.log.log?.endLSN ?? 0 }
   package var flushLSN: UInt64 { sql.database.log.log?.durableLSN ?? 0 }
   package var replayLSN: UInt64 { replication.redo?.replayLSN ?? flushLSN }
+
+  /// Whether recovery would give new sessions the same data, and leave replay in the same state.
+  package var survivesRestart: Bool {
+    sql.failure == nil && replayLSN == endLSN && !isReplayPaused && heldCommitCount == 0
+      && (isStandby || !sql.database.log.hasAdvancedSequences)
+  }
 
   /// Checkpoints retain the WAL starting at this LSN.
   package var retainedLSN: UInt64 {

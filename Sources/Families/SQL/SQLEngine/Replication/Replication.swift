@@ -10,6 +10,8 @@ import Storage
 ///
 /// The engine sends no messages. Its ``ReplicationHost`` does, through ``ReplicatedDatabase``.
 final class Replication {
+  /// The zero-based node number.
+  let node: Int
   weak var host: (any ReplicationHost)?
   /// The standby's replay state; nil on a primary.
   var redo: StandbyRedo?
@@ -22,7 +24,10 @@ final class Replication {
   /// The replay LSN at which the node was promoted; nil if it started as a primary.
   var promotedLSN: UInt64?
 
-  init(isStandby: Bool) { redo = isStandby ? StandbyRedo() : nil }
+  init(node: Int, isStandby: Bool) {
+    self.node = node
+    redo = isStandby ? StandbyRedo() : nil
+  }
 
   func setting(_ name: String) -> String? {
     name == "in_hot_standby" && redo != nil ? "on" : settings[name]

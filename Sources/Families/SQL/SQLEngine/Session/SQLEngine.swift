@@ -64,7 +64,9 @@ final class SQLEngine: Engine {
     self.replication = replication
     seeds = SessionSeeds(seed: environment.seed)
     database = Database(environment: environment)
-    do throws(StorageError) { try recover() } catch { throw error.engineError }
+    do throws(StorageError) { try recover(using: environment.budget.recoveryCache) } catch {
+      throw error.engineError
+    }
   }
 
   deinit {
@@ -73,12 +75,12 @@ final class SQLEngine: Engine {
     replication?.redo?.tearDown()
   }
 
-  private func recover() throws(StorageError) {
+  private func recover(using cache: RecoveryCache? = nil) throws(StorageError) {
     for part in prepared { part.holder.tearDown() }
     prepared = []
     replication?.heldCommits = []
     let recovery = Recovery(self, database)
-    try recovery.run()
+    if let cache { try recovery.run(using: cache) } else { try recovery.run() }
     recoveryReport = recovery.report
     if let redo = replication?.redo {
       redo.resume(after: recovery, at: database.log.log?.endLSN ?? 0)

@@ -9,6 +9,8 @@ final class StatisticsStore {
   /// Set during inspection, which must not change the statistics that later plans use.
   private var isInspecting = false
 
+  func copy(from other: StatisticsStore) { (requested, samples) = (other.requested, other.samples) }
+
   /// Runs an inspection without caching the samples that it takes.
   func inspecting<Result, Failure>(_ body: () throws(Failure) -> Result) throws(Failure) -> Result {
     isInspecting = true

@@ -12,6 +12,10 @@ extension BTreeIndex {
       self.children = children
     }
 
+    init(copying other: Node, children: [Node]) {
+      (keys, packed, self.children) = (other.keys, other.packed, children)
+    }
+
     /// Creates a leaf, which is packed if its entries allow it.
     convenience init(packing entries: ArraySlice<TreeKey>) {
       let packed = entries.withUnsafeBufferPointer { PackedKeys($0) }

@@ -72,6 +72,33 @@ final class BTreeIndex {
 
   init(order: KeyOrder) { self.order = order }
 
+  /// A copy without ``vectorCache``.
+  /// - Parameter heaps: includes the copy of the indexed table's heap.
+  /// - Complexity: O(nodes).
+  init(copying other: BTreeIndex, heaps: [ObjectID: Heap]) {
+    order = other.order
+    entryCount = other.entryCount
+    splitCount = other.splitCount
+    height = other.height
+    usage = other.usage
+    failure = other.failure
+    deadRange = other.deadRange
+    lastAccess = other.lastAccess
+    lastSplit = other.lastSplit
+    lastPosition = other.lastPosition
+    lossy = other.lossy?.copy()
+    root = copy(other.root, of: other)
+    if let original = other.pages, let heap = heaps[original.heap.id] {
+      pages = IndexPages(copying: original, for: self, of: heap)
+    }
+  }
+
+  private func copy(_ subtree: Node, of other: BTreeIndex) -> Node {
+    let node = Node(copying: subtree, children: subtree.children.map { copy($0, of: other) })
+    if subtree === other.lastLeaf { lastLeaf = node }
+    return node
+  }
+
   func key(_ values: [SQLValue], version: Int = 0) -> TreeKey {
     if values.count == 1, order.terms.count == 1 { return key(values[0], version: version) }
     return TreeKey(KeyEncoding.encode(values, order), version: version)

@@ -37,6 +37,12 @@ final class BlockRangeIndex: LossyIndex {
     self.pagesPerRange = pagesPerRange
   }
 
+  func copy() -> any LossyIndex {
+    let copy = BlockRangeIndex(types: types, classNames: classNames, pagesPerRange: pagesPerRange)
+    (copy.ranges, copy.lastMatches) = (ranges, lastMatches)
+    return copy
+  }
+
   /// The heap blocks of a range that exist.
   func blocks(ofRange number: Int, in heap: Heap) -> Range<Int> {
     (number * pagesPerRange..<(number + 1) * pagesPerRange).clamped(to: 0..<heap.blockCount)

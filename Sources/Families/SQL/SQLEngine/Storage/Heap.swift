@@ -19,7 +19,7 @@ final class Heap {
   /// The heap's counters at the end of the last VACUUM.
   private(set) var vacuumMark = VacuumMark()
   /// A shared placeholder for every page whose versions have all been removed.
-  private lazy var vacantPage = HeapPage.vacant()
+  private var vacantPage: HeapPage?
 
   /// Whether the heap had versions when an image was taken. A copy restored from the image omits
   /// dead versions and rebuilds the indexes, so its index pages may differ.
@@ -42,6 +42,18 @@ final class Heap {
   var recorder: ItemRecorder?
 
   init(id: ObjectID) { self.id = id }
+
+  /// A copy that is not connected to a WAL, row locks, a recorder or a buffer cache.
+  init(copying other: Heap) {
+    id = other.id
+    versionCount = other.versionCount
+    deletedCount = other.deletedCount
+    vacuumMark = other.vacuumMark
+    mayDifferInCopies = other.mayDifferInCopies
+    usage = other.usage
+    pages = other.pages.map { $0 === other.vacantPage ? sharedVacantPage() : HeapPage(copying: $0) }
+    layout = HeapLayout(copying: other.layout, for: self)
+  }
 
   func noteImage() { mayDifferInCopies = versionCount > 0 }
 
@@ -84,13 +96,19 @@ final class Heap {
   func skip(to count: Int) {
     while versionCount < count {
       if versionCount % HeapPage.rowCountMax == 0, count - versionCount >= HeapPage.rowCountMax {
-        add(vacantPage)
+        add(sharedVacantPage())
         versionCount += HeapPage.rowCountMax
       } else {
         writablePage().appendRemoved(next: versionCount)
         versionCount += 1
       }
     }
+  }
+
+  private func sharedVacantPage() -> HeapPage {
+    let page = vacantPage ?? HeapPage.vacant()
+    vacantPage = page
+    return page
   }
 
   private func writablePage() -> HeapPage {
@@ -197,7 +215,7 @@ final class Heap {
     let page = page(of: index)
     page.remove(index % HeapPage.rowCountMax)
     if page.removedCount == HeapPage.rowCountMax {
-      pages[index / HeapPage.rowCountMax] = vacantPage
+      pages[index / HeapPage.rowCountMax] = sharedVacantPage()
       layout.locations.release(page: index / HeapPage.rowCountMax)
     }
   }

@@ -15,7 +15,7 @@ final class HeapPage {
   /// The ``ColumnVector/TextArena/ends`` that all packed pages share for texts of one byte.
   private static let singleByteEnds = Array(1...Int32(rowCountMax))
 
-  private(set) var versions = PageVersions()
+  private(set) var versions: PageVersions
   private var columns: [ColumnVector?] = []
   /// Empty unless the page has been packed.
   private var packed: [PackedColumn?] = []
@@ -24,6 +24,16 @@ final class HeapPage {
   private var allVisibleBelow: TransactionID = 0
   /// The number of versions that have been physically removed.
   private(set) var removedCount = 0
+
+  init() { versions = PageVersions() }
+
+  init(copying other: HeapPage) {
+    versions = other.versions
+    columns = other.columns
+    packed = other.packed
+    allVisibleBelow = other.allVisibleBelow
+    removedCount = other.removedCount
+  }
 
   var count: Int { versions.endIndex }
 

@@ -38,7 +38,7 @@ final class InvertedIndex: LossyIndex {
   let classes: [InvertedClass]
   private(set) var lastSearch: Search?
   /// Maps an encoded key to its position in ``lists``.
-  private let entryTree = BTreeIndex(order: KeyOrder(terms: []))
+  private let entryTree: BTreeIndex
   private var lists: [PostingList] = []
   /// Removed row versions that are still in the lists. Taking them out one by one would shift a
   /// long list once for each.
@@ -46,7 +46,21 @@ final class InvertedIndex: LossyIndex {
   /// The size of ``removed`` at which a pass over all lists is worthwhile.
   private var removedCountMax = 64
 
-  init(classes: [InvertedClass]) { self.classes = classes }
+  init(classes: [InvertedClass]) {
+    self.classes = classes
+    entryTree = BTreeIndex(order: KeyOrder(terms: []))
+  }
+
+  private init(copying other: InvertedIndex) {
+    classes = other.classes
+    lastSearch = other.lastSearch
+    lists = other.lists
+    removed = other.removed
+    removedCountMax = other.removedCountMax
+    entryTree = BTreeIndex(copying: other.entryTree, heaps: [:])
+  }
+
+  func copy() -> any LossyIndex { InvertedIndex(copying: self) }
 
   /// All posting lists, in the order in which their keys first occurred.
   var postingLists: [PostingList] {

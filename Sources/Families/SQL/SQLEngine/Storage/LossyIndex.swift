@@ -8,6 +8,9 @@ protocol LossyIndex: AnyObject {
 
   func remove(version: Int)
 
+  /// An independent index with the same contents.
+  func copy() -> any LossyIndex
+
   func removeEntries(where isDead: (_ version: Int) -> Bool)
 
   /// Whether a search for a row version's own values finds it, for tests.

@@ -104,6 +104,18 @@ final class TransactionManager {
     }
   }
 
+  func copy(from other: TransactionManager) {
+    base = other.base
+    statuses = other.statuses
+    topLevelIDs = other.topLevelIDs
+    truncationThreshold = other.truncationThreshold
+    running = other.running
+    firstAfterRecovery = other.firstAfterRecovery
+    recoveredIDs = other.recoveredIDs
+    firstRetained = other.firstRetained
+    knownHorizon = other.knownHorizon
+  }
+
   /// Restores the state found by recovery, in which all transactions below `nextID` have finished.
   /// - Parameter prepared: the prepared transactions and their subtransactions, which stay in
   ///   progress.

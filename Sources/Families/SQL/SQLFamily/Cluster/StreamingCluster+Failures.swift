@@ -17,6 +17,14 @@ extension StreamingCluster {
       }
   }
 
+  var survivesRestart: Bool {
+    guard !cluster.hasFaults, isSettled, let primary else { return false }
+    return sortedServers.allSatisfy { server in
+      server.survivesRestart && server.position == primary.position
+        && (server === primary || server.isStandby && server.receiver.upstream == primary.id)
+    }
+  }
+
   /// A killed server loses its WAL buffers. A fast shutdown ends the sessions, and then sends the
   /// remaining WAL to the standbys.
   func prepareToStop(_ node: Int, _ mode: StopMode) throws(EngineError) {

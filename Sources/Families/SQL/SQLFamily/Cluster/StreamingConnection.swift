@@ -31,7 +31,7 @@ final class StreamingConnection: ClusterConnection {
       database = server.database
     } else {
       database = try ReplicatedDatabase(
-        model.cluster.environment(of: 0, disk: MemoryDisk()), isStandby: false)
+        model.cluster.environment(of: 0, disk: MemoryDisk()), node: 0, isStandby: false)
     }
     (self.client, self.model, self.database) = (client, model, database)
     local = try database.engine.openSession(named: client.name)

@@ -60,7 +60,7 @@ final class StreamingServer {
     (self.id, self.model, self.disk, self.file) = (id, model, disk, file)
     loadedSettings = file.settings
     database = try ReplicatedDatabase(
-      model.cluster.environment(of: id, disk: disk), isStandby: file.isStandby)
+      model.cluster.environment(of: id, disk: disk), node: id, isStandby: file.isStandby)
   }
 
   var cluster: Cluster { model.cluster }
@@ -72,6 +72,12 @@ final class StreamingServer {
   var standbyNames: String { database.settings[SynchronousStandbys.settingName] ?? "" }
   /// False once the server has stopped or restarted.
   var isAlive: Bool { model.servers[id] === self }
+
+  /// Whether the files describe the running server. A restart would also apply the changes of
+  /// `ALTER SYSTEM` that have not been reloaded.
+  var survivesRestart: Bool {
+    database.survivesRestart && loadedSettings == file.settings && requests.isEmpty
+  }
 
   func begin() throws(EngineError) {
     database.host = self

@@ -68,6 +68,24 @@ final class HeapLayout {
     fileNode = heap.id
   }
 
+  /// A copy with no pages in a buffer cache.
+  init(copying other: HeapLayout, for heap: Heap) {
+    self.heap = heap
+    shape = other.shape
+    isShapeLogged = other.isShapeLogged
+    catalogVersion = other.catalogVersion
+    blocks = other.blocks
+    locations = other.locations
+    freeSpace = other.freeSpace
+    toast = other.toast
+    statistics = other.statistics
+    targetBlock = other.targetBlock
+    hintedCount = other.hintedCount
+    fileNode = other.fileNode
+    hasVisibilityMap = other.hasVisibilityMap
+    pendingUpdates = other.pendingUpdates
+  }
+
   /// Follows a change of the table's definition. Existing tuples stay as they are.
   func adopt(_ new: HeapShape) {
     guard new != shape else { return }

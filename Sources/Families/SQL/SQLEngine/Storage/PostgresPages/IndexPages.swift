@@ -69,6 +69,17 @@ final class IndexPages {
     (structure.storedPageCount, structure.storedRowCount) = (structure.pageCount, entries.count)
   }
 
+  /// A copy with no pages in a buffer cache.
+  init(copying other: IndexPages, for tree: BTreeIndex, of heap: Heap) {
+    (self.tree, self.heap) = (tree, heap)
+    tuples = other.tuples
+    storage = other.storage
+    structure = other.structure
+    fills = other.fills
+    isStale = other.isStale
+    isLogged = other.isLogged
+  }
+
   /// Continues with the pages that were stored, or that the index had before its table was copied.
   func restore(_ stored: IndexStructure) {
     structure = stored
