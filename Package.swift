@@ -352,6 +352,7 @@ let testTargets: [Target] = [
   tests(of: "Families/Queue/QueueFamily", uses: ["ServerKit"]),
   tests(of: "Runtime/EngineHost", uses: ["Storage"]),
   tests(of: "Runtime/Server", uses: ["ServerKit"] + everyFamily),
+  tests(of: "Runtime/Workbench", uses: ["ServerKit"] + everyFamily),
   tests(of: "Lab/ChangeCapture", uses: ["Demos"] + everyFamily),
   tests(of: "Lab/Simulation", uses: ["SQLFamily"]),
   tests(of: "Lab/Topologies", uses: ["ServerKit"] + everyFamily),
