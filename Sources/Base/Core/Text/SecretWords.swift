@@ -6,8 +6,8 @@ public enum SecretWords {
   /// Each word ends with a space. A final `.` means that no letter follows.
   private static var words: StaticString {
     """
-    pass. passw passphrase pwd auth. authorization authenticate_user add_user apikey api_key \
-    createuser curl rabbitmqadmin secret setuser updateuser :// \\set\u{20}
+    pass. password passw passphrase pwd auth. authorization authenticate_user add_user apikey \
+    api_key createuser curl rabbitmqadmin secret setuser updateuser :// \\set\u{20}
     """
   }
 

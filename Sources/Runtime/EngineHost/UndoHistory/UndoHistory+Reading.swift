@@ -25,20 +25,16 @@ extension UndoHistory {
     /// Whether the event is a statement that changed data.
     var isWrite: Bool { !isIdle && (kind == .statement || kind == .words) }
 
-    /// A short, human-readable description of the event.
+    /// The start of the event's text.
     var description: String {
       switch payload {
-      case .text(let bytes): Event.shortened(String(decoding: bytes, as: UTF8.self))
+      case .text(let bytes): String(decoding: bytes.prefix(1024), as: UTF8.self)
       case .words(let words):
-        Event.shortened(String(decoding: Excerpt.text(ofWords: words), as: UTF8.self))
+        String(decoding: Excerpt.text(ofWords: words), as: UTF8.self)
       default: kind == .open ? "(failed connection attempt)" : "\\\(kind)"
       }
     }
 
-    private static func shortened(_ text: String) -> String {
-      let line = text.split(whereSeparator: \.isNewline).joined(separator: " ")
-      return line.count > 160 ? "\(line.prefix(159))…" : line
-    }
   }
 
   /// Decodes the event at a journal position; nil at the end of a segment.

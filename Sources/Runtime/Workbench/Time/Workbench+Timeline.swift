@@ -122,13 +122,19 @@ extension Workbench {
       let needsPrefix = !isHere && !start.text.hasPrefix("\\")
       let prefix = needsPrefix ? "\(families[familyIndex].name)\(suffix) " : ""
       return Step(
-        number: number, text: hidingPassword(name ?? prefix + start.text), session: start.session,
+        number: number, text: shownText(name ?? prefix + start.text), session: start.session,
         isIdle: start.isIdle)
     }
     return clockMoves.milliseconds(of: number).map { duration in
       let text = duration % 1000 == 0 ? "\(duration / 1000)s" : "\(duration)ms"
       return Step(number: number, text: name ?? "\\clock +\(text)", session: nil, isIdle: false)
     }
+  }
+
+  /// A step's text on one short line. All views of the timeline get it from here.
+  func shownText(_ text: String) -> String {
+    let line = hidingPassword(text).split(whereSeparator: \.isNewline).joined(separator: " ")
+    return line.count > 160 ? "\(line.prefix(159))…" : line
   }
 
   // Moving along the timeline.

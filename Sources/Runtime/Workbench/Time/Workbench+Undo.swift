@@ -81,7 +81,7 @@ extension Workbench {
   }
 
   private func text(ofStep step: UInt64, in hosts: [EngineHost]) -> String {
-    hidingPassword(
+    shownText(
       steps.name(of: step) ?? hosts.compactMap { $0.journal.start(ofStep: step) }.first?.text ?? "")
   }
 

@@ -25,10 +25,6 @@ final class SearchConnection: ClusterConnection {
 
   func execute(_ pending: PendingStatement) throws(EngineError) {
     last = nil
-    // A new cluster indexes a single node's documents again, and takes over none of its cursors.
-    if TransientState.isStatement(pending.statement.text ?? []) {
-      return pending.finish(.success(.tag("", notices: [])))
-    }
     let parsed = try parse(pending.statement)
     let request = DistributedRequest(parsed)
     let node = node

@@ -1,0 +1,156 @@
+import EngineAPI
+import Foundation
+import Rendering
+import Shell
+import TestKit
+import Testing
+import Workbench
+
+@testable import EngineHost
+
+/// Undo, forks and folders where they meet clusters, flows and scripts.
+struct TimelineTests {
+  private final class Prompt {
+    let files = SessionFiles()
+    let workbench: Workbench
+    private let console: Console
+    private let output = TextBuffer()
+
+    init(_ families: [Family] = FamilyScript.all.map(\.family)) {
+      workbench = Workbench(
+        families: families, disks: .memory, clock: WorkbenchClock(virtual: VirtualClock()),
+        interrupt: InterruptFlag())
+      console = Console(
+        workbench: workbench, presentation: Presentation(format: .tsv), output: output,
+        errors: output, files: files)
+    }
+
+    /// Returns the output of the last line. The others must succeed.
+    @discardableResult
+    func callAsFunction(_ lines: String..., at location: SourceLocation = #_sourceLocation)
+      -> String
+    {
+      for line in lines.dropLast() {
+        let (status, text) = (console.runText(line), output.take())
+        #expect(status == .ok, "\(line): \(text)", sourceLocation: location)
+      }
+      _ = console.runText(lines.last ?? "")
+      return output.take().trimmingCharacters(in: .newlines)
+    }
+  }
+
+  private let run = Prompt()
+
+  private func startFlow(to targets: String = "kv") {
+    run(
+      "sql", "CREATE TABLE t (id int PRIMARY KEY, v text);", "INSERT INTO t VALUES (1, 'a');",
+      #"\flow sql t to "# + targets)
+  }
+
+  @Test func `topologies are steps`() {
+    run("kv", "SET k single", #"\topology raft"#, "SET k first")
+    #expect(run(#"\topology quorum"#).contains("discarded the writes"))
+    #expect(run("GET k") == "single")
+    #expect(run(#"\undo"#) == #"undone: \topology kv quorum"#)
+    #expect(run("GET k") == "first")
+    #expect(run(#"\undo"#, #"\undo"#, #"\nodes"#).contains("runs on one node"))
+    #expect(run(#"\redo"#, #"\redo"#, "GET k") == "first")
+    #expect(run(#"\topology standalone"#, "SET k last", #"\back 99"#, "DBSIZE") == "0")
+    #expect(run(#"\forward 99"#, "GET k") == "last")
+    #expect(run(#"\undo"#, #"\undo"#, "SET k other", #"\redo"#).contains("can't redo"))
+  }
+
+  @Test func `in a folder, undo stops at a topology`() {
+    run("kv", #"\save data"#, "sql CREATE TABLE t ();", #"\topology raft"#)
+    #expect(run(#"\undo"#).contains("in a data folder"))
+    #expect(run(#"\undo sql"#) == "undone: sql CREATE TABLE t ();")
+  }
+
+  @Test func `a flow ignores forks`() {
+    startFlow()
+    #expect(run(#"\fork try"#, "DELETE FROM t;", "kv HGET t:1 v") == "a")
+    #expect(run(#"\flow"#).contains("waits until sql returns"))
+    #expect(run(#"\fork main"#, "UPDATE t SET v = 'b';", "kv HGET t:1 v") == "b")
+    #expect(run(#"kv \fork try"#, #"\undo sql"#).contains("another fork of kv"))
+  }
+
+  @Test func `a flow goes back with its source`() {
+    startFlow()
+    run("UPDATE t SET v = 'b';", "UPDATE t SET v = 'c';")
+    #expect(run(#"\rewind 1"#, "kv HGET t:1 v") == "b")
+    #expect(run(#"\undo"#, #"\undo"#, "kv DBSIZE") == "0")
+    #expect(run(#"\flow"#).contains("no flow is running"))
+    #expect(run(#"\redo"#, #"\redo"#, #"\redo"#, "kv HGET t:1 v") == "c")
+    #expect(run("kv SET own 1", #"\undo sql"#).contains("which has changed since"))
+    #expect(run(#"\flow off"#, #"\undo"#, "DELETE FROM t;", "kv EXISTS t:1") == "0")
+  }
+
+  @Test func `a flow starts over when its source is replaced`() {
+    startFlow(to: "kv search")
+    run(#"\topology raft"#, "UPDATE t SET v = 'b';", "UPDATE t SET v = 'c';")
+    #expect(run("INSERT INTO t VALUES (2, 'd');", "kv HGET t:1 v") == "c")
+    #expect(run(#"\topology standalone"#, "kv EXISTS t:2") == "0")
+    #expect(run("search GET /t/_source/1").contains(#""a""#))
+  }
+
+  @Test func `a flow stops when its stream is reset`() {
+    startFlow()
+    #expect(run(#"\reset stream"#).contains("has stopped, because stream was reset"))
+    #expect(!run(#"\flow"#).contains("received every"))
+    #expect(run(#"\flow sql t to kv"#).contains("that stream no longer has"))
+    #expect(run(#"\reset kv"#, #"\flow sql t to kv"#, "kv HGET t:1 v") == "a")
+  }
+
+  @Test func `a script's statements are steps, and one undo reverts them all`() {
+    run.files.texts["s"] = "SET k 1\nSET k oops\n\\undo\nINCR k\n"
+    #expect(run("kv", #"\run s"#, #"\back"#, "GET k") == "1")
+    #expect(run(#"\forward"#, #"\undo"#) == #"undone: \run s"#)
+    #expect(run("DBSIZE") == "0")
+  }
+
+  @Test(arguments: [#"\restart"#, #"\crash"#, #"\baseline restore"#])
+  func `open keeps unsaved data`(command: String) {
+    run("sql", "CREATE TABLE t ();", #"\baseline save"#, command)
+    #expect(run(#"\open other"#).contains("exist only in memory"))
+    #expect(run(#"\reset"#, #"\open other"#).hasPrefix("now in other"))
+  }
+
+  @Test func `a replay that writes other data is refused in all families`() {
+    var unsteady = FamilyScript.sql.family
+    unsteady.open = { (environment) throws(EngineError) in
+      try FamilyScript.sql.family.open(
+        Environment(
+          time: environment.time, disk: environment.disk, budget: environment.budget,
+          seed: environment.budget.writeDigest, fibers: environment.fibers))
+    }
+    let run = Prompt([FamilyScript.kv.family, unsteady])
+    run.files.texts["s"] = "kv SET k 1\nINSERT INTO t VALUES (NULL);\n"
+    let rows = run("sql", "CREATE TABLE t AS SELECT gen_random_uuid();", #"\run s"#, "TABLE t;")
+    #expect(run(#"\undo"#).contains("wrote different data"))
+    #expect(run("TABLE t;") == rows)
+    #expect(run("kv GET k") == "1")
+    #expect(run("DELETE FROM t;", #"\undo"#, "TABLE t;") == rows)
+  }
+
+  @Test func `an undo does not repeat a slow query`() {
+    run("sql", "CREATE TABLE t (n int);")
+    let start = run.workbench.budget.pollCount
+    run("SELECT count(*) FROM generate_series(1, 3000000);", "INSERT INTO t VALUES (1);")
+    let end = run.workbench.budget.pollCount
+    #expect(run(#"\undo"#, "TABLE t;") == "n")
+    #expect(run.workbench.budget.pollCount - end < (end - start) / 10)
+  }
+
+  @Test func `a cluster's long history stays bounded and usable`() throws {
+    run("kv", #"\topology raft"#, "SET k 0")
+    let host = try run.workbench.clusterHost()
+    let words = [Array("EXISTS".utf8), [UInt8](repeating: 0x61, count: 1 << 20)]
+    for _ in 0..<17 { _ = try host.execute(words: words, in: run.workbench.currentSession()) }
+    for _ in 0..<40 { run("INCR k") }
+    #expect(host.journal.segments.map(\.sizeBytes).reduce(0, +) < UndoHistory.sizeBytesMax)
+    #expect(run(#"\undo"#).contains("restarts from its files"))
+    #expect(run(#"\redo"#, "GET k") == "40")
+    #expect(run("INCR k", #"\undo"#) == "undone: INCR k")
+    #expect(run(#"\undo"#, #"\undo"#, #"\fork try"#, "GET k") == "38")
+  }
+}
