@@ -1,8 +1,6 @@
 import EngineAPI
 
 extension EngineHost {
-  /// The polls of a statement that is too slow to repeat at every undo.
-  private static let slowPollCount = 2000
 
   /// Opening can write files and draw random numbers, so a replay has to start before it.
   static func imageBeforeOpening(_ disk: any Disk, _ configuration: Configuration)
@@ -111,24 +109,13 @@ extension EngineHost {
     } catch { throw .device(error) }
   }
 
-  func noteWork(pollCount: Int) {
-    if pollCount >= Self.slowPollCount, engine.restartFidelity == .unneeded {
-      stepAwaitingImage = configuration.steps.last
-    }
-  }
-
-  /// Takes an image if the last step was slow, or cannot be replayed. Waiting for the next step
-  /// lets views and `\prove` see the engine as the last one left it.
+  /// Takes a restart image if an earlier step has changed data since the last one. Drivers'
+  /// requests take none, because that would slow down a served cluster.
   func takeImageBeforeStep() {
     guard let step = stepAwaitingImage, !isBusy,
       !configuration.steps.isHeld || step != configuration.steps.last
     else { return }
     takeImage()
-  }
-
-  /// An image for each request would slow down a served cluster.
-  func takeImage(beforeStatementOf hosted: HostedSession) {
-    if !hosted.client.isDriver || !journal.endsAfterRestartImage { takeImageBeforeStep() }
   }
 
   /// Discards the journal if the engine reports that a replay could give other data.
@@ -169,7 +156,7 @@ extension EngineHost {
 
 extension HostedSession {
   /// Nil while the session waits or is in a transaction.
-  fileprivate var restorable: UndoHistory.RestorableSession? {
+  var restorable: UndoHistory.RestorableSession? {
     guard !isWaiting, let statements = session.restoreStatements else { return nil }
     return .init(client: client, restoreStatements: statements, savedState: session.savedState)
   }

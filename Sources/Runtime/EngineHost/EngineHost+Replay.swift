@@ -3,7 +3,7 @@ import EngineAPI
 extension EngineHost {
   /// Replays events over a segment's image, from which the engine has just been opened. Results are
   /// discarded, because they were shown when the statements first ran.
-  func replay(from first: Int) throws(EngineError) {
+  func replay(from first: Int, skipsSlowQueries: Bool) throws(EngineError) {
     holdsChanges = journal.segments[first].holdsChanges
     try runRestoreStatements(journal.segments[first])
     for segment in journal.segments.indices[first...] {
@@ -13,7 +13,7 @@ extension EngineHost {
         engine.reseed(journal.segments[segment].seed)
       }
       journal.digest = 0
-      try replay(.init(segment: segment, event: 0), of: journal)
+      try replay(.init(segment: segment, event: 0), of: journal, skipsSlowQueries: skipsSlowQueries)
     }
     // This engine was opened from the image, so what it does from now on can be replayed.
     if journal.endsAfterRestartImage { journal.segments[first].isReplayable = true }
@@ -38,10 +38,14 @@ extension EngineHost {
   }
 
   /// Replays the rest of a segment, and compares each event's writes with the original ones.
-  private func replay(_ start: UndoHistory.Position, of source: UndoHistory) throws(EngineError) {
+  private func replay(
+    _ start: UndoHistory.Position, of source: UndoHistory, skipsSlowQueries: Bool = false
+  ) throws(EngineError) {
     let segment = source.segments[start.segment]
     var (position, parameters) = (start, Parameters.none)
-    while let event = source.event(at: position) {
+    while var event = source.event(at: position) {
+      let hash = skipsSlowQueries ? segment.slowQueries[position.event] : nil
+      if hash != nil { event.wasInterrupted = true }
       clock.nowMilliseconds &+= event.elapsedMilliseconds
       if event.kind == .parameters, case .text(let text) = event.payload {
         parameters = Parameters(journalText: text)
@@ -50,7 +54,11 @@ extension EngineHost {
         parameters = .none
       }
       let check = segment.checks[position.event]
-      guard check.accepts(journal.digest ?? 0) else { throw .replayDiffers(in: family.name) }
+      guard check.accepts(journal.digest ?? 0),
+        hash == nil
+          || hash
+            == existingSession(named: source.clients[event.session]?.name ?? "").flatMap(stateHash)
+      else { throw .replayDiffers(in: family.name) }
       if check.isFlushed { try? engine.flushBuffers() }
       position.event += 1
     }

@@ -16,7 +16,8 @@ extension EngineHost {
       (self.host, self.snapshot) = (host, snapshot)
       guard replays else { return }
       if !host.configuration.hasCheapImages { handover = HandoverDisk(memory) }
-      replayed = try EngineHost(snapshot, as: host.configuration, disk: handover ?? memory)
+      replayed = try EngineHost.restoring(
+        snapshot, as: host.configuration, disk: handover ?? memory)
       if handover != nil { try replayed?.flushBuffers() }
     }
 

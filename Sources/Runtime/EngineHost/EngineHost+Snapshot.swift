@@ -44,7 +44,7 @@ extension EngineHost {
 
   /// The current state with its history, sessions and open transactions.
   public func snapshot() -> Snapshot {
-    if awaitsJournalRestart || stepAwaitingImage != nil && journal.endsAfterRestartImage {
+    if awaitsJournalRestart || stepAwaitingImage != nil {
       takeImage()
     }
     return Snapshot(

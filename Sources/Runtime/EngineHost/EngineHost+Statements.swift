@@ -5,7 +5,7 @@ extension EngineHost {
   public func execute(
     _ statement: Span<UInt8>, parameters: Parameters = .none, in hosted: HostedSession
   ) throws(EngineError) -> Outcome {
-    if stepAwaitingImage != nil { takeImage(beforeStatementOf: hosted) }
+    if stepAwaitingImage != nil, !hosted.client.isDriver { takeImageBeforeStep() }
     let engine = engine
     configuration.clock.set(clock)
     hosted.interrupt.begin()
@@ -18,7 +18,7 @@ extension EngineHost {
       let outcome = try executeAndRecord(statement, parameters, in: hosted)
       finish(hosted, changes, outcome)
       guard case .rows(let rows) = outcome, rows.isStreaming else { return outcome }
-      return .rows(HostedRows(rows, of: self))
+      return .rows(HostedRows(rows, in: hosted))
     } catch {
       finish(hosted, changes, error)
       throw error
@@ -52,7 +52,8 @@ extension EngineHost {
   /// How far a failed statement got can depend on its batches, so its writes do not count.
   private func recordWork(since start: (digest: UInt64, pollCount: Int), hasFailed: Bool) {
     journal.record(written: hasFailed ? 0 : configuration.budget.writeDigest &- start.digest)
-    noteWork(pollCount: configuration.budget.pollCount &- start.pollCount)
+    wasSlow = configuration.budget.pollCount &- start.pollCount >= Self.slowPollCount
+
   }
 
   private func beginMeasuring(for hosted: HostedSession) {
@@ -142,7 +143,7 @@ extension EngineHost {
   private func execute(
     _ request: (any Request)?, storedAs words: [[UInt8]], in hosted: HostedSession
   ) throws(EngineError) -> Outcome {
-    if stepAwaitingImage != nil { takeImage(beforeStatementOf: hosted) }
+    if stepAwaitingImage != nil, !hosted.client.isDriver { takeImageBeforeStep() }
     let (engine, session) = (engine, hosted.session)
     configuration.clock.set(clock)
     hosted.interrupt.begin()
@@ -187,6 +188,7 @@ extension EngineHost {
       hosted.waitCount += 1
     }
     noteChange(by: hosted, since: changes)
+    if wasSlow, outcome.isQueryResult { noteSlowStatement(in: hosted) }
     // An image spares `\undo` and `\fork` the replay of a client's long statement.
     if hosted.pausedMilliseconds ?? 0 >= 500, !configuration.clock.isVirtual { isImageDue = true }
     takeImageIfDue()

@@ -66,7 +66,7 @@ extension EngineHost {
     throws(EngineError)
   {
 
-    if journal.endsAfterRestartImage { takeImageBeforeStep() }
+    takeImageBeforeStep()
     configuration.clock.set(clock)
     // A failed disk operation changes nothing, so the current engine keeps running.
     do throws(DiskError) { try change(disk) } catch { throw .device(error) }

@@ -71,6 +71,8 @@ public final class EngineHost {
   var seeds: SeedSequence
   /// ``StatementBudget/memoryStopCount`` when the last statement began.
   var memoryStopCount = 0
+  /// Whether the last statement polled its budget at least ``slowPollCount`` times.
+  var wasSlow = false
   /// The sessions whose statement is paused, oldest first.
   var pausedSessions: [HostedSession] = []
   /// Whether a statement has changed data since the last ``flushBuffers()``.
@@ -120,7 +122,10 @@ public final class EngineHost {
   /// Creates a host in the state of a snapshot. Every copy and every undo is made this way.
   /// - Parameter disk: its files are replaced.
   /// - Throws: a `history` error if the snapshot's journal does not reproduce its state.
-  public init(_ snapshot: Snapshot, as configuration: Configuration, disk: any Disk = MemoryDisk())
+  public init(
+    _ snapshot: Snapshot, as configuration: Configuration, disk: any Disk = MemoryDisk(),
+    skipsSlowQueries: Bool = false
+  )
     throws(EngineError)
   {
     try snapshot.expectRestorable()
@@ -137,7 +142,7 @@ public final class EngineHost {
     do throws(DiskError) { try disk.restore(image) } catch { throw .device(error) }
     engine = try Self.openEngine(configuration, disk, clock, fibers, seed: segment.seed)
     attachEngine()
-    do throws(EngineError) { try replay(from: first) } catch {
+    do throws(EngineError) { try replay(from: first, skipsSlowQueries: skipsSlowQueries) } catch {
       dropSessions()
       throw error
     }

@@ -4,15 +4,16 @@ import EngineAPI
 final class HostedRows: RowSource {
   private let rows: any RowSource
   private let host: EngineHost
+  private let hosted: HostedSession
   /// The journal position after the statement.
   private let end: UndoHistory.Position
 
-  private var pollCount = 0
+  private var pollCount: Int
 
-  init(_ rows: any RowSource, of host: EngineHost) {
-    self.rows = rows
-    self.host = host
+  init(_ rows: any RowSource, in hosted: HostedSession) {
+    (self.rows, self.hosted, host) = (rows, hosted, hosted.host)
     end = host.journal.end
+    pollCount = host.wasSlow ? EngineHost.slowPollCount : 0
   }
 
   var columns: [Column] { rows.columns }
@@ -22,11 +23,17 @@ final class HostedRows: RowSource {
 
   func nextBatch() throws(EngineError) -> RowBatch? {
     let start = host.configuration.budget.pollCount
-    defer {
+    do throws(EngineError) {
+      let batch = try rows.nextBatch()
       pollCount += host.configuration.budget.pollCount &- start
-      host.noteWork(pollCount: pollCount)
-    }
-    do throws(EngineError) { return try rows.nextBatch() } catch {
+      // A replay does not read a driver's rows anyway.
+      if batch == nil, pollCount >= EngineHost.slowPollCount, !hosted.client.isDriver,
+        hosted.isOpen, host.journal.end == end
+      {
+        host.noteSlowStatement(in: hosted)
+      }
+      return batch
+    } catch {
       if error.category == .interrupted, host.journal.end == end {
         host.journal.markLastInterrupted()
       }

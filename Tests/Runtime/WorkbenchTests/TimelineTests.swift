@@ -132,10 +132,11 @@ struct TimelineTests {
     #expect(run("DELETE FROM t;", #"\undo"#, "TABLE t;") == rows)
   }
 
-  @Test func `an undo does not repeat a slow query`() {
-    run("sql", "CREATE TABLE t (n int);")
+  @Test(arguments: ["sql", #"\topology sql cluster"#])
+  func `an undo does not repeat a slow query`(first: String) {
+    run(first, "CREATE TABLE t (n int);")
     let start = run.workbench.budget.pollCount
-    run("SELECT count(*) FROM generate_series(1, 3000000);", "INSERT INTO t VALUES (1);")
+    run("SELECT count(*) FROM generate_series(1, 400000);", "INSERT INTO t VALUES (1);")
     let end = run.workbench.budget.pollCount
     #expect(run(#"\undo"#, "TABLE t;") == "n")
     #expect(run.workbench.budget.pollCount - end < (end - start) / 10)

@@ -3,7 +3,7 @@
 /// An engine stores what it has recovered, and later engines start from a copy of that. They must
 /// behave exactly as if they had read the files. The nodes of a cluster share one cache.
 public final class RecoveryCache {
-  private static let entryCountMax = 9
+  private static let entryCountMax = 40
 
   /// The most recently stored entry is last.
   private var entries: [(files: DiskImage, state: AnyObject)] = []

@@ -75,3 +75,10 @@ package final class ClusterEngine: Engine {
   package var restartFidelity: RestartFidelity { model.survivesRestart ? .complete : .data }
   package var changeCount: Int? { cluster.changes }
 }
+
+extension ClusterEngine: ReadEffects {
+  package var effectsHash: UInt64 {
+    let nodes = model.allEngines.compactMap { ($0 as? any ReadEffects)?.effectsHash }
+    return StableHash.hash("\(cluster.network.now) \(cluster.network.history.eventCount) \(nodes)")
+  }
+}

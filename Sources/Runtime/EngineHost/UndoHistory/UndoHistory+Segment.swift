@@ -39,6 +39,8 @@ extension UndoHistory {
     /// The elapsed-time readings of the statements that made any, keyed by event index.
     var elapsedTimes: [Int: ElapsedTimes] = [:]
     var elapsedSizeBytes = 0
+    /// For each slow query, by event index: a hash of the state that it left.
+    var slowQueries: [Int: UInt64] = [:]
     /// The numbers of sessions that have no event after this segment.
     var closedSessions: [Int] = []
 

@@ -324,6 +324,9 @@ public struct UndoHistory {
       segments[position.segment].checks.removeSubrange(position.event...)
       let kept = segments[position.segment].elapsedTimes.filter { $0.key < position.event }
       segments[position.segment].elapsedTimes = kept
+      segments[position.segment].slowQueries = segments[position.segment].slowQueries.filter {
+        $0.key < position.event
+      }
       segments[position.segment].elapsedSizeBytes = kept.values.reduce(0) { $0 + $1.sizeBytes }
     }
   }

@@ -1,0 +1,11 @@
+import EngineAPI
+import Storage
+
+extension SQLEngine: ReadEffects {
+  /// A query can prune pages, which the WAL records, take a transaction ID, or end other sessions.
+  var effectsHash: UInt64 {
+    let counts = (sessions.count { $0.transaction != nil }, waiting.count)
+    return StableHash.hash(
+      "\(database.log.log?.endLSN ?? 0) \(database.transactions.nextID) \(counts.0) \(counts.1)")
+  }
+}
