@@ -106,15 +106,18 @@ public struct ChangeFlow: Sendable {
 
   /// Creates the required objects in each database, and starts the initial snapshot.
   /// - Parameter startsOver: whether to send all rows again, instead of resuming a capture.
+  /// - Parameter staleTargets: the families that may have received changes that were undone.
   /// - Throws: `conflict` if other data already uses the names that the flow would write to.
-  public mutating func begin(_ databases: any Databases, startsOver: Bool = false)
+  public mutating func begin(
+    _ databases: any Databases, startsOver: Bool = false, staleTargets: [String] = []
+  )
     throws(EngineError)
   {
     try adoptActiveSource(databases)
     shape = try source.shape(databases)
     for target in targets { try target.expectFree(shape, databases) }
     let newest = try topic.open(databases)
-    try expectTargetsOfTopic(databases)
+    try expectTargetsOfTopic(databases, stale: staleTargets)
     if startsOver { try end(databases) }
     (shift, shapeVersion) = (newest?.shift ?? 0, nil)
     for index in targets.indices { try open(index, databases) }
@@ -123,10 +126,23 @@ public struct ChangeFlow: Sendable {
     if !startsOver, let schema = newest?.schema { shape.version = schema }
   }
 
+  /// Whether the topic has changes that the source has not acknowledged. They may come from other
+  /// data, such as a cluster that is gone, so resuming would leave them in the targets.
+  package func isBehindTopic(_ databases: any Databases) -> Bool {
+    guard let active = sources.first(where: { (try? $0.isCapturing(databases)) == true }),
+      let newest = try? topic.newest(databases)?.change,
+      let number = try? active.acknowledgedNumber(databases)
+    else { return false }
+    return newest.number - newest.shift > number
+  }
+
   /// Only the topic knows which rows to delete from a target, so none may be ahead of it.
-  private func expectTargetsOfTopic(_ databases: any Databases) throws(EngineError) {
+  private func expectTargetsOfTopic(_ databases: any Databases, stale: [String]) throws(EngineError)
+  {
     let end = try topic.newest(databases).map { $0.offset + 1 } ?? 0
-    for target in targets where try target.storedOffset(shape, databases) ?? 0 > end {
+    for target in targets
+    where try target.storedOffset(shape, databases) ?? 0 > (stale.contains(target.family) ? 0 : end)
+    {
       throw EngineError(
         "flow", .conflict,
         "\(target.family) holds changes to \(table) that \(topic.family) no longer has",

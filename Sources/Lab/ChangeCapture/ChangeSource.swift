@@ -20,6 +20,8 @@ package protocol ChangeSource: Sendable {
   func pendingChanges(_ countMax: Int, _ databases: any Databases) throws(EngineError) -> [Change]
   /// Acknowledges changes that have reached the stream, so that the source can discard them.
   func acknowledge(_ changes: [Change], _ databases: any Databases) throws(EngineError)
+  /// No acknowledged change has a higher number. Requires that capture be active.
+  func acknowledgedNumber(_ databases: any Databases) throws(EngineError) -> Int
   /// The number of unacknowledged changes.
   func pendingCount(_ databases: any Databases) throws(EngineError) -> Int
   /// Stops capturing changes.

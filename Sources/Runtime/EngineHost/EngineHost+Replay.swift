@@ -183,7 +183,7 @@ extension EngineError {
       "history", .limit,
       "a replay of \(family)'s history wrote different data, so nothing was changed",
       hint:
-        "A statement may have stored statistics or been interrupted. Later changes can be undone.")
+        "A statement may have stored statistics. Changes from now on can be undone.")
   }
 }
 

@@ -50,11 +50,14 @@ extension EngineHost {
   }
 
   /// After a replay that differed, takes an image so that later steps do not depend on it.
-  package func abandonReplay(after error: EngineError) {
-    guard error == .replayDiffers(in: family.name), !isSuspended else { return }
+  /// - Returns: false after any other error.
+  @discardableResult
+  package func abandonReplay(after error: EngineError) -> Bool {
+    guard error == .replayDiffers(in: family.name), !isSuspended else { return false }
     journal.keepNextImage()
     isImageDue = true
     takeImage()
+    return true
   }
 
   private var isSuspended: Bool { engine is SuspendedEngine }

@@ -161,12 +161,18 @@ extension Workbench {
           ? left.journal.unavailableReason : "in a data folder, `\\topology` cannot be undone"
       )
     }
-    if cluster?.holdsChanges == true, isInMemory || before.cluster?.isFromMain == false {
+    // The reply to `standalone` says so itself.
+    if cluster?.holdsChanges == true, slots[index].cluster != nil,
+      isInMemory || before.cluster?.isFromMain == false
+    {
       let remedy = canUndo ? "; \\undo restores them" : ""
       notices.append(
         Notice("discarded the writes to the previous \(left.family.name) cluster\(remedy)"))
     }
     if entered !== left { moveFlows(from: left, to: entered, isCopy: source === left, in: step) }
+    if let cluster, cluster !== left, cluster !== entered {
+      moveFlows(from: cluster, to: entered, isCopy: false, in: step)
+    }
 
   }
 

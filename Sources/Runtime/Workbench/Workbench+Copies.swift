@@ -50,24 +50,41 @@ extension Workbench {
   package func fork(_ familyIndex: Int, named name: String) throws(EngineError) {
     try flushBeforeLeaving(familyIndex)
     let source = try localHost(familyIndex)
+    let fork: EngineHost
+    do throws(EngineError) { fork = try makeFork(of: source, in: familyIndex) } catch {
+      guard source.abandonReplay(after: error) else { throw error }
+      fork = try makeFork(of: source, in: familyIndex)
+    }
+    slots[familyIndex].add(fork, named: name)
+    if flowHistory.staleLineages.contains(source.lineage) {
+      flowHistory.staleLineages.insert(fork.lineage)
+    }
+    cachedSession = nil
+  }
+
+  private func makeFork(of source: EngineHost, in familyIndex: Int) throws(EngineError)
+    -> EngineHost
+  {
     var snapshot = try snapshotForCopy(of: source)
     // The cluster and the flows stay with the original.
     for step in slots[familyIndex].layout.changes.map(\.step) + flowHistory.entries.map(\.step) {
       snapshot.journal.hideCommand(ofStep: step)
     }
     snapshot.lineage = steps.nextEngineNumber()
-    do throws(EngineError) { slots[familyIndex].add(try start(snapshot), named: name) } catch {
-      source.abandonReplay(after: error)
-      throw error
-    }
-    cachedSession = nil
+    return try start(snapshot)
   }
 
   /// Switches to an existing fork; returns false if there is none with that name.
   package func switchFork(_ familyIndex: Int, to name: String) throws(EngineError) -> Bool {
     try flushBeforeLeaving(familyIndex)
     cachedSession = nil
-    return slots[familyIndex].select(name)
+    let before = slots[familyIndex].hosts.values
+    guard slots[familyIndex].select(name) else { return false }
+    if before.contains(where: { $0.holdsChanges && host(ofLineage: $0.lineage) == nil }) {
+      notices.append(
+        Notice("\\undo can no longer restore the earlier \(families[familyIndex].name) clusters"))
+    }
+    return true
   }
 
   /// Flows and ``flushBuffers()`` reach only the current fork.
@@ -85,6 +102,11 @@ extension Workbench {
     {
       return try leaveCluster(familyIndex)
     }
-    return slots[familyIndex].remove(name) ? "" : nil
+    let lineage = slots[familyIndex].layout.forks.first { $0.name == name }?.lineage
+    guard let lineage, slots[familyIndex].remove(name) else { return nil }
+    for live in flows where live.lineages.contains(lineage) {
+      notices.append(Notice("\(live.name) has stopped, because it used this fork"))
+    }
+    return ""
   }
 }

@@ -93,6 +93,33 @@ struct TimelineTests {
     #expect(run("search GET /t/_source/1").contains(#""a""#))
   }
 
+  @Test func `a flow that restarts on older data sends all rows again`() {
+    startFlow()
+    run(#"\topology raft"#, "INSERT INTO t VALUES (2, 'b');", #"\flow off"#)
+    #expect(run("kv EXISTS t:2") == "1")
+    #expect(run(#"\topology standalone"#, #"\flow sql t to kv"#, "kv EXISTS t:2") == "0")
+  }
+
+  @Test func `a flow refuses a fork that holds an undone change`() {
+    startFlow()
+    run("INSERT INTO t VALUES (2, 'b');", #"kv \fork x"#, #"kv \fork main"#, #"\undo"#)
+    run("INSERT INTO t VALUES (3, 'c');", #"kv \fork x"#)
+    #expect(run(#"\flow sql t to kv"#).contains("that stream no longer has"))
+  }
+
+  @Test func `a script is undone back to the baseline that it restored`() {
+    run.files.texts["s"] = "SET k 2\n\\baseline restore\nINCR k\nINCR k\n"
+    #expect(run("kv", "SET k 1", #"\baseline save"#, #"\run s"#, #"\undo"#, "GET k") == "1")
+  }
+
+  @Test func `the timeline hides a password that a driver sent`() throws {
+    run("kv")
+    let request = Array("*2\r\n$4\r\nAUTH\r\n$5\r\ntulip\r\n".utf8)
+    _ = try? run.workbench.execute(request.span, in: run.workbench.currentSession())
+    let timeline = run(#"\close main"#, #"\timeline"#)
+    #expect(timeline.contains("AUTH") && !timeline.contains("tulip"))
+  }
+
   @Test func `a flow stops when its stream is reset`() {
     startFlow()
     #expect(run(#"\reset stream"#).contains("has stopped, because stream was reset"))

@@ -23,6 +23,7 @@ public enum SecretWords {
     return nil
   }
 
+  /// Whether a text has such a word.
   public static func isIn(_ text: String) -> Bool {
     var text = text
     return text.withUTF8 { firstRange(in: UnsafeRawBufferPointer($0)) != nil }

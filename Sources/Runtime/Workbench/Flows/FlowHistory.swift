@@ -11,16 +11,16 @@ struct FlowHistory {
     case end(family: String)
     /// The flows that use the entry's lineage continue on another.
     case move(to: Int)
-    /// The flows that read from the entry's lineage cannot continue.
-    case lose(reason: String)
+    /// The flow with this number cannot continue.
+    case stop(Int, reason: String)
   }
 
   struct Entry {
     var step: UInt64
-    /// The host whose journal has the step.
+    /// The host that the step acted on.
     var lineage: Int
     var action: Action
-    /// Whether it stays as it is once its `\topology` can no longer be undone.
+    /// Whether it follows a ``ForkLayout/TopologyChange``, instead of that host's journal.
     var isOfTopology = false
     var isApplied = true
   }
@@ -30,6 +30,8 @@ struct FlowHistory {
   typealias Route = (upstream: Set<Int>, all: Set<Int>)
 
   var entries: [Entry] = []
+  /// The forks that kept a flow's writes when those were undone in the original.
+  var staleLineages: Set<Int> = []
   /// Every flow as it was started, with its latest counters.
   var started: [LiveFlow] = []
 
@@ -52,8 +54,8 @@ struct FlowHistory {
         }
       case .move(let new):
         for index in flows.indices { flows[index].lineages.replace([entry.lineage], with: [new]) }
-      case .lose(let reason):
-        for index in flows.indices where flows[index].upstream.contains(entry.lineage) {
+      case .stop(let number, let reason):
+        for index in flows.indices where flows[index].number == number {
           flows[index].stopReason = reason
         }
       }
@@ -61,21 +63,25 @@ struct FlowHistory {
     return flows
   }
 
-  /// Includes the flows that have ended.
-  var routes: [Route] {
-    var routes: [Route] = []
+  /// The routes of the flows that ran in a step or later.
+  func routes(from step: UInt64) -> [Route] {
+    var routes: [(live: LiveFlow, route: Route)] = []
     for entry in entries where entry.isApplied {
       switch entry.action {
       case .begin(let number):
-        routes.append((Set(started[number].upstream), Set(started[number].lineages)))
+        let live = started[number]
+        if entry.step < step { routes.removeAll { $0.live.name == live.name } }
+        routes.append((live, (Set(live.upstream), Set(live.lineages))))
+      case .end(let family) where entry.step < step:
+        routes.removeAll { $0.live.flow.sourceFamily == family }
       case .move(let new):
-        for index in routes.indices where routes[index].all.contains(entry.lineage) {
-          routes[index].all.insert(new)
-          if routes[index].upstream.contains(entry.lineage) { routes[index].upstream.insert(new) }
+        for (index, (_, route)) in routes.enumerated() where route.all.contains(entry.lineage) {
+          routes[index].route.all.insert(new)
+          if route.upstream.contains(entry.lineage) { routes[index].route.upstream.insert(new) }
         }
       default: break
       }
     }
-    return routes
+    return routes.map(\.route)
   }
 }

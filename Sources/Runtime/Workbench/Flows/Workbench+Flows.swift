@@ -53,7 +53,12 @@ extension Workbench {
       flow: flow, number: flowHistory.started.count, lineages: hosts.map(\.lineage))
     let earlier = flows.first { $0.name == live.name }
     let hasMoved = earlier.map { $0.stopReason != nil || $0.upstream != live.upstream } ?? false
-    try live.flow.begin(HostedDatabases(self, live), startsOver: hasMoved)
+    let databases = HostedDatabases(self, live)
+    try live.flow.begin(
+      databases, startsOver: hasMoved || earlier == nil && flow.isBehindTopic(databases),
+      staleTargets: hosts.filter { flowHistory.staleLineages.contains($0.lineage) }.map(
+        \.family.name))
+    flowHistory.staleLineages.subtract(live.lineages)
     flowHistory.started.append(live)
     record(.begin(live.number), on: hosts[0])
   }
@@ -69,6 +74,7 @@ extension Workbench {
 
   /// Ends all flows, also if their source is not the current fork.
   package func endFlows() throws(EngineError) {
+    advanceFlows()
     steps.hold(as: "\\flow off")
     defer { steps.release() }
     while let first = flows.first {
@@ -95,10 +101,8 @@ extension Workbench {
 
   private func apply(_ entry: FlowHistory.Entry) {
     guard !flowHistory.started.isEmpty else { return }
-    if case .lose(let reason) = entry.action {
-      for live in flows where live.stopReason == nil && live.upstream.contains(entry.lineage) {
-        notices.append(Notice("\(live.name) has stopped, because \(reason)"))
-      }
+    if case .stop(let number, let reason) = entry.action {
+      notices.append(Notice("\(flowHistory.started[number].name) has stopped, because \(reason)"))
     }
     flowHistory.store(flows)
     flowHistory.entries.append(entry)
@@ -110,32 +114,30 @@ extension Workbench {
     let host = try host(familyIndex)
     advanceFlows()
     try host.reset()
-    apply(
-      .init(
-        step: steps.last, lineage: host.lineage,
-        action: .lose(reason: "\(host.family.name) was reset")))
+    for live in flows where live.stopReason == nil && live.upstream.contains(host.lineage) {
+      let stop = FlowHistory.Action.stop(live.number, reason: "\(host.family.name) was reset")
+      apply(.init(step: steps.last, lineage: host.lineage, action: stop))
+    }
   }
 
   /// Lets the flows follow `\topology`. If the data is not the same, a source is copied again. A
   /// stream cannot be, because only its topics know what the targets hold.
   func moveFlows(from old: EngineHost, to new: EngineHost, isCopy: Bool, in step: UInt64) {
-    var entry = FlowHistory.Entry(
-      step: step, lineage: old.lineage,
-      action: .lose(reason: "the data of \(old.family.name) was replaced"),
-      isOfTopology: true)
+    func entry(_ action: FlowHistory.Action) -> FlowHistory.Entry {
+      .init(step: step, lineage: old.lineage, action: action, isOfTopology: true)
+    }
     for (index, var live) in flows.enumerated()
     where !isCopy && live.stopReason == nil && live.upstream.contains(old.lineage) {
       let isSource = live.lineages[0] == old.lineage
       live.lineages[0] = new.lineage
       guard isSource, (try? live.flow.begin(HostedDatabases(self, live), startsOver: true)) != nil
       else {
-        apply(entry)
-        break
+        apply(entry(.stop(live.number, reason: "the data of \(old.family.name) was replaced")))
+        continue
       }
       flows[index].flow = live.flow
     }
-    entry.action = .move(to: new.lineage)
-    apply(entry)
+    apply(entry(.move(to: new.lineage)))
   }
 
   /// Propagates pending changes, as part of the undo step that made them.

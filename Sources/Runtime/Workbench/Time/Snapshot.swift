@@ -26,9 +26,12 @@ struct Snapshot {
       }
     }
     let changes = layouts.flatMap(\.changes)
-    for (index, entry) in flows.entries.enumerated()
-    where !entry.isOfTopology || changes.contains(where: { $0.step == entry.step }) {
-      flows.entries[index].isApplied = contains(entry.step, on: entry.lineage) ?? entry.isApplied
+    for (index, entry) in flows.entries.enumerated() {
+      let isApplied =
+        entry.isOfTopology
+        ? changes.first { $0.step == entry.step }?.isApplied
+        : contains(entry.step, on: entry.lineage)
+      flows.entries[index].isApplied = isApplied ?? entry.isApplied
     }
   }
 

@@ -25,7 +25,7 @@ extension Workbench {
     return snapshot
   }
 
-  /// A snapshot for a copy: each family's current fork becomes its main one, unless it is a cluster.
+  /// A snapshot for a copy. Each current fork becomes a main one, unless it is a cluster.
   func snapshot(taking part: (EngineHost) throws(EngineError) -> EngineHost.Snapshot)
     throws(EngineError) -> Snapshot
   {
@@ -54,7 +54,7 @@ extension Workbench {
 
   /// Brings the existing hosts into the state of a snapshot. All of them are replayed and checked
   /// before any is changed.
-  func restoreInPlace(_ edited: Snapshot) throws(EngineError) {
+  func move(to edited: Snapshot) throws(EngineError) {
     var snapshot = edited
     snapshot.followJournals()
     var restorations:
@@ -124,8 +124,8 @@ extension Workbench {
   func noteRestart(of family: Family) {
     notices.append(
       Notice(
-        "the \(family.name) cluster's history is too long to replay, so it restarts from its files, "
-          + "without faults, open transactions or data that is not durable"))
+        "the \(family.name) cluster's history is too long to replay, so it restarts from its "
+          + "files, without faults, open transactions or data that is not durable"))
   }
 
   private func setClock(moved total: Int64) {

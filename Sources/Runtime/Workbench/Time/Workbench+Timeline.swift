@@ -122,7 +122,7 @@ extension Workbench {
       let needsPrefix = !isHere && !start.text.hasPrefix("\\")
       let prefix = needsPrefix ? "\(families[familyIndex].name)\(suffix) " : ""
       return Step(
-        number: number, text: shownText(name ?? prefix + start.text), session: start.session,
+        number: number, text: shownText(name ?? prefix + start.typedText), session: start.session,
         isIdle: start.isIdle)
     }
     return clockMoves.milliseconds(of: number).map { duration in
@@ -152,7 +152,7 @@ extension Workbench {
       futures.first.flatMap { newest < $0.nextStep ? $0.undoStart : nil } ?? nextUndoStart()
     try rewind(&snapshot, hosts(affectedFrom: target), before: target, start, closesSession: true)
     snapshot.clockMovedMilliseconds = clockMoves.total(before: target)
-    try restoreInPlace(snapshot)
+    try move(to: snapshot)
     return past
   }
 
@@ -192,7 +192,7 @@ extension Workbench {
     }
     snapshot.clockMovedMilliseconds = max(
       moved, target.map(clockMoves.total) ?? future.undoStart.clockMilliseconds)
-    try restoreInPlace(snapshot)
+    try move(to: snapshot)
   }
 
   /// Whether a step ran after `\back`, so that going forward would drop it.
@@ -206,7 +206,7 @@ extension Workbench {
     for host in hosts(affectedFrom: step.number) {
       snapshot.hosts[host.lineage]?.dropSteps(from: step.number)
     }
-    try restoreInPlace(snapshot)
+    try move(to: snapshot)
   }
 
   private func firstStep(after step: UInt64) -> UInt64 {
@@ -228,4 +228,13 @@ extension Workbench {
     }
   }
 
+}
+
+extension UndoHistory.StepStart {
+  /// The text as words, if a driver sent it with a length before each word.
+  var typedText: String {
+    guard text.hasPrefix("*"), text.contains("\r\n$") else { return text }
+    let lines = text.split(separator: "\r\n", omittingEmptySubsequences: false)
+    return stride(from: 2, to: lines.count, by: 2).map { lines[$0] }.joined(separator: " ")
+  }
 }

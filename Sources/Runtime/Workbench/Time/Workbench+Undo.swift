@@ -20,11 +20,17 @@ extension Workbench {
       throw .noHistory(reason ?? "nothing has been changed yet")
     }
     let script = steps.script(containing: newest)
-    let step = script?.firstStep ?? newest
+    // A script may have restored a baseline or saved its data, where the history starts.
+    let start = (tracks.map(\.host.journal.barrier.step).max() ?? 0) + 1
+    let step = min(newest, max(script?.firstStep ?? newest, start))
+    if let script, step > script.firstStep {
+      notices.append(
+        Notice("the history starts inside the script, so its first part is not undone"))
+    }
     let changed = zip(tracks, changes).filter { $1 ?? 0 >= step }.map(\.0.host)
     var past = present
     let moved = try rewind(&past, changed, before: step, nextUndoStart())
-    var undone: [Undone] = []
+    var (undone, copies): ([Undone], [Undone]) = ([], [])
     for (index, host) in self.tracks
     where moved.contains(host.lineage) && undone.last?.familyIndex != index {
       if changed.contains(where: { $0 === host }) {
@@ -33,11 +39,11 @@ extension Workbench {
       } else if host.journal.hasWrite(by: Self.flowSession, from: step),
         !changed.contains(where: { $0.family.name == host.family.name })
       {
-        undone.append(Undone(familyIndex: index, description: "\\flow"))
+        copies.append(Undone(familyIndex: index, description: "\\flow"))
       }
     }
-    try restoreInPlace(past)
-    return undone
+    try move(to: past)
+    return undone + copies
   }
 
   /// Undoes a family's last steps, whether or not they changed data.
@@ -52,7 +58,7 @@ extension Workbench {
     var past = present
     let changed = hosts.filter { $0.journal.hasStep(from: step, skipsIdle: false) }
     try rewind(&past, changed, before: step, nextUndoStart())
-    try restoreInPlace(past)
+    try move(to: past)
     return text
   }
 
@@ -70,7 +76,7 @@ extension Workbench {
     let indexes = Set(tracks.filter { moved.contains($0.host.lineage) }.map(\.familyIndex))
     // `\back` may have reverted `\clock`.
     future.clockMovedMilliseconds = max(start.clockMilliseconds, clock.movedMilliseconds)
-    try restoreInPlace(future)
+    try move(to: future)
     return indexes.sorted()
   }
 
@@ -82,7 +88,8 @@ extension Workbench {
 
   private func text(ofStep step: UInt64, in hosts: [EngineHost]) -> String {
     shownText(
-      steps.name(of: step) ?? hosts.compactMap { $0.journal.start(ofStep: step) }.first?.text ?? "")
+      steps.name(of: step) ?? hosts.compactMap { $0.journal.start(ofStep: step) }.first?.typedText
+        ?? "")
   }
 
   func nextUndoStart() -> EngineHost.UndoStart {
@@ -97,7 +104,7 @@ extension Workbench {
     return tracks.filter { familyIndex ?? $0.familyIndex == $0.familyIndex }
   }
 
-  /// Delivers the flows' pending changes, which would otherwise arrive afterward and prevent a redo.
+  /// Delivers the flows' pending changes, which would otherwise arrive later and prevent a redo.
   func prepareToGoBack(in familyIndex: Int?) throws(EngineError) -> (
     tracks: [Track], present: Snapshot
   ) {
@@ -122,6 +129,13 @@ extension Workbench {
       partners.formUnion(links.remove(at: index).members)
     }
     let moved = named.union(partners)
+    for slot in slots where !partners.isDisjoint(with: slot.hosts.keys) {
+      for (_, fork) in slot.forks
+      where !moved.contains(fork.lineage) && fork.journal.hasWrite(by: Self.flowSession, from: step)
+      {
+        snapshot.flows.staleLineages.insert(fork.lineage)
+      }
+    }
     for host in moved.sorted().compactMap(host(ofLineage:)) {
       try expectHistory(of: host, from: step)
       try expectCurrent(host, in: snapshot, verb: "go back")
@@ -146,7 +160,7 @@ extension Workbench {
       (Set([$0.before.current]), Set([$0.before.current, $0.after.current]))
     }
     let current = Set(tracks.map(\.host.lineage))
-    for route in flowHistory.routes {
+    for route in flowHistory.routes(from: step) {
       let written = route.all.filter { lineage in
         host(ofLineage: lineage)?.journal.hasWrite(by: Self.flowSession, from: step) == true
       }

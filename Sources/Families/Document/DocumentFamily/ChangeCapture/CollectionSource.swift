@@ -136,6 +136,13 @@ struct CollectionSource: ChangeSource {
       databases)
   }
 
+  func acknowledgedNumber(_ databases: any Databases) throws(EngineError) -> Int {
+    let token = try text(
+      "return \(positionsCollection).findOne({_id: \(name)}).token._data", databases)
+    // The rows of a snapshot have the number after its token.
+    return Int(token ?? "", radix: 16).map { $0 + 1 } ?? .max
+  }
+
   func pendingCount(_ databases: any Databases) throws(EngineError) -> Int {
     try pendingChanges(1000, databases).count
   }

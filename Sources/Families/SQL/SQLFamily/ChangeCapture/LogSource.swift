@@ -198,6 +198,10 @@ struct LogSource: ChangeSource {
       "SELECT count(*) FROM " + self.changes("get", lineCount, position), in: family)
   }
 
+  func acknowledgedNumber(_ databases: any Databases) throws(EngineError) -> Int {
+    try position(databases)?.number ?? 0
+  }
+
   func pendingCount(_ databases: any Databases) throws(EngineError) -> Int {
     guard let position = try position(databases) else { return 0 }
     var count = 0

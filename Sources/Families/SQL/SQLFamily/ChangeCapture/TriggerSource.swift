@@ -116,6 +116,11 @@ struct TriggerSource: ChangeSource {
     _ = try databases.run("DELETE FROM \(Self.outbox) WHERE number IN (\(numbers))", in: family)
   }
 
+  func acknowledgedNumber(_ databases: any Databases) throws(EngineError) -> Int {
+    if let first = try pendingChanges(1, databases).first { return first.number - 1 }
+    return try SQLTable.lastNumber(databases)
+  }
+
   func pendingCount(_ databases: any Databases) throws(EngineError) -> Int {
     let rows = try databases.rows(
       "SELECT count(*) FROM \(Self.outbox) WHERE entity = \(entity)", in: family)
