@@ -20,6 +20,8 @@ public final class Client {
   public private(set) var statementCount = 0
   /// The first bytes of the client's last statement.
   private(set) var lastStatement: [UInt8] = []
+  /// The error of that statement, which can show that it was a mistyped login.
+  var lastError: EngineError?
   /// The name of the data copy that the client uses; nil for the original data.
   public private(set) var copyName: String?
   /// All copies that the client has used. They are kept until it disconnects.
@@ -207,6 +209,7 @@ public final class Client {
   /// - Parameter count: the number of statements, of which this was the last.
   func note(_ statement: Span<UInt8>, count: Int = 1) {
     statementCount += count
+    if lastError != nil { lastError = nil }
     let size = min(statement.count, Self.statementSizeMax)
     lastStatement.removeAll(keepingCapacity: true)
     statement.extracting(0..<size).withUnsafeBufferPointer { lastStatement.append(contentsOf: $0) }
@@ -214,11 +217,13 @@ public final class Client {
 
   func note(_ words: [[UInt8]]) {
     statementCount += 1
+    lastError = nil
     lastStatement = Array(Excerpt.text(ofWords: words).prefix(Self.statementSizeMax))
   }
 
   func note(_ summary: RequestSummary) {
     statementCount += 1
+    lastError = nil
     lastStatement = Array(summary.line.utf8.prefix(Self.statementSizeMax))
   }
 
@@ -235,7 +240,7 @@ public final class Client {
 
   private var redacted: RedactedText {
     let support = workbench.families[familyIndex].support(MonitorSupport.self) ?? MonitorSupport()
-    let readable = support.readable(lastStatement, nil)
+    let readable = support.readable(lastStatement, lastError)
     return RedactedText(
       readable.hasSecret ? readable.text : Array(lastStatementText.utf8), isCut: readable.hasSecret
     )

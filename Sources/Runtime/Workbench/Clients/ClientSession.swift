@@ -260,6 +260,7 @@ public final class ClientSession {
 
   /// A node that has died sends no error. Its client sees only the closed connection.
   private func deliver(_ result: StatementResult, to take: (StatementResult) -> Void) {
+    if case .failure(let error) = result { client.lastError = error }
     if case .failure = result, client.hasLostNode { return client.isLost = true }
     tracker?.take(result, in: hosted)
     take(result)
