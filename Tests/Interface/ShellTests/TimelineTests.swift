@@ -58,9 +58,13 @@ import Testing
   private static func check(_ operations: [Operation], topology: String?) -> String? {
     let harness = ShellHarness(seed: 7)
     harness.console.player.isDriven = true
-    if let topology { _ = harness.run("\\topology toy \(topology)") }
+
     func observableState() -> String { Self.observableState(harness, hasCluster: topology != nil) }
     var (seen, position) = ([observableState()], 0)
+    if let topology {
+      _ = harness.run("\\topology toy \(topology)")
+      (seen, position) = (seen + [observableState()], 1)
+    }
     for operation in operations {
       switch operation {
       case .back(let count): position = max(0, position - count)
@@ -137,6 +141,7 @@ import Testing
     #expect(harness.console.player.millisecondsToTick == nil)
     #expect(
       harness.console.player.timeline.entries == [
+        .init(kind: .statement, text: "\\topology toy raft"),
         .init(kind: .fault, text: "\\stop n1", label: "n1"),
         .init(kind: .clock, text: "\\advance 600ms"),
       ])

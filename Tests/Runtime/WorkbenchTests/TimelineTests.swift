@@ -117,7 +117,7 @@ struct TimelineTests {
     let request = Array("*2\r\n$4\r\nAUTH\r\n$5\r\ntulip\r\n".utf8)
     _ = try? run.workbench.execute(request.span, in: run.workbench.currentSession())
     let timeline = run(#"\close main"#, #"\timeline"#)
-    #expect(timeline.contains("AUTH") && !timeline.contains("tulip"))
+    #expect(timeline.contains("a statement with a password") && !timeline.contains("tulip"))
   }
 
   @Test func `a flow stops when its stream is reset`() {

@@ -132,7 +132,7 @@ private struct ObjectGraph {
 
   private mutating func add(_ value: Any, at path: String) {
     let kind = type(of: value)
-    if kind == Environment.self { return }
+    if kind == Environment.self || kind == StatementBudget.self { return }
     // These have no mutable parts, and reflecting on them is slow.
     if kind == CatalogObject.self, let object = value as? CatalogObject {
       return fields.append("\(path) = \(immutable(object).name)")
