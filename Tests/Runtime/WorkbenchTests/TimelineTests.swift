@@ -120,6 +120,14 @@ struct TimelineTests {
     #expect(timeline.contains("a statement with a password") && !timeline.contains("tulip"))
   }
 
+  @Test func `a flow stops when its source is sharded`() {
+    startFlow()
+    #expect(run(#"\topology sharded"#).contains("has stopped, because sql was sharded"))
+    #expect(run("kv HGET t:1 v") == "a")
+    #expect(!run(#"\flow"#).contains("received every"))
+    #expect(run(#"\undo"#, "UPDATE t SET v = 'b';", "kv HGET t:1 v") == "b")
+  }
+
   @Test func `a flow stops when its stream is reset`() {
     startFlow()
     #expect(run(#"\reset stream"#).contains("has stopped, because stream was reset"))

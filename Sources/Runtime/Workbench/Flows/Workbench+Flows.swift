@@ -1,6 +1,7 @@
 import ChangeCapture
 import EngineAPI
 import EngineHost
+import Topologies
 
 /// A running flow, which propagates changes to other families between statements.
 package struct LiveFlow {
@@ -125,6 +126,11 @@ extension Workbench {
   func moveFlows(from old: EngineHost, to new: EngineHost, isCopy: Bool, in step: UInt64) {
     func entry(_ action: FlowHistory.Action) -> FlowHistory.Entry {
       .init(step: step, lineage: old.lineage, action: action, isOfTopology: true)
+    }
+    // A source reads only one shard, where the rows that moved away would look deleted.
+    let isSharded = (new.engine as? ClusterEngine)?.model is ShardedCluster
+    for live in flows where isSharded && live.stopReason == nil && live.lineages[0] == old.lineage {
+      apply(entry(.stop(live.number, reason: "\(old.family.name) was sharded")))
     }
     for (index, var live) in flows.enumerated()
     where !isCopy && live.stopReason == nil && live.upstream.contains(old.lineage) {
