@@ -79,17 +79,29 @@ extension FamilyClusterModel {
   }
 
   package func join() throws(EngineError) {
-    let node = try cluster.addNode()
+    try addNodes(count: 1) { (nodes) throws(EngineError) in try prepareToJoin(nodes[0]) }
+  }
+
+  /// Adds nodes atomically, and starts them.
+  /// - Parameter prepare: fills their disks.
+  package func addNodes(count: Int, prepare: ([Int]) throws(EngineError) -> Void)
+    throws(EngineError)
+  {
+    let first = cluster.nodes.count
+    let added = Array(first..<first + count)
     do throws(EngineError) {
-      do throws(DiskError) { try node.disk.restore(DiskImage()) } catch { throw .device(error) }
-      try prepareToJoin(node.id)
-      try node.sync()
+      for _ in added {
+        let node = try cluster.addNode()
+        do throws(DiskError) { try node.disk.restore(DiskImage()) } catch { throw .device(error) }
+      }
+      try prepare(added)
+      for node in added { try cluster.nodes[node].sync() }
     } catch {
-      cluster.nodes.removeLast()
+      cluster.nodes.removeSubrange(first...)
       throw error
     }
     try save()
-    try cluster.apply(.start(node.id))
+    for node in added { try cluster.apply(.start(node)) }
   }
 
   package func leave(_ node: Int) throws(EngineError) {

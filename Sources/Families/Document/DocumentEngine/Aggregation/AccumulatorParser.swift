@@ -28,6 +28,9 @@ struct AccumulatorParser {
     case "$median", "$percentile": return try quantile(name, value)
     case "$accumulator": return try script(value)
     default:
+      if let step = SplitSumStep(rawValue: name) {
+        return SplitSumAccumulator(try expressions.parse(value), step)
+      }
       throw .server(15952, "unknown group operator '\(name)'" + MissingFeature.remark(about: name))
     }
   }

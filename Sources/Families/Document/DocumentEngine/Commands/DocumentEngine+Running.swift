@@ -159,7 +159,7 @@ extension DocumentEngine {
 
   /// Starts a transaction if the command has `startTransaction`, or checks that the transaction it
   /// refers to exists.
-  private func enterTransaction(
+  func enterTransaction(
     _ document: BSONDocument, _ client: ClientSession, _ name: String, _ entry: CommandTable.Entry
   ) throws(EngineError) {
     guard let autocommit = document["autocommit"] else { return }

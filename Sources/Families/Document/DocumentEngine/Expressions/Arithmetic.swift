@@ -137,6 +137,15 @@ struct RunningSum {
     return hasLong ? .int64(integer) : Arithmetic.narrow(integer)
   }
 
+  /// Numbers that add up to this sum without its rounding error.
+  var terms: [BSONNumber] {
+    let decimals = decimal.map { [BSONNumber.decimal($0)] } ?? []
+    guard !hasDouble, let integer = Int64(exactly: whole) else {
+      return [.double(binary.sum), .double(binary.remainder)] + decimals
+    }
+    return [hasLong ? .int64(integer) : Arithmetic.narrow(integer)] + decimals
+  }
+
   /// Returns the sum divided by `count`.
   func mean(_ count: Int) -> BSONValue {
     if case .decimal(let total) = number {

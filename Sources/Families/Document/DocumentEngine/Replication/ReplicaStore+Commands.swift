@@ -90,6 +90,18 @@ extension ReplicaStore {
   /// A router's access, for commands that leave no cursor or transaction open.
   package var shard: DocumentShard { DocumentShard(documents, client(named: "mongos")) }
 
+  /// Reads the whole result of a router's query, in the caller's transaction if it names one.
+  package func fetch(_ command: BSONDocument, in database: String, for caller: Caller)
+    throws(EngineError) -> [BSONDocument]
+  {
+    documents.blockingTransaction = nil
+    guard command["autocommit"] != nil, case .session(let name) = caller else {
+      return try shard.fetch(command, in: database)
+    }
+    try checkTransaction(of: client(named: name), for: command)
+    return try DocumentShard(documents, client(named: name)).fetch(command, in: database)
+  }
+
   /// Aborts the transactions and closes the cursors of a session or a connection.
   package func close(_ name: String) {
     lastSessionIDs[name] = nil

@@ -21,6 +21,16 @@ package struct DocumentShard {
     (self.engine, self.client) = (engine, client)
   }
 
+  /// A separate connection to the same shard, which is opened on the first use of its name.
+  package func connection(named name: String) -> DocumentShard {
+    DocumentShard(
+      engine, engine.clients.first { $0.name == name } ?? engine.openClient(named: name))
+  }
+
+  /// A function that closes the connection and aborts its transaction. It does not keep the engine
+  /// of a stopped shard alive.
+  package var close: () -> Void { { [weak engine, client] in engine?.close(client) } }
+
   /// All collections and views, in creation order.
   package var namespaces: [Namespace] { engine.catalog.sorted.map(\.namespace) }
 
@@ -58,14 +68,15 @@ package struct DocumentShard {
     -> [BSONDocument]
   {
     client.takesBatches = true
+    var cursorID: Int64 = 0
     defer {
       (client.takesBatches, client.batch) = (false, nil)
-      engine.cursors.removeAll(of: client)
+      engine.cursors.remove(cursorID)
     }
     try run(command, in: database, check: nil)
     var documents = client.batch?.documents ?? []
     while let id = client.batch?.id, id != 0, let collection = client.batch?.collection {
-      client.batch = nil
+      (cursorID, client.batch) = (id, nil)
       try run(["getMore": .int64(id), "collection": .string(collection)], in: database, check: nil)
       documents += client.batch?.documents ?? []
     }

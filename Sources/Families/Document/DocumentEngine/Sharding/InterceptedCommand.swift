@@ -36,6 +36,45 @@ package struct InterceptedCommand {
   /// Whether the command reads or changes users or roles.
   package var isAccessControlCommand: Bool { AccessControl.table[name] != nil }
 
+  /// Whether a transaction may contain the command.
+  package var isTransactional: Bool { entry.isTransactional }
+
+  /// The transaction of the client's session in the intercepting engine. It has no writes, and ends
+  /// when the session does.
+  package struct SessionTransaction {
+    package let isOpen: () -> Bool
+    package let abort: () -> Void
+  }
+
+  /// Starts or continues the command's transaction in the intercepting engine.
+  /// - Returns: nil if the command ends a transaction that is not open.
+  package func enterTransaction() throws(EngineError) -> SessionTransaction? {
+    try engine.enterTransaction(document, client, name, entry)
+    guard let transaction = client.transaction else { return nil }
+    return SessionTransaction(
+      isOpen: { [client] in client.transaction === transaction }, abort: client.abortTransaction)
+  }
+
+  /// Reads the whole cursor of the reply that `body` produces in the intercepting engine.
+  package func documents(of body: () throws(EngineError) -> BSONDocument) throws(EngineError)
+    -> [BSONDocument]
+  {
+    let takesBatches = client.takesBatches
+    client.takesBatches = false
+    defer { client.takesBatches = takesBatches }
+    var (reply, documents) = (try body(), [BSONDocument]())
+    while let cursor = reply["cursor"]?.document {
+      documents +=
+        (cursor["firstBatch"] ?? cursor["nextBatch"])?.array?.compactMap(\.document) ?? []
+      guard let id = cursor["id"], id.integer != 0 else { break }
+      let collection = String((cursor["ns"]?.text ?? "").dropFirst(database.count + 1))
+      reply = try engine.run(
+        ["getMore": id, "collection": .string(collection)], in: database, session: client,
+        skipsInterceptor: true)
+    }
+    return documents
+  }
+
   /// Runs the command in the intercepting engine.
   /// - Parameter collections: replace the engine's own collections. The command must not write.
   package func runLocally(over collections: [GatheredCollection]? = nil) throws(EngineError)

@@ -30,6 +30,8 @@ final class ShardingObject: HostObject {
       "enableSharding": command("enableSharding", "primaryShard"),
       "shardCollection": command("shardCollection", "key", "unique"),
       "splitAt": command("split", "middle"), "moveChunk": command("moveChunk", "find", "to"),
+      "reshardCollection": command("reshardCollection", "key", "unique"),
+      "addShard": command("addShard"),
       "help": UnsupportedMethod.help,
     ]
   }
