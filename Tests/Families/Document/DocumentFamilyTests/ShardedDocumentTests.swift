@@ -1,4 +1,3 @@
-import DocumentFamily
 import EngineAPI
 import EngineHost
 import Foundation
@@ -7,6 +6,7 @@ import TestKit
 import Testing
 
 @testable import DocumentEngine
+@testable import DocumentFamily
 
 /// Random commands on sharded doc against one node, from the prompt and from a driver. Each command
 /// must give the same reply, or be refused without changing any document.
@@ -36,6 +36,16 @@ import Testing
         },
         holds: { commands in try Self.difference(in: commands, on: topology) })
     }
+  }
+
+  @Test func `a layout of an earlier version keeps its hashes`() throws {
+    let stored: BSONDocument = [
+      "database": "test", "collection": "t", "field": "k", "hashed": true,
+      "chunks": [["min": .minKey, "shard": 0], ["min": .int64(0), "shard": 1]],
+    ]
+    let layout = try #require(ShardLayout(stored, shardCount: 2))
+    #expect(layout.key.hashedField == "k" && !layout.normalizesKeys)
+    #expect(ShardLayout(layout.document, shardCount: 2) == layout)
   }
 
   private static func difference(in commands: [String], on topology: String) throws -> String? {

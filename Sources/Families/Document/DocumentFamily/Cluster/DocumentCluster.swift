@@ -18,6 +18,8 @@ final class DocumentCluster: FamilyClusterModel {
   private(set) var members: [Int: ReplicaMember] = [:]
   /// The replica set of each node that has been started.
   private(set) var shardOfNode: [Int: Int] = [:]
+  /// Includes the shards that `addShard` has added.
+  private var shardCount: Int
   let catalog: ShardCatalog
   private(set) var shells: ShellHost?
   /// By shard.
@@ -28,11 +30,17 @@ final class DocumentCluster: FamilyClusterModel {
   init(_ cluster: Cluster) throws(EngineError) {
     self.cluster = cluster
     settings = try DocumentClusterSettings(cluster.settings)
-    catalog = try ShardCatalog(cluster, shardCount: settings.shardCount ?? 1)
+    shardCount = settings.shardCount ?? 1
+    for node in cluster.present where node.id >= settings.nodeCount {
+      let bytes = try node.read(MemberFile.name) ?? []
+      let shard = MemberFile(bytes, nodeCount: cluster.nodes.count)?.configuration.shard ?? 0
+      shardCount = max(shardCount, min(shard, node.id) + 1)
+    }
+    catalog = try ShardCatalog(cluster, shardCount: shardCount)
   }
 
   var isSharded: Bool { settings.shardCount != nil }
-  var shards: [Int] { Array(0..<(settings.shardCount ?? 1)) }
+  var shards: [Int] { Array(0..<shardCount) }
 
   func nodes(of shard: Int) -> [Int] {
     cluster.present.map(\.id).filter { shardOfNode[$0] == shard }
@@ -65,17 +73,36 @@ final class DocumentCluster: FamilyClusterModel {
   func load(_ standalone: DiskImage) throws(EngineError) {
     for shard in shards {
       let nodes = (0..<settings.memberCount).map { shard * settings.memberCount + $0 }
-      let disk = MemoryDisk(shard == 0 ? standalone : DiskImage())
-      try ReplicaStore.initiate(cluster.environment(of: nodes[0], disk: disk))
-      let image: DiskImage
-      do throws(DiskError) { image = try disk.contents() } catch { throw .device(error) }
-      var file = MemberFile(configuration: ReplicaSetConfiguration(shard: shard, members: nodes))
-      file.term = cluster.earlierEpochs.first ?? 0
-      for node in nodes {
-        try cluster.nodes[node].replaceData(with: image)
-        try cluster.nodes[node].write(file.bytes, to: MemberFile.name)
-      }
+      try initiate(shard, on: nodes, from: MemoryDisk(shard == 0 ? standalone : DiskImage()))
     }
+  }
+
+  private func initiate(_ shard: Int, on nodes: [Int], from disk: MemoryDisk) throws(EngineError) {
+    try ReplicaStore.initiate(cluster.environment(of: nodes[0], disk: disk))
+    let image: DiskImage
+    do throws(DiskError) { image = try disk.contents() } catch { throw .device(error) }
+    var file = MemberFile(configuration: ReplicaSetConfiguration(shard: shard, members: nodes))
+    file.term = cluster.earlierEpochs.first ?? 0
+    for node in nodes {
+      try cluster.nodes[node].replaceData(with: image)
+      try cluster.nodes[node].write(file.bytes, to: MemberFile.name)
+    }
+  }
+
+  /// Starts a replica set on new nodes as the next shard, and begins its first election.
+  /// - Parameter define: creates the collections that the shard starts with.
+  func addShard(define: (DocumentShard) throws(EngineError) -> Void) throws(EngineError) {
+    let (shard, first) = (shardCount, cluster.nodes.count)
+    defer { if cluster.nodes.count > first { shardCount += 1 } }
+    cluster.changes += 1
+    try addNodes(count: settings.memberCount) { (nodes) throws(EngineError) in
+      let disk = MemoryDisk()
+      let engine = try documentEngineFamily.open(cluster.environment(of: first, disk: disk))
+      try define(try DocumentShard(try engine.openSession(named: "mongos")))
+      try engine.close()
+      try initiate(shard, on: nodes, from: disk)
+    }
+    if primary(of: shard) == nil { members[first]?.startElection(isDryRun: false) }
   }
 
   func start(_ node: Int) throws(EngineError) {

@@ -18,6 +18,15 @@ extension CommandRouter {
     if command["index"]?.document?["unique"]?.isTrue == true {
       throw ShardingErrors.unsupported("making an existing index unique")
     }
+    if let change = command["index"]?.document, change["prepareUnique"]?.isTrue == true {
+      for index in definition(of: namespace)?.indexes ?? []
+      where !key.allows(index: index.setting("unique", true)) {
+        let isSameKey = BSONOrder.compare(index["key"] ?? .null, change["keyPattern"] ?? .null) == 0
+        guard isSameKey || index["name"] == change["name"] else { continue }
+        let error = ShardingErrors.uniqueIndex(index, key)
+        throw .server(.invalidOptions, error.message, hint: error.hint)
+      }
+    }
     for index in command["indexes"]?.array ?? [] {
       if let index = index.document,
         !key.allows(index: index.setting("collation", collation(index["collation"]) ?? .null))
@@ -46,7 +55,7 @@ extension CommandRouter {
   private func createIndexes() throws(EngineError) -> BSONDocument {
     let before = definition(of: namespace)?.indexes ?? []
     do throws(EngineError) { return try runEverywhere()[0] } catch {
-      guard !before.isEmpty else { throw error }
+      guard !before.isEmpty, transport.transaction == nil else { throw error }
       _ = try scatter(transport.shards, "drop the new indexes") { (shard, _) throws(EngineError) in
         let added = (shard.collection(namespace)?.indexes ?? []).filter { !before.contains($0) }
         guard !added.isEmpty else { return }

@@ -6,7 +6,7 @@ import Topologies
 ///
 /// A query for one shard runs there. Otherwise the shards apply the filter, and the router runs the
 /// unchanged command over the documents that they return. Every option therefore has the same
-/// effect as on one node.
+/// effect as on one node. Where possible, the shards also limit, count or group their documents.
 extension CommandRouter {
   /// Operators that may give a different result when the router evaluates the filter again.
   private static let volatileOperators = ["$rand", "$sampleRate", "$where", "$function"]
@@ -23,10 +23,15 @@ extension CommandRouter {
     if !isView, let reply = try count(on: nodes) { return reply }
     // A plan over the prefiltered documents would report too few examined documents.
     let isExplained = command["explain"]?.isTrue == true
+    if !isView, !isExplained, others.isEmpty {
+      if let reply = try distinct(on: nodes) { return reply }
+      if let reply = try group(on: nodes) { return reply }
+    }
     let selection = isFiltered && !isExplained ? selection(filter) : [:]
     var collections = [try gather(namespace, from: nodes, selection)]
     for other in others where other != namespace {
-      collections.append(try gather(other, from: transport.shards(of: other, matching: [:]), [:]))
+      let shards = transport.shards(of: other, matching: [:], collation: nil)
+      collections.append(try gather(other, from: shards, [:]))
     }
     return try command.runLocally(over: collections.compactMap { $0 })
   }
@@ -51,17 +56,43 @@ extension CommandRouter {
       if let value = command[name] { selection.append(name, value) }
     }
     // The first n documents of the result are among the first n of each shard.
-    let skip = command["skip"]?.double ?? 0
-    guard command.name == "find", let limit = command["limit"]?.integer, limit > 0, skip >= 0,
+    let page = page
+    let skip = page["skip"]?.double ?? 0
+    guard command["hint"] == nil, let limit = page["limit"]?.integer, limit > 0, skip >= 0,
       let count = Int(exactly: Double(limit) + skip)
     else { return selection }
-    let sort = command["sort"]?.document ?? [:]
-    let isSorted =
-      !sort.isEmpty && sort.allSatisfy { $0.name != "$natural" && $0.value.double != nil }
-    // Without a sort, pages would overlap, except for the single document of `findOne`.
-    guard command["hint"] == nil, isSorted || sort.isEmpty && count == 1
-    else { return selection }
+    var sort = page["sort"]?.document ?? [:]
+    // Pages overlap unless the shards use the order in which the router reads.
+    if sort.isEmpty, count > 1 {
+      guard isReadInIDOrder(filter) else { return selection }
+      sort = ["_id": 1]
+    }
+    guard sort.allSatisfy({ $0.name != "$natural" && $0.value.double?.magnitude == 1 }) else {
+      return selection
+    }
     return selection.setting("sort", .document(sort)).setting("limit", .integer(count))
+  }
+
+  /// The `sort`, `skip` and `limit` of a `find`, or of the stages that start a pipeline.
+  private var page: BSONDocument {
+    if command.name == "find" { return command.document }
+    var (stages, page) = ((command["pipeline"]?.array ?? [])[...], BSONDocument())
+    for name in ["match", "sort", "skip", "limit"] {
+      guard let value = stages.first?.document?["$" + name] else { continue }
+      page.append(name, value)
+      stages.removeFirst()
+    }
+    return page
+  }
+
+  /// Whether the router evaluates a filter without a secondary index.
+  private func isReadInIDOrder(_ filter: BSONDocument) -> Bool {
+    let indexed = (definition(of: namespace)?.indexes ?? []).filter { $0["name"] != "_id_" }
+      .flatMap { $0["key"]?.document?.names ?? [] }
+    return collation(command["collation"]).isSimpleCollation
+      && !filter.names.contains { name in
+        name.hasPrefix("$") || indexed.contains { $0.hasPrefix(name) || $0.hasSuffix("$**") }
+      }
   }
 
   private static func isVolatile(_ value: BSONValue) -> Bool {

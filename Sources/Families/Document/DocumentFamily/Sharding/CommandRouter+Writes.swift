@@ -23,10 +23,11 @@ extension CommandRouter {
     var isUpsert: Bool
     var nodes: [Int] = []
     /// The only shard key value that the filter allows.
-    var exactKey: BSONValue?
+    var exactKey: [BSONValue]?
   }
 
-  private var isOrdered: Bool { command["ordered"] != false }
+  /// The first error ends a transaction.
+  private var isOrdered: Bool { command["ordered"] != false || transport.transaction != nil }
 
   // MARK: - Inserts
 
@@ -42,8 +43,9 @@ extension CommandRouter {
     if documents.contains(where: { key.isArray(in: $0.document ?? [:]) }) {
       return try routingFailure(ShardingErrors.insertedArray(key), ofBatchOf: list.count)
     }
+    try key.checkIDs(of: documents.compactMap(\.document), collation: collation(nil))
     try transport.createEverywhere(namespace)
-    let owners = documents.map { owner(of: $0.document?[key.field], key) }
+    let owners = documents.map { owner(of: key.value(in: $0.document ?? [:]), key) }
     let header = command.document.removing("documents")
     var reply = WriteReply()
     var start = 0
@@ -110,7 +112,16 @@ extension CommandRouter {
       filter: command["query"]?.document ?? [:], collation: collation(command["collation"]),
       hint: command["hint"], variables: command["let"], update: command["update"],
       isUpsert: command["upsert"]?.isTrue == true && command["update"] != nil)
-    return try run(try targeted(write, key), as: command.document, key).get()[0]
+    let routed: Write
+    do throws(EngineError) { routed = try targeted(write, key) } catch {
+      // An invalid option is reported first. A shard finds it in a command that matches nothing.
+      let filter: BSONValue = ["$and": [.document(write.filter), ["_id": ["$in": []]]]]
+      var probe = command.document.setting("query", filter).removing("txnNumber")
+      if write.isUpsert { probe.set("upsert", false) }
+      if transport.transaction == nil { _ = try send(probe, to: [try transport.defaultShard()]) }
+      throw error
+    }
+    return try run(routed, as: command.document, key).get()[0]
   }
 
   /// - Throws: if the write needs one shard and its filter does not select one.
@@ -118,10 +129,13 @@ extension CommandRouter {
     var write = write
     write.nodes = nodes(for: write.filter, collation: write.collation, key)
     write.exactKey = key.exactValue(in: write.filter, collation: write.collation)
+    if write.isUpsert, let id = write.exactKey?.first {
+      try key.checkIDs(of: [["_id": id]], collation: collation(nil))
+    }
     if write.exactKey != nil { return write }
     if write.isUpsert { throw ShardingErrors.untargetedUpsert(key) }
     guard !write.isMulti, write.nodes.count > 1, definition(of: namespace) != nil,
-      ShardKeyPattern(field: "_id").exactValue(in: write.filter, collation: write.collation) == nil
+      ShardKeyPattern.id.exactValue(in: write.filter, collation: write.collation) == nil
     else { return write }
     throw ShardingErrors.untargeted(command.name, shardCount: write.nodes.count, key)
   }
@@ -147,7 +161,7 @@ extension CommandRouter {
     }
     let replies: [BSONDocument]
     do throws(EngineError) {
-      if write.isMulti {
+      if write.isMulti, transport.transaction == nil {
         _ = try scatter(nodes, "check the shard key") { (shard, _) throws(EngineError) in
           try shard.dryRun(document, in: namespace.database, check: check)
         }
@@ -193,7 +207,9 @@ extension CommandRouter {
     changing old: BSONDocument?, to new: BSONDocument, by write: Write, _ key: ShardKeyPattern
   ) -> EngineError? {
     if key.isArray(in: new) { return ShardingErrors.updatedArray(key) }
-    guard let old, key.value(in: old) != key.value(in: new) else { return nil }
+    guard let old, ShardKeyPattern.compare(key.value(in: old), key.value(in: new)) != 0 else {
+      return nil
+    }
     if write.isMulti { return ShardingErrors.multiUpdateOfKey }
     return write.exactKey == nil ? ShardingErrors.keyUpdateWithoutKey(key) : nil
   }
@@ -203,11 +219,11 @@ extension CommandRouter {
     -> EngineError?
   {
     guard !transport.movesDocuments,
-      !nodes.contains(transport.shard(of: new[key.field] ?? .null, in: namespace))
+      !nodes.contains(transport.shard(of: key.value(in: new), in: namespace))
     else { return nil }
     return .server(
       .commandNotSupported, "an update that moves a document to another shard is not supported",
-      hint: "Insert the document with its new '\(key.field)', and delete the old one.")
+      hint: "Insert the document with its new \(key.quotedFields), and delete the old one.")
   }
 
   /// Moves an updated or upserted document to its owner, if that is another shard.
@@ -216,10 +232,10 @@ extension CommandRouter {
   private func move(
     _ new: BSONDocument, replacing old: BSONDocument?, from node: Int, _ key: ShardKeyPattern
   ) throws(EngineError) -> EngineError? {
-    guard transport.shard(of: new[key.field] ?? .null, in: namespace) != node else { return nil }
+    guard transport.shard(of: key.value(in: new), in: namespace) != node else { return nil }
     var failure: EngineError?
     do throws(EngineError) {
-      _ = try scatter([owner(of: new[key.field], key)], "insert the moved document") {
+      _ = try scatter([owner(of: key.value(in: new), key)], "insert the moved document") {
         (shard, _) throws(EngineError) in
         try shard.insert([new], into: namespace)
       }

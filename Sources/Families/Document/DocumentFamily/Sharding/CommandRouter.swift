@@ -19,6 +19,8 @@ struct CommandRouter {
   let namespace: Namespace
 
   init(_ command: InterceptedCommand, _ transport: any ShardTransport) {
+    var command = command
+    command.document = command.document.outsideTransaction
     (self.command, self.transport) = (command, transport)
     let subject = command.name == "explain" ? command["explain"]?.document : command.document
     let collection = subject?.firstName.flatMap { subject?[$0]?.text }
@@ -26,8 +28,6 @@ struct CommandRouter {
   }
 
   func run() throws(EngineError) -> BSONDocument {
-    // Every command of the transaction was refused, so there is nothing to roll back.
-    if command.name == "abortTransaction" { return ["ok": 1.0] }
     try checkSupport()
     switch command.name {
     case "renameCollection": return try rename()
@@ -40,6 +40,7 @@ struct CommandRouter {
     if namespace.database == "local", command.name != "listCollections" {
       throw ShardingErrors.localDatabase
     }
+    if let output = OutputStage(endOf: command) { return try aggregate(into: output) }
     guard let key = transport.key(of: namespace) else { return try runUnsharded() }
     return try route(key)
   }
@@ -58,7 +59,9 @@ struct CommandRouter {
   }
 
   private func checkSupport() throws(EngineError) {
-    if command["autocommit"] != nil { throw ShardingErrors.unsupported("a transaction") }
+    if namespace.collection.hasPrefix("system.buckets.") {
+      throw ShardingErrors.unsupported("access to the buckets of a time series collection")
+    }
     if command["readConcern"]?.document?["level"] == "snapshot" {
       throw ShardingErrors.unsupported("the read concern 'snapshot'")
     }
@@ -71,7 +74,8 @@ struct CommandRouter {
     }
     guard command.name == "aggregate" || command.name == "explain" else { return }
     let pipeline = (command["explain"]?.document ?? command.document)["pipeline"]
-    for (name, _) in pipeline?.stages ?? []
+    let isRouted = OutputStage(endOf: command) != nil
+    for (name, _) in (pipeline?.stages ?? []).dropLast(isRouted ? 1 : 0)
     where ["$out", "$merge", "$changeStream"].contains(name) {
       throw ShardingErrors.unsupported(name)
     }
@@ -124,21 +128,24 @@ struct CommandRouter {
   // MARK: - Targeting
 
   /// The shard that owns a value of the key. The request counts toward that value's load.
-  func owner(of value: BSONValue?, _ key: ShardKeyPattern) -> Int {
-    let node = transport.shard(of: value ?? .null, in: namespace)
-    transport.noteTarget(value ?? .null, of: key, on: node)
+  func owner(of value: [BSONValue], _ key: ShardKeyPattern) -> Int {
+    let node = transport.shard(of: value, in: namespace)
+    transport.noteTarget(value, of: key, on: node)
     return node
   }
 
   /// The shards that can have documents matching a filter; at least one.
   func nodes(for filter: BSONDocument, collation: BSONValue?, _ key: ShardKeyPattern) -> [Int] {
-    // Equal embedded documents can differ in the types of their numbers, and so in their shards.
     guard let values = key.values(in: filter, collation: collation), !values.isEmpty,
-      values.allSatisfy({ $0.document == nil })
+      transport.normalizesKeys(of: namespace) || values.joined().allSatisfy({ $0.document == nil })
     else {
+      let nodes = transport.shards(of: namespace, matching: filter, collation: collation)
+      let fields = key.quotedFields
       explain(
-        "the filter does not select values of '\(key.field)', so the query goes to every shard")
-      return transport.shards(of: namespace, matching: collation.isSimpleCollation ? filter : [:])
+        nodes.count < transport.shards.count
+          ? "the filter selects a range of \(fields)"
+          : "the filter does not select values of \(fields), so the query goes to every shard")
+      return nodes
     }
     return NodeSet(values.map { owner(of: $0, key) }).nodes
   }

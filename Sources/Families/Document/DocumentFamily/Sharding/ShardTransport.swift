@@ -10,13 +10,22 @@ protocol ShardTransport {
   /// Whether an update may change a shard key so that its document moves to another shard.
   var movesDocuments: Bool { get }
   var shardedNamespaces: [Namespace] { get }
+  /// The transaction that all requests are part of.
+  var transaction: ShardTransaction? { get }
+
+  /// Whether a collection's documents are distributed by their keys, or would be if it existed.
+  func isSharded(_ namespace: Namespace) -> Bool
+  /// Whether keys that compare as equal have the same shard. In folders of earlier versions, the
+  /// shard of an embedded document depends on the types of its numbers.
+  func normalizesKeys(of namespace: Namespace) -> Bool
 
   /// The shard key of a collection; nil if its database is not sharded.
   func key(of namespace: Namespace) -> ShardKeyPattern?
   /// The shards to query for a filter that does not select specific shard key values.
-  func shards(of namespace: Namespace, matching filter: BSONDocument) -> [Int]
+  func shards(of namespace: Namespace, matching filter: BSONDocument, collation: BSONValue?)
+    -> [Int]
   /// The shard that owns a value of the shard key.
-  func shard(of value: BSONValue, in namespace: Namespace) -> Int
+  func shard(of value: [BSONValue], in namespace: Namespace) -> Int
   /// A shard to use for a command that any shard can serve.
   func defaultShard() throws(EngineError) -> Int
   func definition(of namespace: Namespace) -> GatheredCollection?
@@ -34,7 +43,7 @@ protocol ShardTransport {
   ) throws(EngineError) -> [Output]
 
   // Records a targeted key value, for `\why` and the load statistics.
-  func noteTarget(_ value: BSONValue, of key: ShardKeyPattern, on shard: Int)
+  func noteTarget(_ value: [BSONValue], of key: ShardKeyPattern, on shard: Int)
   func explain(_ reason: @autoclosure () -> String)
   func noteMoved(_ count: Int, from shard: Int)
 }
@@ -59,9 +68,14 @@ struct SingleNodeShards: ShardTransport {
   /// The statement's client; nil outside a statement, when shards are called directly and no
   /// simulated time passes.
   let client: ShardClient?
+  var open: DocumentRouter.OpenTransaction?
 
   var shards: [Int] { cluster.serving }
-  var movesDocuments: Bool { true }
+  var transaction: ShardTransaction? { open?.state }
+  var movesDocuments: Bool { open == nil }
+
+  func isSharded(_ namespace: Namespace) -> Bool { key(of: namespace) != nil }
+  func normalizesKeys(of namespace: Namespace) -> Bool { router.normalizesKeys }
 
   var shardedNamespaces: [Namespace] {
     Set(runningShards.flatMap(\.namespaces)).filter { key(of: $0) != nil }.sorted()
@@ -75,10 +89,22 @@ struct SingleNodeShards: ShardTransport {
 
   func key(of namespace: Namespace) -> ShardKeyPattern? { router.key(of: namespace) }
 
-  func shards(of namespace: Namespace, matching filter: BSONDocument) -> [Int] { cluster.serving }
+  func shards(of namespace: Namespace, matching filter: BSONDocument, collation: BSONValue?)
+    -> [Int]
+  {
+    guard router.normalizesKeys, let field = key(of: namespace)?.fields.first else { return shards }
+    // The map orders only numbers as BSON does.
+    let bounds = ShardKeyPattern.bounds(of: field, in: filter, collation: collation)
+    func point(_ prefix: String) -> ShardPoint? {
+      bounds.first { $0.comparison.hasPrefix(prefix) && $0.value.double?.isFinite == true }
+        .map { router.shardKey([$0.value]).point }
+    }
+    let found = cluster.map.shards(from: point("$gt"), through: point("$lt")) ?? shards
+    return found.isEmpty ? [shards[0]] : found
+  }
 
-  func shard(of value: BSONValue, in namespace: Namespace) -> Int {
-    cluster.map.shard(of: ShardKey(value))
+  func shard(of value: [BSONValue], in namespace: Namespace) -> Int {
+    cluster.map.shard(of: router.shardKey(value))
   }
 
   func defaultShard() throws(EngineError) -> Int { try cluster.homeShard() }
@@ -88,6 +114,8 @@ struct SingleNodeShards: ShardTransport {
   }
 
   func createEverywhere(_ namespace: Namespace) throws(EngineError) {
+    // A transaction creates the collection on its own shard, and only if it commits.
+    guard open == nil else { return }
     for node in cluster.serving {
       guard let shard = try? cluster.documentShard(node), shard.collection(namespace) == nil else {
         continue
@@ -107,9 +135,12 @@ struct SingleNodeShards: ShardTransport {
     _ shards: [Int], _ label: String,
     _ work: (any ShardConnection, Int) throws(EngineError) -> Output
   ) throws(EngineError) -> [Output] {
+    try transaction?.join(shards)
     func visit(_ node: Int) throws(EngineError) -> Output {
       let shard = try cluster.documentShard(node)
-      let result = Result { () throws(EngineError) in try work(shard, node) }
+      let result = Result { () throws(EngineError) in
+        try work(open?.connection(to: shard) ?? shard, node)
+      }
       try cluster.flush(node)
       return try result.get()
     }
@@ -118,11 +149,11 @@ struct SingleNodeShards: ShardTransport {
   }
 
   /// The request counts toward the key's load.
-  func noteTarget(_ value: BSONValue, of key: ShardKeyPattern, on shard: Int) {
+  func noteTarget(_ value: [BSONValue], of key: ShardKeyPattern, on shard: Int) {
     guard client != nil else { return }
-    let value = ShardKey(value)
+    let value = router.shardKey(value)
     cluster.load.record(value, at: cluster.map.point(of: value), on: shard)
-    explain("\(key.field): \(value.displayText) is on n\(shard + 1)")
+    explain("\(key.fields[0]): \(value.displayText) is on n\(shard + 1)")
   }
 
   func explain(_ reason: @autoclosure () -> String) { client?.route.reason = reason() }

@@ -28,7 +28,7 @@ enum ShardingErrors {
 
   static func untargeted(_ command: String, shardCount: Int, _ key: ShardKeyPattern) -> EngineError
   {
-    let hint = "Filter by one value of '\(key.field)' or _id, or use updateMany or deleteMany."
+    let hint = "Filter by one value of \(key.quotedFields) or _id, or use updateMany or deleteMany."
     let need = "must contain an exact match on _id (and have the collection default collation) or"
     switch command {
     case "update":
@@ -52,7 +52,8 @@ enum ShardingErrors {
   static func untargetedUpsert(_ key: ShardKeyPattern) -> EngineError {
     .server(
       .shardKeyNotFound, "Failed to target upsert by query :: could not extract exact shard key",
-      hint: "Filter by one value of '\(key.field)', which decides the shard of a new document.")
+      hint: "Filter by one value of \(key.quotedFields), which decides the shard of a new document."
+    )
   }
 
   // MARK: - Shard key values
@@ -60,14 +61,14 @@ enum ShardingErrors {
   static func insertedArray(_ key: ShardKeyPattern) -> EngineError {
     .server(
       .shardKeyNotFound, "Shard key cannot contain array values or array descendants.",
-      hint: "A document is stored on one shard, so '\(key.field)' must have one value.")
+      hint: "A document is stored on one shard, so \(key.quotedFields) must have one value.")
   }
 
   static func updatedArray(_ key: ShardKeyPattern) -> EngineError {
     .server(
       .notSingleValueField,
-      "After applying the update to the document, the field '\(key.field)' was found to be an array"
-        + " or array descendant.")
+      "After applying the update to the document, the field \(key.quotedFields) was found to be"
+        + " an array or array descendant.")
   }
 
   static var multiUpdateOfKey: EngineError {
@@ -79,7 +80,31 @@ enum ShardingErrors {
   static func keyUpdateWithoutKey(_ key: ShardKeyPattern) -> EngineError {
     .server(
       31025, "Shard key update is not allowed without specifying the full shard key in the query",
-      hint: "Add the document's current '\(key.field)' to the filter.")
+      hint: "Add the document's current \(key.quotedFields) to the filter.")
+  }
+
+  static var collatedID: EngineError {
+    .server(
+      .commandNotSupported,
+      "a string or document _id is not supported as the shard key of a collection with a default"
+        + " collation",
+      hint: "Equal IDs could be on different shards. Use ObjectIds, or no default collation.")
+  }
+
+  // MARK: - Transactions
+
+  static var secondShard: EngineError {
+    .server(
+      .commandNotSupported,
+      "a transaction on more than one shard is not supported, so it has been aborted",
+      hint: "Use the same shard key value in every filter and document of the transaction."
+        + " MongoDB would commit it with two-phase commit.")
+  }
+
+  static var migrated: EngineError {
+    .server(
+      .snapshotUnavailable, "documents have moved between shards since the transaction started",
+      hint: "Retry the transaction.")
   }
 
   // MARK: - DDL
@@ -105,7 +130,9 @@ enum ShardingErrors {
   static func existingArray(in namespace: Namespace, _ key: ShardKeyPattern) -> EngineError {
     .server(
       .invalidOptions,
-      "can't shard collection '\(namespace.text)': the shard key '\(key.field)' contains an array")
+      "can't shard collection '\(namespace.text)': the shard key \(key.quotedFields) contains"
+        + " an array"
+    )
   }
 
   static func capped(_ namespace: Namespace) -> EngineError {
@@ -117,9 +144,6 @@ enum ShardingErrors {
   }
 
   private static func keyText(of index: BSONDocument) -> String {
-    let fields = (index["key"]?.document ?? [:]).map {
-      "\($0.name): \(ExtendedJSONWriter.text(of: $0.value))"
-    }
-    return "{ \(fields.joined(separator: ", ")) }"
+    (index["key"]?.document ?? [:]).patternText
   }
 }

@@ -10,6 +10,8 @@ final class DriverSession {
   private var writeCount: Int64 = 0
   private var operationTime: BSONTimestamp?
   private(set) var clusterTime = BSONTimestamp(0)
+  /// A router's record of the session's last transaction.
+  var transaction: ShardTransaction?
   /// The member that holds each open cursor.
   private var cursors: [Int: Int] = [:]
 

@@ -87,7 +87,9 @@ final class ShellHost {
   private func continueCursor(_ command: InterceptedCommand) -> MemberResponse {
     let session = session(named: command.clientName)
     guard let node = session.cursorNode(for: command.document) else {
-      return MemberResponse(Result { () throws(EngineError) in try command.runLocally() })
+      var local = command
+      if model.isSharded { local.document = command.document.outsideTransaction }
+      return MemberResponse(Result { () throws(EngineError) in try local.runLocally() })
     }
     var response = MemberResponse(.failure(.hostUnreachable(node)))
     if model.cluster.isRunning(node), let member = model.members[node] {

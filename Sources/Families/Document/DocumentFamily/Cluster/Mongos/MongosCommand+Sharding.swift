@@ -14,8 +14,16 @@ extension MongosCommand {
 
   /// The collection whose layout the command changes.
   var changedNamespace: Namespace? {
-    guard ["shardCollection", "split", "moveChunk"].contains(command.name) else { return nil }
-    let parts = (command[command.name]?.text ?? "").split(separator: ".", maxSplits: 1)
+    let namespace = Self.namespace(command[command.name])
+    switch command.name {
+    case "shardCollection", "reshardCollection", "split", "moveChunk": return namespace
+    case "renameCollection": return model.catalog.layout(of: namespace)?.namespace
+    default: return nil
+    }
+  }
+
+  private static func namespace(_ value: BSONValue?) -> Namespace {
+    let parts = (value?.text ?? "").split(separator: ".", maxSplits: 1)
     return Namespace(
       database: String(parts.first ?? ""), collection: String(parts.dropFirst().first ?? ""))
   }
@@ -70,43 +78,57 @@ extension MongosCommand {
 
   private static func status(of layout: ShardLayout) -> BSONValue {
     let chunks = layout.chunks.enumerated().map { index, chunk -> BSONValue in
-      let lower = BSONDocument([(layout.field, chunk.lowerBound)])
-      let upper = BSONDocument([(layout.field, layout.upperBound(ofChunk: index))])
+      let lower = BSONDocument(Array(zip(layout.key.fields, chunk.lowerBound)))
+      let upper = BSONDocument(Array(zip(layout.key.fields, layout.upperBound(ofChunk: index))))
       let shard = ReplicaSetConfiguration.name(ofShard: chunk.shard)
       return ["min": .document(lower), "max": .document(upper), "on shard": .string(shard)]
     }
-    return ["shardKey": .document(layout.pattern), "chunks": .array(chunks)]
+    return ["shardKey": .document(layout.key.document), "chunks": .array(chunks)]
   }
 
   // MARK: - Changing a layout
 
-  func changeLayout(done: @escaping (Reply) -> Void) {
-    guard let namespace = changedNamespace else { return }
-    let current = model.catalog.layout(of: namespace)
-    let isInTransaction = model.primary(of: 0)?.store.hasUncommittedWrites == true
+  /// - Parameter namespace: nil for `addShard`, which changes every layout.
+  func changeLayout(of namespace: Namespace?, done: @escaping (Reply) -> Void) {
     ShardExchange(self).run(
       { [self] (exchange) throws(EngineError) in
-        guard !namespace.collection.isEmpty, command.database == "admin" else {
+        guard command.database == "admin" else {
           throw .server(
-            .invalidNamespace, "\(command.name) needs the admin database and a full namespace",
+            .unauthorized, "\(command.name) may only be run against the admin database.")
+        }
+        guard namespace?.collection != "" else {
+          throw .server(
+            .invalidNamespace, "\(command.name) needs a full namespace",
             hint: "For example: sh.shardCollection('test.users', {_id: 'hashed'})")
+        }
+        if command.name != "split",
+          model.shards.contains(where: { model.primary(of: $0)?.store.hasUncommittedWrites == true }
+          )
+        {
+          throw .server(
+            .lockTimeout, "Unable to run \(command.name) while a transaction is writing",
+            hint: "Commit or abort the transaction first.")
         }
         // A deposed primary must not serve reads for its shard.
         exchange.readConcern = ["level": "linearizable"]
-        if let current, current.hasOrphans { try removeOrphans(of: current, exchange) }
+        for layout in model.catalog.layouts
+        where namespace == nil || layout.namespace.database == namespace?.database {
+          try repair(layout, exchange)
+        }
+        guard let namespace else { return try addShard(exchange) }
+        let current = model.catalog.layout(of: namespace)
         if command.name == "shardCollection" {
-          guard !isInTransaction else {
-            throw .server(
-              .lockTimeout, "Unable to shard a collection while a transaction is writing")
-          }
           try shard(try requestedLayout(of: namespace), current: current, exchange)
           return ["collectionsharded": .string(namespace.text), "ok": 1.0]
         }
-        guard var layout = current else {
+        guard let current else {
           throw .server(.namespaceNotSharded, "Collection \(namespace.text) is not sharded.")
         }
-        layout.hasOrphans = false
-        try move(from: layout, to: try changingChunk(of: layout), exchange)
+        switch command.name {
+        case "reshardCollection": try reshard(current, exchange)
+        case "renameCollection": try rename(current, exchange)
+        default: try move(from: current, to: try changingChunk(of: current), exchange)
+        }
         return ["ok": 1.0]
       }, done: done)
   }
@@ -125,47 +147,40 @@ extension MongosCommand {
     guard !["admin", "config", "local"].contains(namespace.database) else {
       throw .server(.illegalOperation, "can't shard collection \(namespace.text)")
     }
-    let key = command["key"]?.document ?? [:]
-    guard let field = key.firstName, !field.isEmpty,
-      key[field] == "hashed" || key[field]?.double == 1
-    else {
-      throw .server(.badValue, "a shard key must be {FIELD: 1} or {FIELD: 'hashed'}")
-    }
-    guard key.count == 1, !field.contains("."), !field.hasPrefix("$") else {
-      throw .server(.commandNotSupported, "compound and dotted shard keys are not supported")
-    }
-    if command["unique"]?.isTrue == true, key[field] == "hashed" {
+    let key = try ShardKeyPattern(parsing: command["key"]?.document ?? [:])
+    if command["unique"]?.isTrue == true, key.hashedField != nil {
       throw .server(.invalidOptions, "Hashed shard keys cannot be declared unique.")
     }
-    return ShardLayout(namespace: namespace, field: field, isHashed: key[field] == "hashed")
+    return ShardLayout(namespace: namespace, key: key)
   }
 
   private func changingChunk(of layout: ShardLayout) throws(EngineError) -> ShardLayout {
-    let isSplit = command.name == "split"
+    let (isSplit, key) = (command.name == "split", layout.key)
     try checkOptions(isSplit ? ["middle"] : ["find", "to"])
-    guard let value = command[isSplit ? "middle" : "find"]?.document?[layout.field] else {
-      throw .server(.shardKeyNotFound, "the query must contain the shard key '\(layout.field)'")
+    let query = command[isSplit ? "middle" : "find"]?.document ?? [:]
+    guard let value = key.exactValue(in: query, collation: nil) else {
+      throw .server(
+        .shardKeyNotFound, "the query must contain one value of the shard key \(key.quotedFields)")
     }
-    guard value.array == nil else { throw .server(.badValue, "a shard key cannot be an array") }
     var changed = layout
-    // As in MongoDB, the split point of a hashed key is a hash.
-    let index = layout.chunkIndex(at: isSplit ? value : layout.point(of: value))
     if isSplit {
-      guard !layout.isHashed || value.integer != nil else {
-        throw .server(.badValue, "the split point of a hashed key must be a 64-bit integer")
+      // As in MongoDB, the split point of a hashed field is a hash.
+      for (field, value) in zip(key.fields, value) where field == key.hashedField {
+        guard value.integer != nil || value == .minKey || value == .maxKey else {
+          throw .server(.badValue, "the split point of a hashed key must be a 64-bit integer")
+        }
       }
-      guard BSONOrder.compare(layout.chunks[index].lowerBound, value) != 0, value != .maxKey else {
+      changed.split(at: value)
+      guard changed != layout, value.contains(where: { $0 != .maxKey }) else {
         throw .server(.badValue, "the new split key is a boundary key of an existing chunk")
       }
-      changed.chunks.insert(
-        ShardLayout.Chunk(lowerBound: value, shard: layout.chunks[index].shard), at: index + 1)
       return changed
     }
     let name = command["to"]?.text ?? ""
-    guard
-      let target = model.shards.first(where: { ReplicaSetConfiguration.name(ofShard: $0) == name })
-    else { throw .server(.shardNotFound, "Shard \(name) not found") }
-    changed.chunks[index].shard = target
+    guard let target = model.shard(named: name) else {
+      throw .server(.shardNotFound, "Shard \(name) not found")
+    }
+    changed.chunks[layout.chunkIndex(at: layout.point(of: value))].shard = target
     return changed
   }
 
@@ -176,7 +191,7 @@ extension MongosCommand {
   {
     let (namespace, key) = (layout.namespace, layout.key)
     if let current {
-      guard current.pattern == layout.pattern else {
+      guard current.key == key else {
         throw .server(
           .alreadyInitialized, "sharding already enabled for collection \(namespace.text)")
       }
@@ -193,47 +208,158 @@ extension MongosCommand {
     guard options["collation"].isSimpleCollation else {
       throw .server(.commandNotSupported, "a collection with a default collation cannot be sharded")
     }
-    if let index = indexes.first(where: { !key.allows(index: $0) }) {
-      var error = ShardingErrors.existingUniqueIndex(index, of: namespace, key)
-      error.hint = "Drop the index, or choose one of its fields as the shard key."
-      throw error
+    try check(layout, indexes: indexes, documents: documents)
+    if current == nil {
+      let others = Array(model.shards.dropFirst())
+      // An earlier attempt may have left the collection behind.
+      try write(["drop": .string(namespace.collection)], to: others, namespace, exchange)
+      for command in Self.commands(creating: namespace, like: definition) {
+        try write(command, to: definition == nil ? model.shards : others, namespace, exchange)
+      }
+      try createKeyIndex(of: layout, unlessAmong: indexes, exchange)
     }
-    if documents.contains(where: key.isArray) {
-      throw ShardingErrors.existingArray(in: namespace, key)
-    }
-    if current == nil { try define(layout, options: options, indexes: indexes, exchange) }
     try move(
       from: layout, to: layout.balanced(over: model.shards.count, documents: documents), exchange)
   }
 
-  private func define(
-    _ layout: ShardLayout, options: BSONDocument, indexes: [BSONDocument], _ exchange: ShardExchange
-  ) throws(EngineError) {
-    let (namespace, name) = (layout.namespace, BSONValue.string(layout.namespace.collection))
-    let others = Array(model.shards.dropFirst())
+  /// Redistributes a collection by another key. As in MongoDB 7.0, the same key changes nothing.
+  private func reshard(_ current: ShardLayout, _ exchange: ShardExchange) throws(EngineError) {
+    guard command["unique"]?.isTrue != true else {
+      throw .server(.badValue, "The unique field must be false")
+    }
+    let layout = try requestedLayout(of: current.namespace)
+    guard layout.key != current.key else { return }
+    let documents = Array(try fetch(layout.namespace, from: model.shards, exchange).joined())
+    let indexes = exchange.definition(of: layout.namespace)?.indexes ?? []
+    try check(layout, indexes: indexes, documents: documents)
+    try createKeyIndex(of: layout, unlessAmong: indexes, exchange)
+    try move(
+      from: current, to: layout.balanced(over: model.shards.count, documents: documents), exchange)
+  }
+
+  private func check(_ layout: ShardLayout, indexes: [BSONDocument], documents: [BSONDocument])
+    throws(EngineError)
+  {
+    if let index = indexes.first(where: { !layout.key.allows(index: $0) }) {
+      var error = ShardingErrors.existingUniqueIndex(index, of: layout.namespace, layout.key)
+      error.hint = "Drop the index, or choose one of its fields as the shard key."
+      throw error
+    }
+    if documents.contains(where: layout.key.isArray) {
+      throw ShardingErrors.existingArray(in: layout.namespace, layout.key)
+    }
+  }
+
+  private static func commands(creating namespace: Namespace, like definition: GatheredCollection?)
+    -> [BSONDocument]
+  {
+    let name = BSONValue.string(namespace.collection)
     var create: BSONDocument = ["create": name]
-    for (field, value) in options { create.append(field, value) }
-    // An earlier attempt may have left the collection behind.
-    try write(["drop": name], to: others, namespace, exchange)
+    for (field, value) in definition?.options ?? [:] { create.append(field, value) }
+    let indexes = (definition?.indexes ?? []).filter { $0["name"] != "_id_" }
+    guard !indexes.isEmpty else { return [create] }
+    return [create, ["createIndexes": name, "indexes": .array(indexes.map { .document($0) })]]
+  }
+
+  private func createKeyIndex(
+    of layout: ShardLayout, unlessAmong indexes: [BSONDocument], _ exchange: ShardExchange
+  ) throws(EngineError) {
+    let (key, isUnique) = (layout.key, command["unique"]?.isTrue == true)
+    let hasIndex = indexes.contains { index in
+      let fields = index["key"]?.document?.names ?? []
+      return isUnique
+        ? fields == key.fields && index["unique"]?.isTrue == true : fields.starts(with: key.fields)
+    }
+    guard !hasIndex, key.fields != ["_id"] else { return }
+    let parts = key.fields.map { $0 + ($0 == key.hashedField ? "_hashed" : "_1") }
+    var index: BSONDocument = [
+      "key": .document(key.document), "name": .string(parts.joined(separator: "_")),
+    ]
+    if isUnique { index.append("unique", true) }
     try write(
-      create, to: exchange.definition(of: namespace) == nil ? model.shards : others, namespace,
-      exchange)
-    var specifications = indexes.filter { $0["name"] != "_id_" }
-    let isUnique = command["unique"]?.isTrue == true
-    let hasIndex = indexes.contains {
-      $0["key"]?.document?.firstName == layout.field && (!isUnique || $0["unique"]?.isTrue == true)
+      ["createIndexes": .string(layout.namespace.collection), "indexes": [.document(index)]],
+      to: model.shards, layout.namespace, exchange)
+  }
+
+  /// Stores the new name first, so that the next command finishes a rename that fails on a shard.
+  private func rename(_ current: ShardLayout, _ exchange: ShardExchange) throws(EngineError) {
+    try checkOptions(["to", "dropTarget"])
+    let target = Self.namespace(command["to"])
+    guard target.database == current.namespace.database else {
+      throw .server(
+        .commandNotSupported, "moving a sharded collection to another database is not supported")
     }
-    if !hasIndex, layout.field != "_id" {
-      var index: BSONDocument = [
-        "key": .document(layout.pattern),
-        "name": .string(layout.field + (layout.isHashed ? "_hashed" : "_1")),
-      ]
-      if isUnique { index.append("unique", true) }
-      specifications.append(index)
+    try awaitPrimaries(exchange)
+    guard exchange.definition(of: target) == nil else {
+      guard command["dropTarget"]?.isTrue == true else {
+        throw .server(.namespaceExists, "target namespace exists")
+      }
+      throw .server(
+        .commandNotSupported, "dropTarget is not supported with a sharded collection",
+        hint: "Drop the target first.")
     }
-    guard !specifications.isEmpty else { return }
-    let list = BSONValue.array(specifications.map { .document($0) })
-    try write(["createIndexes": name, "indexes": list], to: model.shards, namespace, exchange)
+    // The primary shard validates the name.
+    try write(["create": .string(target.collection)], to: [0], target, exchange)
+    try write(["drop": .string(target.collection)], to: model.shards, target, exchange)
+    var renamed = current
+    (renamed.namespace, renamed.formerName) = (target, current.namespace.collection)
+    try save(renamed, hasOrphans: false, exchange)
+    try repair(renamed, exchange)
+  }
+
+  /// Starts the next replica set, and moves its share of each collection to it. Naming the newest
+  /// shard again finishes a move that has failed.
+  private func addShard(_ exchange: ShardExchange) throws(EngineError) -> BSONDocument {
+    try checkOptions([])
+    let next = ReplicaSetConfiguration.name(ofShard: model.shards.count)
+    let name = command["addShard"]?.text ?? next
+    guard name == next || model.shard(named: name) != nil else {
+      throw .server(
+        .operationFailed, "cannot add '\(name)', because Loupe starts each new shard itself",
+        hint: "Run sh.addShard('\(next)').")
+    }
+    try awaitPrimaries(exchange)
+    if name == next {
+      try model.addShard { (shard) throws(EngineError) in
+        for namespace in model.catalog.layouts.map(\.namespace) {
+          for command in Self.commands(
+            creating: namespace, like: exchange.definition(of: namespace))
+          {
+            try shard.run(command, in: namespace.database)
+          }
+        }
+      }
+      try awaitPrimaries(exchange)
+    }
+    let newest = model.shards.count - 1
+    for layout in model.catalog.layouts
+    where model.shard(named: name) == newest && !layout.shards.contains(newest) {
+      let documents = try fetch(layout.namespace, from: model.shards, exchange)
+      try move(from: layout, to: layout.fillingLastShard(documents), exchange)
+    }
+    return ["shardAdded": .string(name), "ok": 1.0]
+  }
+
+  /// Makes a linearizable read on every shard, after which its primary's catalog is current.
+  private func awaitPrimaries(_ exchange: ShardExchange) throws(EngineError) {
+    _ = try fetch(Namespace(database: "admin", collection: "version"), from: model.shards, exchange)
+  }
+
+  /// Finishes a migration or a rename.
+  func repair(_ layout: ShardLayout, _ exchange: ShardExchange) throws(EngineError) {
+    exchange.readConcern = ["level": "linearizable"]
+    if layout.hasOrphans { try removeOrphans(of: layout, exchange) }
+    guard let former = layout.formerNamespace else { return }
+    try awaitPrimaries(exchange)
+    let remaining = model.shards.filter {
+      model.primary(of: $0)?.store.collection(layout.namespace) == nil
+    }
+    try write(
+      ["renameCollection": .string(former.text), "to": .string(layout.namespace.text)],
+      to: remaining, Namespace(database: "admin", collection: ""), exchange)
+    var renamed = layout
+    renamed.formerName = nil
+    try save(renamed, hasOrphans: false, exchange)
   }
 
   // MARK: - Moving documents
@@ -262,9 +388,9 @@ extension MongosCommand {
     try removeOrphans(of: new, exchange)
   }
 
-  func removeOrphans(of layout: ShardLayout, _ exchange: ShardExchange) throws(EngineError) {
+  private func removeOrphans(of layout: ShardLayout, _ exchange: ShardExchange) throws(EngineError)
+  {
     let namespace = layout.namespace
-    exchange.readConcern = ["level": "linearizable"]
     for (shard, documents) in try fetch(namespace, from: model.shards, exchange).enumerated() {
       let list = documents.filter { layout.shard(ofDocument: $0) != shard }.map {
         document -> BSONValue in
@@ -317,6 +443,10 @@ extension MongosCommand {
 }
 
 extension DocumentCluster {
+  func shard(named name: String) -> Int? {
+    shards.first { ReplicaSetConfiguration.name(ofShard: $0) == name }
+  }
+
   /// A router's reply to `hello`.
   func routerHello(_ command: BSONDocument, at node: Int) -> BSONDocument {
     hello(command, at: node, isWritable: true, version: 0, ["msg": "isdbgrid"])

@@ -15,9 +15,11 @@ final class MongosCommand {
   let command: InterceptedCommand
   let node: Int
   unowned let model: DocumentCluster
-  private let session: DriverSession
+  let session: DriverSession
   private let preference: ReadPreference
-  private let statement: ShellStatement
+  let statement: ShellStatement
+  /// The transaction that the command is part of.
+  var transaction: ShardTransaction?
   /// The times and the write concern error of the shards' responses.
   private var merged = MemberResponse(.success([:]))
   private var route: ShardRouteViewModel
@@ -37,12 +39,18 @@ final class MongosCommand {
     do throws(EngineError) {
       if let reply = try localReply() { return done(MemberResponse(.success(reply))) }
     } catch { return done(MemberResponse(.failure(error))) }
-    let database = changedNamespace?.database ?? command.database
-    let hasOrphans = model.catalog.layouts.contains {
-      $0.hasOrphans && $0.namespace.database == database
-    }
-    let isExclusive = changedNamespace != nil || hasOrphans
-    model.catalog.lock(database, isExclusive: isExclusive, on: node) { [self] lock in
+    if command.document.isInTransaction { return runInTransaction(done: done) }
+    lockAndRun(done: done)
+  }
+
+  func lockAndRun(done: @escaping (MemberResponse) -> Void) {
+    let (changed, addsShard) = (changedNamespace, command.name == "addShard")
+    let database = changed?.database ?? command.database
+    let isExclusive =
+      addsShard || changed != nil
+      || model.catalog.layouts.contains { $0.isUnfinished && $0.namespace.database == database }
+    model.catalog.lock(addsShard ? nil : database, isExclusive: isExclusive, on: node) {
+      [self] lock in
       guard let lock else {
         let message = "Unable to acquire the lock on '\(database)' for a chunk migration"
         return done(MemberResponse(.failure(.server(.lockTimeout, message))))
@@ -51,37 +59,44 @@ final class MongosCommand {
         model.catalog.unlock(lock)
         done(response)
       }
-      guard changedNamespace == nil else {
-        return changeLayout { [self] in unlocking(response($0)) }
+      guard changed == nil, !addsShard else {
+        return changeLayout(of: changed) { [self] in unlocking(response($0)) }
       }
       run(
         isExclusive: isExclusive, done: unlocking,
         restart: { [self] in
           model.catalog.unlock(lock)
-          start(done: done)
+          lockAndRun(done: done)
         })
     }
   }
 
   private func run(
-    isExclusive: Bool, done: @escaping (MemberResponse) -> Void, restart: () -> Void
+    isExclusive: Bool, done: @escaping (MemberResponse) -> Void, restart: @escaping () -> Void
   ) {
     let involved = involvedLayouts
+    do throws(EngineError) { try checkTransaction(reaching: involved) } catch {
+      return done(MemberResponse(.failure(error)))
+    }
     guard !involved.isEmpty else {
-      return send(request(command.document, in: command.database), to: 0) { [self] in
+      let document = transaction?.including(command.document) ?? command.document
+      return send(request(document, in: command.database), to: 0) { [self] in
         done(addingSnapshotTime(to: $0))
       }
     }
     if let error = unsupportedError { return done(MemberResponse(.failure(error))) }
-    let unfinished = involved.filter { $0.hasOrphans && $0.namespace.database == command.database }
+    let unfinished = involved.filter {
+      $0.isUnfinished && $0.namespace.database == command.database
+    }
+    if unfinished.isEmpty { return routeCommand { [self] in done(response($0)) } }
     // A migration failed while this command was waiting for its lock.
-    guard unfinished.isEmpty || isExclusive else { return restart() }
+    guard isExclusive else { return restart() }
     ShardExchange(self).run({ [self] (exchange) throws(EngineError) in
-      for layout in unfinished { try removeOrphans(of: layout, exchange) }
+      for layout in unfinished { try repair(layout, exchange) }
       return [:]
     }) { [self] result in
       guard case .success = result else { return done(response(result)) }
-      routeCommand { [self] in done(response($0)) }
+      restart()
     }
   }
 
@@ -114,6 +129,7 @@ final class MongosCommand {
     var request = session.request(document, in: database)
     let own = command.document.value(at: "$clusterTime.clusterTime")?.asTimestamp
     request.clusterTime = max(request.clusterTime, own ?? BSONTimestamp(0), merged.clusterTime)
+    request.pending = statement.pending
     return request
   }
 
@@ -160,21 +176,22 @@ final class MongosCommand {
     if command.document.isReadCommand || command.name == "aggregate" {
       names += router.otherCollections(readBy: subject).map(\.text)
     }
-    for (name, value) in stages where name == "$out" || name == "$merge" {
-      let target = value.document?["into"] ?? value
-      let database = target.document?["db"]?.text ?? command.database
-      names.append("\(database).\(target.text ?? target.document?["coll"]?.text ?? "")")
+    if let output = OutputStage(endOf: command) { names.append(output.target.text) }
+    return layouts.filter {
+      names.contains($0.namespace.text) || names.contains(($0.formerNamespace ?? $0.namespace).text)
     }
-    return layouts.filter { names.contains($0.namespace.text) }
   }
 
   /// Why the command cannot run on a sharded collection.
   private var unsupportedError: EngineError? {
     let stages = (subject["pipeline"]?.stages ?? []).map(\.name)
-    var feature = stages.first { ["$out", "$merge", "$changeStream"].contains($0) }
-    if command["autocommit"] != nil { feature = "a transaction" }
-    if command.name == "renameCollection" { feature = command.name }
-    if command["readConcern"]?.document?["level"] == "snapshot" {
+    var feature = stages.first { $0 == "$changeStream" }
+    if let output = OutputStage(endOf: command), model.catalog.layout(of: output.target) != nil {
+      guard output.isMerge else { return .server(28769, "\(output.target.text) cannot be sharded") }
+      if output.target.database != command.database { feature = "$merge into another database" }
+    }
+    if command.name == "renameCollection" { feature = "replacing the target of renameCollection" }
+    if transaction == nil, command["readConcern"]?.document?["level"] == "snapshot" {
       feature = "the read concern 'snapshot'"
     }
     return feature.map {
@@ -189,14 +206,15 @@ final class MongosCommand {
   private func routeCommand(done: @escaping (Reply) -> Void) {
     if ["insert", "update", "delete"].contains(command.name), let parts = batchParts {
       statement.pending.timeout += parts.count * 10 * Ticks.millisecond
-      return write(parts[...], WriteReply(), done: done)
+      if transaction == nil { return write(parts[...], WriteReply(), done: done) }
     }
-    ShardExchange(self).run(
+    ShardExchange(self, in: transaction).run(
       { [self] (exchange) throws(EngineError) in
         let router = CommandRouter(command, exchange)
         if let plan = try explain(router) { return plan }
         exchange.allowsPartialResults =
-          command.name == "find" && command["allowPartialResults"]?.isTrue == true
+          transaction == nil && command.name == "find"
+          && command["allowPartialResults"]?.isTrue == true
         let reply = try router.run()
         if exchange.isPartial, let cursor = reply["cursor"]?.document {
           return reply.setting("cursor", .document(cursor.setting("partialResultsReturned", true)))

@@ -11,7 +11,8 @@ import Topologies
 final class ShardCatalog {
   private struct Lock {
     var id: Int
-    var database: String
+    /// Nil for all databases.
+    var database: String?
     var isExclusive: Bool
     /// The router process that holds the lock. The lock is released when that process ends.
     var owner: (node: Int, life: Int)
@@ -27,6 +28,9 @@ final class ShardCatalog {
   /// Granted and waiting locks, in request order.
   private var locks: [Lock] = []
   private var lockCount = 0
+  /// The number of layout changes in this run, and that of each collection's last change.
+  private(set) var version = 0
+  private(set) var versions: [Namespace: Int] = [:]
 
   init(_ cluster: Cluster, shardCount: Int) throws(EngineError) {
     (disk, network) = (cluster.sharedDisk, cluster.network)
@@ -47,7 +51,9 @@ final class ShardCatalog {
   }
 
   func save(_ layout: ShardLayout) throws(EngineError) {
-    let others = layouts.filter { $0.namespace != layout.namespace }
+    let others = layouts.filter {
+      $0.namespace != layout.namespace && $0.namespace != layout.formerNamespace
+    }
     try store((others + [layout]).sorted { $0.namespace < $1.namespace })
   }
 
@@ -60,13 +66,17 @@ final class ShardCatalog {
     do throws(DiskError) { try disk.replace(Self.fileName, with: file.bytes) } catch {
       throw .device(error)
     }
+    version += 1
+    for changed in layouts.filter({ !new.contains($0) }) + new.filter({ !layouts.contains($0) }) {
+      versions[changed.namespace] = version
+    }
     layouts = new
   }
 
   // MARK: - Locks
 
   /// - Parameter done: receives the ID for ``unlock(_:)``, or nil after a timeout.
-  func lock(_ database: String, isExclusive: Bool, on node: Int, done: @escaping (Int?) -> Void) {
+  func lock(_ database: String?, isExclusive: Bool, on node: Int, done: @escaping (Int?) -> Void) {
     lockCount += 1
     let lock = Lock(
       id: lockCount, database: database, isExclusive: isExclusive,
@@ -81,7 +91,9 @@ final class ShardCatalog {
         || network.life(of: $0.owner.node) != $0.owner.life
     }
     let isBlocked = locks.contains {
-      $0.id < lock.id && $0.database == lock.database && ($0.isExclusive || lock.isExclusive)
+      $0.id < lock.id
+        && ($0.database == lock.database || $0.database == nil || lock.database == nil)
+        && ($0.isExclusive || lock.isExclusive)
     }
     guard isBlocked else { return done(lock.id) }
     guard network.now < end else {

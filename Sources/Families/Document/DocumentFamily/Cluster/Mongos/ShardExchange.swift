@@ -19,7 +19,10 @@ final class ShardExchange: ShardTransport {
   /// Whether a shard was left out because of ``allowsPartialResults``.
   private(set) var isPartial = false
 
-  init(_ router: MongosCommand) {
+  let transaction: ShardTransaction?
+
+  init(_ router: MongosCommand, in transaction: ShardTransaction? = nil) {
+    self.transaction = transaction
     (self.router, layouts) = (router, router.model.catalog.layouts)
     waiter = Waiter(router.model.cluster, on: router.node)
     readConcern = router.command["readConcern"]
@@ -39,7 +42,9 @@ final class ShardExchange: ShardTransport {
     check: DocumentShard.UpdateCheck?, _ waiter: Waiter
   ) throws(EngineError) -> MemberResponse {
     var request = router.request(command, in: database)
-    if let readConcern, command.isReadCommand {
+    if let transaction {
+      request.command = transaction.including(command)
+    } else if let readConcern, command.isReadCommand {
       request.command = command.setting("readConcern", readConcern)
     }
     (request.mode, request.check) = (mode, check)
@@ -64,20 +69,28 @@ final class ShardExchange: ShardTransport {
     layouts.first { $0.namespace == namespace }
   }
 
+  func isSharded(_ namespace: Namespace) -> Bool { layout(of: namespace) != nil }
+
+  func normalizesKeys(of namespace: Namespace) -> Bool {
+    layout(of: namespace)?.normalizesKeys != false
+  }
+
   /// An unsharded collection is like one whose only chunk is on the primary shard.
   func key(of namespace: Namespace) -> ShardKeyPattern? {
-    layout(of: namespace)?.key ?? ShardKeyPattern(field: "_id")
+    layout(of: namespace)?.key ?? .id
   }
 
-  func shards(of namespace: Namespace, matching filter: BSONDocument) -> [Int] {
-    layout(of: namespace)?.shards(matching: filter) ?? [0]
+  func shards(of namespace: Namespace, matching filter: BSONDocument, collation: BSONValue?)
+    -> [Int]
+  {
+    layout(of: namespace)?.shards(matching: filter, collation: collation) ?? [0]
   }
 
-  func shard(of value: BSONValue, in namespace: Namespace) -> Int {
+  func shard(of value: [BSONValue], in namespace: Namespace) -> Int {
     layout(of: namespace)?.shard(of: value) ?? 0
   }
 
-  func noteTarget(_ value: BSONValue, of key: ShardKeyPattern, on shard: Int) {}
+  func noteTarget(_ value: [BSONValue], of key: ShardKeyPattern, on shard: Int) {}
   func explain(_ reason: @autoclosure () -> String) {}
   func noteMoved(_ count: Int, from shard: Int) {}
   func defaultShard() -> Int { 0 }
@@ -102,7 +115,8 @@ final class ShardExchange: ShardTransport {
     _ shards: [Int], _ label: String,
     _ work: (any ShardConnection, Int) throws(EngineError) -> Output
   ) throws(EngineError) -> [Output] {
-    try waiter.gather(shards) { (shard, waiter) throws(EngineError) in
+    try transaction?.join(shards)
+    return try waiter.gather(shards) { (shard, waiter) throws(EngineError) in
       try work(Connection(exchange: self, shard: shard, waiter: waiter), shard)
     }
   }

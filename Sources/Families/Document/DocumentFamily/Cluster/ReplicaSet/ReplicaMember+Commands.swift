@@ -207,9 +207,11 @@ extension ReplicaMember {
       conflict.abort()
       self?.resumeWaiters()
     }
-    wait(until: conflict.hasEnded, needsPrimary: true, limits: limits) { error in
+    wait(until: conflict.hasEnded, needsPrimary: true, limits: limits) { [self] error in
       isWaiting = false
-      if !pending.isFinished { done(error) }
+      guard pending.isFinished else { return done(error) }
+      // A router holds its lock until it has a response.
+      if model.isSharded { done(.server(.interrupted, "operation was interrupted")) }
     }
   }
 
@@ -223,7 +225,7 @@ extension ReplicaMember {
       guard request.name == "serverStatus", !model.isSharded else { return reply }
       let section = setFields.setting("isWritablePrimary", .bool(isPrimary))
       return reply.removing("ok").setting("repl", .document(section)).setting("ok", 1.0)
-    case .fetch: documents = try store.shard.fetch(command, in: database)
+    case .fetch: documents = try store.fetch(command, in: database, for: request.caller)
     case .dryRun: try store.shard.dryRun(command, in: database, check: request.check ?? { _, _ in })
     }
     return ["ok": 1.0]

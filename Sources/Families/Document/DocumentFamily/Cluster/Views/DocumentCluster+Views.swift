@@ -130,12 +130,16 @@ extension DocumentCluster {
     func text(_ bound: BSONValue) -> String {
       bound == .minKey ? "MinKey" : bound == .maxKey ? "MaxKey" : ExtendedJSONWriter.text(of: bound)
     }
+    func text(_ point: [BSONValue]) -> String {
+      point.count == 1 ? text(point[0]) : "{\(point.map { text($0) }.joined(separator: ", "))}"
+    }
+    let fields = layout.key.fields.map { $0 + ($0 == layout.key.hashedField ? " (hashed)" : "") }
     return layout.shards.map { shard in
       let ranges = layout.chunks.enumerated().filter { $1.shard == shard }.map { index, chunk in
         "[\(text(chunk.lowerBound)), \(text(layout.upperBound(ofChunk: index))))"
       }
       return ChunksViewModel.Row(
-        collection: layout.namespace.text, key: layout.field + (layout.isHashed ? " (hashed)" : ""),
+        collection: layout.namespace.text, key: fields.joined(separator: ", "),
         shard: ReplicaSetConfiguration.name(ofShard: shard), ranges: ranges.joined(separator: " "),
         documentCount: freshestMember(of: shard)?.store.collection(layout.namespace)?.storedCount)
     }
