@@ -113,14 +113,23 @@ public struct ChangeFlow: Sendable {
   )
     throws(EngineError)
   {
-    try adoptActiveSource(databases)
-    shape = try source.shape(databases)
+    let sharded = ShardRelay(sources, shape, topic, databases)
+    if sharded == nil {
+      try adoptActiveSource(databases)
+    } else if capture == .trigger {
+      throw EngineError(
+        "flow", .unsupported, "on shards, a trigger cannot write to an outbox table",
+        hint: "`\\flow \(source.family) \(table) to \(families[1...].joined(separator: " "))` "
+          + "reads each shard's log instead.")
+    }
+    shape = if let sharded { try sharded.currentShape() } else { try source.shape(databases) }
     for target in targets { try target.expectFree(shape, databases) }
     let newest = try topic.open(databases)
     try expectTargetsOfTopic(databases, stale: staleTargets)
     if startsOver { try end(databases) }
     (shift, shapeVersion) = (newest?.shift ?? 0, nil)
     for index in targets.indices { try open(index, databases) }
+    guard sharded == nil else { return }
     try source.begin(shape, isResnapshot: newest != nil, databases)
     // The table may have been altered while no flow ran.
     if !startsOver, let schema = newest?.schema { shape.version = schema }
@@ -129,7 +138,8 @@ public struct ChangeFlow: Sendable {
   /// Whether the topic has changes that the source has not acknowledged. They may come from other
   /// data, such as a cluster that is gone, so resuming would leave them in the targets.
   package func isBehindTopic(_ databases: any Databases) -> Bool {
-    guard let active = sources.first(where: { (try? $0.isCapturing(databases)) == true }),
+    guard ShardRelay(sources, shape, topic, databases) == nil,
+      let active = sources.first(where: { (try? $0.isCapturing(databases)) == true }),
       let newest = try? topic.newest(databases)?.change,
       let number = try? active.acknowledgedNumber(databases)
     else { return false }
@@ -176,8 +186,15 @@ public struct ChangeFlow: Sendable {
   /// - Returns: whether all of them have arrived.
   @discardableResult
   public mutating func advance(_ databases: any Databases) -> Bool {
-    relay(databases)
-    if resnapshotIfAltered(databases) { relay(databases) }
+    if var sharded = ShardRelay(sources, shape, topic, databases) {
+      sourceStage.fault = nil
+      do throws(EngineError) { try sharded.advance() } catch { sourceStage.fault = error.message }
+      (shape, shift, shapeVersion) = (sharded.shape, nil, nil)
+      streamStage.changeCount += sharded.sentCount
+    } else {
+      relay(databases)
+      if resnapshotIfAltered(databases) { relay(databases) }
+    }
     deliver(databases)
     return sourceStage.fault == nil && targetStages.allSatisfy { $0.fault == nil }
   }
@@ -206,6 +223,7 @@ public struct ChangeFlow: Sendable {
 
   /// Stops capturing changes. Data already delivered to the targets is kept.
   public func end(_ databases: any Databases) throws(EngineError) {
+    if let sharded = ShardRelay(sources, shape, topic, databases) { return try sharded.end() }
     if (try? source.isCapturing(databases)) != false { try source.end(databases) }
   }
 
@@ -266,6 +284,8 @@ public struct ChangeFlow: Sendable {
         targetStages[index].fault = nil
         if let last = records.last {
           try deliver(records, to: index, databases)
+          // One shard must not lose rows in a crash while another keeps the offset after them.
+          try syncShards(of: targets[index], databases)
           try targets[index].run(targets[index].saving(offset: last.offset + 1, shape), databases)
           turns.append((index, last.offset + 1))
         } else {
@@ -289,6 +309,12 @@ public struct ChangeFlow: Sendable {
       if record.offset < deliveredOffsets[index] { targetStages[index].repeatedCount += 1 }
       deliveredOffsets[index] = max(deliveredOffsets[index], record.offset + 1)
     }
+  }
+
+  private func syncShards(of target: any ChangeTarget, _ databases: any Databases)
+    throws(EngineError)
+  {
+    try (databases as? any ShardedDatabases)?.shards(of: target.family)?.sync()
   }
 
   /// Prepares a target for changes.
@@ -334,8 +360,12 @@ public struct ChangeFlow: Sendable {
   public func viewModel(_ databases: any Databases) -> FlowViewModel {
     var stations = completeViewModel.stations
     do throws(EngineError) {
-      stations[0].waitingCount = try source.pendingCount(databases)
-      if try source.shape(databases) != shape { stations[0].waitingCount += 1 }
+      if let sharded = ShardRelay(sources, shape, topic, databases) {
+        stations[0].waitingCount = try sharded.pendingCount()
+      } else {
+        stations[0].waitingCount = try source.pendingCount(databases)
+        if try source.shape(databases) != shape { stations[0].waitingCount += 1 }
+      }
       let end = try topic.newest(databases).map { $0.offset + 1 } ?? 0
       for (index, target) in targets.enumerated() {
         do throws(EngineError) {

@@ -34,18 +34,30 @@ extension ChangeLog {
   func deletions(for truncation: Change, at offset: Int, _ databases: any Databases)
     throws(EngineError) -> [Change]
   {
-    var (deletions, seen, end) = ([Change](), Set<[UInt8]>(), offset)
+    try rows(before: offset, databases).rows.map { row in
+      var change = row
+      (change.number, change.operation, change.row) = (truncation.number, .delete, nil)
+      return change
+    }
+  }
+
+  /// The last change of each row that exists at an offset, and the newest change of any kind.
+  func rows(before offset: Int, _ databases: any Databases) throws(EngineError)
+    -> (rows: [Change], newest: Change?)
+  {
+    var (rows, seen, end) = ([Change](), Set<[UInt8]>(), offset)
+    var newest: Change?
     while end > 0 {
       let start = max(0, end - Self.batchCount)
       for record in try records(from: start, databases).reversed() where record.offset < end {
-        guard var change = record.change else { continue }
-        if change.operation == .truncate { return deletions }
+        guard let change = record.change else { continue }
+        newest = newest ?? change
+        if change.operation == .truncate { return (rows, newest) }
         guard seen.insert(Array(change.name.utf8)).inserted, change.row != nil else { continue }
-        (change.number, change.operation, change.row) = (truncation.number, .delete, nil)
-        deletions.append(change)
+        rows.append(change)
       }
       end = start
     }
-    return deletions
+    return (rows, newest)
   }
 }

@@ -10,7 +10,7 @@ import Workbench
 
 /// Undo, forks and folders where they meet clusters, flows and scripts.
 struct TimelineTests {
-  private final class Prompt {
+  final class Prompt {
     let files = SessionFiles()
     let workbench: Workbench
     private let console: Console
@@ -120,12 +120,10 @@ struct TimelineTests {
     #expect(timeline.contains("a statement with a password") && !timeline.contains("tulip"))
   }
 
-  @Test func `a flow stops when its source is sharded`() {
+  @Test func `a flow continues when its source is sharded`() {
     startFlow()
-    #expect(run(#"\topology sharded"#).contains("has stopped, because sql was sharded"))
-    #expect(run("kv HGET t:1 v") == "a")
-    #expect(!run(#"\flow"#).contains("received every"))
-    #expect(run(#"\undo"#, "UPDATE t SET v = 'b';", "kv HGET t:1 v") == "b")
+    #expect(run(#"\topology sharded"#, "UPDATE t SET v = 'c';", "kv HGET t:1 v") == "c")
+    #expect(run(#"\undo"#, #"\undo"#, "UPDATE t SET v = 'b';", "kv HGET t:1 v") == "b")
   }
 
   @Test func `a flow stops when its stream is reset`() {

@@ -35,7 +35,7 @@ extension MetaCommand {
           + "`hints=off`, `hint_window=60s`, `read_repair=off`. For cql: `commitlog_sync=batch`. "
           + "For kv: `n=` replicas, `sloppy=off`, and `merge=lww`, `siblings` or `crdt`.",
         "`sharded`, also Loupe's own, partitions the data of sql, doc, kv or stream across nodes. "
-          + "`by=customer` sets the shard key. Data is sharded by hash unless you specify "
+          + "`by=COLUMN` sets the shard key. Data is sharded by hash unless you specify "
           + "`range=100,200` or `list=de+fr,us`. `\\split n1` moves half of n1's data to a "
           + "new shard, and `\\merge n1 n4` merges two shards into one. `\\why` "
           + "shows which shards a "
@@ -61,7 +61,8 @@ extension MetaCommand {
         .init("\\topology cql cluster nodes=5 tokens=1", "starts a ring with one token per node"),
         .init("\\topology kv raft nodes=5", "starts five nodes, which can tolerate two failures"),
         .init(
-          "\\topology sql sharded by=customer", "shards each table that has a customer column"),
+          "\\topology sql sharded", "chooses each table's shard key from the schema"),
+        .init("\\topology doc sharded by=orders.customer", "shards orders by customer"),
         .init("\\topology kv standalone", "returns to the original single node"),
       ],
       argument: .words(Topology.words)

@@ -20,6 +20,9 @@ extension MetaCommand {
       "Each target stores its offset together with its data. Delivery is at-least-once: "
         + "after a crash, some changes may arrive twice, but none are lost. `\\flow` counts "
         + "the duplicates.",
+      "With the `sharded` topology, a flow reads every shard's log. Rows that `\\split` or "
+        + "`\\merge` moves are not sent again. Changes that are still waiting at that moment "
+        + "arrive as one change per row.",
       "A flow cannot be started if a target already has unrelated data stored under the table's "
         + "name. Truncating the source table deletes only the target rows that the "
         + "flow wrote. After ALTER "

@@ -46,13 +46,15 @@ package protocol ShardRouter: AnyObject {
   /// The shard key of each of a shard's rows.
   func keys(at node: Int, of cluster: ShardedCluster) throws(EngineError) -> [ShardKey]
   func rowCount(at node: Int, of cluster: ShardedCluster) throws(EngineError) -> Int
+  /// Whether every shard has all rows of a table, whose name is as the user typed it.
+  func isCopied(_ table: String, on cluster: ShardedCluster) throws(EngineError) -> Bool
+  /// The keys of `by=` that match no column; empty while there are no tables.
+  func unmatchedKeys(of cluster: ShardedCluster) throws(EngineError) -> [Sharding.Column]
   /// Deletes the rows that the map assigns to other shards.
   /// - Returns: whether any rows were deleted.
   @discardableResult
   func removeForeignRows(at node: Int, of cluster: ShardedCluster) throws(EngineError) -> Bool
 
-  /// - Throws: `unsupported` if the family cannot merge shards.
-  func checkMerge() throws(EngineError)
   /// Adds all rows of `source` to those of `target`.
   func addRows(of source: Int, to target: Int, of cluster: ShardedCluster) throws(EngineError)
 
@@ -90,7 +92,12 @@ extension ShardRouter {
   package func rowCount(at node: Int, of cluster: ShardedCluster) throws(EngineError) -> Int {
     try keys(at: node, of: cluster).count
   }
-  package func checkMerge() throws(EngineError) {}
+  package func isCopied(_ table: String, on cluster: ShardedCluster) throws(EngineError) -> Bool {
+    false
+  }
+  package func unmatchedKeys(of cluster: ShardedCluster) throws(EngineError) -> [Sharding.Column] {
+    []
+  }
   package var beginStatement: String { "" }
   package func statement(for outcome: CommitNode.Outcome) -> String { "" }
   package func seed(_ session: any Session, with seed: UInt64) {}
@@ -105,6 +112,9 @@ extension ShardRouter {
 
 extension ShardedCluster {
   private static let maintenanceSessionName = "(router)"
+
+  /// The keys of `by=`.
+  package var configuredKeys: [Sharding.Column] { topology.sharding.columns }
 
   /// The time on a correct clock.
   package var nowMilliseconds: Int64 { network.microseconds / 1000 }

@@ -7,7 +7,9 @@ extension ShardedCluster {
   package var defaultNode: Int { (try? homeShard()) ?? 0 }
 
   package func connect(_ client: ClientIdentity) throws(EngineError) -> any ClusterConnection {
-    try ShardConnection(client, to: self)
+    let connection = try ShardConnection(client, to: self)
+    guard client.name == CaptureCommand.sessionName else { return connection }
+    return CaptureConnection(connection, to: self)
   }
 
   package func engine(of node: Int) -> (any Engine)? { shards[node].running?.engine }

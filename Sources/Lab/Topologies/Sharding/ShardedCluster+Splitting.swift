@@ -55,7 +55,6 @@ extension ShardedCluster {
         hint: "`\\merge n\(source + 1) n\(target + 1)` merges the shards in the other direction.")
     }
     for node in [source, target] { _ = try running(at: node) }
-    try router.checkMerge()
     begin(from: source, to: target, .all, copying: try image(of: source))
   }
 
@@ -192,6 +191,7 @@ extension ShardedCluster {
   }
 
   private func cutOver(_ split: ShardSplit) throws(EngineError) {
+    try discardCapturePositions()
     movingTo = split.target
     defer { movingTo = nil }
     if split.cut == .all { try completeMerge(split) } else { try completeSplit(split) }

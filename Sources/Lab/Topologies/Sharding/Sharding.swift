@@ -12,6 +12,9 @@ package struct Sharding: Equatable, Sendable {
   package struct Column: Equatable, Sendable {
     package var table: String?
     package var name: String
+
+    /// The key as it is written after `by=`.
+    package var text: String { (table.map { "\($0)." } ?? "") + name }
   }
 
   var columns: [Column] = []
@@ -68,7 +71,7 @@ package struct Sharding: Equatable, Sendable {
     if family.support(ShardingSupport.self)?.assignsPartitions == true {
       return "sharded by partition"
     }
-    let names = columns.map { ($0.table.map { "\($0)." } ?? "") + $0.name }.joined(separator: ", ")
+    let names = columns.map(\.text).joined(separator: ", ")
     let spread = !bounds.isEmpty ? "range" : lists.isEmpty ? "hash" : "list"
     return (names.isEmpty ? "sharded" : "sharded by \(names)") + ", \(spread)"
   }

@@ -23,6 +23,10 @@ struct ShardsViewModel: ViewModel {
   var rows: [Row]
   var hot: ShardLoad.Hot?
   var countsRows: Bool
+  /// The keys of `by=` that match no column.
+  var unmatchedKeys: [String] = []
+  /// The hot shard's listed value or partition, if it has only one, which `\split` refuses.
+  var indivisibleValue: String?
 
   /// - Parameter countsRows: counting runs a query on each shard, which is too slow for a pane.
   init(_ cluster: ShardedCluster, countsRows: Bool = true) {
@@ -41,6 +45,11 @@ struct ShardsViewModel: ViewModel {
         requestCount: load.count(of: node), share: load.share(of: node))
     }
     hot = load.hottest(of: cluster.serving)
+    let listed = cluster.map.shardsByValue.filter { [hot] in $0.value == hot?.node }
+    if listed.count == 1 { indivisibleValue = listed.first?.key }
+    if countsRows, !cluster.configuredKeys.isEmpty {
+      unmatchedKeys = ((try? cluster.router.unmatchedKeys(of: cluster)) ?? []).map(\.text)
+    }
   }
 
   private var words: String? {
@@ -48,11 +57,17 @@ struct ShardsViewModel: ViewModel {
     if !down.isEmpty {
       return "the rows on \(down.inProse) are unavailable; the other shards are still available"
     }
+    if !unmatchedKeys.isEmpty {
+      return "by=\(unmatchedKeys.joined(separator: ",")) matches no column or field, so it "
+        + "distributes no rows; `\\topology \(family) sharded` uses the default keys"
+    }
     if let hot {
       let start = "n\(hot.node + 1) gets \(hot.share.percent) of the requests"
       if let key = hot.key {
         return "\(start), most of them for '\(key)': a split cannot divide one key"
       }
+      if let indivisibleValue { return "\(start), and a split cannot divide '\(indivisibleValue)'" }
+      if rows.contains(where: { isHot($0) && $0.rowCount ?? 2 < 2 }) { return start }
       return "\(start): \\split n\(hot.node + 1) would move half of them to a new shard"
     }
     guard countsRows else { return nil }

@@ -3,7 +3,7 @@ import EngineAPI
 import EngineHost
 
 /// Gives a flow access to the data that it belongs to, through dedicated sessions.
-final class HostedDatabases: Databases {
+final class HostedDatabases: ShardedDatabases {
   private static let catalogVersionQuery = ["catalog", "version"].map { Array($0.utf8) }
 
   private let workbench: Workbench
@@ -47,6 +47,14 @@ final class HostedDatabases: Databases {
     throw EngineError(
       "waits", .conflict,
       "\(family) would have to wait" + (holder.map { " for session \($0)" } ?? ""))
+  }
+
+  func shards(of family: String) -> (any Shards)? {
+    guard let index = try? workbench.familyIndex(named: family),
+      let cluster = (onlyHost ?? workbench.slots[index].current)?.shardedCluster,
+      onlyHost != nil || obstacle(in: family) == nil
+    else { return nil }
+    return HostedShards(cluster: cluster, family: family, databases: self)
   }
 
   func version(of family: String) -> DatabaseVersion? {

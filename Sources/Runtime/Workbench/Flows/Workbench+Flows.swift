@@ -10,6 +10,8 @@ package struct LiveFlow {
     var changeCount: Int?
     /// A reopened engine may have lost data.
     var engines: [Int?]
+    /// The epoch of the source's shard map; nil if it is not sharded.
+    var shardEpoch: Int?
   }
 
   package var flow: ChangeFlow
@@ -29,11 +31,18 @@ package struct LiveFlow {
   var name: String { "the flow of \(flow.sourceFamily) \(flow.table)" }
   /// The lineages of the source and of the stream.
   var upstream: ArraySlice<Int> { lineages.prefix(2) }
+
+  /// Changes that are pending when rows move between shards arrive only as their net effect, so
+  /// none are deferred around a move.
+  fileprivate func canDefer(on source: EngineHost) -> Bool {
+    guard let cluster = source.shardedCluster else { return true }
+    return !cluster.isMovingRows && cluster.map.epoch == lastSourceVersion?.shardEpoch
+  }
 }
 
 extension Workbench {
   /// The name of the session that flows use in each family.
-  static let flowSession = "flow"
+  static let flowSession = CaptureCommand.sessionName
 
   /// Starts a flow, or resumes one that another process started.
   package func begin(_ flow: ChangeFlow) throws(EngineError) {
@@ -127,11 +136,6 @@ extension Workbench {
     func entry(_ action: FlowHistory.Action) -> FlowHistory.Entry {
       .init(step: step, lineage: old.lineage, action: action, isOfTopology: true)
     }
-    // A source reads only one shard, where the rows that moved away would look deleted.
-    let isSharded = (new.engine as? ClusterEngine)?.model is ShardedCluster
-    for live in flows where isSharded && live.stopReason == nil && live.lineages[0] == old.lineage {
-      apply(entry(.stop(live.number, reason: "\(old.family.name) was sharded")))
-    }
     for (index, var live) in flows.enumerated()
     where !isCopy && live.stopReason == nil && live.upstream.contains(old.lineage) {
       let isSource = live.lineages[0] == old.lineage
@@ -153,11 +157,8 @@ extension Workbench {
     guard !hasPausedStatements else { return }
     for index in flows.indices where !flows[index].isPaused {
       let family = flows[index].flow.sourceFamily
-      if host?.family.name == family || sourceVersion(of: family) == flows[index].lastSourceVersion
-      {
-        continue
-      }
-      _ = advanceFlow(index)
+      if let host, host.family.name == family, flows[index].canDefer(on: host) { continue }
+      if sourceVersion(of: family) != flows[index].lastSourceVersion { _ = advanceFlow(index) }
     }
   }
 
@@ -177,7 +178,8 @@ extension Workbench {
     let index = families.firstIndex { $0.name == family }
     return LiveFlow.SourceVersion(
       changeCount: index.flatMap { slots[$0].current?.engine.changeCount },
-      engines: slots.map { $0.current?.engineNumber })
+      engines: slots.map { $0.current?.engineNumber },
+      shardEpoch: index.flatMap { slots[$0].current?.shardedCluster?.map.epoch })
   }
 
   /// The state of all flows. A pane asks for it in every frame, so the engines are queried only for

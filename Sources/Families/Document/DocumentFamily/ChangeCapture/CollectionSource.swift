@@ -47,11 +47,19 @@ struct CollectionSource: ChangeSource {
   }
 
   func pendingChanges(_ countMax: Int, _ databases: any Databases) throws(EngineError) -> [Change] {
-    let found = try text(script(reading: countMax), databases)
+    Self.changes(in: try entries(script(reading: countMax), databases))
+  }
+
+  private func entries(_ script: String, _ databases: any Databases) throws(EngineError) -> [JSON] {
+    let found = try text(script, databases)
     guard case .array(let changes)? = try? JSON(parsing: found ?? "") else {
       throw EngineError("flow", .corruption, "the changes of \(table) cannot be read as JSON")
     }
-    return changes.compactMap { entry in
+    return changes
+  }
+
+  private static func changes(in entries: [JSON]) -> [Change] {
+    entries.compactMap { entry in
       guard let token = entry["token"]?.stringValue, let time = Int(token, radix: 16),
         let operation = entry["operation"]?.stringValue.flatMap({ Change.Operation(rawValue: $0) })
       else { return nil }
@@ -70,9 +78,10 @@ struct CollectionSource: ChangeSource {
   }
 
   /// The body of a function that returns the next changes as JSON.
-  private func script(reading countMax: Int) -> String {
+  /// - Parameter position: an expression to use instead of the stored position.
+  private func script(reading countMax: Int, from position: String? = nil) -> String {
     """
-    const place = \(positionsCollection).findOne({_id: \(name)});
+    const place = \(position ?? "\(positionsCollection).findOne({_id: \(name)})");
     if (place === null) return "[]";
     const source = db.getCollection(\(name)), changes = [];
     const truncation = token => EJSON.stringify([{token: token._data, operation: "truncate",
@@ -85,7 +94,7 @@ struct CollectionSource: ChangeSource {
         changes.push({token: place.token._data, operation: "read", id: row._id, row,
           place: EJSON.stringify({last: row._id}, {relaxed: false})});
       });
-      if (changes.length > 0) return EJSON.stringify(changes);
+      if (changes.length > 0 || place._id === undefined) return EJSON.stringify(changes);
       \(positionsCollection).updateOne({_id: \(name)}, \
       {$unset: {isReading: 1, isEmptying: 1, last: 1}});
     }
@@ -150,4 +159,58 @@ struct CollectionSource: ChangeSource {
   func end(_ databases: any Databases) throws(EngineError) {
     _ = try text("\(positionsCollection).deleteOne({_id: \(name)}); return \"\";", databases)
   }
+}
+
+/// A cursor is `{token: …}` in Extended JSON, with the resume token of the shard's change stream.
+extension CollectionSource: ShardSource {
+  private static let shardBatchCount = 1000
+
+  private static func parsing(_ text: String) -> String {
+    "EJSON.parse(\(JSON.string(text).serialized()))"
+  }
+
+  func skipToEnd(on shard: any Databases) throws(EngineError) -> String {
+    try text(
+      "return EJSON.stringify({token: db.getCollection(\(name)).watch().getResumeToken()})", shard)
+      ?? ""
+  }
+
+  func rows(after last: Change?, on shard: any Databases) throws(EngineError) -> [Change] {
+    let position =
+      "{token: {_data: '0'}, isReading: true, last: \(Self.parsing(last?.position ?? "{}")).last}"
+    return Self.changes(
+      in: try entries(script(reading: Self.shardBatchCount, from: position), shard))
+  }
+
+  private func events(after cursor: String, on shard: any Databases) throws(EngineError) -> [JSON] {
+    try entries(script(reading: Self.shardBatchCount, from: Self.parsing(cursor)), shard)
+  }
+
+  /// A deleted `_id` may have been inserted again on a shard whose log was read first. Such a
+  /// document is sent again after its deletion.
+  func changes(after cursor: String, on shard: any Databases, router: any Databases)
+    throws(EngineError) -> [Change]
+  {
+    let events = try events(after: cursor, on: shard)
+    let deleted = events.filter { $0["operation"] == .string("delete") }.compactMap { $0["id"] }
+    guard !deleted.isEmpty, let position = events.last?["place"] else {
+      return Self.changes(in: events)
+    }
+    let script = """
+      const ids = \(Self.parsing(JSON.array(deleted).serialized()));
+      return EJSON.stringify(db.getCollection(\(name)).find({_id: {$in: ids}}).toArray().map(row =>
+        ({token: "0", operation: "insert", id: row._id, row, place: \(position.serialized())})));
+      """
+    return Self.changes(in: events + (try entries(script, router)))
+  }
+
+  func acknowledge(through last: Change, after cursor: String, on shard: any Databases) -> String {
+    last.position
+  }
+
+  func pendingCount(after cursor: String, on shard: any Databases) throws(EngineError) -> Int {
+    try events(after: cursor, on: shard).count
+  }
+
+  func end(on shard: any Databases) {}
 }

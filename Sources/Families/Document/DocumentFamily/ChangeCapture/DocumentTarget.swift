@@ -31,11 +31,23 @@ struct DocumentTarget: ChangeTarget {
       return [.text("\(collection(shape)).deleteOne({_id: \(id(change))})")]
     }
     let fields = row.filter { $0.name != "_id" }
-    return [
-      .text(
-        "\(collection(shape)).replaceOne({_id: \(id(change))}, \(Self.script(.object(fields))), "
-          + "{upsert: true})")
-    ]
+    return [Self.upsert(Self.script(.object(fields)), id: id(change), into: collection(shape))]
+  }
+
+  /// A router refuses an upsert by `_id` if the shard key is another field. The document may then
+  /// belong on another shard, so it is deleted and inserted.
+  private static func upsert(_ fields: String, id: String, into collection: String) -> RawStatement
+  {
+    .text(
+      """
+      ((target, _id, fields) => {
+        try { target.replaceOne({_id}, fields, {upsert: true}); } catch (error) {
+          if (error.codeName !== "ShardKeyNotFound") throw error;
+          target.deleteMany({_id});
+          target.insertOne({_id, ...fields});
+        }
+      })(\(collection), \(id), \(fields))
+      """)
   }
 
   func destination(_ shape: FlowShape) -> String { "the collection \(shape.table)" }
@@ -63,6 +75,7 @@ struct DocumentTarget: ChangeTarget {
   func saving(offset: Int, _ shape: FlowShape) -> RawStatement {
     let name = JSON.string("to " + shape.table).serialized()
     return .text(
-      "db.flow_positions.replaceOne({_id: \(name)}, {place: \(offset)}, {upsert: true})")
+      "db.flow_positions.updateOne({_id: \(name)}, {$set: {place: \(offset)}}).matchedCount"
+        + " || db.flow_positions.insertOne({_id: \(name), place: \(offset)})")
   }
 }

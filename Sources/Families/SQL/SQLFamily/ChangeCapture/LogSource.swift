@@ -99,7 +99,7 @@ struct LogSource: ChangeSource {
     guard let position = try position(databases) else { return [] }
     if position.last == "[]" {
       let number = position.number + 1
-      return [Change(number: number, .truncate, key: [], row: nil, position: "last = '{}'")]
+      return [Change(number: number, .truncate, key: [], row: nil, position: "{}")]
     }
     if let last = position.last {
       let changes = try rows(after: last, countMax, position, databases)
@@ -142,7 +142,7 @@ struct LogSource: ChangeSource {
         "flow", .usage, "the snapshot of \(table) cannot continue after the key \(last)",
         hint: "The key's text is not exact. Check the setting extra_float_digits.")
     }
-    changes[changes.count - 1].position = "last = " + SQLTable.literal(next.serialized())
+    changes[changes.count - 1].position = next.serialized()
     return changes
   }
 
@@ -186,7 +186,7 @@ struct LogSource: ChangeSource {
   func acknowledge(_ changes: [Change], _ databases: any Databases) throws(EngineError) {
     guard let last = changes.last, let position = try position(databases) else { return }
     let lineCount = Int(last.position)
-    let assignment = lineCount == nil ? ", " + last.position : ""
+    let assignment = lineCount == nil ? ", last = " + SQLTable.literal(last.position) : ""
     // Save the number first. Changes redelivered after a crash then get higher numbers, matching
     // their later delivery.
     _ = try databases.run(
@@ -245,5 +245,59 @@ struct LogSource: ChangeSource {
 
   private static func unreadable(_ text: String?) -> EngineError {
     EngineError("flow", .corruption, "cannot decode a change: \(text?.prefix(60) ?? "nothing")")
+  }
+}
+
+/// Each shard has a slot of its own, which stores the LSN. A cursor is the table's OID there.
+extension LogSource: ShardSource {
+  private static let shardBatchCount = 100
+
+  private func shardPosition(_ relation: String = "0") -> Position {
+    let slot = "flow_shard_" + String(StableHash.hash(table, seed: 0), radix: 16)
+    return Position(slot: slot, relation: relation, number: 0)
+  }
+
+  private func value(_ query: String, on shard: any Databases) throws(EngineError) -> String {
+    try shard.rows("SELECT " + query, in: family).first?.first.flatMap { $0 } ?? ""
+  }
+
+  func skipToEnd(on shard: any Databases) throws(EngineError) -> String {
+    let position = shardPosition()
+    if try hasSlot(position, shard) {
+      _ = try value("count(*) FROM " + changes("get", nil, position), on: shard)
+    } else {
+      try end(on: shard)
+      _ = try value(
+        "pg_create_logical_replication_slot('\(position.slot)', 'json_decoding')", on: shard)
+    }
+    return try value("\(entity)::regclass::oid", on: shard)
+  }
+
+  func rows(after last: Change?, on shard: any Databases) throws(EngineError) -> [Change] {
+    try rows(after: last?.position ?? "{}", Self.shardBatchCount, shardPosition(), shard)
+  }
+
+  func changes(after cursor: String, on shard: any Databases, router: any Databases)
+    throws(EngineError) -> [Change]
+  {
+    try committedChanges(Self.shardBatchCount, shardPosition(cursor), shard)
+  }
+
+  func acknowledge(through last: Change, after cursor: String, on shard: any Databases)
+    throws(EngineError) -> String
+  {
+    _ = try value(
+      "count(*) FROM " + changes("get", Int(last.position), shardPosition(cursor)), on: shard)
+    return cursor
+  }
+
+  func pendingCount(after cursor: String, on shard: any Databases) throws(EngineError) -> Int {
+    Int(try value("count(*) FROM " + changes("peek", nil, shardPosition(cursor)), on: shard)) ?? 0
+  }
+
+  func end(on shard: any Databases) throws(EngineError) {
+    try drop(shardPosition(), shard)
+    // A slot from before sharding would retain the WAL forever.
+    if try isCapturing(shard) { try end(shard) }
   }
 }
