@@ -19,6 +19,7 @@ final class StreamEngine: Engine {
   var waits: [PollWait] = []
   /// Whether a group's rebalance has advanced since the waiting polls were last checked.
   var hasRebalanced = false
+  var ownsPartition: ((String) -> Bool)?
   private(set) lazy var queries = QueryRunner(self)
 
   init(_ environment: Environment) throws(EngineError) {

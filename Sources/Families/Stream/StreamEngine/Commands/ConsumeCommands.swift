@@ -128,7 +128,7 @@ enum ConsumeCommands {
     guard let choice = OffsetChoice(from, now: call.now) else {
       throw .usage("'\(from)' is not a valid start position", syntax: "from=\(OffsetChoice.syntax)")
     }
-    var logs = topic.partitions
+    var logs = topic.partitions.filter { topic.isInternal || call.engine.owns($0) }
     if let number = try call.arguments.number("partition", as: Int.self) {
       logs = [try call.broker.partition(TopicPartition(topic.name, number))]
     }

@@ -212,8 +212,13 @@ extension StreamSession {
     let count = topic.partitions.count
     if let key = message.key { return Murmur2.partition(of: key, among: count) }
     var sticky = producer.sticky[topic.name]
-    if sticky.map({ $0.partition >= count || $0.sizeBytes >= batchSizeBytes }) ?? true {
-      sticky = Producer.Sticky(partition: engine.random.below(count), sizeBytes: 0)
+    if sticky.map({
+      $0.partition >= count || $0.sizeBytes >= batchSizeBytes
+        || !engine.owns(topic.partitions[$0.partition])
+    }) ?? true {
+      let start = engine.random.below(count)
+      let owned = (start..<start + count).first { engine.owns(topic.partitions[$0 % count]) }
+      sticky = Producer.Sticky(partition: (owned ?? start) % count, sizeBytes: 0)
     }
     sticky?.sizeBytes += message.sizeBytes
     producer.sticky[topic.name] = sticky

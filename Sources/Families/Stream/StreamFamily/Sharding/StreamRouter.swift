@@ -36,6 +36,9 @@ final class StreamRouter: ShardRouter {
     let kind = String((command.name ?? "").prefix { $0 != "." })
     if kind == "restore-views" { return .tag("", notices: []) }
     if kind == "produce" { return try produce(command, statement, client, cluster) }
+    if kind == "produce-rows", statement.text == nil {
+      return try produceRows(statement, to: command.subject, client, cluster)
+    }
     if Self.partitionCommands.contains(kind) || Self.anyBrokerCommands.contains(kind)
       || kind == "consume" && command.optionNames.contains("partition")
     {
@@ -134,18 +137,28 @@ final class StreamRouter: ShardRouter {
   ) throws(EngineError) -> Outcome {
     client.route.reason = "the partitions are spread over the brokers"
     let results = try run(statement, at: cluster.serving, client, cluster)
-    var (rows, records) = ([Outcome](), [Record]())
+    var (rows, records) = ([any RowSource](), [Record]())
     var blocked: Outcome?
     for result in results {
       switch result.outcome {
       case .blocked: blocked = result.outcome
       case .records(let some): records += some
-      default: rows.append(result.outcome)
+      case .rows(let source): rows.append(source)
+      default: break
       }
     }
     if let blocked, records.isEmpty, rows.isEmpty { return blocked }
     if blocked != nil { cluster.cancelWaits(of: client.name) }
-    return rows.isEmpty ? .records(records) : Outcome.joined(rows)
+    // A broker without records omits the column of the headers.
+    guard let columns = rows.map(\.columns).max(by: { $0.count < $1.count }) else {
+      return .records(records)
+    }
+    var (batch, notices) = (RowBatch(columnCount: columns.count), [Notice]())
+    for source in rows {
+      while let next = try source.nextBatch() { batch.append(next) }
+      notices += source.notices.filter { !notices.contains($0) }
+    }
+    return Outcome.rows(RowList(columns: columns, batch: batch)).addingNotices(notices)
   }
 
   /// Merges the brokers' results. Rows about a partition come from its owner, and all other rows
@@ -214,6 +227,31 @@ final class StreamRouter: ShardRouter {
     return try run(own, atOwnerOf: "\(topic)/\(number)", client, cluster)
   }
 
+  /// Divides a batch of `\import`, which alternates keys and values, among the brokers.
+  private func produceRows(
+    _ statement: ClientStatement, to topic: String, _ client: ShardClient, _ cluster: ShardedCluster
+  ) throws(EngineError) -> Outcome {
+    let (home, words) = (try cluster.homeShard(), statement.allWords)
+    let count = try keeper(at: home, cluster).partitions.count { $0.topic == topic }
+    guard count > 0, words.count.isMultiple(of: 2) else {
+      return try run(statement, atOwnerOf: nil, client, cluster)
+    }
+    try prepare(cluster)
+    client.route.reason = "each record goes to the broker of its partition"
+    let (broker, keyless) = (try broker(at: home, cluster), Int(cluster.nextSeed() % UInt64(count)))
+    var batches: [Int: [[UInt8]]] = [:]
+    for index in stride(from: 2, to: words.count, by: 2) {
+      let key = words[index]
+      let number = key.isEmpty ? keyless : broker.partitionNumber(ofKey: key, among: count)
+      batches[try owner(of: "\(topic)/\(number)", cluster), default: []] += [key, words[index + 1]]
+    }
+    for node in batches.keys.sorted() { _ = try cluster.running(at: node) }
+    for (node, batch) in batches.sorted(by: { $0.key < $1.key }) {
+      _ = try run(ClientStatement(words: words[..<2] + batch), at: [node], client, cluster)
+    }
+    return .tag("", notices: [])
+  }
+
   // Partitions.
 
   /// The broker of a partition. On first use, it goes to the broker with the fewest partitions.
@@ -257,17 +295,23 @@ final class StreamRouter: ShardRouter {
     try keeper(at: node, cluster).partitions.reduce(0) { $0 + $1.offsets.count }
   }
 
-  /// Rejects merging brokers: moved records must keep their offsets, and clients cannot set
-  /// offsets.
-  func checkMerge() throws(EngineError) {
-    throw EngineError(
-      "UnsupportedVersionException", .unsupported,
-      "a broker can't take over the partitions of another one yet",
-      hint: "`\\topology stream sharded nodes=2` starts a new cluster with two brokers.")
+  func didStart(_ engine: any Engine, at node: Int, of cluster: ShardedCluster) {
+    (engine as? any ShardBroker)?.ownsPartition = { [weak cluster] in
+      cluster?.map.shardsByValue[$0] ?? node == node
+    }
+  }
+
+  private func broker(at node: Int, _ cluster: ShardedCluster) throws(EngineError)
+    -> any ShardBroker
+  {
+    guard let broker = try cluster.running(at: node).engine as? any ShardBroker else {
+      throw Self.unsupported("sharding")
+    }
+    return broker
   }
 
   func addRows(of source: Int, to target: Int, of cluster: ShardedCluster) throws(EngineError) {
-    try checkMerge()
+    try broker(at: target, cluster).takePartitions(of: broker(at: source, cluster))
   }
 
   func removeForeignRows(at node: Int, of cluster: ShardedCluster) throws(EngineError) -> Bool {
