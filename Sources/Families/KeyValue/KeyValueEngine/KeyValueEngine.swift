@@ -30,6 +30,8 @@ final class KeyValueEngine: Engine {
   var clusterMode: ClusterMode?
   /// Set on a primary or a replica.
   var delegate: (any ServerDelegate)?
+  /// Behind a shard router: returns a copy with the keys of all shards.
+  var mergeShards: (() throws(EngineError) -> KeyValueNode?)?
   /// Set on a node of a ring: builds the keyspace of the whole cluster, for `\dump`.
   var dumpSource: (() throws(EngineError) -> Keyspace)?
   var isRingNode: Bool { dumpSource != nil }

@@ -98,7 +98,10 @@ extension Call {
 extension KeyValueSession {
   /// This session, or one in a copy of all shards if the client is not tied to one node.
   func sessionOverAllKeys() throws(EngineError) -> KeyValueSession {
-    guard !name.contains("@"), let merged = try engine.delegate?.mergedShards() else { return self }
+    guard !name.contains("@") else { return self }
+    let merged =
+      if let merge = engine.mergeShards { try merge() } else { try engine.delegate?.mergedShards() }
+    guard let merged else { return self }
     let session = KeyValueSession(name: name, id: 0, engine: merged.base)
     session.ownedEngine = merged.base
     return session

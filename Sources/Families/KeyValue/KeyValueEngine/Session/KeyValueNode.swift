@@ -51,7 +51,17 @@ package final class KeyValueNode {
     base = try KeyValueEngine(environment: environment)
   }
 
+  package init?(wrapping engine: any Engine) {
+    guard let engine = engine as? KeyValueEngine else { return nil }
+    base = engine
+  }
+
   package var engine: any Engine { base }
+
+  /// Lets imports, exports and dumps see the keys of all shards.
+  package func mergeShards(with merge: @escaping () throws(EngineError) -> KeyValueNode?) {
+    base.mergeShards = merge
+  }
 
   /// Syncs the append-only file.
   /// - Parameter isPeriodic: only if `appendfsync everysec` has a sync ahead.

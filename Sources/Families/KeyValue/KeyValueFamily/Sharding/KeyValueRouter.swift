@@ -39,12 +39,19 @@ final class KeyValueRouter: ShardRouter {
     throws(EngineError) -> Outcome
   {
     let command = try describe(statement, cluster)
+    let home = try cluster.homeShard()
+    // Only the home shard knows that a client has subscribed, and which commands it must refuse.
+    if !["reset", "ssubscribe", "sunsubscribe"].contains(command.name),
+      (try cluster.session(of: client, at: home) as? any ClusterNodeSession)?.isSubscriber == true
+    {
+      client.route.reason = "subscribers are connected to the first shard"
+      return try run(statement, at: home, client, cluster)
+    }
     if let outcome = try transact(command, statement, client, cluster) { return outcome }
     if let outcome = try runAtAllShards(command, statement, client, cluster) { return outcome }
     let owner = try node(of: command.keys, client, cluster)
     if owner == nil { client.route.reason = "the command has no key, so any shard can run it" }
-    let node = if let owner { owner } else { try cluster.homeShard() }
-    return try run(statement, at: node, client, cluster)
+    return try run(statement, at: owner ?? home, client, cluster)
   }
 
   private func describe(_ statement: ClientStatement, _ cluster: ShardedCluster) throws(EngineError)
@@ -88,6 +95,10 @@ final class KeyValueRouter: ShardRouter {
   /// Subscribers are at the home shard. Any other shard relays its keyspace notifications, and the
   /// messages that its scripts and transactions publish.
   func didStart(_ engine: any Engine, at node: Int, of cluster: ShardedCluster) {
+    KeyValueNode(wrapping: engine)?.mergeShards { [weak cluster] () throws(EngineError) in
+      guard let cluster else { return nil }
+      return try Self.mergedShards(of: cluster)
+    }
     guard let engine = engine as? any PublishingEngine else { return }
     engine.relay = { [weak cluster] message, channel in
       guard let cluster, let home = try? cluster.homeShard(), home != node else { return }
@@ -98,6 +109,19 @@ final class KeyValueRouter: ShardRouter {
       Self.engine(at: $0, cluster)
     }
     if let other = others.first { engine.notificationMask = other.notificationMask }
+  }
+
+  private static func mergedShards(of cluster: ShardedCluster) throws(EngineError) -> KeyValueNode?
+  {
+    let datasets = try cluster.serving.map { (node) throws(EngineError) in
+      KeyValueNode(wrapping: try cluster.running(at: node).engine)?.dataset
+    }
+    guard var dataset = datasets[0] else { return nil }
+    dataset.values = datasets.flatMap { $0?.values ?? [] }
+    var clock = StatementClock()
+    let merged = try KeyValueNode(cluster.routerEnvironment(&clock))
+    try merged.load(dataset)
+    return merged
   }
 
   /// A shard's engine, or nil if the shard is not running.
@@ -141,6 +165,11 @@ final class KeyValueRouter: ShardRouter {
       return .reply(replies.first { $0.stringValue != nil } ?? replies.first ?? .null)
     case "scan": return .reply(try scan(command.words, client, cluster))
     case _ where words.first == "cluster": return .reply(try clusterReply(command.words, cluster))
+    case "client" where words[1] == "tracking" && Self.hasRedirect(command.words):
+      throw EngineError(
+        "ERR", .unsupported,
+        "ERR REDIRECT is not supported on shards, because a client ID belongs to one shard",
+        hint: "Run HELLO 3 and CLIENT TRACKING ON to get invalidations on the same connection.")
     case let name? where Self.broadcast.contains(name):
       let outcome = try outcomes()[0]
       // A shard that is added or restarted later needs the connection's settings, too.
@@ -152,6 +181,11 @@ final class KeyValueRouter: ShardRouter {
       return outcome
     default: return nil
     }
+  }
+
+  private static func hasRedirect(_ command: [[UInt8]]) -> Bool {
+    let words = command.map { String(decoding: $0, as: UTF8.self).lowercased() }
+    return zip(words, words.dropFirst()).contains { $0 != "prefix" && $1 == "redirect" }
   }
 
   /// Scans one shard after the other. The last two digits of the cursor are the shard's number.
