@@ -6,7 +6,7 @@ struct WideColumnSample: SampleWriter {
   private func keyspace(_ name: String) -> [String] {
     [
       "CREATE KEYSPACE \(name) WITH replication = "
-        + "{'class': 'SimpleStrategy', 'replication_factor': 1};",
+        + "{'class': 'SimpleStrategy', 'replication_factor': 3};",
       "USE \(name);",
     ]
   }

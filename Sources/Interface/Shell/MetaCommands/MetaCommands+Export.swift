@@ -38,10 +38,7 @@ extension MetaCommand {
     let hostedSession = try call.workbench.currentSession()
     if let outcome = try ExportRequest.exportNatively(call, in: hostedSession) { return outcome }
     let request = try ExportRequest(parsing: call)
-    guard let exported = try hostedSession.session.importExport?.exportSource(request.source) else {
-      throw .usage("\(hostedSession.host.family.name) does not support \\export")
-    }
-    let rows = try request.rows(of: exported, in: hostedSession, call.workbench)
+    let rows = try request.rows(in: hostedSession, call.workbench)
     let output = try call.files.replaceCompressing(request.path)
     let (count, notices) = try request.write(rows, to: output, call.workbench)
     try output.finish()
@@ -142,20 +139,26 @@ private struct ExportRequest {
     return (source, String(decoding: bytes[(found + 3)...], as: UTF8.self))
   }
 
-  func rows(
-    of exported: ExportedRows, in hostedSession: HostedSession, _ workbench: Workbench
-  ) throws(EngineError) -> any RowSource {
-    switch exported {
-    case .rows(let rows): return rows
-    case .statement(let statement):
+  func rows(in hostedSession: HostedSession, _ workbench: Workbench) throws(EngineError)
+    -> any RowSource
+  {
+    func execute(_ statement: String) throws(EngineError) -> Outcome {
       let text = Array(statement.utf8)
-      switch try workbench.execute(text.span, in: hostedSession) {
-      case .rows(let rows): return try hostedSession.host.family.shellSupport.plainRows(rows)
-      case .blocked:
-        workbench.cancelWait(of: hostedSession)
-        throw .usage("'\(source)' is blocked by another session")
-      default: throw .usage("'\(source)' does not return rows")
+      let outcome = try workbench.execute(text.span, in: hostedSession)
+      guard case .blocked = outcome else { return outcome }
+      workbench.cancelWait(of: hostedSession)
+      throw .usage("'\(source)' is blocked by another session")
+    }
+    let family = hostedSession.host.family
+    if let support = family.support(ExportSupport.self) { return try support.rows(source, execute) }
+    switch try hostedSession.session.importExport?.exportSource(source) {
+    case nil: throw .usage("\(family.name) does not support \\export")
+    case .rows(let rows)?: return rows
+    case .statement(let statement)?:
+      guard case .rows(let rows) = try execute(statement) else {
+        throw .usage("'\(source)' does not return rows")
       }
+      return try family.shellSupport.plainRows(rows)
     }
   }
 
