@@ -22,8 +22,14 @@ public struct Presentation: Sendable {
   public var linesShownMax: Int?
   /// Whether the session is interactive, so that `\last` can show truncated output again.
   public var hasPrompt = false
-  /// Whether `\o` redirects results to a file, which gets the exact bytes of the data.
+  /// Whether `\o` redirects results to a file, which gets them as a pipe would.
   public var isRedirected = false
+  /// Whether a pager shows the result, so that a table can have any width.
+  public var isPaged: Bool = false
+  /// Whether column names and row counts are omitted (`\t`).
+  public var showsOnlyRows: Bool = false
+  /// Whether a table that is too wide for the terminal is shown vertically (`\x auto`).
+  public var expandsWideTables: Bool = false
   /// Set beside panes, which make room for a table up to this width. A table that is wider still
   /// wraps its cells, and a tall JSON response is printed compactly.
   public var tableWidthMax: Int?
@@ -70,6 +76,18 @@ public struct Presentation: Sendable {
     fitsWindow = true
     tableWidthMax = nil
   }
+
+  /// The settings for the actual destination. The window limits neither a file nor a pager.
+  var effective: Presentation {
+    guard isRedirected || isPaged else { return self }
+    var whole = self
+    (whole.hasPrompt, whole.linesShownMax, whole.tableWidthMax) = (false, nil, nil)
+    if isRedirected { whole.isTerminal = false }
+    return whole
+  }
+
+  /// Whether tables are truncated to the window's width.
+  var truncatesTables: Bool { isTerminal && !isPaged }
 
   /// Figures use the whole window. In pipes and lessons they have a fixed width, which leaves room
   /// to quote and mark them in 80 columns.

@@ -15,9 +15,9 @@ public final class Renderer {
   static let spareSizeBytesMax = 4096
 
   public init(_ presentation: Presentation, interrupt: InterruptFlag = InterruptFlag()) {
-    self.presentation = presentation
+    self.presentation = presentation.effective
     self.interrupt = interrupt
-    palette = presentation.activePalette
+    palette = self.presentation.activePalette
   }
 
   /// Writes the result of a statement.

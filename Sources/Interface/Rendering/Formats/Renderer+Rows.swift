@@ -7,7 +7,13 @@ extension Renderer {
     let isForProgram = presentation.format == .tsv || presentation.format == .csv
     let source = isJSON ? cells : UnquotedRows.wrapping(cells, hasLiterals: !isForProgram)
     switch presentation.format {
-    case .aligned, .box: try renderTable(source, to: output)
+    case .aligned, .box:
+      guard presentation.expandsWideTables, presentation.truncatesTables else {
+        return try renderTable(source, to: output)
+      }
+      let rows = try PeekedRows(source)
+      if fitsWindow(rows) { return try renderTable(rows, to: output) }
+      try renderVertical(rows, to: output)
     case .vertical: try renderVertical(source, to: output)
     case .json: try write(source, JSONRows(isArray: true), to: output)
     case .jsonl: try write(source, JSONRows(isArray: false), to: output)
@@ -40,7 +46,9 @@ extension Renderer {
     _ source: any RowSource, _ writer: some RowWriter, to output: any TextOutput
   ) throws(EngineError) {
     var writer = writer
-    try writer.writeAll(source, to: LineSink(dataOutput(output), interrupt: interrupt))
+    let omitsHeader = presentation.showsOnlyRows && [.csv, .tsv].contains(presentation.format)
+    try writer.writeAll(
+      source, to: LineSink(dataOutput(output), interrupt: interrupt), omitsHeader: omitsHeader)
   }
 
   private func renderVertical(
@@ -60,7 +68,7 @@ extension Renderer {
   /// informative.
   func writeFooter(rowCount: Int, notes: [String], tag: String?, to output: any TextOutput) {
     let rows = rowCount == 1 ? "(1 row)" : "(\(ProgressLine.grouped(rowCount)) rows)"
-    var lines = [palette.painted(rows, as: .dim)]
+    var lines = presentation.showsOnlyRows ? [] : [palette.painted(rows, as: .dim)]
     if !notes.isEmpty {
       let separator = presentation.usesASCII ? ", " : " · "
       lines.append(palette.painted(notes.joined(separator: separator), as: .dim))
@@ -68,6 +76,6 @@ extension Renderer {
     if let tag, !Self.readOnlyTagPrefixes.contains(where: tag.hasPrefix) {
       lines += tag.split(separator: "\n").map { VisibleText.line(String($0)) }
     }
-    output.write(lines.joined(separator: "\n") + "\n")
+    output.write(lines.map { $0 + "\n" }.joined())
   }
 }

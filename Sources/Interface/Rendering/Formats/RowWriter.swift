@@ -18,13 +18,13 @@ extension RowWriter {
   /// - Returns: the number of rows written.
   @discardableResult
   mutating func writeAll(
-    _ source: any RowSource, to sink: LineSink
+    _ source: any RowSource, to sink: LineSink, omitsHeader: Bool = false
   ) throws(EngineError) -> Int {
     var sink = sink
     sink.reserve()
     defer { sink.flush() }
     var batch = try source.nextBatch()
-    begin(source.columns, sample: batch, to: &sink)
+    if !omitsHeader { begin(source.columns, sample: batch, to: &sink) }
     var rowCount = 0
     while let current = batch {
       for row in 0..<current.rowCount where !sink.isClosed { write(current, row: row, to: &sink) }

@@ -57,7 +57,7 @@ struct VerticalRows: RowWriter {
 
   /// The `-[ RECORD 1 ]--` separator, as wide as the longest line but no wider than the terminal.
   private var rule: String {
-    let head = "-[ RECORD \(rowNumber) ]"
+    let head = presentation.showsOnlyRows ? "" : "-[ RECORD \(rowNumber) ]"
     let full = nameColumns + 3 + valueColumns
     let width = presentation.isTerminal ? min(full, presentation.width) : full
     return head + String(repeating: "-", count: max(0, width - head.utf8.count))

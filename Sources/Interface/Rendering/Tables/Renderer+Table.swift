@@ -28,6 +28,13 @@ extension Renderer {
     }
   }
 
+  /// Whether the first rows fit the window as a table, without hidden columns or truncated values.
+  func fitsWindow(_ rows: PeekedRows) -> Bool {
+    var sample: [[TableCell]] = []
+    if let first = rows.first { append(first, to: &sample) }
+    return TablePrinter(rows.columns, rows: sample, presentation, palette).notes.isEmpty
+  }
+
   private func printAll(
     _ source: any RowSource, to sink: inout LineSink
   ) throws(EngineError) -> (rowCount: Int, notes: [String]) {

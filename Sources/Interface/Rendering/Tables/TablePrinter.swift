@@ -27,7 +27,7 @@ struct TablePrinter {
     }
     layout = TableLayout(
       natural: natural, isShortenable: columns.map { $0.kind != .number },
-      limit: presentation.isTerminal ? presentation.tableWidthMax ?? presentation.width : nil,
+      limit: presentation.truncatesTables ? presentation.tableWidthMax ?? presentation.width : nil,
       edge: style.edgeColumns,
       separator: TableStyle.separatorColumns)
     widths = layout.widths + (layout.hiddenCount > 0 ? [1] : [])
@@ -63,6 +63,7 @@ struct TablePrinter {
 
   mutating func header(to sink: inout LineSink) {
     rule(.top, to: &sink)
+    if presentation.showsOnlyRows { return }
     let cells = columns.map { column -> TableCell in
       let name = VisibleText.line(column.name)
       return TableCell(lines: [name], columns: TextWidth.columns(of: name), role: .accent)
@@ -127,7 +128,7 @@ struct TablePrinter {
     to line: inout StyledLine
   ) {
     var text = lineIndex < cell.lines.count ? cell.lines[lineIndex] : ""
-    if presentation.isTerminal && cell.columns > width {
+    if presentation.truncatesTables && cell.columns > width {
       let fitted = TextWidth.fitting(text, columns: width, ellipsis: presentation.ellipsis)
       if fitted != text { hasTruncated = true }
       text = fitted

@@ -83,7 +83,7 @@ extension Renderer {
   /// The output for data that is written as it is stored: a terminal gets its control characters
   /// escaped, and a file or pipe gets the exact bytes.
   public func dataOutput(_ output: any TextOutput) -> any TextOutput {
-    presentation.isTerminal && !presentation.isRedirected ? EscapingOutput(output) : output
+    presentation.isTerminal ? EscapingOutput(output) : output
   }
 }
 
