@@ -26,6 +26,7 @@ public var documentFamily: Family {
 
 private let shellSupport: ShellSupport = {
   var shell = ShellSupport()
+  shell.variableSites = { text, _ in JavaScriptVariables.sites(in: text) }
   shell.example = "db.pets.insertOne({name: 'Rex'})"
   shell.clientPrograms = ["mongosh**", "mongo"]
   shell.importsDocuments = true

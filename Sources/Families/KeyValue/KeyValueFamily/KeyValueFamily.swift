@@ -25,6 +25,11 @@ public var keyValueFamily: Family {
 
 private let shellSupport: ShellSupport = {
   var shell = ShellSupport()
+  shell.variableSites = { text, _ in
+    WordSyntax(
+      .escaped, enclosures: [.init("'", "'", escaping: "'"), .doubleQuotes], rules: [.endsWithLine]
+    ).sites(in: WordSyntax.body(of: text))
+  }
   shell.example = "SET greeting hello"
   shell.clientPrograms = ["redis-cli**", "valkey-cli**"]
   for policy in ["always", "everysec", "no"] {

@@ -22,6 +22,9 @@ public var queueFamily: Family {
 
 private let shellSupport: ShellSupport = {
   var shell = ShellSupport()
+  shell.variableSites = { text, _ in
+    WordSyntax(.escaped, rules: [.embedsJSON]).sites(in: WordSyntax.body(of: text))
+  }
   shell.example = "queue.declare jobs"
   shell.equivalents = [
     .listTables: "queues", .listDatabases: "rabbitmqctl list_vhosts", .showSchema: "bindings",

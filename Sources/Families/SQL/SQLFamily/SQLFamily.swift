@@ -25,6 +25,8 @@ public var sqlFamily: Family {
 
 private let shellSupport: ShellSupport = {
   var shell = ShellSupport()
+  shell.variableSites = { SQLScripts.variableSites(in: $0, $1) }
+  shell.psqlDialect = SQLScripts()
   shell.example = "SELECT 1 + 1;"
   shell.clientPrograms = ["psql**", "mysql**", "sqlite3**"]
   shell.typicalStatements = [

@@ -26,6 +26,7 @@ public var searchFamily: Family {
 
 private let shellSupport: ShellSupport = {
   var shell = ShellSupport()
+  shell.variableSites = { text, _ in RequestVariables.sites(in: text) }
   shell.example = "PUT /pets/_doc/1 {\"name\": \"Rex\"}"
   shell.importsDocuments = true
   shell.typicalStatements = ["get /**", "put /**", "post /**", "delete /**"]

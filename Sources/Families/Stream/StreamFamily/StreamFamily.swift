@@ -23,6 +23,16 @@ public var streamFamily: Family {
 
 private let shellSupport: ShellSupport = {
   var shell = ShellSupport()
+  shell.variableSites = { text, _ in
+    let comment = WordSyntax.Enclosure("--", "\n")
+    let body = WordSyntax.body(of: text, comments: [comment, .init("#", "\n")])
+    let syntax =
+      isStreamQuery(Array(body))
+      ? WordSyntax(
+        .doubled, enclosures: [.singleQuotes, .init("\"", "\""), .init("`", "`"), comment])
+      : WordSyntax(.escaped, rules: [.embedsJSON, .hasEscapes, .endsWithLine])
+    return syntax.sites(in: body)
+  }
   shell.example = "produce events hello"
   shell.equivalents = [
     .listTables: "topic list", .showSchema: "topic describe", .describeTable: "topic describe *",

@@ -23,6 +23,17 @@ public var wideColumnFamily: Family {
 
 private let shellSupport: ShellSupport = {
   var shell = ShellSupport()
+  shell.variableSites = { text, session in
+    let all = session.promptSupport?.tokens(in: VariableSite.lexable(text)) ?? []
+    var tokens = all.filter { $0.kind != .comment }.map(\.range)
+    if let first = tokens.first, text[first].map(ASCII.lowercased) == Array("copy".utf8) {
+      // Rows of data may follow the statement.
+      tokens = Array(tokens.prefix { text[$0].first != UInt8(ascii: ";") })
+    }
+    return VariableSite.colons(among: tokens, in: text).map {
+      VariableSite(tokens[$0].lowerBound, .doubled)
+    }
+  }
   shell.example = "DESCRIBE KEYSPACES;"
   shell.clientPrograms = ["cqlsh**"]
   shell.typicalStatements = ["create keyspace **"]

@@ -26,6 +26,12 @@ package struct ShellSupport: Sendable {
   /// Statements that `\compare` accepts by a short name in lower case. A name that ends in ` *`
   /// takes one argument, which replaces the `*` in its statement.
   package var namedSettings: [String: String] = [:]
+  /// Finds the positions in a statement at which script variables are substituted, in order.
+  package var variableSites: @Sendable ([UInt8], any Session) -> [VariableSite] = { text, _ in
+    WordSyntax(.doubled).sites(in: text[...])
+  }
+  /// Set if the family's scripts are written for psql.
+  package var psqlDialect: (any PsqlDialect)?
 
   package init() {}
 }

@@ -1,5 +1,10 @@
 import EngineAPI
 
+/// The ranges of a statement's tokens, up to the first lexical error.
+package func cypherTokenRanges(in text: [UInt8]) -> [Range<Int>] {
+  CypherLexer.tokensSoFar(of: text).map { $0.start..<$0.end }
+}
+
 /// Splits a Cypher statement into tokens.
 struct CypherLexer {
   private static let pairs: Set<[UInt8]> = Set(

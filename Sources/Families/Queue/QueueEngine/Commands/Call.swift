@@ -22,10 +22,16 @@ struct Call {
       words = [Array(named.dropFirst(Self.namePrefix.count))]
       parts = parts.dropFirst(2)
     }
+    if line.count > 3, line[2].isEmpty, line[3].starts(with: Self.bodyPrefix.utf8),
+      line[0].elementsEqual("publish".utf8)
+    {
+      words = [line[1], Array(line[3].dropFirst(Self.bodyPrefix.count))]
+      parts = line.dropFirst(4)
+    }
     // Programs put the positional words first, in which case there is no ambiguity.
     let needed = command.words.count - command.optionalCount
     let options = parts.map { Self.option($0, of: command) }
-    var missing = max(0, needed - options.count { $0 == nil })
+    var missing = max(0, needed - words.count - options.count { $0 == nil })
     var isLeading = true
     for (part, option) in zip(parts, options) {
       if let option, !(isLeading && missing > 0) {
@@ -45,6 +51,17 @@ struct Call {
   }
 
   private static let namePrefix = "name="
+  private static let bodyPrefix = "body="
+
+  /// The words of a line whose third word was quoted. The body of `publish` is optional, so one
+  /// that looks like an option is written as `"" body=persistent`.
+  static func protectingBody(in line: [[UInt8]]) -> [[UInt8]] {
+    guard line[0].elementsEqual("publish".utf8), let (command, _) = CommandTable.find(line),
+      option(line[2], of: command) != nil, option(line[1], of: command) == nil,
+      line.dropFirst(3).allSatisfy({ option($0, of: command) != nil })
+    else { return line }
+    return [line[0], line[1], [], Array(bodyPrefix.utf8) + line[2]] + line.dropFirst(3)
+  }
 
   /// The words that name the queue in `queue.declare`. The name is optional there, so one that
   /// looks like an option is written as `"" name=durable`.

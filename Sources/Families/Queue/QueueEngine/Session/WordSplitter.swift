@@ -23,6 +23,7 @@ enum WordSplitter {
         "syntax", .syntax, "a quote or a bracket is not closed",
         at: SourceSpan(start..<line.count), hint: "Quote any text that begins with { or [.")
     }
-    return words.map(\.bytes)
+    let isQuoted = words.count > 2 && "'\"".utf8.contains(line[words[2].range.lowerBound])
+    return isQuoted ? Call.protectingBody(in: words.map(\.bytes)) : words.map(\.bytes)
   }
 }

@@ -1,6 +1,9 @@
 import EngineAPI
 import TextAnalysis
 
+/// Whether a statement is in the query language, which has other quotes than a command.
+package func isStreamQuery(_ statement: [UInt8]) -> Bool { StatementScanner.isQuery(statement) }
+
 /// Finds the end of a statement in the input.
 ///
 /// | starts with | ends at |
