@@ -18,7 +18,7 @@ import Workbench
     ("kv", "select count(*) from t", "In Loupe, use `sql select count(*) from t;`"),
     ("kv", "select 99", "-"), ("kv", "nonsense", "-"), ("sql", "\\d t", "-"),
     ("sql", "select 1\\G", "`\\x` shows one line per column. End a statement with `;`."),
-    ("sql", "\\e", "Press Up to recall and edit the last statement."),
+    ("sql", "\\e", "-"),
     ("sql", "\\copy t from x", "-"), ("sql", "\\connect redis://h:1", "-"),
     ("doc", "select count(*) from t", "In Loupe, use `db.t.countDocuments()`"),
     ("doc", "db.t.nonsense()", "-"), ("cql", "show tables", "In Loupe, use `DESCRIBE TABLES;`"),

@@ -157,10 +157,31 @@ struct Interactive {
       return TerminalState.readInputLine().lowercased().hasPrefix("y")
     }
     console.hooks.page = { (write) throws(EngineError) in
-      runningLine.hide()
-      guard let terminal else { return try Pager().show(write) }
-      try terminal.whileSuspended { () throws(EngineError) in try Pager().show(write) }
+      try lendTerminal { () throws(EngineError) in try Pager().show(write) }
     }
+    let program = ForegroundProgram(files: console.files)
+    console.hooks.edit = { (path) throws(EngineError) in
+      try lendTerminal { () throws(EngineError) in
+        if let path { return rewriter.editedText = try program.edit(file: path) }
+        rewriter.editedText = try program.edit(text: rewriter.editableText)
+      }
+    }
+    console.hooks.runShell = { (command) throws(EngineError) in
+      try lendTerminal { () throws(EngineError) in
+        _ = try program.run(command.isEmpty ? "exec \"${SHELL:-/bin/sh}\"" : command)
+        // The panes would hide the command's output at once.
+        guard terminal?.isOpen == true, !command.isEmpty else { return }
+        _ = try program.run("printf 'Press Enter to continue. '; read -r line")
+      }
+    }
+  }
+
+  /// Lets another program use the terminal.
+  private func lendTerminal(_ work: () throws(EngineError) -> Void) throws(EngineError) {
+    progressIndicator.hide()
+    console.printer.output.flush()
+    guard let terminal else { return try work() }
+    try terminal.whileSuspended(work)
   }
 
   /// Offers to recover a crashed session, and starts logging this one if its data is in memory.
@@ -191,7 +212,7 @@ struct Interactive {
     }
   }
 
-  private func run(_ text: String) {
+  private func run(_ text: String, isEdited: Bool = false) {
     guard !text.utf8.allSatisfy({ $0 <= 0x20 }) else { return }
     // A command from a pane's key binding is not appended to a partial statement or added to the
     // history.
@@ -209,12 +230,18 @@ struct Interactive {
     // Run every statement of a pasted block even after an error, as if each had been typed
     // separately.
     console.workbench.fiberScheduler?.mayWait = true
+    console.script.typedEntry = isFromKey || isEdited ? nil : text
     progressIndicator.showWhileRunning { _ = console.runText(text, keepsGoing: true) }
+    console.script.typedEntry = nil
     console.workbench.fiberScheduler?.mayWait = false
     if let problem = console.recoveryLog.statementLog?.takeProblem() {
       console.printer.errors.write(problem + "\n")
       console.printer.errors.flush()
     }
+    guard let edited = rewriter.editedText.take() else { return }
+    rewriter.discardDraft()
+    console.printer.output.write(TerminalText.escaped(edited, keepsColors: false) + "\n")
+    run(edited, isEdited: true)
   }
 
   private func greet() {

@@ -14,9 +14,25 @@ final class DirectoryFiles: FileStore {
 
   private let interrupt: InterruptFlag
   private let readsStandardInput: Bool
+  /// The directory that `\cd` chose, with a trailing `/`. The process keeps its own, because the
+  /// path of an open data folder may be relative to it.
+  private var directory = ""
 
   init(interrupt: InterruptFlag, readsStandardInput: Bool = true) {
     (self.interrupt, self.readsStandardInput) = (interrupt, readsStandardInput)
+  }
+
+  var isUnrestricted: Bool { true }
+
+  func changeDirectory(to path: String) throws(EngineError) {
+    guard let real = realPath(path) else { throw .file(path, ENOENT) }
+    guard PathKind(of: real) == .folder else { throw .file(path, ENOTDIR) }
+    directory = real + "/"
+  }
+
+  private func resolved(_ typed: String) -> String {
+    let path = TerminalState.expandingTilde(typed)
+    return path.hasPrefix("/") ? path : directory + path
   }
 
   func open(_ path: String) throws(EngineError) -> any InputSource {
@@ -26,7 +42,7 @@ final class DirectoryFiles: FileStore {
       }
       return DescriptorInput(STDIN_FILENO, interrupt: interrupt)
     }
-    let path = TerminalState.expandingTilde(path)
+    let path = resolved(path)
     let descriptor = systemOpen(path, O_RDONLY | O_CLOEXEC)
     guard descriptor >= 0 else { throw .file(path, errno) }
     var status = stat()
@@ -38,14 +54,14 @@ final class DirectoryFiles: FileStore {
   }
 
   func create(_ path: String) throws(EngineError) -> any TextOutput {
-    let path = TerminalState.expandingTilde(path)
+    let path = resolved(path)
     let descriptor = systemOpen(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0o644)
     guard descriptor >= 0 else { throw .file(path, errno) }
     return DescriptorOutput(descriptor, name: path, closesAtEnd: true)
   }
 
   func replace(_ path: String) throws(EngineError) -> any TextOutput {
-    let path = TerminalState.expandingTilde(path)
+    let path = resolved(path)
     // Devices, pipes and symbolic links are written directly instead of being replaced.
     var status = stat()
     let exists = lstat(path, &status) == 0
@@ -55,27 +71,27 @@ final class DirectoryFiles: FileStore {
 
   func hasContent(_ path: String) -> Bool {
     var status = stat()
-    guard stat(TerminalState.expandingTilde(path), &status) == 0 else { return false }
+    guard stat(resolved(path), &status) == 0 else { return false }
     return status.st_mode & S_IFMT == S_IFREG && status.st_size > 0
   }
 
   func realPath(_ path: String) -> String? {
-    guard let real = realpath(TerminalState.expandingTilde(path), nil) else { return nil }
+    guard let real = realpath(resolved(path), nil) else { return nil }
     defer { free(real) }
     return String(cString: real)
   }
 
   func createFolder(_ path: String) throws(EngineError) -> DataFolder {
-    try Workspace.create(path)
+    try Workspace.create(resolved(path))
   }
 
   func openFolder(_ path: String) throws(EngineError) -> DataFolder {
-    try Workspace.open(path)
+    try Workspace.open(resolved(path))
   }
 
   func paths(startingWith prefix: String) -> [String] {
     let folder = prefix.lastIndex(of: "/").map { String(prefix[...$0]) } ?? ""
-    guard let stream = opendir(folder.isEmpty ? "." : TerminalState.expandingTilde(folder)) else {
+    guard let stream = opendir(resolved(folder.isEmpty ? "." : folder)) else {
       return []
     }
     defer { closedir(stream) }

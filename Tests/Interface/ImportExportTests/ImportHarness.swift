@@ -86,6 +86,7 @@ final class MemoryFiles: FileStore {
   var contents: [String: [UInt8]] = [:]
   /// Called before each chunk is read.
   var willRead: () -> Void = {}
+  var isUnrestricted = true
 
   func open(_ path: String) throws(EngineError) -> any InputSource {
     guard let bytes = contents[path] else {

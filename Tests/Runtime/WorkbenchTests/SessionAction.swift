@@ -45,12 +45,12 @@ struct SessionAction: Sendable {
   static let exclusions: [(commands: String, reason: String)] = [
     ("help families guide decide history echo qecho warn", "They print text and use no data."),
     ("d dt dv dm di ds df dn dT dD dO du dx dp l sf", "They only list the catalog."),
-    ("format x last timing encoding o pset record", "They affect only the output."),
+    ("format x t last timing encoding o pset record", "They affect only the output."),
     ("g gx gset gexec gdesc", "They send ordinary statements."),
-    ("set unset if elif else endif restrict unrestrict", "They affect only how input is read."),
+    ("cd set unset if elif else endif restrict unrestrict", "They affect only how input is read."),
     ("ir copy sample", "They are variants of \\run, \\import and \\export."),
     ("connect disconnect conninfo clients fault trial", "They need a server or its clients."),
-    ("quit learn recover watch panes pane play speed", "They need an interactive program."),
+    ("quit learn recover watch panes pane play speed e !", "They need an interactive program."),
     ("vs demo shake replay cache pool operation judge", "They run long workloads of their own."),
     ("skew drift", "With clock faults, the last acknowledged write need not win."),
   ]

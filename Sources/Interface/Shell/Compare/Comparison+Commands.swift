@@ -45,7 +45,8 @@ extension Comparison {
     case "help", "quit", "families", "compare", "demo", "shake", "replay", "guide", "pane", "panes",
       "screenshot", "session":
       return .console
-    case "set" where call.arguments.first == "AUTOCOMMIT": return .refused
+    case "set" where ["AUTOCOMMIT", "ON_ERROR_ROLLBACK"].contains(call.arguments.first):
+      return .refused
     case "record", "learn", "last", "baseline": return .refused
     case "fork" where !call.arguments.isEmpty: return .step(.command(line))
     case "nodes", "sessions", "step", "fault": return .sides

@@ -12,11 +12,9 @@ extension Console {
     defer { workbench.didChangeCluster?() }
     var recording: Recorder?
     do throws(EngineError) {
-      let call = try MetaCall(
-        parsing: script.variables.substituting(line), workbench: workbench, console: self,
-        files: files)
+      let call = try parse(command: line)
       if script.restriction == nil, try comparison?.run(call, at: location) == true { return .ok }
-      let isRecording = call.command.name != "record"
+      let isRecording = !["record", "e", "!"].contains(call.command.name)
       if isRecording { recording = recorder }
       recording?.record(command: line, call, of: self)
       let label = workbench.currentLabel
@@ -28,8 +26,13 @@ extension Console {
       let outcome = try call.run()
       printer.warn(exchange(&workbench.notices, with: []))
       if let outcome {
-        printer.showNotices(of: outcome)
-        try render(outcome, to: isRecording ? printer.target : printer.output)
+        // Messages about settings and scripts are not results, so `\o` does not take them.
+        let isResult = ![.results, .scripts].contains(call.command.group)
+        try printer.redirecting(to: isResult ? printer.redirection : nil) {
+          () throws(EngineError) in
+          printer.showNotices(of: outcome)
+          try render(outcome, to: isRecording ? printer.target : printer.output)
+        }
       }
       recoveryLog.endIfPersistent()
       show(afterCommand: call)
@@ -99,7 +102,12 @@ extension Console {
       script.picksFamilyByExtension
       ? ScriptFamily(workbench).index(for: path) { runner.peek() } : nil
     if let implied { workbench.switchTo(family: implied) }
-    let status = runner.run()
+    var status = runner.run()
+    if status == .ok, !isQuitting, !printer.output.isClosed,
+      script.conditions.depth > conditionDepth
+    {
+      status = report(.usage("\(path) ends without the \\endif of an \\if"), in: "", at: nil)
+    }
     script.lastScriptFamilyIndex = implied == workbench.currentFamilyIndex ? implied : nil
     if script.lastScriptFamilyIndex != nil {
       workbench.switchTo(family: origin.family, session: origin.session)
@@ -114,21 +122,6 @@ extension Console {
     var runner = ScriptRunner(
       self, source: MemoryInput(text), name: nil, keepsGoing: keepsGoing)
     return runner.run()
-  }
-}
-
-extension Console {
-  /// Applies the side effect of setting a special variable, such as `ON_ERROR_STOP`.
-  func apply(variable name: String) throws(EngineError) {
-    let isOn = Conditions.boolean(of: script.variables[name] ?? "") ?? false
-    switch name {
-    case "ON_ERROR_STOP": script.stopsOnError = isOn
-    case "AUTOCOMMIT":
-      let session = try workbench.currentSession()
-      let text = Array("SET loupe.autocommit = \(isOn ? "on" : "off")".utf8)
-      _ = try workbench.execute(text.span, in: session)
-    default: break
-    }
   }
 }
 

@@ -55,8 +55,12 @@ extension Console {
         write(of: session, nil, to: output) { (buffer) throws(EngineError) in
           try printer.renderer.render(outcome, to: buffer)
         }
+        script.variables.status.note(outcome)
+        endSavepoint(in: session)
       case .finished(let session, .failure(let error)):
         write(of: session, nil, to: output) { printer.renderer.render(error, in: "", to: $0) }
+        script.variables.status.note(error)
+        endSavepoint(in: session)
       }
     }
   }

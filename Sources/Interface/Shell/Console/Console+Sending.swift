@@ -13,31 +13,39 @@ extension Console {
     return sendingCommands.contains(String(word))
   }
 
-  /// Runs a statement as the command after it specifies.
+  /// The statement that a sending command runs again if no text precedes the command.
+  var previousStatement: (text: [UInt8], session: HostedSession)? {
+    let previous = script.previous
+    guard !previous.text.isEmpty, let family = try? workbench.familyIndex(named: previous.family),
+      let session = try? workbench.hostedSession(family: family, session: previous.session)
+    else { return nil }
+    return (previous.text, session)
+  }
+
+  /// Runs a statement as the command after it specifies. Its variables are already substituted.
   func send(
     _ statement: Span<UInt8>, as line: String, in session: HostedSession,
     at location: ScriptLocation?
   ) -> ExitStatus? {
-    let words = MetaCall.words(of: script.variables.substituting(line))
-    let argument = words.count > 1 ? words[1] : nil
     let text = statement.withUnsafeBufferPointer(Array.init)
-    func run(into consumer: @escaping Consumer) -> ExitStatus? {
-      self.run(text.span, in: session, at: location, into: consumer)
-    }
-    let command = words.first ?? ""
-    if argument == nil, command == "\\g" { return self.run(statement, in: session, at: location) }
-    if argument == nil, command == "\\gx" {
-      return printer.withVerticalFormat { self.run(statement, in: session, at: location) }
+    func run(into consumer: Consumer? = nil) -> ExitStatus? {
+      defer {
+        if psqlDialect(of: session) != nil {
+          script.previous.set(text.span, family: session.host.family.name, session: session.name)
+        }
+      }
+      return self.run(text.span, in: session, at: location, isVerbatim: true, into: consumer)
     }
     do throws(EngineError) {
+      let call = try parse(command: line)
+      try call.expect(0...1)
+      let (command, argument) = ("\\" + call.command.name, call.arguments.first)
+      if argument == nil, command == "\\g" { return run() }
+      if argument == nil, command == "\\gx" { return printer.withVerticalFormat { run() } }
       guard command != "\\watch" else {
         return try `repeat`(statement, every: argument ?? "2", in: session, at: location)
       }
-      guard comparison == nil else {
-        throw .usage(
-          "a comparison has several results, so none can be stored or written to a file",
-          hint: "\\compare off ends the comparison.")
-      }
+      guard comparison == nil else { throw .severalResults() }
       let word = argument ?? ""
       switch command {
       case "\\gset":
@@ -51,9 +59,12 @@ extension Console {
         return failure ?? runAll(texts, in: session, at: location)
       default:
         guard !word.hasPrefix("|") else { throw .notSupportedYet("\\g into a program") }
+        guard !word.hasPrefix("(") else { throw .notSupportedYet("\\g with options") }
         let write: Consumer = { [self] outcome throws(EngineError) in
           let file = try files.create(word)
-          try printer.renderCheckingFormulas(outcome, to: file)
+          try printer.redirecting(to: file) { () throws(EngineError) in
+            try printer.renderCheckingFormulas(outcome, to: file)
+          }
           try file.finish()
         }
         return command == "\\gx"
@@ -109,7 +120,9 @@ extension Console {
   {
     var worst: ExitStatus?
     for text in texts {
-      guard let failure = run(text.span, in: session, at: location) else { continue }
+      guard let failure = run(text.span, in: session, at: location, isVerbatim: true) else {
+        continue
+      }
       worst = failure
       guard script.continuesAfterFailure else { break }
     }

@@ -46,6 +46,8 @@ public final class Console {
   public internal(set) var isQuitting = false
   /// Whether a `\record` file is incomplete because a write failed.
   public internal(set) var hasLostRecording = false
+  /// The dialect of the family that ran the last statement, which saves a lookup per statement.
+  var cachedDialect: (family: String, dialect: (any PsqlDialect)?) = ("", nil)
   private var lastFlushError: EngineError?
 
   public init(
@@ -69,10 +71,11 @@ public final class Console {
   typealias Consumer = (Outcome) throws(EngineError) -> Void
 
   /// Runs one statement and shows its result, or passes it to a consumer.
+  /// - Parameter isVerbatim: whether variables are left as they are.
   /// - Returns: nil if it succeeded.
   func run(
     _ statement: Span<UInt8>, in hostedSession: HostedSession, at location: ScriptLocation?,
-    into consumer: Consumer? = nil
+    isVerbatim: Bool = false, into consumer: Consumer? = nil
   ) -> ExitStatus? {
     if hostedSession.isWaiting, let failure = awaitResult(of: hostedSession, at: location) {
       return failure
@@ -89,16 +92,27 @@ public final class Console {
     }
     if let location { printer.warnAboutEncoding(statement, in: hostedSession, at: location) }
     printer.beginStatement()
-    if let consumer {
-      let text =
-        script.variables.substituting(statement) ?? statement.withUnsafeBufferPointer(Array.init)
-      return runExactly(text.span, in: hostedSession, at: location, into: consumer)
+    let dialect = psqlDialect(of: hostedSession)
+    if dialect == nil { script.previous.clear() }
+    if !isVerbatim, dialect != nil || !script.variables.isEmpty {
+      if let replaced = substituting(statement, in: hostedSession) {
+        remember(replaced.span, in: hostedSession)
+        return consumer == nil
+          ? runSubstituted(replaced, in: hostedSession, at: location)
+          : runExactly(replaced.span, in: hostedSession, at: location, into: consumer)
+      }
+      remember(statement, in: hostedSession)
     }
-    guard !hasExtras else { return runWithExtras(statement, in: hostedSession, at: location) }
+    guard consumer == nil, !hasExtras, dialect?.fileCopy(statement) == nil else {
+      return runExactly(statement, in: hostedSession, at: location, into: consumer)
+    }
     var failure: ExitStatus?
     do throws(EngineError) {
-      try show(try workbench.execute(statement, in: hostedSession, files), to: printer.output)
+      let outcome = try workbench.execute(statement, in: hostedSession, files)
+      try show(outcome, to: printer.output)
+      script.variables.status.note(outcome)
     } catch {
+      script.variables.status.note(error)
       failure = report(error, in: text(statement), at: location)
     }
     showEvents(of: hostedSession)
@@ -125,13 +139,9 @@ public final class Console {
       || observer != nil
   }
 
-  private func runWithExtras(
-    _ statement: Span<UInt8>, in hostedSession: HostedSession, at location: ScriptLocation?
-  ) -> ExitStatus? {
-    if let replaced = script.variables.substituting(statement) {
-      return runSubstituted(replaced, in: hostedSession, at: location)
-    }
-    return runExactly(statement, in: hostedSession, at: location)
+  private func remember(_ statement: Span<UInt8>, in hostedSession: HostedSession) {
+    guard cachedDialect.dialect != nil else { return }
+    script.previous.set(statement, family: cachedDialect.family, session: hostedSession.name)
   }
 
   /// Runs text after variable substitution, which may have produced several statements.
@@ -162,18 +172,29 @@ public final class Console {
   ) -> ExitStatus? {
     if script.runDepth <= 1 { echo?(text(statement), label(of: hostedSession)) }
     observer?(.started(text(statement), label: hostedSession.label))
-    if let comparison { return comparison.run(text(statement), at: location) }
+    let copy = fileCopy(statement, in: hostedSession)
+    if let comparison {
+      script.variables.status = StatementStatus()
+      if copy?.direction == .intoFile { return report(.severalResults(), in: "", at: location) }
+      return comparison.run(text(statement), at: location)
+    }
     guard comparedRun?.begin(text(statement), in: hostedSession, at: location) != false else {
       return nil
     }
     recorder?.record(statement, in: hostedSession, of: self)
-    let isLogged = recoveryLog.append(statement, in: hostedSession)
+    let stepBefore = setSavepoint(in: hostedSession)
+    let isLogged = copy == nil && recoveryLog.append(statement, in: hostedSession)
     if isLogged { recoveryLog.statementLog?.note(isRunning: true) }
     let start = printer.showsTiming ? stopwatch.monotonicNanoseconds : 0
     var failure: ExitStatus?
     var hasRun = false
     do throws(EngineError) {
-      let outcome = try workbench.execute(statement, in: hostedSession, files)
+      let outcome: Outcome
+      if let copy {
+        outcome = try run(copy, for: statement, in: hostedSession)
+      } else {
+        outcome = try workbench.execute(statement, in: hostedSession, files)
+      }
       hasRun = true
       if let consumer {
         printer.warn(outcome.notices)
@@ -181,8 +202,10 @@ public final class Console {
       } else {
         try show(outcome, to: printer.target)
       }
+      script.variables.status.note(outcome)
       recorder?.note(success: true)
     } catch {
+      script.variables.status.note(error)
       recorder?.note(success: hasRun && consumer != nil)
       comparedRun?.note(error)
       if isLogged, !hasRun, error.category == .interrupted {
@@ -191,6 +214,10 @@ public final class Console {
       failure = report(error, in: text(statement), at: location)
     }
     if isLogged { recoveryLog.statementLog?.note(isRunning: false) }
+    if let stepBefore, !hostedSession.isWaiting {
+      endSavepoint(in: hostedSession)
+      workbench.steps.endScript(named: text(statement), after: stepBefore)
+    }
     if printer.showsTiming {
       printer.showTiming(nanoseconds: stopwatch.monotonicNanoseconds - start)
     }

@@ -21,9 +21,19 @@ public protocol FileStore: AnyObject {
   func createFolder(_ path: String) throws(EngineError) -> DataFolder
   /// Opens an existing data directory.
   func openFolder(_ path: String) throws(EngineError) -> DataFolder
+  /// Whether these are the user's own files rather than a sandbox.
+  var isUnrestricted: Bool { get }
+  /// Sets the directory against which relative paths are resolved.
+  func changeDirectory(to path: String) throws(EngineError)
 }
 
 extension FileStore {
+  public var isUnrestricted: Bool { false }
+
+  public func changeDirectory(to path: String) throws(EngineError) {
+    throw .usage("cannot change to '\(path)': folders are not available here")
+  }
+
   public func createFolder(_ path: String) throws(EngineError) -> DataFolder {
     throw .usage("cannot save to '\(path)': folders are not available here")
   }

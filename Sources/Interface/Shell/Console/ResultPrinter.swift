@@ -52,8 +52,23 @@ public final class ResultPrinter {
   /// The destination of results: standard output, plus any recording.
   var target: any TextOutput { redirection ?? tee ?? output }
 
+  /// Runs `work` with results sent to a file, or to standard output if `file` is nil.
+  func redirecting<Failure>(to file: (any TextOutput)?, _ work: () throws(Failure) -> Void)
+    throws(Failure)
+  {
+    let before = exchange(&redirection, with: file)
+    defer { redirection = before }
+    try work()
+  }
+
   /// Writes a result, unless a file is running quietly. At the prompt, it is kept for `\last`.
   func render(_ outcome: Outcome, to output: any TextOutput) throws(EngineError) {
+    if quietRun != nil, redirection != nil {
+      try renderCheckingFormulas(outcome, to: output)
+      // The statement still counts in the run's summary.
+      try quietRun?.drain(.message(""), interrupt: interrupt)
+      return
+    }
     if quietRun != nil {
       try quietRun?.drain(outcome, interrupt: interrupt)
       return
@@ -102,7 +117,7 @@ public final class ResultPrinter {
 
   /// Writes the engine's notices to standard error when results are not being read interactively.
   func showNotices(of outcome: Outcome) {
-    if !presentation.isTerminal || quietRun != nil { warn(outcome.notices) }
+    if !presentation.isTerminal || redirection != nil || quietRun != nil { warn(outcome.notices) }
   }
 
   /// Writes notices to standard error, after the results so far.

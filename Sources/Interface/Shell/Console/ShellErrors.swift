@@ -1,4 +1,5 @@
 import EngineAPI
+import Workbench
 
 /// The errors that only the shell reports.
 extension EngineError {
@@ -17,6 +18,12 @@ extension EngineError {
 
   static func notSupportedYet(_ what: String) -> EngineError {
     EngineError("unsupported", .unsupported, "\(what) is not supported yet")
+  }
+
+  static func severalResults() -> EngineError {
+    .usage(
+      "a comparison has several results, so none can be stored or written to a file",
+      hint: "\\compare off ends the comparison.")
   }
 
   static func incompleteStatement() -> EngineError {

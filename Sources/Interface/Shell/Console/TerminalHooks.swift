@@ -16,6 +16,10 @@ public struct TerminalHooks {
   /// Shows long output in a pager, for `\last --pager`.
   public var page:
     ((_ write: (any TextOutput) throws(EngineError) -> Void) throws(EngineError) -> Void)?
+  /// Opens a file or the last statement in the user's editor, for `\e`.
+  public var edit: ((_ path: String?) throws(EngineError) -> Void)?
+  /// Runs a shell command, or an interactive shell if it is empty, for `\!`.
+  public var runShell: ((_ command: String) throws(EngineError) -> Void)?
   /// Runs lessons until the learner quits, for `\learn`.
   public var learn: ((_ arguments: [String]) throws(EngineError) -> Void)?
   /// Replays a recorded lesson draft to update its results, and returns a summary of the outcome.

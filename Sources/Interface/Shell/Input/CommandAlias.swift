@@ -49,13 +49,11 @@ struct CommandAlias: Sendable {
     CommandAlias([".mode", "\\pset**", "\\a", ".headers**"], "\\format"),
     CommandAlias([".timer**"], "\\timing"),
     // Editing and shell control.
-    CommandAlias(
-      ["\\e", "\\e *", "\\edit**", "edit"],
-      "Press Up to recall and edit the last statement."),
+    CommandAlias(["edit"], "\\e"),
     CommandAlias(["\\s", "history"], "\\history"),
     CommandAlias(["clear", "cls", ".clear"], "Ctrl-L clears the screen."),
-    CommandAlias(["\\h", ".help", "/help", "man", "hepl", "hlep"], "\\help"),
-    CommandAlias(["\\h *", ".help *", "man *"], "\\help *"),
+    CommandAlias([".help", "/help", "man", "hepl", "hlep"], "\\help"),
+    CommandAlias([".help *", "man *"], "\\help *"),
     CommandAlias(
       [
         ".quit", ".exit", "/quit", "/exit", "bye", "logout", ":q", "exit()", "quit()", "exti",

@@ -15,6 +15,12 @@ public final class InputRewriter {
   private let assistant: PromptAssistant
   private let aliases: CommandAliases
   private var unfinished = (text: "", listener: "")
+  private var lastStatement = ""
+  /// The text that `\e` has saved, which runs next as if it had been typed.
+  public var editedText: String?
+
+  /// The text for `\e`: the unfinished statement, or else the last one.
+  public var editableText: String { draft.isEmpty ? lastStatement : draft }
 
   /// An unfinished statement that was interrupted by a command. It is discarded if that command
   /// switched to another family or server.
@@ -41,11 +47,23 @@ public final class InputRewriter {
   /// Processes input submitted with Enter.
   /// - Returns: the text to run and add to the history; nil if there is nothing to run yet.
   public func take(_ text: String) -> String? {
-    let whole = draft + text
+    let (before, whole) = (draft, draft + text)
+    // Text in an inactive `\if` branch does not become part of the unfinished statement.
+    guard before.isEmpty || console.script.conditions.isActive else { return text }
     draft = ""
+    if whole.hasSuffix(" \\e"), case let beginning = String(whole.dropLast(2)),
+      !assistant.isComplete(beginning), !endsInsideLiteral(beginning)
+    {
+      draft = beginning
+      return "\\e"
+    }
     if let aside = trailingCommand(in: whole) {
+      if Console.sends(aside.line), !aside.line.hasPrefix("\\watch") {
+        lastStatement = whole
+        return whole
+      }
       if aside.line.hasPrefix("\\") {
-        draft = aside.beginning
+        if console.script.conditions.isActive { draft = aside.beginning }
         return aside.line
       }
       // Keep the line as part of the statement, since `help` may be an ordinary identifier.
@@ -59,6 +77,7 @@ public final class InputRewriter {
       draft = whole + "\n"
       return nil
     }
+    if !whole.trimmed.hasPrefix("\\") { lastStatement = whole }
     return whole
   }
 

@@ -99,7 +99,8 @@ struct MetaCommand: Sendable {
     + resultCommands
     + scriptCommands + viewCommands + paneCommands + timeCommands + timelineCommands
     + engineCommands
-    + catalogCommands + psqlCommands + clusterCommands + patternCommands + designCommands
+    + catalogCommands + psqlCommands + systemCommands + clusterCommands + patternCommands
+    + designCommands
 
   /// Looks up a command by name or alias.
   static func named(_ name: String) -> MetaCommand? {
@@ -117,9 +118,9 @@ struct MetaCall {
   let console: Console?
   let files: any FileStore
   /// The words after the name, without their quotes.
-  let arguments: [String]
+  var arguments: [String]
   /// The text after the name, as typed.
-  let rest: String
+  var rest: String
   /// Whether the name was followed by `+`.
   let isLong: Bool
 
@@ -156,22 +157,26 @@ struct MetaCall {
     return try command.run(self)
   }
 
-  /// Splits text at whitespace, except inside single or double quotes.
+  /// Splits text at whitespace, except inside single or double quotes. A doubled quote inside
+  /// quotes stands for itself.
   static func words(of text: String) -> [String] {
     var words: [String] = []
     var word: String?
-    var quote: Character?
-    for character in text {
-      if let open = quote {
-        if character == open { quote = nil } else { word = (word ?? "") + String(character) }
-      } else if character == "'" || character == "\"" {
-        quote = character
-        word = word ?? ""
-      } else if character.isWhitespace {
-        if let done = word { words.append(done) }
-        word = nil
+    var quote: Unicode.Scalar?
+    var rest = text.unicodeScalars[...]
+    while let scalar = rest.popFirst() {
+      if scalar == quote, rest.first != scalar {
+        quote = nil
+      } else if quote == nil, scalar.properties.isWhitespace {
+        if let done = word.take() { words.append(done) }
       } else {
-        word = (word ?? "") + String(character)
+        if word == nil { word = "" }
+        if scalar == quote { rest.removeFirst() }
+        if quote == nil, scalar == "'" || scalar == "\"" {
+          quote = scalar
+        } else {
+          word?.unicodeScalars.append(scalar)
+        }
       }
     }
     if let word { words.append(word) }
@@ -205,15 +210,12 @@ struct MetaCall {
     return .usage("usage: \\\(command.name)\(syntax)", hint: "See \\help \(command.name).")
   }
 
-  /// Parses `on` or `off`. With no argument, returns the opposite of the current value.
+  /// Parses a Boolean. With no argument, returns the opposite of the current value.
   func flag(now: Bool) throws(EngineError) -> Bool {
     try expect(0...1)
-    switch arguments.first {
-    case nil: return !now
-    case "on": return true
-    case "off": return false
-    default: throw usageError()
-    }
+    guard let word = arguments.first else { return !now }
+    guard let isOn = Conditions.boolean(of: word) else { throw usageError() }
+    return isOn
   }
 }
 

@@ -2,6 +2,7 @@ import Compression
 import EngineAPI
 import EngineHost
 import ImportExport
+import Rendering
 import Workbench
 
 extension MetaCommand {
@@ -11,7 +12,9 @@ extension MetaCommand {
     syntax: "TABLE [(COLUMNS)] | (QUERY) FROM | TO FILE [OPTIONS]",
     summary: "copy rows to or from a file, as in psql",
     details: [
-      "Options after the file name are passed to COPY, for example `WITH (FORMAT csv, HEADER)`."
+      "Options after the file name are passed to COPY, for example `WITH (FORMAT csv, HEADER)`.",
+      "In sql, FILE can be `stdout`, or `stdin` for the lines of the script up to `\\.`. "
+        + "`pstdin` is Loupe's standard input.",
     ],
     examples: [
       .init("\\copy stock to stock.csv with (format csv, header)", "writes the table as CSV"),
@@ -21,27 +24,78 @@ extension MetaCommand {
     ], argument: .transfer(["from", "to"])
   ) { (call) throws(EngineError) in
     let hostedSession = try call.workbench.currentSession()
-    guard let transfer = try hostedSession.session.importExport?.fileTransfer(call.rest) else {
+    var transfer = try standardInputCopy(call, in: hostedSession)
+    if transfer == nil {
+      transfer = try hostedSession.session.importExport?.fileTransfer(call.rest)
+    }
+    guard let transfer else {
       throw .usage("'\\copy' needs a family with COPY, such as sql")
     }
+    let (console, name) = (call.console, "\\copy \(call.rest)")
+    let stepBefore = console?.setSavepoint(in: hostedSession)
+    defer {
+      if let stepBefore, !hostedSession.isWaiting {
+        console?.endSavepoint(in: hostedSession)
+        call.workbench.steps.endScript(named: name, after: stepBefore)
+      }
+    }
+    do throws(EngineError) {
+      let outcome = try call.workbench.run(transfer, named: name, in: hostedSession, call.files)
+      console?.script.variables.status.note(outcome)
+      return outcome
+    } catch {
+      console?.script.variables.status.note(error)
+      throw error
+    }
+  }
+
+  private static func standardInputCopy(_ call: MetaCall, in session: HostedSession)
+    throws(EngineError) -> FileTransfer?
+  {
+    guard let console = call.console,
+      let copy = console.psqlDialect(of: session)?.streamCopy(call.rest),
+      copy.direction == .intoSession
+    else { return nil }
+    guard !console.printer.presentation.hasPrompt else {
+      throw .usage(
+        "\\copy cannot read rows from the prompt",
+        hint: "Type COPY … FROM STDIN; and then the rows.")
+    }
+    return FileTransfer(.intoSession, path: "-", statement: copy.statement)
+  }
+}
+
+extension Workbench {
+  /// Copies rows between a file and a session.
+  /// - Parameter willSend: receives the statement, followed by the file's rows if it reads any.
+  func run(
+    _ transfer: FileTransfer, named step: String, in hostedSession: HostedSession,
+    _ files: any FileStore, willSend: ([UInt8]) -> Void = { _ in }
+  ) throws(EngineError) -> Outcome {
+    let statement = Array(transfer.statement.utf8)
     switch transfer.direction {
     case .intoSession:
-      let statement = Array(transfer.statement.utf8)
       if hostedSession.session.importExport?.filesRead(by: statement.span).isEmpty == false {
-        return try call.workbench.execute(statement.span, in: hostedSession, call.files)
+        return try execute(statement.span, in: hostedSession, files)
       }
-      var text = try call.files.contents(
-        of: transfer.path, after: statement + [0x0A], call.workbench.budget)
+      var text = try files.contents(of: transfer.path, after: statement + [0x0A], budget)
       if text.last != 0x0A { text.append(0x0A) }
-      return try hostedSession.host.runStep(named: "\\copy \(call.rest)", sizeBytes: text.count) {
-        () throws(EngineError) in try call.workbench.execute(text.span, in: hostedSession)
+      willSend(text)
+      return try hostedSession.host.runStep(named: step, sizeBytes: text.count) {
+        () throws(EngineError) in try execute(text.span, in: hostedSession)
       }
     case .intoFile:
-      let text = Array(transfer.statement.utf8)
-      let outcome = try call.workbench.execute(text.span, in: hostedSession)
+      // The file is opened first, because the query may delete the rows that it returns.
+      let file = try files.replaceCompressing(transfer.path)
+      willSend(statement)
+      let outcome = try execute(statement.span, in: hostedSession)
+      if case .blocked = outcome {
+        cancelWait(of: hostedSession)
+        throw .usage(
+          "the copy was canceled, because it cannot wait while it writes a file",
+          hint: "End the transaction that blocks it, and try again.")
+      }
       guard case .rows(let source) = outcome else { return outcome }
-      let file = try call.files.replaceCompressing(transfer.path)
-      let interrupt = call.workbench.interrupt
       let name = Codec.uncompressedName(transfer.path).lowercased()
       let words = transfer.statement.lowercased().split { !$0.isLetter }
       let isCSV = name.hasSuffix(".csv") || name.hasSuffix(".tsv") || words.contains("csv")

@@ -42,7 +42,7 @@ extension Console {
     if inPager {
       guard let page = hooks.page else { throw .usage("no pager is available here") }
       whole.width = Self.pagerWidth
-      whole.isRedirected = false
+      (whole.isRedirected, whole.isPaged) = (false, true)
       let renderer = Renderer(whole, interrupt: workbench.interrupt)
       try page { (output) throws(EngineError) in try renderer.render(result, to: output) }
     } else {

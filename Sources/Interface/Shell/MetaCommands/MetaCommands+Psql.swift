@@ -52,8 +52,7 @@ extension MetaCommand {
         summary: "print text to the query output stream (see \\o)"
       ) { (call) throws(EngineError) in
         let console = try call.requireConsole()
-        console.printer.renderer.dataOutput(console.printer.target).write(
-          call.arguments.joined(separator: " ") + "\n")
+        console.printer.renderer.dataOutput(console.printer.target).write(call.echoedText)
         return nil
       },
       MetaCommand(
@@ -61,19 +60,24 @@ extension MetaCommand {
       ) { (call) throws(EngineError) in
         let console = try call.requireConsole()
         console.printer.output.flush()
-        console.printer.errorRenderer.dataOutput(console.printer.errors).write(
-          call.arguments.joined(separator: " ") + "\n")
+        console.printer.errorRenderer.dataOutput(console.printer.errors).write(call.echoedText)
         console.printer.errors.flush()
         return nil
       },
       MetaCommand(
         name: "pset", group: .results, syntax: "NAME [VALUE]",
-        summary: "set an output option, as in psql: null, format or expanded",
+        summary: "set an output option, as in psql: null, format, expanded or tuples_only",
         details: [
           "Other psql table options, such as border, have no effect, and Loupe prints a notice."
         ],
         examples: [.init("\\pset null '(null)'", "displays NULL as (null)")]
       ) { (call) throws(EngineError) in try PrintSetting.set(call) },
+      MetaCommand(
+        name: "t", group: .results, syntax: "[on | off]",
+        summary: "toggle printing only rows, without column names and row counts",
+        details: ["It applies to the formats aligned, box, vertical, csv and tsv."],
+        argument: .onOff
+      ) { (call) throws(EngineError) in try PrintSetting.setTuplesOnly(call) },
       MetaCommand(
         name: "sf", group: .catalog, syntax: "FUNCTION", summary: "show a function's definition"
       ) { (call) throws(EngineError) in
@@ -119,20 +123,50 @@ extension MetaCommand {
   }
 }
 
+extension MetaCall {
+  /// The output of `\echo` and its variants. An unquoted `-n` omits the line break.
+  var echoedText: String {
+    let isOpen = arguments.first == "-n" && rest.hasPrefix("-n")
+    return arguments.dropFirst(isOpen ? 1 : 0).joined(separator: " ") + (isOpen ? "" : "\n")
+  }
+}
+
 /// Implements `\pset`.
-private enum PrintSetting {
+enum PrintSetting {
   private static let withoutEffect = [
     "border", "columns", "csv_fieldsep", "fieldsep", "fieldsep_zero", "footer", "linestyle",
     "numericlocale", "pager", "pager_min_lines", "recordsep", "recordsep_zero", "tableattr",
     "title",
-    "tuples_only", "unicode_border_linestyle", "unicode_column_linestyle",
+    "unicode_border_linestyle", "unicode_column_linestyle",
     "unicode_header_linestyle",
   ]
+
+  static func setTuplesOnly(_ call: MetaCall) throws(EngineError) -> Outcome? {
+    let printer = try call.requireConsole().printer
+    let isOn = try call.flag(now: printer.presentation.showsOnlyRows)
+    printer.presentation.showsOnlyRows = isOn
+    return call.arguments.isEmpty ? .message("Tuples only is \(isOn ? "on" : "off").") : nil
+  }
+
+  /// - Returns: whether rows are now expanded; nil if that depends on their width.
+  static func setExpanded(_ call: MetaCall) throws(EngineError) -> Bool? {
+    let printer = try call.requireConsole().printer
+    let wasOn = printer.presentation.format == .vertical
+    let isAutomatic = call.arguments.map { $0.lowercased() } == ["auto"]
+    let isOn =
+      isAutomatic ? false : try call.flag(now: wasOn || printer.presentation.expandsWideTables)
+    let plain: OutputFormat = printer.presentation.isTerminal ? .box : .tsv
+    if isOn != wasOn { printer.presentation.format = isOn ? .vertical : plain }
+    printer.presentation.expandsWideTables = isAutomatic
+    return isAutomatic ? nil : isOn
+  }
 
   static func set(_ call: MetaCall) throws(EngineError) -> Outcome? {
     try call.expect(1...2)
     let console = try call.requireConsole()
     let value = call.arguments.count > 1 ? call.arguments[1] : nil
+    var setting = call
+    setting.arguments.removeFirst()
     switch call.arguments[0] {
     case "null":
       if let value { console.printer.presentation.nullText = value }
@@ -144,18 +178,16 @@ private enum PrintSetting {
       }
       return .message("Output format is \(console.printer.presentation.format.rawValue).")
     case "expanded", "x":
-      let isOn =
-        value.map { Conditions.boolean(of: $0) ?? false }
-        ?? (console.printer.presentation.format != .vertical)
-      let plain: OutputFormat = console.printer.presentation.isTerminal ? .box : .tsv
-      console.printer.presentation.format = isOn ? .vertical : plain
-      return .message("Expanded display is \(isOn ? "on" : "off").")
+      let state = try setExpanded(setting).map { $0 ? "on" : "off" } ?? "used automatically"
+      return .message("Expanded display is \(state).")
+    case "tuples_only", "t": return try setTuplesOnly(setting)
     case let name where withoutEffect.contains(name):
       return .message("'\(name)' has no effect in Loupe; use \\format to choose the output format")
     case let name:
       throw .usage(
         "there is no setting '\(name)'",
-        hint: NearestName.hint(name, among: withoutEffect + ["null", "format", "expanded"]))
+        hint: NearestName.hint(
+          name, among: withoutEffect + ["null", "format", "expanded", "tuples_only"]))
     }
   }
 }

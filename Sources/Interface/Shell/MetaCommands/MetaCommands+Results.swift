@@ -19,14 +19,16 @@ extension MetaCommand {
       return nil
     },
     MetaCommand(
-      name: "x", group: .results, syntax: "[on | off]",
-      summary: "toggle expanded output (one line per column) for wide rows", argument: .onOff
+      name: "x", group: .results, syntax: "[on | off | auto]",
+      summary: "toggle expanded output (one line per column) for wide rows",
+      details: ["`auto` expands only the tables that are too wide for the window."],
+      argument: .words(["on", "off", "auto"])
     ) { (call) throws(EngineError) in
-      let console = try call.requireConsole()
-      let isOn = try call.flag(now: console.printer.presentation.format == .vertical)
-      let plain: OutputFormat = console.printer.presentation.isTerminal ? .box : .tsv
-      console.printer.presentation.format = isOn ? .vertical : plain
-      return .message(isOn ? "one line per column" : "format \(plain.rawValue)")
+      guard let isOn = try PrintSetting.setExpanded(call) else {
+        return .message("Expanded display is used automatically.")
+      }
+      let format = try call.requireConsole().printer.presentation.format
+      return .message(isOn ? "one line per column" : "format \(format.rawValue)")
     },
     lastCommand,
     MetaCommand(

@@ -66,7 +66,8 @@ extension MetaCommand {
       details: [
         "In a statement, `:name` is replaced by the value and `:'name'` by the quoted "
           + "value. Use `:{name}` when the name is directly followed by letters. Loupe does "
-          + "not substitute variables that are undefined or that appear inside quotes."
+          + "not substitute variables that are undefined or that appear inside quotes.",
+        "As in psql, several values are joined without spaces, so put text in single quotes.",
       ],
       examples: [.init("\\set key user:1", "GET :key now reads user:1")], argument: .variable
     ) { (call) throws(EngineError) in
@@ -75,8 +76,7 @@ extension MetaCommand {
       guard Variables.isName(name) else {
         throw .usage("a variable name can contain only letters, digits and '_'")
       }
-      console.script.variables[name] = call.arguments.dropFirst().joined(separator: " ")
-      try console.apply(variable: name)
+      try console.set(variable: name, to: call.arguments.dropFirst().joined())
       return nil
     },
     MetaCommand(
@@ -84,21 +84,17 @@ extension MetaCommand {
       argument: .variable
     ) { (call) throws(EngineError) in
       try call.expect(1...1)
-      let console = try call.requireConsole()
-      let name = call.arguments[0]
-      guard console.script.variables[name] != nil else {
-        let known = console.script.variables.sorted.map(\.name)
-        throw .usage("there is no variable '\(name)'", hint: NearestName.hint(name, among: known))
-      }
-      console.script.variables[name] = nil
+      try call.requireConsole().set(variable: call.arguments[0], to: nil)
       return nil
     },
     MetaCommand(
-      name: "echo", group: .scripts, syntax: "TEXT", summary: "print a line of text"
+      name: "echo", group: .scripts, syntax: "[-n] TEXT", summary: "print a line of text",
+      details: ["`-n` omits the line break."]
     ) { (call) throws(EngineError) in
       let console = try call.requireConsole()
-      console.printer.renderer.dataOutput(console.printer.target)
-        .write(call.arguments.joined(separator: " ") + "\n")
+      console.printer.redirecting(to: nil) {
+        console.printer.renderer.dataOutput(console.printer.target).write(call.echoedText)
+      }
       return nil
     },
     MetaCommand(

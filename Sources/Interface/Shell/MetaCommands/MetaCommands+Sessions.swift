@@ -5,7 +5,7 @@ import Workbench
 extension MetaCommand {
   static let sessionCommands: [MetaCommand] = [
     MetaCommand(
-      name: "help", aliases: ["?"], group: .session, syntax: "[TOPIC]",
+      name: "help", aliases: ["?", "h"], group: .session, syntax: "[TOPIC]",
       summary: "show help for a command, family or statement",
       details: [
         "TOPIC can be a backslash command, a family, `keys`, or a statement or group of "

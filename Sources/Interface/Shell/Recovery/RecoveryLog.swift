@@ -17,7 +17,7 @@ public final class RecoveryLog {
   /// statements are logged individually.
   private static let loggedCommands: Set = [
     "import", "copy", "undo", "redo", "rewind", "fork", "reset", "clock", "restart", "crash",
-    "close", "set", "unset", "back", "forward", "baseline", "operation",
+    "close", "set", "unset", "back", "forward", "baseline", "operation", "cd",
   ]
 
   /// Logs a statement for recovery, unless it contains a password or is sent to a real server.

@@ -17,6 +17,8 @@ struct Conditions {
 
   var depth: Int { branches.count }
   var isActive: Bool { branches.last?.isActive ?? true }
+  /// Whether an `\elif` has to evaluate its condition.
+  var isUndecided: Bool { branches.last?.isDecided == false }
 
   /// Closes the blocks that a file left open.
   mutating func close(to depth: Int) { branches.removeLast(max(0, branches.count - depth)) }
@@ -50,7 +52,9 @@ struct Conditions {
     if "true".hasPrefix(word) || "yes".hasPrefix(word) || word == "on" || word == "1" {
       return true
     }
-    if "false".hasPrefix(word) || "no".hasPrefix(word) || word == "off" || word == "0" {
+    if "false".hasPrefix(word) || "no".hasPrefix(word) || word == "of" || word == "off"
+      || word == "0"
+    {
       return false
     }
     return nil

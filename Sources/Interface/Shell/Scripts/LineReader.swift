@@ -74,11 +74,12 @@ public struct LineReader {
   /// Marks the buffer as consumed up to `offset`.
   mutating func consume(to offset: Int) { start = offset }
 
-  /// Removes a processed range from the middle of the text.
-  mutating func remove(_ range: Range<Int>) {
-    buffer.removeSubrange(range)
-    buffer.append(contentsOf: repeatElement(0, count: range.count))
-    end -= range.count
+  /// Puts text before the unconsumed input.
+  mutating func prepend(_ text: [UInt8]) {
+    let reused = min(start, text.count)
+    buffer.replaceSubrange(start - reused..<start, with: text)
+    start -= reused
+    end += text.count - reused
   }
 
   /// Reads more input, and returns false at its end. If the buffer is full, the unconsumed text

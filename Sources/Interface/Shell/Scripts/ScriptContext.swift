@@ -16,7 +16,13 @@ public final class ScriptContext {
   /// Set by `--keep-going`.
   public var keepsGoing = false
   /// The value of `\set ON_ERROR_STOP`, which overrides ``keepsGoing``; nil if it is not set.
-  var stopsOnError: Bool?
+  var stopsOnError: Bool? { variables["ON_ERROR_STOP"].flatMap(Conditions.boolean) }
+  /// The statement that `\g` sends if no text precedes it.
+  var previous = PreviousStatement()
+  /// The labels of the sessions that hold a savepoint for `ON_ERROR_ROLLBACK`.
+  var guardedSessions: Set<String> = []
+  /// The entry that is running, if the user typed it at a terminal.
+  public var typedEntry: String?
   /// Whether a script's file extension selects its family; `--family` turns that off.
   public var picksFamilyByExtension = true
   /// The family that the last script's extension selected, if the script did not leave it.
@@ -54,6 +60,25 @@ public final class ScriptContext {
     else { return path }
     return String(script[...slash]) + path
   }
+}
+
+/// The last statement, if it was in psql's dialect.
+struct PreviousStatement {
+  /// Longer statements are bulk data, which is not worth copying.
+  private static let sizeBytesMax = 1 << 20
+
+  private(set) var text: [UInt8] = []
+  private(set) var family = ""
+  private(set) var session = ""
+
+  mutating func set(_ statement: Span<UInt8>, family: String, session: String) {
+    clear()
+    guard statement.count <= Self.sizeBytesMax else { return }
+    statement.withUnsafeBufferPointer { text.append(contentsOf: $0) }
+    (self.family, self.session) = (family, session)
+  }
+
+  mutating func clear() { if !text.isEmpty { text.removeAll(keepingCapacity: true) } }
 }
 
 /// The failure of a file that a command ran. The command itself succeeded.

@@ -22,6 +22,8 @@ public struct ScriptRunner {
   /// The number of upcoming input bytes that the session has already prefetched.
   private var prefetchedByteCount = 0
   private var status = ExitStatus.ok
+  /// The beginning of a statement that a command has interrupted: psql's query buffer.
+  private var pending: (text: [UInt8], session: HostedSession)?
 
   /// - Parameter keepsGoing: whether to continue after a failed statement; nil uses the console's
   ///   setting.
@@ -51,6 +53,7 @@ public struct ScriptRunner {
         if status == .ok { status = console.report(.interrupted(), in: "", at: location) }
         break
       }
+      if lineEnd == nil, console.script.conditions.isActive { _ = resumePending(to: reader.end) }
       guard let lineEnd, runLine(to: lineEnd), !console.printer.output.isClosed else { break }
       console.printer.showProgress(
         done: reader.readSizeBytes, of: reader.source.sizeBytes, name: name)
@@ -67,14 +70,14 @@ public struct ScriptRunner {
       lineNumber += 1
       return true
     }
-    console.comparison?.endLine()
+    if pending == nil { console.comparison?.endLine() }
     let byte = reader.buffer[first]
     if byte == UInt8(ascii: "\\") { return runCommand(first..<lineEnd) }
     guard console.script.conditions.isActive else {
-      reader.consume(to: lineEnd)
-      lineNumber += 1
+      skipToCommand(before: lineEnd, in: console.workbench.currentFamily)
       return true
     }
+    if pending != nil { return resumePending(to: lineEnd) }
     do throws(EngineError) {
       let hostedSession: HostedSession
       if let route = route(first..<lineEnd) {
@@ -104,14 +107,53 @@ public struct ScriptRunner {
     }
   }
 
+  /// Skips comments or the text of an inactive branch.
+  private mutating func skipToCommand(before end: Int, in family: Family?) {
+    let text = reader.buffer[reader.start..<end]
+    let command =
+      text.contains(UInt8(ascii: "\\"))
+      ? family?.shellSupport.psqlDialect?.commandStart(in: Array(text)) : nil
+    consume(to: command.map { reader.start + $0 } ?? end)
+  }
+
+  private mutating func consume(to end: Int) {
+    countLines(reader.buffer, reader.start..<end)
+    reader.consume(to: end)
+  }
+
+  /// Continues the interrupted statement with the input up to `end`.
+  private mutating func resumePending(to end: Int) -> Bool {
+    guard let (text, session) = pending.take() else { return true }
+    let length = text.count + end - reader.start
+    reader.prepend(text)
+    lineNumber -= text.count { $0 == 0x0A }
+    return runStatements(of: session, reader.start + length, extensionCount: 1)
+  }
+
+  /// Runs the command at the start of a range. Anything after its arguments stays unconsumed.
   private mutating func runCommand(_ range: Range<Int>) -> Bool {
-    let line = String(decoding: reader.buffer[range], as: UTF8.self)
-    reader.consume(to: range.upperBound)
+    let bytes = Array(reader.buffer[range])
+    let length = PsqlArguments(bytes)?.length ?? bytes.count
+    let line = String(decoding: bytes[..<length], as: UTF8.self)
     let location = location
-    lineNumber += 1
-    let word = line.drop { $0.isWhitespace }.prefix { !$0.isWhitespace }
+    consume(to: range.lowerBound + length)
+    let word = line.prefix { !$0.isWhitespace }
+    let isAllowed = console.script.restriction == nil
     if Conditions.isCondition(word) { return runConditional(word, line, at: location) }
     guard console.script.conditions.isActive else { return true }
+    if isAllowed, Console.sends(line),
+      let (text, session) = pending.take() ?? (word == "\\watch" ? nil : console.previousStatement)
+    {
+      var (session, start) = (session, location)
+      guard session.isOpen || reopen(&session) else { return recordFailure(.statementFailed) }
+      start?.line = max(1, (location?.line ?? 0) - text.count { $0 == 0x0A })
+      let failure = console.send(text.span, as: line, in: session, at: start)
+      return failure.map { recordFailure($0) } ?? true
+    }
+    if isAllowed, word == "\\copy", pending == nil {
+      pending = console.inlineCopy(line, hasData: name != nil || reader.start < reader.end)
+      if pending != nil { return resumePending(to: reader.start) }
+    }
     switch console.runCommand(line, at: location) {
     case .ok: return true
     case let failure: return recordFailure(failure)
@@ -122,13 +164,21 @@ public struct ScriptRunner {
   private mutating func runConditional(
     _ word: Substring, _ line: String, at location: ScriptLocation?
   ) -> Bool {
-    let text = MetaCall.words(of: console.script.variables.substituting(line)).dropFirst()
-      .joined(separator: " ")
-    let isAsked = word == "\\if" || word == "\\elif"
-    let truth = isAsked ? Conditions.boolean(of: text) : true
-    if truth == nil, console.script.conditions.isActive {
-      console.printer.errors.write("\"\(text)\" is neither true nor false, and counts as false\n")
-      console.printer.errors.flush()
+    let conditions = console.script.conditions
+    var truth: Bool? = true
+    if word == "\\if" && conditions.isActive || word == "\\elif" && conditions.isUndecided {
+      do throws(EngineError) {
+        let text = try console.parse(command: line).arguments.joined(separator: " ")
+        truth = Conditions.boolean(of: text)
+        if truth == nil {
+          console.printer.warn([
+            Notice("\"\(text)\" is neither true nor false, and counts as false")
+          ])
+        }
+      } catch {
+        truth = nil
+        guard recordFailure(console.report(error, in: "", at: location)) else { return false }
+      }
     }
     let isPlaced: Bool
     switch word {
@@ -150,31 +200,11 @@ public struct ScriptRunner {
     return min(end + 1, windowEnd)
   }
 
-  /// Runs a backslash command that follows statement text. A command such as `\g` sends that text.
-  /// - Returns: false if the script must stop.
-  private mutating func runTrailingCommand(
-    _ count: Int, in hostedSession: HostedSession, commandEnd end: Int
-  ) -> Bool {
-    let start = reader.start
-    let bytes = reader.buffer
-    let line = String(decoding: bytes[(start + count)..<end], as: UTF8.self)
-    guard Console.sends(line) else {
-      // The statement continues after the command.
-      let status = console.runCommand(line, at: location)
-      reader.remove(start + count..<end)
-      return status == .ok || recordFailure(status)
-    }
-    let text = bytes.span.extracting(start..<(start + count))
-    let failure = console.send(text, as: line, in: hostedSession, at: location)
-    reader.consume(to: end)
-    countLines(bytes, start..<end)
-    return failure.map { recordFailure($0) } ?? true
-  }
-
-  /// Whether a statement is complete at the end of its line, so that a command on the next line is
-  /// separate from it.
+  /// Whether a statement is complete, so that the command after it is separate from it.
   private func isComplete(_ statement: Span<UInt8>, in hostedSession: HostedSession) -> Bool {
-    guard statement.count > 0, statement[statement.count - 1] == 0x0A else { return false }
+    guard statement.count > 0, "\n;".utf8.contains(statement[statement.count - 1]) else {
+      return false
+    }
     switch hostedSession.session.extent(of: statement, isAtEnd: false) {
     case .statement, .statementUnlessContinued: return true
     case .blank, .incomplete: return false
@@ -252,8 +282,10 @@ public struct ScriptRunner {
   }
 
   /// Runs the statements on a line, reading further lines if the last statement is incomplete.
-  private mutating func runStatements(of hostedSession: HostedSession, _ lineEnd: Int) -> Bool {
-    var (hostedSession, windowEnd, extensionCount) = (hostedSession, lineEnd, 0)
+  private mutating func runStatements(
+    of hostedSession: HostedSession, _ lineEnd: Int, extensionCount: Int = 0
+  ) -> Bool {
+    var (hostedSession, windowEnd, extensionCount) = (hostedSession, lineEnd, extensionCount)
     while reader.start < windowEnd {
       // A command within the line, such as `\undo`, may have replaced the engine.
       if !hostedSession.isOpen, !reopen(&hostedSession) { return recordFailure(.statementFailed) }
@@ -264,8 +296,7 @@ public struct ScriptRunner {
         return true
       }
       if let first = firstNonBlank(to: windowEnd), let end = commandEnd(from: first, windowEnd) {
-        guard runCommand(first..<end) else { return false }
-        continue
+        return runCommand(first..<end)
       }
       let bytes = reader.buffer
       let start = reader.start
@@ -273,14 +304,14 @@ public struct ScriptRunner {
       let isLong = extensionCount > Self.singleLineCountMax
       switch extent(of: text, in: hostedSession, isAtEnd: isAtEnd, isLong: isLong, windowEnd) {
       case .statement(let count), .statementUnlessContinued(let count):
-        if let end = commandEnd(from: start + count, windowEnd),
+        if commandEnd(from: start + count, windowEnd) != nil,
           !isComplete(text.extracting(0..<count), in: hostedSession)
         {
-          guard runTrailingCommand(count, in: hostedSession, commandEnd: end) else { return false }
-          if reader.start > start { return true }
-          let isLast = reader.isAtEnd && windowEnd == end
-          windowEnd = isLast ? reader.end : reader.nextLineEnd() ?? reader.end
-          continue
+          // The command may change a variable that the text before it has used.
+          let replaced = console.substituting(text.extracting(0..<count), in: hostedSession)
+          pending = (replaced ?? Array(bytes[start..<start + count]), hostedSession)
+          consume(to: start + count)
+          return true
         }
         let failure = console.run(text.extracting(0..<count), in: hostedSession, at: location)
         reader.consume(to: start + count)
@@ -288,8 +319,7 @@ public struct ScriptRunner {
         if let failure, !recordFailure(failure) { return false }
         if bytes[start + count - 1] == 0x0A { return true }
         guard extensionCount > 0 else {
-          // Fast path: most lines hold one statement, so skip trailing whitespace without calling
-          // the session.
+          // Fast path: most lines hold one statement, so the session is not asked again.
           if skipWhitespace(to: windowEnd) { return true }
           continue
         }
@@ -297,8 +327,7 @@ public struct ScriptRunner {
         guard let end = reader.nextLineEnd() else { return true }
         windowEnd = end
       case .blank:
-        reader.consume(to: windowEnd)
-        countLines(bytes, start..<windowEnd)
+        skipToCommand(before: windowEnd, in: hostedSession.host.family)
         return true
       case .incomplete where isAtEnd:
         defer { reader.consume(to: windowEnd) }
@@ -331,8 +360,7 @@ public struct ScriptRunner {
   /// - Returns: false if anything other than whitespace remains.
   private mutating func skipWhitespace(to end: Int) -> Bool {
     guard isBlank(reader.start..<end) else { return false }
-    countLines(reader.buffer, reader.start..<end)
-    reader.consume(to: end)
+    consume(to: end)
     return true
   }
 

@@ -1,16 +1,19 @@
 import EngineAPI
+import Workbench
 
 /// Script variables, substituted into statements as in psql.
 ///
 ///     :name      the value, verbatim
 ///     :'name'    the value as a string literal
 ///     :{name}    the value, verbatim, for use when letters follow
-///     :"name"    the value as a quoted SQL identifier
+///     :"name"    the value as a quoted identifier
 ///     :{?name}   TRUE if it is set, else FALSE
 ///
-/// Undefined names and quoted text are left unchanged. `::` is never a variable.
+/// Undefined names are left unchanged. The family decides where a variable may appear and how its
+/// value is quoted (``VariableSite``).
 public struct Variables {
   private var values: [String: String] = [:]
+  var status = StatementStatus()
 
   public init() {}
 
@@ -28,96 +31,97 @@ public struct Variables {
 
   /// Whether text is a valid variable name: letters, digits and `_`.
   public static func isName(_ text: String) -> Bool {
-    !text.isEmpty && text.utf8.allSatisfy(ASCII.isWord)
+    !text.isEmpty && text.utf8.allSatisfy(isInName)
   }
+
+  private static func isInName(_ byte: UInt8) -> Bool { ASCII.isWord(byte) || byte >= 0x80 }
+
+  /// A use of a variable that is set.
+  struct Reference {
+    var name: String
+    var value: String
+    /// The character after the colon.
+    var opening: Unicode.Scalar
+    var end: Int
+
+    var isQuoted: Bool { opening == "'" || opening == "\"" }
+
+    func text(_ quoting: VariableSite.Quoting) -> String {
+      opening == "'" ? quoting.literal(value) : opening == "\"" ? quoting.identifier(value) : value
+    }
+  }
+
+  /// The maximum depth to which values that contain variables are expanded.
+  private static let nestingMax = 8
 
   /// Substitutes variables into text; returns nil if it references none.
-  func substituting(_ text: Span<UInt8>) -> [UInt8]? {
-    guard Self.contains(UInt8(ascii: ":"), text) else { return nil }
+  /// - Parameters:
+  ///   - isPsql: whether status variables are visible, and unquoted values are expanded in turn.
+  ///     Other languages need `log:ERROR` to stay as it is.
+  ///   - active: the variables whose values are being expanded.
+  func substituting(
+    _ text: Span<UInt8>, isPsql: Bool = false, active: [String] = [],
+    sites: ([UInt8]) -> [VariableSite]
+  ) -> [UInt8]? {
+    guard isPsql || !isEmpty, mayBeUsed(in: text, isPsql: isPsql) else { return nil }
+    let bytes = text.withUnsafeBufferPointer { Array($0) }
     var result: [UInt8] = []
     var copied = 0
-    var offset = 0
-    var quote: UInt8 = 0
-    while offset < text.count {
-      let byte = text[offset]
-      if quote != 0 {
-        if byte == UInt8(ascii: "\\") { offset += 1 } else if byte == quote { quote = 0 }
-      } else if byte == UInt8(ascii: "'") || byte == UInt8(ascii: "\"") {
-        quote = byte
-      } else if byte == UInt8(ascii: ":") {
-        if offset + 1 < text.count, text[offset + 1] == byte {
-          offset += 1
-        } else if let found = variable(text, at: offset) {
-          text.extracting(copied..<offset).withUnsafeBufferPointer { result.append(contentsOf: $0) }
-          result.append(contentsOf: found.value)
-          copied = found.end
-          offset = found.end
-          continue
-        }
+    for site in sites(bytes) where site.offset >= copied {
+      guard let found = reference(in: text, at: site.offset, isPsql: isPsql),
+        found.isQuoted || !active.contains(found.name)
+      else { continue }
+      let value = Array(found.text(site.quoting).utf8)
+      var expanded: [UInt8]?
+      if isPsql, !found.isQuoted, active.count < Self.nestingMax {
+        expanded = substituting(
+          value.span, isPsql: true, active: active + [found.name], sites: sites)
       }
-      offset += 1
+      result += bytes[copied..<site.offset]
+      result += expanded ?? value
+      copied = found.end
     }
-    guard copied > 0 else { return nil }
-    text.extracting(copied..<text.count).withUnsafeBufferPointer {
-      result.append(contentsOf: $0)
-    }
-    return result
+    return copied > 0 ? result + bytes[copied...] : nil
   }
 
-  /// Replaces variable references with their values.
-  public func substituting(_ text: String) -> String {
-    let bytes = Array(text.utf8)
-    guard let result = substituting(bytes.span) else { return text }
-    return String(decoding: result, as: UTF8.self)
+  /// Whether any colon precedes a variable's name. Most statements need no lexer.
+  private func mayBeUsed(in text: Span<UInt8>, isPsql: Bool) -> Bool {
+    var start = 0
+    while let colon = text.withUnsafeBytes({
+      ByteSearch.firstIndex(of: UInt8(ascii: ":"), in: $0, from: start)
+    }) {
+      start = colon + 1
+      guard start < text.count else { break }
+      // Colons are common in data, and the names of status variables are in upper case.
+      let first = text[min(start + (ASCII.isWord(text[start]) ? 0 : 1), text.count - 1)]
+      if isEmpty, !(UInt8(ascii: "?")...UInt8(ascii: "Z")).contains(first) { continue }
+      if reference(in: text, at: colon, isPsql: isPsql) != nil { return true }
+    }
+    return false
   }
 
   /// The variable named after a colon, if it is set.
-  private func variable(_ text: Span<UInt8>, at colon: Int) -> (value: [UInt8], end: Int)? {
+  func reference(in text: Span<UInt8>, at colon: Int, isPsql: Bool) -> Reference? {
     guard colon + 1 < text.count else { return nil }
-    let opening = text[colon + 1]
-    if opening == UInt8(ascii: "{"), colon + 2 < text.count, text[colon + 2] == UInt8(ascii: "?") {
-      return definedTest(text, from: colon + 3)
-    }
+    let opening = Unicode.Scalar(text[colon + 1])
     let closing: UInt8? =
       switch opening {
-      case UInt8(ascii: "'"), UInt8(ascii: "\""): opening
-      case UInt8(ascii: "{"): UInt8(ascii: "}")
+      case "'", "\"": text[colon + 1]
+      case "{": UInt8(ascii: "}")
       default: nil
       }
-    let start = closing == nil ? colon + 1 : colon + 2
+    let isTest = opening == "{" && colon + 2 < text.count && text[colon + 2] == UInt8(ascii: "?")
+    let start = colon + (isTest ? 3 : closing == nil ? 1 : 2)
     var end = start
-    while end < text.count, ASCII.isWord(text[end]) { end += 1 }
+    while end < text.count, Self.isInName(text[end]) { end += 1 }
     guard end > start else { return nil }
     if let closing { guard end < text.count, text[end] == closing else { return nil } }
     let name = text.extracting(start..<end).withUnsafeBufferPointer {
       String(decoding: $0, as: UTF8.self)
     }
-    guard let value = values[name] else { return nil }
-    let isQuoted = closing == UInt8(ascii: "'") || closing == UInt8(ascii: "\"")
-    return (
-      isQuoted ? Self.quoted(value, with: opening) : Array(value.utf8),
-      closing == nil ? end : end + 1
-    )
-  }
-
-  /// Evaluates `:{?name}`. `start` is the offset of the name.
-  private func definedTest(_ text: Span<UInt8>, from start: Int) -> (value: [UInt8], end: Int)? {
-    var end = start
-    while end < text.count, ASCII.isWord(text[end]) { end += 1 }
-    guard end > start, end < text.count, text[end] == UInt8(ascii: "}") else { return nil }
-    let name = text.extracting(start..<end).withUnsafeBufferPointer {
-      String(decoding: $0, as: UTF8.self)
-    }
-    return (Array((values[name] == nil ? "FALSE" : "TRUE").utf8), end + 1)
-  }
-
-  /// Encloses a value in `quote`, doubling any embedded quotes as in SQL.
-  private static func quoted(_ value: String, with quote: UInt8) -> [UInt8] {
-    Array(QuotedText.quoted(value, with: quote).utf8)
-  }
-
-  private static func contains(_ byte: UInt8, _ text: Span<UInt8>) -> Bool {
-    for offset in text.indices where text[offset] == byte { return true }
-    return false
+    let stored = values[name] ?? (isPsql ? status[name] : nil)
+    guard let value = isTest ? (stored == nil ? "FALSE" : "TRUE") : stored else { return nil }
+    return Reference(
+      name: name, value: value, opening: opening, end: closing == nil ? end : end + 1)
   }
 }

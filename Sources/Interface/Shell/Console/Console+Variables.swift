@@ -1,0 +1,114 @@
+import EngineAPI
+import EngineHost
+import Rendering
+import Workbench
+
+/// Variables in statements and commands, and the variables that change how a script runs.
+extension Console {
+  func psqlDialect(of session: HostedSession) -> (any PsqlDialect)? {
+    let name = session.host.family.name
+    if name != cachedDialect.family {
+      cachedDialect = (name, session.host.family.shellSupport.psqlDialect)
+    }
+    return cachedDialect.dialect
+  }
+
+  /// - Returns: nil if the statement uses no variable.
+  func substituting(_ statement: Span<UInt8>, in session: HostedSession) -> [UInt8]? {
+    script.variables.substituting(statement, isPsql: psqlDialect(of: session) != nil) {
+      session.host.family.shellSupport.variableSites($0, session.session)
+    }
+  }
+
+  /// Parses a backslash command and substitutes the variables in its arguments.
+  func parse(command line: String) throws(EngineError) -> MetaCall {
+    var call = try MetaCall(parsing: line, workbench: workbench, console: self, files: files)
+    if let arguments = PsqlArguments(Array(line.utf8), script.variables) {
+      guard !arguments.hasBackquote else {
+        throw .usage(
+          "running a program with backquotes is not supported",
+          hint: "Pass its output with --set NAME=VALUE, or put the text in single quotes.")
+      }
+      if arguments.hasOpenQuote { printer.warn(["unterminated quoted string"]) }
+      (call.arguments, call.rest) = (arguments.words, arguments.spellings.joined(separator: " "))
+      return call
+    }
+    let (name, text) = (call.command.name, Array(call.rest.utf8))
+    guard name != "!",
+      let replaced = script.variables.substituting(text.span, sites: { sites(in: $0, of: name) })
+    else { return call }
+    call.rest = String(decoding: replaced, as: UTF8.self)
+    call.arguments = MetaCall.words(of: call.rest)
+    return call
+  }
+
+  /// The arguments of `\export` and `\copy` begin in the family's language.
+  private func sites(in text: [UInt8], of command: String) -> [VariableSite] {
+    let words = WordSyntax(.doubled)
+    guard command == "export" || command == "copy", let session = try? workbench.currentSession()
+    else { return words.sites(in: text[...]) }
+    let lowercased = text.map(ASCII.lowercased)
+    let file = text.indices.last { lowercased[$0...].starts(with: " to ".utf8) }
+    let end = command == "export" ? file ?? text.count : text.count
+    return session.host.family.shellSupport.variableSites(Array(text[..<end]), session.session)
+      + words.sites(in: text[end...])
+  }
+
+  /// Sets or deletes a variable, and applies it if it is a setting.
+  func set(variable name: String, to text: String?) throws(EngineError) {
+    guard ["AUTOCOMMIT", "ON_ERROR_STOP", "ON_ERROR_ROLLBACK"].contains(name) else {
+      return script.variables[name] = text
+    }
+    let value = text == "" ? "on" : text ?? "off"
+    let isOn = Conditions.boolean(of: value)
+    guard isOn != nil || name == "ON_ERROR_ROLLBACK" && value.lowercased() == "interactive" else {
+      throw .usage("unrecognized value \"\(value)\" for \"\(name)\": Boolean expected")
+    }
+    if name == "AUTOCOMMIT" {
+      let statement = Array("SET loupe.autocommit = \(isOn == true ? "on" : "off")".utf8)
+      _ = try workbench.execute(statement.span, in: try workbench.currentSession())
+    }
+    script.variables[name] = value
+  }
+
+  // ON_ERROR_ROLLBACK. **Source:** PostgreSQL 15, `SendQuery` in psql's `common.c`.
+
+  private static let savepoint = "SAVEPOINT pg_psql_temporary_savepoint"
+  /// After these commands the savepoint is gone, or releasing it would also release the user's.
+  private static let savepointTags = [
+    "COMMIT", "ROLLBACK", "SAVEPOINT", "RELEASE", "PREPARE TRANSACTION",
+  ]
+
+  /// Sets a savepoint if a failure of the next statement should not abort its transaction.
+  /// - Returns: the undo step before the savepoint; nil if none was attempted.
+  func setSavepoint(in session: HostedSession) -> UInt64? {
+    guard let mode = script.variables["ON_ERROR_ROLLBACK"], psqlDialect(of: session) != nil,
+      Conditions.boolean(of: mode) ?? (printer.presentation.hasPrompt && script.runDepth == 0),
+      let family = try? workbench.familyIndex(named: session.host.family.name)
+    else { return nil }
+    // A cluster's transaction is on a node. Outside a transaction, SAVEPOINT fails harmlessly.
+    let isInTransaction = session.session.promptSupport?.promptMark.hasSuffix("(TX)") == true
+    guard isInTransaction || workbench.isReplicated(family) else { return nil }
+    let step = workbench.steps.last
+    if runSilently(Self.savepoint, in: session) { script.guardedSessions.insert(session.label) }
+    return step
+  }
+
+  /// Releases the savepoint of the statement that has just ended, rolling back to it on failure.
+  func endSavepoint(in session: HostedSession) {
+    guard script.guardedSessions.remove(session.label) != nil, session.isOpen else { return }
+    let status = script.variables.status
+    guard !Self.savepointTags.contains(status.tag ?? "") else { return }
+    let wasInterrupted = workbench.interrupt.isSet
+    if wasInterrupted { workbench.interrupt.clear() }
+    defer { if wasInterrupted { workbench.interrupt.set() } }
+    if status.hasFailed == true { _ = runSilently("ROLLBACK TO \(Self.savepoint)", in: session) }
+    _ = runSilently("RELEASE \(Self.savepoint)", in: session)
+  }
+
+  private func runSilently(_ statement: String, in session: HostedSession) -> Bool {
+    let text = Array(statement.utf8)
+    _ = recoveryLog.append(text.span, in: session)
+    return (try? workbench.execute(text.span, in: session)) != nil
+  }
+}
