@@ -131,7 +131,8 @@ final class DocumentSession: Session {
   private func outcome(of value: ScriptValue) throws(EngineError) -> Outcome {
     do throws(ScriptError) {
       if case .undefined = value { return .tag("", notices: []) }
-      if case .object(let object) = value, let cursor = object.host as? CursorObject {
+      if case .object(let object) = value, let held = object.host as? CursorObject {
+        let cursor = held.printable(heldBy: object)
         shell.lastCursor = cursor
         return .documents(try CursorDocuments(cursor))
       }

@@ -38,7 +38,7 @@ extension DocumentSession {
       switch command {
       case .use(let name): return .value(.text(try shell.switchDatabase(name)))
       case .more:
-        guard let cursor = shell.lastCursor, try cursor.hasNext() else {
+        guard let cursor = shell.lastCursor, try cursor.hasUnprinted() else {
           return .value(.text("no cursor"))
         }
         return .documents(try CursorDocuments(cursor))

@@ -3,7 +3,23 @@ import JavaScript
 
 /// A lazy cursor: the query runs when the first document is requested, and results arrive in
 /// batches.
+///
+/// Printing takes no document away from a script. mongosh prints none of a file's values, so a file
+/// expects to read the whole cursor after `cursor = db.users.find()`.
 final class CursorObject: HostObject {
+  /// A document, and its value after the first `transformCount` functions of `map()`.
+  fileprivate struct Element {
+    var document: BSONDocument
+    var value: ScriptValue?
+    var transformCount = 0
+  }
+
+  /// The script's object for this cursor; nil if no script can read the cursor any more.
+  private weak var handle: ScriptObject?
+  /// The documents that have been printed, but that the script has not read yet.
+  private var printed: ArraySlice<Element> = []
+  /// The cursor that is printed instead, while this one's query has not run.
+  private var printedCopy: CursorObject?
   let database: DatabaseObject
   /// The `find` or `aggregate` command, with the options that cursor methods have added.
   private(set) var command: BSONDocument
@@ -40,6 +56,7 @@ final class CursorObject: HostObject {
         EngineError("MongoCursorInUseError", .usage, "Cursor is already initialized"),
         named: "MongoCursorInUseError")
     }
+    printedCopy = nil
     let stage = ["sort": "$sort", "skip": "$skip", "limit": "$limit", "projection": "$project"][
       name]
     if let stage, let stages = command["pipeline"]?.array {
@@ -53,20 +70,47 @@ final class CursorObject: HostObject {
 
   var isTransformed: Bool { !transforms.isEmpty }
 
+  // MARK: - Printing
+
+  /// The cursor to print. A copy leaves this one open to `sort()` and other options, but would call
+  /// the functions of `map()` a second time.
+  func printable(heldBy object: ScriptObject) -> CursorObject {
+    handle = object
+    guard !hasRun, !isClosed, !isTransformed else { return self }
+    let copy = printedCopy ?? CursorObject(database, command)
+    printedCopy = copy
+    return copy
+  }
+
+  fileprivate func nextToPrint() throws(ScriptError) -> Element? {
+    guard try hasUnprinted(), let document = documents.popFirst() else { return nil }
+    var element = Element(document: document)
+    if isTransformed {
+      (element.value, element.transformCount) = (try value(of: element), transforms.count)
+    }
+    if handle != nil { printed.append(element) }
+    return element
+  }
+
   // MARK: - Fetching
 
   /// The next document, without `map()` applied; nil after the last one.
   func nextDocument() throws(ScriptError) -> BSONDocument? {
-    guard try hasNext(), let next = documents.popFirst() else { return nil }
+    guard try hasNext(), let next = printed.popFirst()?.document ?? documents.popFirst() else {
+      return nil
+    }
     if isTailing { lastReturnedToken = next["_id"]?.document }
     return next
   }
 
   /// The token to pass as `resumeAfter` to resume from the current position.
-  var resumeToken: BSONDocument? { documents.isEmpty ? fetchedToken : lastReturnedToken }
+  var resumeToken: BSONDocument? { bufferedCount == 0 ? fetchedToken : lastReturnedToken }
 
-  /// Whether another document is available. Fetches a batch if the buffer is empty.
-  func hasNext() throws(ScriptError) -> Bool {
+  /// Whether the script can read another document.
+  func hasNext() throws(ScriptError) -> Bool { printed.isEmpty ? try hasUnprinted() : true }
+
+  /// Whether a document follows the printed ones. Fetches a batch if the buffer is empty.
+  func hasUnprinted() throws(ScriptError) -> Bool {
     if !documents.isEmpty { return true }
     if !hasRun {
       hasRun = true
@@ -116,9 +160,15 @@ final class CursorObject: HostObject {
 
   /// The next document as a script value, with the `map()` functions applied.
   func next() throws(ScriptError) -> ScriptValue? {
+    let known = printed.first
     guard let document = try nextDocument() else { return nil }
-    var value = ScriptValue.object(try shell.script(document))
-    for transform in transforms {
+    return try value(of: known ?? Element(document: document))
+  }
+
+  private func value(of element: Element) throws(ScriptError) -> ScriptValue {
+    var value: ScriptValue =
+      if let known = element.value { known } else { .object(try shell.script(element.document)) }
+    for transform in transforms.dropFirst(element.transformCount) {
       value = try shell.realm.call(transform, this: .undefined, [value])
     }
     return value
@@ -128,12 +178,15 @@ final class CursorObject: HostObject {
     if id != 0 {
       _ = try database.run(["killCursors": .string(namespace), "cursors": .array([.int64(id)])])
     }
-    (documents, id, isClosed) = ([], 0, true)
+    (documents, printed, id, isClosed) = ([], [], 0, true)
+    try printedCopy?.close()
   }
 
-  var bufferedCount: Int { documents.count }
+  var bufferedCount: Int { printed.count + documents.count }
 
-  var isExhausted: Bool { hasRun && documents.isEmpty && id == 0 }
+  fileprivate var unprintedCount: Int { documents.count }
+
+  var isExhausted: Bool { hasRun && bufferedCount == 0 && id == 0 }
 
   func iterator(in realm: Realm) -> (() throws(ScriptError) -> ScriptValue?)? {
     { [self] () throws(ScriptError) in try next() }
@@ -217,7 +270,7 @@ final class CursorDocuments: DocumentSource {
   /// - Throws: any query error, because the query runs here.
   init(_ cursor: CursorObject) throws(ScriptError) {
     self.cursor = cursor
-    _ = try cursor.hasNext()
+    _ = try cursor.hasUnprinted()
   }
 
   func nextBatch() throws(EngineError) -> [EngineAPI.Value]? {
@@ -225,7 +278,7 @@ final class CursorDocuments: DocumentSource {
       var values: [EngineAPI.Value] = []
       while values.count < Shell.batchCount, let next = try nextValue() { values.append(next) }
       // Prefetch, so that the caller can check whether more results follow.
-      if !cursor.isTailing { _ = try cursor.hasNext() }
+      if !cursor.isTailing { _ = try cursor.hasUnprinted() }
       return values.isEmpty ? nil : values
     } catch {
       throw cursor.shell.realm.uncaught(error)
@@ -234,14 +287,14 @@ final class CursorDocuments: DocumentSource {
 
   func writeLines(to output: inout [UInt8]) throws(EngineError) -> Int? {
     if cursor.isTransformed { return nil }
-    var writer = ExtendedJSONWriter(.shown, sizeBytes: 256 * min(cursor.bufferedCount, 20))
+    var writer = ExtendedJSONWriter(.shown, sizeBytes: 256 * min(cursor.unprintedCount, 20))
     var count = 0
     do throws(ScriptError) {
-      while count < Shell.batchCount, let next = try cursor.nextDocument() {
+      while count < Shell.batchCount, let next = try cursor.nextToPrint()?.document {
         next.withView { writer.append(line: $0) }
         count += 1
       }
-      if !cursor.isTailing { _ = try cursor.hasNext() }
+      if !cursor.isTailing { _ = try cursor.hasUnprinted() }
     } catch {
       throw cursor.shell.realm.uncaught(error)
     }
@@ -250,15 +303,13 @@ final class CursorDocuments: DocumentSource {
   }
 
   private func nextValue() throws(ScriptError) -> EngineAPI.Value? {
-    guard cursor.isTransformed else {
-      return try cursor.nextDocument().map { BSONValue.document($0).encodedResult }
-    }
-    guard let value = try cursor.next() else { return nil }
+    guard let next = try cursor.nextToPrint() else { return nil }
+    guard let value = next.value else { return BSONValue.document(next.document).encodedResult }
     if let result = try cursor.shell.result(value) { return result }
     return .text(try cursor.shell.realm.inspected(value))
   }
 
   var continuation: String? {
-    cursor.bufferedCount > 0 ? "Type \"it\" for more" : nil
+    cursor.unprintedCount > 0 ? "Type \"it\" for more" : nil
   }
 }
