@@ -75,9 +75,10 @@ public struct ImportOptions: Equatable, Sendable {
   public init() {}
 
   /// Whether an option needs the file to be read as columns.
-  var refersToColumns: Bool {
+  var refersToColumns: Bool { convertsValues || key?.isEmpty == false }
+
+  var convertsValues: Bool {
     !types.isEmpty || !nullWords.isEmpty || hasDecimalComma != nil || startsWithDay != nil
-      || key?.isEmpty == false
   }
 
   /// One warning for each option that does not apply to a file.

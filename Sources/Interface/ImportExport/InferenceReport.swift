@@ -25,7 +25,7 @@ struct InferenceReport {
       add(encoding)
       add(file.layout)
       addUnused(["sheet", "rows"], file, "CSV")
-    case .json(_, _, let encoding), .documents(_, let encoding):
+    case .json(_, _, let encoding), .documents(_, let encoding), .messages(_, _, let encoding):
       if case .json(let reader) = rows.reader { add(reader.values, encoding, file) }
     case .workbook(let workbook, let sheet):
       let others = workbook.sheets.map(\.name).filter { $0 != sheet.name }
@@ -56,6 +56,12 @@ struct InferenceReport {
     if let line = reader.wrappedLine {
       add("a value that is not an object, as in line \(line), is stored under `value`")
     }
+  }
+
+  /// Creates the report for a file of messages.
+  init(_ file: TableFile, _ reader: JSONMessageReader, _ encoding: TextEncoding) {
+    add("each JSON value is stored unchanged")
+    add(reader.values, encoding, file)
   }
 
   private mutating func add(_ values: JSONValues, _ encoding: TextEncoding, _ file: TableFile) {

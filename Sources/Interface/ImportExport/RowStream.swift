@@ -9,6 +9,7 @@ struct RowStream {
     case delimited(DelimitedReader)
     case json(JSONReader)
     case documents(JSONDocumentReader)
+    case messages(JSONMessageReader)
     case sheet(SheetReader)
 
     func next(_ record: inout Record) throws(EngineError) -> Bool {
@@ -16,6 +17,7 @@ struct RowStream {
       case .delimited(let reader): try reader.next(&record)
       case .json(let reader): try reader.next(&record)
       case .documents(let reader): try reader.next(&record)
+      case .messages(let reader): try reader.next(&record)
       case .sheet(let reader): try reader.next(&record)
       }
     }
@@ -61,7 +63,7 @@ struct RowStream {
       } else {
         switch reader {
         case .delimited, .sheet: try fit(&record)
-        case .json, .documents: break
+        case .json, .documents, .messages: break
         }
         return true
       }

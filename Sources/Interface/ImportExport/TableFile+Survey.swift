@@ -19,7 +19,7 @@ extension TableFile {
       {
         return record.line
       }
-      if rowCount == 0, findsKey { keys = try KeySurvey(names(in: rows), options.key) }
+      if rowCount == 0, findsKey { keys = try keySurvey(of: rows) }
       if record.count > columns.count {
         columns += repeatElement(ColumnSurvey(), count: record.count - columns.count)
       }
@@ -34,10 +34,34 @@ extension TableFile {
       shape = TableShape(documentsNamed: shape.name)
       (positions, candidates, looseCandidates) = ([0], [.json], [.json])
       inferredSettings = InferenceReport(self, reader, encoding).all
+    } else if case .messages(let reader) = rows.reader, case .messages(_, _, let encoding) = plan {
+      resolveMessages(reader, hasKey: keys?.uniqueIndex != nil, encoding)
     } else {
       try resolveColumns(columns, rows, keys, last: last)
     }
     return nil
+  }
+
+  private func keySurvey(of rows: RowStream) throws(EngineError) -> KeySurvey {
+    guard case .messages(let reader) = rows.reader else {
+      return try KeySurvey(names(in: rows), options.key)
+    }
+    return KeySurvey(index: reader.keyName == nil ? nil : 1, isRequested: options.key != nil)
+  }
+
+  private func resolveMessages(_ reader: JSONMessageReader, hasKey: Bool, _ encoding: TextEncoding)
+  {
+    plan = .messages(
+      member: reader.values.foundMember ?? "", key: hasKey ? options.key : "", encoding)
+    shape = TableShape(documentsNamed: shape.name)
+    candidates = [.json]
+    if hasKey, let name = reader.keyName {
+      shape.columns.append(TableShape.Column(name, .text))
+      shape.keyIndex = 1
+      candidates.append(nil)
+    }
+    (positions, looseCandidates) = (Array(candidates.indices), candidates)
+    inferredSettings = InferenceReport(self, reader, encoding).all
   }
 
   /// The column names known so far.
@@ -174,6 +198,8 @@ struct KeySurvey {
         hint: NearestName.hint(requested, among: names))
     }
   }
+
+  init(index: Int?, isRequested: Bool) { (self.index, self.isRequested) = (index, isRequested) }
 
   var uniqueIndex: Int? { isUnique ? index : nil }
 

@@ -17,6 +17,8 @@ public final class TableFile {
     case json(names: [String], member: String?, TextEncoding)
     /// JSON objects that are kept whole.
     case documents(member: String?, TextEncoding)
+    /// JSON values that keep their exact text.
+    case messages(member: String?, key: String?, TextEncoding)
     case workbook(Workbook, Workbook.Sheet)
   }
 
@@ -42,9 +44,12 @@ public final class TableFile {
   /// - Parameters:
   ///   - findsKey: searches for a column with unique values, which takes extra memory.
   ///   - keepsDocuments: reads JSON objects whole, unless an option refers to columns.
+  ///   - keepsMessages: reads the text of each JSON value into an unnamed first column, unless an
+  ///     option converts values.
   /// - Throws: `import`, with the line number, for malformed input; `interrupted`.
   public init(
-    _ source: SourceFile, _ options: ImportOptions, findsKey: Bool, keepsDocuments: Bool = false
+    _ source: SourceFile, _ options: ImportOptions, findsKey: Bool, keepsDocuments: Bool = false,
+    keepsMessages: Bool = false
   ) throws(EngineError) {
     self.source = source
     self.options = options
@@ -53,7 +58,9 @@ public final class TableFile {
     let name = keepsName ? Self.stem(of: source.name) : Self.tableName(of: source.name)
     shape = TableShape(name: options.target ?? name, columns: [])
     do throws(EngineError) {
-      try analyze(findsKey, keepsDocuments: keepsDocuments && !options.refersToColumns)
+      try analyze(
+        findsKey, keepsDocuments: keepsDocuments && !options.refersToColumns,
+        keepsMessages: keepsMessages && !options.convertsValues)
     } catch { throw error.inFile(source.name) }
   }
 
@@ -71,7 +78,9 @@ public final class TableFile {
 
   // MARK: - Analysis
 
-  private func analyze(_ findsKey: Bool, keepsDocuments: Bool) throws(EngineError) {
+  private func analyze(_ findsKey: Bool, keepsDocuments: Bool, keepsMessages: Bool)
+    throws(EngineError)
+  {
     let form =
       if let given = options.format { given } else { try FormatDetector.format(of: source) }
     if form == .workbook {
@@ -83,7 +92,9 @@ public final class TableFile {
     let member = options.rowsMember ?? (isLines ? "" : nil)
     var encoding = options.encoding ?? TextEncoding.detected(from: source.head[...]) ?? .utf8
     while true {
-      if form == .json {
+      if form == .json, keepsMessages {
+        plan = .messages(member: member, key: findsKey ? options.key : "", encoding)
+      } else if form == .json {
         plan =
           keepsDocuments
           ? .documents(member: member, encoding) : .json(names: [], member: member, encoding)
@@ -154,6 +165,10 @@ public final class TableFile {
         .documents(
           JSONDocumentReader(
             try decoded(encoding), rowsMember: member, isChecked: shape.holdsDocuments))
+      case .messages(let member, let key, let encoding):
+        .messages(
+          JSONMessageReader(
+            try decoded(encoding), rowsMember: member, key: key, isChecked: !positions.isEmpty))
       case .workbook(let workbook, let sheet): .sheet(try SheetReader(workbook, sheet))
       }
     return RowStream(reader, layout, options, source.budget)

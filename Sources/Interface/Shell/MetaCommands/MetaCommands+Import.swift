@@ -17,7 +17,7 @@ extension MetaCommand {
         + "table exists and has matching columns, the rows are appended. Existing data is "
         + "never replaced. The file may be compressed with gzip, Zstandard or ZIP.",
       "In kv, each row becomes a hash. In cql, Loupe chooses a primary key for the new "
-        + "table. In doc and search, the objects of a JSON file are stored as they are.",
+        + "table. In doc, search, stream and queue, JSON objects are stored as they are.",
       "An error or Ctrl-C rolls back the import. Where that is impossible, such as in a capped "
         + "collection on a MongoDB server, the error says which rows remain. `\\undo` reverts a "
         + "completed import.",
@@ -93,7 +93,7 @@ private struct ImportRun {
     let source = try files.source(path, workbench.budget)
     let file = try TableFile(
       source, options, findsKey: findsKey,
-      keepsDocuments: keepsDocuments)
+      keepsDocuments: keepsDocuments, keepsMessages: family.shellSupport.importsMessages)
     guard let intake = try session?.bulkLoader(for: file.shape) else {
       throw .usage("\(family.name) does not support \\import")
     }
@@ -108,13 +108,13 @@ private struct ImportRun {
     if options.key != nil, !findsKey {
       assumptions.append(InferredSetting("the option `key` has no effect in \(family.name)"))
     }
-    let columns = file.shape.holdsDocuments ? [] : intake.columns
+    let columns = file.shape.columns.first?.name == "" ? [] : intake.columns
     let report = ImportReport(
       file: path, target: intake.target,
       rowCount: (intake as? any DetailedLoader)?.storedCount ?? file.rowCount,
       columns: columns.map { .init(name: $0.name, type: $0.type.rawValue) },
       assumptions: assumptions)
-    return (report, file.shape.holdsDocuments && source.isNamedJSON ? reply : nil)
+    return (report, keepsDocuments && file.shape.holdsDocuments && source.isNamedJSON ? reply : nil)
   }
 
   /// - Returns: the result of the last closing statement.

@@ -17,6 +17,8 @@ final class MessageLoader: DetailedLoader {
   /// Whether the import creates the queue. An existing queue always keeps its settings and
   /// bindings.
   private let isNew: Bool
+  /// Whether each row is the text of a JSON message.
+  private let holdsMessages: Bool
 
   /// - Throws: `conflict` if the queue exists and has messages, which the rows would be mixed with.
   init(_ table: TableShape, in host: VirtualHost, of broker: Broker) throws(EngineError) {
@@ -38,6 +40,8 @@ final class MessageLoader: DetailedLoader {
     columns = table.columns
     queue = table.name
     target = "queue \(table.name)"
+    holdsMessages = table.holdsDocuments
+    if holdsMessages { inferredSettings = [] }
     guard let queue = host.queues[table.name] else { return }
     let holder = try ClusterLookup(broker).reachableHolder(of: queue).queue
     if holder.settings.hasLengthLimit {
@@ -56,15 +60,20 @@ final class MessageLoader: DetailedLoader {
 
   func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement] {
     (0..<batch.rowCount).map { row in
-      var members: [JSON.Member] = []
-      for (index, column) in columns.enumerated() {
-        guard let cell = batch.cell(row: row, column: index) else { continue }
-        members.append(JSON.Member(column.name, Self.json(cell, column.type)))
-      }
       var request = QueueRequest(.publish, [.routingKey: queue])
-      request.body = Array(JSON.object(members).serialized(spaced: true).utf8)
+      request.body = body(ofRow: row, in: batch)
       return .words(request.storedWords + [Array("persistent".utf8)])
     }
+  }
+
+  private func body(ofRow row: Int, in batch: RowBatch) -> [UInt8] {
+    if holdsMessages { return Array(batch.cell(row: row, column: 0) ?? []) }
+    var members: [JSON.Member] = []
+    for (index, column) in columns.enumerated() {
+      guard let cell = batch.cell(row: row, column: index) else { continue }
+      members.append(JSON.Member(column.name, Self.json(cell, column.type)))
+    }
+    return Array(JSON.object(members).serialized(spaced: true).utf8)
   }
 
   private static func json(_ cell: ArraySlice<UInt8>, _ type: ValueType) -> JSON {

@@ -42,17 +42,21 @@ final class TopicLoader: DetailedLoader {
   func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement] {
     var words = [Array("produce-rows".utf8), Array(topic.utf8)]
     for row in 0..<batch.rowCount {
-      let members = columns.indices.map { column in
-        JSON.Member(
-          columns[column].name,
-          Self.json(batch.cell(row: row, column: column), columns[column].type))
-      }
       let key = keyIndex.flatMap { batch.cell(row: row, column: $0) }
       words.append(key.map { Array($0) } ?? [])
-      words.append(Array(JSON.object(members).serialized().utf8))
+      words.append(value(ofRow: row, in: batch))
     }
     sentCount += batch.rowCount
     return [.words(words)]
+  }
+
+  /// An unnamed first column holds the messages of a JSON file.
+  private func value(ofRow row: Int, in batch: RowBatch) -> [UInt8] {
+    if columns.first?.name == "" { return Array(batch.cell(row: row, column: 0) ?? []) }
+    let members = columns.enumerated().map { index, column in
+      JSON.Member(column.name, Self.json(batch.cell(row: row, column: index), column.type))
+    }
+    return Array(JSON.object(members).serialized().utf8)
   }
 
   private static func json(_ cell: ArraySlice<UInt8>?, _ type: ValueType) -> JSON {
