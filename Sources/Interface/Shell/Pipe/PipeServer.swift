@@ -117,17 +117,16 @@ public final class PipeServer {
     _ statements: PipeStatements, in hostedSession: HostedSession, _ result: inout PipeResult
   ) -> PipeStatements? {
     var statements = statements
-    while let range = statements.next(in: hostedSession) {
-      do throws(EngineError) {
+    do throws(EngineError) {
+      while let range = try statements.next(in: hostedSession) {
         let outcome = try workbench.execute(
           statements.text.span.extracting(range), in: hostedSession, files,
           parameters: statements.parameters)
         if try !add(outcome, to: &result) { return statements }
-      } catch {
-        result.error = PipeResponse.json(
-          of: error, in: String(decoding: statements.text, as: UTF8.self), at: range.lowerBound)
-        return nil
       }
+    } catch {
+      result.error = PipeResponse.json(
+        of: error, in: String(decoding: statements.text, as: UTF8.self), at: statements.lastStart)
     }
     return nil
   }

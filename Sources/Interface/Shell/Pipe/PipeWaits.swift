@@ -35,6 +35,11 @@ struct PipeWaits {
 
 /// The statements of a request's text that have not run yet.
 struct PipeStatements {
+  private static let backslash = UInt8(ascii: "\\")
+  private static let commandError = EngineError.usage(
+    "a backslash command cannot be sent to a database",
+    hint: "Send it in its own request, with \"family\": \"workbench\".")
+
   let text: [UInt8]
   let parameters: Parameters
   private(set) var start = 0
@@ -42,19 +47,43 @@ struct PipeStatements {
   private(set) var lastStart = 0
 
   /// The range of the next statement, nil after the last.
-  mutating func next(in hostedSession: HostedSession) -> Range<Int>? {
+  /// - Throws: for text that would otherwise be skipped.
+  mutating func next(in hostedSession: HostedSession) throws(EngineError) -> Range<Int>? {
     guard start < text.count else { return nil }
     let text = text
     let rest = text.span.extracting(start..<text.count)
     let count: Int
     switch hostedSession.session.extent(of: rest, isAtEnd: true) {
     case .statement(let byteCount), .statementUnlessContinued(let byteCount): count = byteCount
-    case .blank: return nil
+    case .blank:
+      try expectOnlyComments(hostedSession.session)
+      return nil
     // No more input will follow, so pass the rest on and let the session report the error.
     case .incomplete: count = text.count - start
+    }
+    // The part of a statement before a backslash command must not run by itself.
+    if start + count < text.count, text[start + count] == Self.backslash,
+      hostedSession.session.extent(of: rest.extracting(0..<count), isAtEnd: false) == .incomplete
+    {
+      throw Self.commandError
     }
     lastStart = start
     start += count
     return lastStart..<start
+  }
+
+  /// A family also reports text as blank if a backslash command or an unclosed comment hides it.
+  private func expectOnlyComments(_ session: any Session) throws(EngineError) {
+    guard !text[start...].allSatisfy(Whitespace.contains) else { return }
+    // A letter is blank only inside a comment.
+    let letter = UInt8(ascii: "x")
+    let replaced = text[start...].map { $0 == Self.backslash ? letter : $0 }
+    guard session.extent(of: replaced.span, isAtEnd: true) == .blank else {
+      throw Self.commandError
+    }
+    let extended = replaced + [0x0A, letter]
+    guard session.extent(of: extended.span, isAtEnd: true) != .blank else {
+      throw .usage("a comment is not closed")
+    }
   }
 }
