@@ -88,7 +88,7 @@ final class ScreenTerminal: EditorSurface {
       paint()
     }
     let start = SystemClock().monotonicNanoseconds
-    work()
+    screen.perform(work)
     guard screen.isOpen else { return }
     // The progress line of a long statement has been written over the key line.
     if SystemClock().monotonicNanoseconds - start > 900_000_000 { painted = nil }
@@ -174,7 +174,7 @@ final class ScreenTerminal: EditorSurface {
 
   var promptSize: TerminalSize {
     fitToWindow()
-    let area = screen.textArea
+    let area = screen.promptArea
     return TerminalSize(columns: max(1, area.columns), rows: max(1, area.rows))
   }
 

@@ -28,7 +28,8 @@ extension LineEditor {
     surface.show(
       PromptRows(
         layout.rows.dropFirst(top).prefix(size.rows).map(painter.text(of:)),
-        cursorRow: layout.cursorRow - top, cursorColumn: layout.cursorColumn))
+        cursorRow: layout.cursorRow - top, cursorColumn: layout.cursorColumn,
+        isEmpty: view.text.isEmpty && view.panel.isEmpty))
   }
 
   /// Draws the statement for the last time, and moves the cursor to the row below it.

@@ -24,6 +24,7 @@ extension LineEditor {
   func enter(_ command: String, isSilent: Bool) -> Unicode.Scalar {
     if !isSilent {
       var view = EditorView(prompt: editing.prompt, text: command)
+      view.continuationPrompt = editing.continuationPrompt
       view.tokens = editing.assistant.tokens(in: command)
       if let surface = openSurface {
         surface.finish(lines(of: view))

@@ -29,8 +29,11 @@ public struct PromptRows: Equatable, Sendable {
   public var rows: [String]
   public var cursorRow: Int
   public var cursorColumn: Int
+  /// Whether the rows show only the prompt, with nothing typed.
+  public var isEmpty: Bool
 
-  public init(_ rows: [String], cursorRow: Int, cursorColumn: Int) {
+  public init(_ rows: [String], cursorRow: Int, cursorColumn: Int, isEmpty: Bool = false) {
+    self.isEmpty = isEmpty
     self.rows = rows
     self.cursorRow = cursorRow
     self.cursorColumn = cursorColumn

@@ -69,6 +69,24 @@ public final class Scrollback: TextOutput {
   /// Marks the start of a statement.
   public func beginEntry() { (entryStart, entryRowCounts) = (droppedCount + lines.count, [:]) }
 
+  /// The end of the transcript at some time.
+  public struct Mark {
+    public let lineCount: Int
+    fileprivate let entryStart: Int
+  }
+
+  /// The current end.
+  public var mark: Mark { Mark(lineCount: droppedCount + lines.count, entryStart: entryStart) }
+
+  /// Removes the lines that were added after a mark.
+  public func truncate(to mark: Mark) {
+    while droppedCount + lines.count > mark.lineCount, let line = lines.popLast() {
+      sizeBytes -= line.text.utf8.count
+    }
+    entryStart = min(mark.entryStart, droppedCount + lines.count)
+    (cache, offset, entryRowCounts, knownTableColumns) = (nil, 0, [:], nil)
+  }
+
   /// Removes all lines and returns them.
   @discardableResult
   public func take() -> [String] {

@@ -76,8 +76,8 @@ struct CommandCompletion {
       return topics + (others[command.name] ?? []).map { .init($0) }
     case .format: return OutputFormat.allCases.map { .init($0.rawValue) }
     case .file:
-      let others = ["record": "off", "run": "--echo"]
-      return paths(word) + (others[command.name].map { [.init($0)] } ?? [])
+      let others = ["record": ["off"], "run": ["--echo"], "play": ["off", "last"]]
+      return paths(word) + others[command.name, default: []].map { .init($0) }
     case .importedFile: return importCandidates(after: words, word)
     case .name(let beginning): return words.isEmpty ? names(word, after: beginning) : []
     case .transfer(let directions):

@@ -105,7 +105,8 @@ enum HelpOverview {
     case "clock":
       advice = ("`\\advance` to move time", "read the clock, or to move it while a cluster exists")
     case "step": advice = ("`\\advance` to move time", "see a cluster's events one by one")
-    case "play": advice = ("`\\advance` to move time", "watch a cluster run while you type")
+    case "play":
+      advice = ("`\\advance` to move time", "step through a script or watch a cluster run")
     case "watch": advice = ("`\\view` or `\\panes` to see views", "print views again in a script")
     case "pane": advice = ("`\\view` or `\\panes` to see views", "choose the panes by name")
     default: return []

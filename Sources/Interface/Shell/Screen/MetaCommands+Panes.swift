@@ -54,7 +54,7 @@ private enum PaneCommand {
     switch call.arguments.first {
     case nil: break
     case "off" where call.arguments.count == 1:
-      console.screen?.close()
+      console.screen?.closePanes()
       console.watch = Watch()
       return nil
     case "sessions":
@@ -79,7 +79,7 @@ private enum PaneCommand {
       return nil
     }
     // Watched views, such as those that a lesson names, become the first panes.
-    if screen.isOpen || !names.isEmpty { console.watch = Watch() }
+    if screen.showsPanes || !names.isEmpty { console.watch = Watch() }
     screen.sessions = names.isEmpty ? nil : (family, names)
     console.player.unloadPlayback()
     screen.open()
@@ -97,7 +97,7 @@ private enum PaneCommand {
       familyIndex: found.familyIndex, topic: found.topic.name,
       arguments: try workbench.arguments(Array(words.dropFirst()), of: found))
     var views = console.watch.views
-    if let screen = console.screen, screen.isOpen, console.comparison == nil {
+    if let screen = console.screen, screen.showsPanes, console.comparison == nil {
       views = screen.views
     }
     if isClosing {
@@ -118,7 +118,7 @@ private enum PaneCommand {
     console.watch = Watch(views: views, runDepth: console.script.runDepth)
     console.player.unloadPlayback()
     if views.isEmpty, console.comparison == nil {
-      console.screen?.close()
+      console.screen?.closePanes()
     } else if let screen = console.screen {
       screen.lastFocus = max(0, views.count - 1)
       screen.open()

@@ -8,11 +8,14 @@ extension Screen {
   public func draw(_ prompt: PromptRows?) -> Canvas {
     var canvas = Canvas(rows: size.rows, columns: size.columns, like: console.printer.presentation)
     promptRowCount = max(1, prompt?.rows.count ?? 1)
+    isTyping = prompt?.isEmpty == false
     drawn = layOut()
     let lastRow = size.split(rows: size.rows - 1).1
     guard drawn.panes != nil else {
       drawTranscript(prompt, on: &canvas)
-      canvas.write("\("Panes need a window of 40 by 16.", .dim)", in: lastRow)
+      drawCard(prompt, footer: scrollNote, on: &canvas)
+      let note = FigureText("Panes need a window of 40 by 16.", .dim)
+      canvas.write(script == nil ? note : keyLine, in: lastRow)
       return canvas
     }
     drawHeading(on: &canvas)
@@ -23,6 +26,7 @@ extension Screen {
       if !isZoomed || focus == nil { drawTranscript(prompt, on: &canvas) }
       drawPanes(on: &canvas)
     }
+    drawCard(prompt, footer: drawn.framesTranscript ? "" : scrollNote, on: &canvas)
     // A lesson's history includes its hidden setup, such as the cause of an incident.
     let hidesTimeline = lessonPanes != nil && console.player.playback == nil && focus == nil
     timelineBar =
@@ -76,7 +80,7 @@ extension Screen {
         $0.layOut(in: $1, usesASCII: usesASCII)
       }
       layout = ScreenLayout(
-        size, mode: mode, paneRows: needs.max() ?? 0,
+        size, mode: mode, cardRows: cardRowCount, paneRows: needs.max() ?? 0,
         verdictRows: verdict.layOut(in: verdictRoom, usesASCII: usesASCII))
       layout.boxes = (layout.panes?.divided(into: states.count) ?? []) + [layout.verdict]
     } else if let index = lessonPanes?.enlarged, index < states.count, focus == nil {
@@ -108,12 +112,12 @@ extension Screen {
     let current = min(currentColumn, areas.count - 1)
     let lesson = lessonLines ?? []
     let lessonRows = Canvas.rowCount(ofColored: lesson, columns: areas[current].columns)
-    let promptRows = min(areas[current].rows, max(1, prompt?.rows.count ?? 1))
+    let promptRows = script != nil ? 0 : min(areas[current].rows, max(1, prompt?.rows.count ?? 1))
     let free = max(0, areas[current].rows - promptRows - lessonRows)
     let used = scrollback.draw(in: areas.map { $0.split(rows: free).0 }, on: &canvas)
     for (index, area) in areas.enumerated() {
       var rest = area.split(rows: used).1
-      if index == current {
+      if script == nil, index == current {
         let (above, below) = rest.split(rows: min(lessonRows, rest.rows - promptRows))
         canvas.write(colored: lesson, in: above)
         rest = below
@@ -121,10 +125,10 @@ extension Screen {
         if let prompt, focus == nil {
           canvas.cursor = (rest.top + prompt.cursorRow, rest.left + prompt.cursorColumn)
         }
-      } else if index < columns.count {
+      } else if script == nil, index < columns.count {
         canvas.write(FigureText(columns[index].prompt, .dim), in: rest)
       }
-      guard drawn.panes != nil else { continue }
+      guard drawn.framesTranscript else { continue }
       let (title, facts) = frame(ofColumn: index)
       canvas.box(
         drawn.transcripts[index], title: title, facts: facts,

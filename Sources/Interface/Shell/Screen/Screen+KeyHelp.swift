@@ -27,7 +27,19 @@ extension Screen {
 
   private var playHint: Hint { ("space", clock.isPlaying ? "pause" : "play") }
 
+  private func hints(for player: ScriptPlayer) -> [Hint] {
+    if isTyping { return [("Enter", "run your statement"), ("Ctrl-C", "return to the script")] }
+    let effect = player.lines[player.position].text.isEmpty ? "continue" : "run this line"
+    let next: [Hint] = player.isAtEnd ? [] : [("Enter", effect)]
+    guard console.player.playback == nil else {
+      return next + [playHint, ("←→", "back, forward"), ("Esc", "close")]
+    }
+    let panes: Hint = mode == .text ? ("\\panes", "show internals") : ("Ctrl-O", "focus panes")
+    return next + [("←", "back"), panes, ("type", "to try something else"), ("Esc", "leave")]
+  }
+
   private var promptHints: [Hint] {
+    if let script { return hints(for: script.player) }
     var hints: [Hint] = []
     if console.player.playback != nil {
       hints += [playHint, ("←→", "back, forward"), ("+-", "speed")]

@@ -8,6 +8,7 @@ extension Screen {
   public func respond(to key: ScreenKey, isLineEmpty: Bool) -> KeyResponse {
     if case .paste = key, filterDraft == nil { return .ignored }
     notice = nil
+    if let response = scriptResponse(to: key, isLineEmpty: isLineEmpty) { return response }
     guard !showsKeys else {
       showsKeys = false
       return .handled
@@ -201,6 +202,7 @@ extension Screen {
     if row == size.rows - 2, drawn.panes != nil {
       return timelineBar.command(atColumn: column).map { .run($0, isSilent: false) } ?? .handled
     }
+    if drawn.card?.contains(row: row, column: column) == true { return moveFocus(to: nil) }
     let index = drawn.transcripts.firstIndex { $0.contains(row: row, column: column) }
     return focus == nil && columns.isEmpty ? .handled : index.map(enterColumn) ?? .handled
   }

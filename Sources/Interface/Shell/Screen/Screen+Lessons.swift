@@ -28,6 +28,9 @@ extension Screen {
 
   /// A comparison prints its sides next to each other, so it needs the whole window, too.
   var showsOnlyText: Bool {
+    if script?.hidesPanes == true {
+      return console.watch.views.isEmpty && console.comparison == nil
+    }
     guard let lessonPanes, console.watch.views.isEmpty, sessions == nil else { return false }
     return lessonPanes.names.isEmpty || console.comparison != nil
   }

@@ -26,6 +26,7 @@ extension Screen {
   public func refresh() {
     guard isOpen else { return }
     if followsClients { noteClientChanges() }
+    if let player = script?.player { script?.card = ScriptCard(player, in: console) }
     if mode != currentMode { (mode, focus, isZoomed) = (currentMode, nil, false) }
     fitPresentation()
     if !showsBusyFamily { refreshSlots() }

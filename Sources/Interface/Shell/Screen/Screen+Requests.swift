@@ -28,7 +28,7 @@ extension Screen {
   }
 
   func layout(_ mode: ScreenLayout.Mode, need: ScreenLayout.Need?) -> ScreenLayout {
-    ScreenLayout(size, mode: mode, need: need, hasWidePane: showsRequests)
+    ScreenLayout(size, mode: mode, need: need, hasWidePane: showsRequests, cardRows: cardRowCount)
   }
 
   func width(ofPane index: Int) -> Int {

@@ -56,6 +56,8 @@ public final class Screen {
   public var lessonLines: [String]? { didSet { fitPresentation() } }
   /// The panes that a lesson has named; nil for the defaults.
   var lessonPanes: LessonPanes?
+  /// Set while `\play FILE` steps through a script.
+  var script: PlayedScript?
   /// Whether the panes mark the changes of external clients, too.
   public var followsClients = false
   /// Whether the screen is drawn for a picture, which has a transcript even while no panes are
@@ -107,6 +109,7 @@ public final class Screen {
   var drawn = ScreenLayout()
   var timelineBar = TimelineBar()
   var promptRowCount = 1
+  var isTyping = false
 
   public init(_ console: Console, rows: Int, columns: Int) {
     self.console = console
@@ -117,7 +120,7 @@ public final class Screen {
   /// Shows another console, such as that of a lesson's step.
   public func attach(_ other: Console) {
     guard other !== console else { return }
-    console.screen = nil
+    (console.screen, script) = (nil, nil)
     console.itemRecorders.detachAll()
     // A lesson's stopwatch is virtual, but its animations run in real time.
     other.player.stopwatch = console.player.stopwatch
@@ -128,6 +131,7 @@ public final class Screen {
 
   /// Opens the screen, unless it is open.
   public func open() {
+    script?.hidesPanes = false
     if !isOpen {
       isOpen = true
       didToggle()
@@ -137,8 +141,8 @@ public final class Screen {
 
   /// `\view --live`: adds a pane and zooms it.
   func showLive(_ view: Watch.View) {
-    let others = isOpen ? views.filter { $0.name != view.name } : []
-    let wasOpen = isOpen
+    let others = showsPanes ? views.filter { $0.name != view.name } : []
+    let wasOpen = showsPanes
     console.watch = Watch(views: [view] + others, runDepth: console.script.runDepth)
     console.player.unloadPlayback()
     open()
@@ -149,13 +153,18 @@ public final class Screen {
   /// Returns to the scrolling prompt.
   public func close() {
     guard isOpen else { return }
-    (isOpen, slots, sessions, focus) = (false, [], nil, nil)
+    (isOpen, script) = (false, nil)
+    removePanes()
+    fit(to: size)
+    didToggle()
+  }
+
+  func removePanes() {
+    (slots, sessions, focus) = ([], nil, nil)
     (isZoomed, showsKeys, closesWithFocus, filterDraft, picker) = (false, false, false, nil, nil)
     console.itemRecorders.detachAll()
     console.player.unloadPlayback()
     console.watch = Watch()
-    fit(to: size)
-    didToggle()
   }
 
   /// Adapts the screen to a new window size.
@@ -182,7 +191,7 @@ public final class Screen {
       if currentMode == .lesson { console.printer.presentation.tableWidthMax = area.columns }
       return
     }
-    let whole = ScreenLayout(size, mode: .panes, need: .everything).textArea
+    let whole = ScreenLayout(size, mode: .panes, need: .everything, cardRows: cardRowCount).textArea
     area.rows = whole.rows
     fit(to: area)
     console.printer.presentation.tableWidthMax = whole.columns
@@ -201,8 +210,9 @@ public final class Screen {
     let columns = max(usual, scrollback.tableColumns)
     // A statement that wraps beside the panes may still fit under them.
     let narrowRows = scrollback.entryRowCount(columns: columns)
+    let promptRows = script == nil ? promptRowCount : 0
     return ScreenLayout.Need(
-      columns: columns, rows: rows + promptRowCount, narrowRows: narrowRows + promptRowCount)
+      columns: columns, rows: rows + promptRows, narrowRows: narrowRows + promptRows)
   }
 
   private func fit(to area: Area) {
@@ -262,7 +272,7 @@ public final class Screen {
     let showsNodes =
       clusterPane != nil
       || console.watch.views.isEmpty && workbench.isReplicated(workbench.currentFamilyIndex)
-    if name == "nodes", runsClusterCommand, showsNodes, !needsFigure { return true }
+    if name == "nodes", runsClusterCommand, showsNodes, showsPanes, !needsFigure { return true }
     guard let playback = viewModel.playback, playback.frames.count > 1 else { return false }
     console.player.load(playback)
     console.player.show(frame: 0, isAnimated: console.printer.presentation.hasPrompt)

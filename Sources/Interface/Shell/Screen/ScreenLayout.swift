@@ -12,7 +12,8 @@ import Rendering
 ///                                                   └────────────────┘
 ///
 /// The result comes first: the prompt grows to fit it, and the panes move on top or shrink, down to
-/// their tabs. A heading is above them, and the timeline and the key line are below.
+/// their tabs. A heading is above them, and the timeline and the key line are below. A played
+/// script moves the prompt to a card at the bottom.
 struct ScreenLayout {
   enum Mode: Equatable {
     case panes, lesson, playback, comparison
@@ -41,6 +42,9 @@ struct ScreenLayout {
   /// Nil if the window is too small for panes.
   private(set) var panes: Area?
   private(set) var verdict: Area?
+  private(set) var card: Area?
+  /// A small window has no room for the transcript's border, and a card replaces it.
+  private(set) var framesTranscript = false
   /// The box assigned to each pane, in focus order; nil for a hidden one.
   var boxes: [Area?] = []
 
@@ -48,18 +52,22 @@ struct ScreenLayout {
 
   /// - Parameters:
   ///   - hasWidePane: a pane needs the full width, so the panes go on top.
+  ///   - cardRows: the height of a played script's card; 0 if there is none.
   ///   - paneRows: how many rows the panes of a comparison need.
   ///   - verdictRows: how many rows the verdict pane needs.
   init(
-    _ size: Area, mode: Mode, need: Need? = nil, hasWidePane: Bool = false, paneRows: Int = .max,
-    verdictRows: Int = .max
+    _ size: Area, mode: Mode, need: Need? = nil, hasWidePane: Bool = false, cardRows: Int = 0,
+    paneRows: Int = .max, verdictRows: Int = .max
   ) {
     guard size.rows >= Self.sizeMin.rows, size.columns >= Self.sizeMin.columns else {
       body = size.split(rows: size.rows - 1).0
+      reserveCard(rows: cardRows)
       transcripts = [body]
       return
     }
     body = Area(top: 1, rows: size.rows - 3, columns: size.columns)
+    reserveCard(rows: min(cardRows, body.rows - 2))
+    framesTranscript = if case .sessions = mode { true } else { card == nil }
     var text: Area
     if mode == .text {
       (panes, text) = (body.split(rows: 0).0, body)
@@ -74,8 +82,10 @@ struct ScreenLayout {
       let needed =
         mode == .panes || mode == .lesson || need?.columns == Need.everything.columns
         ? need?.rows : nil
-      let usual = hasWidePane ? max(5, body.rows / 5) : Self.textRows(of: body.rows, mode)
-      var rows = max(usual, (needed ?? 0) + 2)
+      var usual = hasWidePane ? max(5, body.rows / 5) : Self.textRows(of: body.rows, mode)
+      // A taller card takes its rows from the transcript, so that the panes stay still.
+      if !framesTranscript { usual = max(2, Self.textRows(of: size.rows - 3, mode) + 1 - cardRows) }
+      var rows = max(usual, (needed ?? 0) + (framesTranscript ? 2 : 0))
       // A pane needs its border and at least one line.
       if body.rows - rows < 3 { rows = body.rows }
       let (upper, lower) = body.split(rows: body.rows - rows)
@@ -83,6 +93,12 @@ struct ScreenLayout {
     }
     transcripts = [text]
     if case .sessions(let count) = mode { transcripts = text.divided(into: count) }
+  }
+
+  private mutating func reserveCard(rows: Int) {
+    guard rows > 0 else { return }
+    let (upper, lower) = body.split(rows: body.rows - rows)
+    (body, card) = (upper, lower)
   }
 
   /// The width of the transcript's box beside the panes; nil if the panes go on top.
@@ -116,8 +132,13 @@ struct ScreenLayout {
     }
   }
 
-  /// The text area of a transcript's box, which has no border in a small window.
-  func text(in box: Area) -> Area { panes == nil ? box : box.inner }
+  /// The text area of a transcript's box.
+  func text(in box: Area) -> Area {
+    guard panes != nil else { return box }
+    var area = box.inner
+    if !framesTranscript { (area.top, area.rows) = (box.top, box.rows) }
+    return area
+  }
 
   /// The narrowest of the transcript's text areas.
   var textArea: Area { transcripts.map(text(in:)).min { $0.columns < $1.columns } ?? body }

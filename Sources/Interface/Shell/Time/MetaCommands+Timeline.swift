@@ -52,18 +52,20 @@ extension MetaCommand {
       ], argument: .words(["event"])
     ) { (call) throws(EngineError) in try TimelineCommand.move(call, isForward: true) },
     MetaCommand(
-      name: "play", group: .time, syntax: "[off | last]",
-      summary: "start or pause the cluster's simulated clock",
+      name: "play", group: .time, syntax: "[FILE | off | last]",
+      summary: "step through a script, or start or pause the cluster's clock",
       details: [
-        "Timers expire and messages arrive while you type. Use `\\panes` to watch the "
-          + "messages travel between nodes.",
+        "`\\play FILE` shows a script one line at a time, with its comments as captions. Enter "
+          + "runs the next line, Left goes back, and Esc leaves. You can type anything in between.",
+        "With no argument, the cluster's simulated clock runs: timers expire and messages arrive "
+          + "while you type. Use `\\panes` to watch the messages travel between nodes.",
         "The time that passes between two statements counts as one step on the timeline, "
           + "and `\\record` saves it as a single `\\advance`. To advance cluster time in a "
           + "script, use `\\advance` or "
           + "`\\step`.",
         "`\\play last` replays the last step in slow motion, without changing anything. Use it to "
           + "watch the messages of one statement, such as a two-phase commit.",
-      ], argument: .words(["off", "last"])
+      ], argument: .file
     ) { (call) throws(EngineError) in try TimelineCommand.play(call) },
     MetaCommand(
       name: "speed", group: .time, syntax: "[faster | slower | FACTOR | auto]",
@@ -143,9 +145,13 @@ enum TimelineCommand {
     return try call.workbench.runClusterCommand("step \(call.rest)")
   }
 
-  fileprivate static func play(_ call: MetaCall) throws(EngineError) -> Outcome {
+  fileprivate static func play(_ call: MetaCall) throws(EngineError) -> Outcome? {
     let console = try call.requireConsole()
     if call.arguments == ["last"] { return try playLastStep(in: console) }
+    if call.arguments.count == 1, !["on", "off"].contains(call.arguments[0]) {
+      try console.playLineByLine(call.arguments[0])
+      return nil
+    }
     guard try call.flag(now: false) else {
       console.player.pause()
       let time = console.player.playback == nil ? console.workbench.clusterTime : nil
