@@ -30,6 +30,7 @@ private let shellSupport: ShellSupport = {
     .listTables: "queues", .listDatabases: "rabbitmqctl list_vhosts", .showSchema: "bindings",
     .selectRows: "peek %", .deleteRows: "purge *",
   ]
+  shell.importsMessages = true
   return shell
 }()
 

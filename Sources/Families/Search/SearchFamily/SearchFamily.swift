@@ -14,6 +14,7 @@ public var searchFamily: Family {
     .adding { httpMonitoring }
     .adding { SearchSample() as any SampleWriter }
     .adding { ChangeCaptureSupport(target: SearchTarget()) }
+    .adding { IndexExport.support }
     .adding { ClusterSupport.search }
     .adding { ShakeSupport.search }
     .adding { shellSupport }

@@ -37,6 +37,7 @@ private let shellSupport: ShellSupport = {
   shell.equivalents = [
     .listTables: "topic list", .showSchema: "topic describe", .describeTable: "topic describe *",
   ]
+  shell.importsMessages = true
   return shell
 }()
 

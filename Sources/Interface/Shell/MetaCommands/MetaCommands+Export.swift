@@ -120,9 +120,13 @@ private struct ExportRequest {
     let bytes = Array(text.utf8)
     var found: Int?
     var quote: UInt8?
+    var isEscaped = false
     for index in bytes.indices {
       let byte = bytes[index]
-      if let open = quote {
+      if isEscaped {
+        isEscaped = false
+      } else if let open = quote {
+        isEscaped = open == UInt8(ascii: "\"") && byte == UInt8(ascii: "\\")
         if byte == open { quote = nil }
       } else if byte == UInt8(ascii: "'") || byte == UInt8(ascii: "\"") {
         quote = byte

@@ -19,6 +19,8 @@ package struct ShellSupport: Sendable {
   package var checksEncoding = false
   /// `\import` gives the family the objects of a JSON file as whole documents, not as columns.
   package var importsDocuments = false
+  /// `\import` gives the family the exact text of each value in a JSON file.
+  package var importsMessages = false
   /// Converts a result for `\export`, in a family whose cells are literals of its language.
   package var plainRows: @Sendable (any RowSource) throws(EngineError) -> any RowSource = { $0 }
   /// The family runs `\connect DATABASE` as a statement.

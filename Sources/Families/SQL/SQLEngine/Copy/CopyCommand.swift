@@ -229,9 +229,18 @@ enum CopyExtent {
       offset += 1
     }
     guard matches("copy", text, offset, end) else { return false }
-    while offset < end {
-      if matches("stdin", text, offset, end) { return true }
-      offset += 1
+    var quote: UInt8?
+    for offset in offset + 1..<end {
+      let byte = text[offset]
+      if byte == quote {
+        quote = nil
+      } else if quote == nil, byte == UInt8(ascii: "'") || byte == UInt8(ascii: "\"") {
+        quote = byte
+      } else if quote == nil, matches("stdin", text, offset, end), !ASCII.isWord(text[offset - 1]),
+        offset + 5 == end || !ASCII.isWord(text[offset + 5])
+      {
+        return true
+      }
     }
     return false
   }

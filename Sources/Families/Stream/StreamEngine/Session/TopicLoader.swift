@@ -7,7 +7,7 @@ import EngineAPI
 ///     7,nut    ──►
 ///
 /// An existing topic is loaded in one transaction, so a `read_committed` consumer sees all rows or
-/// none.
+/// none. Sharded brokers have no transactions.
 final class TopicLoader: DetailedLoader {
   let columns: [TableShape.Column]
   let target: String
@@ -15,6 +15,7 @@ final class TopicLoader: DetailedLoader {
   private let topic: String
   private let keyIndex: Int?
   private let isNew: Bool
+  private let isTransactional: Bool
   private var sentCount = 0
 
   init(_ table: TableShape, in session: StreamSession) throws(EngineError) {
@@ -24,6 +25,7 @@ final class TopicLoader: DetailedLoader {
     }
     topic = String(table.name.map { StreamTopic.isNameLetter($0) ? $0 : "-" })
     isNew = session.engine.broker.topics[topic] == nil
+    isTransactional = !isNew && session.engine.ownsPartition == nil
     columns = table.columns
     keyIndex = table.keyIndex
     target = "topic \(topic)"
@@ -36,7 +38,7 @@ final class TopicLoader: DetailedLoader {
   }
 
   var setupStatements: [RawStatement] {
-    [.text(isNew ? "topic create \(topic)" : "begin")]
+    isNew ? [.text("topic create \(topic)")] : isTransactional ? [.text("begin")] : []
   }
 
   func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement] {
@@ -71,16 +73,17 @@ final class TopicLoader: DetailedLoader {
     }
   }
 
-  var finishStatements: [RawStatement] { isNew ? [] : [.text("commit")] }
+  var finishStatements: [RawStatement] { isTransactional ? [.text("commit")] : [] }
 
   var remainder: String? {
     guard !isNew, sentCount > 0 else { return nil }
+    guard isTransactional else { return "The topic keeps up to \(counted(sentCount, "record"))." }
     return "The import's transaction was aborted. Up to \(counted(sentCount, "record")) of it "
       + "remain in the log, where only a read_committed consumer skips them."
   }
 
   var rollbackStatements: [RawStatement] {
-    [.text(isNew ? "topic delete \(topic) if-exists" : "abort")]
+    isNew ? [.text("topic delete \(topic) if-exists")] : isTransactional ? [.text("abort")] : []
   }
 }
 
