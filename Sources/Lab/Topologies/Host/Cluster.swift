@@ -65,7 +65,7 @@ package final class Cluster {
   package var requestedStop: (node: Int, mode: StopMode)?
   var faultMemory = FaultMemory()
   /// Whether the cluster has been dropped. Its disk may then belong to its successor.
-  private(set) var isShutDown = false
+  package private(set) var isShutDown = false
   private var seedCount: UInt64 = 0
 
   /// Storage for a service that runs beside the nodes and never fails, such as a lease store.

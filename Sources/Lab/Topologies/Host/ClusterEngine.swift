@@ -59,7 +59,7 @@ package final class ClusterEngine: Engine {
     let event = cluster.network.nextDeadlineMilliseconds.map {
       $0 + cluster.pacing.idleMilliseconds
     }
-    return (deadlines + [event].compactMap { $0 }).min()
+    return (deadlines + [event, model.ownDeadlineMilliseconds].compactMap { $0 }).min()
   }
 
   package func perform(_ task: MaintenanceTask) throws(EngineError) -> Outcome {

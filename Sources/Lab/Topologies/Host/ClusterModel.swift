@@ -59,6 +59,8 @@ package protocol ClusterModel: AnyObject {
   /// The open engines of a node whose timers run.
   func engines(of node: Int) -> [any Engine]
   func advanceEngines(of node: Int) throws(EngineError)
+  /// The next timer of an engine that belongs to no node, on the environment's clock.
+  var ownDeadlineMilliseconds: Int64? { get }
   /// Passes on the engines' finished waits and pushes.
   func collectEvents()
   func flushBuffers() throws(EngineError)
@@ -101,6 +103,7 @@ extension ClusterModel {
     }
   }
   package var epochs: [Int] { [] }
+  package var ownDeadlineMilliseconds: Int64? { nil }
   package var survivesRestart: Bool { false }
   package var memberNodes: [Int] { cluster.present.map(\.id) }
   package func acceptsClients(on node: Int) -> Bool { true }

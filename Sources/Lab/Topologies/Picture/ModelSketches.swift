@@ -90,9 +90,9 @@ extension ShardedCluster {
       let isStaging = shards[node].status == .staging
       var box = NodeBox(
         role: "shard", status: FigureText(isStaging ? "receiving rows" : map.summary(for: node)))
-      if router.hasTransactions { box.rows = [.text("")] }
+      if transactional != nil { box.rows = [.text("")] }
       let open = commits.first { record in
-        shards[node].branches.contains { $0.transaction == record.number }
+        shards[node].prepared.contains(record.number)
       }
       if let record = open ?? commits.last,
         let part = record.parts.first(where: { $0.node == node })

@@ -29,7 +29,7 @@ extension ShakeSupport {
     case .sharded:
       (set.lossReason, set.isReadableOnEveryNode, set.isRouted) = (shardLossReason, false, true)
       set.failoverTime = 2 * ShardedCluster.clientTimeout
-      isPerShard = family.support(ShardingSupport.self)?.makeRouter([]).hasTransactions == true
+      isPerShard = family.support(ShardingSupport.self)?.makeRouter([]) is any TransactionalRouter
       if isPerShard { name = name ?? "append" } else { makeTransactions = nil }
     case .quorum, .cluster:
       guard name == nil else { throw .cluster("a token ring has one workload, so omit workload=") }

@@ -12,40 +12,6 @@ extension Outcome {
     return .rows(list)
   }
 
-  /// Concatenates the rows of the outcomes and adds up their row counts.
-  package static func joined(_ outcomes: [Outcome]) -> Outcome {
-    var (tags, notices, lists) = ([String](), [Notice](), [RowList]())
-    for outcome in outcomes {
-      for notice in outcome.notices where !notices.contains(notice) { notices.append(notice) }
-      switch outcome {
-      case .tag(let tag, _): tags.append(tag)
-      case .rows(let source):
-        if let tag = source.tag { tags.append(tag) }
-        if let list = source as? RowList { lists.append(list) }
-      default: break
-      }
-    }
-    let tag = sum(tags)
-    guard let first = lists.first else { return .tag(tag, notices: notices) }
-    var batch = RowBatch(columnCount: first.columns.count)
-    for list in lists {
-      do throws(EngineError) {
-        while let next = try list.nextBatch() { batch.append(next) }
-      } catch {}
-    }
-    let all = RowList(columns: first.columns, batch: batch, tag: tag)
-    all.notices = notices
-    return .rows(all)
-  }
-
-  /// Adds up command tags: `UPDATE 2` and `UPDATE 3` give `UPDATE 5`.
-  private static func sum(_ tags: [String]) -> String {
-    guard let first = tags.first else { return "" }
-    let counts = tags.compactMap { $0.split(separator: " ").last.flatMap { Int($0) } }
-    guard counts.count == tags.count, let blank = first.lastIndex(of: " ") else { return first }
-    return first[...blank] + "\(counts.reduce(0, +))"
-  }
-
   package func addingNotices(_ more: [Notice]) -> Outcome {
     guard !more.isEmpty else { return self }
     switch self {

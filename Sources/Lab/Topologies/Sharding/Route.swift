@@ -8,7 +8,7 @@ package struct Route: Equatable, Sendable {
     var node: Int
     /// A description of the request.
     var words: String
-    /// The number of rows sent to the gathering engine; nil if the shard replied directly to the
+    /// The number of rows sent to the router; nil if the shard replied directly to the
     /// client.
     var movedCount: Int?
   }
@@ -16,6 +16,8 @@ package struct Route: Equatable, Sendable {
   var statement = ""
   /// The reason why these shards were chosen.
   package var reason = ""
+  /// How another shard key would reduce the traffic.
+  package var advice: String?
   var visits: [Visit] = []
   var duration: Tick = 0
   /// The total number of shards in the cluster.

@@ -35,7 +35,9 @@ final class ShardConnection: ClusterConnection {
       }.get()
     } done: { [self] result in
       if client.routerSession == nil { renewLocal() }
-      if !cluster.isWaiting(client) { client.blocked.take()?.cancel() }
+      if cluster.transactional == nil, !cluster.isWaiting(client) {
+        client.blocked.take()?.cancel()
+      }
       pending.finish(result)
     }
   }
@@ -44,6 +46,9 @@ final class ShardConnection: ClusterConnection {
   func peek(_ statement: ClientStatement) throws(EngineError) -> Outcome? {
     if let request = statement.request {
       return try cluster.router.peek(request, for: client, on: cluster)
+    }
+    if cluster.transactional != nil, client.node == nil {
+      return try local.peek(words: statement.allWords)
     }
     let node = if let node = client.node { node } else { try cluster.homeShard() }
     return try cluster.session(of: client, at: node).peek(words: statement.allWords)
@@ -57,21 +62,15 @@ final class ShardConnection: ClusterConnection {
   }
 
   func close() {
-    cluster.rollBack(client)
     client.routerSession?.close()
     for shard in cluster.shards {
       guard let session = shard.running?.sessions.removeValue(forKey: name) else { continue }
       shard.running?.waiting.remove(name)
-      shard.running?.clients[session.name] = nil
       session.close()
     }
     cluster.clients[name] = nil
   }
 
-  /// Nil during a transaction, which spans shards and cannot be restored by statements.
-  var restoreStatements: [String]? { client.transaction == nil ? local.restoreStatements : nil }
   func why() -> (any ViewModel)? { RouteViewModel(client.route, cluster.family.name) }
-  var statementPreparer: (any StatementPreparer)? {
-    client.routerState as? any StatementPreparer ?? local.statementPreparer
-  }
+
 }

@@ -28,9 +28,9 @@ package struct ShardLoad: Sendable {
     }
   }
 
-  mutating func recordRequest(to node: Int) {
+  mutating func recordRequest(to node: Int, count: Int = 1) {
     grow(to: node + 1)
-    counts[node] += 1
+    counts[node] += count
   }
 
   package mutating func record(_ key: ShardKey, at point: ShardPoint, on node: Int) {

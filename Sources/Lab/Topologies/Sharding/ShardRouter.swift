@@ -21,8 +21,6 @@ package protocol ShardRouter: AnyObject {
   /// Whether all shards use the same random seed, so that identical statements give identical
   /// results.
   var hasEqualSeeds: Bool { get }
-  /// Whether transactions can span shards.
-  var hasTransactions: Bool { get }
 
   /// Inspects the existing data when it is first sharded, while every shard still has a full copy.
   /// - Throws: `unsupported` if the data cannot be sharded.
@@ -58,29 +56,10 @@ package protocol ShardRouter: AnyObject {
   /// Adds all rows of `source` to those of `target`.
   func addRows(of source: Int, to target: Int, of cluster: ShardedCluster) throws(EngineError)
 
-  // The remaining requirements are for families with cross-shard transactions.
-
-  /// The statement that begins a transaction at a shard.
-  var beginStatement: String { get }
-  /// The statement that commits or rolls back a transaction at a shard.
-  func statement(for outcome: CommitNode.Outcome) -> String
-  /// Seeds a session's random number generator, so that replay is deterministic.
-  func seed(_ session: any Session, with seed: UInt64)
-  /// Runs all checks that could fail a commit, because a shard cannot abort after it has voted yes.
-  func prepareCommit(in session: any Session) throws(EngineError)
-  /// The name of the session that a blocked one is waiting for.
-  func lockHolder(for session: any Session) -> String?
-  /// Aborts a waiting client if it is in a deadlock, and returns its error.
-  func breakDeadlock(of client: ShardClient, on cluster: ShardedCluster) -> EngineError?
-  /// Invalidates cached table definitions after a possible schema change.
-  func invalidateTables()
-  /// Called after a new shard has taken over rows from another one.
-  func didReceiveRows(_ node: Int, of cluster: ShardedCluster) throws(EngineError)
 }
 
 extension ShardRouter {
   package var hasEqualSeeds: Bool { false }
-  package var hasTransactions: Bool { false }
   package func prepare(_ cluster: ShardedCluster) throws(EngineError) {}
   package func didStart(_ engine: any Engine, at node: Int, of cluster: ShardedCluster) {}
   package func openSession(named name: String, on cluster: ShardedCluster) throws(EngineError)
@@ -98,16 +77,6 @@ extension ShardRouter {
   package func unmatchedKeys(of cluster: ShardedCluster) throws(EngineError) -> [Sharding.Column] {
     []
   }
-  package var beginStatement: String { "" }
-  package func statement(for outcome: CommitNode.Outcome) -> String { "" }
-  package func seed(_ session: any Session, with seed: UInt64) {}
-  package func prepareCommit(in session: any Session) throws(EngineError) {}
-  package func lockHolder(for session: any Session) -> String? { nil }
-  package func breakDeadlock(of client: ShardClient, on cluster: ShardedCluster) -> EngineError? {
-    nil
-  }
-  package func invalidateTables() {}
-  package func didReceiveRows(_ node: Int, of cluster: ShardedCluster) throws(EngineError) {}
 }
 
 extension ShardedCluster {
@@ -116,15 +85,24 @@ extension ShardedCluster {
   /// The keys of `by=`.
   package var configuredKeys: [Sharding.Column] { topology.sharding.columns }
 
+  /// The command that makes this cluster with other keys.
+  package func command(by keys: [String]) -> String {
+    let others = topology.settings.filter { !$0.lowercased().hasPrefix("by=") }
+    let own = keys.isEmpty ? [] : ["by=" + keys.joined(separator: ",")]
+    return (["\\topology", family.name] + others + own).joined(separator: " ")
+  }
+
   /// The time on a correct clock.
   package var nowMilliseconds: Int64 { network.microseconds / 1000 }
 
   /// The environment of an engine that belongs to the router and stores nothing.
   /// - Parameter clock: is replaced by the environment's clock.
-  package func routerEnvironment(_ clock: inout StatementClock) -> Environment {
+  package func routerEnvironment(_ clock: inout StatementClock, _ image: DiskImage = DiskImage())
+    -> Environment
+  {
     clock = StatementClock(nowMilliseconds: nowMilliseconds, stopwatch: environment.time)
     return cluster.environment(
-      clock, MemoryDisk(), seed: StableHash.hash("router", seed: environment.seed))
+      clock, MemoryDisk(image), seed: StableHash.hash("router", seed: environment.seed))
   }
 
   /// The router's internal session for maintaining a shard's rows.

@@ -16,6 +16,13 @@ extension ShardedCluster {
 
   package func advanceEngines(of node: Int) throws(EngineError) {
     if !isExecuting, shards[node].running != nil { try running(at: node).engine.advance() }
+    if !isExecuting, node == defaultNode { try transactional?.advance() }
+  }
+
+  package var ownDeadlineMilliseconds: Int64? {
+    transactional?.engine?.nextDeadlineMilliseconds.map {
+      $0 &- (nowMilliseconds - environment.time.nowMilliseconds)
+    }
   }
 
   package func flushBuffers() throws(EngineError) { for node in serving { try flush(node) } }
@@ -53,19 +60,23 @@ extension ShardedCluster {
       Topic("\(name).messages", "the messages to the shards for the last statement"),
     ]
     let commits =
-      router.hasTransactions
+      transactional != nil
       ? [Topic("\(name).transactions", "two-phase commits and their locks", pane: 3)] : []
     return own + commits
   }
 
-  package func viewModel(of topic: String, arguments: [String], at node: Int?) -> (any ViewModel)? {
+  package func viewModel(of topic: String, arguments: [String], at node: Int?) throws(EngineError)
+    -> (any ViewModel)?
+  {
     let name = family.name
     switch topic {
     case "\(name).shards": return ShardsViewModel(self, countsRows: false)
     case "\(name).splits": return SplitsViewModel(self)
     // If a node is given, show that engine's view of the same name instead.
     case "\(name).transactions" where node == nil: return CommitsViewModel(self)
-    default: return nil
+    default:
+      guard node == nil, let transactional, transactional.topics.contains(topic) else { return nil }
+      return try transactional.engine?.viewModel(of: topic, arguments: arguments)
     }
   }
 
@@ -82,7 +93,7 @@ extension ShardedCluster {
     set(running.clock, of: node)
     return ViewedNode(
       engine: running.engine, clock: running.clock,
-      sessions: Array(running.sessions.values) + shard.branches.compactMap(\.session)
+      sessions: Array(running.sessions.values)
     ) { [machine = cluster.nodes[node]] () throws(EngineError) in
       try machine.filesAfterCrash(withPrefix: "")
     }

@@ -8,6 +8,7 @@ extension ShardedCluster {
     commitNodes.start(node, seed: environment.seed)
     guard shards[node].status == .serving else { return }
     try openEngine(of: node)
+    try recoverBranches(at: node)
     try removeMovedRows(from: node)
   }
 
@@ -66,20 +67,8 @@ extension ShardedCluster {
       cancelWaits(of: name)
       clients[name]?.blocked.take()?.fail(ReplicationErrors.lostWait())
     }
-    for index in shards[node].branches.indices { shards[node].branches[index].session = nil }
-    for client in clients.values.sorted(by: { $0.name < $1.name })
-    where client.transaction?.statements[node] != nil {
-      client.transaction?.statements[node] = nil
-      client.transaction?.writers.remove(node)
-      // The rollback cancels a wait on another shard, so that statement gets the error.
-      if client.blocked != nil {
-        cancelWaits(of: client.name)
-        client.blocked.take()?.fail(ReplicationErrors.lostWait())
-      }
-      // A transaction that the router opened for that statement has ended with it.
-      guard client.transaction != nil else { continue }
-      rollBack(client)
-      client.hasLostTransaction = true
+    for name in transactional?.didStop(node, ReplicationErrors.lostWait()) ?? [] {
+      clients[name]?.hasLostTransaction = true
     }
     for client in clients.values where client.queue?.node == node {
       (client.queue, client.hasLostTransaction) = (nil, true)

@@ -44,6 +44,16 @@ extension ShardedCluster {
     return responses.sorted { $0.node < $1.node }
   }
 
+  /// Lets the time of requests pass whose work the router has already done.
+  /// - Parameter count: how often they were sent, one time after the other.
+  package func send(_ words: String, to nodes: [Int], count: Int, for client: ShardClient) {
+    let start = network.now
+    _ = dispatch(nodes, count > 1 ? "\(words), \(count) times" : words, for: client) { _ in }
+    guard count > 1, !cluster.isShutDown else { return }
+    for node in nodes { load.recordRequest(to: node, count: count - 1) }
+    drive(until: start + count * (network.now - start))
+  }
+
   /// Unwraps the results of all shards.
   /// - Throws: the error of the first shard that failed.
   package func results<Result>(_ responses: ShardResults<Result>) throws(EngineError) -> [Result] {
@@ -54,44 +64,29 @@ extension ShardedCluster {
 
   // MARK: - Statements on one shard
 
-  /// Runs a client's statement on a shard, inside the client's transaction if one is open.
-  /// - Parameter pinned: the time and random seed to use when several shards must produce the same
-  ///   result; nil for the shard's own.
+  /// Runs a client's statement on a shard.
+  /// - Parameter pinned: the time, if several shards must use the same one.
   package func run(
     _ statement: ClientStatement, at node: Int, for client: ShardClient,
-    at pinned: (milliseconds: Int64, seed: UInt64)? = nil
+    atMilliseconds pinned: Int64? = nil
   ) throws(EngineError) -> Outcome {
     let running = try running(at: node)
     let session = try session(of: client, at: node)
-    try begin(client, at: node, in: session)
-    if let pinned { running.clock.nowMilliseconds = pinned.milliseconds }
-    if let transaction = client.transaction {
-      let replayable = ShardClient.ReplayableStatement(
-        statement: statement, milliseconds: running.clock.nowMilliseconds,
-        seed: pinned?.seed ?? nextSeed())
-      // Reseed only shards that write, so that a read-only transaction honors the client's
-      // `setseed`.
-      if transaction.writers.contains(node) { router.seed(session, with: replayable.seed) }
-      client.transaction?.statements[node]?.append(replayable)
-    }
+    if let pinned { running.clock.nowMilliseconds = pinned }
     let outcome: Outcome
     do throws(EngineError) { outcome = try statement.run(in: session) } catch {
-      client.transaction?.recordStatus(.failed, at: node)
       // A failed statement may still have written data.
       try flush(node)
       throw error
     }
     try flush(node)
-    if case .blocked = outcome { client.transaction?.recordStatus(.blocked, at: node) }
     return noteWait(outcome, of: client, at: node)
   }
 
   package func session(of client: ShardClient, at node: Int) throws(EngineError) -> any Session {
     let running = try running(at: node)
     if let session = running.sessions[client.name] { return session }
-    let name = running.name(for: client.name)
-    let session = try running.engine.openSession(named: name)
-    running.clients[name] = client.name
+    let session = try running.engine.openSession(named: client.name)
     running.sessions[client.name] = session
     for setting in client.settings { _ = try setting.statement.run(in: session) }
     return session

@@ -58,7 +58,7 @@ extension ShardedCluster {
     begin(from: source, to: target, .all, copying: try image(of: source))
   }
 
-  private func image(of node: Int) throws(EngineError) -> DiskImage {
+  package func image(of node: Int) throws(EngineError) -> DiskImage {
     try flush(node)
     do throws(DiskError) { return try shards[node].disk.image() } catch { throw .device(error) }
   }
@@ -170,19 +170,20 @@ extension ShardedCluster {
     let nodes = split.cut == .all ? [split.source, split.target] : [split.source]
     // A suspended statement may have chosen the shards for its next step.
     var names = Set(
-      clients.values.filter { router.hasTransactions && $0.blocked != nil }.map(\.name))
+      clients.values.filter { transactional != nil && $0.blocked != nil }.map(\.name))
     for node in nodes {
       names.formUnion(shards[node].running?.waiting ?? [])
       for client in clients.values where hasOpenTransaction(client, at: node) {
         names.insert(client.name)
       }
-      for part in shards[node].branches { names.insert("T\(part.transaction)") }
+      names.formUnion(shards[node].prepared.map { "T\($0)" })
+      names.formUnion(transactional?.clients(using: node) ?? [])
     }
     return names.sorted()
   }
 
   private func hasOpenTransaction(_ client: ShardClient, at node: Int) -> Bool {
-    if client.transaction?.statements[node] != nil || client.queue?.node == node { return true }
+    if client.queue?.node == node { return true }
     // For a directly connected client, only the shard's session has the transaction state.
     guard client.node == node, let session = shards[node].running?.sessions[client.name] else {
       return false
@@ -225,8 +226,6 @@ extension ShardedCluster {
       try router.removeForeignRows(at: node, of: self)
       try flush(node)
     }
-    try router.didReceiveRows(split.target, of: self)
-    try flush(split.target)
   }
 
   /// Completes a merge by adding the source's rows to the target. They are invisible there until

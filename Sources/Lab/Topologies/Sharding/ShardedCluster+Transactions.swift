@@ -1,135 +1,40 @@
 import EngineAPI
 import Simulation
 
-/// Cross-shard transactions, using two-phase commit and the engines' own locks.
+/// Cross-shard transactions, using two-phase commit and the engines' prepared transactions.
 extension ShardedCluster {
   private static let recordCountMax = 8
   /// How long a client waits for the shards to receive the commit decision.
   private static let decisionDeliveryTimeout = 100 * Ticks.millisecond
 
-  // MARK: - Beginning a transaction
+  private static let namePrefix = "loupe_"
 
-  /// Pins a statement's time and seed, so that it runs identically on every shard, even one that
-  /// joins later.
-  package func replayable(_ statement: ClientStatement) throws(EngineError)
-    -> ShardClient.ReplayableStatement
-  {
-    ShardClient.ReplayableStatement(
-      statement: statement, milliseconds: try running(at: try homeShard()).clock.nowMilliseconds,
-      seed: nextSeed())
+  /// The global identifier of a transaction.
+  static func name(of number: Int) -> String { "\(namePrefix)T\(number)" }
+
+  package var nextTransactionName: String { Self.name(of: transactionCount + 1) }
+
+  /// `T2` for such an identifier, and any other name as it is.
+  package static func displayName(_ name: String) -> String {
+    name.hasPrefix(namePrefix + "T") ? String(name.dropFirst(namePrefix.count)) : name
   }
 
-  /// Opens a transaction. Each shard joins it lazily, on its first statement.
-  /// - Parameter statement: the client's BEGIN; nil for an implicit transaction.
-  package func begin(_ client: ShardClient, by statement: ClientStatement? = nil)
-    throws(EngineError)
-  {
-    let beginning = statement ?? ClientStatement(Array(router.beginStatement.utf8))
-    client.transaction = ShardClient.Transaction(opening: [try replayable(beginning)])
-  }
+  package var isLastTransactionAborted: Bool { outcome(of: transactionCount) == .aborted }
 
-  /// Enlists a shard in the client's open transaction, if it is not enlisted yet. All shards use
-  /// the same start time.
-  func begin(_ client: ShardClient, at node: Int, in session: any Session) throws(EngineError) {
-    guard let transaction = client.transaction, transaction.statements[node] == nil,
-      let first = transaction.opening.first
-    else { return }
-    let clock = try running(at: node).clock
-    let now = clock.nowMilliseconds
-    defer { clock.nowMilliseconds = now }
-    let settings = client.settings.map {
-      ShardClient.ReplayableStatement(
-        statement: $0.statement, milliseconds: first.milliseconds, seed: first.seed)
-    }
-    client.transaction?.statements[node] = settings + transaction.opening
-    for replayable in transaction.opening {
-      clock.nowMilliseconds = replayable.milliseconds
-      _ = try replayable.statement.run(in: session)
-    }
-  }
-
-  // MARK: - Ending a transaction
-
-  /// Commits a client's transaction on all participating shards.
-  /// - Returns: notices for the client.
-  /// - Throws: if the transaction was aborted or is in doubt.
-  package func commit(_ client: ShardClient) throws(EngineError) -> [Notice] {
-    guard let transaction = client.transaction else { return [] }
-    client.transaction = nil
-    let writers = transaction.writers.nodes
-    var outcome = CommitNode.Outcome.aborted
-    defer {
-      for node in transaction.nodes where !transaction.writers.contains(node) {
-        end(client, at: node, with: outcome)
-      }
-    }
-    var remarks: [String] = []
-    if writers.count > 1 {
-      remarks = try commit(client, transaction, at: writers)
-    } else {
-      let responses = dispatch(writers, "COMMIT", for: client) { (node) throws(EngineError) in
-        let session = try session(of: client, at: node)
-        let outcome = try session.execute(router.statement(for: .committed))
-        try flush(node)
-        return noteWait(outcome, of: client, at: node)
-      }
-      _ = try awaitResults(of: responses, for: client)
-    }
-    outcome = .committed
-    for setting in transaction.settings { client.record(setting) }
-    if transaction.hasDDL { router.invalidateTables() }
-    return remarks.map { Notice($0) }
-  }
-
-  /// Ends a client's transaction locally on one shard. A shard that is down has already lost it.
-  private func end(_ client: ShardClient, at node: Int, with outcome: CommitNode.Outcome) {
-    guard !cluster.isShutDown, let session = shards[node].running?.sessions[client.name] else {
-      return
-    }
-    do throws(EngineError) {
-      _ = try session.execute(router.statement(for: outcome))
-      try flush(node)
-    } catch {}
-  }
-
-  package func rollBack(_ client: ShardClient) {
-    guard let transaction = client.transaction else { return }
-    client.transaction = nil
-    rollBack(client, at: transaction.nodes)
-  }
-
-  private func rollBack(_ client: ShardClient, at nodes: [Int]) {
-    let nodes = nodes.filter { shards[$0].running != nil }
-    _ = dispatch(nodes, "ROLLBACK", for: client) { (node) throws(EngineError) in
-      shards[node].running?.sessions[client.name]?.cancelWait()
-      shards[node].running?.waiting.remove(client.name)
-      end(client, at: node, with: .aborted)
-    }
+  private func outcome(of number: Int) -> CommitNode.Outcome? {
+    commitNodes.nodes.compactMap { commitNodes[$0].outcomes[number] }.first
   }
 
   // MARK: - Two-phase commit
 
-  private func commit(
-    _ client: ShardClient, _ transaction: ShardClient.Transaction, at nodes: [Int]
-  ) throws(EngineError) -> [String] {
-    let checks = dispatch(nodes, "pre-commit check", for: client) { (node) throws(EngineError) in
-      try router.prepareCommit(in: try session(of: client, at: node))
-      try flush(node)
-    }
-    do throws(EngineError) { _ = try results(checks) } catch {
-      rollBack(client, at: nodes)
-      throw error
-    }
+  /// Decides the transaction that the shards have prepared as ``nextTransactionName``.
+  /// - Returns: notices for the client.
+  /// - Throws: if the transaction was aborted or is in doubt.
+  package func commitPrepared(on nodes: [Int], for client: String) throws(EngineError) -> [Notice] {
     transactionCount += 1
     let (number, coordinator) = (transactionCount, nodes[0])
     for node in nodes {
-      let session = shards[node].running?.sessions.removeValue(forKey: client.name)
-      // From now on, lock waits are attributed to the prepared transaction instead of the client.
-      if let session { shards[node].running?.clients[session.name] = "T\(number)" }
-      shards[node].branches.append(
-        Shard.TransactionBranch(
-          transaction: number, client: client.name, statements: transaction.statements[node] ?? [],
-          session: session, hasDDL: transaction.hasDDL))
+      shards[node].prepared.append(number)
       network.after(CommitNode.timeout, on: node) { [commitNodes] in
         commitNodes.step(node) { $0.abortIfUnprepared(number, &$1) }
       }
@@ -139,16 +44,16 @@ extension ShardedCluster {
     commitNodes.step(coordinator) { node, effects in
       node.begin(number, among: NodeSet(nodes), &effects)
     }
-    return try waitForDecision(number, coordinator, nodes)
+    return try waitForDecision(number, coordinator, nodes).map { Notice($0) }
   }
 
   private func recordCommit(
-    _ number: Int, _ client: ShardClient, _ coordinator: Int, _ nodes: [Int]
+    _ number: Int, _ client: String, _ coordinator: Int, _ nodes: [Int]
   ) {
     if commits.count == Self.recordCountMax { commits.removeFirst() }
     commits.append(
       CommitRecord(
-        number: number, client: client.name, coordinator: coordinator, start: network.now,
+        number: number, client: client, coordinator: coordinator, start: network.now,
         parts: nodes.map { .init(node: $0) }))
   }
 
@@ -171,7 +76,7 @@ extension ShardedCluster {
         })
     }
     func waiting() -> [Int] {
-      nodes.filter { node in shards[node].branches.contains { $0.transaction == number } }
+      nodes.filter { node in shards[node].prepared.contains(number) }
     }
     drive(until: network.now + Self.decisionDeliveryTimeout) { waiting().isEmpty }
     if let failure = commitFailure.take() {
@@ -208,50 +113,45 @@ extension ShardedCluster {
         commits[commitIndex].outcome = outcome
       }
     }
-    for part in shards[node].branches {
-      guard let outcome = protocolNode.outcomes[part.transaction] else { continue }
+    for number in shards[node].prepared {
+      guard let outcome = protocolNode.outcomes[number] else { continue }
       assert(
-        commitNodes.nodes.allSatisfy {
-          commitNodes[$0].outcomes[part.transaction] ?? outcome == outcome
-        },
+        commitNodes.nodes.allSatisfy { commitNodes[$0].outcomes[number] ?? outcome == outcome },
         "all shards reach the same outcome")
-      assert(
-        part.session != nil || engine(of: node) == nil, "a prepared transaction keeps its locks")
-      shards[node].branches.removeAll { $0.transaction == part.transaction }
-      finish(part, at: node, with: outcome)
+      finish(number, at: node, with: outcome)
     }
     fireTrap(after: node)
   }
 
-  private func finish(
-    _ part: Shard.TransactionBranch, at node: Int, with outcome: CommitNode.Outcome
-  ) {
-    for commitIndex in commits.indices where commits[commitIndex].number == part.transaction {
+  private func finish(_ number: Int, at node: Int, with outcome: CommitNode.Outcome) {
+    guard let engine = engine(of: node) else { return }
+    for commitIndex in commits.indices where commits[commitIndex].number == number {
       guard let index = commits[commitIndex].parts.firstIndex(where: { $0.node == node }) else {
         continue
       }
       commits[commitIndex].parts[index].ended = network.now
     }
-    guard let session = part.session, let running = shards[node].running else { return }
-    traceLongLockHold(of: part.transaction, at: node, with: outcome)
+    traceLongLockHold(of: number, at: node, with: outcome)
     do throws(EngineError) {
-      if outcome == .committed {
-        try commit(UnappliedCommit(node: node, statements: part.statements), in: session)
-      } else {
-        _ = try session.execute(router.statement(for: outcome))
-        try flush(node)
+      // The whole process can be killed between two shards' commits.
+      if outcome == .committed, !savedCommits.contains(number) { try saveState() }
+      for part in [engine, nil] {
+        try transactional?.endPrepared(
+          Self.name(of: number), commits: outcome == .committed, in: part)
       }
+      try flush(node)
+      shards[node].prepared.removeAll { $0 == number }
     } catch {
-      network.note("cannot finish T\(part.transaction): \(error)", at: node)
-      if outcome == .committed, error.category == .device {
-        // The shard stops, as after a PANIC, and commits its part when it is started again.
-        shards[node].branches.append(part)
-        commitFailure = error
-        return cluster.crash(node, because: error)
-      }
+      // The shard stops, as after a PANIC, and ends its part when it is started again.
+      network.note("cannot finish T\(number): \(error)", at: node)
+      commitFailure = error
+      cluster.crash(node, because: error)
     }
-    running.release(session, to: part.client.flatMap { clients[$0]?.name })
-    if outcome == .committed, part.hasDDL { router.invalidateTables() }
+  }
+
+  /// The committed transactions that some shard has yet to apply.
+  var unfinishedCommits: [Int] {
+    Set(shards.flatMap(\.prepared)).filter { outcome(of: $0) == .committed }.sorted()
   }
 
   /// Adds a trace line if the transaction held its locks for a long time.
@@ -281,44 +181,26 @@ extension ShardedCluster {
 
   // MARK: - Recovery
 
-  /// Restores a restarted shard's prepared transactions and their locks. Unprepared ones are
-  /// dropped.
+  /// Rolls back the prepared transactions for which a restarted shard had not voted.
   func recoverBranches(at node: Int) throws(EngineError) {
     let protocolNode = commitNodes[node]
-    var parts: [Shard.TransactionBranch] = []
-    for var part in shards[node].branches {
-      let number = part.transaction
-      let isCommitted = protocolNode.outcomes[number] == .committed
-      guard isCommitted || protocolNode.inDoubt.contains(where: { $0.transaction == number }) else {
-        continue
-      }
-      part.session = try replayedSession(part.statements, as: "T\(number)", at: node)
-      part.client = nil
-      parts.append(part)
+    shards[node].prepared.removeAll { number in
+      protocolNode.outcomes[number] == nil
+        && !protocolNode.inDoubt.contains { $0.transaction == number }
     }
-    shards[node].branches = parts
+    try endUnknownBranches(at: node, committed: [])
     applyOutcomes(of: node)
   }
 
-  /// Replays a client's statements in a new session, and leaves the transaction open.
-  func replayedSession(
-    _ statements: [ShardClient.ReplayableStatement], as name: String, at node: Int
-  )
-    throws(EngineError)
-    -> any Session
-  {
-    let running = try running(at: node)
-    let session = try running.engine.openSession(named: running.name(for: name))
-    running.clients[session.name] = name
-    let now = running.clock.nowMilliseconds
-    defer { running.clock.nowMilliseconds = now }
-    for replayable in statements {
-      running.clock.nowMilliseconds = replayable.milliseconds
-      router.seed(session, with: replayable.seed)
-      do throws(EngineError) { _ = try replayable.statement.run(in: session) } catch {
-        guard replayable.status == .failed else { throw error }
-      }
+  /// Ends the prepared transactions that the protocol does not know. Without a decision, it
+  /// presumes an abort.
+  func endUnknownBranches(at node: Int, committed: [Int]) throws(EngineError) {
+    guard let transactional, let engine = engine(of: node) else { return }
+    let known = shards[node].prepared.map(Self.name)
+    for name in try transactional.preparedTransactions(in: engine)
+    where name.hasPrefix(Self.namePrefix) && !known.contains(name) {
+      try transactional.endPrepared(
+        name, commits: committed.map(Self.name).contains(name), in: engine)
     }
-    return session
   }
 }

@@ -31,14 +31,15 @@ package final class ShardedCluster: ClusterModel {
   package private(set) var shards: [Shard] = []
   package var map: ShardMap
   package var load = ShardLoad()
-  private(set) var router: any ShardRouter
+  let router: any ShardRouter
+  /// The router, if its transactions span shards.
+  let transactional: (any TransactionalRouter)?
   var clients: [String: ShardClient] = [:]
   /// The number of cross-shard transactions so far, and records of the most recent ones.
   var transactionCount = 0
   var commits: [CommitRecord] = []
-  /// Unapplied commits that have no ``Shard/TransactionBranch``: those in progress, or recovered
-  /// from disk.
-  var pendingCommits: [UnappliedCommit] = []
+  /// The committed transactions that the file `cluster` lists.
+  var savedCommits: [Int] = []
   /// The disk error that kept a shard from committing its part of the current transaction.
   var commitFailure: EngineError?
   /// The shard that receives rows, while a split or merge changes the shards' files.
@@ -58,21 +59,14 @@ package final class ShardedCluster: ClusterModel {
     get { cluster.changes }
     set { cluster.changes = newValue }
   }
-  /// The wait-for graph that the shards have reported, by waiting client.
-  var waits: [String: [Wait]] = [:]
   private var statementCount: UInt64 = 0
-
-  /// The lock holder that a client is waiting for, and the shard of the lock.
-  struct Wait {
-    var holder: String
-    var node: Int
-  }
 
   init(_ cluster: Cluster, _ support: ShardingSupport) {
     (self.cluster, family, topology) = (cluster, cluster.family, cluster.topology)
     (environment, network, replication) = (cluster.environment, cluster.network, family.replication)
     map = topology.sharding.map(shardCount: topology.nodeCount, for: support)
     router = support.makeRouter(topology.sharding.columns)
+    transactional = router as? any TransactionalRouter
     commitNodes = ProtocolGroup(on: network) { CommitNode(shard: $0) }
     commitNodes.didStep = { [unowned self] node, replies in
       for reply in replies where reply.request == transactionCount { decision = reply.result }
@@ -83,7 +77,8 @@ package final class ShardedCluster: ClusterModel {
   }
 
   package func open() throws(EngineError) {
-    if let kept = try loadState() {
+    if var kept = try loadState() {
+      if kept.committed == nil, let transactional { try migrate(&kept, with: transactional) }
       map = kept.map
       try addShards(kept.serving)
       try recover(kept)
@@ -140,6 +135,7 @@ package final class ShardedCluster: ClusterModel {
     for session in (shards[number].running?.sessions ?? [:]).sorted(by: { $0.key < $1.key }) {
       session.value.close()
     }
+    _ = transactional?.didStop(number, ReplicationErrors.lostWait())
     (shards[number].running, shards[number].status) = (nil, .removed)
     // Any leftover files are overwritten by the next shard in this slot.
     do throws(DiskError) { try shards[number].folder.restore(DiskImage()) } catch {}
@@ -188,6 +184,5 @@ package final class ShardedCluster: ClusterModel {
     let engine = try family.open(cluster.environment(clock, shards[node].disk, seed: seed))
     shards[node].running = Shard.Running(engine: engine, clock: clock)
     router.didStart(engine, at: node, of: self)
-    try recoverBranches(at: node)
   }
 }

@@ -8,6 +8,7 @@ struct RouteViewModel: ViewModel {
   var family: String
   var statement: String
   var reason: String
+  var advice: String?
   var shardCount: Int
   var visits: [Route.Visit]
   var movedCount: Int
@@ -15,7 +16,7 @@ struct RouteViewModel: ViewModel {
 
   init(_ route: Route, _ family: String) {
     (self.family, statement, reason) = (family, route.statement, route.reason)
-    (shardCount, movedCount) = (route.shardCount, route.movedCount)
+    (shardCount, movedCount, advice) = (route.shardCount, route.movedCount, route.advice)
     // The requests ran concurrently, so group them by shard.
     visits = route.nodes.flatMap { node in route.visits.filter { $0.node == node } }
     milliseconds = Ticks.inMilliseconds(route.duration)
@@ -40,12 +41,14 @@ struct RouteViewModel: ViewModel {
     return .panel(
       Figure.Panel(
         title: "route", subject: family, facts: [statement],
-        body: .stack([
-          .text(reason),
-          .table(
-            FigureTable(
-              [.init("shard"), .init("request"), .init("rows moved", alignsRight: true)],
-              rows: rows, omittedCount: visits.count - rows.count, omittedWhat: "more")),
-        ]), claim: claim, participants: visits.map { "n\($0.node + 1)" }))
+        body: .stack(
+          [
+            .text(reason),
+            .table(
+              FigureTable(
+                [.init("shard"), .init("request"), .init("rows moved", alignsRight: true)],
+                rows: rows, omittedCount: visits.count - rows.count, omittedWhat: "more")),
+          ] + (advice.map { [.text($0)] } ?? [])), claim: claim,
+        participants: visits.map { "n\($0.node + 1)" }))
   }
 }

@@ -92,6 +92,7 @@ extension SQLSession {
     guard definitionRun == nil, let run, let transaction else { return try command() }
     let definition = DefinitionRun(self, transaction)
     let outcome = try definition.perform(in: run, command)
+    try branches.map(DefinitionShipment.init)?.run()
     try ConcurrentIndexChange.run(definition.indexChanges, self)
     return outcome
   }

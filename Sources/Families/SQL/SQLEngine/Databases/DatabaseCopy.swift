@@ -43,20 +43,20 @@ struct DatabaseCopy {
   private func copyRows(of original: Relation, to copy: Relation) throws(EngineError) {
     guard let source = session.database.heaps[original.heap] else { return }
     let heap = session.database.openHeap(copy.heap, isTemporary: false)
-    let context = session.plainContext()
+
     let attributes = Array(original.columns.indices)
     let affected = attributes.filter { renumbering.affects(original.columns[$0].type.id) }
-    for page in source.pages {
-      try context.checkInterrupt()
-      var rows = page.content(for: context.visibility).batch(of: attributes)
-        .gathering(nil, firstColumns: attributes.count)
-      for attribute in affected {
-        let (old, type) = (rows.columns[attribute], original.columns[attribute].type.id)
-        var new = ColumnVector(emptyFor: type)
-        for row in 0..<rows.count { new.append(renumbering.value(old[row])) }
-        rows.columns[attribute] = new
+    for store in try session.stores(of: original) {
+      try store.forEachBatch(of: original) { rows, _ in
+        var rows = rows
+        for attribute in affected {
+          let (old, type) = (rows.columns[attribute], original.columns[attribute].type.id)
+          var new = ColumnVector(emptyFor: type)
+          for row in 0..<rows.count { new.append(renumbering.value(old[row])) }
+          rows.columns[attribute] = new
+        }
+        session.rewriter.append(rows, to: copy)
       }
-      session.rewriter.append(rows, to: copy)
     }
     session.rewriter.logRewrite(copy)
     guard affected.isEmpty, let known = session.database.statistics.requested(source.id) else {

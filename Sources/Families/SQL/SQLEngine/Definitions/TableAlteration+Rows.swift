@@ -22,6 +22,7 @@ extension TableAlteration {
     guard let relation = session.catalog.relation(before.id) else { return }
     builder.relation = relation
     guard [.table, .materializedView].contains(relation.kind) else { return }
+    let keepsValues = try keepsValues()
     let isRewritten = needsNewVersions || !keepsValues || compositeChange != nil
     if needsNewVersions {
       try rewrite()
@@ -44,8 +45,9 @@ extension TableAlteration {
   }
 
   /// Whether the stored rows are right as they are, because a column that they lack reads as NULL.
-  private var keepsValues: Bool {
-    let pages = session.database.heaps[before.heap]?.pages ?? []
+  private func keepsValues() throws(EngineError) -> Bool {
+    let stores = [session] + (try session.shardSessions(of: before))
+    let pages = stores.flatMap { $0.database.heaps[before.heap]?.pages ?? [] }
     return newValues.allSatisfy { index, value in
       guard isNew(index), case .constant(.null, _) = value else { return false }
       // A column that was rolled back may have left values of another type in dead rows.
@@ -77,18 +79,20 @@ extension TableAlteration {
     for evaluator in evaluators.dropFirst(before.columns.count) {
       _ = try evaluator.value([], context)
     }
-    let versions = session.rewriter.neededVersions(of: before)
-    builder.relation.heap = try session.rewriter.copy(versions, of: before) {
-      (rows) throws(EngineError) in
-      let columns = try evaluators.evaluate(rows, context)
-      let converted = Batch(columns: columns, count: rows.count)
-      return compositeChange?.converted(converted, of: builder.relation) ?? converted
-    }
-    let heaps = session.database.heaps
-    if keepsFiles, let old = heaps[before.heap], let new = heaps[builder.relation.heap] {
-      new.layout.inherit(old.layout, copied: versions, shape: HeapShape(builder.relation, session))
-      new.layout.file.counts = old.layout.file.counts
-    }
+    let altered = builder.relation
+    builder.relation.heap = try session.rewriter.copy(
+      before,
+      converting: {
+        (rows) throws(EngineError) in
+        let columns = try evaluators.evaluate(rows, context)
+        let converted = Batch(columns: columns, count: rows.count)
+        return compositeChange?.converted(converted, of: altered) ?? converted
+      },
+      finishing: { _, old, new, versions in
+        guard keepsFiles else { return }
+        new.layout.inherit(old.layout, copied: versions, shape: HeapShape(altered, session))
+        new.layout.file.counts = old.layout.file.counts
+      })
     session.catalogEditor.put(.relation(builder.relation))
     session.rewriter.logRewrite(builder.relation)
   }

@@ -25,7 +25,7 @@ struct TableRewriter {
   }
 
   /// The row versions that some snapshot may still see.
-  func neededVersions(of relation: Relation) -> [Int] {
+  private func neededVersions(of relation: Relation) -> [Int] {
     guard let heap = session.database.heaps[relation.heap] else { return [] }
     let limits = session.engine.vacuumLimits
     let manager = session.database.transactions
@@ -37,16 +37,40 @@ struct TableRewriter {
     }
   }
 
-  /// Copies row versions to a new heap. Each stays visible to the same snapshots.
+  /// Copies the needed row versions to a new heap, here and on each shard. Each version stays
+  /// visible to the same snapshots.
+  /// - Parameters:
+  ///   - arrange: orders the versions that a session's engine stores.
+  ///   - finish: gets that session, the old and the new heap, and the copied versions.
   /// - Returns: the new heap.
   func copy(
-    _ versions: [Int], of relation: Relation,
-    converting convert: (Batch) throws(EngineError) -> Batch = { $0 }
+    _ relation: Relation, arranging arrange: (SQLSession, Heap, [Int]) -> [Int] = { $2 },
+    converting convert: (Batch) throws(EngineError) -> Batch = { $0 },
+    finishing finish: (SQLSession, Heap, Heap, [Int]) -> Void = { _, _, _, _ in }
   ) throws(EngineError) -> ObjectID {
-    let id = session.database.newHeap(isTemporary: relation.isTemporary)
+    // The shards get a materialized view from the router, which may still change the copy.
+    let shards = relation.kind == .table ? try session.shardSessions(of: relation) : []
+    let id = session.database.newObjectID()
+    for store in [session] + shards {
+      store.database.catalog.numbers.skip(to: id + 1)
+      let new = store.database.openHeap(id, isTemporary: relation.isTemporary)
+      store.transaction?.storages[id] = relation.id
+      guard let old = store.database.heaps[relation.heap] else { continue }
+      let versions = arrange(store, old, store.rewriter.neededVersions(of: relation))
+      try store.rewriter.copy(versions, of: relation, to: id, convert)
+      finish(store, old, new, versions)
+    }
+    if !shards.isEmpty { session.engine.router?.placements[id] = session.placement(of: relation) }
+    return id
+  }
+
+  private func copy(
+    _ versions: [Int], of relation: Relation, to id: ObjectID,
+    _ convert: (Batch) throws(EngineError) -> Batch
+  ) throws(EngineError) {
     guard let old = session.database.heaps[relation.heap], let new = session.database.heaps[id],
       let transaction = session.transaction
-    else { return id }
+    else { return }
     let outputs = relation.columns.indices.map { TableScan.Output(id: $0, attribute: $0) }
     let reader = HeapReader(old, outputs, relation.id, oid: session.oids.oid(of: relation.id))
     let context = session.plainContext()
@@ -61,18 +85,16 @@ struct TableRewriter {
         new.restoreHeader(old.version(version), from: version, at: slot, by: transaction, manager)
       }
     }
-    return id
   }
 
   /// Copies a table's row versions to a new heap, where they keep their pages.
   /// - Returns: the new heap.
   func copyWithPages(of relation: Relation) throws(EngineError) -> ObjectID {
-    let versions = neededVersions(of: relation)
-    let id = try copy(versions, of: relation)
-    if let old = session.database.heaps[relation.heap], let new = session.database.heaps[id] {
-      new.layout.inherit(old.layout, copied: versions, shape: HeapShape(relation, session))
-    }
-    return id
+    try copy(
+      relation,
+      finishing: { _, old, new, versions in
+        new.layout.inherit(old.layout, copied: versions, shape: HeapShape(relation, session))
+      })
   }
 
   /// Makes `rows` the current rows of a heap that is not yet visible to other transactions. The

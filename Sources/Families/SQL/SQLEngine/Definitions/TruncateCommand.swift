@@ -32,7 +32,10 @@ struct TruncateCommand {
       try set.begin([.truncate])
       triggers.append(set)
     }
-    logTruncation(of: targets.filter { !$0.isPartitioned && !$0.isTemporary }, statement)
+    let logged = targets.filter { !$0.isPartitioned && !$0.isTemporary }
+    for store in [session] + (try logged.first.map(session.shardSessions) ?? []) {
+      TruncateCommand(session: store).logTruncation(of: logged, statement)
+    }
     for var relation in targets where !relation.isPartitioned {
       relation.heap = session.database.newHeap(isTemporary: relation.isTemporary)
       session.catalogEditor.put(.relation(relation))

@@ -28,13 +28,10 @@ enum UsageFunctions {
       .int(session.bufferCounts(of: a[0].objectID).hit)
     },
     sessionFunction("pg_stat_get_live_tuples(oid) int8") { a, session in
-      .int(
-        session.heap(of: a[0].objectID)?.layout.census(session.database.transactions).liveCount ?? 0
-      )
+      .int(session.rowCounts(of: a[0].objectID).live)
     },
     sessionFunction("pg_stat_get_dead_tuples(oid) int8") { a, session in
-      guard let layout = session.heap(of: a[0].objectID)?.layout else { return .int(0) }
-      return .int(layout.deadCount(in: layout.census(session.database.transactions)))
+      .int(session.rowCounts(of: a[0].objectID).dead)
     },
   ]
 
@@ -63,11 +60,14 @@ enum UsageFunctions {
       throw .sql(.insufficientPrivilege, "permission denied for function pg_stat_reset\(suffix)")
     }
     for id in ids {
-      session.heap(of: id)?.usage = UsageCounts()
-      session.bufferFile(of: id)?.counts = BufferCounts()
-      if let index = session.catalog.index(id) {
-        session.database.indexes[index.storage]?.usage = UsageCounts()
+      func reset(in store: SQLSession) {
+        store.heap(of: id)?.usage = UsageCounts()
+        store.bufferFile(of: id)?.counts = BufferCounts()
+        if let index = store.catalog.index(id) {
+          store.database.indexes[index.storage]?.usage = UsageCounts()
+        }
       }
+      if session.onShards(of: id, reset) == nil { reset(in: session) }
     }
     return .text("")
   }

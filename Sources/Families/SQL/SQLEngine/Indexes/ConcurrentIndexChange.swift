@@ -56,7 +56,9 @@ struct ConcurrentIndexChange {
     // These writers began before the index was ready, so it has not checked their first rows.
     try commit(awaitingConflictsWith: .share)
     try step { (index, table) throws(EngineError) in
-      try session.indexBuilder.rejectDuplicates(in: index, table)
+      for store in try session.stores(of: table) {
+        try store.indexBuilder.rejectDuplicates(in: index, table)
+      }
     }
     try awaitOlderSnapshots()
     try step { index, _ in

@@ -18,6 +18,11 @@ extension SessionAccess {
     guard !session.engine.isStandby else {
       throw .sql(.featureNotSupported, "logical decoding cannot be used while in recovery")
     }
+    guard session.branches == nil else {
+      throw .sql(
+        .featureNotSupported, "replication slots are not supported in the router, which has no WAL",
+        hint: "Use one shard, as in sql@n1, or \\flow, which reads them all.")
+    }
     switch request {
     case .create(let name, let plugin): return [try create(name, plugin)]
     case .drop(let name):

@@ -16,7 +16,7 @@ struct AnalyzeCommand {
     guard !statement.tables.isEmpty else {
       for relation in session.names.relations
       where session.database.heaps[relation.heap] != nil && isWanted(relation) {
-        sample(relation, of: nil)
+        try analyze(relation, of: nil)
       }
       return
     }
@@ -25,9 +25,18 @@ struct AnalyzeCommand {
       guard isWanted(relation) else { continue }
       for column in target.columns { _ = try relation.existingAttribute(column) }
       for leaf in VacuumCommand(session: session).leaves(of: relation, target.columns) {
-        sample(leaf.relation, of: leaf.attributes)
+        try analyze(leaf.relation, of: leaf.attributes)
       }
     }
+  }
+
+  /// Samples a table wherever it is stored. For a sharded one, pg_stats shows the largest part.
+  func analyze(_ relation: Relation, of attributes: Set<Int>?) throws(EngineError) {
+    for store in [session] + (try session.shardSessions(of: relation)) {
+      AnalyzeCommand(session: store).sample(relation, of: attributes)
+    }
+    session.estimatedDatabase(of: relation.heap).statistics.requested(relation.heap).map(
+      session.database.statistics.put)
   }
 
   /// - Parameter attributes: the columns whose statistics are replaced; nil for all.

@@ -94,15 +94,16 @@ struct ClusterCommand {
     guard let old = session.database.heaps[relation.heap] else { return }
     let transactions = session.database.transactions
     let before = old.layout.census(transactions)
-    var kept = session.rewriter.neededVersions(of: relation)
-    if let tree = index.flatMap({ session.database.indexes[$0.storage] }) {
-      kept = Self.ordered(kept, by: tree)
-    } else {
-      let keys = kept.map { TupleID.value(of: old.layout.locations[$0]) }
-      kept = zip(keys, kept).sorted { $0.0 < $1.0 }.map(\.1)
-    }
     var ordered = relation
-    ordered.heap = try session.rewriter.copy(kept, of: relation)
+    ordered.heap = try session.rewriter.copy(
+      relation,
+      arranging: { store, heap, versions in
+        if let tree = index.flatMap({ store.database.indexes[$0.storage] }) {
+          return Self.ordered(versions, by: tree)
+        }
+        let keys = versions.map { TupleID.value(of: heap.layout.locations[$0]) }
+        return zip(keys, versions).sorted { $0.0 < $1.0 }.map(\.1)
+      })
     ordered.clusterIndex = index?.id ?? relation.clusterIndex
     guard let new = session.database.heaps[ordered.heap] else { return }
     session.catalogEditor.put(.relation(ordered))
@@ -115,14 +116,14 @@ struct ClusterCommand {
       $0.deadCountOffset = old.layout.deadCount(in: before) - after.deadCount
       ($0.rowCountAtVacuum, $0.versionCountAtAnalyze) = (after.liveCount, new.versionCount)
     }
-    guard isVerbose else { return }
+    guard isVerbose, session.shardKey(of: relation) == nil else { return }
     let name = "\"\(session.catalog.schemaName(relation.schema)).\(relation.name)\""
     session.inform(
       index.map { "clustering \(name) using index scan on \"\($0.name)\"" }
         ?? "vacuuming \(name)")
     session.inform(
       "\(name): found \(max(0, before.deadCount - after.deadCount)) removable, "
-        + "\(kept.count) nonremovable row versions in \(old.blockCount) pages")
+        + "\(new.versionCount) nonremovable row versions in \(old.blockCount) pages")
   }
 
   /// Sorts row versions in index order. Versions missing from the index come last, because their

@@ -44,20 +44,34 @@ struct VacuumCommand {
     for target in targets { try session.lock(target.relation.id, mode) }
     for (relation, attributes) in targets {
       var options = PageVacuum.Options(for: relation)
-      (options.cleansIndexes, options.owner) = (try flag("index_cleanup"), session.number)
+      options.cleansIndexes = try flag("index_cleanup")
       options.truncates = try flag("truncate") ?? options.truncates
       if isFull {
         try ClusterCommand(session: session).rewrite(
           relation, isVerbose: try flag("verbose") == true)
-      } else if var vacuum = Vacuum(relation, session.database) {
-        vacuum.run(session.engine, options)
-        if !relation.isTemporary { session.database.log.hasMaintenance = true }
-        if try flag("verbose") == true { session.inform(vacuum.report.text) }
+      } else {
+        try vacuum(relation, options, isVerbose: try flag("verbose") == true)
       }
       guard analyzes, let current = session.catalog.relation(relation.id) else { continue }
-      AnalyzeCommand(session: session).sample(current, of: attributes)
+      try AnalyzeCommand(session: session).analyze(current, of: attributes)
     }
     return session.tag("VACUUM")
+  }
+
+  private func vacuum(_ relation: Relation, _ options: PageVacuum.Options, isVerbose: Bool)
+    throws(EngineError)
+  {
+    let reported = try session.stores(of: relation)
+    for store in [session] + (try session.shardSessions(of: relation)) {
+      guard var vacuum = Vacuum(relation, store.database) else { continue }
+      var options = options
+      options.owner = store.number
+      vacuum.run(store.engine, options)
+      if !relation.isTemporary { store.database.log.hasMaintenance = true }
+      if isVerbose, reported.contains(where: { $0 === store }) {
+        session.inform(vacuum.report.text)
+      }
+    }
   }
 
   /// A table, or the partitions that store its rows, each with the attributes of the named columns.

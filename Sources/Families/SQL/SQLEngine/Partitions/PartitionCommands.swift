@@ -293,15 +293,14 @@ struct PartitionCommands {
     try session.lockHierarchy(of: id, .accessExclusive)
     let context = session.latestContext()
     for member in session.catalog.hierarchy(of: id) where !member.isPartitioned {
-      guard let heap = session.database.heaps[member.heap],
+      guard session.database.heaps[member.heap] != nil,
         let partition = PartitionGuard(member, context)
       else { continue }
-      for version in 0..<heap.versionCount
-      where context.visibility.state(of: heap.version(version), index: version) == .live {
-        var row = heap.row(version)
-        while row.count < member.columns.count { row.append(.null) }
-        if try !partition.accepts(row) {
-          throw EngineError.sql(.checkViolation, message(member)).about(member, in: session)
+      for store in try session.stores(of: member) {
+        try store.forEachBatch(of: member) { (rows, _) throws(EngineError) in
+          for row in 0..<rows.count where try !partition.accepts(rows.row(row)) {
+            throw EngineError.sql(.checkViolation, message(member)).about(member, in: session)
+          }
         }
       }
     }

@@ -44,6 +44,7 @@ final class PlanNode {
     }
   }
 
+  var gather: Gather? { operation as? Gather }
   var projection: Projection? { operation as? Projection }
   var lossyScan: LossyIndexScan? { operation as? LossyIndexScan }
 

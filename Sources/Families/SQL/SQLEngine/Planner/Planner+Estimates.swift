@@ -28,10 +28,16 @@ extension Planner {
 
   func tableStatistics(_ id: ObjectID) -> TableStatistics? {
     guard let relation = session.catalog.relation(id),
-      let heap = session.database.heaps[relation.heap]
+      case let database = session.estimatedDatabase(of: relation.heap),
+      let heap = database.heaps[relation.heap]
     else { return nil }
-    return session.database.statistics.current(
-      relation, heap, session.visibility(), now: session.evaluation.statementTime)
+    let manager = database.transactions
+    let visibility =
+      database === session.database
+      ? session.visibility()
+      : Visibility(manager: manager, snapshot: manager.takeSnapshot(), transactionID: 0, command: 0)
+    return database.statistics.current(
+      relation, heap, visibility, now: session.evaluation.statementTime)
   }
 
   /// The fraction of rows that satisfy all conditions. A lower and an upper bound on one column are

@@ -395,7 +395,7 @@ extension LogicalPlan {
   /// A rough row estimate, for decisions made before the scans are planned.
   func roughRowCount(_ session: SQLSession) -> Int {
     switch self {
-    case .scan(let scan): session.heap(of: scan.relation)?.versionCount ?? 1000
+    case .scan(let scan): session.estimatedHeap(of: scan.relation)?.versionCount ?? 1000
     case .values(_, let rows): rows.count
     case .filter(let input, _): input.roughRowCount(session) / 3
     case .single: 1

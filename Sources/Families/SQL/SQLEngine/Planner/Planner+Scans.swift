@@ -27,6 +27,12 @@ extension Planner {
     let table = ScannedTable(relation, scan, session)
     let reading = TableReading(
       table: table, outputs: all, keptCount: kept.count, conditions: conditions)
+    if sharding.isInFragment, session.branches?.hasUnshippedChanges == true {
+      return labeled(try pinned(try tableScan(reading), reading), relation, scan)
+    }
+    assert(
+      sharding.isInFragment || session.placement(of: relation)?.key == nil,
+      "a sharded table is scanned on its shards")
     let size = tableSize(relation)
     if wanted == nil, let path = uniquePath(table, conditions) {
       return try lookup(path, reading, size)
@@ -104,16 +110,18 @@ extension Planner {
 
   /// Whether the table has been analyzed with ANALYZE.
   private func hasStatistics(_ relation: Relation) -> Bool {
-    session.database.statistics.cached(relation.heap)?.isRequested == true
+    session.estimatedDatabase(of: relation.heap).statistics.cached(relation.heap)?.isRequested
+      == true
   }
 
   /// Estimates a table's size without scanning it.
   func tableSize(_ relation: Relation) -> TableSize {
-    guard let heap = session.database.heaps[relation.heap] else {
+    let database = session.estimatedDatabase(of: relation.heap)
+    guard let heap = database.heaps[relation.heap] else {
       return TableSize(rows: 1, pages: 1)
     }
     let rows = Double(heap.liveCount)
-    let known = session.database.statistics.cached(relation.heap)
+    let known = database.statistics.cached(relation.heap)
     var width = PlannerSettings.rowHeaderByteCount
     for (attribute, column) in relation.liveColumns {
       width += Double(

@@ -48,6 +48,9 @@ final class Planner {
   var dependsOnValues = false
   /// The ``JoinedRows/values`` of the writes and locking clauses that are being planned.
   var pinnedColumns: Set<ColumnID> = []
+  /// The version columns of the rows that the statement locks or writes.
+  var lockedVersions: Set<ColumnID> = []
+  var sharding = ShardPlanning()
   private var nextColumn: ColumnID
   /// The locks of the statement's tables, and of the partitions and children that the plan scans.
   var locks: [(relation: ObjectID, mode: LockMode)] = []
@@ -130,6 +133,7 @@ final class Planner {
   {
     try session.checkStack()
     if let pinned = try planPinnedSource(logical, conditions) { return pinned }
+    if let remote = try planOnShards(logical, conditions) { return remote }
     let pulls = takePullsRows()
     switch logical {
     case .filter(let input, let condition):
@@ -159,6 +163,7 @@ final class Planner {
       }
       (wantedOrder, pullsRows) = (nil, pulls)
       pinnedColumns.formUnion(locks[0].joined.values.map(\.id))
+      if session.branches != nil { lockedVersions.formUnion(locks.map(\.version)) }
       let rows = try requiring(needed) { () throws(EngineError) in
         try plan(input, conditions: conditions.filter(isLocal))
       }

@@ -4,7 +4,8 @@ import EngineAPI
 extension SQLSession {
   /// When the idle session is terminated, and why; nil if it is busy or has no timeout.
   fileprivate var idleDeadline: (milliseconds: Int64, reason: Termination)? {
-    guard settings.hasIdleTimeout, run == nil, !isGrouping, !activity.isTerminated else {
+    guard settings.hasIdleTimeout, run == nil, !isGrouping, !activity.isTerminated, branch == nil
+    else {
       return nil
     }
     let isInTransaction = transaction != nil

@@ -112,16 +112,18 @@ extension SQLEngine {
   }
 
   private func canContinue(_ session: SQLSession) -> Bool {
-    guard let run = session.run, let wait = run.wait else { return false }
+    // A branch continues with its router's statement.
+    guard let run = session.run, let wait = run.wait, session.branch == nil else { return false }
     return run.waitFailure != nil || isOver(wait, of: session)
   }
 
-  private func isOver(_ wait: Wait, of session: SQLSession) -> Bool {
+  func isOver(_ wait: Wait, of session: SQLSession) -> Bool {
     switch wait {
     case .lock: database.locks.waiting[session.number] == nil
     case .safeSnapshot: session.transaction?.serializable?.safety != .unknown
     case .transactions(let parts):
       parts.allSatisfy { database.transactions.status(of: $0) != .running }
+    case .shard: session.branches?.isWaitOver != false
     case .time(let milliseconds): milliseconds <= environment.time.nowMilliseconds
     case .disconnection(let id, let end):
       end <= environment.time.nowMilliseconds
@@ -133,7 +135,8 @@ extension SQLEngine {
 
   /// The time at which a session's wait times out, and the error that it then raises.
   func deadline(of session: SQLSession) -> (milliseconds: Int64, error: EngineError)? {
-    guard let run = session.run, let wait = run.wait, run.waitFailure == nil else { return nil }
+    guard let run = session.run, let wait = run.wait, run.waitFailure == nil, session.branch == nil
+    else { return nil }
     let isForLock = wait.deadlineMilliseconds == nil && !run.isUnblocked
     let lockTimeout = isForLock ? session.settings.lockTimeoutMilliseconds : 0
     let timeout = run.timeoutMilliseconds

@@ -17,6 +17,10 @@ final class SQLEngine: Engine {
   private(set) var database: Database
   /// The replication state; nil for a standalone engine.
   let replication: Replication?
+  /// Set if this engine routes statements to shards.
+  unowned var router: RouterEngine?
+  /// On a shard, the router's engine, whose snapshots have parts here.
+  weak var routingEngine: SQLEngine?
   var sessions: [SQLSession] = []
   /// The prepared transactions, oldest first.
   var prepared: [PreparedTransaction] = []
@@ -89,12 +93,15 @@ final class SQLEngine: Engine {
     }
   }
 
-  func openSession(named name: String) -> any Session {
+  func openSession(named name: String) -> any Session { addSession(named: name) }
+
+  func addSession(named name: String) -> SQLSession {
     // Use the lowest free number, so that a replay assigns the same numbers.
     var number = 1
     while sessions.contains(where: { $0.number == number }) { number += 1 }
     let session = SQLSession(name: name, number: number, engine: self)
     sessions.append(session)
+    session.branches = router.map { ShardBranches($0, session) }
     seeds.take(for: name)
     _ = try? StoredSettingCommands(session: session).applyInitialSettings()
     return session
@@ -124,6 +131,7 @@ final class SQLEngine: Engine {
   func detachFromDisk() {
     failure = .abandoned
     database.log.log = nil
+    for branch in sessions.flatMap({ $0.branches?.all ?? [] }) { branch.engine.detachFromDisk() }
   }
 
   /// Handles a failed commit write: discards everything that is not durable, as a crash would, and

@@ -181,6 +181,7 @@ extension SQLSession {
     case .success(let outcome):
       run.sample?.finish(outcome, in: self)
       self.run = nil
+      branches?.endStatement()
       if recorder.isSlow, let text = run.text { recorder.keepSlow(text.span, self) }
       return .success(outcome)
     case .failure(let error):
@@ -205,6 +206,7 @@ extension SQLSession {
   func endFailedRun() {
     assert(!fiber.isSuspended && claimedRows.isEmpty, "a statement unwinds before it ends")
     run = nil
+    defer { branches?.endStatement() }
     // If a procedure ended the original transaction, `transaction` is now its successor.
     if transaction?.isExplicit == false { return rollBack() }
     failTransaction()
@@ -225,13 +227,13 @@ extension SQLSession {
     defer { transaction.writerID = outerWriter }
     try takeView(for: run.statement, transaction)
     // A serializable transaction must track all of its reads before it ends, so it cannot read
-    // lazily.
-    pullsRows =
-      run.statement.returnsQueryRows && transaction.serializable == nil
+    // lazily. A router reaches its shards only while the statement runs.
+    pullsRows = run.statement.returnsQueryRows && transaction.serializable == nil && branches == nil
     defer { pullsRows = false }
     let outcome = try runStatement(run)
     if let error = fiber.unwindingError { throw error }
     try catalogEditor.readBackDefinitions(from: catalogCount)
+    try branches.map(DefinitionShipment.init)?.run()
     if run.cached == nil, run.driverStatement?.cached == nil, !run.statement.isDescribedByPlan {
       recorder.last.utilityResult = UtilityResult(
         statement: run.statement, before: UtilityResult.Block(transaction, database.log),
@@ -280,8 +282,9 @@ extension SQLSession {
     }
   }
 
-  private func takeView(_ transaction: Transaction) {
+  func takeView(_ transaction: Transaction) {
     transaction.snapshot = database.transactions.takeSnapshot()
+    if branches != nil { transaction.snapshot?.shards = ShardSnapshots() }
     run?.hasTakenSnapshot = true
     guard transaction.isolation == .serializable else { return }
     transaction.serializable = database.serializable.begin(

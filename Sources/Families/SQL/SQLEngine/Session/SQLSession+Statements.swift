@@ -153,6 +153,7 @@ extension SQLSession {
       return try VacuumCommand(session: self).vacuum(statement)
     case .checkpoint:
       try engine.checkpoint()
+      for shard in engine.router?.runningShards ?? [] { try shard.engine.checkpoint() }
       return tag("CHECKPOINT")
     case .alterSystem(let name, let values): return try alterSystem(name, values)
     case .reindex(let statement): return try ReindexCommand(session: self).reindex(statement)

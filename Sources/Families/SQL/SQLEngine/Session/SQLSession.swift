@@ -90,9 +90,10 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
   let drivers = DriverStatements()
   /// The result formats that a driver requested; nil for human-readable text.
   var resultFormats: ResultFormats?
-  /// The name of each sharded table's key column, keyed by schema and table. See ``ShardSession``.
-  var shardKeys: [[String]: String] = [:]
-  var skippedRows: Set<[UInt8]>?
+  /// The session's parts on the shards; nil unless it belongs to a ``RouterEngine``.
+  var branches: ShardBranches?
+  /// Set if this session is such a part.
+  weak var branch: ShardBranch?
   /// Whether a driver's statements are grouped in an implicit transaction, without BEGIN.
   var isGrouping = false
   /// The statements received while another is blocked, oldest first.
@@ -160,7 +161,8 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
 
   /// Takes a new snapshot, as a foreign key check or a query in a volatile function does.
   func freshSnapshot() -> MVCCSnapshot {
-    let view = database.transactions.takeSnapshot()
+    var view = database.transactions.takeSnapshot()
+    if let branches { view.shards = branches.takeSnapshots() }
     if let run, run.snapshot == nil { run.snapshot = view }
     return view
   }
@@ -213,6 +215,7 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
     database.locks.releaseAll(owner: number) { _, _ in true }
     engine.seeds.release(evaluation.random.primary, of: name)
     engine.sessions.removeAll { $0 === self }
+    for branch in branches?.all ?? [] { branch.session.close() }
     tearDown()
     engine.resumeUnblocked()
   }
@@ -222,6 +225,7 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
     cursors.removeAll()
     prepared.removeAll()
     recorder.lastPlan = nil
+    branches = nil
     forgetPlans()
   }
 

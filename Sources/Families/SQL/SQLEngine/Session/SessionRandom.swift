@@ -4,13 +4,11 @@ import EngineAPI
 ///
 /// As in PostgreSQL, `setseed()` makes `random()` repeatable, but not UUIDs, salts or random bytes.
 /// Until it is called, one generator serves them all. A shard relies on that when it executes a
-/// prepared transaction again, which an earlier release may have stored.
+/// decided transaction again, whose statements an earlier release has stored.
 struct SessionRandom {
   var primary: SeededRandom
   /// The generator that `setseed()` started.
   var repeatable: SeededRandom?
-  /// Whether sessions on other shards may have the same ``primary`` generator.
-  var isShared = false
 
   /// Random bits for `random()` and sampling.
   mutating func next() -> UInt64 { repeatable?.next() ?? primary.next() }
@@ -20,11 +18,6 @@ struct SessionRandom {
 
   mutating func setSeed(_ seed: Double) { repeatable = SeededRandom(seed: seed.bitPattern) }
 
-  /// Makes a shared generator differ from those of the other shards again.
-  mutating func stopSharing(engineSeed: UInt64) {
-    primary = SeededRandom(seed: StableHash.hash(primary.next(), seed: engineSeed))
-    isShared = false
-  }
 }
 
 /// Gives each new session a generator that no earlier session has used.

@@ -42,6 +42,10 @@ struct RelationSizes {
   }
 
   private func pageCount(of id: ObjectID, fork: Fork) -> Int? {
+    let parts = session.onShards(of: session.owner(ofToastID: id)?.id ?? id) {
+      Self(session: $0).pageCount(of: id, fork: fork)
+    }
+    if let parts { return parts.reduce(0, +) }
     if let index = session.catalog.index(id) { return fork == .main ? pageCount(of: index) : 0 }
     if let toast = toastTable(id) {
       let mapped = toast.pageCount > 1 ? toast.pageCount : 0

@@ -149,10 +149,7 @@ struct RowClaims {
           try session.wait(forTransactions: blockers, of: row)
           return nil
         case .noWait: throw .lockNotAvailable(rowOf: table.name)
-        case .skipLocked:
-          session.skippedRows?.insert(
-            heap.row(start).reduce(into: []) { ValueCodec.append($1, to: &$0) })
-          return .gone
+        case .skipLocked: return .gone
         }
       }
       passed.append(index)

@@ -24,6 +24,7 @@ extension SQLSession {
 
   /// Rolls a transaction back to an earlier point.
   func rollBack(to undo: RollbackPoint, _ transaction: Transaction) {
+    branches?.rollBack(toLiveCount: undo.liveCount)
     if transaction.hasWritten { noteRollback() }
     let ended = Array(transaction.liveIDs[min(undo.liveCount, transaction.liveIDs.count)...])
     engine.log(end: ended, of: transaction)
@@ -83,6 +84,7 @@ extension SQLSession {
       try cursors.commit(transaction.id)
       try temporaryTables.runCommitActions()
       if let error = fiber.unwindingError { throw error }
+      try branches?.commit(transaction)
     } catch {
       rollBack()
       throw error
@@ -122,6 +124,7 @@ extension SQLSession {
 
   func rollBack() {
     guard let transaction else { return }
+    branches?.rollBack(toLiveCount: 0)
     if transaction.hasWritten { noteRollback() }
     catalogEditor.undoDefinitions(of: transaction, downTo: 0)
     settings.rollBack(to: settingsAtBegin)
@@ -137,11 +140,14 @@ extension SQLSession {
   private func finish(_ transaction: Transaction) {
     database.rowLocks.releaseAll(owner: transaction.id)
     database.locks.releaseTransaction(owner: number)
-    if !transaction.storages.isEmpty { database.release(transaction.storages) }
-    self.transaction = nil
-    if evaluation.random.isShared {
-      evaluation.random.stopSharing(engineSeed: engine.environment.seed)
+    if !transaction.storages.isEmpty {
+      database.release(transaction.storages)
+      for id in transaction.storages.keys where database.heaps[id] == nil {
+        engine.router?.placements[id] = nil
+      }
     }
+    self.transaction = nil
+
     // The ID cannot be reused if anything may refer to it. Waiters, for example, check its status.
     guard !transaction.hasWritten, !transaction.isIDExposed, transaction.serializable == nil,
       engine.waiting.isEmpty

@@ -27,6 +27,10 @@ extension SQLSession {
     case .savepoint(let name): return try setSavepoint(name)
     case .release(let name): return try release(name)
     case .rollbackTo(let name): return try rollBack(to: name)
+    case .prepare where branches != nil:
+      throw .sql(
+        .featureNotSupported, "PREPARE TRANSACTION is not supported on shards",
+        hint: "COMMIT is already atomic across shards.")
     case .prepare(let name): return try twoPhaseCommit.prepareTransaction(name)
     case .commitPrepared(let name): return try twoPhaseCommit.endPrepared(name, isCommitted: true)
     case .rollbackPrepared(let name):
@@ -222,7 +226,14 @@ extension SQLSession {
     }
   }
 
-  private var isReadOnly: Bool { transaction?.isReadOnly == true || replication?.redo != nil }
+  private var isReadOnly: Bool {
+    transaction?.isReadOnly == true || replication?.redo != nil || bypassesRouter
+  }
+
+  /// Whether the session's client is connected directly to a shard, as `main@n2` is.
+  private var bypassesRouter: Bool {
+    engine.routingEngine != nil && name.contains("@") && branch == nil
+  }
 
   /// - Throws: 25006 for a kind of statement that a read-only transaction never runs.
   func refuseIfReadOnly(_ statement: Statement) throws(EngineError) {
@@ -233,6 +244,7 @@ extension SQLSession {
   /// - Throws: 25006 in a read-only transaction.
   func requireReadWrite(_ command: String) throws(EngineError) {
     guard isReadOnly else { return }
+    if bypassesRouter { throw .writeOnShard }
     throw .sql(.readOnlySQLTransaction, "cannot execute \(command) in a read-only transaction")
   }
 }

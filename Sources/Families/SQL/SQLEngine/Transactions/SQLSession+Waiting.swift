@@ -23,14 +23,18 @@ extension SQLSession {
   /// - Throws: 40P01, 55P03, 57014, or the error with which the statement is unwound.
   func wait(for wait: Wait) throws(EngineError) {
     guard let run, run.wait == nil else { throw .internalError("nothing runs that could wait") }
-    for held in claimedRows { held.record(in: database.rowLocks) }
+    for own in [self] + (branches?.all.map(\.session) ?? []) {
+      for held in own.claimedRows { held.record(in: own.database.rowLocks) }
+    }
     let buffers = database.bufferUsage
     run.wait = wait
     defer {
       waitCount += 1
+      for branch in branches?.all ?? [] { branch.session.waitCount += 1 }
       othersBufferUsage = othersBufferUsage + (database.bufferUsage - buffers)
       (run.wait, run.awaitedRow, run.isUnblocked, run.currentSnapshot) = (nil, nil, false, nil)
     }
+    if let branch { return try branch.suspend() }
     do throws(EngineError) { try fiber.suspend() } catch {
       if error.code == EngineError.abandoned.code { engine.detachFromDisk() }
       throw error.category == .limit ? .sql(.outOfMemory, error.message) : error

@@ -41,6 +41,8 @@ final class StatementRun {
   var waitFailure: EngineError?
   /// Whether the wait is over and the host has yet to resume the statement.
   var isUnblocked = false
+  /// The branches whose shards have stopped during the statement.
+  var lostBranches: [ShardBranch] = []
   /// Nil until the statement has ended.
   var result: Result<Outcome, EngineError>?
 

@@ -194,13 +194,15 @@ final class TransactionManager {
 ///     includes   yes  no   yes  no   yes  │  no   no
 ///
 /// An included transaction may have aborted, so ``Visibility`` also checks its status.
-struct MVCCSnapshot: Equatable, Sendable {
+struct MVCCSnapshot: Equatable {
   /// The first ID that was unassigned when the snapshot was taken. It and all later IDs are
   /// invisible.
   var xmax: TransactionID
   /// The transactions in progress when the snapshot was taken, in ascending order (PostgreSQL's
   /// `xip`).
   var running: [TransactionID]
+  /// Nil unless this is a router's snapshot.
+  var shards: ShardSnapshots?
 
   /// Whether a transaction had finished when the snapshot was taken. For a subtransaction, pass its
   /// top-level ID.

@@ -16,14 +16,13 @@ struct TwoPhaseCommit {
       session.rollBack()
       return session.tag("ROLLBACK")
     }
-    let state: PreparedTransaction.State
     do throws(EngineError) {
       try session.refuseDuringRecovery("PREPARE TRANSACTION")
       try session.runDeferredChecks(transaction)
       try session.catalogEditor.awaitConflictingDDL()
       try requirePreparable(transaction)
       try validateName(name)
-      state = preparedState(name, transaction)
+      let state = preparedState(name, transaction)
       if let tracked = transaction.serializable {
         try session.database.serializable.prepare(tracked)
       }
@@ -33,16 +32,22 @@ struct TwoPhaseCommit {
       if session.transaction === transaction { session.rollBack() }
       throw error
     }
+    detach(transaction, as: name)
+    session.awaitStandbys()
+    session.engine.checkpointIfDue(session)
+    return session.tag("PREPARE TRANSACTION")
+  }
+
+  /// Moves a transaction and its locks from the session to a holder.
+  func detach(_ transaction: Transaction, as name: String) {
     let prepared = PreparedTransaction(
-      state, transaction, preparedAt: session.evaluation.statementTime, session.engine)
+      preparedState(name, transaction), transaction, preparedAt: session.evaluation.statementTime,
+      session.engine)
     session.engine.prepared.append(prepared)
     session.database.locks.transfer(
       from: session.number, to: prepared.holder.number, subtransaction: transaction.id)
     session.transaction = nil
-    session.awaitStandbys()
     if session.settings.hasLocal { session.settings.endTransaction() }
-    session.engine.checkpointIfDue(session)
-    return session.tag("PREPARE TRANSACTION")
   }
 
   private func preparedState(_ name: String, _ transaction: Transaction)
@@ -114,6 +119,9 @@ struct TwoPhaseCommit {
     let words = isCommitted ? "COMMIT PREPARED" : "ROLLBACK PREPARED"
     if session.transaction?.isFailed == true { throw .failedTransaction() }
     try session.refuseDuringRecovery(words)
+    if session.branches != nil {
+      throw .sql(.featureNotSupported, "\(words) is not supported on shards")
+    }
     try session.preventInTransactionBlock(words)
     guard let prepared = session.engine.prepared.first(where: { $0.state.name == name }) else {
       throw .sql(

@@ -28,7 +28,11 @@ struct VacuumLimits {
 
 extension SQLEngine {
   /// The snapshots in use by any statement, transaction or cursor.
-  var activeSnapshots: [MVCCSnapshot] { sessions.flatMap(\.snapshots) }
+  var activeSnapshots: [MVCCSnapshot] {
+    let own = sessions.flatMap(\.snapshots)
+    guard let routingEngine else { return own }
+    return own + routingEngine.activeSnapshots.compactMap { $0.shards?.part(in: database) }
+  }
 
   var vacuumLimits: VacuumLimits {
     VacuumLimits(

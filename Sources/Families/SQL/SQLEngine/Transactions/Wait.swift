@@ -14,12 +14,14 @@ enum Wait: Equatable, Sendable {
   case time(milliseconds: Int64)
   /// The disconnection of a database's other sessions, with a deadline.
   case disconnection(database: ObjectID, untilMilliseconds: Int64)
+  /// The end of the wait of the session's ``ShardBranch`` on a shard.
+  case shard(Int)
 
   /// The wait's deadline; nil if only `lock_timeout` limits it.
   var deadlineMilliseconds: Int64? {
     switch self {
     case .time(let end), .disconnection(_, let end): end
-    case .lock, .transactions, .safeSnapshot: nil
+    case .lock, .transactions, .safeSnapshot, .shard: nil
     }
   }
 }

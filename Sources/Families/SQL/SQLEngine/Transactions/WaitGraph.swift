@@ -53,6 +53,7 @@ struct WaitGraph {
           Edge(waiter: waiter, blocker: owner.number, wait: .transactions([part]), isSoft: false))
       }
       return found
+    case .shard: return engine.sessions.first { $0.number == waiter }?.branches?.waitEdges ?? []
     case .time, .disconnection: return []
     }
   }
@@ -72,10 +73,6 @@ struct WaitGraph {
     }
     return search(start) ? path : nil
   }
-}
-
-extension SQLSession {
-  var lockHolder: String? { engine.blocker(of: self)?.name }
 }
 
 extension SQLEngine {
@@ -151,6 +148,7 @@ extension SQLEngine {
     case .transactions(let parts), .safeSnapshot(let parts):
       "ShareLock on transaction \(database.transactions.topLevelID(of: parts.first ?? 0))"
     case .time: "a moment"
+    case .shard(let shard): "a lock on n\(shard + 1)"
     case .disconnection(let database, _):
       "other sessions to leave database \(DatabaseDefinition.oid(of: database))"
     }

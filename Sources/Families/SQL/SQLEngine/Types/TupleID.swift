@@ -5,7 +5,7 @@ import SQLSyntax
 ///
 /// It is stored as one integer with the page number in the high bits, so it sorts as in PostgreSQL.
 enum TupleID {
-  private static let offsetBitCount: Int64 = 16
+  static let offsetBitCount: Int64 = 16
 
   /// - Parameter location: nil gives PostgreSQL's invalid `tid`.
   static func value(of location: TupleLocation?) -> Int64 {

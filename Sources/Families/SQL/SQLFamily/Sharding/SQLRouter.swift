@@ -1,152 +1,140 @@
 import EngineAPI
 import SQLEngine
 import SQLSyntax
-import Simulation
 import Topologies
 
-/// Routes sql statements, using the engine's parser. Tables with the shard key are distributed by
-/// it. Every shard has a full copy of each other table, and applies every change to it.
-///
-/// A statement that fixes the shard key runs on the shard that owns the value. For any other query,
-/// the router gathers the rows that it could read and runs the query over them. A statement
-/// therefore returns what a single node would, or is refused as a whole.
-///
-/// **Source:** the restrictions follow those of Citus 12.
-final class SQLRouter: ShardRouter {
-  private let keys: [Sharding.Column]
-  private var cachedTables: SQLTables?
+/// Connects a `RouterEngine` to a sharded cluster. That engine plans and runs the statements, so
+/// each returns what a single node would, or is refused as a whole.
+final class SQLRouter: TransactionalRouter {
+  let columns: [Sharding.Column]
+  let keys: ShardKeyChoice
+  private(set) var running: RunningRouter?
 
-  init(by keys: [Sharding.Column]) { self.keys = keys }
-
-  var hasTransactions: Bool { true }
-
-  func tables(of cluster: ShardedCluster) throws(EngineError) -> SQLTables {
-    if let cachedTables { return cachedTables }
-    let tables = try SQLTables(
-      try cluster.maintenanceSession(at: try cluster.homeShard()), by: keys)
-    cachedTables = tables
-    return tables
+  init(by columns: [Sharding.Column]) {
+    self.columns = columns
+    keys = ShardKeyChoice(columns.map { ($0.table, $0.name) }, copiedTables: [LogSource.positions])
   }
 
-  /// - Parameter session: a session that may have uncommitted DDL.
-  /// - Throws: `0A000` if the resulting schema cannot be sharded.
-  func loadTables(_ session: any Session) throws(EngineError) -> SQLTables {
-    try SQLTables(session, by: keys)
+  var engine: (any Engine)? { running?.router.engine }
+  var topics: [String] { ["sql.plan", "sql.slow", "sql.waits"] }
+
+  func open(_ cluster: ShardedCluster) throws(EngineError) {
+    running = try RunningRouter(cluster, keys)
   }
 
-  func invalidateTables() { cachedTables = nil }
+  func prepare(_ cluster: ShardedCluster) throws(EngineError) {
+    try open(cluster)
+    try running?.router.checkTables()
+  }
+
+  func didStart(_ engine: any Engine, at node: Int, of cluster: ShardedCluster) {
+    running?.router.didStart(engine)
+  }
+
+  func didStop(_ node: Int, _ error: EngineError) -> [String] {
+    running?.router.didStop(node, error) ?? []
+  }
 
   // MARK: - Statements
+
+  func openSession(named name: String, on cluster: ShardedCluster) throws(EngineError)
+    -> (any Session)?
+  {
+    running?.setClock()
+    return try engine?.openSession(named: name)
+  }
 
   func execute(_ statement: ClientStatement, for client: ShardClient, on cluster: ShardedCluster)
     throws(EngineError) -> Outcome
   {
-    let state = SQLClientState.of(client, cluster)
-    let driverRequest = statement.request as? DriverRequest ?? DriverRequest(statement.allWords)
-    if cluster.isWaiting(client) {
-      guard case .transaction(.rollback)? = try? SQLRequest.parse(statement) else {
-        throw EngineError(
-          .objectNotInPrerequisiteState, .conflict, "another command is already in progress",
-          hint: "It is waiting for a lock. ROLLBACK cancels it.")
-      }
-      cluster.cancelWaits(of: client.name)
-    }
-    state.lastStatement = statement
-    if client.transaction == nil {
-      // A shard crash has aborted the transaction, and that error ended the group.
-      if state.wasInTransaction { state.isGrouping = false }
-      (state.isImplicit, state.readNodes) = (false, NodeSet())
-    }
-    defer { state.wasInTransaction = client.transaction != nil }
-    if case .end? = driverRequest { state.isGrouping = false }
-    do throws(EngineError) {
-      let request = SQLRequest(
-        statement: statement, client: client, cluster: cluster, router: self,
-        tables: try tables(for: client, cluster), formats: state.resultFormats)
-      if let driverRequest { return try run(driverRequest, request) }
-      return try route(request)
-    } catch {
-      client.transaction?.hasFailed = true
-      throw error
-    }
+    guard let running, let session = client.routerSession else { throw .abandoned }
+    return try running.execute(statement, in: session, for: client)
   }
 
-  func route(_ request: SQLRequest) throws(EngineError) -> Outcome {
-    let (client, state) = (request.client, request.state)
-    if request.statement.text?.starts(with: "\\connect".utf8) == true {
-      return try request.connect()
-    }
-    guard let parsed = try SQLRequest.parse(request.statement) else {
-      return try request.runAtHome()
-    }
-    if case .transaction(let transaction) = parsed { return try run(transaction, request) }
-    if client.transaction?.hasFailed == true { throw Self.failedTransaction }
-    try requireUTF8(parsed, request)
-    if state.isGrouping, client.transaction == nil {
-      try request.cluster.begin(client)
-      state.isImplicit = true
-    }
-    return try request.run(parsed)
-  }
-
-  /// The router writes its own statements in UTF-8, and they run in the client's sessions.
-  private func requireUTF8(_ parsed: Statement, _ request: SQLRequest) throws(EngineError) {
-    switch parsed {
-    case .set, .reset, .show, .discard: return
-    default: break
-    }
-    guard let encoding = request.state.setting("client_encoding"),
-      !["UTF8", "UTF-8", "UNICODE", "SQL_ASCII"].contains(encoding.uppercased())
-    else { return }
-    throw request.refused(
-      "client encoding \"\(encoding)\" is not supported on shards",
-      hint: "Run SET client_encoding = 'UTF8'.")
-  }
-
-  private func run(_ driverRequest: DriverRequest, _ request: SQLRequest) throws(EngineError)
-    -> Outcome
+  func peek(_ request: any Request, for client: ShardClient, on cluster: ShardedCluster)
+    throws(EngineError) -> Outcome?
   {
-    let (client, state) = (request.client, request.state)
-    switch driverRequest {
-    case .connect: return try request.connectDriver()
-    case .prepare(let name, let text, _): return try request.prepare(name, text)
-    case .deallocate(let name): request.deallocate([name])
-    case .closeCursor: return try request.statement.run(in: try request.homeSession())
-    case .group: state.isGrouping = true
-    case .end(let commits):
-      if state.isImplicit { return try end(commits: commits, request) }
-    case .fail: client.transaction?.hasFailed = true
-    case .cancel: break
-    }
-    return .tag("", notices: [])
+    try client.routerSession?.peek(request: request)
   }
 
-  /// The tables as the client sees them, with its uncommitted DDL and its search path.
-  func tables(for client: ShardClient, _ cluster: ShardedCluster) throws(EngineError)
-    -> SQLTables
-  {
-    var tables = try tables(of: cluster)
-    let (hasDefined, hasFailed) = (
-      client.transaction?.hasDDL == true, client.transaction?.hasFailed == true
-    )
-    guard !hasFailed, hasDefined || tables.hasDuplicateNames else { return tables }
-    let session = try cluster.session(of: client, at: try cluster.homeShard())
-    if hasDefined { tables = try loadTables(session) }
-    tables.path = try session.rows("SELECT unnest(current_schemas(true));").compactMap { $0[0] }
-    return tables
+  func advance() throws(EngineError) {
+    running?.setClock()
+    try engine?.advance()
   }
+
+  func unblockedClients() -> [String] { running?.unblockedClients() ?? [] }
+
+  func clients(using node: Int) -> [String] { running?.router.sessions(using: node) ?? [] }
 
   /// A client connected directly to a shard can only read.
   func checkDirect(_ statement: ClientStatement, at node: Int, of cluster: ShardedCluster)
     throws(EngineError)
   {
-    switch try SQLRequest.parse(statement) {
+    switch statement.parsed {
     case .query?, .show?, .set?, .reset?, .explain?, nil: return
     case .copy(let copy)? where copy.direction == .to: return
-    default:
-      throw EngineError(
-        .featureNotSupported, .unsupported, "n\(node + 1) accepts writes only from the router",
-        hint: "Switch to `sql` without a node name. The router sends each row to its shard.")
+    default: throw .writeOnShard
     }
+  }
+
+  // MARK: - Shards
+
+  func preparedTransactions(in shard: any Engine) throws(EngineError) -> [String] {
+    try ShardRows(shard, keys).preparedNames
+  }
+
+  func endPrepared(_ name: String, commits: Bool, in shard: (any Engine)?) throws(EngineError) {
+    guard let shard else { return try running?.router.endPrepared(name, commits: commits) ?? () }
+    try ShardRows(shard, keys).endPrepared(name, commits: commits)
+  }
+
+  private func rows(at node: Int, _ cluster: ShardedCluster) throws(EngineError) -> ShardRows {
+    try ShardRows(try cluster.running(at: node).engine, keys)
+  }
+
+  func keys(at node: Int, of cluster: ShardedCluster) throws(EngineError) -> [ShardKey] {
+    try rows(at: node, cluster).rowKeys().map(ShardKey.init)
+  }
+
+  func rowCount(at node: Int, of cluster: ShardedCluster) throws(EngineError) -> Int {
+    try rows(at: node, cluster).rowCount()
+  }
+
+  func removeForeignRows(at node: Int, of cluster: ShardedCluster) throws(EngineError) -> Bool {
+    try rows(at: node, cluster).removeRows { cluster.map.shard(of: ShardKey($0)) != node }
+  }
+
+  func addRows(of source: Int, to target: Int, of cluster: ShardedCluster) throws(EngineError) {
+    try rows(at: target, cluster).addRows(of: try rows(at: source, cluster))
+  }
+
+  func isCopied(_ table: String, on cluster: ShardedCluster) throws(EngineError) -> Bool {
+    let id = try cluster.maintenanceSession(at: try cluster.homeShard())
+      .rows("SELECT \(SQLTable.literal(table))::regclass::oid;")
+    return running?.router.tables.contains { $0.isSharded && id == [["\($0.id)"]] } != true
+  }
+
+  func unmatchedKeys(of cluster: ShardedCluster) -> [Sharding.Column] {
+    guard let tables = running?.router.tables, !tables.isEmpty else { return [] }
+    return columns.filter { key in
+      !tables.contains { $0.name == key.table ?? $0.name && $0.columns.contains(key.name) }
+    }
+  }
+}
+
+extension ClientStatement {
+  /// Nil for a driver's request, and for text whose error the engine will report.
+  var parsed: Statement? {
+    guard let text else { return nil }
+    return try? SQLParser.parse(text.span).first?.statement
+  }
+}
+
+extension Session {
+  /// Runs a query that cannot wait, and returns its rows as text.
+  @discardableResult
+  func rows(_ query: String) throws(EngineError) -> [[String?]] {
+    guard case .rows(let source) = try execute(query) else { return [] }
+    return try source.cellTexts()
   }
 }

@@ -94,9 +94,9 @@ final class StreamRouter: ShardRouter {
   func run(
     _ statement: ClientStatement, at nodes: [Int], _ client: ShardClient, _ cluster: ShardedCluster
   ) throws(EngineError) -> [(node: Int, outcome: Outcome)] {
-    let timeAndSeed = (
-      try cluster.running(at: try cluster.homeShard()).clock.nowMilliseconds, cluster.nextSeed()
-    )
+    let time = try cluster.running(at: try cluster.homeShard()).clock.nowMilliseconds
+    // Each statement draws a seed, on which the partitions of later keyless records depend.
+    _ = cluster.nextSeed()
     // A stopped broker must fail the statement before any other broker has run it.
     for node in nodes { _ = try cluster.running(at: node) }
     var recordCount = 0
@@ -104,7 +104,7 @@ final class StreamRouter: ShardRouter {
       (node) throws(EngineError) -> Outcome in
       let session = try cluster.session(of: client, at: node) as? any BrokerSession
       session?.recordCountFromOtherBrokers = recordCount
-      let outcome = try cluster.run(statement, at: node, for: client, at: timeAndSeed)
+      let outcome = try cluster.run(statement, at: node, for: client, atMilliseconds: time)
         .materialized()
       if case .records(let records) = outcome { recordCount += records.count }
       guard case .rows(let source) = outcome, let batch = try source.nextBatch() else {

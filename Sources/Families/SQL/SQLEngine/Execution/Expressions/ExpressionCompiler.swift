@@ -190,7 +190,8 @@ struct ExpressionCompiler {
   private func compile(_ subquery: BoundSubquery) throws(EngineError) -> any Evaluator {
     let plan = try planner.requiring(planner.needed) { () throws(EngineError) in
       planner.pullsRows = subquery.kind == .exists
-      return try planner.plan(subquery.plan.plan)
+      return try planner.plan(
+        planner.pullsRows ? planner.firstRow(of: subquery.plan.plan) : subquery.plan.plan)
     }
     let compiler = ExpressionCompiler(plan.outputs, planner)
     let test = try compiler.compile(ifAny: subquery.test)

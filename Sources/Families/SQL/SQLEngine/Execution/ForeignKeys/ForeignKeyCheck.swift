@@ -37,13 +37,31 @@ struct ForeignKeyCheck {
 
   /// Locks the referenced table.
   /// - Returns: a search for each table that stores its rows.
-  func targetSearches() throws(EngineError) -> [KeySearch] {
+  func targetSearches(for wanted: [SQLValue]? = nil) throws(EngineError) -> [KeySearch] {
     guard let table = try session.lockWithPartitions(key.target, .rowShare) else { return [] }
-    return try searches(in: table, key.targetColumns)
+    // The searches of a sharded table depend on the key.
+    if wanted == nil, session.shardKey(of: table) != nil { return [] }
+    return try searches(in: table, key.targetColumns, for: wanted)
   }
 
-  func searches(in table: Relation, _ columns: [Int]) throws(EngineError) -> [KeySearch] {
+  /// - Parameter wanted: the key that will be searched for, which may select one shard.
+  func searches(in table: Relation, _ columns: [Int], for wanted: [SQLValue]? = nil)
+    throws(EngineError) -> [KeySearch]
+  {
     let types = key.targetColumns.map { target.columns[$0].type }
+    if let branches = session.branches, let shardKey = session.shardKey(of: table) {
+      var shards = branches.router.host.shards
+      if let wanted, let position = columns.firstIndex(of: shardKey.attribute),
+        ShardKeyType(types[position], session) == shardKey.type
+      {
+        let text = try shardKey.type.key(of: wanted[position], session)
+        shards = [branches.router.host.shard(ofKey: text, isRequest: false)]
+      }
+      return try shards.map { (shard) throws(EngineError) in
+        let branch = try branches.request(shard, "check \(constraint.name)", locking: [table.id])
+        return try KeySearch(table, columns, keyTypes: types, branch.session)
+      }
+    }
     return try session.catalog.leaves(of: table).map { (leaf) throws(EngineError) in
       let own =
         leaf.id == table.id
@@ -79,6 +97,7 @@ struct ForeignKeyCheck {
         values[position], child.columns[constraint.columns[position]].type,
         as: target.columns[key.targetColumns[position]].type)
     }
+    let searches = session.shardKey(of: target) == nil ? searches : try targetSearches(for: wanted)
     // For a partitioned table, PostgreSQL checks the latest committed rows rather than the
     // transaction's snapshot.
     let visibility = visibility(keepingSnapshot: !target.isPartitioned)
@@ -116,6 +135,7 @@ struct ForeignKeyCheck {
   {
     let visibility = visibility(keepingSnapshot: false)
     for search in try searches(in: child, constraint.columns) {
+      let visibility = search.own(visibility)
       for version in 0..<search.heap.versionCount
       where search.heap.isVisible(version, to: visibility) {
         try context.checkInterrupt(atRow: version)

@@ -19,17 +19,26 @@ struct KeySearch {
     throws(EngineError)
   {
     assert(session.holdsLock(on: table.id, .rowShare), "both tables of a foreign key are locked")
-    guard let claims = try RowClaims(table.id, session) else {
+    guard let plan = try session.writePlans.plan(table.id, session),
+      let transaction = session.transaction
+    else {
       throw .internalError("a table without rows")
     }
-    (self.table, self.claims, heap, waitCount) = (table.id, claims, claims.heap, session.waitCount)
+    // During ALTER TABLE, a shard has the new heap before it has the new definition.
+    let heap = session.branch == nil ? plan.heap : try session.database.heap(table.heap)
+    let claims = RowClaims(plan.claimed, heap, transaction, session)
+    (self.table, self.claims, self.heap, waitCount) = (
+      table.id, claims, claims.heap, session.waitCount
+    )
     (self.columns, self.keyTypes) = (columns, keyTypes)
     columnTypes = columns.map { table.columns[$0].type }
     index = try findIndex()
   }
 
   private func findIndex() throws(EngineError) -> (tree: BTreeIndex, positions: [Int])? {
-    for index in try claims.session.writePlans.plan(table, claims.session)?.indexes ?? [] {
+    guard let plan = try claims.session.writePlans.plan(table, claims.session), plan.heap === heap
+    else { return nil }
+    for index in plan.indexes {
       guard index.hasEveryRow, index.definition.state == .valid, let attributes = index.attributes,
         columns.allSatisfy(attributes.prefix(columns.count).contains)
       else { continue }
@@ -45,9 +54,18 @@ struct KeySearch {
     return nil
   }
 
+  /// What a statement sees of this heap, which may be on a shard.
+  func own(_ visibility: Visibility) -> Visibility {
+    claims.session.branch?.visibility(visibility) ?? visibility
+  }
+
+  /// The member of ``RowAddress`` for the heap's shard; nil on one node.
+  var shardMember: ObjectID? { claims.session.branch.map { RowAddress.member(forShard: $0.shard) } }
+
   /// - Parameter key: values of the referenced columns' types.
   func versions(with key: [SQLValue], _ visibility: Visibility) throws(EngineError) -> [Int] {
     guard !key.contains(where: \.isNull) else { return [] }
+    let visibility = own(visibility)
     var found: [Int] = []
     func consider(_ version: Int) throws(EngineError) {
       if visibility.sees(heap.version(version)), try matches(version, key) { found.append(version) }

@@ -34,11 +34,11 @@ struct ReferentialAction {
       // A row whose default equals the removed key still references it.
       guard action == .setDefault else { return }
     }
-    let others = action == .restrict ? [] : try check.targetSearches()
+    let others = action == .restrict ? [] : try check.targetSearches(for: old)
     let visibility = check.visibility(keepingSnapshot: false)
     // Another row may have taken over the key.
     for search in others where try search.locksRow(with: old, visibility) { return }
-    for search in try check.searches(in: check.child, check.constraint.columns)
+    for search in try check.searches(in: check.child, check.constraint.columns, for: old)
     where try search.locksRow(with: old, visibility) {
       throw .keyStillUsed(
         check.constraint.name, on: check.target.name, by: check.child,
@@ -49,12 +49,12 @@ struct ReferentialAction {
 
   private func changeReferencingRows() throws(EngineError) {
     let visibility = check.visibility(keepingSnapshot: false)
-    let found = try check.searches(in: check.child, check.constraint.columns).map {
+    let found = try check.searches(in: check.child, check.constraint.columns, for: old).map {
       (search) throws(EngineError) in (search, try search.versions(with: old, visibility))
     }.filter { !$0.1.isEmpty }
     // Statement triggers fire even if no row is affected.
     guard !found.isEmpty || !check.child.triggers.isEmpty else { return }
-    for (search, versions) in found { try requireVisible(versions, in: search.heap) }
+    for (search, versions) in found { try requireVisible(versions, in: search) }
     let owner = session.privileges.owner(of: check.child.id)
     let changesRole = owner != session.roles.current.id
     if changesRole { session.security.definers.append(owner) }
@@ -72,8 +72,8 @@ struct ReferentialAction {
       }
       for (number, version) in versions.enumerated() {
         try context.checkInterrupt(atRow: number)
-        let address =
-          check.child.isPartitioned ? RowAddress.encoded(search.table, version) : version
+        let member = check.child.isPartitioned ? search.table : search.shardMember
+        let address = RowAddress.encoded(member ?? 0, version)
         guard !assignments.isEmpty else {
           _ = try writer.delete(address, recheck: stillRefers)
           continue
@@ -112,10 +112,10 @@ struct ReferentialAction {
   }
 
   /// A transaction that keeps one snapshot cannot modify rows that are invisible to that snapshot.
-  private func requireVisible(_ versions: [Int], in heap: Heap) throws(EngineError) {
+  private func requireVisible(_ versions: [Int], in search: KeySearch) throws(EngineError) {
     guard session.transaction?.isolation.usesTransactionSnapshot == true else { return }
-    let visibility = check.visibility(keepingSnapshot: true)
-    for version in versions where !visibility.sees(heap.version(version)) {
+    let visibility = search.own(check.visibility(keepingSnapshot: true))
+    for version in versions where !visibility.sees(search.heap.version(version)) {
       throw .serialization("could not serialize access due to concurrent update")
     }
   }

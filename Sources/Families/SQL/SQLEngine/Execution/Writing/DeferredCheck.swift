@@ -36,6 +36,8 @@ struct DeferredCheck {
   var relation: ObjectID
   /// The heap that the check's row version is in.
   var heap: ObjectID?
+  /// The shard that has that heap, if the table is sharded.
+  var shard: Int?
 
   /// Call at the end of the statement.
   func runOrDefer(_ context: ExecutionContext) throws(EngineError) {
@@ -49,10 +51,14 @@ struct DeferredCheck {
     let session = context.session
     // The transaction may have dropped the table since.
     guard let table = session.catalog.relation(relation) else { return }
+    var own = context
+    if let shard, heap == table.heap, let branches = session.branches {
+      own = try branches.enter(shard, locking: []).context(for: context)
+    }
     switch check {
     case .present(let constraint, let key, let values, let version):
       let isRewritten = heap != table.heap
-      guard isRewritten || !isReplaced(version, in: table, session),
+      guard isRewritten || !isReplaced(version, in: table, own.session),
         let check = ForeignKeyCheck(constraint, key, of: table, context)
       else { return }
       do throws(EngineError) { try check.requireTarget(of: values) } catch {
@@ -61,11 +67,11 @@ struct DeferredCheck {
         try check.validate()
       }
     case .unique(_, let index, let key):
-      try RowWriter(.locking(relation, session), context).requireUnique(index, key)
+      try RowWriter(.locking(relation, own.session), own).requireUnique(index, key)
     case .excluded(_, let index, let version):
       // A rewrite of the table has checked all rows.
-      guard heap == table.heap, !isReplaced(version, in: table, session) else { return }
-      try RowWriter(.locking(relation, session), context).checkExclusion(index, version)
+      guard heap == table.heap, !isReplaced(version, in: table, own.session) else { return }
+      try RowWriter(.locking(relation, own.session), own).checkExclusion(index, version)
     case .released(let constraint, let key, let child, let old, let new):
       try ReferentialAction(constraint, key, child: child, old: old, new: new, context)?.run()
     case .trigger(let trigger, let event):

@@ -32,6 +32,16 @@ struct LockRows: RowOperator {
     }
   }
 
+  /// - Parameter member: the partition or the shard that has the row.
+  private func claims(in member: ObjectID?, _ lock: RowLock, _ session: SQLSession)
+    throws(EngineError) -> RowClaims?
+  {
+    guard let shard = RowAddress.shard(ofMember: member), let branches = session.branches else {
+      return try RowClaims(member ?? lock.relation, session)
+    }
+    return try RowClaims(lock.relation, branches.request(shard, "lock rows", locking: []).session)
+  }
+
   /// Locks a row in each of its tables.
   /// - Returns: the latest version of the row, or nil if it is skipped.
   private func locked(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError)
@@ -44,7 +54,7 @@ struct LockRows: RowOperator {
         case .int(let address) = row[columnIndex]
       else { continue }
       let (table, version) = RowAddress.decoded(Int(address))
-      guard let claims = try RowClaims(table ?? lock.relation, context.session) else { continue }
+      guard let claims = try claims(in: table, lock, context.session) else { continue }
       switch try claims.claim(version, lock.strength, wait: lock.wait, keepsLock: true) {
       case .current: break
       case .changed(let newest):

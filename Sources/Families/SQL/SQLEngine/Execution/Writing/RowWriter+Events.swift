@@ -25,8 +25,8 @@ extension RowWriter {
   }
 
   private func queue(_ check: ReferenceCheck) {
-    context.afterTriggers.append(
-      .check(DeferredCheck(check: check, relation: plan.relationID, heap: heap.id)))
+    statement.afterTriggers.append(
+      .check(DeferredCheck(check: check, relation: plan.relationID, heap: heap.id, shard: shard)))
   }
 
   private func queueChecks(of row: [SQLValue], _ version: Int, _ old: VersionedRow?)

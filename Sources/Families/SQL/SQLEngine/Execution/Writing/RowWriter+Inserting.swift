@@ -5,13 +5,18 @@ extension RowWriter {
   func insert(
     _ values: [SQLValue], conflict: CompiledConflict?, as event: PolicyCheck.Event = .inserted
   ) throws(EngineError) -> [SQLValue]? {
+    guard let row = try prepare(values, as: event) else { return nil }
+    return try insert(prepared: row, conflict: conflict, as: event)
+  }
+
+  /// Runs the BEFORE triggers and the checks of a new row; nil if a trigger skips it.
+  func prepare(_ values: [SQLValue], as event: PolicyCheck.Event) throws(EngineError) -> [SQLValue]?
+  {
     var values = values
-    lastHadConflict = false
     if let triggers {
       guard let changed = try triggers.fireRow(.before, .insert, old: nil, new: values) else {
         return nil
       }
-      try requireSameShardKey(values, changed)
       values = changed
     }
     let row = try complete(values, as: event)
@@ -20,6 +25,13 @@ extension RowWriter {
     if !isKnown, let partition, try !partition.accepts(row) {
       throw .partitionViolation(relation, row: try describe(row), context.session)
     }
+    return row
+  }
+
+  func insert(prepared row: [SQLValue], conflict: CompiledConflict?, as event: PolicyCheck.Event)
+    throws(EngineError) -> [SQLValue]?
+  {
+    lastHadConflict = false
     // The conflicting row may be deleted or updated while we wait for its lock; if so, start over.
     while true {
       guard let conflict, let existing = try findConflict(row, conflict) else {
@@ -86,12 +98,12 @@ extension RowWriter {
     let attributes = conflict.attributes
     let input = attributes.map { before[$0] } + attributes.map { proposed[$0] }
     if let filter = conflict.filter {
-      guard case .bool(true) = try filter.value(input, context) else { return nil }
+      guard case .bool(true) = try filter.value(input, statement) else { return nil }
     }
-    try policies?.check(before, .conflicting, context)
+    try policies?.check(before, .conflicting, statement)
     var row = before
     for (attribute, value) in conflict.values {
-      row[attribute] = try value.value(input, context)
+      row[attribute] = try value.value(input, statement)
     }
     guard let row = try fireBeforeUpdate(existing, before, row) else { return nil }
     lastHadConflict = true

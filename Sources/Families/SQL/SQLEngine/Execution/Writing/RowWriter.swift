@@ -9,7 +9,13 @@ final class RowWriter {
   private(set) var plan: WritePlan
   /// The catalog version at which the plan was last known to be current.
   private var catalogVersion: Int
+  /// The context of the engine that stores the rows.
   let context: ExecutionContext
+  /// The context of checks, policies and triggers: for rows on a shard, the router's.
+  let statement: ExecutionContext
+  /// Whether this is a router's reference table, and the shards' copies once a row is written.
+  private let isCopied: Bool
+  var copies: [TableCopy] = []
   let heap: Heap
   let transaction: Transaction
   /// The triggers whose transition tables get the rows: the table's own, and those of the parent
@@ -33,7 +39,10 @@ final class RowWriter {
   /// True if rows arrive by partition routing, so they are known to belong to this partition.
   var isRouted = false
 
-  init(_ plan: WritePlan, changed: Set<Int> = [], _ context: ExecutionContext) throws(EngineError) {
+  init(
+    _ plan: WritePlan, changed: Set<Int> = [], _ context: ExecutionContext,
+    for origin: ExecutionContext? = nil
+  ) throws(EngineError) {
     let session = context.session
     guard let transaction = session.transaction else {
       throw .internalError("a change without a transaction")
@@ -41,11 +50,12 @@ final class RowWriter {
 
     assert(session.holdsLock(on: plan.relationID, .rowExclusive), "a writer has locked its table")
     (self.plan, catalogVersion, changedColumns) = (plan, plan.catalogVersion, changed)
-    self.context = context
+    (self.context, statement) = (context, origin ?? context)
+    isCopied = session.branches != nil && session.placement(of: plan.relation) == .copied
     heap = plan.heap
     self.transaction = transaction
     database = session.database
-    triggers = plan.isPlain ? nil : try TriggerSet(plan.relation, changed: changed, context)
+    triggers = plan.isPlain ? nil : try TriggerSet(plan.relation, changed: changed, statement)
     partition = plan.isPlain ? nil : PartitionGuard(plan.relation, context)
     tracker = transaction.serializable == nil ? nil : SerializableWrites(session, plan.heap)
     if let triggers, triggers.hasTransitionTables { transitions = [(triggers, nil)] }
@@ -96,9 +106,9 @@ final class RowWriter {
         && old[column].isIdentical(to: values[column])
     }
     for item in plan.generated where !(isKept(item.attribute) && item.inputs.allSatisfy(isKept)) {
-      row[item.attribute] = try item.value.value(row, context)
+      row[item.attribute] = try item.value.value(row, statement)
     }
-    try policies?.check(row, event, context)
+    try policies?.check(row, event, statement)
     guard let violation = try violation(by: row) else { return row }
     // A row that leaves this partition is subject to the constraints of its new one.
     if isRouted, try partition?.accepts(row) == false { return row }
@@ -112,7 +122,7 @@ final class RowWriter {
         plan.notNullColumns[index].name, of: relation, row: try describe(row), context.session)
     }
     for check in plan.checks {
-      if case .bool(false) = try check.condition.value(row, context) {
+      if case .bool(false) = try check.condition.value(row, statement) {
         return .check(check.name, of: relation, row: try describe(row), context.session)
       }
     }
@@ -130,6 +140,7 @@ final class RowWriter {
       heap.markDeleted(version, by: transaction.writerID, command: transaction.commandID)
     }
     transaction.hasWritten = true
+    if isCopied { try updateCopies(stored(version), nil) }
   }
 
   /// Returns a row version's values, with NULL for columns added after it was written.
@@ -201,6 +212,7 @@ final class RowWriter {
     }
     (transaction.hasWritten, lastVersion) = (true, version)
     assert(isIndexed(version) && isIndexed(old?.index ?? version), "each index has the row")
+    if isCopied { try updateCopies(old?.row, row) }
     return true
   }
 

@@ -8,6 +8,8 @@ import EngineAPI
 ///
 ///     INSERT ─► partitioned table ─► its partition ─► … ─► RowWriter of the leaf
 ///     UPDATE ─► version's table ─► RowWriter ─► left its partition? delete and reinsert
+///
+/// In a router, the members of a sharded table are its parts on the shards.
 final class TableWriter {
   let relation: Relation
   let context: ExecutionContext
@@ -74,6 +76,12 @@ final class TableWriter {
 
   private func member(_ id: ObjectID) throws(EngineError) -> Member {
     if let found = members[id] { return found }
+    if let shard = RowAddress.shard(ofMember: id), let branches = context.session.branches {
+      let branch = try branches.request(shard, "write to \(relation.name)", locking: [])
+      let writer = try RowWriter(relation, on: branch, changed: changed, context)
+      writer.policies = policies
+      return add(Member(writer: writer, attributes: [], hasSameLayout: true), as: id)
+    }
     let plan = try WritePlan.locking(id, context.session)
     let isOwn = id == relation.id
     let attributes = isOwn ? [] : plan.relation.attributes(matching: relation)
@@ -88,7 +96,10 @@ final class TableWriter {
     if !isOwn, let triggers, triggers.hasTransitionTables {
       writer.transitions.append((triggers, isSame ? nil : attributes))
     }
-    let member = Member(writer: writer, attributes: attributes, hasSameLayout: isSame)
+    return add(Member(writer: writer, attributes: attributes, hasSameLayout: isSame), as: id)
+  }
+
+  private func add(_ member: Member, as id: ObjectID) -> Member {
     members[id] = member
     order.append(id)
     return member
@@ -134,6 +145,13 @@ final class TableWriter {
   func insert(
     _ values: [SQLValue], conflict: CompiledConflict?, as event: PolicyCheck.Event = .inserted
   ) throws(EngineError) -> [SQLValue]? {
+    if let branches = context.session.branches, let key = context.session.shardKey(of: relation) {
+      // A trigger or a generated column may set the key.
+      guard let row = try member(relation.id).writer.prepare(values, as: event) else { return nil }
+      let shard = try branches.shard(of: row, in: relation, key)
+      last = try member(RowAddress.member(forShard: shard)).writer
+      return try last?.insert(prepared: row, conflict: conflict, as: event)
+    }
     guard relation.isPartitioned else {
       let writer = try member(relation.id).writer
       last = writer
@@ -248,9 +266,9 @@ final class TableWriter {
       if $0.1 == TableScan.System.xmax, last.lastHadConflict {
         return .int(Int64(last.transaction.writerID))
       }
-      return last.heap.systemValue(
-        $0.1, of: index, in: last.relation.id,
-        oid: last.context.session.oids.oid(of: last.relation.id))
+      let value = last.heap.systemValue(
+        $0.1, of: index, in: last.relation.id, oid: context.session.oids.oid(of: last.relation.id))
+      return RowAddress.value(value, of: $0.1, onShard: last.shard ?? 0)
     }
   }
 

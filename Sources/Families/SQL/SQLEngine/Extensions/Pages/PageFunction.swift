@@ -47,7 +47,13 @@ enum PageFunction {
   {
     var id = argument.objectIDIfNumber
     if id == nil { id = try session.access.relationID(named: argument.string) }
-    if let id, let object = session.catalog.objects[id] { return object }
+    if let id, let object = session.catalog.objects[id] {
+      guard session.onShards(of: id, \.number) != nil else { return object }
+      throw .sql(
+        .featureNotSupported,
+        "reading the pages of \"\(object.name)\" is not supported in the router",
+        hint: "They are on the shards. Use one of them, as in sql@n1.")
+    }
     guard let id else { throw .undefinedTable(argument.string, at: .none) }
     throw .sql(.featureNotSupported, "the pages of relation \(id) are not modeled")
   }

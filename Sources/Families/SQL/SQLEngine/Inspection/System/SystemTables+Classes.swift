@@ -180,6 +180,14 @@ extension SystemTables {
   private static func storedStatistics(
     of id: ObjectID, kind: String, storage: ObjectID, _ session: SQLSession
   ) -> HeapLayout.Statistics {
+    if let parts = session.onShards(
+      of: id, { storedStatistics(of: id, kind: kind, storage: storage, $0) })
+    {
+      let counted = parts.map(\.rowCount).filter { $0 >= 0 }
+      return .init(
+        pageCount: parts.map(\.pageCount).reduce(0, +),
+        rowCount: counted.isEmpty ? -1 : counted.reduce(0, +))
+    }
     if let heap = session.database.heaps[storage] { return heap.layout.statistics }
     if let index = session.database.indexes[storage]?.pages?.structure, kind == "i" {
       return .init(pageCount: index.storedPageCount, rowCount: index.storedRowCount)

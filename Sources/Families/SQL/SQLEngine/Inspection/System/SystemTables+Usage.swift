@@ -85,13 +85,13 @@ extension SystemTables {
   private static func tableUse(_ table: Relation, _ heap: Heap, _ reader: CatalogReader)
     -> [SQLValue]
   {
-    let usage = heap.usage
+    let usage = reader.session.usage(of: table.id)
     let known = reader.session.database.statistics.cached(heap.id)
     let sampled: SQLValue = known.map { .int($0.sampledMicroseconds) } ?? .null
-    let census = heap.layout.census(reader.session.database.transactions)
+    let rows = reader.session.rowCounts(of: table.id)
     let counts = [
       usage.insertCount, usage.updateCount, usage.deleteCount, usage.hotUpdateCount,
-      census.liveCount, heap.layout.deadCount(in: census),
+      rows.live, rows.dead,
       max(0, heap.versionCount - (known?.versionCount ?? 0)),
       usage.insertCount - usage.insertCountAtVacuum,
     ]
@@ -125,8 +125,27 @@ extension CatalogReader {
 extension SQLSession {
   /// The usage counters of a table or index; all zero for any other OID.
   func usage(of id: ObjectID) -> UsageCounts {
+    if let parts = onShards(of: id, { $0.usage(of: id) }), var total = parts.first {
+      let counters: [WritableKeyPath<UsageCounts, Int>] = [
+        \.scanCount, \.rowCount, \.fetchCount, \.insertCount, \.updateCount, \.hotUpdateCount,
+        \.deleteCount, \.insertCountAtVacuum,
+      ]
+      for counter in counters {
+        total[keyPath: counter] = parts.reduce(0) { $0 + $1[keyPath: counter] }
+      }
+      return total
+    }
     if let index = catalog.index(id) { return database.indexes[index.storage]?.usage ?? .init() }
     return heap(of: id)?.usage ?? .init()
+  }
+
+  func rowCounts(of id: ObjectID) -> (live: Int, dead: Int) {
+    if let parts = onShards(of: id, { $0.rowCounts(of: id) }) {
+      return parts.reduce((0, 0)) { ($0.0 + $1.live, $0.1 + $1.dead) }
+    }
+    guard let layout = heap(of: id)?.layout else { return (0, 0) }
+    let census = layout.census(database.transactions)
+    return (census.liveCount, layout.deadCount(in: census))
   }
 
   /// The pages of a table or B-tree index in the buffer cache model.

@@ -68,7 +68,7 @@ final class CachedStatement<Plan: ReusablePlan> {
 
   /// - Precondition: the statement has just been bound, or its locks taken.
   func plan(for values: [SQLValue], _ session: SQLSession) throws(EngineError) -> Plan {
-    if haveTablesChanged(session.database) { (generic, trials, tables) = (nil, [], nil) }
+    if haveTablesChanged(session) { (generic, trials, tables) = (nil, [], nil) }
     if tables == nil { try chooseIfDue(session) }
     if let generic {
       if memberLocks.isEmpty { return generic }
@@ -89,9 +89,11 @@ final class CachedStatement<Plan: ReusablePlan> {
     return bound.context.catalogVersion == session.catalogVersion
   }
 
-  private func haveTablesChanged(_ database: Database) -> Bool {
+  private func haveTablesChanged(_ session: SQLSession) -> Bool {
     tables?.contains { before in
-      guard let heap = database.heaps[before.heap] else { return true }
+      guard let heap = session.estimatedDatabase(of: before.heap).heaps[before.heap] else {
+        return true
+      }
       return heap.versionCount > before.versionCount * 4 + 1000
         || heap.usage.analyzeCount != before.analyzeCount
     } == true
@@ -108,7 +110,7 @@ final class CachedStatement<Plan: ReusablePlan> {
     let plan = try Plan(bound, planner)
     let estimate = Estimate(plan.node, planner)
     tables = ([plan.node] + planner.subplans.map(\.node)).flatMap(\.subtree).compactMap { node in
-      node.scanned.flatMap(session.heap(of:)).map {
+      node.scanned.flatMap(session.estimatedHeap(of:)).map {
         ($0.id, $0.versionCount, $0.usage.analyzeCount)
       }
     }
