@@ -132,7 +132,7 @@ struct ForcedWaitTests {
       while case .blocked = outcome {
         waitCount += 1
         try disturb()
-        if let holder = session.lockHolder {
+        if let holder = session.blockerName {
           harness.closeSession(holder)
         } else {
           harness.clock.advance(byMilliseconds: 5)
@@ -186,4 +186,8 @@ struct ForcedWaitTests {
       }.sorted()
     }
   }
+}
+
+extension SQLSession {
+  fileprivate var blockerName: String? { engine.blocker(of: self)?.name }
 }
