@@ -1,6 +1,7 @@
 import Samples
 
 /// Generates sample data: a topic exchange that routes each kind of job to its own queue.
+/// They are quorum queues, so that a cluster replicates them.
 struct QueueSample: SampleWriter {
   /// - Parameter queues: each queue's name and binding pattern.
   private func script(
@@ -9,7 +10,7 @@ struct QueueSample: SampleWriter {
   ) -> SampleScript {
     var lines = ["exchange.declare \(exchange) type=topic durable"]
     for queue in queues {
-      lines.append("queue.declare \(queue.name) durable")
+      lines.append("queue.declare \(queue.name) durable x-queue-type=quorum")
       lines.append("queue.bind \(queue.name) \(exchange) routing_key=\(queue.pattern)")
     }
     for message in messages {
