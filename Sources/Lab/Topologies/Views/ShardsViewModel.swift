@@ -25,6 +25,7 @@ struct ShardsViewModel: ViewModel {
   var countsRows: Bool
   /// The keys of `by=` that match no column.
   var unmatchedKeys: [String] = []
+  var ignoredKeysNotice: String?
   /// The hot shard's listed value or partition, if it has only one, which `\split` refuses.
   var indivisibleValue: String?
 
@@ -49,6 +50,7 @@ struct ShardsViewModel: ViewModel {
     if listed.count == 1 { indivisibleValue = listed.first?.key }
     if countsRows, !cluster.configuredKeys.isEmpty {
       unmatchedKeys = ((try? cluster.router.unmatchedKeys(of: cluster)) ?? []).map(\.text)
+      ignoredKeysNotice = (cluster.router as? any KeyIgnoringRouter)?.ignoredKeysNotice(of: cluster)
     }
   }
 
@@ -71,6 +73,7 @@ struct ShardsViewModel: ViewModel {
       return "\(start): \\split n\(hot.node + 1) would move half of them to a new shard"
     }
     guard countsRows else { return nil }
+    if let ignoredKeysNotice { return ignoredKeysNotice }
     let counts = rows.compactMap(\.rowCount)
     guard let most = counts.max(), most > 0 else { return "there are no rows yet" }
     let share = Double(most) / Double(counts.reduce(0, +))

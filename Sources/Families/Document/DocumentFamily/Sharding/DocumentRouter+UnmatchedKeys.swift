@@ -28,3 +28,21 @@ extension DocumentRouter {
     return hasDocuments ? unmatched : []
   }
 }
+
+extension DocumentRouter: KeyIgnoringRouter {
+  /// A collection is sharded by one field, even if `by=` lists several for it.
+  func ignoredKeysNotice(of cluster: ShardedCluster) -> String? {
+    let keys = cluster.configuredKeys
+    let namespaces = SingleNodeShards(router: self, cluster: cluster, client: nil).shardedNamespaces
+    let used = namespaces.map { "\($0.collection).\(key(of: $0)?.fields[0] ?? "")" }
+    let ignored = keys.filter { key in
+      let namesCollection = namespaces.contains { key.text.hasPrefix($0.collection + ".") }
+      return keys.first { $0.table == key.table } != key
+        || normalizesKeys && namesCollection && !used.contains(key.text)
+    }
+    guard !ignored.isEmpty else { return nil }
+    let names = ignored.map(\.text).joined(separator: ",")
+    return "by= uses one field per collection, and ignores \(names); for a"
+      + " compound key, run `\\topology doc cluster shards=3` and then sh.shardCollection()"
+  }
+}

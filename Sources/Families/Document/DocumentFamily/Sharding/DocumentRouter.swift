@@ -98,12 +98,6 @@ final class DocumentRouter: ShardRouter {
   // MARK: - Distributing and moving documents
 
   func prepare(_ cluster: ShardedCluster) throws(EngineError) {
-    guard Set(keys.map(\.table)).count == keys.count else {
-      throw .cluster(
-        "by= takes one field for each collection",
-        hint: "For a compound key, run `\\topology doc cluster shards=3` and"
-          + " `sh.shardCollection('test.messages', {group: 1, at: 1})`.")
-    }
     normalizesKeys = true
     let home = try cluster.homeShard()
     let shard = try cluster.documentShard(home)
