@@ -35,7 +35,34 @@ extension CommandRouter {
       }
     }
     try transport.synchronizeCatalogs()
-    return command.name == "createIndexes" ? try createIndexes() : try runEverywhere()[0]
+    switch command.name {
+    case "createIndexes": return try createIndexes()
+    case "create": break
+    case "dropDatabase": try awaitLocks { $0.database == namespace.database }
+    default: try awaitLocks { $0 == namespace }
+    }
+    return try runEverywhere()[0]
+  }
+
+  /// Waits or fails where DDL on some collections would, but before any shard has changed.
+  /// Dropping an empty list of indexes needs the same lock, and changes nothing.
+  private func awaitLocks(on isAffected: (Namespace) -> Bool) throws(EngineError) {
+    for (node, namespaces) in transport.busyShards {
+      for locked in namespaces where isAffected(locked) {
+        var probe: BSONDocument = ["dropIndexes": .string(locked.collection), "index": .array([])]
+        if let limit = command["maxTimeMS"] { probe.append("maxTimeMS", limit) }
+        do throws(EngineError) {
+          _ = try scatter([node], "lock \(locked.collection)") { (shard, _) throws(EngineError) in
+            try shard.run(probe, in: locked.database)
+          }
+        } catch {
+          // Other errors apply only to the probe: a view, for example, has no indexes.
+          if error.isUnavailable || [.conflict, .interrupted].contains(error.category) {
+            throw error
+          }
+        }
+      }
+    }
   }
 
   func rename() throws(EngineError) -> BSONDocument {
@@ -48,6 +75,7 @@ extension CommandRouter {
     }
     guard keys[0] != nil else { return try run(on: transport.shards[0]) }
     try transport.synchronizeCatalogs()
+    try awaitLocks { [command["renameCollection"]?.text, command["to"]?.text].contains($0.text) }
     return try runEverywhere()[0]
   }
 

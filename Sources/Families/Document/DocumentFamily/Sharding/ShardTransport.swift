@@ -12,6 +12,9 @@ protocol ShardTransport {
   var shardedNamespaces: [Namespace] { get }
   /// The transaction that all requests are part of.
   var transaction: ShardTransaction? { get }
+  /// The shards where DDL may have to wait for a transaction or an election, with their
+  /// collections.
+  var busyShards: [(shard: Int, namespaces: [Namespace])] { get }
 
   /// Whether a collection's documents are distributed by their keys, or would be if it existed.
   func isSharded(_ namespace: Namespace) -> Bool
@@ -73,6 +76,11 @@ struct SingleNodeShards: ShardTransport {
   var shards: [Int] { cluster.serving }
   var transaction: ShardTransaction? { open?.state }
   var movesDocuments: Bool { open == nil }
+
+  var busyShards: [(shard: Int, namespaces: [Namespace])] {
+    shards.filter { shard in router.transactions.contains { $0.state.shard == shard } }
+      .map { ($0, shardedNamespaces) }
+  }
 
   func isSharded(_ namespace: Namespace) -> Bool { key(of: namespace) != nil }
   func normalizesKeys(of namespace: Namespace) -> Bool { router.normalizesKeys }

@@ -276,9 +276,12 @@ extension MongosCommand {
       "key": .document(key.document), "name": .string(parts.joined(separator: "_")),
     ]
     if isUnique { index.append("unique", true) }
-    try write(
-      ["createIndexes": .string(layout.namespace.collection), "indexes": [.document(index)]],
-      to: model.shards, layout.namespace, exchange)
+    // The default quorum would wait for a stopped secondary while the database is locked.
+    let create: BSONDocument = [
+      "createIndexes": .string(layout.namespace.collection), "indexes": [.document(index)],
+      "commitQuorum": "majority",
+    ]
+    try write(create, to: model.shards, layout.namespace, exchange)
   }
 
   /// Stores the new name first, so that the next command finishes a rename that fails on a shard.

@@ -65,6 +65,13 @@ final class ShardExchange: ShardTransport {
   var movesDocuments: Bool { false }
   var shardedNamespaces: [Namespace] { layouts.map(\.namespace) }
 
+  var busyShards: [(shard: Int, namespaces: [Namespace])] {
+    shards.compactMap { shard in
+      guard let store = model.primary(of: shard)?.store else { return (shard, shardedNamespaces) }
+      return store.hasUncommittedWrites ? (shard, store.shard.namespaces) : nil
+    }
+  }
+
   private func layout(of namespace: Namespace) -> ShardLayout? {
     layouts.first { $0.namespace == namespace }
   }
@@ -151,7 +158,7 @@ final class ShardExchange: ShardTransport {
 
 extension EngineError {
   /// Whether a shard could not be reached, or did not respond in time.
-  fileprivate var isUnavailable: Bool {
+  var isUnavailable: Bool {
     isRetryable || code == ErrorCode.failedToSatisfyReadPreference.name
       || code == ErrorCode.maxTimeMSExpired.name
   }
