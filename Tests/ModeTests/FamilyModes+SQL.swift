@@ -16,7 +16,10 @@ extension FamilyModes {
         "generic_plans|pg_freespace|set transaction snapshot",
         #"pg_stat(?!istic)|pgstat|_size\(|_lsn|txid_|xact_id|_snapshot|pg_buffercache"#,
         #"_page_\w+\(|raw_page|page_header|pg_\w+_pids?\(|current_query"#),
-      topologies: ["cluster", "patroni", "raft", "sharded"],
+      // Most cases have no primary keys, so `by=` lists their usual column names.
+      topologies: [
+        "cluster", "patroni", "raft", "sharded", "sharded by=id,a,k,x,i,f1,v1,c1,key,n",
+      ],
       deployment: #"replication|pg_logical|alter system|\bwal_|_wal_"#,
       ownModes: [
         .warm(queries: queries), .parameters(scheme: "postgresql", bind: ExtendedQuery.bind),

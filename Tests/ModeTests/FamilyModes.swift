@@ -41,9 +41,10 @@ struct FamilyModes {
     }
   }
 
+  /// A topology with settings is named after the first, as in `sharded-by`.
   private func mode(on topology: String) -> Mode {
-    Mode(topology).with {
-      $0.family = { try Topology(parsing: [topology]).replicating($0) }
+    Mode(String(topology.prefix { $0 != "=" }).replacing(" ", with: "-")).with {
+      $0.family = { try Topology(parsing: topology.components(separatedBy: " ")).replicating($0) }
       ($0.reorders, $0.refusal) = (true, "^unsupported|\(refusal)")
       $0.ignoredFields = clusterFields.union(["notices"])
       $0.rules = [.init("it depends on the servers, or returns a server's own handle", deployment)]

@@ -107,7 +107,10 @@ public final class ModeHarness {
     -> String?
   {
     guard result.error?.code != "XX000" else { return nil }
-    if mode.refusal?.matches(result.failure) == true { return "it is refused" }
+    if mode.refusal?.matches(result.failure) == true {
+      let message = (result.error?.message ?? "").replacing(/"[^"]*"|'[^']*'/, with: "…")
+      return "it is refused: \(message.prefix(80))"
+    }
     if let rule = mode.rules.first(where: { $0.pattern.matches(text) }) { return rule.reason }
     guard result.error?.code == plain[index].error?.code else { return nil }
     let varies = variants.contains { difference(of: $0[index], at: index, text, mode) != nil }

@@ -10,6 +10,8 @@ final class ExecutionContext {
   var parameters: [SQLValue]
   /// The current values of outer references, indexed by column ID.
   var outer: [SQLValue] = []
+  /// The errors of the values that a ``Gather`` could not supply, for the rows that need them.
+  var outerFailures: [ColumnID: EngineError] = [:]
   /// Created lazily, because single-row statements do not need it.
   private(set) lazy var operatorState = OperatorState()
   /// Work counters for the execution so far.
@@ -61,6 +63,8 @@ final class ExecutionContext {
     var groupKeyFilters: [ColumnID: GroupKeyFilter] = [:]
     /// Runtime filters that joins push down to the scans being opened.
     var runtimeFilters: [JoinRuntimeFilter] = []
+    /// The rows of each uncorrelated ``Gather`` that has run.
+    var gatheredRows: [ObjectIdentifier: [Batch]] = [:]
     /// The system tables that have been read.
     var systemRows: [ObjectID: SystemRows] = [:]
   }

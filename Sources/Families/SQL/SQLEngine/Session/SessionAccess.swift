@@ -250,6 +250,7 @@ final class SessionAccess: CatalogAccess {
     try require(.update, on: relation)
     if !session.temporaryTables.contains(id) {
       try session.requireReadWrite("setval()")
+      try session.branches?.willSetSequence()
       session.transaction?.hasChangedSequence = true
     }
     guard value >= parameters.minimum, value <= parameters.maximum else {

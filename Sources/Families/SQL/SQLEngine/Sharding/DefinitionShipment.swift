@@ -11,10 +11,18 @@ struct DefinitionShipment {
 
   init(_ branches: ShardBranches) { self.branches = branches }
 
-  private var changes: [CatalogChange] {
-    (session.transaction?.catalogChanges ?? [])
-      .dropFirst(branches.shipments.last?.changeCount ?? 0)
-      .filter { ($0.before ?? $0.after)?.isLogged == true }
+  private var unshipped: [CatalogChange] {
+    Array(
+      (session.transaction?.catalogChanges ?? []).dropFirst(
+        branches.shipments.last?.changeCount ?? 0))
+  }
+
+  /// Before a commit, checks the placements again, because other definitions may have committed.
+  func finish() throws(EngineError) {
+    for table in tables(affectedBy: session.transaction?.catalogChanges ?? []) {
+      try applyShardKey(to: table)
+    }
+    try run()
   }
 
   /// Does nothing in the middle of a definition command, whose objects may be incomplete.
@@ -22,15 +30,19 @@ struct DefinitionShipment {
     guard branches.hasUnshippedChanges, let transaction = session.transaction,
       session.run?.definitions.isEmpty != false
     else { return }
-    for table in affectedTables { try applyShardKey(to: table) }
-    let changes = changes
+    for table in self.tables(affectedBy: unshipped) {
+      try router.keys.check(table, session, router.host)
+      try applyShardKey(to: table)
+    }
+    let changes = unshipped.filter { ($0.before ?? $0.after)?.isLogged == true }
     let objects = Set(changes.map(\.id)).sorted().compactMap { session.catalog.objects[$0] }
     let tables = objects.compactMap { session.catalog.relation($0.id) }.filter {
       session.database.heaps[$0.heap] != nil && router.placements[$0.heap] == nil
     }
     if let last = transaction.catalogChanges.last, !changes.isEmpty {
       branches.traffic.reason = "every shard has the same definitions"
-      let locked = affectedTables.map(\.id) + changes.filter { $0.after == nil }.map(\.id)
+      let locked =
+        self.tables(affectedBy: changes).map(\.id) + changes.filter { $0.after == nil }.map(\.id)
       let shards = try router.host.shards.map { (shard) throws(EngineError) in
         try branches.request(shard, "apply the definitions", locking: locked)
       }
@@ -47,7 +59,7 @@ struct DefinitionShipment {
   }
 
   /// The tables whose placement the changes can affect.
-  private var affectedTables: [Relation] {
+  private func tables(affectedBy changes: [CatalogChange]) -> [Relation] {
     var ids: Set<ObjectID> = []
     for change in changes {
       for object in [change.before, change.after] {
@@ -65,10 +77,22 @@ struct DefinitionShipment {
 
   /// Collects the rows of a table that needs another placement into a new heap.
   private func applyShardKey(to table: Relation) throws(EngineError) {
-    try router.keys.check(table, session, router.host)
-    guard let old = router.placements[table.heap], old != router.keys.placement(of: table, session)
-    else { return }
+    let new = router.keys.placement(of: table, session)
+    if new.key != nil, session.catalog.hasChildren(table.id) {
+      throw .unsupported("a temporary child of the sharded table \"\(table.name)\"")
+    }
+    guard let old = router.placements[table.heap] else { return }
+    // An equal placement can have further labels of an enum.
+    guard old != new else { return router.placements[table.heap] = new }
     try session.lock(table.id, .accessExclusive)
+    // Only the latest rows move, so no transaction may still need older ones.
+    let readers = session.engine.sessions.compactMap(\.transaction).filter {
+      $0 !== session.transaction && $0.snapshot != nil
+        && session.database.transactions.status(of: $0.id) == .running
+    }
+    if !readers.isEmpty, session.database.catalog.objects[table.id] != nil {
+      try session.wait(forTransactions: readers.map(\.id))
+    }
     guard let current = session.catalog.relation(table.id) else { return }
     var moved = current
     moved.heap = session.database.newHeap(isTemporary: false)

@@ -57,10 +57,10 @@ package struct ShardKeyChoice: Sendable {
     let command = host.command(by: workingKeys(session))
     throw .sql(
       .featureNotSupported, obstacle.message,
-      hint: session.run == nil
-        ? "\(obstacle.advice) These keys work: \(command)"
-        : "\(obstacle.advice) To change the keys, run \\topology sql standalone, repeat this "
-          + "statement, and run \(command)")
+      hint: obstacle.advice
+        + (session.run == nil
+          ? " These keys work: " : " Or start a new cluster, without this one's writes: ") + command
+    )
   }
 
   /// The requested keys, with each unsafe one replaced or left out.
@@ -87,8 +87,9 @@ package struct ShardKeyChoice: Sendable {
 
   private func requested(for table: Relation) -> [Int] {
     guard !copiedTables.contains(table.name) else { return [] }
-    let column = columns.first { $0.table == table.name } ?? columns.first { $0.table == nil }
-    return column.flatMap { table.attribute(named: $0.name) }.map { [$0] } ?? []
+    let own = columns.filter { $0.table == table.name }
+    let names = (own.isEmpty ? columns.filter { $0.table == nil } : own).map(\.name)
+    return Array(names.compactMap(table.attribute).prefix(1))
   }
 
   private static func primaryKey(of table: Relation) -> [Int] {
@@ -110,13 +111,23 @@ package struct ShardKeyChoice: Sendable {
     -> (message: String, advice: String)?
   {
     let (catalog, column) = (session.catalog, table.columns[attribute])
-    if table.isPartitioned || !table.parents.isEmpty || catalog.hasChildren(table.id) {
+    // The shards know no temporary child.
+    let hasChildren = catalog.children(of: table.id).contains {
+      catalog.relation($0)?.isTemporary == false
+    }
+    if table.isPartitioned || !table.parents.isEmpty || hasChildren {
       return (
         "\"\(table.name)\" cannot be sharded, because it uses partitioning or inheritance",
         "A table without a shard key is copied to every shard."
       )
     }
     let type = ShardKeyType(column.type, session)
+    guard type.isSafe else {
+      return (
+        "\"\(table.name)\" cannot be sharded by \(column.name), because its type can be altered",
+        "Use a built-in type, an enum, or a domain over one."
+      )
+    }
     for index in table.indexes.compactMap(catalog.index)
     where index.isUnique || !index.exclusion.isEmpty {
       let isSafe = index.keys.enumerated().contains { position, key in

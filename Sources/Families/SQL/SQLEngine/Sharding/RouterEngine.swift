@@ -61,6 +61,10 @@ package final class RouterEngine {
     host.shards.compactMap { shard in (host.engine(of: shard) as? SQLEngine).map { (shard, $0) } }
   }
 
+  func complete(_ snapshots: ShardSnapshots) {
+    for (shard, engine) in runningShards { snapshots.take(shard, engine.database) }
+  }
+
   /// - Throws: `0A000` if a table cannot be sharded by the column that was requested for it.
   package func checkTables() throws(EngineError) {
     if let name = sql.prepared.first?.state.name {

@@ -12,6 +12,7 @@ extension RowWriter {
     guard plan.heap.id == table.heap, plan.columnCount == table.columns.count else {
       throw .sql(.objectInUse, "table \"\(table.name)\" is being altered by the same statement")
     }
+    branch.origin.branches?.work.hasWrittenRows = true
     try self.init(plan, changed: changed, branch.context(for: statement), for: statement)
   }
 

@@ -50,6 +50,11 @@ final class ShardBranch {
     }
     try awaitDefinitions()
     if transaction.snapshot == nil, let view = parent.snapshot {
+      try awaitCopies(of: nil)
+      // The shard has not tracked the conflicts since a part that was taken early.
+      if parent.isolation == .serializable, view.shards?.part(in: session.database) != nil {
+        throw .serialization("could not serialize access due to a change of a reference table")
+      }
       session.takeView(transaction)
       transaction.snapshot = snapshot(for: view)
     }
@@ -68,6 +73,21 @@ final class ShardBranch {
     let prepared = engine.prepared.compactMap(\.holder.transaction)
     guard let first = prepared.first(where: { !$0.catalogChanges.isEmpty }) else { return }
     try session.wait(forTransactions: [first.id])
+  }
+
+  /// Waits until the shard has committed the writes to reference tables that the router has.
+  /// - Parameter tables: nil for all.
+  func awaitCopies(of tables: [ObjectID]?) throws(EngineError) {
+    let pending = engine.prepared.filter { part in
+      !origin.engine.prepared.contains { $0.state.name == part.state.name }
+        && part.state.locks.contains { lock in
+          guard case .relation(let id) = lock.target, lock.mode >= .rowExclusive,
+            tables?.contains(id) != false
+          else { return false }
+          return origin.catalog.relation(id).flatMap(origin.placement) == .copied
+        }
+    }.compactMap(\.holder.transaction?.id)
+    if !pending.isEmpty { try session.wait(forTransactions: pending) }
   }
 
   /// Takes the locks that the router's session has on a table.
@@ -94,7 +114,7 @@ final class ShardBranch {
   // MARK: - Snapshots
 
   private func snapshot(for view: MVCCSnapshot) -> MVCCSnapshot {
-    view.shards?.take(in: session.database) ?? session.freshSnapshot()
+    view.shards?.take(shard, session.database) ?? session.freshSnapshot()
   }
 
   /// What one of the router's statements sees on this shard.
@@ -143,6 +163,7 @@ final class ShardBranch {
 /// shard, as in Citus, so isolation holds only within a shard.
 final class ShardSnapshots: Equatable {
   private struct Part {
+    var shard: Int
     weak var database: Database?
     var snapshot: MVCCSnapshot
   }
@@ -156,12 +177,16 @@ final class ShardSnapshots: Equatable {
   }
 
   @discardableResult
-  func take(in database: Database) -> MVCCSnapshot {
+  func take(_ shard: Int, _ database: Database) -> MVCCSnapshot {
     if let known = part(in: database) { return known }
     let snapshot = database.transactions.takeSnapshot()
-    parts.append(Part(database: database, snapshot: snapshot))
+    parts.append(Part(shard: shard, database: database, snapshot: snapshot))
     return snapshot
   }
 
-  func forget(_ database: Database) { parts.removeAll { $0.database === database } }
+  func forget(_ shard: Int) { parts.removeAll { $0.shard == shard } }
+
+  func hasLost(_ shard: Int, _ database: Database) -> Bool {
+    parts.contains { $0.shard == shard && $0.database !== database }
+  }
 }

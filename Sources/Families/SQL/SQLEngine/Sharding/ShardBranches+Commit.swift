@@ -5,13 +5,19 @@ extension ShardBranches {
   /// Commits the transaction's branches, after all of its checks have passed in the router.
   /// - Throws: if it was aborted, or is in doubt. In that case, the session no longer has it.
   func commit(_ transaction: Transaction) throws(EngineError) {
-    try DefinitionShipment(self).run()
+    try DefinitionShipment(self).finish()
     router.shipSequences()
     let branches = enlisted
     let writers = branches.filter { $0.transaction?.hasWritten == true }
     for branch in branches { try branch.requireTransaction() }
-    try checkIsolation(of: transaction, writes: !writers.isEmpty)
-    if transaction.hasChangedSequence, writers.isEmpty { try syncSequences() }
+    try checkIsolation(of: transaction)
+    if work.hasSetSequence || transaction.hasChangedSequence && writers.isEmpty {
+      try syncSequences()
+    }
+    if work.hasWrittenCopies {
+      // Other transactions must see the same rows in the shards' copies as in the router's.
+      for other in router.sql.sessions { other.transaction?.snapshot?.shards.map(router.complete) }
+    }
     if transaction.isExplicit, traffic.reason.isEmpty, !writers.isEmpty {
       traffic.reason = "the shards that take part in the transaction finish it"
     }
@@ -74,16 +80,20 @@ extension ShardBranches {
   }
 
   /// Each shard takes its own snapshot and detects only its own conflicts.
-  private func checkIsolation(of transaction: Transaction, writes: Bool) throws(EngineError) {
+  private func checkIsolation(of transaction: Transaction) throws(EngineError) {
     let level = transaction.isolation
-    guard level.usesTransactionSnapshot, enlisted.count > 1 else { return }
-    if level == .serializable, writes {
+    // Without sharded tables, the router sees all conflicts.
+    guard level.usesTransactionSnapshot, enlisted.count > 1 || work.hasWrittenCopies,
+      router.placements.values.contains(where: { $0.key != nil })
+    else { return }
+    if level == .serializable, work.hasWrittenRows {
       throw .sql(
         .featureNotSupported, "a SERIALIZABLE transaction that writes must stay on one shard",
-        hint: "Shards do not track each other's reads. Use one shard key value, or REPEATABLE READ."
+        hint: "Shards do not track each other's reads. Use one shard key value and write to no "
+          + "reference table, or use REPEATABLE READ."
       )
     }
-    guard hasRead, transaction.isExplicit else { return }
+    guard work.hasRead, transaction.isExplicit else { return }
     traffic.notices.append(
       .warning(
         "\(level.rawValue.uppercased()) held only within each shard: "

@@ -2,6 +2,14 @@ import EngineAPI
 
 /// The branches of one of the router's sessions.
 final class ShardBranches {
+  /// What the transaction has done.
+  struct Work {
+    var hasRead = false
+    var hasWrittenRows = false
+    var hasWrittenCopies = false
+    var hasSetSequence = false
+  }
+
   unowned let router: RouterEngine
   unowned let session: SQLSession
   private(set) var all: [ShardBranch] = []
@@ -10,8 +18,7 @@ final class ShardBranches {
   private var asked: (command: UInt32?, shards: [Int]) = (nil, [])
   /// What the transaction's ``DefinitionShipment``s have sent, oldest first.
   var shipments: [(liveCount: Int, changeCount: Int, heaps: [ObjectID])] = []
-  /// Whether the transaction has searched a shard for rows.
-  var hasRead = false
+  var work = Work()
   /// The isolation level that the transaction has been warned about.
   private var warnedLevel: IsolationLevel?
 
@@ -62,6 +69,12 @@ final class ShardBranches {
     return branch
   }
 
+  /// Recovery takes a sequence's furthest state, so every shard must learn that it was set.
+  func willSetSequence() throws(EngineError) {
+    for shard in router.host.shards { try router.host.requireReachable(shard) }
+    work.hasSetSequence = true
+  }
+
   /// Forgets the branch on a shard that has stopped.
   /// - Returns: whether it took part in the transaction.
   func drop(_ shard: Int) -> Bool {
@@ -78,7 +91,7 @@ final class ShardBranches {
   /// The shards' parts for a statement's new snapshot.
   func takeSnapshots() -> ShardSnapshots {
     let snapshots = ShardSnapshots()
-    for (_, shard) in router.runningShards { snapshots.take(in: shard.database) }
+    router.complete(snapshots)
     return snapshots
   }
 
@@ -95,7 +108,7 @@ final class ShardBranches {
 
   func endTransaction() {
     for branch in enlisted { branch.leave() }
-    (shipments, hasRead, warnedLevel, asked) = ([], false, nil, (nil, []))
+    (shipments, work, warnedLevel, asked) = ([], Work(), nil, (nil, []))
   }
 
   func endStatement() {

@@ -8,7 +8,9 @@ struct ShardKeyType: Equatable {
   /// A type with the same equality.
   private let id: TypeID
   /// An enum's keys are its labels.
-  private var labels: [String] = []
+  private var labels: [UserType.Label] = []
+  /// False for a user-defined array, range or composite type, whose keys ALTER TYPE could change.
+  private(set) var isSafe = true
 
   init(_ type: SQLType, _ session: SQLSession) {
     switch type.comparedAs.forEquality {
@@ -16,7 +18,17 @@ struct ShardKeyType: Equatable {
     case .varchar, .name: id = .text
     case let other: id = other
     }
-    if id >= .firstUserDefined { labels = session.access.userType(id)?.labels.map(\.name) ?? [] }
+    guard id >= .firstUserDefined, let own = session.access.userType(id) else { return }
+    (labels, isSafe) = (own.labels, own.info.isEnumeration)
+  }
+
+  /// Whether the values that both types have get the same keys.
+  static func == (a: Self, b: Self) -> Bool {
+    guard a.id == b.id else { return false }
+    return a.labels == b.labels
+      || !a.labels.contains { own in
+        b.labels.contains { $0.value == own.value && $0.name != own.name }
+      }
   }
 
   /// Whether a greater value never has a smaller key.

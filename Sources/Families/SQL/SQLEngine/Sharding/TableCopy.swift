@@ -20,6 +20,7 @@ final class TableCopy {
     -> [TableCopy]
   {
     guard let branches = context.session.branches else { return [] }
+    branches.work.hasWrittenCopies = true
     if branches.traffic.reason.isEmpty {
       branches.traffic.reason = "every shard has a full copy of \(table.name)"
     }
@@ -49,14 +50,22 @@ final class TableCopy {
   private func find(_ row: [SQLValue]) throws(EngineError) -> RowWriter.VersionedRow {
     let wanted = encoded(row)
     while true {
-      var pending: Int?
+      var (pending, newer) = (Int?.none, Int?.none)
       for version in try candidates(for: row, wanted).reversed()
       where writer.mayBeLive(version) && encoded(writer.stored(version)) == wanted {
         let state = writer.context.visibility.state(
           of: writer.heap.version(version), index: version)
-        if state == .live { return .init(index: version, row: writer.stored(version)) }
-        pending = version
+        guard state == .live else {
+          pending = version
+          continue
+        }
+        // Of equal rows, the statement must stop seeing one that it has seen.
+        if writer.context.visibility.sees(writer.heap.version(version)) {
+          return .init(index: version, row: writer.stored(version))
+        }
+        newer = version
       }
+      if let newer { return .init(index: newer, row: writer.stored(newer)) }
       guard let pending, try writer.waitForWriter(of: pending) else {
         throw .internalError("a shard's copy of \"\(writer.relation.name)\" lacks a row")
       }

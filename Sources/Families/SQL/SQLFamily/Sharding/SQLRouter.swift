@@ -16,7 +16,7 @@ final class SQLRouter: TransactionalRouter {
   }
 
   var engine: (any Engine)? { running?.router.engine }
-  var topics: [String] { ["sql.plan", "sql.slow", "sql.waits"] }
+  var topics: [String] { ["sql.plan", "sql.slow", "sql.waits", "sql.locks"] }
 
   func open(_ cluster: ShardedCluster) throws(EngineError) {
     running = try RunningRouter(cluster, keys)

@@ -110,8 +110,10 @@ final class OuterEvaluator: Evaluator {
     try context.column(repeating: value([], context), count: batch.count, type: type)
   }
 
-  func value(_ row: [SQLValue], _ context: ExecutionContext) -> SQLValue {
-    context.outer.indices.contains(id) ? context.outer[id] : .null
+  func value(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> SQLValue {
+    let value = context.outer.indices.contains(id) ? context.outer[id] : .null
+    if value.isNull, let failure = context.outerFailures[id] { throw failure }
+    return value
   }
 }
 

@@ -9,6 +9,7 @@ final class Gather: PlanOperator {
   private let tables: [ObjectID]
   private let addresses: [ColumnID: Int]
   private let values: [(id: ColumnID, value: any Evaluator)]
+  private let isUncorrelated: Bool
   let keys: Pushdown.Keys
   /// The request, for `\why`.
   var words: String
@@ -20,7 +21,7 @@ final class Gather: PlanOperator {
     self.input = input
     (bound, keys) = (.all(fragment.result?.bounds ?? []), fragment.result?.keys ?? [:])
     tables = Set(fragment.plan.scansAtAnyDepth.map(\.relation)).sorted()
-    addresses = fragment.pushdown.addresses
+    (addresses, isUncorrelated) = (fragment.pushdown.addresses, fragment.pushdown.given.isEmpty)
     values = try fragment.values.map { (item) throws(EngineError) in
       (item.id, try ExpressionCompiler([], planner).compile(item.expression))
     }
@@ -45,13 +46,33 @@ final class Gather: PlanOperator {
     let compiler = ExpressionCompiler([], context.session.plainPlanner())
     let own = ExecutionContext(
       session: context.session, visibility: context.visibility, parameters: context.parameters)
-    own.outer = context.outer
+    (own.outer, own.outerFailures) = (context.outer, context.outerFailures)
     return try? compiler.compile(expression).value([], own)
   }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
+    let known = context.operatorState.gatheredRows[ObjectIdentifier(self)]
+    let batches = if let known { known } else { try read(context) }
+    if isUncorrelated { context.operatorState.gatheredRows[ObjectIdentifier(self)] = batches }
+    var remaining = batches[...]
+    return BatchStream { () in remaining.popFirst() }
+  }
+
+  private func supplyValues(_ context: ExecutionContext) throws(EngineError) {
+    for (id, value) in values {
+      context.outerFailures[id] = nil
+      do throws(EngineError) { context.setOuter(id, to: try value.value([], context)) } catch {
+        // Errors of cardinality, data, names and RAISE depend only on the expression.
+        guard ["21", "22", "42", "P0"].contains(error.code.prefix(2)) else { throw error }
+        context.setOuter(id, to: .null)
+        context.outerFailures[id] = error
+      }
+    }
+  }
+
+  private func read(_ context: ExecutionContext) throws(EngineError) -> [Batch] {
     guard let branches = context.session.branches else { throw .internalError("no shards") }
-    for (id, value) in values { context.setOuter(id, to: try value.value([], context)) }
+    try supplyValues(context)
     // A recheck reads the rows that it has pinned, which are all on one shard.
     let pins = context.pinnedVersions.filter { addresses[$0.key] != nil }
     let pinned = pins.values.compactMap { $0.flatMap { RowAddress.decoded($0).relation } }.min()
@@ -75,8 +96,7 @@ final class Gather: PlanOperator {
       }
       context.work = context.work + own.work
     }
-    batches.reverse()
-    return BatchStream { () in batches.popLast() }
+    return batches
   }
 
   private func chooseShards(_ context: ExecutionContext, _ branches: ShardBranches) -> [Int] {
@@ -89,7 +109,7 @@ final class Gather: PlanOperator {
     }
     if shards.count > 1, branches.traffic.advice == nil { branches.traffic.advice = advice }
     branches.traffic.hasSearched = true
-    if movesRows { branches.hasRead = true }
+    if movesRows { branches.work.hasRead = true }
     return shards
   }
 
@@ -98,12 +118,17 @@ final class Gather: PlanOperator {
   {
     let waitCount = context.session.waitCount
     let branch = try branches.enter(shard, locking: tables)
+    try branch.awaitCopies(of: tables)
     // As on one node, a statement that has waited for a table sees what the holder committed.
     if waitCount != context.session.waitCount, branch.transaction?.snapshot == nil {
-      context.visibility.snapshot.shards?.forget(branch.session.database)
+      context.visibility.snapshot.shards?.forget(shard)
+    }
+    if context.visibility.snapshot.shards?.hasLost(shard, branch.session.database) == true {
+      throw .serialization("n\(shard + 1) has restarted since the snapshot was taken")
     }
     let own = branch.context(for: context)
     (own.outer, own.pinnedValues, own.meter) = (context.outer, context.pinnedValues, context.meter)
+    own.outerFailures = context.outerFailures
     return own
   }
 

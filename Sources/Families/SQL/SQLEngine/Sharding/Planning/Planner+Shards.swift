@@ -2,13 +2,15 @@ import EngineAPI
 
 /// The state of a router's planner.
 struct ShardPlanning {
-  /// The work for the shards that a rewritten plan refers to, as a CTE with a negative index.
+  /// The work for the shards that a rewritten plan refers to, as a CTE from ``firstIndex`` on.
   enum Part {
     /// A join of colocated tables, which can still take conditions.
     case join(LogicalPlan)
     /// The first step of an aggregate, a DISTINCT or a LIMIT.
     case step(ShardFragment)
   }
+
+  static let firstIndex = 1 << 40
 
   var parts: [Part] = []
   /// Whether the node that is being planned runs on the shards.
@@ -28,8 +30,8 @@ extension Planner {
     -> PlanNode?
   {
     guard let branches = session.branches, !sharding.isInFragment else { return nil }
-    if case .commonTable(let index, _) = logical, index < 0 {
-      switch sharding.parts[-1 - index] {
+    if case .commonTable(let index, _) = logical, index >= ShardPlanning.firstIndex {
+      switch sharding.parts[index - ShardPlanning.firstIndex] {
       case .join(let join): return try plan(join, conditions: conditions)
       case .step(let fragment): return try gather(fragment, thenFiltering: conditions)
       }
@@ -74,7 +76,8 @@ extension Planner {
 
   func reference(to part: ShardPlanning.Part, _ columns: [ColumnID]) -> LogicalPlan {
     sharding.parts.append(part)
-    return .commonTable(index: -sharding.parts.count, columns: columns)
+    return .commonTable(
+      index: ShardPlanning.firstIndex + sharding.parts.count - 1, columns: columns)
   }
 
   private func gather(_ fragment: ShardFragment, thenFiltering conditions: [BoundExpression])

@@ -23,7 +23,7 @@ struct ShardFragment {
         values.append(.init(id: planner.newColumn(), expression: expression))
         return .column(values[values.count - 1].id, expression.type)
       }
-      // The router must not raise the error of a branch that no row takes.
+      // The router must not run a branch that no row takes, which may recurse without end.
       let guards =
         switch expression {
         case .conditional, .coalesce: true
