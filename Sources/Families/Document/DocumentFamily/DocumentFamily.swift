@@ -30,6 +30,7 @@ private let shellSupport: ShellSupport = {
   shell.example = "db.pets.insertOne({name: 'Rex'})"
   shell.clientPrograms = ["mongosh**", "mongo"]
   shell.importsDocuments = true
+  shell.isCommand = { (try? DocumentRequest(body: ($0.last ?? [])[...])) != nil }
   shell.typicalStatements = ["db.**", "show dbs", "show collections", "const * = **"]
   shell.equivalents = [
     .listTables: "show collections", .listDatabases: "show dbs", .showSchema: "\\view doc.schema",

@@ -10,6 +10,7 @@ import Workbench
 /// statements time out on schedule. Their results are reported in the next response.
 public final class PipeServer {
   private let workbench: Workbench
+  private lazy var commandChecks = workbench.families.map(\.shellSupport.isCommand)
   private let output: any TextOutput
   private let files: any FileStore
   private var reader: LineReader
@@ -81,6 +82,10 @@ public final class PipeServer {
     do throws(EngineError) {
       let family = try workbench.familyIndex(named: request.family)
       let hostedSession = try workbench.hostedSession(family: family, session: request.session)
+      if case .words(let words) = request.body, commandChecks[family]?(words) == false {
+        throw .usage(
+          "'args' is not a command of this family", hint: "Send the statement as 'text'.")
+      }
       run(request, in: hostedSession, &result)
       collectFinished()
       addPushes(of: hostedSession, isRequested: request.body == .text([]), &result)

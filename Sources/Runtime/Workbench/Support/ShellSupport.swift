@@ -32,6 +32,8 @@ package struct ShellSupport: Sendable {
   package var variableSites: @Sendable ([UInt8], any Session) -> [VariableSite] = { text, _ in
     WordSyntax(.doubled).sites(in: text[...])
   }
+  /// Whether the pipe's `args` form a command, in a family that reports errors inside its replies.
+  package var isCommand: (@Sendable ([[UInt8]]) -> Bool)?
   /// Set if the family's scripts are written for psql.
   package var psqlDialect: (any PsqlDialect)?
 
