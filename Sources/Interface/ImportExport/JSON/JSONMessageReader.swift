@@ -12,7 +12,7 @@ final class JSONMessageReader {
   /// - Parameter key: the key member's name; empty for no key, nil to infer it.
   init(_ source: any InputSource, rowsMember: String?, key: String?, isChecked: Bool) {
     values = JSONValues(source, rowsMember: rowsMember, areDocuments: true)
-    values.isChecked = isChecked
+    (values.isChecked, values.infersRows) = (isChecked, true)
     requestedKey = key
   }
 
@@ -21,7 +21,13 @@ final class JSONMessageReader {
     var text: [UInt8] = []
     switch element {
     case .value(let value): value.write(to: &text)
-    case .verbatim(let bytes), .undecodable(let bytes): text = bytes
+    case .verbatim(let bytes), .undecodable(let bytes):
+      // Indentation is the file's layout. Consumers and `\copy` expect one message per line.
+      if bytes.contains(0x0A), let value = try? JSON(parsing: bytes) {
+        value.write(to: &text)
+      } else {
+        text = bytes
+      }
     }
     record.begin(line: values.line)
     record.add(text, .json)

@@ -23,6 +23,8 @@ final class JSONValues {
   private var isFirst = true
   /// An earlier pass has checked the syntax of the documents.
   var isChecked = false
+  /// Whether an envelope is opened without a request.
+  var infersRows: Bool
   /// The unread rows of the envelope.
   private var list: ArraySlice<JSON> = []
   /// The member whose elements are read.
@@ -37,6 +39,7 @@ final class JSONValues {
     (elements, self.rowsMember, self.areDocuments) = (
       JSONElements(source), rowsMember, areDocuments
     )
+    infersRows = !areDocuments
   }
 
   /// The line on which the last value starts.
@@ -85,7 +88,7 @@ final class JSONValues {
     }
     guard lists.count == 1, case .array(let rows) = lists[0].value else { return }
     let name = lists[0].name
-    if areDocuments, rowsMember == nil {
+    if !infersRows, rowsMember == nil {
       keptMember = name
     } else {
       (foundMember, list) = (name, rows[...])
