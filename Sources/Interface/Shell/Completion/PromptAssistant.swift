@@ -123,8 +123,10 @@ public final class PromptAssistant {
       }
     }
     let lineEnd = bytes[first...].firstIndex(of: 0x0A) ?? bytes.count
-    if let route = workbench.route(bytes.span, in: first..<lineEnd), route.node == nil {
-      let session = route.session.map { String(decoding: bytes[$0], as: UTF8.self) }
+    if let route = workbench.route(bytes.span, in: first..<lineEnd) {
+      // Typing must not open a session on a node, and the main session has the same syntax.
+      let name = route.node == nil ? route.session : nil
+      let session = name.map { String(decoding: bytes[$0], as: UTF8.self) }
       let hostedSession = try? workbench.hostedSession(
         family: route.familyIndex, session: session ?? Workbench.mainSession)
       return hostedSession.map {
