@@ -48,8 +48,8 @@ import Testing
     DELETE FROM t;
     ROLLBACK TO s;
     COMMIT;
-    \o out.txt
     \echo shown
+    \o out.txt
     SELECT 'hidden';
     \o
     TABLE t

@@ -27,7 +27,8 @@ extension Console {
       printer.warn(exchange(&workbench.notices, with: []))
       if let outcome {
         // Messages about settings and scripts are not results, so `\o` does not take them.
-        let isResult = ![.results, .scripts].contains(call.command.group)
+        var isResult = true
+        if case .tag = outcome { isResult = ![.results, .scripts].contains(call.command.group) }
         try printer.redirecting(to: isResult ? printer.redirection : nil) {
           () throws(EngineError) in
           printer.showNotices(of: outcome)
@@ -106,7 +107,12 @@ extension Console {
     if status == .ok, !isQuitting, !printer.output.isClosed,
       script.conditions.depth > conditionDepth
     {
-      status = report(.usage("\(path) ends without the \\endif of an \\if"), in: "", at: nil)
+      let message = "\(path) ends without the \\endif of an \\if"
+      if script.stopsOnError == true {
+        status = report(.usage(message), in: "", at: nil)
+      } else {
+        printer.warn([Notice(message)])
+      }
     }
     script.lastScriptFamilyIndex = implied == workbench.currentFamilyIndex ? implied : nil
     if script.lastScriptFamilyIndex != nil {

@@ -13,6 +13,9 @@ extension Console {
     return cachedDialect.dialect
   }
 
+  /// Whether the current family's scripts are written for psql.
+  var isInPsqlFamily: Bool { workbench.currentFamily?.shellSupport.psqlDialect != nil }
+
   /// - Returns: nil if the statement uses no variable.
   func substituting(_ statement: Span<UInt8>, in session: HostedSession) -> [UInt8]? {
     script.variables.substituting(statement, isPsql: psqlDialect(of: session) != nil) {
@@ -23,14 +26,14 @@ extension Console {
   /// Parses a backslash command and substitutes the variables in its arguments.
   func parse(command line: String) throws(EngineError) -> MetaCall {
     var call = try MetaCall(parsing: line, workbench: workbench, console: self, files: files)
-    if let arguments = PsqlArguments(Array(line.utf8), script.variables) {
+    if let arguments = PsqlArguments(Array(line.utf8), isPsql: isInPsqlFamily, script.variables) {
       guard !arguments.hasBackquote else {
         throw .usage(
           "running a program with backquotes is not supported",
           hint: "Pass its output with --set NAME=VALUE, or put the text in single quotes.")
       }
       if arguments.hasOpenQuote { printer.warn(["unterminated quoted string"]) }
-      (call.arguments, call.rest) = (arguments.words, arguments.spellings.joined(separator: " "))
+      (call.arguments, call.rest) = (arguments.words, arguments.spelling)
       return call
     }
     let (name, text) = (call.command.name, Array(call.rest.utf8))
@@ -74,6 +77,7 @@ extension Console {
   // ON_ERROR_ROLLBACK. **Source:** PostgreSQL 15, `SendQuery` in psql's `common.c`.
 
   private static let savepoint = "SAVEPOINT pg_psql_temporary_savepoint"
+  private static let recoveredStepName = "a statement with its savepoint"
   /// After these commands the savepoint is gone, or releasing it would also release the user's.
   private static let savepointTags = [
     "COMMIT", "ROLLBACK", "SAVEPOINT", "RELEASE", "PREPARE TRANSACTION",
@@ -90,8 +94,18 @@ extension Console {
     let isInTransaction = session.session.promptSupport?.promptMark.hasSuffix("(TX)") == true
     guard isInTransaction || workbench.isReplicated(family) else { return nil }
     let step = workbench.steps.last
+    recoveryLog.statementLog?.append([LoggedStatement(session: "", text: Self.recoveredStepName)])
     if runSilently(Self.savepoint, in: session) { script.guardedSessions.insert(session.label) }
     return step
+  }
+
+  /// Makes a statement and its savepoint one step for `\undo`, also after `\recover`.
+  func endGuardedStep(named name: String, after step: UInt64, in session: HostedSession) {
+    if !session.isWaiting {
+      endSavepoint(in: session)
+      workbench.steps.endScript(named: name, after: step)
+    }
+    recoveryLog.statementLog?.append([LoggedStatement(session: "", text: "")])
   }
 
   /// Releases the savepoint of the statement that has just ended, rolling back to it on failure.

@@ -214,9 +214,8 @@ public final class Console {
       failure = report(error, in: text(statement), at: location)
     }
     if isLogged { recoveryLog.statementLog?.note(isRunning: false) }
-    if let stepBefore, !hostedSession.isWaiting {
-      endSavepoint(in: hostedSession)
-      workbench.steps.endScript(named: text(statement), after: stepBefore)
+    if let stepBefore {
+      endGuardedStep(named: text(statement), after: stepBefore, in: hostedSession)
     }
     if printer.showsTiming {
       printer.showTiming(nanoseconds: stopwatch.monotonicNanoseconds - start)

@@ -16,7 +16,8 @@ final class Recorder {
     case script, lesson
   }
 
-  private static let omission = "# a statement with a password was not recorded\n"
+  /// Notes are commands, because no comment syntax is valid in every family.
+  private static let omission = "\\warn a statement with a password was not recorded\n"
   /// Commands that behave the same in every family and session.
   private static let sessionFreeCommands: Set = [
     "timing", "format", "x", "pset", "o", "echo", "qecho", "warn", "unset", "history", "clock",
@@ -103,7 +104,11 @@ final class Recorder {
     }
     guard let command = PasswordText.removed(fromCommand: line) else { return omit(of: console) }
     guard runDepth == 0 else { return }
-    write(command: command, in: Self.dependsOnSession(call) ? console.workbench.currentLabel : nil)
+    let readings = [true, false].map {
+      PsqlArguments(Array(line.utf8), isPsql: $0, console.script.variables)?.words
+    }
+    let needsSession = Self.dependsOnSession(call) || readings[0] != readings[1]
+    write(command: command, in: needsSession ? console.workbench.currentLabel : nil)
   }
 
   /// Adds a tick of `\play`. Consecutive ticks are written as one `\advance`.
@@ -189,7 +194,9 @@ final class Recorder {
   /// Records a client's statement.
   func record(_ line: String?, of label: String, in workbench: Workbench) {
     writePlayed()
-    guard let line else { return file.write("# \(label) sent a request that has no text form\n") }
+    guard let line else {
+      return file.write("\\warn \(label) sent a request that has no text form\n")
+    }
     let text = "\(label) \(line)\n"
     file.write(workbench.hasPassword(inLines: text) ? Self.omission : text)
   }

@@ -34,13 +34,13 @@ extension MetaCommand {
     let (console, name) = (call.console, "\\copy \(call.rest)")
     let stepBefore = console?.setSavepoint(in: hostedSession)
     defer {
-      if let stepBefore, !hostedSession.isWaiting {
-        console?.endSavepoint(in: hostedSession)
-        call.workbench.steps.endScript(named: name, after: stepBefore)
+      if let stepBefore {
+        console?.endGuardedStep(named: name, after: stepBefore, in: hostedSession)
       }
     }
     do throws(EngineError) {
-      let outcome = try call.workbench.run(transfer, named: name, in: hostedSession, call.files)
+      let outcome = try call.workbench.run(
+        transfer, named: name, in: hostedSession, call.files, log: console?.recoveryLog)
       console?.script.variables.status.note(outcome)
       return outcome
     } catch {
@@ -67,16 +67,38 @@ extension MetaCommand {
 
 extension Workbench {
   /// Copies rows between a file and a session.
-  /// - Parameter willSend: receives the statement, followed by the file's rows if it reads any.
+  /// - Parameter step: the text that the user typed.
   func run(
     _ transfer: FileTransfer, named step: String, in hostedSession: HostedSession,
-    _ files: any FileStore, willSend: ([UInt8]) -> Void = { _ in }
+    _ files: any FileStore, log: RecoveryLog?
+  ) throws(EngineError) -> Outcome {
+    var isLogged = false
+    defer { if isLogged { log?.statementLog?.note(isRunning: false) } }
+    do throws(EngineError) {
+      return try send(transfer, named: step, in: hostedSession, files) { text in
+        guard let log else { return }
+        isLogged =
+          transfer.direction == .intoSession
+          ? log.append(copy: text, or: step, in: hostedSession)
+          : log.append(text.span, in: hostedSession)
+        if isLogged { log.statementLog?.note(isRunning: true) }
+      }
+    } catch {
+      if isLogged, error.category == .interrupted { log?.statementLog?.noteInterrupt() }
+      throw error
+    }
+  }
+
+  /// - Parameter willSend: receives the statement, followed by the file's rows if it reads any.
+  private func send(
+    _ transfer: FileTransfer, named step: String, in hostedSession: HostedSession,
+    _ files: any FileStore, willSend: ([UInt8]) -> Void
   ) throws(EngineError) -> Outcome {
     let statement = Array(transfer.statement.utf8)
     switch transfer.direction {
     case .intoSession:
       if hostedSession.session.importExport?.filesRead(by: statement.span).isEmpty == false {
-        return try execute(statement.span, in: hostedSession, files)
+        return try execute(statement.span, in: hostedSession, files, willSend: willSend)
       }
       var text = try files.contents(of: transfer.path, after: statement + [0x0A], budget)
       if text.last != 0x0A { text.append(0x0A) }

@@ -67,7 +67,7 @@ extension MetaCommand {
         "In a statement, `:name` is replaced by the value and `:'name'` by the quoted "
           + "value. Use `:{name}` when the name is directly followed by letters. Loupe does "
           + "not substitute variables that are undefined or that appear inside quotes.",
-        "As in psql, several values are joined without spaces, so put text in single quotes.",
+        "In sql, strings and variables are joined without spaces, as in psql.",
       ],
       examples: [.init("\\set key user:1", "GET :key now reads user:1")], argument: .variable
     ) { (call) throws(EngineError) in
@@ -92,9 +92,7 @@ extension MetaCommand {
       details: ["`-n` omits the line break."]
     ) { (call) throws(EngineError) in
       let console = try call.requireConsole()
-      console.printer.redirecting(to: nil) {
-        console.printer.renderer.dataOutput(console.printer.target).write(call.echoedText)
-      }
+      console.printer.renderer.dataOutput(console.printer.target).write(call.echoedText)
       return nil
     },
     MetaCommand(

@@ -35,24 +35,26 @@ extension Console {
     switchToSession(labelled: entry.session)
     if entry.text.isEmpty {
       quiet.cancelCurrentWait()
-    } else if entry.wasInterrupted {
-      replayInterrupted(entry)
-    } else {
+    } else if entry.wasInterrupted || entry.text.hasPrefix(LoggedStatement.copyMark) {
+      replayInOnePiece(entry)
+    } else if entry.text.hasPrefix("\\set ") || entry.text.hasPrefix("\\unset ") {
       // Logged statements already have variables substituted, so `quiet` must not define any.
-      let isVariable = entry.text.hasPrefix("\\set ") || entry.text.hasPrefix("\\unset ")
-      _ = (isVariable ? self : quiet).runText(entry.text, keepsGoing: true)
+      _ = runCommand(entry.text, at: nil)
+    } else {
+      _ = quiet.runText(entry.text, keepsGoing: true)
     }
   }
 
-  /// Interrupts a statement at its first cancellation check, as journal replay does.
-  private func replayInterrupted(_ entry: LoggedStatement) {
-    workbench.interrupt.set()
-    defer { workbench.interrupt.clear() }
+  /// An interrupted statement stops at its first cancellation check, as in journal replay.
+  private func replayInOnePiece(_ entry: LoggedStatement) {
+    if entry.wasInterrupted { workbench.interrupt.set() }
+    defer { if entry.wasInterrupted { workbench.interrupt.clear() } }
+    let mark = LoggedStatement.copyMark
+    let text = Array(entry.text.utf8.dropFirst(entry.text.hasPrefix(mark) ? mark.utf8.count : 0))
     do throws(EngineError) {
-      _ = try workbench.execute(
-        Array(entry.text.utf8).span, in: try workbench.currentSession())
+      _ = try workbench.execute(text.span, in: try workbench.currentSession())
     } catch {
-      // Expected: the original statement was interrupted too.
+      // Expected: the original statement failed too.
     }
   }
 

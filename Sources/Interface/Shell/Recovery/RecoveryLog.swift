@@ -5,6 +5,8 @@ import Workbench
 /// Decides which statements and commands of an in-memory session are logged, so that `\recover`
 /// can replay them.
 public final class RecoveryLog {
+  private static let copySizeBytesMax = 16 << 20
+
   private let workbench: Workbench
   /// Set in interactive sessions while data is only in memory.
   public var statementLog: (any StatementLog)?
@@ -14,9 +16,9 @@ public final class RecoveryLog {
   var isOn: Bool { statementLog != nil }
 
   /// Commands that change data or the meaning of later lines. \run is excluded, because its
-  /// statements are logged individually.
+  /// statements are logged individually, and so is \copy, which logs its rows.
   private static let loggedCommands: Set = [
-    "import", "copy", "undo", "redo", "rewind", "fork", "reset", "clock", "restart", "crash",
+    "import", "undo", "redo", "rewind", "fork", "reset", "clock", "restart", "crash",
     "close", "set", "unset", "back", "forward", "baseline", "operation", "cd",
   ]
 
@@ -30,6 +32,21 @@ public final class RecoveryLog {
     return true
   }
 
+  /// Logs a statement together with the content of the file that it reads.
+  /// - Parameter original: the text that names the file. It is logged instead if the content is
+  ///   too large, is not text or has a password.
+  /// - Returns: whether anything was logged.
+  func append(copy bytes: [UInt8], or original: String, in hostedSession: HostedSession) -> Bool {
+    guard let statementLog, !workbench.isAtServer(hostedSession) else { return false }
+    guard bytes.count <= Self.copySizeBytesMax, let text = String(validating: bytes, as: UTF8.self),
+      !hostedSession.session.hasPassword(in: text)
+    else { return append(Array(original.utf8).span, in: hostedSession) }
+    statementLog.append([
+      LoggedStatement(session: hostedSession.label, text: LoggedStatement.copyMark + text)
+    ])
+    return true
+  }
+
   /// - Returns: whether the command was logged.
   func append(_ call: MetaCall) -> Bool {
     guard let statementLog, let family = workbench.currentFamily else { return false }
@@ -39,7 +56,7 @@ public final class RecoveryLog {
     guard isAboutHere, !PasswordText.isIn("\\\(name) \(call.rest)") else { return false }
     // Clusters are not recovered, and neither is their time.
     let movesClock = name == "advance" && workbench.advancesClock
-    guard Self.loggedCommands.contains(name) || movesClock, name != "copy" || !call.writesFile
+    guard Self.loggedCommands.contains(name) || movesClock
     else { return false }
     let session = workbench.currentSessionName
     statementLog.append([
@@ -73,7 +90,4 @@ extension MetaCall {
     let family = arguments.last.flatMap(workbench.families.index(named:))
     return family.map { workbench.chosenServer(of: $0) == nil }
   }
-
-  /// Whether this is `\copy … TO FILE`.
-  fileprivate var writesFile: Bool { arguments.contains { $0.lowercased() == "to" } }
 }

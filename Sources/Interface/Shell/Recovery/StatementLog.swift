@@ -18,10 +18,13 @@ public protocol StatementLog: AnyObject {
 ///
 ///     session   text          meaning
 ///     kv/B      SET a 1       a statement
+///     sql       \copy␊COPY …  a statement and the file's content, to be run in one piece
 ///     kv/B                    the session's wait ended, for any reason
 ///               \run shop     the start of a group that is one step for \undo
 ///                             the end of that group
 public struct LoggedStatement: Equatable, Sendable {
+  static let copyMark = "\\copy\n"
+
   /// The session label as shown in the prompt: `kv`, `kv/B`.
   public var session: String
   public var text: String

@@ -8,8 +8,12 @@ import Workbench
 ///     :name        the value, which is not split or decoded again
 ///     \            ends the arguments and begins another command; after `\\`, statements follow
 ///
-/// **Source:** PostgreSQL 15, `psqlscanslash.l`. **Differs:** backquotes run no program, and a
-/// file name can also be written as `"name"` or `:'name'`.
+/// Text follows these rules only in a family with psql's dialect, and only if psql accepts the
+/// line. Otherwise it follows the plain rules of Loupe's own commands: both kinds of quotes are
+/// removed, and a backslash is an ordinary character.
+///
+/// **Source:** PostgreSQL 15, `psqlscanslash.l`. **Differs:** backquotes run no program, `\set`
+/// keeps the spaces in unquoted text, and a file name can also be written as `"name"` or `:'name'`.
 struct PsqlArguments {
   private static let textCommands: Set = ["set", "echo", "qecho", "warn"]
   private static let otherCommands: Set = [
@@ -22,40 +26,103 @@ struct PsqlArguments {
     identifier: VariableSite.Quoting.doubled.identifier)
 
   private(set) var words: [String] = []
-  /// The words, written so that reading them again gives the same words.
-  private(set) var spellings: [String] = []
   private(set) var hasOpenQuote = false
   private(set) var hasBackquote = false
+  /// For each word, whether it was written without quotes or variables.
+  private var isBare: [Bool] = []
+  private var followsPsql: Bool
+  private let prefersPsql: Bool
   private let takesText: Bool
-  private var rest: ArraySlice<UInt8>
+  private var rest: ArraySlice<UInt8> = []
 
   /// The number of bytes of the line that belong to the command.
   var length: Int { rest.startIndex }
 
+  /// The words, written so that reading them again in the same family gives the same words.
+  var spelling: String {
+    zip(words, isBare).map { word, isBare in
+      if isBare, followsPsql == prefersPsql { return word }
+      guard prefersPsql else { return VariableSite.Quoting.doubled.literal(word) }
+      return VariableSite.Quoting.replacing(["\n": "\\n"], in: Self.quoted(word))
+    }.joined(separator: " ")
+  }
+
+  /// - Parameter isPsql: whether the current family has psql's dialect.
   /// - Returns: nil if the line's command has other rules.
-  init?(_ line: [UInt8], _ variables: Variables = Variables()) {
-    let typed = line.drop(while: ASCII.isSpace).dropFirst().prefix { !ASCII.isSpace($0) }
+  init?(_ line: [UInt8], isPsql: Bool, _ variables: Variables = Variables()) {
+    let typed = Self.typedName(in: line[...])
     guard let name = MetaCommand.named(String(decoding: typed, as: UTF8.self))?.name else {
       return nil
     }
     takesText = Self.textCommands.contains(name)
     guard takesText || Self.otherCommands.contains(name) else { return nil }
-    rest = line[typed.endIndex...].drop(while: ASCII.isSpace)
-    while let first = rest.first, first != UInt8(ascii: "\\") {
+    prefersPsql = isPsql || !takesText && name != "pset"
+    followsPsql = prefersPsql
+    read(line, from: typed.endIndex, of: name, variables)
+    if followsPsql, hasOpenQuote || takesText && (!isAtPsqlCommand || hasBackquote && name != "set")
+    {
+      (followsPsql, hasBackquote, words, isBare) = (false, false, [], [])
+      read(line, from: typed.endIndex, of: name, variables)
+    }
+    if rest.starts(with: "\\\\".utf8) { rest = rest.dropFirst(2) }
+    if name == "set", words.count > 2 { joinValues() }
+  }
+
+  private static func typedName(in line: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
+    line.drop(while: ASCII.isSpace).dropFirst().prefix { !ASCII.isSpace($0) }
+  }
+
+  /// Whether psql could run the remainder of the line. `\echo now try \undo` must undo nothing.
+  private var isAtPsqlCommand: Bool {
+    if rest.isEmpty || rest.starts(with: "\\\\".utf8) { return true }
+    let typed = String(decoding: Self.typedName(in: rest), as: UTF8.self)
+    guard typed != "run", let command = MetaCommand.named(typed) else { return false }
+    return Self.textCommands.contains(command.name) || Self.otherCommands.contains(command.name)
+      || command.group == .catalog || ["quit", "connect", "copy"].contains(command.name)
+  }
+
+  /// psql scripts concatenate strings and variables. Two bare words in a row are text instead, as
+  /// in `\set query SELECT 1`.
+  private mutating func joinValues() {
+    let isText = !followsPsql || zip(isBare[1...], isBare[2...]).contains { $0 && $1 }
+    words = [words[0], words[1...].joined(separator: isText ? " " : "")]
+    isBare = [isBare[0], false]
+  }
+
+  private var isAtEnd: Bool { rest.isEmpty || followsPsql && rest.first == UInt8(ascii: "\\") }
+
+  private mutating func read(
+    _ line: [UInt8], from offset: Int, of name: String, _ variables: Variables
+  ) {
+    rest = line[offset...].drop(while: ASCII.isSpace)
+    while !isAtEnd {
       let start = rest.startIndex
-      var bytes = takeWord(of: line, variables)
-      if hasOpenQuote { return }
+      var bytes = followsPsql ? takeWord(of: line, variables) : takePlainWord(of: line, variables)
       if Self.ignoringSemicolon.contains(name), line[rest.startIndex - 1] == UInt8(ascii: ";") {
         bytes.removeLast()
       }
-      let word = String(decoding: bytes, as: UTF8.self)
-      let isPlain = line[start..<rest.startIndex].elementsEqual(bytes)
-      words.append(word)
-      spellings.append(
-        isPlain ? word : VariableSite.Quoting.replacing(["\n": "\\n"], in: Self.quoted(word)))
+      words.append(String(decoding: bytes, as: UTF8.self))
+      isBare.append(line[start..<rest.startIndex].elementsEqual(bytes))
       rest = rest.drop(while: ASCII.isSpace)
     }
-    if rest.starts(with: "\\\\".utf8) { rest = rest.dropFirst(2) }
+  }
+
+  private mutating func takePlainWord(of line: [UInt8], _ variables: Variables) -> [UInt8] {
+    var word: [UInt8] = []
+    while let byte = rest.first, !ASCII.isSpace(byte) {
+      if byte == UInt8(ascii: ":"),
+        let found = variables.reference(in: line.span, at: rest.startIndex, isPsql: word.isEmpty)
+      {
+        word += found.value.utf8
+        rest = line[found.end...]
+      } else if "'\"".utf8.contains(byte) {
+        rest.removeFirst()
+        word += takeString(until: byte)
+      } else {
+        word += take(rest.starts(with: "::".utf8) ? 2 : 1)
+      }
+    }
+    return word
   }
 
   private static func quoted(_ text: String) -> String {
@@ -74,7 +141,7 @@ struct PsqlArguments {
       }
       rest.removeFirst()
       switch Unicode.Scalar(byte) {
-      case "'": word += takeString()
+      case "'": word += takeString(until: byte)
       case ":" where rest.first == UInt8(ascii: "'"):
         // A variable that is not set stays as it was written.
         let name = rest.dropFirst().prefix(while: ASCII.isWord)
@@ -96,16 +163,17 @@ struct PsqlArguments {
     return Array(rest.prefix(count))
   }
 
-  private mutating func takeString() -> [UInt8] {
+  private mutating func takeString(until quote: UInt8) -> [UInt8] {
     var text: [UInt8] = []
     while let byte = rest.popFirst() {
-      if byte == UInt8(ascii: "'") {
+      if byte == quote {
         guard rest.first == byte else { return text }
         rest.removeFirst()
       }
-      text.append(byte == UInt8(ascii: "\\") ? takeEscape() : byte)
+      text.append(followsPsql && byte == UInt8(ascii: "\\") ? takeEscape() : byte)
     }
     hasOpenQuote = true
+    while let last = text.last, ASCII.isSpace(last) { text.removeLast() }
     return text
   }
 

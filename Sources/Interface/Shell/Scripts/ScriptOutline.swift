@@ -114,7 +114,8 @@ struct ScriptOutline {
       let route = workbench.route(bytes.span, in: first..<offset)
       let target = route?.familyIndex ?? family
       if let body = firstNonBlank(in: (route?.bodyStart ?? first)..<offset) {
-        offset = statementsEnd(from: body, try parser(target), depth: &depth)
+        let dialect = workbench.families[target].shellSupport.psqlDialect
+        offset = statementsEnd(from: body, try parser(target), dialect, depth: &depth)
       } else {
         family = target
       }
@@ -125,16 +126,24 @@ struct ScriptOutline {
 
   /// The first line end that is not inside a statement.
   /// - Parameter depth: the number of open `\if` blocks.
-  private func statementsEnd(from start: Int, _ session: any Session, depth: inout Int) -> Int {
+  private func statementsEnd(
+    from start: Int, _ session: any Session, _ dialect: (any PsqlDialect)?, depth: inout Int
+  ) -> Int {
     var (offset, isOpen) = (start, false)
     while let first = firstNonBlank(in: offset..<bytes.count) {
       if !isOpen, offset > start, bytes[offset - 1..<first].contains(0x0A) { return offset }
       if bytes[first] == Self.backslash {
-        offset = lineEnd(first)
+        let line = Array(bytes[first..<lineEnd(first)])
+        offset = first + (PsqlArguments(line, isPsql: dialect != nil)?.length ?? line.count)
         let command = text(first..<offset)
         let name = command.prefix { !$0.isWhitespace }
         depth += name == "\\if" ? 1 : name == "\\endif" ? -1 : 0
         if Console.sends(command) { isOpen = false }
+        if name == "\\copy", let copy = dialect?.streamCopy(String(command.dropFirst(name.count))),
+          copy.direction == .intoSession, !copy.path.hasPrefix("p")
+        {
+          offset = rowsEnd(from: offset)
+        }
       } else if let end = commentEnd(at: first, session) {
         offset = end
       } else {
@@ -143,6 +152,15 @@ struct ScriptOutline {
       }
     }
     return bytes.count
+  }
+
+  /// The end of the rows that follow `\copy … from stdin`.
+  private func rowsEnd(from start: Int) -> Int {
+    var offset = start
+    while offset < bytes.count, !has("\\.\n", at: offset), !has("\\.\r", at: offset) {
+      offset = lineEnd(offset)
+    }
+    return lineEnd(offset)
   }
 
   private func statementEnd(from start: Int, _ session: any Session) -> Int {

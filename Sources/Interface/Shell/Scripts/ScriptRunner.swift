@@ -133,7 +133,7 @@ public struct ScriptRunner {
   /// Runs the command at the start of a range. Anything after its arguments stays unconsumed.
   private mutating func runCommand(_ range: Range<Int>) -> Bool {
     let bytes = Array(reader.buffer[range])
-    let length = PsqlArguments(bytes)?.length ?? bytes.count
+    let length = PsqlArguments(bytes, isPsql: console.isInPsqlFamily)?.length ?? bytes.count
     let line = String(decoding: bytes[..<length], as: UTF8.self)
     let location = location
     consume(to: range.lowerBound + length)

@@ -102,6 +102,14 @@ public struct Variables {
 
   /// The variable named after a colon, if it is set.
   func reference(in text: Span<UInt8>, at colon: Int, isPsql: Bool) -> Reference? {
+    // In `:n€`, the name is `n` unless a variable has the longer name.
+    reference(in: text, at: colon, isPsql: isPsql, isInName: Self.isInName)
+      ?? reference(in: text, at: colon, isPsql: isPsql, isInName: ASCII.isWord)
+  }
+
+  private func reference(
+    in text: Span<UInt8>, at colon: Int, isPsql: Bool, isInName: (UInt8) -> Bool
+  ) -> Reference? {
     guard colon + 1 < text.count else { return nil }
     let opening = Unicode.Scalar(text[colon + 1])
     let closing: UInt8? =
@@ -113,7 +121,7 @@ public struct Variables {
     let isTest = opening == "{" && colon + 2 < text.count && text[colon + 2] == UInt8(ascii: "?")
     let start = colon + (isTest ? 3 : closing == nil ? 1 : 2)
     var end = start
-    while end < text.count, Self.isInName(text[end]) { end += 1 }
+    while end < text.count, isInName(text[end]) { end += 1 }
     guard end > start else { return nil }
     if let closing { guard end < text.count, text[end] == closing else { return nil } }
     let name = text.extracting(start..<end).withUnsafeBufferPointer {
