@@ -32,7 +32,7 @@ struct SQLSample: SampleWriter {
         """,
         """
         CREATE TABLE products (
-          id integer PRIMARY KEY, name text NOT NULL, category text NOT NULL,
+          id integer PRIMARY KEY, name text NOT NULL UNIQUE, category text NOT NULL,
           price numeric(8,2) NOT NULL, stock integer NOT NULL CHECK (stock >= 0));
         """,
         """
@@ -45,8 +45,6 @@ struct SQLSample: SampleWriter {
           order_id integer REFERENCES orders, product_id integer REFERENCES products,
           quantity integer NOT NULL, PRIMARY KEY (order_id, product_id));
         """,
-        // On shards, a table with two unique keys is copied only once another one refers to it.
-        "ALTER TABLE products ADD UNIQUE (name);",
         insert(
           shop.customers.map {
             ["\($0.id)", quoted($0.name), quoted($0.city), quoted($0.joined.text)]

@@ -13,7 +13,7 @@ package struct Route: Equatable, Sendable {
     var movedCount: Int?
   }
 
-  var statement = ""
+  package var statement = ""
   /// The reason why these shards were chosen.
   package var reason = ""
   /// How another shard key would reduce the traffic.
@@ -23,7 +23,7 @@ package struct Route: Equatable, Sendable {
   /// The total number of shards in the cluster.
   package var shardCount = 0
 
-  var nodes: [Int] { NodeSet(visits.map(\.node)).nodes }
+  package var nodes: [Int] { NodeSet(visits.map(\.node)).nodes }
   package var movedCount: Int { visits.reduce(0) { $0 + ($1.movedCount ?? 0) } }
 
   package mutating func recordMovedRows(_ count: Int, from node: Int) {

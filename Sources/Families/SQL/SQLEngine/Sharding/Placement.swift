@@ -43,13 +43,15 @@ package struct ShardKeyChoice: Sendable {
     guard Self.holdsUserRows(table, session), let key = requested(for: table).first,
       let obstacle = Self.obstacle(to: key, in: table, session)
     else { return }
-    // A table that others refer to makes a good reference table, unless `by=` names it.
+    // Unless `by=` names it, a table that others refer to, or soon may, is a reference table.
+    let committed = session.database.catalog.relation(table.id)
+    let isReferenced = session.catalog.referrers(ofRowsIn: table).contains { $0 != table.id }
     if !columns.contains(where: { $0.table == table.name }),
-      session.catalog.referrers(ofRowsIn: table).contains(where: { $0 != table.id })
+      isReferenced || committed == nil && Self.primaryKey(of: table) == [key]
     {
       return
     }
-    if let old = session.database.catalog.relation(table.id), !requested(for: old).isEmpty,
+    if let old = committed, !requested(for: old).isEmpty,
       session.placement(of: old) == .copied
     {
       return

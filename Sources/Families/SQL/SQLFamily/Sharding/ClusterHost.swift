@@ -47,20 +47,27 @@ final class ClusterHost: ShardHost {
   func command(by keys: [String]) -> String { cluster.command(by: keys) }
 
   func commitPrepared(on shards: [Int], for session: any Session) -> CommitDecision {
-    sendRequests(of: session)
+    sendRequests(of: session, isCommitting: true)
     do throws(EngineError) {
       return .committed(try cluster.commitPrepared(on: shards, for: session.name))
     } catch { return cluster.isLastTransactionAborted ? .aborted(error) : .inDoubt(error) }
   }
 
   /// Adds the requests that a statement has made so far to its route, and lets their time pass.
-  func sendRequests(of session: any Session) {
+  /// - Parameter isCommitting: whether the last round prepares a two-phase commit.
+  func sendRequests(of session: any Session, isCommitting: Bool = false) {
     guard let traffic = router?.takeTraffic(of: session), let report else { return }
     let client = report.client
     // The rows of a statement's only request go to the client as they are.
     let isForwarded = traffic.rounds.map { $0.shards.count * $0.count } == [1]
     for round in traffic.rounds {
-      cluster.send(round.words, to: round.shards, count: round.count, for: client)
+      // A request that returns no partial result stands for the statement itself.
+      let isWhole =
+        client.route.nodes.isEmpty && (isForwarded || round.movedCounts == nil) && round.count == 1
+        && !(isCommitting && round == traffic.rounds.last)
+      cluster.send(
+        isWhole ? client.route.statement : round.words, to: round.shards, count: round.count,
+        for: client)
       guard let counts = round.movedCounts, !isForwarded else { continue }
       for node in round.shards { client.route.recordMovedRows(counts[node] ?? 0, from: node) }
     }
