@@ -1,0 +1,34 @@
+/// The requests that `\load` sends if it is given no statement.
+package struct LoadMix: Sendable {
+  /// A noun phrase for views: `orders and lookups in the shop`.
+  package var name: String
+  /// Statements that run once, before the first request. They may fail, as they do if an earlier
+  /// load has run them. `:replicas` is the replication factor that suits the topology.
+  package var setup: [String] = []
+  /// Statements that run in each client's session.
+  package var sessionSetup: [String] = []
+  /// A sentence about the settings that ``setup`` changes.
+  package var note: String?
+  /// The default of `keys=`.
+  package var keyCount: Int = 1000
+  /// The requests, which are sent in turn. Each is one or more statements with `:n` and `:key`.
+  package var requests: [String]
+  /// Requests that replace every `interval`-th one.
+  package var periodic: [(interval: Int, request: String)] = []
+
+  package init(_ name: String, requests: [String]) { (self.name, self.requests) = (name, requests) }
+}
+
+/// A family's part of `\load`.
+package struct LoadSupport: Sendable {
+  /// The load without a sample. In every family, it writes and reads random keys in turn.
+  package let simple: LoadMix
+  /// Statements that run in the sessions of every load, so that writes are acknowledged.
+  package var sessionSetup: [String] = []
+
+  package init(setup: [String], write: String, read: String) {
+    var mix = LoadMix("reads and writes", requests: [write, read])
+    mix.setup = setup
+    simple = mix
+  }
+}
