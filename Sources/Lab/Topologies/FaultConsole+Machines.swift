@@ -3,6 +3,16 @@ import Simulation
 
 /// The commands that only clusters of real engines have: stop modes, disks and the clients' links.
 extension FaultConsole {
+  /// Applies a fault to each node of a region.
+  func run(each commands: [String]) throws(EngineError) -> Outcome {
+    var (lines, view) = ([String](), Outcome?.none)
+    for command in commands {
+      let outcome = try execute(command)
+      if case .tag(let text, _) = outcome { lines.append(text) } else { view = outcome }
+    }
+    return view ?? .tag(lines.joined(separator: "\n"), notices: [])
+  }
+
   func stop(_ words: [Substring]) throws(EngineError) -> Outcome {
     guard words.count == 3, let mode = StopMode(rawValue: String(words[2])) else {
       throw .cluster("usage: \\stop NODE [clean | kill | power]")

@@ -64,6 +64,7 @@ final class FaultConsole: Session {
     for index in words.indices.dropFirst() where words[index - 1] != "at" {
       words[index] = try cluster.resolvingRole(String(words[index]))[...]
     }
+    if let commands = try cluster.expandingRegions(in: words) { return try run(each: commands) }
     if let outcome = try engine.model.run(command: words) { return outcome }
     switch words.first {
     case "step": return try step(words.dropFirst())

@@ -33,6 +33,7 @@ public struct Topology: Equatable, Sendable {
       "nodes=3", "nodes=5", "failover_after=5s", "by=", "range=", "list=", "tokens=1", "dcs=2",
       "racks=3", "n=3", "r=1", "w=1", "hints=off", "hint_window=60s", "read_repair=off",
       "commitlog_sync=batch", "sloppy=off", "merge=siblings", "merge=crdt",
+      "regions=east,west,europe", "rtt=66ms", "capacity=500/s",
     ]
   private static let nodeCounts = 1...9
 
@@ -49,6 +50,11 @@ public struct Topology: Equatable, Sendable {
   /// How the `sharded` topology partitions rows.
   var sharding = Sharding()
 
+  package let deployment: Deployment
+
+  /// The words without those of the ``deployment``.
+  var modelSettings: [String] { settings.filter { !Deployment.isSetting($0) } }
+
   /// The words that the topology was parsed from.
   public private(set) var settings: [String]
 
@@ -64,12 +70,18 @@ public struct Topology: Equatable, Sendable {
         hint: "Choose one of: \(Self.names.joined(separator: ", ")), standalone.")
     }
     (self.kind, settings) = (kind, words)
+    deployment = try Deployment(parsing: words)
+    try parse(modelSettings, of: name)
+  }
+
+  private mutating func parse(_ words: [String], of name: String) throws(EngineError) {
     if kind == .cluster, (try? RingSettings(parsing: words.dropFirst(), of: name)) == nil {
       familySettings = words.dropFirst().map { $0.lowercased() }.filter { $0 != "nodes=3" }.sorted()
       return
     }
     guard kind != .quorum, kind != .cluster else {
       ring = try RingSettings(parsing: words.dropFirst(), of: name)
+      try ring.spread(overRegions: deployment.regions.count)
       nodeCount = ring.nodeCount
       return
     }
@@ -88,7 +100,7 @@ public struct Topology: Equatable, Sendable {
       } else {
         throw .cluster(
           "\(name) has no setting '\(word)'",
-          hint: "nodes=1 to nodes=9"
+          hint: "nodes=1 to nodes=9; regions=, rtt= and capacity="
             + (kind == .sharded
               ? "; by=COLUMN sets the shard key; range=100,200 or list=de+fr,us assigns its "
                 + "values" : "")
@@ -127,7 +139,11 @@ public struct Topology: Equatable, Sendable {
   {
     var options = RaftOptions()
     options.announcesCommits = true
-    if let delay = try settings.failoverDelay(atLeast: 50 * Ticks.millisecond) {
+    // An election needs two round trips, which must fit well within the timeout.
+    let least = 5 * deployment.roundTrip
+    let scaled = least > options.electionTimeout.lowerBound ? least : nil
+    let shortest = max(50 * Ticks.millisecond, 2 * deployment.roundTrip)
+    if let delay = try settings.failoverDelay(atLeast: shortest) ?? scaled {
       options.electionTimeout = delay...2 * delay
       options.heartbeatInterval = min(Ticks.second, delay / 3)
     }
@@ -182,9 +198,10 @@ public struct Topology: Equatable, Sendable {
     }
     if let support = clusterSupport(of: family) {
       let own = try ClusterSettings(self, of: family, examples: support.settings)
-      _ = try support.nodeCount(own)
+      try deployment.check(self, nodeCount: try support.nodeCount(own))
       return (own, support.model)
     }
+    try deployment.check(self, nodeCount: nodeCount)
     switch kind {
     case .raft, .replicas:
       let own = try ClusterSettings(self, of: family, examples: [])
@@ -202,7 +219,7 @@ public struct Topology: Equatable, Sendable {
       return (ClusterSettings(), { ShardedCluster($0, support) })
     case .quorum, .cluster:
       let support = try ringSupport(of: family, among: families)
-      _ = try RingSettings(parsing: settings.dropFirst(), of: name)
+      _ = try RingSettings(parsing: modelSettings.dropFirst(), of: name)
       return (ClusterSettings(), { RingCluster($0, support) })
     }
   }
@@ -224,7 +241,7 @@ public struct Topology: Equatable, Sendable {
     if let name = ring.givenNames.first(where: { !known.contains($0) }) {
       throw .cluster(
         "\(family.name) \(self.name) has no setting '\(name)'",
-        hint: "Its settings are \(known.sorted().joined(separator: ", ")).")
+        hint: "Its settings are \((known.sorted() + Deployment.names).joined(separator: ", ")).")
     }
     return support
   }

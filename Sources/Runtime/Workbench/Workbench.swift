@@ -347,8 +347,8 @@ public final class Workbench {
   package func why() -> (any ViewModel)? {
     guard let lastSession, lastSession.isOpen, !lastSession.host.isBusy else { return lastFailure }
     let session = lastSession.session
-    guard let lastFailure else { return session.why() }
-    return session.whyRefused() ?? lastFailure
+    let why = lastFailure == nil ? session.why() : session.whyRefused() ?? lastFailure
+    return why.map { StatementPathViewModel($0, of: session) ?? $0 }
   }
 
   /// The host that ran the last statement, if its session is still open.

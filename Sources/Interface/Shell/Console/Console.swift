@@ -218,7 +218,8 @@ public final class Console {
       endGuardedStep(named: text(statement), after: stepBefore, in: hostedSession)
     }
     if printer.showsTiming {
-      printer.showTiming(nanoseconds: stopwatch.monotonicNanoseconds - start)
+      printer.showTiming(
+        nanoseconds: stopwatch.monotonicNanoseconds - start, of: hostedSession.session)
     }
     showEvents(of: hostedSession)
     if watch.isOn { showWatched() }

@@ -2,6 +2,7 @@ import EngineAPI
 import EngineHost
 import ImportExport
 import Rendering
+import Topologies
 import Workbench
 
 /// Writes results, errors, notices and progress for a ``Console``.
@@ -154,12 +155,15 @@ public final class ResultPrinter {
     runMeter.begin()
   }
 
-  func showTiming(nanoseconds: UInt64) {
+  func showTiming(nanoseconds: UInt64, of session: any Session) {
     guard quietRun == nil else { return }
     let microseconds = nanoseconds / 1000
     let fraction = String(1000 + microseconds % 1000).dropFirst()
     output.flush()
-    errors.write("Time: \(microseconds / 1000).\(fraction) ms\n")
+    let cluster = StatementTime(session).map {
+      " (cluster time: \($0.text)\($0.isFinished ? "" : " so far"))"
+    }
+    errors.write("Time: \(microseconds / 1000).\(fraction) ms\(cluster ?? "")\n")
     errors.flush()
   }
 

@@ -27,6 +27,9 @@ extension MetaCommand {
         "`failover_after=5s` sets how long a node is silent before the others replace it. "
           + "`async`, `semi`, `majority` or `sync` sets how many replicas a write waits for by "
           + "default.",
+        "`regions=east,west,europe rtt=66ms` assigns the nodes to regions in turn. Your client "
+          + "is in the first region, and faults accept a region's name. `capacity=500/s` gives "
+          + "each node a service time and a queue, which is Loupe's own model.",
         "The other kinds are Loupe's own designs, for comparison. `raft` runs any family on a Raft "
           + "log, and never loses an acknowledged write. `replicas` for cql, cypher and queue has "
           + "one leader, and followers whose reads can be stale. `quorum` for kv is a leaderless "

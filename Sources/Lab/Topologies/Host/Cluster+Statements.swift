@@ -11,17 +11,22 @@ extension Cluster {
   /// statement finishes, and it waits while the node is paused.
   /// - Parameter work: an error that it throws finishes the statement.
   package func deliver(
-    _ statement: PendingStatement, to node: Int, _ work: @escaping () throws(EngineError) -> Void
+    _ statement: PendingStatement, to node: Int, isRouter: Bool = false,
+    _ work: @escaping () throws(EngineError) -> Void
   ) {
     func run() {
       guard !statement.isFinished else { return }
-      do throws(EngineError) { try work() } catch { statement.fail(error) }
+      statement.recordWrites {
+        do throws(EngineError) { try work() } catch { statement.fail(error) }
+      }
     }
     statement.node = node
-    switch network.state(of: node) {
-    case .running: run()
-    case .paused: network.after(0, on: node, run)
-    case .stopped: statement.fail(ReplicationErrors.down(node))
+    carry(statement, to: node, isRouter: isRouter) { [network] in
+      switch network.state(of: node) {
+      case .running: run()
+      case .paused: network.after(0, on: node, run)
+      case .stopped: statement.fail(ReplicationErrors.down(node))
+      }
     }
   }
 

@@ -64,6 +64,13 @@ package final class Cluster {
   /// The node that the running statement has told to shut down, once the statement has ended.
   package var requestedStop: (node: Int, mode: StopMode)?
   var faultMemory = FaultMemory()
+  /// By node: when it will have served the requests in its queue.
+  var busyUntil: [Int: Tick] = [:]
+  /// The record of the statement that the prompt is waiting for.
+  var typedTrip: StatementTrip?
+  /// Whether concurrent statements are the requests of a load. `\shake` and the demos turn it off,
+  /// so that every step of the protocols runs on the network.
+  package var overlapsRequests = true
   /// Whether the cluster has been dropped. Its disk may then belong to its successor.
   package private(set) var isShutDown = false
   private var seedCount: UInt64 = 0
@@ -192,6 +199,7 @@ package final class Cluster {
   private func stop(_ node: Int, because error: EngineError?) throws(EngineError) {
     let engines = model?.engines(of: node) ?? []
     network.apply(.stop(node))
+    busyUntil[node] = nil
     nodes[node].detachEngines()
     for engine in engines { fibers.abandon(ownedBy: engine) }
     model?.stop(node)

@@ -15,6 +15,7 @@ package final class ClusterEngine: Engine {
         let model = try makeModel(cluster)
         cluster.model = model
         try model.open()
+        cluster.separateRegions()
         cluster.network.history.removeAll()
         cluster.faultMemory.isEnabled = true
         return model

@@ -76,6 +76,8 @@ package protocol ClusterModel: AnyObject {
   var hasLeader: Bool { get }
   /// The contents of `\view cluster`. Reading it changes nothing, and costs what is drawn.
   var sketch: ClusterSketch { get }
+  /// The replicated logs on the nodes that are not stopped. It is read for every typed statement.
+  var logs: [LogCopy] { get }
   /// The groups of `\view raft` and `\align`; nil if the protocol does not use Raft.
   var raftGroups: [ProtocolGroup<RaftNode>]? { get }
   /// The model's views, prefixed with the family's name. They can redefine those of every cluster.
@@ -103,6 +105,7 @@ extension ClusterModel {
     }
   }
   package var epochs: [Int] { [] }
+  package var logs: [LogCopy] { [] }
   package var ownDeadlineMilliseconds: Int64? { nil }
   package var survivesRestart: Bool { false }
   package var memberNodes: [Int] { cluster.present.map(\.id) }

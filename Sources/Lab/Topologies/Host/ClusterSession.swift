@@ -11,6 +11,9 @@ final class ClusterSession: Session {
   private let client: ClientIdentity
   private let connection: any ClusterConnection
   private var cluster: Cluster { engine.cluster }
+  /// The record of the last statement; nil for a driver.
+  private(set) var lastTrip: StatementTrip?
+  private var waitNotice: String?
 
   init(_ client: ClientIdentity, of engine: ClusterEngine) throws(EngineError) {
     (self.client, self.engine) = (client, engine)
@@ -56,7 +59,8 @@ final class ClusterSession: Session {
     (pending.done, pending.isConcurrent) = (done, isConcurrent)
     pending.start = cluster.network.now
     cluster.network.history.noteStatement(at: pending.start)
-    cluster.pending.removeAll(where: \.isFinished)
+    cluster.pending.removeAll { $0.done == nil && $0.isFinished }
+    prepareTiming(of: pending)
     cluster.pending.append(pending)
     if cluster.nodes.contains(where: { $0.disk.didSync != nil }) { awaitSlowSync(of: pending) }
     cluster.uninterrupted {
@@ -64,6 +68,22 @@ final class ClusterSession: Session {
       cluster.collectEvents()
     }
     return pending
+  }
+
+  private func prepareTiming(of pending: PendingStatement) {
+    pending.isLoad = pending.isConcurrent && cluster.overlapsRequests
+    if pending.isConcurrent {
+      cluster.typedTrip?.isOverlapped = true
+    } else {
+      pending.trip = lastTrip
+      lastTrip?.isOverlapped = cluster.pending.contains(where: \.isConcurrent)
+    }
+    guard !cluster.deployment.regions.isEmpty else { return }
+    pending.afterReturn = { [unowned cluster, isTyped = pending.trip != nil] delay, work in
+      // The prompt waits for a condition, even if another statement has unblocked this one.
+      guard isTyped else { return cluster.after(delay, work) }
+      cluster.when({ false }, within: delay) { _ in work() }
+    }
   }
 
   /// Holds a result back until a sync that began on its node during the statement has ended.
@@ -74,12 +94,14 @@ final class ClusterSession: Session {
       let node = pending.node ?? node
       let sync = network.sync(on: node)
       guard sync.count > counts[node], sync.end > network.now else { return false }
+      pending.trip?.diskWait = (node, sync.end - network.now)
       network.at(sync.end, on: nil) { pending.finish(result) }
       return true
     }
   }
 
   private func execute(_ statement: ClientStatement) throws(EngineError) -> Outcome {
+    (lastTrip, waitNotice) = (nil, nil)
     if !client.isDriver, cluster.hasNodePorts {
       if let command = nodeCommand(for: statement) {
         return try FaultConsole(engine).execute(command)
@@ -118,12 +140,16 @@ final class ClusterSession: Session {
     var result: Result<Outcome, EngineError>?
     network.activity = cluster.pacing.listsAllMessages ? nil : activity
     network.observer = cluster.pacing.listsAllMessages ? activity : nil
-    defer { network.observer = nil }
+    lastTrip = client.isDriver ? nil : StatementTrip(from: client.node, activity, on: cluster)
+    cluster.typedTrip = lastTrip
+    defer { (network.observer, cluster.typedTrip) = (nil, nil) }
+    // An idle node responds at once, because some steps of a wire protocol cannot block.
+    let driverTimeout = Self.driverTimeout + cluster.deployment.serviceTime
     let pending = submit(statement, isConcurrent: false) { result = $0 }
     network.activity = nil
     engine.lastStatement = (start, activity)
     while result == nil {
-      let timeout = isLive ? min(pending.timeout, Self.driverTimeout) : pending.timeout
+      let timeout = isLive ? min(pending.timeout, driverTimeout) : pending.timeout
       let count = pending.progressCount
       func hasProgressed() -> Bool { !isLive && pending.progressCount != count }
       cluster.wait(atMost: timeout) { result != nil || pending.timeout == 0 || hasProgressed() }
@@ -132,6 +158,10 @@ final class ClusterSession: Session {
     cluster.awaitConditions()
     if !isLive {
       cluster.wait(atMost: cluster.pacing.afterStatement) { activity.inFlightCount == 0 }
+    }
+    if let trip = lastTrip {
+      trip.conclude()
+      waitNotice = trip.reason.map { "waited \(Ticks.text(trip.duration)) \($0)" }
     }
     if let result { return try result.get() }
     pending.done = { [unowned cluster, name] in
@@ -175,7 +205,9 @@ final class ClusterSession: Session {
     guard let why = connection.why() else { return nil }
     return engine.model.hasLeader ? why : ReplicatedExplanation(why, hasQuorum: false) ?? why
   }
-  func takeNotices() -> [String] { connection.takeNotices() }
+  func takeNotices() -> [String] {
+    connection.takeNotices() + (waitNotice.take().map { [$0] } ?? [])
+  }
   func whyRefused() -> (any ViewModel)? { connection.whyRefused() }
   var promptSupport: (any PromptSupport)? { connection.local.promptSupport }
   /// Import only turns files into statements, which this session then runs like any others.

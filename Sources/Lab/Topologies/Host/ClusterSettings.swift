@@ -14,8 +14,10 @@ package struct ClusterSettings: Equatable, Sendable {
   /// - Parameter examples: one for each known setting besides `nodes=` and `failover_after=`.
   init(_ topology: Topology, of family: Family, examples: [String]) throws(EngineError) {
     isReplicas = topology.kind == .replicas
-    let words = topology.settings
-    let names = ["nodes", "failover_after"] + examples.map { String($0.prefix { $0 != "=" }) }
+    let words = topology.modelSettings
+    let names =
+      ["nodes", "failover_after"] + examples.map { String($0.prefix { $0 != "=" }) }
+      + Deployment.names
     let known = names.enumerated().filter { names.firstIndex(of: $1) == $0 }.map(\.element)
     for word in words.dropFirst().map({ $0.lowercased() }) {
       let name = String(word.prefix { $0 != "=" })

@@ -12,6 +12,13 @@ package final class PendingStatement {
   var start: Tick = 0
   /// Whether other statements are in flight, so that this one should not run the network.
   var isConcurrent = false
+  /// Whether it is a request of a load, which waits only for what a real client waits for.
+  package internal(set) var isLoad = false
+  package internal(set) var trip: StatementTrip?
+  /// How long the response of the last contacted node takes to reach the client.
+  var returnDelay: Tick = 0
+  /// Runs work after such a delay.
+  var afterReturn: ((Tick, @escaping () -> Void) -> Void)?
   /// How long the prompt lets the cluster run for this statement. Set it to 0 for a wait that only
   /// another client or command can end.
   package var timeout = 60 * Ticks.second
@@ -39,7 +46,19 @@ package final class PendingStatement {
     guard !isFinished, postpone.take()?(self, result) != true else { return }
     (isFinished, onCancel) = (true, nil)
     waiter.take()?.abandon()
-    done.take()?(result)
+    guard returnDelay > 0, done != nil, let afterReturn else { return deliver(result) }
+    afterReturn(returnDelay) { self.deliver(result) }
+  }
+
+  private func deliver(_ result: Result<Outcome, EngineError>) {
+    guard let done = done.take() else { return }
+    trip?.finish(hasFailed: (try? result.get()) == nil)
+    done(result)
+  }
+
+  /// Runs a node's work for this statement, so that `\why` knows the log entries that it adds.
+  package func recordWrites(of work: () -> Void) {
+    if let trip { trip.recordWrites(of: work) } else { work() }
   }
 
   package func finish(_ outcome: Outcome) { finish(.success(outcome)) }
@@ -47,8 +66,9 @@ package final class PendingStatement {
   package func fail(_ error: EngineError) { finish(.failure(error)) }
 
   func cancel() {
+    if done.take() != nil { trip?.finish(hasFailed: true) }
     guard !isFinished else { return }
-    (isFinished, done) = (true, nil)
+    isFinished = true
     onCancel.take()?()
     waiter.take()?.abandon()
   }

@@ -36,7 +36,7 @@ struct ClusterPicture {
     (figure.messages, figure.clients) = (messages, clients)
     figure.legend = legend(for: figure.nodes)
     figure.events = events
-    figure.notes = sketch.notes + failoverNotes
+    figure.notes = sketch.notes + failoverNotes + deploymentNotes
     return figure
   }
 
@@ -85,8 +85,31 @@ struct ClusterPicture {
       let timer = state == .running ? box.timer : nil
       return FigureCluster.Node(
         "n\(node + 1)", state, role: box.role, isLeader: box.isLeader && state != .stopped,
-        rows: [.text(box.status)] + rows + [timer ?? .text("")])
+        rows: deploymentRows(of: node) + [.text(box.status)] + rows + [timer ?? .text("")])
     }
+  }
+
+  /// The node's region and queue, if the topology has them.
+  private func deploymentRows(of node: Int) -> [FigureCluster.Row] {
+    let rows: [FigureCluster.Row] =
+      cluster.region(of: node).map { [.text(FigureText($0, .accent))] } ?? []
+    let serviceTime = cluster.deployment.serviceTime
+    guard serviceTime > 0 else { return rows }
+    let count = (cluster.backlog(of: node) + serviceTime - 1) / serviceTime
+    let bar = FigureText.bar(min(1, Double(count) / 10), columns: 5, count < 3 ? .good : .warning)
+    return rows + [.text("\("queue", .dim)\(bar)\(String(count))")]
+  }
+
+  private var deploymentNotes: [FigureNote] {
+    let deployment = cluster.deployment
+    let regions = deployment.regions.first.map {
+      FigureNote(
+        "regions", "\(Ticks.text(deployment.roundTrip)) round trip; the client is in \($0)")
+    }
+    let capacity = deployment.capacity.map {
+      FigureNote("capacity", "\(counted($0, "request"))/s per node (Loupe's own model)")
+    }
+    return [regions, capacity].compactMap(\.self)
   }
 
   /// Explains only the symbols that are drawn.

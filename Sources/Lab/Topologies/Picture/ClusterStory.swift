@@ -55,6 +55,7 @@ package final class ClusterStory {
     (engine, title) = (
       try ClusterEngine(Cluster(family, parsed, own, environment), makeModel), topology
     )
+    engine.cluster.overlapsRequests = false
     for statement in setup { _ = try execute(statement) }
     pass(50 * Ticks.millisecond)
   }

@@ -4,6 +4,10 @@ import Simulation
 // The boxes of the topologies that all families share.
 
 extension LogShippingCluster {
+  var logs: [LogCopy] {
+    memberNodes.filter { raft.state(of: $0) != .stopped }.map { ($0, raft.tail(of: $0)) }
+  }
+
   var sketch: ClusterSketch {
     var sketch = ClusterSketch(
       topology.summary(for: family), conclusion: nodesView.claim?.words, terms: .raft)

@@ -43,7 +43,10 @@ final class LogShippingConnection: ClusterConnection {
     guard let node = client.node else { return send(pending, retryCount: Self.leaderCountMax - 1) }
     guard cluster.isRunning(node) else { throw ReplicationErrors.down(node) }
     guard model.readsOnFollowers, !raft[node].isLeader else { return send(pending, retryCount: 0) }
-    pending.finish(try read(pending.statement, at: node))
+    cluster.deliver(pending, to: node) { [self] () throws(EngineError) in
+      guard !raft[node].isLeader else { return send(pending, retryCount: 0) }
+      pending.finish(try read(pending.statement, at: node))
+    }
   }
 
   /// Waits for a leader.
@@ -60,7 +63,13 @@ final class LogShippingConnection: ClusterConnection {
     }
     cluster.when({ leader() != nil }, within: model.clientTimeout) { [self] _ in
       guard let leader = leader() else { return pending.fail(ReplicationErrors.noLeader()) }
-      cluster.deliver(pending, to: leader) { () throws(EngineError) in try work(leader) }
+      cluster.deliver(pending, to: leader) { () throws(EngineError) in
+        // The node can be deposed while the request travels or is queued.
+        guard self.raft[leader].isLeader else {
+          return self.withLeader(for: pending, knownTo: node, work)
+        }
+        try work(leader)
+      }
     }
   }
 

@@ -18,10 +18,18 @@ final class RingClient: ClusterConnection {
 
   func execute(_ pending: PendingStatement) throws(EngineError) {
     lastRun = nil
-    let run = try cluster.begin(
-      pending.statement.label, at: pending.client.node ?? cluster.defaultNode)
     // A repair or a long scan can take longer than a minute. Each request has its own timeout.
     pending.timeout = 3600 * Ticks.second
+    let node = pending.client.node ?? cluster.defaultNode
+    cluster.cluster.carry(pending, to: node, isRouter: true) { [self] in
+      guard !pending.isFinished else { return }
+      do throws(EngineError) { try coordinate(pending, at: node) } catch { pending.fail(error) }
+    }
+  }
+
+  private func coordinate(_ pending: PendingStatement, at node: Int) throws(EngineError) {
+    let run = try cluster.begin(pending.statement.label, at: node)
+    pending.trip?.activity = run.activity
     if pending.isConcurrent { pending.node = run.coordinator }
     var isTraced = false
     run.waiter.run(for: pending) { [self] () throws(EngineError) in
@@ -32,6 +40,7 @@ final class RingClient: ClusterConnection {
       cluster.network.afterEvent { [self] in
         cluster.finish(run)
         if !pending.isConcurrent { cluster.settle(run.activity) }
+        if let end = run.end { pending.trip?.exclude(cluster.network.now - end) }
         if !run.operations.isEmpty { lastRun = run }
         pending.finish(result.map { isTraced ? Self.adding(trace(of: run), to: $0) : $0 })
       }

@@ -73,7 +73,9 @@ package final class RingCluster: ClusterModel {
     placement = Placement(TokenRing(locations: settings.locations, tokensPerNode: 1))
     // With one heartbeat per second, phi grows by log10(e) in each second of silence.
     if let delay = settings.failoverDelay { gossip.phiMax = Ticks.inMilliseconds(delay) / 2302.6 }
-    network.links.crossDataCenterDelay = Self.dataCenterDistance
+    let deployment = cluster.deployment
+    let roundTrip = deployment.regions.isEmpty ? deployment.givenRoundTrip : deployment.roundTrip
+    network.links.crossDataCenterDelay = roundTrip.map { $0 / 2 } ?? Self.dataCenterDistance
     cluster.pacing = .init(afterStatement: 0, afterCommand: Self.settlingTime, blocksDrivers: false)
   }
 
@@ -147,9 +149,9 @@ package final class RingCluster: ClusterModel {
   /// The coordinator of a client that names no node. Like a driver, it skips nodes that are down.
   package var defaultNode: Int {
     let serving = members.lazy.filter { self.acceptsClients(on: $0.id) }
-    return
-      (serving.first { self.isRunning($0.id) && self.cluster.nodes[$0.id].isReachable }
-      ?? serving.first)?.id ?? 0
+    let live = serving.filter { self.isRunning($0.id) && self.cluster.nodes[$0.id].isReachable }
+    let local = live.first { self.cluster.distance(from: nil, to: $0.id) == 0 }
+    return (local ?? live.first ?? serving.first)?.id ?? 0
   }
 
   private func environment(time: any TimeSource, disk: any Disk, salt: String = "") -> Environment {

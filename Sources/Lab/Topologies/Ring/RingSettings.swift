@@ -42,6 +42,8 @@ package struct RingSettings: Equatable, Sendable {
   package var syncsEveryWrite: Bool?
   /// How long a node is silent before gossip marks it down; nil for the default phi threshold.
   var failoverDelay: Tick?
+  /// Whether the data centers are regions, to which the nodes are assigned in turn.
+  private var hasRegions = false
   /// The names of the settings that were given.
   var givenNames: [String] = []
 
@@ -52,7 +54,7 @@ package struct RingSettings: Equatable, Sendable {
     for word in words.map({ $0.lowercased() }) {
       let name = String(word.prefix { $0 != "=" })
       guard let expected = Self.syntax[name] else {
-        let names = Self.syntax.keys.sorted()
+        let names = Self.syntax.keys.sorted() + Deployment.names
         throw .cluster(
           "\(kind) has no setting '\(word)'",
           hint: NearestName.hint(name, among: names)
@@ -65,6 +67,14 @@ package struct RingSettings: Equatable, Sendable {
       givenNames.append(name)
     }
     try check()
+  }
+
+  /// Makes each region a data center.
+  mutating func spread(overRegions count: Int) throws(EngineError) {
+    guard count > 0 else { return }
+    guard !givenNames.contains("dcs") else { throw .cluster("use either regions= or dcs=") }
+    (dataCenterCount, hasRegions) = (count, true)
+    if rackCount > 1 { try check() }
   }
 
   private mutating func set(_ name: String, to text: String) -> Bool {
@@ -116,10 +126,12 @@ package struct RingSettings: Equatable, Sendable {
     }
   }
 
-  /// The first nodes are in the first data center, and the nodes of each take turns among its
-  /// racks.
+  /// With `dcs=`, the first nodes are in the first data center. The nodes of each data center take
+  /// turns among its racks.
   var locations: [NodeLocation] {
-    let dataCenters = (0..<nodeCount).map { $0 * dataCenterCount / nodeCount }
+    let dataCenters = (0..<nodeCount).map {
+      hasRegions ? $0 % dataCenterCount : $0 * dataCenterCount / nodeCount
+    }
     return dataCenters.enumerated().map { node, dataCenter in
       let earlierCount = dataCenters[..<node].count { $0 == dataCenter }
       return NodeLocation(dataCenter: dataCenter, rack: earlierCount % rackCount)

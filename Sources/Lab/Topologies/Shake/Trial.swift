@@ -35,7 +35,10 @@ final class Trial {
   private var failedLeaves: [ClusterSchedule.Step] = []
   private var totals = ShakeTotals()
 
-  init(_ engine: ClusterEngine) { self.engine = engine }
+  init(_ engine: ClusterEngine) {
+    self.engine = engine
+    engine.cluster.overlapsRequests = false
+  }
 
   var cluster: Cluster { engine.cluster }
   var now: Tick { cluster.network.now - start }

@@ -48,6 +48,8 @@ package final class ShardClient {
   var shardResult: (node: Int, result: Result<Outcome, EngineError>)?
   /// Continues the blocked statement.
   var resume: Completion<Void>?
+  /// The requests of a load's statement whose time has yet to pass, in order.
+  var rounds: [ShardedCluster.Round] = []
   /// The route of the last statement, for `\why`.
   package var route = Route()
   /// The router's state for this client.

@@ -28,6 +28,10 @@ final class ShardConnection: ClusterConnection {
   }
 
   func execute(_ pending: PendingStatement) {
+    if pending.isLoad, cluster.isExecuting {
+      return cluster.arrivals.append { [self] in if !pending.isFinished { execute(pending) } }
+    }
+    client.rounds = []
     Waiter(cluster.cluster).run(for: pending) { [self] () throws(EngineError) in
       client.current = pending
       return try cluster.cluster.interruptibly { () throws(EngineError) in
@@ -38,7 +42,7 @@ final class ShardConnection: ClusterConnection {
       if cluster.transactional == nil, !cluster.isWaiting(client) {
         client.blocked.take()?.cancel()
       }
-      pending.finish(result)
+      cluster.finish(pending, with: result, after: exchange(&client.rounds, with: [])[...])
     }
   }
 

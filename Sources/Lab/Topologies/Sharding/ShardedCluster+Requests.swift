@@ -11,8 +11,10 @@ extension ShardedCluster {
     cluster.uninterrupted { network.wait(atMost: end - network.now, until: isDone) }
   }
 
-  private func latency(to node: Int) -> Tick {
+  /// - Parameter origin: the sender's node; nil for the router.
+  func latency(from origin: Int?, to node: Int) -> Tick {
     network.links.latency.draw(&network.random) + network.links.delays[node]
+      + cluster.distance(from: origin, to: node)
   }
 
   /// Runs `work` on several shards, concurrently in simulated time.
@@ -22,8 +24,9 @@ extension ShardedCluster {
     _ work: (Int) throws(EngineError) -> Result
   ) -> ShardResults<Result> {
     guard !cluster.isShutDown else { return nodes.map { ($0, .failure(.abandoned)) } }
-    let start = network.now
-    let arrivals = nodes.map { (time: start + latency(to: $0), node: $0) }
+    if client.current?.isLoad == true { return dispatchAtOnce(nodes, words, for: client, work) }
+    let (start, trip) = (network.now, client.current?.trip)
+    let arrivals = nodes.map { (time: start + latency(from: client.node, to: $0), node: $0) }
       .sorted { ($0.time, $0.node) < ($1.time, $1.node) }
     var responses: ShardResults<Result> = []
     var end = start
@@ -37,8 +40,9 @@ extension ShardedCluster {
         if network.state(of: node) == .paused { drive(until: network.now + Self.clientTimeout) }
         responses.append((node, .success(try work(node))))
       } catch { responses.append((node, .failure(error))) }
-      let back = network.now + latency(to: node)
-      end = max(end, back)
+      let back = latency(from: client.node, to: node)
+      trip?.visit(node, at: start, travelTime: time - start + back)
+      end = max(end, network.now + cluster.enqueue(on: node, for: trip) + back)
     }
     drive(until: end)
     return responses.sorted { $0.node < $1.node }
@@ -51,6 +55,9 @@ extension ShardedCluster {
     _ = dispatch(nodes, count > 1 ? "\(words), \(count) times" : words, for: client) { _ in }
     guard count > 1, !cluster.isShutDown else { return }
     for node in nodes { load.recordRequest(to: node, count: count - 1) }
+    if client.current?.isLoad == true {
+      return client.rounds += repeatElement(Round(nodes: nodes), count: count - 1)
+    }
     drive(until: start + count * (network.now - start))
   }
 

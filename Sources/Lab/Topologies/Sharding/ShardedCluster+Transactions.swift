@@ -22,7 +22,8 @@ extension ShardedCluster {
   package var isLastTransactionAborted: Bool { outcome(of: transactionCount) == .aborted }
 
   private func outcome(of number: Int) -> CommitNode.Outcome? {
-    commitNodes.nodes.compactMap { commitNodes[$0].outcomes[number] }.first
+    directOutcomes[number]
+      ?? commitNodes.nodes.compactMap { commitNodes[$0].outcomes[number] }.first
   }
 
   // MARK: - Two-phase commit
@@ -33,6 +34,12 @@ extension ShardedCluster {
   package func commitPrepared(on nodes: [Int], for client: String) throws(EngineError) -> [Notice] {
     transactionCount += 1
     let (number, coordinator) = (transactionCount, nodes[0])
+    if let sender = clients[client], sender.current?.isLoad == true, trap == nil,
+      network.links.lossShare == 0
+    {
+      try commitAtOnce(number, on: nodes, for: sender)
+      return []
+    }
     for node in nodes {
       shards[node].prepared.append(number)
       network.after(CommitNode.timeout, on: node) { [commitNodes] in
@@ -79,11 +86,7 @@ extension ShardedCluster {
       nodes.filter { node in shards[node].prepared.contains(number) }
     }
     drive(until: network.now + Self.decisionDeliveryTimeout) { waiting().isEmpty }
-    if let failure = commitFailure.take() {
-      throw EngineError(
-        failure.code, .device, "transaction outcome unknown: \(failure.message)",
-        hint: "The shard has stopped. Free some space, and start it with \\start.")
-    }
+    try throwCommitFailure()
     let names = waiting().map { "n\($0 + 1)" }
     if names.isEmpty { return [] }
     let verb = names.count == 1 ? "has" : "have"
@@ -91,6 +94,13 @@ extension ShardedCluster {
       "\(names.joined(separator: " and ")) \(verb) not received the decision yet; see "
         + "\\view \(family.name).transactions"
     ]
+  }
+
+  func throwCommitFailure() throws(EngineError) {
+    guard let failure = commitFailure.take() else { return }
+    throw EngineError(
+      failure.code, .device, "transaction outcome unknown: \(failure.message)",
+      hint: "The shard has stopped. Free some space, and start it with \\start.")
   }
 
   // MARK: - Applying decisions
@@ -123,7 +133,7 @@ extension ShardedCluster {
     fireTrap(after: node)
   }
 
-  private func finish(_ number: Int, at node: Int, with outcome: CommitNode.Outcome) {
+  func finish(_ number: Int, at node: Int, with outcome: CommitNode.Outcome) {
     guard let engine = engine(of: node) else { return }
     for commitIndex in commits.indices where commits[commitIndex].number == number {
       guard let index = commits[commitIndex].parts.firstIndex(where: { $0.node == node }) else {
@@ -188,7 +198,8 @@ extension ShardedCluster {
       protocolNode.outcomes[number] == nil
         && !protocolNode.inDoubt.contains { $0.transaction == number }
     }
-    try endUnknownBranches(at: node, committed: [])
+    try endUnknownBranches(
+      at: node, committed: directOutcomes.filter { $0.value == .committed }.keys.sorted())
     applyOutcomes(of: node)
   }
 

@@ -42,6 +42,7 @@ extension ShardedCluster {
   /// Continues the statements whose waits have ended.
   package func collectEvents() {
     deliverEvents()
+    while !isExecuting, !arrivals.isEmpty { arrivals.removeFirst()() }
     // The router runs one statement at a time.
     while !isExecuting {
       if unblocked.isEmpty {

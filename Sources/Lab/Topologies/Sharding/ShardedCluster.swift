@@ -52,6 +52,10 @@ package final class ShardedCluster: ClusterModel {
   var isExecuting: Bool { executingCount > 0 }
   /// The clients whose waits have ended and whose statements have yet to continue, oldest first.
   var unblocked: [ShardClient] = []
+  /// The requests of a load that arrived while the router was running another statement.
+  var arrivals: [() -> Void] = []
+  /// The outcomes of a load's latest transaction, and of those that a shard has yet to apply.
+  var directOutcomes: [Int: CommitNode.Outcome] = [:]
   /// Finished splits and merges, oldest first.
   var pastSplits: [ShardSplit] = []
   /// The number of faults, writes and splits so far.

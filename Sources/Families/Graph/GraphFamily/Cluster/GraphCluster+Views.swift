@@ -32,6 +32,10 @@ extension GraphCluster {
       ], nodes: nodes, conclusion: availability)
   }
 
+  var logs: [LogCopy] {
+    servers.keys.sorted().filter { raft[$0] != nil }.map { ($0, raft.nodes.tail(of: $0)) }
+  }
+
   var sketch: ClusterSketch {
     var sketch = ClusterSketch(status, of: cluster, terms: .raft)
     for (node, server) in servers {

@@ -4,6 +4,30 @@ import Simulation
 import Topologies
 
 extension RabbitCluster {
+  var logs: [LogCopy] { quorumLogs + queues.compactMap(Self.classicLog) }
+
+  /// A classic queue has no log, so its length stands for the position of its newest message.
+  private static func classicLog(of queue: QueueOverview) -> LogCopy? {
+    guard let count = queue.counts.map({ $0.readyCount + $0.unackedCount }) else { return nil }
+    var tail = LogTail(
+      "classic queue \(queue.name), not replicated", label: "",
+      entries: count == 0 ? [] : [.init(at: count, term: 0)], end: (count, ""))
+    (tail.id, tail.isLeader) = (queue.placement.id, true)
+    tail.contains = { _ in count == 0 ? false : nil }
+    return (queue.placement.home, tail)
+  }
+
+  private var quorumLogs: [LogCopy] {
+    sortedNodes.flatMap { node in
+      node.members.sorted { $0.key < $1.key }.compactMap { id, member -> LogCopy? in
+        guard member.group[node.id] != nil else { return nil }
+        var tail = member.group.nodes.tail(of: node.id, name: member.group.nodes.name)
+        tail.id = id
+        return (node.id, tail)
+      }
+    }
+  }
+
   var sketch: ClusterSketch {
     var sketch = ClusterSketch(status, of: cluster, terms: .raft)
     let queues = queues

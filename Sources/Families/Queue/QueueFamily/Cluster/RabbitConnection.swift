@@ -69,7 +69,8 @@ final class RabbitConnection: ClusterConnection {
     let target = target
     cluster.deliver(pending, to: target) { [self] () throws(EngineError) in
       try attach(to: target)
-      afterSettling { [self] in run(pending, QueueRun(), since: nil) }
+      afterSettling(pending, isBeforeRequest: true) { [self] in run(pending, QueueRun(), since: nil)
+      }
     }
   }
 
@@ -95,11 +96,17 @@ final class RabbitConnection: ClusterConnection {
 
   /// At the prompt, waits for pending work between nodes first, so that consecutive commands do not
   /// race. Drivers do not get this delay.
-  private func afterSettling(until end: Tick? = nil, _ work: @escaping () -> Void) {
+  private func afterSettling(
+    _ pending: PendingStatement, isBeforeRequest: Bool = false, until end: Tick? = nil,
+    _ work: @escaping () -> Void
+  ) {
     let network = cluster.network
     let end = end ?? network.now + Self.settlingTime
-    guard !client.isDriver, network.now < end, !model.isIdle else { return work() }
-    network.after(Ticks.millisecond, on: node) { [self] in afterSettling(until: end, work) }
+    guard !client.isDriver, !pending.isLoad, network.now < end, !model.isIdle else { return work() }
+    network.after(Ticks.millisecond, on: node) { [self] in
+      pending.trip?.exclude(Ticks.millisecond, isBeforeRequest: isBeforeRequest)
+      afterSettling(pending, isBeforeRequest: isBeforeRequest, until: end, work)
+    }
   }
 
   /// - Parameter batchCount: the node's count of definition batches before the statement first ran.
@@ -149,7 +156,7 @@ final class RabbitConnection: ClusterConnection {
       if case .success = result, case .failure = corrected { closeChannel() }
       pending.finish(corrected)
     }
-    if run.awaitsConfirms { deliver() } else { afterSettling(deliver) }
+    if run.awaitsConfirms { deliver() } else { afterSettling(pending, deliver) }
   }
 
   private func closeChannel() {

@@ -4,6 +4,10 @@ import Simulation
 import Topologies
 
 extension StreamingCluster {
+  var logs: [LogCopy] {
+    sortedServers.map { ($0.id, $0.tail) }
+  }
+
   var sketch: ClusterSketch {
     var sketch = ClusterSketch(status, of: cluster, terms: .init("transaction"))
     // ALTER SYSTEM can change the mode in which the cluster started.

@@ -4,6 +4,13 @@ import Simulation
 import Topologies
 
 extension SearchCluster {
+  var logs: [LogCopy] {
+    let shards = newestState.sortedIndices.flatMap(\.shards).map(\.id)
+    return nodes.sorted { $0.key < $1.key }.flatMap { id, node in
+      shards.compactMap { node.tail(of: $0, label: "", count: 1) }.map { LogCopy(id, $0) }
+    }
+  }
+
   var sketch: ClusterSketch {
     var sketch = ClusterSketch(status, of: cluster, terms: .init("operation"))
     let shards = newestState.sortedIndices.flatMap(\.shards).map(\.id).prefix(32)
@@ -37,12 +44,14 @@ extension SearchNode {
     }
   }
 
-  fileprivate func tail(of shard: ShardID, label: String) -> LogTail? {
+  fileprivate func tail(of shard: ShardID, label: String, count: Int = LogTail.entryCountMax)
+    -> LogTail?
+  {
     guard let copy = copies[shard] else { return nil }
     let (store, end) = (copy.store, copy.store.nextSequenceNumber)
     var tail = LogTail(
       "\(shard)", label: "\(copy.group == nil ? " " : "★", .accent)\(label)",
-      entries: (0..<end).suffix(LogTail.entryCountMax).map {
+      entries: (0..<end).suffix(count).map {
         .init(at: Int($0), term: store.term(at: $0))
       },
       end: (Int(end) - 1, "\(end)"))

@@ -29,7 +29,7 @@ final class SearchConnection: ClusterConnection {
     let request = DistributedRequest(parsed)
     let node = node
     pending.timeout = 150 * Ticks.second
-    model.cluster.deliver(pending, to: node) { [weak self, model] in
+    model.cluster.deliver(pending, to: node, isRouter: true) { [weak self, model] in
       guard let process = model.nodes[node] else { return }
       let coordination = Coordination(request, on: process) { result in
         if case .success(let response) = result {

@@ -38,10 +38,14 @@ extension SearchNode {
       guard let node = model.nodes[receiver] else { return }
       guard let first = handledBy else {
         handledBy = node.incarnation
-        return handle(node) { reply in
-          response = .some(reply)
-          if !node.isStopped { respond(reply) }
+        func run() {
+          handle(node) { reply in
+            response = .some(reply)
+            if !node.isStopped { respond(reply) }
+          }
         }
+        // Only the work on shards uses a node's capacity.
+        return isToMaster || verb == "commit_state" ? run() : model.cluster.serve(on: receiver, run)
       }
       guard first == node.incarnation else { return respond(nil) }
       if let response { return respond(response) }

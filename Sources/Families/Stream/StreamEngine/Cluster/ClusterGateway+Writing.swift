@@ -35,6 +35,9 @@ package struct StatementEffects {
   /// Whether records were appended to a topic that is not internal.
   package var hasProduced: Bool { receipts.contains { !$0.isInternal } }
 
+  /// The brokers that appended those records.
+  package var leaders: [Int] { Set(receipts.filter { !$0.isInternal }.map(\.node)).sorted() }
+
   mutating func add(_ receipt: AppendReceipt) {
     let index = receipts.lastIndex {
       $0.partitionID == receipt.partitionID && $0.leaderEpoch == receipt.leaderEpoch

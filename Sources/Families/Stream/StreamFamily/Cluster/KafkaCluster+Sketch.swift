@@ -6,6 +6,14 @@ import Topologies
 extension KafkaCluster {
   private static let drawnPartitionCountMax = 32
 
+  var logs: [LogCopy] {
+    let partitions = ((try? reports(of: nil)) ?? []).filter { !$0.isInternal }
+    return sortedNodes.flatMap { node in
+      partitions.filter { $0.state.replicas.contains(node.id) }
+        .compactMap { node.tail(of: $0, label: "", count: 1) }.map { LogCopy(node.id, $0) }
+    }
+  }
+
   var sketch: ClusterSketch {
     var sketch = ClusterSketch(
       status, of: cluster,
@@ -67,12 +75,14 @@ extension KafkaNode {
       of: model.sessionTimeout)
   }
 
-  fileprivate func tail(of partition: PartitionReport, label: String) -> LogTail? {
+  fileprivate func tail(
+    of partition: PartitionReport, label: String, count: Int = LogTail.entryCountMax
+  ) -> LogTail? {
     guard let replica = broker.replica(of: partition) else { return nil }
     let end = Int(replica.offsets.upperBound)
     var tail = LogTail(
       partition.name, label: "\(replica.isLeader ? "★" : " ", .accent)\(label)",
-      entries: replica.offsets.suffix(LogTail.entryCountMax).map {
+      entries: replica.offsets.suffix(count).map {
         .init(at: Int($0), term: Int(replica.lastEpoch))
       },
       end: (end - 1, "\(end)"))

@@ -104,7 +104,7 @@ final class KafkaConnection: ClusterConnection {
     var (deadline, backoff) = (network.now + KafkaCluster.clientTimeout, 2 * Ticks.millisecond)
     // A later leader may have the records of any attempt.
     var accepted: [Attempt] = []
-    try awaitBackground(waiter)
+    try awaitBackground(pending, waiter, isBeforeRequest: true)
     while true {
       let attempt: Attempt = try waiter.wait { send(pending, nil, done: $0) }
       if let time = attempt.unblockedAt { deadline = time + KafkaCluster.clientTimeout }
@@ -122,7 +122,9 @@ final class KafkaConnection: ClusterConnection {
       } else {
         accepted.append(attempt)
       }
-      if let outcome = try awaitCommit(of: accepted, until: deadline, waiter) { return outcome }
+      if let outcome = try awaitCommit(of: accepted, until: deadline, pending, waiter) {
+        return outcome
+      }
       if refusal == nil { session.rollBack(to: attempt.savepoint) }
       guard network.now < deadline else { throw refusal ?? .replicationTimeout }
       accepted.removeAll { !$0.effects.hasProduced }
@@ -131,7 +133,9 @@ final class KafkaConnection: ClusterConnection {
 
   /// Waits until the records of one attempt are committed.
   /// - Returns: nil if all are lost.
-  private func awaitCommit(of attempts: [Attempt], until deadline: Tick, _ waiter: Waiter)
+  private func awaitCommit(
+    of attempts: [Attempt], until deadline: Tick, _ pending: PendingStatement, _ waiter: Waiter
+  )
     throws(EngineError) -> Outcome?
   {
     let statuses = { [gateway, client] in
@@ -142,7 +146,15 @@ final class KafkaConnection: ClusterConnection {
     }
     if !isDecided, let last = attempts.last { throw gateway.timeoutError(of: last.effects) }
     if let index = statuses().firstIndex(of: .committed) {
-      try awaitBackground(waiter)
+      if client.node == nil {
+        // The records are committed, so a leader that stops now does not fail the command.
+        try waiter.wait { (done: @escaping Completion<Void>) in
+          model.cluster.chargeRequests(of: pending, to: brokers(of: attempts[index])) { _ in
+            done(.success(()))
+          }
+        }
+      }
+      try awaitBackground(pending, waiter)
       return try attempts[index].result.get()
     }
     for case .failed(let failure) in statuses() { throw failure }
@@ -152,8 +164,18 @@ final class KafkaConnection: ClusterConnection {
     return try changed.result.get()
   }
 
-  private func awaitBackground(_ waiter: Waiter) throws(EngineError) {
+  /// The brokers that a client sends a command to. They are known only once it has run.
+  private func brokers(of attempt: Attempt) -> [Int] {
+    attempt.effects.hasProduced ? attempt.effects.leaders : [node]
+  }
+
+  private func awaitBackground(
+    _ pending: PendingStatement, _ waiter: Waiter, isBeforeRequest: Bool = false
+  ) throws(EngineError) {
+    guard !pending.isLoad else { return }
+    let start = network.now
     _ = try wait(waiter, atMost: Self.backgroundWait) { [gateway] in gateway.isFullyReplicated }
+    pending.trip?.exclude(network.now - start, isBeforeRequest: isBeforeRequest)
   }
 
   private func wait(_ waiter: Waiter, atMost timeout: Tick, until holds: @escaping () -> Bool)
@@ -166,7 +188,9 @@ final class KafkaConnection: ClusterConnection {
   private func send(
     _ pending: PendingStatement, _ request: KafkaRequest?, done: @escaping Completion<Attempt>
   ) {
-    guard client.node != nil || request != nil else { return perform(pending, request, done) }
+    guard client.node != nil || request != nil else {
+      return pending.recordWrites { perform(pending, request, done) }
+    }
     model.cluster.deliver(pending, to: node) { [self] in perform(pending, request, done) }
   }
 
@@ -183,6 +207,9 @@ final class KafkaConnection: ClusterConnection {
         unblockedAt: unblockedAt)
       // A topic is created in the background, while the client retries.
       if request?.name == "Metadata" { pending.finish(result) }
+      if case .success = result {
+        for broker in brokers(of: attempt) { pending.trip?.visit(broker, at: network.now) }
+      }
       model.propose(attempt.effects.records, via: client.node) { failure in
         done(failure.map { .failure($0) } ?? .success(attempt))
       }

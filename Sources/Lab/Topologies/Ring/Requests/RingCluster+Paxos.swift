@@ -207,7 +207,7 @@ extension RingCluster {
     for node in operation.contacted.nodes {
       // A duplicate must get the same response, or an accepted proposal could look refused.
       var response: PaxosState?
-      network.request(verbs, from: run.coordinator, to: node) { [self] in
+      cluster.request(verbs, from: run.coordinator, to: node) { [self] in
         response =
           response
           ?? attempt(on: node, run) { (_) throws(EngineError) in

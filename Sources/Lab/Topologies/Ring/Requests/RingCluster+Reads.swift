@@ -105,7 +105,7 @@ extension RingCluster {
   func roundTripDelay(from node: Int, to others: [Int]) -> Tick {
     let dataCenter = members[node].location.dataCenter
     return others.contains { members[$0].location.dataCenter != dataCenter }
-      ? 2 * Self.dataCenterDistance : 0
+      ? 2 * network.links.crossDataCenterDelay : 0
   }
 
   /// Queries the nearest live replicas that meet the level, and starts the timeout.
@@ -138,7 +138,7 @@ extension RingCluster {
     }
     let coordinator = read.run.coordinator
     let distance = roundTripDelay(from: coordinator, to: read.operation.contacted.nodes)
-    network.after(delay + distance, on: coordinator) { [self] in
+    network.after(delay + distance + cluster.deployment.serviceTime, on: coordinator) { [self] in
       let requirement = read.operation.plan.requirement
       let usable =
         read.hasMismatch || read.pages.isEmpty ? NodeSet(read.pages.keys) : read.operation.responded
@@ -159,7 +159,7 @@ extension RingCluster {
       read.operation.kind == .scan
       ? ("RANGE_REQ", "RANGE_RSP")
       : wantsData ? ("READ_REQ", "READ_RSP") : ("READ_REQ (digest)", "READ_RSP (digest)")
-    network.request(verbs, from: read.run.coordinator, to: node) { [self] in
+    cluster.request(verbs, from: read.run.coordinator, to: node) { [self] in
       attempt(on: node, read.run) { (process) throws(EngineError) in
         guard read.operation.plan.replicas.contains(node) else {
           return try hintedPage(of: read.request.partition, in: process.store)
@@ -243,7 +243,7 @@ extension RingCluster {
     _ node: Int, with missing: [PartitionData], _ read: Read, _ merged: ReplicaPage
   ) {
     changes += 1
-    network.request(("READ_REPAIR_REQ", "READ_REPAIR_RSP"), from: read.run.coordinator, to: node) {
+    cluster.request(("READ_REPAIR_REQ", "READ_REPAIR_RSP"), from: read.run.coordinator, to: node) {
       [self] in
       attempt(on: node, read.run) { (process) throws(EngineError) in
         for update in missing { try store(update, on: node, process, read.run) }

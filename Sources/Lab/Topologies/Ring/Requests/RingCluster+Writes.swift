@@ -140,7 +140,7 @@ extension RingCluster {
     let verbs =
       write.ballot == nil
       ? ("MUTATION_REQ", "MUTATION_RSP") : ("PAXOS_COMMIT_REQ", "PAXOS_COMMIT_RSP")
-    network.request(verbs, from: write.sender, to: node) { [self] in
+    cluster.request(verbs, from: write.sender, to: node) { [self] in
       attempt(on: node, write.run) { (process) throws(EngineError) in
         try store(write.update, on: node, process, write.run)
         if let ballot = write.ballot {

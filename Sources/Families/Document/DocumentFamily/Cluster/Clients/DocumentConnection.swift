@@ -38,7 +38,7 @@ final class DocumentConnection: ClusterConnection {
     }
     let statement = ShellStatement(pending, of: self)
     guard let node = client.node else { return statement.run() }
-    model.cluster.deliver(pending, to: node) { statement.run() }
+    model.cluster.deliver(pending, to: node, isRouter: model.isSharded) { statement.run() }
   }
 
   private func send(_ command: BSONDocument, in database: String, _ pending: PendingStatement) {

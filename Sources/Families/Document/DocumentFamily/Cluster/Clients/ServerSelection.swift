@@ -69,11 +69,14 @@ struct ServerSelection {
       model.cluster.isRunning(member.id) && router.map { network.areLinked($0, member.id) } != false
     }
     let primary = reachable.filter { $0.isPrimary && !$0.isSteppingDown }.max { $0.term < $1.term }
-    let secondary = reachable.first { $0.state == .secondary }
+    let near = reachable.filter { model.cluster.distance(from: router, to: $0.id) == 0 }
+    let secondary = (near + reachable).first { $0.state == .secondary }
     let member: ReplicaMember? =
       switch preference {
       case .primary: primary
-      case .primaryPreferred, .nearest: primary ?? secondary
+      case .primaryPreferred: primary ?? secondary
+      case .nearest:
+        near.first { $0 === primary } ?? near.first { $0 === secondary } ?? primary ?? secondary
       case .secondary: secondary
       case .secondaryPreferred: secondary ?? primary
       }
@@ -83,22 +86,36 @@ struct ServerSelection {
     }
   }
 
+  private func callFromShell(
+    _ member: ReplicaMember, _ request: MemberRequest, done: @escaping (MemberResponse) -> Void
+  ) {
+    guard let pending = request.pending else { return member.run(request, done: done) }
+    model.cluster.carry(pending, to: member.id) {
+      guard !isAbandoned(), !member.isStopped, model.cluster.isRunning(member.id) else {
+        return done(MemberResponse(.failure(.hostUnreachable(member.id))))
+      }
+      pending.recordWrites { member.run(request, done: done) }
+    }
+  }
+
   /// A router's request crosses the network. It can wait at the member indefinitely, as long as the
   /// connection is alive.
   private func call(
     _ member: ReplicaMember, _ request: MemberRequest, done: @escaping (MemberResponse) -> Void
   ) {
-    guard let router else { return member.run(request, done: done) }
+    guard let router else { return callFromShell(member, request, done: done) }
     let (network, node, life) = (network, member.id, network.life(of: router))
     var (isHandled, hasResponded, pending) = (false, false, Optional(done))
     network.send(request.name, from: router, to: node) {
       guard !isHandled, !member.isStopped else { return }
       isHandled = true
-      member.run(request) { response in
-        guard !member.isStopped else { return }
-        hasResponded = true
-        network.send("\(request.name) response", from: node, to: router) {
-          if network.life(of: router) == life { pending.take()?(response) }
+      model.cluster.serve(on: node) {
+        member.run(request) { response in
+          guard !member.isStopped else { return }
+          hasResponded = true
+          network.send("\(request.name) response", from: node, to: router) {
+            if network.life(of: router) == life { pending.take()?(response) }
+          }
         }
       }
     }

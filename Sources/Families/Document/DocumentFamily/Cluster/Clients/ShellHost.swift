@@ -125,7 +125,9 @@ final class ShellHost {
       if model.isSharded {
         let node = connection.client.node ?? model.bestRouter
         let router = MongosCommand(command, session, on: node, preference, of: statement)
-        model.cluster.deliver(statement.pending, to: node) { router.start(done: finish) }
+        model.cluster.deliver(statement.pending, to: node, isRouter: true) {
+          router.start(done: finish)
+        }
       } else if let node = connection.client.node {
         // As in mongosh, a direct connection can read from a secondary unless the preference is
         // `primary`.

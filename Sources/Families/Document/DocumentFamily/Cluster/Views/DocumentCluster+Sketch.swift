@@ -4,6 +4,12 @@ import Simulation
 import Topologies
 
 extension DocumentCluster {
+  var logs: [LogCopy] {
+    members.sorted { $0.key < $1.key }.map { id, member in
+      (id, member.tail(named: isSharded ? member.configuration.name : "", count: 2))
+    }
+  }
+
   var sketch: ClusterSketch {
     var sketch = ClusterSketch(
       status, of: cluster,
@@ -30,9 +36,9 @@ extension DocumentCluster {
 }
 
 extension ReplicaMember {
-  fileprivate func tail(named name: String) -> LogTail {
+  fileprivate func tail(named name: String, count: Int = LogTail.entryCountMax) -> LogTail {
     func position(_ point: OpTime) -> Int { Int(clamping: point.timestamp.word) }
-    let entries = store.newestEntries(LogTail.entryCountMax).map {
+    let entries = store.newestEntries(count).map {
       LogTail.Entry(at: position($0.point), term: $0.point.term, writeCount: $0.writeCount)
     }
     var tail = LogTail(name, label: "oplog", entries: entries, end: (position(store.last), ""))

@@ -4,6 +4,15 @@ import Simulation
 import Topologies
 
 extension RedisDeployment {
+  var logs: [LogCopy] {
+    servers.compactMap { $0 }.map { server in
+      var tail = server.tail
+      // A restarted primary has only the writes that its files kept.
+      tail.contains = { [tail] in tail.contains($0) ?? ($0.position <= tail.end.position) }
+      return (server.id, tail)
+    }
+  }
+
   var sketch: ClusterSketch {
     var sketch = ClusterSketch(status, of: cluster, terms: .init("write"))
     for server in servers.compactMap({ $0 }) {

@@ -1,0 +1,153 @@
+import EngineAPI
+import Simulation
+
+/// The time that requests spend between regions and in the nodes' queues. Without `regions=` and
+/// `capacity=`, work runs at once and no event is scheduled.
+///
+/// **Differs:** capacity is Loupe's own model. A node serves one request at a time, in the order of
+/// arrival, and every request takes the same time.
+extension Cluster {
+  var deployment: Deployment { topology.deployment }
+
+  // MARK: - Regions
+
+  /// Starts to delay messages between regions. A ring has already placed its nodes.
+  func separateRegions() {
+    guard !deployment.regions.isEmpty, network.links.dataCenters.isEmpty else { return }
+    network.links.dataCenters = (0..<Self.nodeCountMax).map { $0 % deployment.regions.count }
+    network.links.crossDataCenterDelay = deployment.roundTrip / 2
+  }
+
+  /// - Parameter node: nil for a client that names no node.
+  func region(of node: Int?) -> String? {
+    let indexes = network.links.dataCenters
+    guard let node, node < indexes.count else { return deployment.regions.first }
+    return deployment.regions.dropFirst(indexes[node]).first
+  }
+
+  /// `n2`, or `n2 (west)`.
+  func label(of node: Int) -> String {
+    "n\(node + 1)" + (region(of: node).map { " (\($0))" } ?? "")
+  }
+
+  /// The one-way delay from a client to a node.
+  /// - Parameter origin: the node that the client names, if any.
+  package func distance(from origin: Int?, to node: Int) -> Tick {
+    region(of: origin) == region(of: node) ? 0 : deployment.roundTrip / 2
+  }
+
+  /// The commands on nodes that a fault on regions stands for; nil if it names no region.
+  func expandingRegions(in words: [Substring]) throws(EngineError) -> [String]? {
+    let faults = Fault.commands.map(\.name) + ["disk", "unplug"]
+    guard words.dropFirst().contains(where: { deployment.regions.contains($0.lowercased()) }),
+      faults.contains(String(words[0]))
+    else { return nil }
+    let isGrouping = words[0] == "partition" && !words.contains(">")
+    guard isGrouping || words.count <= 4 else { return nil }
+    var commands = [String(words[0])]
+    for word in words.dropFirst() {
+      var names = [String(word)]
+      if deployment.regions.contains(word.lowercased()) {
+        names = (model?.memberNodes ?? []).filter { region(of: $0) == word.lowercased() }
+          .map { nodes[$0].name }
+      }
+      guard !names.isEmpty else { throw .cluster("the region \(word) has no nodes left") }
+      if isGrouping { names = [names.joined(separator: " ")] }
+      commands = commands.flatMap { command in names.map { "\(command) \($0)" } }
+    }
+    return commands
+  }
+
+  // MARK: - Capacity
+
+  /// How long a node needs for the requests that it has received.
+  func backlog(of node: Int) -> Tick { max(0, (busyUntil[node] ?? 0) - network.now) }
+
+  /// Adds a request to a node's queue, and returns how long it takes until it has been served.
+  func enqueue(on node: Int, for trip: StatementTrip?) -> Tick {
+    guard deployment.capacity != nil, network.state(of: node) != .stopped else { return 0 }
+    let delay = backlog(of: node) + deployment.serviceTime
+    busyUntil[node] = network.now + delay
+    trip?.queueTimes[node, default: 0] += delay
+    return delay
+  }
+
+  /// Runs another node's request after its time in the queue, unless the node stops first.
+  package func serve(on node: Int, _ work: @escaping () -> Void) {
+    let delay = enqueue(on: node, for: typedTrip?.activity === network.activity ? typedTrip : nil)
+    if delay == 0 { work() } else { network.at(network.now + delay, on: node, work) }
+  }
+
+  /// Sends a coordinator's request through a replica's queue. Like Cassandra, an overloaded replica
+  /// drops requests that would time out there.
+  func request<Response>(
+    _ verbs: (request: String, response: String), from: Int, to: Int,
+    handle: @escaping () -> Response?, receive: @escaping (Response) -> Void
+  ) {
+    guard deployment.capacity != nil else {
+      return network.request(verbs, from: from, to: to, handle: handle, receive: receive)
+    }
+    let life = network.life(of: from)
+    network.send(verbs.request, from: from, to: to) { [self] in
+      guard backlog(of: to) < RingCluster.writeTimeout else {
+        return network.detail("is overloaded, and drops \(verbs.request)", at: to)
+      }
+      serve(on: to) { [self] in
+        guard let response = handle() else { return }
+        network.send(verbs.response, from: to, to: from) { [self] in
+          if network.life(of: from) == life { receive(response) }
+        }
+      }
+    }
+  }
+
+  // MARK: - Clients' requests
+
+  func after(_ delay: Tick, _ work: @escaping () -> Void) {
+    if delay == 0 { work() } else { network.after(delay, on: nil, work) }
+  }
+
+  /// Carries a client's request to a node and through its queue. The return trip delays the
+  /// statement's next request or its result.
+  /// - Parameters:
+  ///   - isRouter: the node only forwards the request, which uses none of its capacity.
+  ///   - arrive: runs even if the node has stopped in the meantime.
+  package func carry(
+    _ pending: PendingStatement, to node: Int, isRouter: Bool = false,
+    _ arrive: @escaping () -> Void
+  ) {
+    let distance = distance(from: pending.client.node, to: node)
+    pending.trip?.visit(node, at: network.now, travelTime: 2 * distance)
+    after(exchange(&pending.returnDelay, with: distance) + distance) { [self] in
+      after(isRouter ? 0 : enqueue(on: node, for: pending.trip), arrive)
+    }
+  }
+
+  /// Lets the time of parallel requests pass whose work has already been done.
+  /// - Parameters:
+  ///   - latency: the one-way delay to a node, if it is more than the distance.
+  ///   - done: gets an error if a node stopped before it had served its request.
+  package func chargeRequests(
+    of pending: PendingStatement, to targets: [Int], latency: ((Int) -> Tick)? = nil,
+    done: @escaping Completion<Void>
+  ) {
+    var (openCount, result) = (targets.count, Result<Void, EngineError>.success(()))
+    if targets.isEmpty { done(result) }
+    for node in targets {
+      let delay = latency?(node) ?? distance(from: pending.client.node, to: node)
+      let epoch = nodes[node].connectionEpoch
+      pending.trip?.visit(node, at: network.now, travelTime: 2 * delay)
+      after(delay) { [self] in
+        after(enqueue(on: node, for: pending.trip)) { [self] in
+          if nodes[node].connectionEpoch != epoch {
+            result = .failure(family.replication.errors.lostConnection(to: node))
+          }
+          after(delay) {
+            openCount -= 1
+            if openCount == 0 { done(result) }
+          }
+        }
+      }
+    }
+  }
+}
