@@ -106,8 +106,7 @@ struct Interactive {
     let sleep = console.hooks.sleep
     console.hooks.sleep = { milliseconds in
       gateway?.serve()
-      terminal?.repaintIfDue()
-      sleep(milliseconds)
+      if let terminal { terminal.wait(milliseconds, using: sleep) } else { sleep(milliseconds) }
     }
     gateway?.didServeBetweenSlices = { terminal?.repaintRequestsIfDue() }
     console.workbench.fiberScheduler?.mayWait = false
@@ -116,6 +115,7 @@ struct Interactive {
       console.flushBeforeWaiting()
       gateway?.serve()
       if Signals.interrupt.isFinal { break }
+      terminal?.screen.followLoads()
       terminal?.refresh()
       let entry = source.readStatement(
         prompt: rewriter.prompt, continuationPrompt: console.continuationPrompt,
@@ -148,6 +148,7 @@ struct Interactive {
       return nil
     }
     console.hooks.readReply = readReply
+    console.hooks.refreshPanes = { terminal?.repaintDuringCommand() }
     console.hooks.confirm = { question in
       if terminal?.isOpen == true {
         return readReply(question + " [y/N] ", [])?.lowercased().hasPrefix("y") ?? false

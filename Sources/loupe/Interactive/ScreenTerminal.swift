@@ -16,6 +16,7 @@ import Shell
 final class ScreenTerminal: EditorSurface {
   /// The minimum interval between frames that are not triggered by a key press.
   private static let frameMilliseconds = 40
+  private static let loadFrameMilliseconds = 100
 
   let screen: Screen
   private let streams: [DescriptorOutput]
@@ -23,6 +24,9 @@ final class ScreenTerminal: EditorSurface {
   private let terminal = DescriptorOutput(STDOUT_FILENO)
   private var painted: Canvas?
   private var paintedNanoseconds: UInt64 = 0
+  /// When the panes were last read, and how long it took to read and paint them.
+  private var refreshed: (atNanoseconds: UInt64, costNanoseconds: UInt64) = (0, 0)
+  private var commandStartNanoseconds: UInt64 = 0
   /// Nil while a statement runs.
   private var prompt: PromptRows?
   /// The lines of the statement that has just been entered.
@@ -88,7 +92,9 @@ final class ScreenTerminal: EditorSurface {
       paint()
     }
     let start = SystemClock().monotonicNanoseconds
+    commandStartNanoseconds = start
     screen.perform(work)
+    screen.resumeLoad()
     guard screen.isOpen else { return }
     // The progress line of a long statement has been written over the key line.
     if SystemClock().monotonicNanoseconds - start > 900_000_000 { painted = nil }
@@ -111,7 +117,7 @@ final class ScreenTerminal: EditorSurface {
   func extending(_ idle: IdleWork) -> IdleWork {
     IdleWork(
       delayMilliseconds: { [self] in
-        let frame = screen.isOpen && isStale ? millisecondsToFrame : screen.millisecondsToRefresh
+        let frame = screen.isOpen && isStale ? millisecondsToRefresh : screen.millisecondsToRefresh
         return [idle.delayMilliseconds(), screen.millisecondsToTick, frame].compactMap { $0 }.min()
       },
       lines: { [self] in
@@ -128,9 +134,34 @@ final class ScreenTerminal: EditorSurface {
   /// engine runs a statement.
   func repaintIfDue() {
     isStale = true
-    guard screen.isOpen, millisecondsToFrame == 0 else { return }
+    guard screen.isOpen, millisecondsToRefresh == 0 else { return }
+    let start = SystemClock().monotonicNanoseconds
     refresh()
     paint()
+    refreshed = (paintedNanoseconds, paintedNanoseconds - start)
+  }
+
+  /// Keeps the panes moving between the statements of an import or a script, unless it is short.
+  func repaintDuringCommand() {
+    guard screen.isOpen, commandStartNanoseconds > 0 else { return }
+    let last = max(commandStartNanoseconds, refreshed.atNanoseconds)
+    let interval = max(200_000_000, 10 * refreshed.costNanoseconds)
+    if SystemClock().monotonicNanoseconds - last >= interval { repaintIfDue() }
+  }
+
+  /// Waits inside a command such as `\watch`, while the panes and a load keep moving.
+  func wait(_ milliseconds: Int, using sleep: (Int) -> Void) {
+    repaintIfDue()
+    guard screen.isPlayingLoad else { return sleep(milliseconds) }
+    func now() -> Int { Int(SystemClock().monotonicNanoseconds / 1_000_000) }
+    let start = now()
+    repeat {
+      let delay = min(milliseconds - (now() - start), screen.millisecondsToTick ?? .max)
+      if delay > 0 { sleep(delay) }
+      guard !Signals.interrupt.isSet else { return }
+      screen.tick()
+      repaintIfDue()
+    } while now() - start < milliseconds
   }
 
   /// Shows the clients' requests while a statement that was typed at the prompt is paused.
@@ -140,6 +171,17 @@ final class ScreenTerminal: EditorSurface {
     }
     screen.refreshRequests()
     paint()
+  }
+
+  /// Keys and output paint without reading the panes, so they must not delay this. Under a load,
+  /// frames take at most a fifth of the time.
+  private var millisecondsToRefresh: Int {
+    let elapsed = (SystemClock().monotonicNanoseconds - refreshed.atNanoseconds) / 1_000_000
+    let interval =
+      screen.isPlayingLoad
+      ? max(Self.loadFrameMilliseconds, Int(clamping: 4 * refreshed.costNanoseconds / 1_000_000))
+      : screen.requestFrameMilliseconds ?? Self.frameMilliseconds
+    return max(0, interval - Int(clamping: elapsed))
   }
 
   private var millisecondsToFrame: Int {

@@ -7,7 +7,7 @@ extension Pane {
   /// Draws the pane as ``layOut(in:usesASCII:)`` has laid it out.
   public func draw(in area: Area, on canvas: inout Canvas, isFocused: Bool) {
     guard let drawing else { return }
-    let inner = area.inner
+    let (sparklineArea, inner) = areas(in: area)
     let fits = drawing.lineCount <= inner.rows
     let isPinned = !fits && drawing.conclusion.count * 3 <= inner.rows
     let pinned = isPinned ? drawing.conclusion : []
@@ -31,6 +31,7 @@ extension Pane {
       area, title: title, facts: panel.facts,
       footer: footer(below: lines.count - top - shown.count),
       isFocused: isFocused)
+    drawSparklines(in: sparklineArea, on: &canvas)
     let visible = lines.dropFirst(top).prefix(shown.count)
     for (offset, line) in (header + visible + pinned).enumerated() {
       let cells = canvas.cells(of: line)
@@ -42,6 +43,15 @@ extension Pane {
       var line = line
       if isSelected { line.row = parts(ofLine: index).prefix(selectedPart + 1).last }
       decorate(line, drawing.marks[index], isSelected, row: shown.row + index - top, inner, &canvas)
+    }
+  }
+
+  private func drawSparklines(in area: Area, on canvas: inout Canvas) {
+    let labelColumns = sparklines.map(\.label.count).max() ?? 0
+    for (row, sparkline) in sparklines.prefix(area.rows).enumerated() {
+      let line = sparkline.line(
+        columns: area.columns, labelColumns: labelColumns, usesASCII: canvas.usesASCII)
+      canvas.write(line, in: area.split(rows: row).1)
     }
   }
 

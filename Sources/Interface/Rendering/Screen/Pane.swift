@@ -43,6 +43,8 @@ public final class Pane {
   private var followsChange = false
   private var pendingAnchor: ItemWindow.Anchor?
   private var pendingSelection: String?
+  /// Rows that stay above the figure.
+  public var sparklines: [Sparkline] = []
   /// Hides the table rows of a figure that do not contain this text. A window comes filtered.
   public var filter = "" { didSet { (drawing, top) = (nil, 0) } }
 
@@ -99,7 +101,7 @@ public final class Pane {
   /// - Returns: the box height needed to show the whole figure.
   @discardableResult
   public func layOut(in room: Area, usesASCII: Bool) -> Int {
-    let room = room.inner
+    let room = areas(in: room).figure
     if drawing?.columns != room.columns || drawing?.rows != room.rows {
       if pendingSelection == nil { pendingSelection = selectedKey }
       let renderer = FigureRenderer(width: room.columns, height: room.rows, usesASCII: usesASCII)
@@ -112,7 +114,13 @@ public final class Pane {
     }
     if let pendingAnchor { top = line(of: pendingAnchor, in: drawing) }
     (pendingAnchor, pendingSelection) = (nil, nil)
-    return drawing.lineCount + 2
+    return drawing.lineCount + sparklines.count + 2
+  }
+
+  /// Divides the inside of a box. The figure keeps at least half of it.
+  func areas(in box: Area) -> (sparklines: Area, figure: Area) {
+    guard !sparklines.isEmpty else { return (Area(rows: 0, columns: 0), box.inner) }
+    return box.inner.split(rows: min(sparklines.count, box.inner.rows / 2))
   }
 
   private func drawing(_ renderer: FigureRenderer, _ room: Area) -> Drawing {

@@ -26,6 +26,8 @@ public struct TerminalHooks {
   public var finalizeDraft: ((_ path: String) throws(EngineError) -> String)?
   /// Restores or discards the statements of a lost session, for `\recover`.
   public var recover: ((_ isDropped: Bool) throws(EngineError) -> Outcome)?
+  /// Refreshes the panes if a frame is due. A long command calls it between its statements.
+  public var refreshPanes: () -> Void = {}
   /// Sleeps until the timeout, input or an interrupt. Used when a script's statement blocks with a
   /// timeout.
   public var sleep: (_ milliseconds: Int) -> Void = { _ in }

@@ -46,7 +46,7 @@ extension MetaCommand {
       let outcome = try call.workbench.execute(text.span, in: hostedSession, call.files)
       return call.result(outcome, notices: ImportOptions.warnings(unused: unused, file: path))
     }
-    let run = ImportRun(call.workbench, hostedSession, path)
+    let run = ImportRun(call.workbench, hostedSession, path) { call.console?.hooks.refreshPanes() }
     let (report, reply) = try run.run(options, call.files)
     guard let reply, call.isReadByProgram else { return .view(name: "import", report) }
     let notices = report.assumptions.map {
@@ -75,8 +75,10 @@ private struct ImportRun {
   private let workbench: Workbench
   private let hostedSession: HostedSession
   private let path: String
+  private let didLoadBatch: () -> Void
 
-  init(_ workbench: Workbench, _ hostedSession: HostedSession, _ path: String) {
+  init(_ workbench: Workbench, _ hostedSession: HostedSession, _ path: String, didLoadBatch: @escaping () -> Void) {
+    self.didLoadBatch = didLoadBatch
     self.workbench = workbench
     self.hostedSession = hostedSession
     self.path = path
@@ -129,6 +131,7 @@ private struct ImportRun {
         do throws(EngineError) { try execute(statements) } catch {
           throw withFileLineNumbers(error, rows.lines)
         }
+        didLoadBatch()
       }
       return try execute(intake.finishStatements)
     } catch {

@@ -83,6 +83,8 @@ extension Screen {
         size, mode: mode, cardRows: cardRowCount, paneRows: needs.max() ?? 0,
         verdictRows: verdict.layOut(in: verdictRoom, usesASCII: usesASCII))
       layout.boxes = (layout.panes?.divided(into: states.count) ?? []) + [layout.verdict]
+    } else if leadsWithLoad {
+      layout.boxes = boxesUnderLoad(in: room, usesASCII: usesASCII)
     } else if let index = lessonPanes?.enlarged, index < states.count, focus == nil {
       let box = PaneStack.stacked([states[index]], in: room, preferred: 0, usesASCII: usesASCII)[0]
       layout.boxes = states.indices.map { $0 == index ? box : nil }

@@ -47,6 +47,9 @@ extension Screen {
     if columns.count > 1 { hints.append(("Tab", "next session")) }
     if mode != .text { hints.append(("Ctrl-O", isZoomed ? "show panes" : "focus panes")) }
     if mode == .comparison { hints.append(("\\compare off", "end")) }
+    if timedConsoles.contains(where: \.player.hadLoad) {
+      hints.append(clock.isPlaying ? ("\\play off", "pause") : ("\\play", "resume"))
+    }
     hints += [("PgUp", "scroll"), ("\\pane VIEW", "add")]
     let leave = console.player.playback == nil ? ("\\panes off", "leave") : ("Esc", "close")
     return hints + [leave, ("Ctrl-D", "quit")]
@@ -62,10 +65,10 @@ extension Screen {
     let lists = panes[focus].window != nil
     hints += [("↑↓", "select"), ("Enter", lists ? "open" : "explain")]
     if lists { hints.append(("/", "filter")) }
-    if clock.isPresent { hints += [playHint, ("←→", "event")] }
+    if clock.isPresent { hints += [playHint, clock.hasEvents ? ("←→", "event") : ("+-", "speed")] }
     hints +=
       viewHints + (lists ? [("D", "drawing")] : []) + [("z", "zoom")]
-    hints.append(clock.isPresent ? (".", "step") : ("←→", "back, forward"))
+    hints.append(clock.hasEvents ? (".", "step") : ("←→", "back, forward"))
     let canGoBack = isNested(focus) || !filter(ofPane: focus).isEmpty
     let leave = canGoBack ? ("Esc", "back") : closesWithFocus ? ("q", "close") : ("Esc", "prompt")
     return hints + [("?", "keys"), leave]

@@ -88,7 +88,7 @@ extension Screen {
 
   private func timeCommand(for key: ScreenKey) -> KeyResponse? {
     let unit =
-      clock.isPresent && console.player.playback == nil && mode != .comparison ? " event" : ""
+      clock.hasEvents && console.player.playback == nil && mode != .comparison ? " event" : ""
     let command: String? =
       switch key {
       case .left: "back" + unit

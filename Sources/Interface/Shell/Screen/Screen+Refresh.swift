@@ -1,6 +1,7 @@
 import EngineAPI
 import EngineHost
 import Rendering
+import Simulation
 import Workbench
 
 /// Reading the engines' state for the screen.
@@ -8,6 +9,8 @@ extension Screen {
   /// The state of the time controls, for the heading and the key line.
   struct ClockState {
     var isPresent = false
+    /// Whether time can move by one event, as it can in a cluster or a playback.
+    var hasEvents = false
     var isPlaying = false
     var text: FigureText = ""
   }
@@ -42,7 +45,7 @@ extension Screen {
     }
     startsStep = false
     let timed = timedConsoles.first ?? console
-    (timeline, clock, heading) = (timed.player.timeline, Self.clockState(of: timed), currentHeading)
+    (timeline, clock, heading) = (timed.player.timeline, clockState(of: timed), currentHeading)
     columns = sessionColumns
     scrollback.sessions = columns.map(\.label)
   }
@@ -70,6 +73,8 @@ extension Screen {
         slot.side = (side.setting, side.console.workbench)
         return slot
       } ?? views.map { slot($0.name, $0) }
+    if leadsWithLoad, old.first?.view?.shared != .load { lastFocus = 0 }
+    refreshHistories()
     for (index, slot) in slots.enumerated() where slot.view?.shared != .requests {
       if startsStep { slots[index].browser.browser.beginStep() }
       // Clients' statements must not move the rows that the user is reading.
@@ -77,14 +82,14 @@ extension Screen {
       guard !loadItems(follows ? .touched : .same, inPane: index), let view = slot.view else {
         continue
       }
-      var figure = view.figure(
+      var figure = loadFigure(inPane: index) ?? view.figure(
         in: slot.side?.workbench ?? console.workbench, isAwaited: lessonPanes != nil)
       if case .panel(let panel) = figure { figure = .panel(slot.titled(panel)) }
       show(figure, title: slot.side?.setting ?? view.topic, in: slot)
     }
     if followsClients {
       console.itemRecorders.clearMarksAtNextReport()
-    } else if startsStep, mode != .comparison {
+    } else if startsStep, mode != .comparison, !leadsWithLoad {
       revealMarkedPane()
     }
   }
@@ -123,7 +128,7 @@ extension Screen {
 
   private func view(ofSide workbench: Workbench) -> Watch.View? {
     let index = workbench.currentFamilyIndex
-    let kind: Watch.Defaults = workbench.isReplicated(index) ? .family : .sessions
+    let kind: Watch.Defaults = workbench.isReplicated(index) || workbench.hasLoad ? .family : .sessions
     return console.watch.views.last ?? Watch.defaultViews(of: index, kind, in: workbench).first
   }
 
@@ -162,14 +167,22 @@ extension Screen {
     return FigureText(joining: parts, separator: " · ")
   }
 
-  private static func clockState(of console: Console) -> ClockState {
-    let milliseconds = console.player.playback == nil ? console.player.clusterTimeMilliseconds : nil
+  private func clockState(of console: Console) -> ClockState {
+    var milliseconds = console.player.playback == nil ? console.player.clusterTimeMilliseconds : nil
+    let hasEvents = milliseconds != nil || console.player.playback != nil
+    if !hasEvents, console.player.hasLoad {
+      milliseconds = console.workbench.loadTime.map { Int64($0 / Ticks.millisecond) }
+    }
     guard milliseconds != nil || console.player.playback != nil else { return ClockState() }
-    let time = milliseconds.map { "t=\(Math.format(Double($0) / 1000, decimals: 3)) s  " } ?? ""
+    let decimals = isPlayingLoad ? 1 : 3
+    let time = milliseconds.map { "t=\(Math.format(Double($0) / 1000, decimals: decimals)) s  " } ?? ""
     let isPlaying = console.player.isPlaying
-    let state: FigureText =
+    var state: FigureText =
       isPlaying ? "\("▶ playing", .good) \(console.player.speedText)" : "\("‖ paused", .warning)"
-    return ClockState(isPresent: true, isPlaying: isPlaying, text: "\(time)\(state)")
+    if isPlaying, let speed = pacer?.reducedSpeed {
+      state = FigureText("▶ slowed to \(Player.text(ofMeasuredSpeed: speed))", .warning)
+    }
+    return ClockState(isPresent: true, hasEvents: hasEvents, isPlaying: isPlaying, text: "\(time)\(state)")
   }
 
   private var sessionColumns: [SessionColumn] {

@@ -110,6 +110,9 @@ public final class Screen {
   var timelineBar = TimelineBar()
   var promptRowCount = 1
   var isTyping = false
+  /// Set while time plays under a load.
+  var pacer: LoadPacer?
+  var history = StorageHistory()
 
   public init(_ console: Console, rows: Int, columns: Int) {
     self.console = console
@@ -126,6 +129,7 @@ public final class Screen {
     other.player.stopwatch = console.player.stopwatch
     (console, other.screen) = (other, self)
     (slots, sessions, focus, isZoomed, lessonPanes) = ([], nil, nil, false, nil)
+    (pacer, history) = (nil, StorageHistory())
     fitPresentation()
   }
 
@@ -299,13 +303,17 @@ public final class Screen {
 
   /// The real time until ``tick()`` is due; nil while paused.
   public var millisecondsToTick: Int? {
-    timedConsoles.compactMap(\.player.millisecondsToTick).min()
+    isPlayingLoad ? millisecondsToSlice : timedConsoles.compactMap(\.player.millisecondsToTick).min()
   }
 
   /// Advances cluster time or a playback, if that is due.
   public func tick() {
     guard millisecondsToTick == 0 else { return }
-    for console in timedConsoles { console.player.tick() }
+    if isPlayingLoad {
+      runLoadSlice()
+    } else {
+      for console in timedConsoles { console.player.tick() }
+    }
     // Timers change in every tick, and marking them would hide the changes that matter.
     if console.player.playback == nil {
       slots.forEach { $0.pane.clearChangeMarks() }

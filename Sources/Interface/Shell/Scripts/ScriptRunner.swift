@@ -57,6 +57,7 @@ public struct ScriptRunner {
       guard let lineEnd, runLine(to: lineEnd), !console.printer.output.isClosed else { break }
       console.printer.showProgress(
         done: reader.readSizeBytes, of: reader.source.sizeBytes, name: name)
+      if name != nil { console.hooks.refreshPanes() }
     }
     console.printer.endProgress()
     if let failure = reader.source.failure { _ = fail(failure) }

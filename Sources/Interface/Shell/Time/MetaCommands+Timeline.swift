@@ -59,6 +59,7 @@ extension MetaCommand {
           + "runs the next line, Left goes back, and Esc leaves. You can type anything in between.",
         "With no argument, the cluster's simulated clock runs: timers expire and messages arrive "
           + "while you type. Use `\\panes` to watch the messages travel between nodes.",
+        "A load starts the clock by itself, also on one node. `\\play off` pauses it.",
         "The time that passes between two statements counts as one step on the timeline, "
           + "and `\\record` saves it as a single `\\advance`. To advance cluster time in a "
           + "script, use `\\advance` or "
@@ -76,7 +77,7 @@ extension MetaCommand {
         "At the default speed, `auto`, the raft and replicas topologies run at 0.1 times "
           + "real time and slow down to 0.005 times real time while a message is in flight. "
           + "Other topologies slow down for every message except heartbeats, and run at up to "
-          + "10 times real time while nothing happens.",
+          + "10 times real time while nothing happens. A load runs in real time.",
       ], examples: [.init("\\speed 0.01", "runs 10 ms of cluster time per second")],
       argument: .words(["faster", "slower", "auto"])
     ) { (call) throws(EngineError) in try TimelineCommand.speed(call) },

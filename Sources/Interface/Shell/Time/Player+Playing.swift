@@ -82,7 +82,7 @@ extension Player {
     }
     if let (playback, index) = playback {
       if index == playback.frames.count - 1 { show(frame: 0, isAnimated: true) }
-    } else {
+    } else if !hasLoad {
       _ = try workbench.clusterHost()
       if let time = workbench.clusterTime { currentSpeed = nextTick(at: time).speed }
     }
@@ -123,7 +123,14 @@ extension Player {
     }
     scheduleTick()
     guard let time = workbench.clusterTime else { return pause() }
-    do throws(EngineError) { try advanceCluster(from: time) } catch {
+    let (limit, speed) = nextTick(at: time)
+    currentSpeed = speed
+    advance(by: limit, stopsAtEvent: followsEvents(at: time))
+  }
+
+  /// Moves time, and pauses if that fails.
+  func advance(by limit: Tick, stopsAtEvent: Bool) {
+    do throws(EngineError) { try extendPlayedStep(by: limit, stopsAtEvent: stopsAtEvent) } catch {
       pause()
       lines.append("paused: \(error.message)")
     }
@@ -141,17 +148,15 @@ extension Player {
     dueNanoseconds = stopwatch.monotonicNanoseconds + UInt64(milliseconds) * 1_000_000
   }
 
-  private func advanceCluster(from time: ClusterTime) throws(EngineError) {
-    let (limit, speed) = nextTick(at: time)
-    currentSpeed = speed
+  private func extendPlayedStep(by limit: Tick, stopsAtEvent: Bool) throws(EngineError) {
     let step = workbench.pastSteps(countMax: 1).steps.first {
       $0.number == playedStep && ($0.duration ?? 0) + limit <= ClusterCommand.advanceMax
     }
     let (duration, outcome) = try workbench.advance(
-      by: limit, after: step, stopsAtEvent: followsEvents(at: time))
+      by: limit, after: step, stopsAtEvent: stopsAtEvent)
     playedStep = step?.number ?? workbench.steps.last
     recorder?.record(played: duration, in: workbench.currentLabel)
-    if case .tag(let text, _) = outcome, text != ClusterTime.noEventsMessage {
+    if case .tag(let text, _) = outcome, text != ClusterTime.noEventsMessage, workbench.clusterTime != nil {
       lines += text.split(separator: "\n").map(String.init)
     }
   }

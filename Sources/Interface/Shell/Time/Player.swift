@@ -31,6 +31,8 @@ public final class Player {
   /// The last verdict on a JavaScript node, unless another `\shake` has run since.
   var lastLabReport: LabReport?
   var isPlaying = false
+  /// Whether a load was running at the last prompt.
+  var hadLoad = false
   /// Whether another console's screen calls `tick()`, so that `\play` works without a prompt.
   var isDriven = false
   /// Whether other clusters play alongside this one. If so, the speed must not depend on its
@@ -60,12 +62,22 @@ public final class Player {
     self.stopwatch = stopwatch
   }
 
+  /// Whether the controls drive a load, which runs at a constant speed.
+  var hasLoad: Bool { playback == nil && workbench.isLoadRunning }
+
+  private var adaptsSpeed: Bool { !isInLockstep && !hasLoad }
+
   var speedText: String {
     if playback != nil { return Self.text(ofSpeed: frameSpeed) }
+    if hasLoad { return Self.text(ofSpeed: speed ?? 1) }
     return (isPlaying ? currentSpeed : speed).map(Self.text(ofSpeed:)) ?? "auto"
   }
 
   static func text(ofSpeed speed: Double) -> String { decimal(speed, digitCount: 5) + "×" }
+
+  static func text(ofMeasuredSpeed speed: Double) -> String {
+    decimal(speed, digitCount: speed < 0.1 ? 3 : speed < 1 ? 2 : 1) + "×"
+  }
 
   private static func decimal(_ number: Double, digitCount: Int) -> String {
     var text = Math.format(number, decimals: digitCount)
@@ -75,20 +87,20 @@ public final class Player {
 
   /// The speed while no message is about to arrive.
   func baseSpeed(at time: ClusterTime?) -> Double {
-    speed ?? (time?.playsSlowly == true && !isInLockstep ? Self.raftSpeed : 1)
+    speed ?? (time?.playsSlowly == true && adaptsSpeed ? Self.raftSpeed : 1)
   }
 
   /// The speed while a message is about to arrive; nil if time does not slow down for it.
   func messageSpeed(at time: ClusterTime?) -> Double? {
     let base = baseSpeed(at: time)
     // At real-time speed or faster, the user is skipping ahead, so do not slow down.
-    guard slowsForMessages, !isInLockstep, base < 1, time?.playsSlowly == true else { return nil }
+    guard slowsForMessages, adaptsSpeed, base < 1, time?.playsSlowly == true else { return nil }
     return base / Self.messageSlowdown
   }
 
   /// Whether time slows down for each message, and speeds up while nothing happens.
   func followsEvents(at time: ClusterTime?) -> Bool {
-    slowsForMessages && !isInLockstep && time?.playsSlowly == false && time?.frameDuration != nil
+    slowsForMessages && adaptsSpeed && time?.playsSlowly == false && time?.frameDuration != nil
   }
 
   /// How far the next tick advances a cluster, and at what speed.

@@ -66,7 +66,16 @@ struct Watch {
     var chosen = kind == .sessions ? ranked(by: \.sessionPane) : []
     if chosen.isEmpty { chosen = own.count > 1 ? own : Array((own + nodes).prefix(2)) }
     if chosen.isEmpty { chosen = Array(topics.prefix(1)) }
-    return chosen.map { View(familyIndex: familyIndex, topic: $0.name, arguments: []) }
+    var names = chosen.map(\.name)
+    if kind == .family, familyIndex == workbench.currentFamilyIndex, workbench.hasLoad {
+      if let pane = workbench.activitySupport?.pane {
+        let storage = "\(workbench.families[familyIndex].name).\(pane)"
+        names.removeAll { $0 == storage }
+        names.insert(storage, at: workbench.isReplicated(familyIndex) ? names.count : 0)
+      }
+      names.insert(WorkbenchView.load.rawValue, at: 0)
+    }
+    return names.map { View(familyIndex: familyIndex, topic: $0, arguments: []) }
   }
 }
 

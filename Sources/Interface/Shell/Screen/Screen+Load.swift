@@ -1,0 +1,134 @@
+import EngineAPI
+import Rendering
+import Simulation
+import Topologies
+import Workbench
+
+/// Running a load in real time, with or without panes, and the panes that show it.
+extension Screen {
+  /// The height of the load's pane. It is fixed, so that the pane under it stays still.
+  private static let loadRows = 11
+  /// The least heights at which a cluster's picture and any other pane are shown under the load.
+  private static let companionRowsMin = (picture: 14, other: 8)
+
+  /// Whether time is playing under a load.
+  public var isPlayingLoad: Bool { timedConsoles.contains { $0.player.isPlaying && $0.player.hasLoad } }
+
+  /// Starts the clock for a new load, and pauses it after `\undo`, whose steps could otherwise not
+  /// be redone. Called before each prompt.
+  public func followLoads() {
+    let players = timedConsoles.map(\.player)
+    let (hadLoad, hasLoad) = (players.contains(where: \.hadLoad), players.contains(where: \.hasLoad))
+    for player in players { player.hadLoad = hasLoad }
+    defer { resumeLoad() }
+    guard hadLoad || hasLoad, console.player.playback == nil else { return }
+    let hasFuture = players.contains { !$0.workbench.futureSteps(countMax: 1).steps.isEmpty }
+    if !hasLoad || hasFuture && pacer != nil {
+      for player in players { player.pause() }
+    } else if !hadLoad, !hasFuture, script == nil {
+      // A served cluster follows the real clock by itself.
+      for player in players where player.workbench.clusterTime.map({ $0.frameDuration != nil }) ?? true {
+        try? player.start(hasPrompt: true)
+      }
+    }
+  }
+
+  /// Called after a typed statement, whose real time the load does not make up for.
+  public func resumeLoad() {
+    guard isPlayingLoad else { return pacer = nil }
+    pacer?.resume(at: console.player.stopwatch.monotonicNanoseconds)
+  }
+
+  var millisecondsToSlice: Int {
+    let now = console.player.stopwatch.monotonicNanoseconds
+    return Int((max(pacer?.dueNanoseconds ?? now, now) - now + 999_999) / 1_000_000)
+  }
+
+  /// Advances by one slice. The sides of a comparison share it, so their clocks stay equal.
+  func runLoadSlice() {
+    let (players, stopwatch) = (timedConsoles.map(\.player), console.player.stopwatch)
+    var pacer = self.pacer ?? LoadPacer(at: stopwatch.monotonicNanoseconds)
+    let speed = players.first?.speed ?? 1
+    let milliseconds = pacer.nextSlice(at: stopwatch.monotonicNanoseconds, speed: speed)
+    let playing = players.filter { $0.isPlaying && ($0.hasLoad || $0.workbench.clusterTime != nil) }
+    for player in playing where milliseconds > 0 {
+      player.advance(by: milliseconds * Ticks.millisecond, stopsAtEvent: false)
+    }
+    pacer.finishSlice(of: milliseconds, at: stopwatch.monotonicNanoseconds)
+    if let reduced = pacer.reducedSpeed, !pacer.hasReportedSlowdown {
+      pacer.hasReportedSlowdown = true
+      console.player.lines.append(
+        "This machine cannot keep up with the load, so time is slowed to "
+          + "\(Player.text(ofMeasuredSpeed: reduced)). The results are not affected.")
+    }
+    self.pacer = pacer
+    guard !isPlayingLoad || playing.contains(where: { !$0.isPlaying }) else { return }
+    for failed in playing where !failed.isPlaying && failed !== console.player {
+      console.player.lines += failed.lines.suffix(1)
+    }
+    for player in players { player.pause() }
+    self.pacer = nil
+  }
+
+  // Panes.
+
+  /// Whether the default panes are shown, with the load first.
+  var leadsWithLoad: Bool {
+    mode == .panes && console.watch.views.isEmpty && slots.first?.view?.shared == .load
+  }
+
+  /// The load, fitted to its pane.
+  func loadFigure(inPane index: Int) -> Figure? {
+    guard slots[index].view?.shared == .load else { return nil }
+    let room = layout(mode, need: transcriptNeed)
+    var box = room.panes ?? size
+    if isZoomed, focus == index {
+      box = room.body
+    } else if mode == .comparison {
+      box = box.divided(into: slots.count)[index]
+    } else if leadsWithLoad {
+      box.rows = min(box.rows - slots[index].pane.sparklines.count, Self.loadRows)
+    } else if index < drawn.boxes.count, let last = drawn.boxes[index] {
+      box = last
+    }
+    return (slots[index].side?.workbench ?? console.workbench).loadView()?
+      .fitting(columns: box.inner.columns, rows: box.inner.rows).figure()
+  }
+
+  /// Gives each storage pane its history. The load's pane draws the histories of hidden panes.
+  func refreshHistories() {
+    guard mode != .comparison, console.player.playback == nil else { return }
+    history.record(console.workbench, isChanged: startsStep)
+    for slot in slots where !leadsWithLoad || slot.view?.shared != .load {
+      let name = gaugedName(of: slot)
+      slot.pane.sparklines = history.sparklines { $0.panes.contains(name) }
+    }
+  }
+
+  /// The gauges follow a view's default object, so a pane with arguments has no history.
+  private func gaugedName(of slot: Slot) -> String {
+    Workbench.shortName(slot.view?.name ?? "", family: console.workbench.currentFamily?.name ?? "")
+  }
+
+  /// Puts the load on top, and one other pane under it if there is room.
+  func boxesUnderLoad(in room: Area, usesASCII: Bool) -> [Area?] {
+    var boxes = [Area?](repeating: nil, count: slots.count)
+    guard room.rows >= 3 else { return boxes }
+    let chosen = min(focus ?? lastFocus, slots.count - 1)
+    let (load, other) = (slots[0].pane, min(max(1, chosen), slots.count - 1))
+    let name = gaugedName(of: slots[other])
+    load.sparklines = history.sparklines { !$0.panes.contains(name) }
+    let least = name == "cluster" ? Self.companionRowsMin.picture : Self.companionRowsMin.other
+    if other > 0, room.rows >= Self.loadRows + load.sparklines.count + least {
+      let (upper, lower) = room.split(rows: Self.loadRows + load.sparklines.count)
+      (boxes[0], boxes[other]) = (upper, lower)
+    } else {
+      load.sparklines = history.sparklines { _ in true }
+      boxes[chosen] = room
+    }
+    for case (let slot, let box?) in zip(slots, boxes) {
+      slot.pane.layOut(in: box, usesASCII: usesASCII)
+    }
+    return boxes
+  }
+}

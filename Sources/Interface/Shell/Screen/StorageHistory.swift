@@ -1,0 +1,58 @@
+import EngineAPI
+import Rendering
+import Simulation
+import Workbench
+
+/// The recent values of a family's gauges, one for each half second of a load. It belongs to the
+/// screen, so it has only the instants that the screen has shown.
+struct StorageHistory {
+  private static let interval = 500 * Ticks.millisecond
+  private static let valueCountMax = 240
+
+  /// Every series ends at ``lastInterval``.
+  private var series: [(gauge: Gauge, values: [Int?])] = []
+  private var lastInterval = 0
+  private var subject = ""
+
+  /// - Parameter isChanged: whether a typed statement may have changed the current values.
+  mutating func record(_ workbench: Workbench, isChanged: Bool) {
+    guard let time = workbench.loadTime else { return self = StorageHistory() }
+    let (family, now) = (workbench.currentFamilyIndex, time / Self.interval)
+    let subject = "\(family) \(workbench.forks(of: family).current)"
+    guard isChanged || now != lastInterval || subject != self.subject else { return }
+    if subject != self.subject { series = [] }
+    let distance = min(now - lastInterval, Self.valueCountMax)
+    (self.subject, lastInterval) = (subject, now)
+    for index in series.indices {
+      // Going back forgets the later values. A single skipped interval repeats the one before it.
+      let kept = series[index].values.dropLast(max(0, 1 - distance))
+      let filler: Int? = distance == 2 ? kept.last ?? nil : nil
+      let values = Array(kept) + Array(repeating: filler, count: max(0, distance - 1)) + [nil]
+      series[index].values = values.suffix(Self.valueCountMax)
+    }
+    for (gauge, value) in workbench.readGauges() {
+      if let index = series.firstIndex(where: { $0.gauge.label == gauge.label }) {
+        series[index].values = series[index].values.dropLast() + [value]
+      } else {
+        series.append((gauge, [value]))
+      }
+    }
+    series.removeAll { $0.values.allSatisfy { $0 == nil } }
+  }
+
+  func sparklines(where isIncluded: (Gauge) -> Bool) -> [Sparkline] {
+    series.filter { isIncluded($0.gauge) }.map { gauge, values in
+      let text = (values.last ?? nil).map { Self.text(of: $0, gauge.unit) }
+      return Sparkline(gauge.label, values: values, text: text ?? "")
+    }
+  }
+
+  private static func text(of value: Int, _ unit: Gauge.Unit) -> String {
+    switch unit {
+    case .count: "\(value)"
+    case .bytes: ByteText.size(value)
+    case .seconds: "\(value) s"
+    case .entries: counted(value, "entry", "entries")
+    }
+  }
+}

@@ -1,0 +1,69 @@
+import EngineAPI
+import EngineHost
+import Topologies
+
+/// The loads of a family's samples, and the storage activity that the panes show under a load.
+package struct ActivitySupport: Sendable {
+  package let sampleLoads: [SampleLoad]
+  /// The view that is shown with the load on one node; nil for the first default pane.
+  package let pane: String?
+  package let gauges: [Gauge]
+
+  package init(_ sampleLoads: [SampleLoad], pane: String? = nil, gauges: [Gauge]) {
+    (self.sampleLoads, self.pane, self.gauges) = (sampleLoads, pane, gauges)
+  }
+}
+
+/// A sample's mix of requests, and the view that shows whether the sample is loaded. Unlike a query,
+/// a view adds no step, cannot wait, and cannot abort the user's transaction.
+package struct SampleLoad: Sendable {
+  let mix: LoadMix
+  let view: [String]
+  let words: [Substring]
+
+  /// - Parameter words: the names, separated by spaces, that the view's JSON must contain.
+  package init(_ mix: LoadMix, ifView view: String..., mentions words: String = "") {
+    (self.mix, self.view, self.words) = (mix, view, words.split(separator: " "))
+  }
+}
+
+extension Workbench {
+  package var activitySupport: ActivitySupport? { currentFamily?.support(ActivitySupport.self) }
+
+  /// The mix of the first sample that the current family holds.
+  package func sampleLoad() -> LoadMix? {
+    // One shard may hold the object, and any node may be down.
+    let nodes = [[]] + nodeNames(of: currentFamilyIndex).map { ["@\($0)"] }
+    return activitySupport?.sampleLoads.first { load in
+      nodes.contains { node in
+        guard let text = json(ofView: load.view + node)?.serialized() else { return false }
+        let found = text.split { !$0.isLetter && !$0.isNumber && $0 != "_" }
+        return Set(found).isSuperset(of: load.words)
+      }
+    }?.mix
+  }
+
+  /// The current value of each gauge that applies to the current family's topology and data.
+  package func readGauges() -> [(gauge: Gauge, value: Int)] {
+    var views: [[String]: JSON?] = [:]
+    func view(_ words: [String]) -> JSON? {
+      if let known = views[words] { return known }
+      let read = json(ofView: words)
+      views.updateValue(read, forKey: words)
+      return read
+    }
+    return ([Gauge.logLag] + (activitySupport?.gauges ?? [])).compactMap { gauge in
+      gauge.read(view).map { (gauge, $0) }
+    }
+  }
+
+  /// - Parameter words: a view's short name and its arguments.
+  private func json(ofView words: [String]) -> JSON? {
+    guard let host = try? localHost(currentFamilyIndex), !host.isBusy else { return nil }
+    let topic = "\(host.family.name).\(words[0])"
+    guard host.engine.topics.contains(where: { $0.name == topic }),
+      let model = try? host.engine.viewModel(of: topic, arguments: Array(words.dropFirst()))
+    else { return nil }
+    return JSON(reflecting: model)
+  }
+}
