@@ -77,7 +77,10 @@ private struct ImportRun {
   private let path: String
   private let didLoadBatch: () -> Void
 
-  init(_ workbench: Workbench, _ hostedSession: HostedSession, _ path: String, didLoadBatch: @escaping () -> Void) {
+  init(
+    _ workbench: Workbench, _ hostedSession: HostedSession, _ path: String,
+    didLoadBatch: @escaping () -> Void
+  ) {
     self.didLoadBatch = didLoadBatch
     self.workbench = workbench
     self.hostedSession = hostedSession

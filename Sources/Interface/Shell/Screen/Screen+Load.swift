@@ -12,13 +12,17 @@ extension Screen {
   private static let companionRowsMin = (picture: 14, other: 8)
 
   /// Whether time is playing under a load.
-  public var isPlayingLoad: Bool { timedConsoles.contains { $0.player.isPlaying && $0.player.hasLoad } }
+  public var isPlayingLoad: Bool {
+    timedConsoles.contains { $0.player.isPlaying && $0.player.hasLoad }
+  }
 
   /// Starts the clock for a new load, and pauses it after `\undo`, whose steps could otherwise not
   /// be redone. Called before each prompt.
   public func followLoads() {
     let players = timedConsoles.map(\.player)
-    let (hadLoad, hasLoad) = (players.contains(where: \.hadLoad), players.contains(where: \.hasLoad))
+    let (hadLoad, hasLoad) = (
+      players.contains(where: \.hadLoad), players.contains(where: \.hasLoad)
+    )
     for player in players { player.hadLoad = hasLoad }
     defer { resumeLoad() }
     guard hadLoad || hasLoad, console.player.playback == nil else { return }
@@ -27,7 +31,8 @@ extension Screen {
       for player in players { player.pause() }
     } else if !hadLoad, !hasFuture, script == nil {
       // A served cluster follows the real clock by itself.
-      for player in players where player.workbench.clusterTime.map({ $0.frameDuration != nil }) ?? true {
+      for player in players
+      where player.workbench.clusterTime.map({ $0.frameDuration != nil }) ?? true {
         try? player.start(hasPrompt: true)
       }
     }

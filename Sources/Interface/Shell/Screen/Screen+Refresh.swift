@@ -82,8 +82,10 @@ extension Screen {
       guard !loadItems(follows ? .touched : .same, inPane: index), let view = slot.view else {
         continue
       }
-      var figure = loadFigure(inPane: index) ?? view.figure(
-        in: slot.side?.workbench ?? console.workbench, isAwaited: lessonPanes != nil)
+      var figure =
+        loadFigure(inPane: index)
+        ?? view.figure(
+          in: slot.side?.workbench ?? console.workbench, isAwaited: lessonPanes != nil)
       if case .panel(let panel) = figure { figure = .panel(slot.titled(panel)) }
       show(figure, title: slot.side?.setting ?? view.topic, in: slot)
     }
@@ -128,7 +130,8 @@ extension Screen {
 
   private func view(ofSide workbench: Workbench) -> Watch.View? {
     let index = workbench.currentFamilyIndex
-    let kind: Watch.Defaults = workbench.isReplicated(index) || workbench.hasLoad ? .family : .sessions
+    let kind: Watch.Defaults =
+      workbench.isReplicated(index) || workbench.hasLoad ? .family : .sessions
     return console.watch.views.last ?? Watch.defaultViews(of: index, kind, in: workbench).first
   }
 
@@ -175,14 +178,16 @@ extension Screen {
     }
     guard milliseconds != nil || console.player.playback != nil else { return ClockState() }
     let decimals = isPlayingLoad ? 1 : 3
-    let time = milliseconds.map { "t=\(Math.format(Double($0) / 1000, decimals: decimals)) s  " } ?? ""
+    let time =
+      milliseconds.map { "t=\(Math.format(Double($0) / 1000, decimals: decimals)) s  " } ?? ""
     let isPlaying = console.player.isPlaying
     var state: FigureText =
       isPlaying ? "\("▶ playing", .good) \(console.player.speedText)" : "\("‖ paused", .warning)"
     if isPlaying, let speed = pacer?.reducedSpeed {
       state = FigureText("▶ slowed to \(Player.text(ofMeasuredSpeed: speed))", .warning)
     }
-    return ClockState(isPresent: true, hasEvents: hasEvents, isPlaying: isPlaying, text: "\(time)\(state)")
+    return ClockState(
+      isPresent: true, hasEvents: hasEvents, isPlaying: isPlaying, text: "\(time)\(state)")
   }
 
   private var sessionColumns: [SessionColumn] {

@@ -303,7 +303,8 @@ public final class Screen {
 
   /// The real time until ``tick()`` is due; nil while paused.
   public var millisecondsToTick: Int? {
-    isPlayingLoad ? millisecondsToSlice : timedConsoles.compactMap(\.player.millisecondsToTick).min()
+    isPlayingLoad
+      ? millisecondsToSlice : timedConsoles.compactMap(\.player.millisecondsToTick).min()
   }
 
   /// Advances cluster time or a playback, if that is due.

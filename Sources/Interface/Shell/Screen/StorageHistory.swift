@@ -34,7 +34,8 @@ struct StorageHistory {
       if let index = series.firstIndex(where: { $0.gauge.label == gauge.label }) {
         series[index].values = series[index].values.dropLast() + [value]
       } else {
-        series.append((gauge, [value]))
+        let earlier = [Int?](repeating: nil, count: (series.first?.values.count ?? 1) - 1)
+        series.append((gauge, earlier + [value]))
       }
     }
     series.removeAll { $0.values.allSatisfy { $0 == nil } }
@@ -50,7 +51,9 @@ struct StorageHistory {
   private static func text(of value: Int, _ unit: Gauge.Unit) -> String {
     switch unit {
     case .count: "\(value)"
-    case .bytes: ByteText.size(value)
+    case .bytes where value < 1 << 10: "\(value) B"
+    case .bytes where value < 1 << 20: Math.format(Double(value) / 0x1p10, decimals: 1) + " KiB"
+    case .bytes: Math.format(Double(value) / 0x1p20, decimals: 1) + " MiB"
     case .seconds: "\(value) s"
     case .entries: counted(value, "entry", "entries")
     }

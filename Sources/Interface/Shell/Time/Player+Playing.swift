@@ -156,7 +156,9 @@ extension Player {
       by: limit, after: step, stopsAtEvent: stopsAtEvent)
     playedStep = step?.number ?? workbench.steps.last
     recorder?.record(played: duration, in: workbench.currentLabel)
-    if case .tag(let text, _) = outcome, text != ClusterTime.noEventsMessage, workbench.clusterTime != nil {
+    if case .tag(let text, _) = outcome, text != ClusterTime.noEventsMessage,
+      workbench.clusterTime != nil
+    {
       lines += text.split(separator: "\n").map(String.init)
     }
   }

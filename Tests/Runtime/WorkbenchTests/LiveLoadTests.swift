@@ -1,0 +1,73 @@
+import EngineAPI
+import EngineHost
+import Rendering
+import Simulation
+import Testing
+import Workbench
+
+@testable import Shell
+
+/// A load at a terminal, with a virtual stopwatch.
+struct LiveLoadTests {
+  private let stopwatch = VirtualClock()
+  private let screen: Screen
+
+  init() {
+    let workbench = Workbench(
+      families: FamilyScript.all.map(\.family), disks: .memory,
+      clock: WorkbenchClock(virtual: VirtualClock()), interrupt: InterruptFlag())
+    let console = Console(
+      workbench: workbench, presentation: Presentation(), output: TextBuffer(),
+      errors: TextBuffer(), files: SessionFiles())
+    (console.printer.presentation.hasPrompt, console.player.stopwatch) = (true, stopwatch)
+    screen = Screen(console, rows: 35, columns: 120)
+  }
+
+  /// Types the lines and then waits for a second.
+  /// - Returns: the load's time in milliseconds.
+  private func type(_ lines: String...) -> Int {
+    for line in lines {
+      #expect(screen.console.runText(line) == .ok, "\(line)")
+      screen.followLoads()
+    }
+    screen.tick()
+    for _ in 0..<10 {
+      stopwatch.advance(byMilliseconds: 100)
+      while screen.millisecondsToTick == 0 { screen.tick() }
+      screen.refresh()
+    }
+    return (screen.console.workbench.loadTime ?? 0) / Ticks.millisecond
+  }
+
+  @Test func `the time controls drive a load on one node`() {
+    #expect(type("kv", #"\load 10/s INCR n"#) == 1000)
+    #expect(type(#"\play off"#) == 1000)
+    #expect(type(#"\speed 2"#, #"\play"#) == 3000)
+    #expect(type(#"\undo"#) == 1000)
+    #expect(!screen.isPlayingLoad)
+  }
+
+  @Test func `the load is shown above a storage pane with a history`() {
+    _ = type("kv", #"\panes"#, #"\load 10/s SET :n v"#)
+    _ = screen.draw(nil)
+    #expect(screen.slots.prefix(2).map(\.name) == ["load", "kv.memory"])
+    #expect(screen.drawn.boxes.compactMap { $0 }.count == 2)
+    #expect(screen.slots[1].pane.sparklines.map(\.values.count) == [3])
+  }
+
+  /// - Parameter cost: the real nanoseconds that one millisecond of the load takes.
+  @Test(arguments: [100_000, 800_000, 2_000_000])
+  func `slices stay short, and time slows only if it must`(cost: Int) {
+    var (pacer, now, total) = (LoadPacer(at: 0), UInt64(0), 0)
+    while now < 5_000_000_000 {
+      now = max(now, pacer.dueNanoseconds)
+      let slice = pacer.nextSlice(at: now, speed: 1)
+      #expect(slice * cost <= 3_000_000)
+      (now, total) = (now + UInt64(slice * cost), total + slice)
+      pacer.finishSlice(of: slice, at: now)
+    }
+    let speed = min(1, 1e6 / Double(cost))
+    #expect(abs(Double(total) - 5000 * speed) < 50)
+    #expect(abs((pacer.reducedSpeed ?? 1) - speed) < 0.01)
+  }
+}

@@ -1,0 +1,53 @@
+import EngineAPI
+import Samples
+import TestKit
+import Testing
+import Topologies
+import Workbench
+
+/// The samples' own loads, and their effects on storage.
+struct SampleLoadTests {
+  private static let samples: [[String]] = FamilyScript.all.flatMap { script in
+    Sample.allCases.map { [script.name, $0.rawValue] }
+  }
+  /// A family, one of its gauges, and the gauge's behavior.
+  private static let effects: [[String]] = [
+    ["sql", "dead rows", "falls"], ["kv", "evicted", "grows"], ["cql", "memtable", "falls"],
+    ["cql", "SSTables", "falls"], ["search", "segments", "falls"],
+    ["stream", "consumer lag", "grows"], ["queue", "queue depth", "grows"],
+  ].filter { effect in FamilyScript.all.contains { $0.name == effect[0] } }
+
+  private let run = TimelineTests.Prompt()
+
+  @Test(arguments: samples)
+  func `every sample has a load whose requests succeed`(words: [String]) throws {
+    run(words[0])
+    #expect(run.workbench.sampleLoad() == nil)
+    run(#"\sample \#(words[1])"#)
+    #expect(run.workbench.sampleLoad() != nil)
+    run(#"\load 20/s"#, #"\advance 1s"#)
+    let view = try #require(run.workbench.loadView())
+    #expect(view.failed == 0 && view.acknowledged >= 18)
+  }
+
+  @Test(arguments: effects)
+  func `storage reacts within 30 seconds`(effect: [String]) throws {
+    run(effect[0], #"\sample shop"#, #"\load 50/s"#)
+    var values: [Int] = []
+    for _ in 0..<30 {
+      run(#"\advance 1s"#)
+      let value = try #require(run.workbench.readGauges().first { $0.gauge.label == effect[1] })
+        .value
+      values.append(value)
+      if effect[2] == "grows" ? value > values[0] + 50 : values.contains(where: { $0 > value }) {
+        return
+      }
+    }
+    Issue.record("\(effect) did not happen: \(values)")
+  }
+
+  @Test func `a table that only shares a sample's name gets no sample load`() {
+    run("sql", "CREATE TABLE products (id integer PRIMARY KEY, stock integer);")
+    #expect(run.workbench.sampleLoad() == nil)
+  }
+}
