@@ -71,7 +71,10 @@ extension Screen {
     for failed in playing where !failed.isPlaying && failed !== console.player {
       console.player.lines += failed.lines.suffix(1)
     }
-    for player in players { player.pause() }
+    for player in players {
+      player.pause()
+      player.hadLoad = player.hasLoad
+    }
     self.pacer = nil
   }
 
