@@ -134,7 +134,7 @@ final class FaultConsole: Session {
     let (start, eventCount) = (network.now, network.history.eventCount)
     return try traced(listsMessages: countMax != nil) {
       cluster.run(until: start + duration) {
-        network.trace.lines.count >= countMax ?? .max
+        network.trace.lines.count >= countMax ?? .max || cluster.load?.failure != nil
           || stopsAtEvent && network.history.eventCount != eventCount
       }
       if stopsAtEvent { cluster.run(until: start + Ticks.wholeMicroseconds(network.now - start)) }
@@ -146,6 +146,7 @@ final class FaultConsole: Session {
     throws(EngineError) -> [Trace.Line]
   {
     if cluster.environment.interrupt.isSet { throw .interrupted() }
+    cluster.load?.failure = nil
     let (network, skipped) = (cluster.network, cluster.network.skipped)
     (network.trace.isEnabled, network.tracesMessages) = (true, listsMessages)
     defer { network.trace = Trace() }
@@ -156,6 +157,7 @@ final class FaultConsole: Session {
     }
     try engine.advance()
     try engine.model.save()
+    if let error = cluster.load?.failure.take() { throw error }
     return network.trace.lines
   }
 

@@ -18,7 +18,7 @@ extension EngineHost {
       journal.begin(
         .init(
           image: image, seed: seed, nowMilliseconds: clock.nowMilliseconds, cause: cause,
-          holdsChanges: holdsChanges))
+          holdsChanges: holdsChanges, load: savedLoad))
     case .failure(let error)?: journal.discard(error.description)
     case nil: break
     }
@@ -60,7 +60,7 @@ extension EngineHost {
       !journal.isPaused
     else { return }
     guard !isBusy else { return isImageDue = true }
-    let isExact = unmovableSession == nil && engine.restoreStatements != nil
+    let isExact = unmovableSession == nil && engine.restoreStatements != nil && load?.isBusy != true
     guard isExact || needsRestartImage(after: cause) else {
       guard journal.isOverfull || cause != nil else { return }
       guard engine.restartFidelity != .unneeded else {
@@ -73,8 +73,9 @@ extension EngineHost {
     // Short statements do not report their allocations, so check the memory gauge once per image.
     _ = configuration.budget.poll(taking: StatementBudget.readingIntervalBytes)
     do throws(EngineError) {
+      if isExact { load?.disconnect() }
       var segment = try segmentFromFiles(seed: seeds.next())
-      segment.cause = cause
+      (segment.cause, segment.load) = (cause, savedLoad)
       engine.reseed(segment.seed)
       journal.begin(segment)
     } catch {
@@ -145,7 +146,8 @@ extension EngineHost {
   /// take.
   private var isImageTooExpensive: Bool {
     guard let last = journal.segments.last, last.isReplayable else { return false }
-    return last.bytes.count < max(UndoHistory.sizeBytesPerImage, journal.imageSizeBytes)
+    return last.bytes.count + 64 * last.requestCount
+      < max(UndoHistory.sizeBytesPerImage, journal.imageSizeBytes)
   }
 
   func restorableSessions() -> [UndoHistory.RestorableSession]? {

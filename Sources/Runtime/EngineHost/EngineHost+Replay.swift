@@ -6,10 +6,12 @@ extension EngineHost {
   func replay(from first: Int, skipsSlowQueries: Bool) throws(EngineError) {
     holdsChanges = journal.segments[first].holdsChanges
     try runRestoreStatements(journal.segments[first])
+    load = journal.segments[first].load.flatMap { configuration.makeLoad?(engine, clock, $0.state) }
     for segment in journal.segments.indices[first...] {
       if segment > first {
         // This segment's image was discarded, but the engine was reseeded when it was taken.
         clock.nowMilliseconds = journal.segments[segment].nowMilliseconds
+        load?.disconnect()
         engine.reseed(journal.segments[segment].seed)
       }
       journal.digest = 0
@@ -18,6 +20,7 @@ extension EngineHost {
     // This engine was opened from the image, so what it does from now on can be replayed.
     if journal.endsAfterRestartImage { journal.segments[first].isReplayable = true }
     journal.segments[first].isRestart = false
+    countLoadRequests()
     journal.continueFrom(milliseconds: clock.nowMilliseconds)
     _ = takeEngineEvents()
   }
@@ -49,6 +52,9 @@ extension EngineHost {
       clock.nowMilliseconds &+= event.elapsedMilliseconds
       if event.kind == .parameters, case .text(let text) = event.payload {
         parameters = Parameters(journalText: text)
+      } else if event.kind == .load, let command = segment.loadCommands[position.event] {
+        let written = try apply(loadCommand: command)
+        journal.digest? &+= written
       } else {
         try replay(event, parameters, segment.elapsedTimes[position.event])
         parameters = .none
@@ -117,7 +123,7 @@ extension EngineHost {
     case .flush: _ = try? engine.perform(.flush)
     case .compact: _ = try? engine.perform(.compact(oneStep: false))
     case .compactStep: _ = try? engine.perform(.compact(oneStep: true))
-    case .parameters, .command: break
+    case .parameters, .command, .load: break
     }
     _ = takeEngineFinishedWaits()
   }

@@ -67,7 +67,7 @@ extension EngineHost {
     guard !isSuspended else { return }
     dropSessions()
     (engine, disk) = (SuspendedEngine(), MemoryDisk())
-    (stepAwaitingImage, awaitsJournalRestart) = (nil, false)
+    (stepAwaitingImage, awaitsJournalRestart, load) = (nil, false, nil)
   }
 }
 

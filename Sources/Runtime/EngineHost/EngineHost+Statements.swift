@@ -195,6 +195,7 @@ extension EngineHost {
   }
 
   private func takeImageIfDue() {
+    countLoadRequests()
     if journal.needsImage || isImageDue || wasShortOfMemory { takeImage() }
   }
 

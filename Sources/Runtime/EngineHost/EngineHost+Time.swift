@@ -36,20 +36,22 @@ extension EngineHost {
     guard !configuration.hasCheapImages else {
       return try reopen(cause: "\\reset", seed: configuration.seed) { (disk) throws(DiskError) in
         try disk.restore(DiskImage())
-        holdsChanges = false
+        (holdsChanges, load) = (false, nil)
       }
     }
     configuration.clock.set(clock)
     try openEmptyEngine()
     dropSessions()
-    holdsChanges = false
+    (holdsChanges, load) = (false, nil)
     let empty = Self.imageBeforeOpening(MemoryDisk(), configuration)
     beginHistory(after: "\\reset", from: empty, seed: configuration.seed)
   }
 
   /// Simulates a power failure and runs recovery. All sessions are lost.
   public func crash() throws(EngineError) {
-    try reopen(cause: "\\crash", seed: seeds.next()) { (disk) throws(DiskError) in try disk.crash()
+    try reopen(cause: "\\crash", seed: seeds.next()) { (disk) throws(DiskError) in
+      try disk.crash()
+      load?.didCrash()
     }
   }
 
@@ -57,6 +59,7 @@ extension EngineHost {
   public func restart() throws(EngineError) {
     takeImageBeforeStep()
     for hosted in hostedSessions.reversed() { hosted.session.close() }
+    load?.disconnect()
     dropSessions()
     try engine.close()
     try reopen(cause: "\\restart", seed: seeds.next()) { (_) throws(DiskError) in }
@@ -74,6 +77,7 @@ extension EngineHost {
     redoStack.removeAll()
     let image = Self.imageBeforeOpening(disk, configuration)
     try reopenEngine(seed: seed)
+    load?.resume(on: engine, after: cause)
     beginHistory(after: cause, from: image, seed: seed)
   }
 

@@ -23,6 +23,7 @@ public final class EngineHost {
     /// Whether the host resumes unblocked statements (``ResumingEngine``). It must not change,
     /// because a replay has to behave the same way.
     public var resumesWaits = false
+    package var makeLoad: LoadFactory?
 
     public init(
       family: Family, clock: WorkbenchClock, budget: StatementBudget, seed: UInt64,
@@ -86,6 +87,8 @@ public final class EngineHost {
   var isImageDue = false
   /// A step after which the next one should start with an image; see ``takeImageBeforeStep()``.
   var stepAwaitingImage: UInt64?
+  /// Nil until the first `\load`.
+  package internal(set) var load: (any HostedLoad)?
 
   public var family: Family { configuration.family }
 
@@ -205,6 +208,7 @@ public final class EngineHost {
     (holdsChanges, stepAwaitingImage) = (other.holdsChanges, other.stepAwaitingImage)
     self.disk = disk
     swap(&fibers, &other.fibers)
+    load = other.load.take()
     hostedSessions = other.hostedSessions
     for hosted in hostedSessions {
       hosted.host = self
@@ -271,6 +275,7 @@ public final class EngineHost {
   /// Their waiting statements unwind.
   public func dropSessions() {
     fibers.abandon()
+    load?.detach()
     for hosted in hostedSessions { hosted.isOpen = false }
     hostedSessions.removeAll()
     byName.removeAll()

@@ -60,7 +60,10 @@ extension EngineHost {
   }
 
   private func hostEvent(_ event: EngineEvent) -> HostEvent? {
-    guard let session = existingSession(named: event.session) else { return nil }
+    guard let session = existingSession(named: event.session) else {
+      load?.receive(event)
+      return nil
+    }
     let result: HostEvent
     switch event {
     case .finished(let wait):

@@ -141,6 +141,7 @@ extension Workbench {
   ) {
     guard let left = slots[index].current else { return }
     let before = slots[index].layout.selection
+    let hadLoad = left.loadRunner?.isRunning == true
     let cluster = before.cluster.flatMap { slots[index].hosts[$0.lineage] }
     noteEpochs(of: index)
     let step = left.record(command: "\\topology")
@@ -160,6 +161,9 @@ extension Workbench {
         isInMemory
           ? left.journal.unavailableReason : "in a data folder, `\\topology` cannot be undone"
       )
+    }
+    if hadLoad, entered !== left {
+      notices.append(Notice("the load stays with the previous topology; \\load starts a new one"))
     }
     // The reply to `standalone` says so itself.
     if cluster?.holdsChanges == true, slots[index].cluster != nil,

@@ -230,6 +230,9 @@ public final class Workbench {
       journalDisabledReason: options.keepsJournal ? nil : "this mode has no undo history",
       callDepthMax: options.callDepthMax)
     configuration.resumesWaits = options.servesClients
+    configuration.makeLoad = { [budget, seed = options.seed] engine, clock, saved in
+      LoadRunner(engine, clock: clock, budget: budget, seed: seed, saved: saved)
+    }
     return configuration
   }
 

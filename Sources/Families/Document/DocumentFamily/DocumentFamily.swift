@@ -15,6 +15,7 @@ public var documentFamily: Family {
     .adding { ReplicationSupport.mongoDB }
     .adding { ClusterSupport.mongoDB }
     .adding { ShakeSupport.mongoDB }
+    .adding { LoadSupport.mongoDB }
     .adding { ShardingSupport { DocumentRouter(by: $0) } }
     .adding { DocumentSample() as any SampleWriter }
     .adding {

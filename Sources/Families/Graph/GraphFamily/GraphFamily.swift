@@ -13,6 +13,7 @@ public var graphFamily: Family {
     .adding { ReplicationSupport.neo4j }
     .adding { ClusterSupport.neo4j }
     .adding { ShakeSupport.neo4j }
+    .adding { LoadSupport.neo4j }
     .adding { GraphSample() as any SampleWriter }
     .adding { shellSupport }
     .adding { faultSupport }

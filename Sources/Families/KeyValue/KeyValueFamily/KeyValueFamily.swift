@@ -19,6 +19,7 @@ public var keyValueFamily: Family {
     .adding { KeyValueSample() as any SampleWriter }
     .adding { ChangeCaptureSupport(target: KeyValueTarget()) }
     .adding { ShakeSupport.redis }
+    .adding { LoadSupport.redis }
     .adding { shellSupport }
     .adding { faultSupport }
 }

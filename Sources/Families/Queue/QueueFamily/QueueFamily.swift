@@ -15,6 +15,7 @@ public var queueFamily: Family {
     .adding { ReplicationSupport.rabbitMQ }
     .adding { ClusterSupport.rabbitMQ }
     .adding { ShakeSupport.rabbitMQ }
+    .adding { LoadSupport.rabbitMQ }
     .adding { QueueSample() as any SampleWriter }
     .adding { shellSupport }
     .adding { faultSupport }

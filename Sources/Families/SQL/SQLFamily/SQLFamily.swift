@@ -15,6 +15,7 @@ public var sqlFamily: Family {
     .adding { ReplicationSupport.postgres }
     .adding { ClusterSupport.postgres }
     .adding { ShakeSupport.postgres }
+    .adding { LoadSupport.postgres }
     .adding { ShardingSupport { SQLRouter(by: $0) } }
     .adding { SQLSample() as any SampleWriter }
     .adding { ChangeCaptureSupport(sources: { [LogSource(table: $0), TriggerSource(table: $0)] }) }

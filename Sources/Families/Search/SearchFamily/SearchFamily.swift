@@ -17,6 +17,7 @@ public var searchFamily: Family {
     .adding { IndexExport.support }
     .adding { ClusterSupport.search }
     .adding { ShakeSupport.search }
+    .adding { LoadSupport.search }
     .adding { shellSupport }
     // A test finds the documents that were loaded for it, even without a refresh.
     .adding { CopySupport.filesOnly }

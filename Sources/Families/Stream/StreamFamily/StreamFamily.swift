@@ -14,6 +14,7 @@ public var streamFamily: Family {
     .adding { ReplicationSupport.kafka }
     .adding { ClusterSupport.kafka }
     .adding { ShakeSupport.kafka }
+    .adding { LoadSupport.kafka }
     .adding { ShardingSupport(assignsPartitions: true) { _ in StreamRouter() } }
     .adding { StreamSample() as any SampleWriter }
     .adding { ChangeCaptureSupport(log: { ChangeTopic(name: $0, source: $1) }) }

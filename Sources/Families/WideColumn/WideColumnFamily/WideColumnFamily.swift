@@ -15,6 +15,7 @@ public var wideColumnFamily: Family {
     .adding { ReplicationSupport.cassandra }
     .adding { RingSupport.cassandra }
     .adding { ShakeSupport.cassandra }
+    .adding { LoadSupport.cassandra }
     .adding { WideColumnSample() as any SampleWriter }
     .adding { ChangeCaptureSupport(target: WideColumnTarget()) }
     .adding { shellSupport }

@@ -113,7 +113,7 @@ extension MetaCommand {
       "Without such a cluster, it advances the clock that all families share, and shows the new "
         + "time. DURATION is a number followed by ms, s, m, h or d. Events scheduled during that "
         + "interval, such as key expirations, are processed in order. `\\undo` does not set this "
-        + "clock back.",
+        + "clock back. Under a `\\load`, it also sends that time's requests, which `\\undo` reverts.",
     ], examples: [.init("\\advance 60s", "expires a key that has a TTL of one minute")]
   ) { (call) throws(EngineError) in try ClockCommand.advance(call) }
 }
@@ -179,6 +179,7 @@ private enum ForkCommand {
 extension Workbench {
   /// Whether there is no cluster for cluster commands to act on, so `\advance` moves the clock.
   var advancesClock: Bool {
+    if hasStandaloneLoad { return true }
     do throws(EngineError) {
       _ = try clusterHost()
       return false
@@ -210,7 +211,7 @@ private enum ClockCommand {
     guard let duration = DurationText.milliseconds(text) else { throw call.usageError() }
     try workbench.waitForStatements()
     let step = workbench.steps.last + 1
-    try workbench.moveClock(byMilliseconds: duration)
+    try workbench.advanceClock(byMilliseconds: duration)
     if !workbench.steps.isHeld { workbench.steps.rename(step, to: "\\advance \(text)") }
     return time(of: workbench.clock)
   }

@@ -55,7 +55,7 @@ public final class RecoveryLog {
     let isAboutHere = call.namesLocalEngine ?? (!isAtServer || name == "set" || name == "unset")
     guard isAboutHere, !PasswordText.isIn("\\\(name) \(call.rest)") else { return false }
     // Clusters are not recovered, and neither is their time.
-    let movesClock = name == "advance" && workbench.advancesClock
+    let movesClock = (name == "advance" || name == "load") && workbench.advancesClock
     guard Self.loggedCommands.contains(name) || movesClock
     else { return false }
     let session = workbench.currentSessionName

@@ -91,6 +91,8 @@ extension Cluster {
     }
     guard network.state(of: node) != .stopped else { return }
     attempt(on: node) { () throws(EngineError) in try model?.prepareToStop(node, mode) }
+    keepsPageCache = mode != .power
+    defer { keepsPageCache = false }
     try apply(.stop(node))
   }
 

@@ -70,6 +70,8 @@ extension Cluster {
 
   /// Runs the network until every ``when(_:within:done:)`` has ended.
   func awaitConditions() {
+    // A load never stops adding conditions, and time passes for them anyway.
+    guard load?.isRunning != true else { return }
     while !conditions.isEmpty { wait(atMost: Ticks.second) { conditions.isEmpty } }
   }
 
@@ -127,6 +129,7 @@ extension Cluster {
     uninterrupted {
       network.wait(atMost: duration) {
         collectEvents()
+        load?.pump()
         return isDone()
       }
     }
@@ -138,6 +141,7 @@ extension Cluster {
     uninterrupted {
       network.run(until: end) {
         collectEvents()
+        load?.pump()
         return isDone()
       }
     }

@@ -64,6 +64,11 @@ package final class Cluster {
   /// The node that the running statement has told to shut down, once the statement has ended.
   package var requestedStop: (node: Int, mode: StopMode)?
   var faultMemory = FaultMemory()
+  /// Sends requests whenever time passes. The engine's host owns it.
+  weak var load: LoadRunner?
+  package internal(set) var ledger = WriteLedger()
+  /// Whether the node that is being stopped keeps its unsynced writes.
+  package internal(set) var keepsPageCache = false
   /// By node: when it will have served the requests in its queue.
   var busyUntil: [Int: Tick] = [:]
   /// The record of the statement that the prompt is waiting for.

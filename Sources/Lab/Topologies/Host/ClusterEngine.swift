@@ -43,7 +43,10 @@ package final class ClusterEngine: Engine {
 
   package func advance() throws(EngineError) {
     cluster.uninterrupted {
-      cluster.network.followClock(afterEvent: cluster.collectEvents)
+      cluster.network.followClock {
+        cluster.collectEvents()
+        cluster.load?.pump()
+      }
       for node in cluster.nodes { cluster.advanceEngines(of: node.id) }
       cluster.collectEvents()
       cluster.awaitConditions()

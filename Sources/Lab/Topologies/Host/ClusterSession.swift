@@ -58,6 +58,7 @@ final class ClusterSession: Session {
     let pending = PendingStatement(statement, of: client)
     (pending.done, pending.isConcurrent) = (done, isConcurrent)
     pending.start = cluster.network.now
+    pending.receipt = cluster.ledger.nextReceipt.take()
     cluster.network.history.noteStatement(at: pending.start)
     cluster.pending.removeAll { $0.done == nil && $0.isFinished }
     prepareTiming(of: pending)
@@ -124,7 +125,7 @@ final class ClusterSession: Session {
   }
 
   /// A driver's packets are held at the port instead, so that its own timeouts apply.
-  private func requireReachableNode() throws(EngineError) {
+  func requireReachableNode() throws(EngineError) {
     guard cluster.nodes.contains(where: \.isCutFromClients) else { return }
     let node = cluster.nodes[client.node ?? engine.model.defaultNode]
     guard node.isCutFromClients else { return }

@@ -10,6 +10,8 @@ package final class PendingStatement {
   package let statement: ClientStatement
   package let client: ClientIdentity
   var start: Tick = 0
+  /// If it is set, the model enters the statement's writes in the ``WriteLedger``.
+  package internal(set) var receipt: WriteReceipt?
   /// Whether other statements are in flight, so that this one should not run the network.
   var isConcurrent = false
   /// Whether it is a request of a load, which waits only for what a real client waits for.

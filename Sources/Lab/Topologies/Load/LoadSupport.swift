@@ -25,10 +25,20 @@ package struct LoadSupport: Sendable {
   package let simple: LoadMix
   /// Statements that run in the sessions of every load, so that writes are acknowledged.
   package var sessionSetup: [String] = []
+  /// The kinds of write whose loss is not detected, such as those that are never logged.
+  package var untracked: String?
 
   package init(setup: [String], write: String, read: String) {
     var mix = LoadMix("reads and writes", requests: [write, read])
     mix.setup = setup
     simple = mix
+  }
+}
+
+extension ClusterEngine {
+  /// The value of `:replicas`: up to three in each data center of a ring, and otherwise one.
+  package var usualReplicationFactor: Int {
+    guard model is RingCluster else { return 1 }
+    return max(1, min(3, model.memberNodes.count / cluster.topology.ring.dataCenterCount))
   }
 }

@@ -17,6 +17,7 @@ extension LogShippingCluster {
     guard machines[node].appliedIndex < index else { return }
     let known = committed.lastIndex
     committed.record(raft[node])
+    noteTerms(after: known)
     if (known..<committed.lastIndex).contains(where: {
       committed[$0 + 1]?.isMembershipChange == true
     }) {

@@ -23,6 +23,8 @@ final class LogShippingCluster: ClusterModel {
   var machines: [ReplicaMachine] = []
   var steps = StepStore()
   var committed = CommittedLog()
+  /// The first committed entry of each term.
+  var termStarts: [(term: Int, index: Int)] = []
   var persisted = PersistedLog()
   var clients = ClientSessionState()
   /// The node that `\leave` is removing.

@@ -121,6 +121,9 @@ final class LogShippingConnection: ClusterConnection {
         do throws(EngineError) { _ = try model.append(statement.label, at: leader) } catch {
           return pending.fail(error)
         }
+        if running.engine.changeCount != changeCount {
+          model.noteWrite(of: pending, at: leader, after: 0)
+        }
         model.confirmLog(of: leader, requirement) { pending.finish($0.flatMap { _ in result }) }
       }
     // The log records of BEGIN and ROLLBACK affect no other client, and go with the next write.
@@ -134,6 +137,8 @@ final class LogShippingConnection: ClusterConnection {
       model.clients.recordSetting(setting, String(decoding: text, as: UTF8.self), of: client.name)
     }
     // A failed statement, such as an aborted script, may still have written data.
+    let lastIndex = raft[leader].log.lastIndex
+    defer { model.noteWrite(of: pending, at: leader, after: lastIndex) }
     let isAboutData = outcome?.isSessionOnly(replication) != true
     try model.replicate(statement.label, from: leader, requirement, isAboutData: isAboutData) {
       if case .success(false) = $0, outcome != nil { return onStaleRead() }

@@ -39,6 +39,7 @@ final class RingClient: ClusterConnection {
     } done: { [self] result in
       cluster.network.afterEvent { [self] in
         cluster.finish(run)
+        if let receipt = pending.receipt { cluster.noteWrites(of: run, for: receipt) }
         if !pending.isConcurrent { cluster.settle(run.activity) }
         if let end = run.end { pending.trip?.exclude(cluster.network.now - end) }
         if !run.operations.isEmpty { lastRun = run }

@@ -57,6 +57,7 @@ extension ShardedCluster {
   package func stop(_ node: Int) {
     commitNodes.stop(node)
     guard let running = shards[node].running else { return }
+    cluster.ledger.stop(node, keepsPageCache: cluster.keepsPageCache)
     deliverEvents()
     shards[node].running = nil
     // Abort the split, because the copy may contain writes that the crash lost.

@@ -92,6 +92,7 @@ extension ShardedCluster {
 
   package func session(of client: ShardClient, at node: Int) throws(EngineError) -> any Session {
     let running = try running(at: node)
+    observeWrites(at: node, isAfterRequest: true)
     if let session = running.sessions[client.name] { return session }
     let session = try running.engine.openSession(named: client.name)
     running.sessions[client.name] = session
@@ -103,6 +104,7 @@ extension ShardedCluster {
   package func flush(_ node: Int) throws(EngineError) {
     guard let running = shards[node].running else { return }
     try running.engine.flushBuffers()
+    observeWrites(at: node, isAfterRequest: true)
     let operations = shards[node].disk.takeOperations()
     let count = running.engine.changeCount
     if count != running.changeCount || (count == nil && operations.contains(where: \.isChange)) {
@@ -120,9 +122,12 @@ extension ShardedCluster {
     let start = network.now
     // The shard map must not change while a statement is executing.
     executingCount += 1
+    cluster.ledger.routedReceipt = client.current?.receipt
+    for node in shards.indices { observeWrites(at: node, isAfterRequest: false) }
     client.route = Route(statement: statement.label, shardCount: serving.count)
     defer {
       executingCount -= 1
+      cluster.ledger.routedReceipt = nil
       if !cluster.isShutDown { continueSplit() }
       client.route.duration = network.now - start
     }

@@ -23,7 +23,7 @@ extension UndoHistory {
     public var payload: Payload
 
     /// Whether the event is a statement that changed data.
-    var isWrite: Bool { !isIdle && (kind == .statement || kind == .words) }
+    var isWrite: Bool { !isIdle && (kind == .statement || kind == .words || kind == .load) }
 
     /// The start of the event's text.
     var description: String {

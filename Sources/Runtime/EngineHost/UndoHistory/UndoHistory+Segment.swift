@@ -29,6 +29,12 @@ extension UndoHistory {
     var isRestart = false
     /// ``EngineHost/holdsChanges`` when the image was taken.
     var holdsChanges = false
+    /// The state of the ``HostedLoad`` when the image was taken.
+    var load: (state: any Sendable, requestCount: Int)?
+    /// The payloads of the `load` events, by event index.
+    var loadCommands: [Int: any Sendable] = [:]
+    /// The number of requests that loads have sent since the image.
+    var requestCount = 0
     public var bytes: [UInt8] = []
     /// The start offset of each event in `bytes`.
     public var offsets: [UInt32] = []
@@ -46,7 +52,8 @@ extension UndoHistory {
 
     /// The approximate size in memory, without the image.
     var sizeBytes: Int {
-      256 + bytes.count + offsets.count * 8 + elapsedSizeBytes + closedSessions.count * 64
+      256 + bytes.count + offsets.count * 8 + elapsedSizeBytes
+        + (closedSessions.count + loadCommands.count) * 64
     }
   }
 }

@@ -30,6 +30,8 @@ public struct UndoHistory {
   /// The number of events in a segment after which a new image is due.
   public static let eventCountPerImage = 16_384
   static let sizeBytesPerImage = 1 << 20
+  /// The number of a load's requests beyond which replaying a cluster would take too long.
+  private static let replayedRequestCountMax = 100_000
   public static let imageCountMax = 32
   public static let sizeBytesMax = 16 << 20
   /// For images above this size, only ``largeImageCountMax`` are kept.
@@ -42,6 +44,8 @@ public struct UndoHistory {
       compactStep, parameters, unblock
     /// A step of the workbench, such as `\topology`, that the engine does not see.
     case command
+    /// A command of the ``HostedLoad``.
+    case load
   }
 
   /// The information needed to restore a session.
@@ -137,7 +141,7 @@ public struct UndoHistory {
   var needsImage: Bool {
     let last = segments.count - 1
     guard last >= 0, !isPaused else { return false }
-    return segments[last].offsets.count >= Self.eventCountPerImage
+    return segments[last].offsets.count + segments[last].requestCount >= Self.eventCountPerImage
       || segments[last].bytes.count >= Self.sizeBytesPerImage
   }
 
@@ -148,7 +152,9 @@ public struct UndoHistory {
 
   /// Whether the last segment is about to exceed that limit.
   var isNearlyFull: Bool {
-    !segments.isEmpty && segments[segments.count - 1].sizeBytes > Self.sizeBytesMax / 16 * 15
+    guard let last = segments.indices.last else { return false }
+    return segments[last].sizeBytes > Self.sizeBytesMax / 16 * 15
+      || segments[last].requestCount > Self.replayedRequestCountMax
   }
 
   /// See ``Segment/isRestart``.
@@ -194,6 +200,13 @@ public struct UndoHistory {
   mutating func record(command: String, by origin: Origin) {
     guard isRecording else { return }
     segments[segments.count - 1].append(command: command, by: origin)
+  }
+
+  mutating func record(loadCommand: any Sendable, by origin: Origin) {
+    guard isRecording, !isPaused else { return }
+    let position = end
+    segments[position.segment].loadCommands[position.event] = loadCommand
+    record(.load, by: origin)
   }
 
   /// Records the statements of a pipeline, each as a step.

@@ -22,6 +22,9 @@ struct ClockMoves {
   var lastStep: UInt64 { moves.last?.step ?? 0 }
 
   mutating func note(step: UInt64, total: Int64, by milliseconds: Int64? = nil) {
+    // A step of a running load moves the clock many times.
+    let earlier = moves.last?.step == step ? moves.removeLast().milliseconds : nil
+    let milliseconds = milliseconds.map { $0 + (earlier ?? 0) }
     if moves.count == Self.countMax {
       dropped = moves[Self.countMax / 2 - 1]
       moves.removeFirst(Self.countMax / 2)

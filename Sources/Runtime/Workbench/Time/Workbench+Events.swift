@@ -66,11 +66,19 @@ extension Workbench {
   package func advance(
     by limit: Tick, after step: Step? = nil, stopsAtEvent: Bool = true, isPreview: Bool = false
   ) throws(EngineError) -> (duration: Tick, outcome: Outcome) {
-    let start = clusterTime?.advanced ?? 0
-    let outcome = try runClusterCommand(
-      ClusterCommand.run(for: limit, stopsAtEvent: stopsAtEvent, isPreview: isPreview),
-      continuesStep: step != nil, isPreview: isPreview)
-    let duration = (clusterTime?.advanced ?? 0) - start
+    let (duration, outcome): (Tick, Outcome)
+    if hasStandaloneLoad, !stopsAtEvent, !isPreview {
+      let milliseconds = max(1, limit / Ticks.millisecond)
+      try advanceClock(byMilliseconds: Int64(milliseconds), continuesStep: step != nil)
+      duration = milliseconds * Ticks.millisecond
+      outcome = .tag(ClusterTime.noEventsMessage, notices: [])
+    } else {
+      let start = clusterTime?.advanced ?? 0
+      outcome = try runClusterCommand(
+        ClusterCommand.run(for: limit, stopsAtEvent: stopsAtEvent, isPreview: isPreview),
+        continuesStep: step != nil, isPreview: isPreview)
+      duration = (clusterTime?.advanced ?? 0) - start
+    }
     let total = (step?.duration ?? 0) + duration
     if !steps.isHeld {
       steps.rename(step?.number ?? steps.last, to: "\\advance \(Ticks.argumentText(total))")

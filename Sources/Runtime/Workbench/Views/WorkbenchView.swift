@@ -2,11 +2,12 @@ import EngineAPI
 
 /// A view that spans the families. It can be read while a statement is paused.
 package enum WorkbenchView: String {
-  case requests, flow, capacity
+  case requests, flow, capacity, load
 
   var topic: Topic {
     switch self {
     case .requests: Topic(rawValue, "the clients' recent requests, with rates and latencies")
+    case .load: Topic(rawValue, "the throughput, errors, latency and lost writes of \\load")
     case .flow: Topic(rawValue, "the changes that each \\flow has delivered, and its backlog")
     case .capacity: Topic(rawValue, "each node's load in the last \\judge, against its capacity")
     }
@@ -37,12 +38,18 @@ extension Workbench {
   /// The topics of the views that span the families, if they have anything to show.
   package var sharedTopics: [Topic] {
     (monitorsRequests ? [WorkbenchView.requests.topic] : [])
+      + (hasLoad ? [WorkbenchView.load.topic] : [])
       + (flows.isEmpty ? [] : [WorkbenchView.flow.topic])
       + (capacity.nodes.isEmpty ? [] : [WorkbenchView.capacity.topic])
   }
 
   func viewModel(of view: WorkbenchView) throws(EngineError) -> any ViewModel {
     if view == .capacity { return capacity }
+    if view == .load {
+      if let model = loadView() { return model }
+      throw EngineError(
+        "reference", .reference, "no load has run", hint: "`\\load 50/s` starts one.")
+    }
     guard view == .flow else { return try requestReport().viewModel() }
     guard !flows.isEmpty else {
       throw EngineError(

@@ -43,10 +43,25 @@ extension StreamingServer {
     return zip(keys, history.forks.map(\.startLSN) + [.max]).map { ($0, min($1, database.endLSN)) }
   }
 
+  /// The key of the current timeline, and where its last commit ends.
+  var lastCommit: (key: Int, lsn: UInt64)? {
+    guard !isStandby, let key = timelineEnds.last?.key else { return nil }
+    return model.recentCommits[key]?.last.map { (key, $0) }
+  }
+
+  /// Enters a statement's commit in the ledger, if there has been one since `earlier`.
+  func noteCommit(for receipt: WriteReceipt, since earlier: UInt64?) {
+    guard let (key, lsn) = lastCommit, lsn != earlier else { return }
+    cluster.ledger.add(receipt, at: Int(lsn), in: "WAL \(key)") {
+      WriteLedger.Log(id: "", leaderTerm: history.current, entryTerm: key)
+    }
+  }
+
   /// Remembers where a commit ends, because the WAL can be read only from its start.
   /// - Parameter isCommit: false to forget only the commits that a crash has lost.
   func noteEndOfWAL(isCommit: Bool) {
     guard !isStandby, let (key, end) = timelineEnds.last else { return }
+    if !isCommit { cluster.ledger.truncate("WAL \(key)", after: Int(end)) }
     let kept = (model.recentCommits[key] ?? []).filter { isCommit ? $0 < end : $0 <= end }
     model.recentCommits[key] = (kept + (isCommit ? [end] : [])).suffix(LogTail.entryCountMax)
   }

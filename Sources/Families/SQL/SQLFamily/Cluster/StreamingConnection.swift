@@ -149,10 +149,12 @@ final class StreamingConnection: ClusterConnection {
   private func run(_ pending: PendingStatement, on server: StreamingServer) {
     let changeCount = database.engine.changeCount
     let wasPaused = database.isReplayPaused
+    let lastCommit = pending.receipt == nil ? nil : server.lastCommit?.lsn
     cluster.execute(pending, in: local, of: database.engine) { [self] result in
       if database.engine.changeCount != changeCount || database.isReplayPaused != wasPaused {
         cluster.changes += 1
       }
+      if let receipt = pending.receipt { server.noteCommit(for: receipt, since: lastCommit) }
       if let wait = database.takeCommitWait(of: local), !server.isConfirmed(wait) {
         hold(result, of: pending, until: wait, on: server)
       } else {

@@ -146,6 +146,7 @@ final class KafkaConnection: ClusterConnection {
     }
     if !isDecided, let last = attempts.last { throw gateway.timeoutError(of: last.effects) }
     if let index = statuses().firstIndex(of: .committed) {
+      if let receipt = pending.receipt { note(attempts[index].effects, for: receipt) }
       if client.node == nil {
         // The records are committed, so a leader that stops now does not fail the command.
         try waiter.wait { (done: @escaping Completion<Void>) in
@@ -176,6 +177,16 @@ final class KafkaConnection: ClusterConnection {
     let start = network.now
     _ = try wait(waiter, atMost: Self.backgroundWait) { [gateway] in gateway.isFullyReplicated }
     pending.trip?.exclude(network.now - start, isBeforeRequest: isBeforeRequest)
+  }
+
+  private func note(_ effects: StatementEffects, for receipt: WriteReceipt) {
+    for range in effects.producedRanges {
+      model.cluster.ledger.add(receipt, at: range.lastOffset, in: range.logName) {
+        WriteLedger.Log(contains: { audit, offset in
+          (audit.model as? KafkaCluster)?.shared.flatMap { range.isKept(offset, in: $0.gateway) }
+        })
+      }
+    }
   }
 
   private func wait(_ waiter: Waiter, atMost timeout: Tick, until holds: @escaping () -> Bool)

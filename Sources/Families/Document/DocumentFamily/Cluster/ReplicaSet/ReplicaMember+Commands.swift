@@ -181,7 +181,10 @@ extension ReplicaMember {
     if isWrite, isPrimary { didWrite(isJournaled: write.isJournaled) }
     guard response.error == nil, request.mode != .dryRun else { return done(response) }
     if isWrite, request.name != "abortTransaction" {
-      return awaitReplication(write, of: command) { error in
+      let written = store.last
+      return awaitReplication(write, of: command) { [self] error in
+        // After an error, the client may retry the write on another primary.
+        if error == nil, written != before { noteWrite(at: written, of: request) }
         response.concernError = error
         done(response)
       }

@@ -36,6 +36,15 @@ extension DocumentCluster {
 }
 
 extension ReplicaMember {
+  /// Enters a request's oplog entry in the ledger.
+  func noteWrite(at point: OpTime, of request: MemberRequest) {
+    guard let receipt = request.pending?.receipt else { return }
+    let name = model.isSharded ? configuration.name : ""
+    model.cluster.ledger.add(
+      receipt, at: Int(clamping: point.timestamp.word), in: "oplog \(name) \(point.term)"
+    ) { WriteLedger.Log(id: name, leaderTerm: point.term, entryTerm: point.term) }
+  }
+
   fileprivate func tail(named name: String, count: Int = LogTail.entryCountMax) -> LogTail {
     func position(_ point: OpTime) -> Int { Int(clamping: point.timestamp.word) }
     let entries = store.newestEntries(count).map {

@@ -238,6 +238,7 @@ final class RedisConnection: ClusterConnection {
       }
       guard server.writeCount != writeCount else { return pending.finish(result) }
       lastOffset = server.history.offset
+      if let receipt = pending.receipt { server.noteWrite(for: receipt) }
       let count = deployment.options.awaitedCount(of: deployment.replicaCount(of: server))
       guard count > 0, server.primary == nil else { return pending.finish(result) }
       server.wait(for: count, offset: server.history.offset, timeout: Self.acknowledgmentTimeout) {

@@ -70,10 +70,7 @@ extension RedisServer {
       end: (earlier == nil ? history.offset : offsets.last ?? 0, ""))
     tail.id = history.firstID
     tail.isLeader = primary == nil
-    // Of two primaries in one epoch, the sentinels' choice is the newer.
-    tail.term =
-      bus.map { $0.roles[$0.shardPrimary].configEpoch }
-      ?? 2 * configuration.monitored.configEpoch + (sentinel?.primary == (primary ?? id) ? 1 : 0)
+    tail.term = leaderTerm
     guard earlier == nil else { return tail }
     tail.contains = { entry in
       ends.first { $0.key == entry.term }.map { entry.position <= $0.offset }

@@ -24,6 +24,8 @@ final class RedisDeployment: FamilyClusterModel {
   private var lastStopped: RedisServer?
   /// For `\view cluster`: each server's history at its last crash, and the writes that it lost.
   private(set) var crashes: [Int: (history: ReplicationHistory, lostCount: Int)] = [:]
+  /// The writes that each node's disk had when it last stopped.
+  private(set) var storedLineages: [Int: WriteLineage] = [:]
 
   init(_ cluster: Cluster) throws(EngineError) {
     (self.cluster, network) = (cluster, cluster.network)
@@ -144,8 +146,14 @@ final class RedisDeployment: FamilyClusterModel {
   func stop(_ node: Int) {
     guard let server = servers[node].take() else { return }
     crashes[node] = (server.history, server.node.engine.unsyncedWrites.recordCount)
+    storedLineages[node] = cluster.keepsPageCache ? server.history.lineage : server.syncedLineage
     server.stop()
     lastStopped = server
+  }
+
+  func wipe(_ node: Int) throws(EngineError) {
+    try cluster.nodes[node].replaceData(with: DiskImage())
+    storedLineages[node] = storedLineages[node]?.droppingLast(.max)
   }
 
   func bootstrap() throws(EngineError) {

@@ -72,7 +72,8 @@ extension RedisServer {
     if !isRepeated { resyncCounts.full += 1 }
     if !isRepeated, offset > 0 { resyncCounts.refused += 1 }
     let (dataset, new) = (
-      node.dataset, ReplicationHistory(id: newID, offset: end, firstID: history.firstID)
+      node.dataset,
+      ReplicationHistory(id: newID, offset: end, firstID: history.firstID, lineage: history.lineage)
     )
     send("+FULLRESYNC with a snapshot", to: replica) {
       $0.load(dataset, new, common: common, on: connection)

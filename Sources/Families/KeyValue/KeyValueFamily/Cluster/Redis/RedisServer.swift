@@ -78,7 +78,7 @@ final class RedisServer {
     (self.id, self.deployment) = (id, deployment)
     configuration = try NodeConfiguration(of: cluster.nodes[id], nodeCount: cluster.nodes.count)
     node = try KeyValueNode(cluster.environment(of: id, disk: try cluster.nodes[id].dataDisk()))
-    history = ReplicationHistory(id: deployment.randomID())
+    history = ReplicationHistory(id: deployment.randomID(), lineage: deployment.storedLineages[id])
     (runID, lastPing) = (deployment.randomID(), cluster.network.now)
   }
 

@@ -19,6 +19,8 @@ struct ReplicationHistory {
     let content: Content
     /// The entry's bytes in the stream.
     let offsets: Range<Int>
+    /// The replication ID under which the entry was written.
+    let origin: String
 
     /// The record, if it is a client's write.
     var write: ReplicationRecord? {
@@ -34,9 +36,11 @@ struct ReplicationHistory {
   let firstID: String
   /// Where the latest writes end, for `\view cluster`.
   private(set) var writeOffsets: [Int] = []
+  var lineage: WriteLineage
   private var backlog: ArraySlice<Entry> = []
 
-  init(id: String, offset: Int = 0, firstID: String? = nil) {
+  init(id: String, offset: Int = 0, firstID: String? = nil, lineage: WriteLineage? = nil) {
+    self.lineage = lineage ?? WriteLineage(rootID: id)
     (self.id, self.offset, self.firstID) = (id, offset, firstID ?? id)
   }
 
@@ -50,14 +54,17 @@ struct ReplicationHistory {
       case .ping: 14
       case .acknowledgmentRequest: 37
       }
-    return Entry(content: content, offsets: offset..<offset + size)
+    return Entry(content: content, offsets: offset..<offset + size, origin: id)
   }
 
   mutating func append(_ entry: Entry, backlogSizeBytes: Int) {
     assert(entry.offsets.lowerBound == offset, "the stream has no gaps or repeated entries")
     backlog.append(entry)
     offset = entry.offsets.upperBound
-    if entry.write != nil { writeOffsets.append(offset) }
+    if entry.write != nil {
+      writeOffsets.append(offset)
+      lineage.addWrite(from: entry.origin)
+    }
     if writeOffsets.count > LogTail.entryCountMax { writeOffsets.removeFirst() }
     while let first = backlog.first, offset - first.offsets.upperBound >= backlogSizeBytes {
       backlog.removeFirst()

@@ -1,0 +1,10 @@
+import Topologies
+
+extension LoadSupport {
+  static var postgres: LoadSupport {
+    LoadSupport(
+      setup: ["CREATE TABLE load_items (id int PRIMARY KEY, n bigint);"],
+      write: "INSERT INTO load_items VALUES (:key, :n) ON CONFLICT (id) DO UPDATE SET n = :n;",
+      read: "SELECT n FROM load_items WHERE id = :key;")
+  }
+}

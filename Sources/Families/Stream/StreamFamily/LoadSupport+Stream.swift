@@ -1,0 +1,10 @@
+import Topologies
+
+extension LoadSupport {
+  static var kafka: LoadSupport {
+    LoadSupport(
+      setup: ["topic create load_items partitions=3"],
+      write: "produce load_items key=:key :n",
+      read: "consume load_items from=PT1S max=1")
+  }
+}

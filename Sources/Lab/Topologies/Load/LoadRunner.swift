@@ -1,0 +1,258 @@
+import EngineAPI
+import Simulation
+
+/// Sends the loads of one engine, which may be a cluster.
+///
+///     schedule ─► backlog ─► clients, one request each ─► statistics ◄─ WriteLedger
+///
+/// The model is open: requests arrive whether or not earlier ones have ended, and latency counts
+/// from arrival. This avoids coordinated omission.
+///
+/// Invariants:
+/// 1. Each request that has arrived is acknowledged, failed, in a backlog or with a client.
+/// 2. Clients act between the network's events, never in the middle of a model's step.
+/// 3. Only commands and the network's time decide what is sent, so a replay sends the same.
+///
+/// **Source:** Schroeder, Wierman and Harchol-Balter, "Open Versus Closed", NSDI 2006.
+package final class LoadRunner {
+  struct Load: Sendable {
+    let definition: LoadDefinition
+    let start: Tick
+    var isSending = true
+    var arrivedCount = 0
+    /// The numbers of the requests that wait for a client.
+    var backlog: [Int] = []
+
+    func arrival(of number: Int) -> Tick {
+      start + (2 * number - 1) * (Ticks.second / 2) / definition.rate
+    }
+
+    var nextArrival: Tick { isSending ? arrival(of: arrivedCount + 1) : .max }
+  }
+
+  /// The part of a runner that is stored with a disk image.
+  struct State: Sendable {
+    var loads: [Load] = []
+    var statistics = LoadStatistics()
+    var random: SeededRandom
+  }
+
+  package static let loadCountMax = 16
+  private static let backlogCountMax = 1000
+
+  var state: State
+  /// By load.
+  var clients: [[LoadClient]] = []
+  /// Whether a client has a result to act on.
+  var hasResults = false
+  /// The interrupt or limit that has stopped the loads.
+  var failure: EngineError?
+  let ledger: WriteLedger
+  let budget: StatementBudget
+  private(set) var engine: (any Engine)?
+  private(set) var clusterEngine: ClusterEngine?
+  private let clock: StatementClock
+  private var isPumping = false
+  /// The network's time that ``LoadStatistics/now`` corresponds to, and that of the next timer.
+  private var (networkTime, wakeTime) = (Tick(0), Tick(0))
+  private var (actionCount, auditedInterval) = (0, 0)
+  private var leaders: [String: Int] = [:]
+
+  /// - Parameter saved: the ``savedState`` of the engine's image, if any.
+  package init(
+    _ engine: any Engine, clock: StatementClock, budget: StatementBudget, seed: UInt64,
+    saved: (any Sendable)?
+  ) {
+    (self.clock, self.budget) = (clock, budget)
+    state = saved as? State ?? State(random: SeededRandom(seed: seed))
+    ledger = (engine as? ClusterEngine)?.cluster.ledger ?? WriteLedger()
+    ledger.didChange = { [weak self] receipt in
+      guard let interval = receipt.interval else { return }
+      self?.state.statistics.addLost(receipt.isLost ? 1 : -1, in: interval)
+    }
+    attach(to: engine)
+  }
+
+  package var savedState: any Sendable {
+    if !ledger.isExact { state.statistics.isLostExact = false }
+    return state
+  }
+
+  package var now: Tick { state.statistics.now }
+  package var requestCount: Int { state.statistics.sent }
+  package var sendingCount: Int { state.loads.count(where: \.isSending) }
+  /// Whether requests are still arriving or waiting.
+  package var isRunning: Bool { state.statistics.waiting > 0 || sendingCount > 0 }
+
+  package func perform(_ command: LoadCommand) throws(EngineError) {
+    followNetwork()
+    switch command {
+    case .start(let definition):
+      if !isRunning {
+        disconnect()
+        (state.loads, clients) = ([], [])
+      }
+      state.loads.append(Load(definition: definition, start: now))
+      addClients()
+      hasResults = true
+    case .stop: stopSending()
+    case .run(let milliseconds): try run(for: Int(milliseconds) * Ticks.millisecond)
+    }
+  }
+
+  func stopSending() { for index in state.loads.indices { state.loads[index].isSending = false } }
+
+  // MARK: - Restarts
+
+  package func didCrash() { ledger.crash() }
+
+  /// Drops the sessions without notifying the engine, which is about to be replaced.
+  package func detach() {
+    clusterEngine?.cluster.load = nil
+    clients = []
+    (engine, clusterEngine) = (nil, nil)
+  }
+
+  package func resume(on engine: any Engine, after cause: String) {
+    state.statistics.mark(.fault, String(cause.drop { $0 == "\\" }))
+    attach(to: engine)
+    ledger.restart(in: clusterEngine?.model)
+  }
+
+  private func attach(to engine: any Engine) {
+    (self.engine, clusterEngine) = (engine, engine as? ClusterEngine)
+    let queuedCount = state.loads.reduce(0) { $0 + $1.backlog.count }
+    while state.statistics.waiting > queuedCount {
+      state.statistics.fail("the connection was lost")
+    }
+    addClients()
+    hasResults = true
+    guard let clusterEngine else { return }
+    let cluster = clusterEngine.cluster
+    (cluster.load, cluster.ledger) = (self, ledger)
+    (networkTime, wakeTime) = (cluster.network.now, 0)
+    actionCount = cluster.network.history.actionCount
+    leaders = WriteLedger.Audit(clusterEngine.model).leaders.mapValues(\.node)
+  }
+
+  private func addClients() {
+    for index in clients.count..<state.loads.count {
+      let definition = state.loads[index].definition
+      clients.append(
+        (1...definition.clientCount).map {
+          LoadClient(ClientIdentity("(load \(index + 1).\($0))", node: definition.node))
+        })
+    }
+  }
+
+  // MARK: - Time
+
+  /// The next arrival, or the end of the interval, when timeouts and losses are checked.
+  private var nextTime: Tick {
+    let length = LoadStatistics.intervalLength
+    return state.loads.reduce((now / length + 1) * length) { min($0, $1.nextArrival) }
+  }
+
+  /// Runs a single engine and its timers, and leaves its clock at the end of that time.
+  private func run(for duration: Tick) throws(EngineError) {
+    guard let engine else { return }
+    let (start, origin) = (now, clock.nowMilliseconds)
+    while true {
+      clock.nowMilliseconds = origin + Int64((now - start) / Ticks.millisecond)
+      try engine.advance()
+      serve()
+      if let error = failure.take() { throw error }
+      guard now < start + duration, isRunning else { return }
+      var step = min(nextTime, start + duration) - now
+      if let deadline = engine.nextDeadlineMilliseconds, deadline > clock.nowMilliseconds {
+        step = min(step, Int(min(deadline - clock.nowMilliseconds, 1000)) * Ticks.millisecond)
+      }
+      state.statistics.pass(step)
+    }
+  }
+
+  func followNetwork() {
+    guard let time = clusterEngine?.cluster.network.now else { return }
+    if isRunning { state.statistics.pass(time - networkTime) }
+    networkTime = time
+  }
+
+  /// Lets the clients act. A cluster calls this between its events.
+  func pump() {
+    guard !isPumping, let clusterEngine else { return }
+    let (cluster, network) = (clusterEngine.cluster, clusterEngine.cluster.network)
+    let hasActions = network.history.actionCount != actionCount
+    guard hasResults || hasActions || network.now >= wakeTime else { return }
+    // The requests are no part of the statement or command during which time passes.
+    let outer = (network.activity, network.observer, cluster.changes, cluster.requestedStop)
+    let receipt = ledger.nextReceipt
+    (isPumping, network.activity, network.observer) = (true, nil, nil)
+    defer {
+      (network.activity, network.observer, cluster.changes, cluster.requestedStop) = outer
+      (isPumping, ledger.nextReceipt) = (false, receipt)
+    }
+    followNetwork()
+    if hasActions || auditedInterval != state.statistics.currentInterval {
+      audit(clusterEngine.model)
+    }
+    serve()
+    guard isRunning else { return wakeTime = .max }
+    let time = network.now + (hasResults ? 0 : max(0, nextTime - now))
+    guard time < wakeTime || wakeTime <= network.now else { return }
+    wakeTime = time
+    network.at(time, on: nil) {}
+  }
+
+  /// Admits the requests that are due, and runs the clients until all of them wait.
+  private func serve() {
+    for index in state.loads.indices {
+      while state.loads[index].nextArrival <= now {
+        state.loads[index].arrivedCount += 1
+        state.statistics.sent += 1
+        if state.loads[index].backlog.count < Self.backlogCountMax {
+          let number = state.loads[index].arrivedCount
+          state.loads[index].backlog.append(number)
+        } else {
+          state.statistics.fail("the backlog is full")
+        }
+      }
+    }
+    let start = now
+    // If a router has moved time itself, the caller must check its deadline first.
+    repeat {
+      collectEvents()
+      hasResults = false
+      for (index, group) in clients.enumerated() {
+        for client in group { proceed(client, of: index) }
+      }
+    } while hasResults && now == start
+  }
+
+  /// Looks for lost writes, and marks faults and new leaders.
+  private func audit(_ model: any ClusterModel) {
+    let history = model.cluster.network.history
+    for fault in history.actions.suffix(history.actionCount - actionCount).compactMap(\.fault) {
+      let words = fault.description.drop { $0 == "\\" }.split(separator: " ")
+      let text = words.prefix(words.count > 2 ? 1 : 2).joined(separator: " ")
+      state.statistics.mark(fault.isRepair ? .repair : .fault, text)
+    }
+    (actionCount, auditedInterval) = (history.actionCount, state.statistics.currentInterval)
+    for (id, leader) in ledger.audit(model).leaders.sorted(by: { $0.key < $1.key }) {
+      if leaders.updateValue(leader.node, forKey: id) ?? leader.node != leader.node {
+        state.statistics.mark(.failover, "n\(leader.node + 1)")
+      }
+    }
+  }
+
+  /// The current figures.
+  /// - Parameter audits: false while the engine cannot be read.
+  package func viewModel(audits: Bool) -> LoadViewModel {
+    if audits, let clusterEngine { ledger.audit(clusterEngine.model) }
+    var statistics = state.statistics
+    if isRunning, let time = clusterEngine?.cluster.network.now {
+      statistics.pass(time - networkTime)
+    }
+    if !ledger.isExact { statistics.isLostExact = false }
+    return LoadViewModel(statistics, state.loads)
+  }
+}

@@ -1,0 +1,163 @@
+import EngineAPI
+import EngineHost
+import Simulation
+import Topologies
+
+extension LoadRunner: HostedLoad {
+  package func perform(command: any Sendable) throws(EngineError) {
+    if let command = command as? LoadCommand { try perform(command) }
+  }
+}
+
+extension EngineHost {
+  var loadRunner: LoadRunner? { load as? LoadRunner }
+}
+
+/// `\load`, for the current family.
+extension Workbench {
+  private var loadRunner: LoadRunner? {
+    families.isEmpty ? nil : slots[currentFamilyIndex].current?.loadRunner
+  }
+
+  /// Whether a load has figures to show.
+  package var hasLoad: Bool { loadRunner != nil }
+  /// Whether requests are arriving or waiting.
+  package var isLoadRunning: Bool { loadRunner?.isRunning == true }
+  /// How long loads have run.
+  package var loadTime: Tick? { loadRunner?.now }
+  /// Whether a load runs on a single node, where it follows the workbench's clock.
+  package var hasStandaloneLoad: Bool { isLoadRunning && !isReplicated(currentFamilyIndex) }
+
+  package func loadView() -> LoadViewModel? {
+    guard let runner = loadRunner else { return nil }
+    var view = runner.viewModel(audits: slots[currentFamilyIndex].current?.isBusy == false)
+    if !view.marks.isEmpty, let support = currentFamily?.support(LoadSupport.self),
+      let untracked = support.untracked,
+      view.loads.contains(where: { $0.title != support.simple.name })
+    {
+      (view.untracked, view.isLostExact) = (untracked, false)
+    }
+    return view
+  }
+
+  /// Starts a load whose clients have the current session's settings and node.
+  /// - Parameters:
+  ///   - arguments: the text after `\load`.
+  ///   - mix: the requests if that has no statement; nil for the family's simple ones.
+  /// - Returns: a message for the user.
+  @discardableResult
+  package func startLoad(_ arguments: String, mix: LoadMix? = nil) throws(EngineError) -> String {
+    var definition = try LoadDefinition(parsing: arguments)
+    let (current, host) = (try currentSession(), try host(currentFamilyIndex))
+    let support = host.family.support(LoadSupport.self)
+    let typed = definition.title
+    guard let mix = typed.isEmpty ? mix ?? support?.simple : LoadMix(typed, requests: [typed])
+    else {
+      throw .usage("\(host.family.name) has no default load, so give a statement")
+    }
+    guard loadRunner?.sendingCount ?? 0 < LoadRunner.loadCountMax else {
+      throw .usage("at most \(LoadRunner.loadCountMax) loads can run at once")
+    }
+    guard let settings = current.session.restoreStatements else {
+      throw .usage(
+        "a load cannot copy the settings of a session that has an open transaction or cursor",
+        hint: "Start the load first, or in another session.")
+    }
+    (definition.title, definition.node) = (mix.name, current.client.node)
+    definition.keyCount = definition.keyCount ?? mix.keyCount
+    definition.sessionSetup = settings + (support?.sessionSetup ?? []) + mix.sessionSetup
+    definition.sessionState = current.session.savedState
+    for request in mix.requests {
+      definition.requests.append((nil, try statements(in: request, current.session)))
+    }
+    for (interval, request) in mix.periodic {
+      definition.requests.append((interval, try statements(in: request, current.session)))
+    }
+    steps.hold(as: "\\load \(arguments)")
+    defer { steps.release() }
+    if !mix.setup.isEmpty { try prepare(host, with: settings + mix.setup) }
+    try host.perform(loadCommand: LoadCommand.start(definition))
+    return "Sending \(counted(definition.rate, "request")) a second from "
+      + counted(definition.clientCount, "client") + (typed.isEmpty ? ": \(mix.name)." : ".")
+      + (mix.note.map { "\n\($0)" } ?? "")
+  }
+
+  /// Stops sending. Requests that have arrived still run as time passes.
+  package func stopLoads() throws(EngineError) {
+    guard loadRunner?.sendingCount ?? 0 > 0 else { return }
+    steps.hold(as: "\\load off")
+    defer { steps.release() }
+    try host(currentFamilyIndex).perform(loadCommand: LoadCommand.stop)
+  }
+
+  private func statements(in request: String, _ session: any Session) throws(EngineError)
+    -> [String]
+  {
+    var (rest, statements) = (Array(request.utf8), [String]())
+    while !rest.isEmpty {
+      var count = rest.count
+      let extent = session.extent(of: rest.span, isAtEnd: true)
+      if extent == .blank { break }
+      if case .statement(let byteCount) = extent, byteCount > 0 { count = byteCount }
+      statements.append(String(decoding: rest.prefix(count), as: UTF8.self))
+      rest = Array(rest.dropFirst(count))
+    }
+    guard !statements.isEmpty else { throw .usage("the load's statement is empty") }
+    return statements
+  }
+
+  private func prepare(_ host: EngineHost, with statements: [String]) throws(EngineError) {
+    let hosted = try host.hostedSession(named: "(setup)")
+    defer { host.close(hosted) }
+    let replicas = (host.engine as? ClusterEngine)?.usualReplicationFactor ?? 1
+    for statement in statements where !hosted.isWaiting {
+      let text = LoadDefinition.filling(statement, with: [("replicas", replicas)])
+      do throws(EngineError) { _ = try host.execute(text.span, in: hosted) } catch {
+        if error.category == .interrupted { throw error }
+      }
+    }
+  }
+
+  /// Moves the clock, and sends the requests of every load on a single node, as one step.
+  /// - Parameter continuesStep: whether it is undone together with the last step.
+  package func advanceClock(byMilliseconds duration: Int64, continuesStep: Bool = false)
+    throws(EngineError)
+  {
+    let hosts = openHosts.filter {
+      $0.loadRunner?.isRunning == true && !Topology.isReplicated($0.engine)
+    }
+    guard !hosts.isEmpty else { return try moveClock(byMilliseconds: duration) }
+    guard duration <= ClusterCommand.advanceMax / Ticks.millisecond else {
+      throw .usage("under a load, time advances by at most an hour at once")
+    }
+    try expectLocalEngine(currentFamilyIndex)
+    try waitForStatements()
+    if !continuesStep { _ = steps.next() }
+    steps.holdLast()
+    defer { steps.release() }
+    // Images are taken between the slices, so that an undo replays a bounded number of requests.
+    for start in stride(from: 0, to: duration, by: 1000) {
+      let slice = min(1000, duration - start)
+      for host in hosts {
+        try host.perform(
+          loadCommand: LoadCommand.run(milliseconds: slice),
+          continuesStep: continuesStep || start > 0)
+      }
+      try moveClock(byMilliseconds: slice)
+      for host in hosts { host.finishLoadCommand() }
+    }
+  }
+
+  /// A receipt for the writes of the next statement; nil on a single node.
+  package func nextWriteReceipt() -> WriteReceipt? {
+    let ledger = (currentEngine as? ClusterEngine)?.cluster.ledger
+    ledger?.nextReceipt = WriteReceipt()
+    return ledger?.nextReceipt
+  }
+
+  /// Whether a crash or a failover has destroyed a statement's writes.
+  package func isLost(_ receipt: WriteReceipt) -> Bool {
+    if let engine = currentEngine as? ClusterEngine { engine.cluster.ledger.audit(engine.model) }
+    return receipt.isLost
+  }
+}
