@@ -273,6 +273,19 @@ extension RandomSession {
     try expectNoChange(by: line) { try type(line) }
   }
 
+  /// The default load has data of its own. A replay must give it the same results.
+  func load() throws {
+    try expectNoChange(by: "a load") {
+      guard try type("\\load 20/s keys=4 clients=2") else { return }
+      for line in ["\\advance 500ms", "\\load off", "\\view load"] { try require(line) }
+      let before = reply.output
+      if try type("\\undo") { try require("\\redo") }
+      try require("\\view load")
+      try expect(reply.output == before, "a redo changed\n\(before)to\n\(reply.output)")
+      try require("\\advance 500ms")
+    }
+  }
+
   func look() throws {
     try expectNoChange(by: "a view") {
       try require("\\view")

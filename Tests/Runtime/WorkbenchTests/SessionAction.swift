@@ -35,6 +35,7 @@ struct SessionAction: Sendable {
       try $0.fault()
     },
     .init("resize", 1, "join leave split merge") { try $0.resize() },
+    .init("load", 2, "load") { try $0.load() },
     .init("flow", 3, "flow") { try $0.flow() },
     .init("save", 1, "save open") { try $0.saveAndOpen() },
     .init("maintain", 2, "checkpoint flush compact clock advance step") { try $0.maintain() },

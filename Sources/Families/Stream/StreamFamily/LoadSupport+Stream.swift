@@ -1,10 +1,13 @@
+import StreamEngine
 import Topologies
 
 extension LoadSupport {
   static var kafka: LoadSupport {
-    LoadSupport(
+    var support = LoadSupport(
       setup: ["topic create load_items partitions=3"],
       write: "produce load_items key=:key :n",
       read: "consume load_items from=PT1S max=1")
+    support.settings = streamSettings
+    return support
   }
 }

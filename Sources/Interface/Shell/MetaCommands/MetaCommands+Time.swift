@@ -113,7 +113,7 @@ extension MetaCommand {
       "Without such a cluster, it advances the clock that all families share, and shows the new "
         + "time. DURATION is a number followed by ms, s, m, h or d. Events scheduled during that "
         + "interval, such as key expirations, are processed in order. `\\undo` does not set this "
-        + "clock back. Under a `\\load`, it also sends that time's requests, which `\\undo` reverts.",
+        + "clock back. Under a `\\load`, it also sends requests, which `\\undo` reverts.",
     ], examples: [.init("\\advance 60s", "expires a key that has a TTL of one minute")]
   ) { (call) throws(EngineError) in try ClockCommand.advance(call) }
 }

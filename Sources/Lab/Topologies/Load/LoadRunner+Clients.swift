@@ -4,6 +4,7 @@ import Simulation
 /// One connection of a load.
 final class LoadClient {
   struct Request {
+    let number: Int
     let arrival: Tick
     let deadline: Tick
     let receipt = WriteReceipt()
@@ -105,7 +106,8 @@ extension LoadRunner {
       statements = setup.map { Array($0.utf8) } + statements
     }
     client.request = .init(
-      arrival: load.arrival(of: number), deadline: now + Self.timeout, statements: statements[...],
+      number: number, arrival: load.arrival(of: number), deadline: now + Self.timeout,
+      statements: statements[...],
       setupCount: setup.count)
     sendStatement(of: client)
   }
@@ -167,6 +169,7 @@ extension LoadRunner {
     state.statistics.acknowledge(after: time - request.arrival)
     let interval = state.statistics.currentInterval
     request.receipt.interval = interval
+    didAcknowledge?(request.number)
     if request.receipt.isLost { state.statistics.addLost(1, in: interval) }
   }
 
@@ -183,7 +186,7 @@ extension LoadRunner {
     stopSending()
   }
 
-  private func disconnect(_ client: LoadClient) {
+  func disconnect(_ client: LoadClient) {
     guard let session = client.session.take() else { return }
     if let remote = session as? ClusterSession { remote.disconnect() } else { session.close() }
     _ = engine?.events.take { $0.session == client.identity.name }

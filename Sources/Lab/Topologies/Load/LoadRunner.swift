@@ -47,6 +47,8 @@ package final class LoadRunner {
   var hasResults = false
   /// The interrupt or limit that has stopped the loads.
   var failure: EngineError?
+  /// Receives the number of each acknowledged request, so that a test can look for its write.
+  package var didAcknowledge: ((Int) -> Void)?
   let ledger: WriteLedger
   let budget: StatementBudget
   private(set) var engine: (any Engine)?
@@ -95,7 +97,9 @@ package final class LoadRunner {
       state.loads.append(Load(definition: definition, start: now))
       addClients()
       hasResults = true
-    case .stop: stopSending()
+    case .stop:
+      stopSending()
+      for client in clients.joined() where client.request == nil { disconnect(client) }
     case .run(let milliseconds): try run(for: Int(milliseconds) * Ticks.millisecond)
     }
   }

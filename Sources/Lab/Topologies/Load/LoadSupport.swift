@@ -27,6 +27,8 @@ package struct LoadSupport: Sendable {
   package var sessionSetup: [String] = []
   /// The kinds of write whose loss is not detected, such as those that are never logged.
   package var untracked: String?
+  /// The part of a session's saved state that several clients can share.
+  package var settings: @Sendable ([UInt8]) -> [UInt8] = { $0 }
 
   package init(setup: [String], write: String, read: String) {
     var mix = LoadMix("reads and writes", requests: [write, read])

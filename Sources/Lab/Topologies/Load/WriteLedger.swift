@@ -1,4 +1,5 @@
 import EngineAPI
+import Simulation
 
 /// Follows the writes of one request after it has ended.
 package final class WriteReceipt {

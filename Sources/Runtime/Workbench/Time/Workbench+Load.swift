@@ -66,7 +66,8 @@ extension Workbench {
     (definition.title, definition.node) = (mix.name, current.client.node)
     definition.keyCount = definition.keyCount ?? mix.keyCount
     definition.sessionSetup = settings + (support?.sessionSetup ?? []) + mix.sessionSetup
-    definition.sessionState = current.session.savedState
+    let state = current.session.savedState
+    definition.sessionState = support?.settings(state) ?? state
     for request in mix.requests {
       definition.requests.append((nil, try statements(in: request, current.session)))
     }

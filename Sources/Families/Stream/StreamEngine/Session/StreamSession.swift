@@ -154,6 +154,19 @@ final class StreamSession: Session {
     return output
   }
 
+  fileprivate static func settings(in savedState: [UInt8]) -> [UInt8] {
+    savedState.withUnsafeBytes { bytes in
+      var reader = RecordReader(bytes)
+      guard let configuration = try? Configuration(&reader) else { return [] }
+      var output: [UInt8] = []
+      configuration.encode(to: &output)
+      Producer().encode(to: &output)
+      output.append(list: [Consumer]()) { $1.encode(to: &$0) }
+      output.append(optional: String?.none) { $0.append(text: $1) }
+      return output
+    }
+  }
+
   func restore(_ savedState: [UInt8]) throws(EngineError) {
     let result = savedState.withUnsafeBytes { bytes -> Result<Void, RecordError> in
       var reader = RecordReader(bytes)
@@ -170,4 +183,9 @@ final class StreamSession: Session {
       throw .usage("invalid saved session state: \(fault.reason)")
     }
   }
+}
+
+/// A session's saved state without its producer ID, buffered records and group memberships.
+package func streamSettings(in savedState: [UInt8]) -> [UInt8] {
+  StreamSession.settings(in: savedState)
 }

@@ -2,8 +2,8 @@ import EngineAPI
 import KeyValueEngine
 import Topologies
 
-/// The writes that a dataset includes, as a count for each replication ID. Redis has no such record.
-/// Loupe keeps it across restarts and full resynchronizations, only to count lost writes.
+/// The writes that a dataset includes, as a count for each replication ID. Redis has no such
+/// record. Loupe keeps it across restarts and full resynchronizations, only to count lost writes.
 struct WriteLineage {
   /// It is the same on all servers of a shard.
   let rootID: String

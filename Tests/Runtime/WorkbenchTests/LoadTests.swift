@@ -1,0 +1,144 @@
+import EngineAPI
+import EngineHost
+import Foundation
+import TestKit
+import Testing
+import Topologies
+import Workbench
+
+/// `\load` in every family and on every topology.
+struct LoadTests {
+  /// A family, and a topology or nothing.
+  private static let setups: [[String]] = FamilyScript.all.flatMap { script in
+    ([""] + script.topologies).map { [script.name, $0] }
+  }
+  private static let weakSetups = [
+    ["sql", "patroni async"], ["doc", "replicas async"], ["stream", "replicas async"],
+    ["cql", "replicas async"],
+  ]
+
+  private let run = TimelineTests.Prompt()
+
+  private func view() throws -> LoadViewModel { try #require(run.workbench.loadView()) }
+
+  @Test(arguments: Effort.sample(setups, oneIn: 3))
+  func `the default load succeeds and can be replayed`(setup: [String]) throws {
+    run(setup[0])
+    if !setup[1].isEmpty { run(#"\topology \#(setup[1])"#) }
+    run(#"\load 20/s keys=5"#, #"\advance 1s"#)
+    let first = try view()
+    #expect(
+      [first.sent, first.acknowledged, first.lost] == [20, 20, 0], "\(first.lastError ?? "")")
+    run(#"\advance 500ms"#, #"\undo"#)
+    #expect(try view() == first)
+  }
+
+  @Test(arguments: [
+    ("(:n, ':key')", "(3, '7')"), ("a::key v:{n}x", "a:7 v3x"),
+    ("a:key :name :{n", "a:key :name :{n"),
+  ])
+  func `placeholders are whole words`(template: String, text: String) {
+    #expect(LoadDefinition.filling(template, with: [("n", 3), ("key", 7)]) == Array(text.utf8))
+  }
+
+  @Test(arguments: ["50", "0/s", "5/s keys=0", "5/s clients=999", "5/s skew=x", "5/s speed=1"])
+  func `a bad option starts nothing`(arguments: String) {
+    run("kv", #"\load \#(arguments)"#)
+    #expect(!run.workbench.hasLoad)
+  }
+
+  @Test func `slices of time are one step`() throws {
+    run("kv", #"\load 100/s INCR a"#, #"\advance 1s"#)
+    try run.workbench.advance(by: 50_000_000, stopsAtEvent: false)
+    for _ in 1..<20 {
+      let step = run.workbench.pastSteps(countMax: 1).steps.first
+      try run.workbench.advance(by: 50_000_000, after: step, stopsAtEvent: false)
+    }
+    #expect(run("GET a") == "200")
+    #expect(run(#"\undo"#, #"\advance 100ms"#, "GET a") == "110")
+  }
+
+  @Test func `a load continues from an image`() {
+    run("kv", #"\load 17000/s INCRBY a :key"#, #"\advance 1s"#)
+    let sum = run(#"\advance 10ms"#, "GET a")
+    #expect(run(#"\undo"#, #"\advance 10ms"#, "GET a") == sum)
+  }
+
+  @Test func `requests queue behind a lock`() throws {
+    run(
+      "sql", "CREATE TABLE t (n int);", #"\load 1100/s clients=1 SELECT n FROM t;"#, "BEGIN;",
+      "LOCK t;", #"\advance 1s"#)
+    #expect(try [view().waiting, view().failed] == [1001, 99])
+    run("COMMIT;", #"\load off"#, #"\advance 1s"#)
+    #expect(try view().acknowledged == 1001)
+    #expect(try (500...600).contains(view().p50Milliseconds))
+  }
+
+  @Test func `a crash loses the unsynced increments`() throws {
+    let kept = run("kv", #"\load 100/s INCR a"#, #"\advance 2500ms"#, #"\crash"#, "GET a")
+    let lost = try view().lost
+    #expect(lost > 0 && kept == "\(250 - lost)")
+  }
+
+  @Test(arguments: Effort.sample(setups, oneIn: 5) + weakSetups)
+  func `lost writes are those that a final read lacks`(setup: [String]) throws {
+    let script = try #require(FamilyScript.all.first { $0.name == setup[0] })
+    // A long run has at least 100 schedules.
+    forAll(seeds: Effort.size(short: 1, long: 99 / Effort.times(1) + 1)) { random in
+      try Self.failure(of: script, on: setup[1], &random)
+    }
+  }
+
+  private static func failure(
+    of script: FamilyScript, on topology: String, _ random: inout SeededRandom
+  ) throws -> String? {
+    let run = TimelineTests.Prompt()
+    var lines = [script.name] + (script.name == "kv" ? [] : script.setup)
+    if !topology.isEmpty {
+      lines.append(#"\topology \#(topology.replacing("quorum", with: "quorum r=3"))"#)
+    }
+    let insert = script.put.replacing("$K", with: ":{n}").replacing("$V", with: "zq:{n}")
+    lines.append(#"\load 4/s "# + insert.replacing(" acks=all", with: ""))
+    for line in lines { run(line) }
+    var acknowledged = Set<Int>()
+    let runner = try #require(try run.workbench.currentSession().host.load as? LoadRunner)
+    runner.didAcknowledge = { acknowledged.insert($0) }
+    let faults = schedule(isCluster: !topology.isEmpty, &random)
+    for line in faults { run(line) }
+    let reads: [String] =
+      switch script.name {
+      case "kv": acknowledged.sorted().map { "GET k\($0)" }
+      case "cql": ["CONSISTENCY ALL;", script.reads[0]]
+      case "search": ["POST /i/_refresh", script.reads[0].replacing("99", with: "9999")]
+      default: [script.reads[0].replacing("99", with: "9999")]
+      }
+    let words = reads.flatMap {
+      run("\(script.name)/R \($0)").split { !$0.isLetter && !$0.isNumber }
+    }
+    let found = words.filter { $0.hasPrefix("zq") }.compactMap { Int($0.dropFirst(2)) }
+    let (missing, lost) = (acknowledged.subtracting(found), run.workbench.loadView()?.lost ?? -1)
+    guard acknowledged.isEmpty || missing.count != lost else { return nil }
+    let summary = "\(lost) of \(acknowledged.count) reported lost, but missing: \(missing.sorted())"
+    return ([summary] + lines + faults).joined(separator: "\n")
+  }
+
+  private static func schedule(isCluster: Bool, _ random: inout SeededRandom) -> [String] {
+    var lines: [String] = []
+    for node in [1, 1 + random.below(3)] {
+      let pause = "advance \(500 + random.below(2000))ms"
+      let others = (1...3).filter { $0 != node }.map { "n\($0)" }.joined(separator: " ")
+      lines.append(pause)
+      guard isCluster else {
+        lines.append(random.choice(["crash", "crash", "restart"]))
+        continue
+      }
+      if random.chance(3, in: 4) { lines += ["partition n\(node) | \(others)", pause] }
+      let fault = random.choice(["stop n$", "stop n$ kill", "stop n$ power", "pause n$"])
+      lines += [
+        fault.replacing("$", with: "\(node)"), random.choice([pause, "advance 35s"]), "heal",
+        "start n\(node)",
+      ]
+    }
+    return (lines + ["advance 1s", "load off", "advance 70s", "settle"]).map { "\\" + $0 }
+  }
+}
