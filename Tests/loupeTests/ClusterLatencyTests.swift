@@ -9,7 +9,7 @@ import Testing
   static let writes = [
     "sql": insert, "kv": "SET a 1", "doc": "db.t.insertOne({_id: 1})", "cypher": "CREATE (:A);",
     "search": "PUT /t/_doc/1 {\"a\": 1}", "stream": "topic create t / produce t tea",
-    "queue": "queue.declare t durable x-queue-type=quorum / basic.publish \"\" t tea",
+    "queue": "queue.declare t durable x-queue-type=quorum / basic.publish tea routing_key=t",
   ]
 
   /// Runs lines that are separated by ` / `. `WRITE` stands for the family's write.

@@ -11,6 +11,9 @@ extension Cluster {
 
   // MARK: - Regions
 
+  /// The extra time that an exchange of a few messages needs between regions; 0 without regions.
+  package var regionAllowance: Tick { 2 * deployment.roundTrip }
+
   /// Starts to delay messages between regions. A ring has already placed its nodes.
   func separateRegions() {
     guard !deployment.regions.isEmpty, network.links.dataCenters.isEmpty else { return }

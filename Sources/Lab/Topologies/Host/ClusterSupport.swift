@@ -112,7 +112,7 @@ extension FamilyClusterModel {
 
   /// Lets in-flight writes reach the replicas first.
   package func close() throws(EngineError) {
-    cluster.wait(atMost: 200 * Ticks.millisecond) { false }
+    cluster.wait(atMost: 200 * Ticks.millisecond + cluster.regionAllowance) { false }
     for engine in allEngines { try engine.close() }
   }
 

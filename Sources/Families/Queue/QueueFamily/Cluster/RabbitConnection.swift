@@ -101,7 +101,7 @@ final class RabbitConnection: ClusterConnection {
     _ work: @escaping () -> Void
   ) {
     let network = cluster.network
-    let end = end ?? network.now + Self.settlingTime
+    let end = end ?? network.now + Self.settlingTime + cluster.regionAllowance
     guard !client.isDriver, !pending.isLoad, network.now < end, !model.isIdle else { return work() }
     network.after(Ticks.millisecond, on: node) { [self] in
       pending.trip?.exclude(Ticks.millisecond, isBeforeRequest: isBeforeRequest)

@@ -145,7 +145,7 @@ final class SearchCluster: FamilyClusterModel {
     guard let current = master, current.id == node else { return master != nil }
     guard let successor = current.state.nodes.first(where: { $0 != node && cluster.isRunning($0) })
     else { return false }
-    cluster.wait(atMost: 100 * Ticks.millisecond) { false }
+    cluster.wait(atMost: 100 * Ticks.millisecond + cluster.regionAllowance) { false }
     raft.transferLeadership(from: node, to: successor)
     return cluster.wait(atMost: 5 * Ticks.second) { master?.id == successor }
   }

@@ -36,7 +36,7 @@ extension KafkaCluster {
       commit(.fence(node), via: node, deadline: network.now + Ticks.second) { _ in isDone = true }
       cluster.wait(atMost: sessionTimeout) { isDone }
       // A heartbeat that is still in flight would register the broker again.
-      cluster.wait(atMost: 5 * Ticks.millisecond) { false }
+      cluster.wait(atMost: 5 * Ticks.millisecond + cluster.regionAllowance) { false }
       leavingNode = nil
     }
     try writeBack(node)

@@ -45,7 +45,7 @@ extension KafkaCluster {
       } else if controller != nil, let other = cluster.present.first(where: { $0.id != node }) {
         quorum.transferLeadership(from: node, to: other.id)
       }
-      cluster.wait(atMost: 50 * Ticks.millisecond) { false }
+      cluster.wait(atMost: 50 * Ticks.millisecond + cluster.regionAllowance) { false }
     }
     guard !isVoter(node) else { throw .controllerUnavailable }
   }

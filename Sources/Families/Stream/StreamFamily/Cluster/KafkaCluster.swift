@@ -257,7 +257,9 @@ final class KafkaCluster: FamilyClusterModel {
       let isApplied = { [unowned self] in
         nodes.values.allSatisfy { $0.appliedIndex >= result.index }
       }
-      wait(atMost: 20 * Ticks.millisecond, until: isApplied) { _ in done(result.error) }
+      wait(atMost: 20 * Ticks.millisecond + cluster.regionAllowance, until: isApplied) { _ in
+        done(result.error)
+      }
     }
     // The node that received the request can stop without responding.
     network.after(Self.proposalTimeout, on: nil) { complete(nil) }
