@@ -93,10 +93,16 @@ struct ComparisonVerdict: Equatable, Sendable, CustomReflectable {
         && !witness.contains { $0.start == other.start }
     }
     let shown = witness + between.suffix(max(0, intervalCountMax - witness.count))
-    let intervals = shown.enumerated().map { index, transaction in
-      SpaceTimeDiagram.Interval(
+    let intervals: [SpaceTimeDiagram.Interval] = shown.enumerated().map { index, transaction in
+      var interval = SpaceTimeDiagram.Interval(
         client: transaction.last.client, start: transaction.start, end: transaction.end,
-        label: label(of: transaction), isWitness: index < witness.count)
+        label: label(of: transaction.last), isWitness: index < witness.count)
+      guard transaction.isExplicit else { return interval }
+      interval.statements = transaction.operations.map {
+        let hasWaited = $0.completion?.step != $0.step
+        return .init(time: $0.time, label: $0.verb + (hasWaited ? " waits" : ""))
+      }
+      return interval
     }
     let steps = witness.flatMap { $0.isExplicit ? $0.operations.dropFirst().dropLast() : [$0.last] }
     var diagram = SpaceTimeDiagram(
@@ -113,21 +119,15 @@ struct ComparisonVerdict: Equatable, Sendable, CustomReflectable {
     }
     let earlier = faults.filter { $0.time < start }.suffix(1)
     diagram.faults = (earlier + faults.filter { $0.time > start }).suffix(faultCountMax).map {
-      SpaceTimeDiagram.Fault(time: $0.time, label: String($0.shownLine.trimmingPrefix("\\")))
+      SpaceTimeDiagram.Point(time: $0.time, label: String($0.shownLine.trimmingPrefix("\\")))
     }
     return diagram
   }
 
-  private static func label(of transaction: RecordedTransaction) -> String {
-    func label(_ operation: RecordedOperation, isShort: Bool) -> String {
-      let verb = String(operation.line.prefix { $0 != " " && $0 != ";" })
-      let text =
-        isShort || operation.hasPassword || operation.line.count > 20 ? verb : operation.line
-      let isTag =
-        operation.summary == "OK" || operation.summary.lowercased().hasPrefix(verb.lowercased())
-      return isTag ? text : "\(text) → \(operation.summary)"
-    }
-    return transaction.operations.map { label($0, isShort: transaction.isExplicit) }
-      .joined(separator: " · ")
+  private static func label(of operation: RecordedOperation) -> String {
+    let (verb, summary) = (operation.verb, operation.summary)
+    let text = operation.hasPassword || operation.line.count > 20 ? verb : operation.line
+    let isTag = summary == "OK" || summary.lowercased().hasPrefix(verb.lowercased())
+    return isTag ? text : "\(text) → \(summary)"
   }
 }

@@ -13,6 +13,8 @@ public struct SpaceTimeDiagram: Equatable, Sendable {
     var end: Int?
     var label: String
     var isWitness: Bool
+    /// A transaction's statements, which replace its label.
+    var statements: [Point] = []
 
     /// - Parameter end: nil if the outcome is unknown.
     public init(client: String, start: Int, end: Int?, label: String, isWitness: Bool) {
@@ -21,8 +23,8 @@ public struct SpaceTimeDiagram: Equatable, Sendable {
     }
   }
 
-  /// A fault, at one point in time.
-  struct Fault: Equatable, Sendable {
+  /// A fault, or the start of a statement.
+  struct Point: Equatable, Sendable {
     var time: Int
     var label: String
   }
@@ -32,7 +34,7 @@ public struct SpaceTimeDiagram: Equatable, Sendable {
   private static let faultWeight = 0.6
 
   var intervals: [Interval]
-  var faults: [Fault] = []
+  var faults: [Point] = []
   /// The full description of the witness, shown under the lanes.
   var notes: [FigureNote]
 
@@ -48,13 +50,11 @@ public struct SpaceTimeDiagram: Equatable, Sendable {
       clients.append(interval.client)
     }
     var lanes = clients.sorted { ($0.count, $0) < ($1.count, $1) }.map { client in
-      let marks = intervals.filter { $0.client == client }.map { interval in
-        Lane.Mark(
-          from: positions[interval.start] ?? 0, to: interval.end.flatMap { positions[$0] } ?? 1,
-          label: (interval.isWitness ? "✗ " : " ") + interval.label + " ",
-          role: interval.isWitness ? .bad : .dim)
-      }
-      return Lane(client, marks: marks)
+      let own = intervals.filter { $0.client == client }
+      let isMarked = own.contains { $0.isWitness && !$0.statements.isEmpty }
+      return Lane(
+        client, marks: own.flatMap { Self.marks(of: $0, at: positions) },
+        note: FigureText(isMarked ? "✗" : "", .bad))
     }
     if !faults.isEmpty {
       let marks = faults.map { fault in
@@ -67,12 +67,30 @@ public struct SpaceTimeDiagram: Equatable, Sendable {
     return .stack([.lanes(lanes), .notes(notes)])
   }
 
+  private static func marks(of interval: Interval, at positions: [Int: Double]) -> [Lane.Mark] {
+    let role: Figure.Role = interval.isWitness ? .bad : .dim
+    let label = (interval.isWitness ? "✗ " : " ") + interval.label + " "
+    let whole = Lane.Mark(
+      from: positions[interval.start] ?? 0, to: interval.end.flatMap { positions[$0] } ?? 1,
+      label: interval.statements.isEmpty ? label : "", role: role)
+    return [whole]
+      + interval.statements.map { statement in
+        let position = positions[statement.time] ?? 0
+        return Lane.Mark(from: position, to: position, label: statement.label, role: role)
+      }
+  }
+
   private var positions: [Int: Double] {
-    let times = Set(intervals.flatMap { [$0.start, $0.end ?? $0.start] } + faults.map(\.time))
+    let starts = Set(intervals.flatMap(\.statements).map(\.time))
+    let labeled = intervals.filter(\.statements.isEmpty)
+    let times = starts.union(
+      intervals.flatMap { [$0.start, $0.end ?? $0.start] } + faults.map(\.time))
     var (offsets, total) = ([Int: Double](), 0.0)
     for time in times.sorted() {
       offsets[time] = total
-      if intervals.contains(where: { $0.start <= time && time < $0.end ?? .max }) {
+      if starts.contains(time)
+        || labeled.contains(where: { $0.start <= time && time < $0.end ?? .max })
+      {
         total += 1
       } else {
         total += faults.contains { $0.time == time } ? Self.faultWeight : Self.idleWeight

@@ -48,6 +48,9 @@ struct RecordedOperation {
   /// The statement as a witness shows it.
   var shownLine: String { hasPassword ? PasswordText.placeholder : line }
 
+  /// The statement's first word, without any arguments.
+  var verb: String { String(line.prefix { !" ;(".contains($0) }) }
+
   /// The statement's words in lowercase, without punctuation.
   var words: [Substring] { text.lowercased().split { !$0.isLetter } }
 
