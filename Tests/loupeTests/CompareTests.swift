@@ -29,7 +29,35 @@ import Testing
     "\\compare raft vs \"quorum r=1 w=1\" / SET x 1 / \\partition n1 | n2 n3 / "
     + "kv@n2 SET x 2 / kv@n1 GET x"
 
+  static let rollback =
+    "\\compare w:1 vs w:majority / \\partition n1 / db.t.insertOne({_id: 1}) / \\advance 30s"
+
   static let cases: [Case] = [
+    Case("a rollback that nothing reads", "doc", rollback, "lost write", "yes"),
+    Case("a rollback that is read", "doc", rollback + " / db.t.find()", "lost write", "yes"),
+    Case("a rollback that is undone", "doc", rollback + " / \\undo", "yes", "yes"),
+    Case("a rollback that is redone", "doc", rollback + " / \\undo / \\redo", "lost write", "yes"),
+    Case(
+      "a crash that nothing reads", "kv",
+      "\\compare appendfsync=always vs appendfsync=no / SET a 1 / \\crash", "yes", "lost write"),
+    Case(
+      "acknowledgments", "stream",
+      "topic.create t / \\compare acks=1 vs \"cluster acks=all\" / produce t a", "yes", "yes"),
+    Case(
+      "named data centers", "cql",
+      "\\compare LOCAL_QUORUM vs EACH_QUORUM / CREATE KEYSPACE k WITH replication = "
+        + "{'class': 'NetworkTopologyStrategy', 'datacenter1': 3, 'datacenter2': 3}; / "
+        + "CREATE TABLE k.t (a int PRIMARY KEY); / \\advance 1s / \\partition n1 n2 n3 / "
+        + "cql@n1 INSERT INTO k.t (a) VALUES (1); / cql@n4 SELECT a FROM k.t WHERE a = 1;",
+      "stale read", "yes"),
+    Case(
+      "different families", "sql",
+      "\\compare \"kv quorum r=1 w=1\" vs \"doc raft\" / SET x 1 / doc db.t.insertOne({}) / "
+        + "\\undo / \\partition n1 / kv@n2 SET x 2 / kv@n1 GET x", "stale read", "yes"),
+    Case(
+      "a load that overwrites a typed write", "kv",
+      clusters + "SET a 1 / SET a 2 / \\load 5/s SET a 1 / \\advance 1s / GET a", "not checked",
+      "not checked"),
     Case("write skew", "sql", skew, "write skew", "write skew", "yes"),
     Case("going back", "sql", skew + " / \\undo", "yes", "yes", "yes"),
     Case("going forward", "sql", skew + " / \\undo / \\redo", "write skew", "write skew", "yes"),
@@ -112,6 +140,42 @@ import Testing
     let lines = try run(Self.partition + " / \\compare", "kv").split(separator: "\n")
     #expect(lines.contains { $0.hasPrefix(" n1 ") && $0.contains("✗ GET x → 1") }, "\(lines)")
     #expect(lines.contains { $0.hasPrefix(" n2 ") && $0.contains("✗ SET x 2") }, "\(lines)")
+  }
+
+  @Test func `the witness shows how transactions interleave`() throws {
+    let lines = try run(Self.skew + " / \\compare", "sql").split(separator: "\n")
+    var columns: [Int] = []
+    for verb in ["BEGIN", "SELECT", "DELETE", "COMMIT"] {
+      for client in ["A", "B"] {
+        let lane = try #require(lines.first { $0.hasPrefix(" \(client) ├") })
+        columns.append(lane[..<(try #require(lane.range(of: verb))).lowerBound].count)
+      }
+    }
+    #expect(columns == columns.sorted(), "\(lines)")
+  }
+
+  @Test(arguments: [
+    (
+      "sql",
+      table + "\\compare \"cluster async\" vs \"cluster sync\" / \\slow n3 80ms / DELETE FROM t;",
+      ["took 16", "ms faster", "ms slower"]
+    ),
+    ("doc", rollback, ["doc replicaset", "✗ 1 lost (step 2)", "✓ none"]),
+    (
+      "doc",
+      "\\compare w:1 vs w:majority / \\load 5/s db.t.insertOne({_id: :n}) / \\advance 2s / "
+        + "\\partition n1 / \\advance 20s", ["more available, but lost", "% down", "✓ none"]
+    ),
+    (
+      "sql",
+      "\\compare \"doc replicaset\" vs \"cql cluster; ONE\" / \\load 5/s / \\advance 2s / "
+        + "\\stop n3 / \\advance 2s / kv GET a",
+      ["100% stayed up", "no side of this comparison runs kv"]
+    ),
+  ])
+  func `the summary shows the trade-off`(family: String, script: String, parts: [String]) throws {
+    let output = try run(script + " / \\compare", family)
+    for part in parts { #expect(output.contains(part), "\(output)") }
   }
 
   @Test func `the user's data is untouched`() throws {

@@ -42,6 +42,11 @@ private let shellSupport: ShellSupport = {
     .updateRows: "db.*.updateMany({…}, {$set: {…}})", .deleteRows: "db.*.deleteMany({…})",
     .createTable: "`db.NAME.insertOne({…})` creates the collection.",
   ]
+  shell.namedSettings["w *"] = "db.getMongo().setWriteConcern(*)"
+  shell.namedSettings["w majority"] = "db.getMongo().setWriteConcern('majority')"
+  shell.namedSettings["readconcern *"] = "db.getMongo().setReadConcern('*')"
+  shell.namedSettings["readpreference *"] = "db.getMongo().setReadPref('*')"
+  shell.impliedTopologies = shell.namedSettings.mapValues { _ in "replicaset" }
   return shell
 }()
 

@@ -39,6 +39,10 @@ private let shellSupport: ShellSupport = {
     .listTables: "topic list", .showSchema: "topic describe", .describeTable: "topic describe *",
   ]
   shell.importsMessages = true
+  for acks in ["0", "1", "all", "-1"] {
+    shell.namedSettings["acks \(acks)"] = "set acks=\(acks)"
+    shell.impliedTopologies["acks \(acks)"] = "cluster"
+  }
   return shell
 }()
 

@@ -39,8 +39,10 @@ private let shellSupport: ShellSupport = {
   shell.clientPrograms = ["cqlsh**"]
   shell.typicalStatements = ["create keyspace **"]
   shell.hasFullGrammar = true
-  for level in ["one", "two", "three", "quorum", "all", "local_one", "local_quorum"] {
+  let regional = ["local_one", "local_quorum", "each_quorum"]
+  for level in ["any", "one", "two", "three", "quorum", "all"] + regional {
     shell.namedSettings[level] = "CONSISTENCY \(level.uppercased())"
+    shell.impliedTopologies[level] = regional.contains(level) ? "cluster nodes=6 dcs=2" : "cluster"
   }
   for strategy in ["SizeTiered", "Leveled", "TimeWindow"] {
     shell.namedSettings["\(strategy.lowercased()) *"] =

@@ -13,32 +13,44 @@ final class ComparedSide {
   var history = SideHistory()
   /// The anomaly that the transcript has already announced.
   var shownAnomaly: String?
-  private let family: Int
+  let family: Int
   private let check: HistoryCheck
   /// The newest step of the undo history when the comparison began.
   private(set) var firstUndoStep: UInt64 = 0
   /// The setting's statements that each session needs.
   private var sessionSetup: [SideSetting.Statement] = []
   private var checkedRevision = -1
+  private var lostWrites = LostWrites()
+  private var checkedLostTimes: Set<Int> = []
+  /// The side began with a load that was running.
+  private let inheritsLoad: Bool
   private var checkedVerdict = ComparisonVerdict()
 
   var workbench: Workbench { console.workbench }
 
-  init(_ setting: String, of original: Console) throws(EngineError) {
-    guard let current = original.workbench.currentFamily else { throw .noFamilies() }
-    let parsed = try SideSetting(setting, for: current)
-    (self.setting, family) = (setting, original.workbench.currentFamilyIndex)
+  init(_ parsed: SideSetting, of original: Console) throws(EngineError) {
+    (setting, family) = (parsed.text, parsed.family)
     console = try original.copied(output: written, errors: written)
     console.printer.presentation = Presentation(format: .aligned)
     console.watch = Watch()
     console.player.isDriven = original.printer.presentation.hasPrompt
     console.player.isInLockstep = true
+    if family != console.workbench.currentFamilyIndex { console.workbench.switchTo(family: family) }
     if parsed.topology != nil { _ = try console.workbench.leaveCluster(family) }
-    let origin = try Self.reference(for: console)
+    var origin = try Self.reference(for: console)
     if let topology = parsed.topology, topology != "standalone" {
       try console.workbench.replicate(
         family, on: try Topology(parsing: MetaCall.words(of: topology)))
+      // One node would refuse a schema that names the data centers of a ring.
+      let hasDataCenters = MetaCall.words(of: topology.lowercased()).contains {
+        $0.hasPrefix("dcs=") || $0.hasPrefix("regions=")
+      }
+      if hasDataCenters, console.workbench.families[family].shellSupport.namedSettings["all"] != nil
+      {
+        origin = try Self.reference(for: console)
+      }
     }
+    inheritsLoad = console.workbench.isLoadRunning
     check = HistoryCheck(
       origin: origin, isSharded: console.workbench.forks(of: family).current == "@sharded")
     for statement in try classify(parsed.statements) { _ = execute(statement, step: 0) }
@@ -49,6 +61,7 @@ final class ComparedSide {
   /// A copy without faults. If the data is in a cluster, all of its replicas take part in reads.
   private static func reference(for console: Console) throws(EngineError) -> Console {
     let origin = try console.copied(output: TextBuffer(), errors: TextBuffer())
+    if origin.workbench.isLoadRunning { _ = origin.runText("\\load off") }
     let nodes = origin.workbench.nodeNames(of: origin.workbench.currentFamilyIndex)
     guard !nodes.isEmpty else { return origin }
     let strongest = origin.workbench.currentFamily?.shellSupport.namedSettings["all"]
@@ -76,17 +89,36 @@ final class ComparedSide {
     return setup
   }
 
-  /// The verdict on the history so far. It is computed once for each change of the history.
+  /// The verdict so far. The checker runs once for each change of the history.
   var verdict: ComparisonVerdict {
-    guard checkedRevision != history.revision else { return checkedVerdict }
     let operations = history.operations
-    let transactions = RecordedTransaction.all(in: operations)
-    check.update(transactions)
-    (checkedRevision, checkedVerdict) = (
-      history.revision, ComparisonVerdict(operations, transactions, check)
-    )
-    checkedVerdict.isCluster = workbench.isReplicated(family)
-    return checkedVerdict
+    lostWrites.follow(workbench.newestUndoStep, at: history.time)
+    let (lostTimes, load) = inOwnFamily {
+      (lostWrites.times(in: operations, workbench), workbench.loadView())
+    }
+    if checkedRevision != history.revision || checkedLostTimes != lostTimes {
+      let transactions = RecordedTransaction.all(in: operations)
+      // The reference runs no load, so it cannot predict results that a load may have changed.
+      let end = inheritsLoad ? 0 : operations.first(where: \.sharesDataWithLoad)?.time ?? .max
+      check.update(transactions.filter { $0.end < end })
+      (checkedRevision, checkedLostTimes) = (history.revision, lostTimes)
+      checkedVerdict = ComparisonVerdict(operations, transactions, check, lostTimes: lostTimes)
+      checkedVerdict.isCluster = workbench.isReplicated(family)
+    }
+    var verdict = checkedVerdict
+    verdict.metrics.isLostExact = !lostWrites.mayMissLosses(in: operations)
+    if let load, inheritsLoad || operations.contains(where: { $0.verb == "\\load" }) {
+      verdict.add(load)
+    }
+    return verdict
+  }
+
+  private func inOwnFamily<Value>(_ read: () -> Value) -> Value {
+    let (current, session) = (workbench.currentFamilyIndex, workbench.currentSessionName)
+    guard current != family else { return read() }
+    workbench.switchTo(family: family)
+    defer { workbench.switchTo(family: current, session: session) }
+    return read()
   }
 
   /// Makes a session the current one. A single node also serves the clients of other nodes.
@@ -98,6 +130,7 @@ final class ComparedSide {
 
   /// Synchronizes the history with the undo history after time travel.
   func syncAfterTimeTravel() {
+    lostWrites.follow(workbench.newestUndoStep, at: history.time)
     if history.follow(workbench.newestUndoStep) { check.reset() }
   }
 
@@ -105,15 +138,26 @@ final class ComparedSide {
 
   /// Runs a statement in the current session.
   func run(_ text: String, step: Int) -> RecordedResult {
+    withSessionSetup(for: text) { execute(.init(text: text, isNamed: false), step: step) }
+  }
+
+  /// Applies the side's setting to the current session if that is new, and then runs `work`.
+  func withSessionSetup(for line: String, _ work: () -> RecordedResult) -> RecordedResult {
     let (family, session) = (workbench.currentFamilyIndex, workbench.currentSessionName)
     guard family == self.family, !sessionSetup.isEmpty, !history.hasUsed(session, of: family) else {
-      return execute(.init(text: text, isNamed: false), step: step)
+      return work()
     }
     // Going back undoes the setting together with the statement.
-    workbench.steps.hold(as: stepName(text))
+    workbench.steps.hold(as: stepName(line))
     defer { workbench.steps.release() }
     for statement in sessionSetup { _ = execute(statement, step: 0) }
-    return execute(.init(text: text, isNamed: false), step: step)
+    return work()
+  }
+
+  /// Takes an empty step while the sides of another family run a line.
+  func skip(_ line: String, step: Int) {
+    addEmptyUndoStep(named: line)
+    record(.event, "", step: step)
   }
 
   private func execute(_ statement: SideSetting.Statement, step: Int) -> RecordedResult {
@@ -124,6 +168,7 @@ final class ComparedSide {
       return RecordedResult { () throws(EngineError) in throw .stillWaiting(session.label) }
     }
     let (bytes, undoStep) = (Array(statement.text.utf8), workbench.newestUndoStep)
+    let receipt = workbench.currentFamilyIndex == family ? workbench.nextWriteReceipt() : nil
     let result = RecordedResult { () throws(EngineError) in
       try workbench.execute(bytes.span, in: try workbench.currentSession(), console.files)
     }
@@ -132,7 +177,7 @@ final class ComparedSide {
     }
     // The reference must not get a weaker consistency level.
     var operation = operation(statement.isNamed ? .event : .statement, statement.text, step: step)
-    operation.wasInTransaction = wasInTransaction
+    (operation.wasInTransaction, operation.receipt) = (wasInTransaction, receipt)
     history.append(operation)
     if !result.isBlocked { complete(result, in: workbench.currentSessionIfOpen, step: step) }
     return result
@@ -155,8 +200,12 @@ final class ComparedSide {
   }
 
   /// Records a command that has run.
-  func record(_ kind: RecordedOperation.Kind, _ line: String, step: Int) {
-    history.append(operation(kind, line, step: step))
+  func record(
+    _ kind: RecordedOperation.Kind, _ line: String, step: Int, sharesDataWithLoad: Bool = false
+  ) {
+    var operation = operation(kind, line, step: step)
+    operation.sharesDataWithLoad = sharesDataWithLoad
+    history.append(operation)
     complete(RecordedResult { .message("") }, in: nil, step: step)
   }
 
@@ -172,10 +221,13 @@ final class ComparedSide {
 
   /// Completes the newest operation, or the blocked one of a session.
   func complete(_ result: RecordedResult, in session: HostedSession?, step: Int) {
+    let single = workbench.isReplicated(family) ? nil : try? workbench.host(family)
     history.complete(
       RecordedOperation.Completion(
         time: 0, step: step, value: result.value, failure: result.failure,
-        isInTransaction: session?.isInTransaction ?? false),
+        isInTransaction: session?.isInTransaction ?? false,
+        latency: session.flatMap { StatementTime($0.session)?.duration },
+        unsyncedCount: single?.engine.unsyncedWrites.recordCount ?? 0),
       in: session?.name, clusterMilliseconds: console.player.clusterTimeMilliseconds ?? 0)
   }
 }

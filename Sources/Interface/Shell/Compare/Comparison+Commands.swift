@@ -1,6 +1,7 @@
 import EngineAPI
 import EngineHost
 import Rendering
+import Topologies
 import Workbench
 
 extension Comparison {
@@ -31,8 +32,8 @@ extension Comparison {
       throw .usage(
         "\\\(name) is not available during a comparison", hint: "\\compare off ends the comparison."
       )
-    case .sides: try run(try lineForSides(call), as: nil, at: location)
-    case .step(let kind): try run(line, as: kind, at: location)
+    case .sides: try run(try lineForSides(call), of: call, as: nil, at: location)
+    case .step(let kind): try run(line, of: call, as: kind, at: location)
     }
     if name == "close", call.arguments.first ?? address.session == address.session {
       switchTo(family: address.family, session: Workbench.mainSession)
@@ -54,6 +55,7 @@ extension Comparison {
     case "clock" where call.arguments.isEmpty: return .sides
     case "copy" where call.arguments.contains { $0.lowercased() == "to" }: return .refused
     case "import", "copy", "sample", "reset", "close": return .step(.command(line))
+    case "load": return call.rest.isEmpty ? .sides : .step(.event)
     case "clock": return .step(.event)
     // A correct system keeps every acknowledged write, as it does in a clean restart.
     case "crash", "restart": return .step(.command("\\restart \(call.rest)"))
@@ -88,41 +90,64 @@ extension Comparison {
     return "\\back \(possible)"
   }
 
-  private func run(_ line: String, as kind: RecordedOperation.Kind?, at location: ScriptLocation?)
-    throws(EngineError)
-  {
-    prepareSides()
-    let undoSteps = sides.map(\.workbench.newestUndoStep)
-    let results = sides.map { side in
+  /// Runs a command on one side.
+  /// - Parameter load: the load that the command starts, if any.
+  private func result(of line: String, load: LoadDefinition?, on side: Side) -> RecordedResult {
+    func run() -> RecordedResult {
       RecordedResult { () throws(EngineError) in
         let call = try MetaCall(
           parsing: line, workbench: side.workbench, console: side.console, files: console.files)
+        // The samples' loads differ between families, and the simple ones do not.
+        if load != nil, isMixed { return .message(try side.workbench.startLoad(call.rest)) }
         let outcome = try call.run()
         return side.written.bytes.isEmpty
           ? outcome ?? .printed("", then: nil) : .printed(side.written.take(), then: outcome)
       }
     }
-    if let failure = results[0].failure, results.allSatisfy({ $0.failure == failure }) {
-      throw failure
-    }
+    // A load's clients copy the settings of the current session.
+    return load == nil ? run() : side.withSessionSetup(for: line, run)
+  }
+
+  private func run(
+    _ line: String, of call: MetaCall, as kind: RecordedOperation.Kind?,
+    at location: ScriptLocation?
+  )
+    throws(EngineError)
+  {
+    prepareSides()
+    let isLoad = call.command.name == "load"
+    var load: LoadDefinition?
+    if isLoad, kind != nil, call.rest != "off" { load = try LoadDefinition(parsing: call.rest) }
+    let hasStatement = load?.title.isEmpty == false
+    var flags = sides.map { _ in true }
+    if hasStatement || call.command.name == "copy" { flags = try recipients() }
+    let undoSteps = sides.map(\.workbench.newestUndoStep)
+    let results = zip(sides, flags).map { $1 ? result(of: line, load: load, on: $0) : nil }
+    let failures = results.compactMap(\.self).map(\.failure)
+    if let failure = failures[0], failures.allSatisfy({ $0 == failure }) { throw failure }
     let number = kind.map { _ in nextStepNumber }
     for (index, (side, result)) in zip(sides, results).enumerated() {
-      if kind != nil, result.failure != nil, side.workbench.newestUndoStep == undoSteps[index] {
+      let hasRun = result != nil && result?.failure == nil
+      if kind != nil, !hasRun || isLoad, side.workbench.newestUndoStep == undoSteps[index] {
         side.addEmptyUndoStep(named: line)
       }
       side.syncAfterTimeTravel()
       guard let kind, let number else { continue }
-      side.record(result.failure == nil ? kind : .event, line, step: number)
+      let sharesData =
+        hasRun && load != nil && (hasStatement || !isMixed && side.workbench.sampleLoad() != nil)
+      side.record(hasRun ? kind : .event, line, step: number, sharesDataWithLoad: sharesData)
     }
     let viewModels = results.map { result -> (any ViewModel)? in
-      if case .view(_, let viewModel)? = result.makeOutcome?() { viewModel } else { nil }
+      if case .view(_, let viewModel)? = result?.makeOutcome?() { viewModel } else { nil }
     }
     if kind == nil, collected == nil, viewModels.allSatisfy({ $0 != nil }) {
-      let views = Figure.columns(viewModels.compactMap { $0?.figure() })
+      let showsLoad = viewModels.allSatisfy { $0 is LoadViewModel } && viewModel.hasLoad
+      let views = Figure.columns(
+        showsLoad ? viewModel.strips : viewModels.compactMap { $0?.figure() })
       return show(step(line, number: nil, results: results), body: views, at: location)
     }
     let shown = zip(results, viewModels).map { result, viewModel -> RecordedResult? in
-      guard kind != nil, result.failure == nil else { return result }
+      guard kind != nil, result?.failure == nil else { return result }
       // A fault is summarized by its view's conclusion, and in a file by its own line.
       if collected != nil { return nil }
       return viewModel.map { viewModel in

@@ -1,6 +1,7 @@
 import EngineAPI
 import EngineHost
 import Rendering
+import Simulation
 import Workbench
 
 /// Copies of the workbench under different settings, which all get the same input.
@@ -15,6 +16,10 @@ final class Comparison {
   typealias Side = ComparedSide
   typealias Step = ComparisonViewModel.Step
 
+  /// A statement that takes this long on some side shows its latency even without `\timing`.
+  private static let noticeableLatency = 100 * Ticks.millisecond
+  /// On a shorter screen, the verdict pane has no room to repeat the settings.
+  private static let tallScreenRows = 28
   private static let frameCountMax = 200
 
   let sides: [Side]
@@ -27,17 +32,19 @@ final class Comparison {
   var route: (family: Int, session: String)?
   /// While a file is compared, its steps are collected here instead of being shown.
   var collected: ComparisonViewModel?
-  private var cachedPanel: (revisions: [Int], figure: Figure)?
+  /// The clusters that the settings imply, as `FAMILY TOPOLOGY`.
+  private let impliedClusters: [String]
 
   init(_ settings: [String], at console: Console) throws(EngineError) {
     let workbench = console.workbench
     _ = try workbench.host(workbench.currentFamilyIndex)
+    let settings = try SideSetting.all(settings, in: workbench)
     var sides: [Side] = []
     for setting in settings {
       do throws(EngineError) { sides.append(try Side(setting, of: console)) } catch {
-        let names = workbench.currentFamily?.shellSupport.namedSettings.keys.sorted() ?? []
+        let names = workbench.families[setting.family].shellSupport.namedSettings.keys.sorted()
         throw .usage(
-          "cannot apply the setting '\(setting)': \(error.message)",
+          "cannot apply the setting '\(setting.text)': \(error.message)",
           hint: error.hint
             ?? "A setting is a topology, a statement, or one of: "
             + (["default"] + names).joined(separator: ", ") + ".")
@@ -46,7 +53,30 @@ final class Comparison {
     (self.sides, self.console) = (sides, console)
     origin = (workbench.currentFamilyIndex, workbench.currentSessionName)
     chosen = origin
-    switchTo(family: origin.family, session: origin.session)
+    let implied = settings.filter(\.isTopologyImplied)
+    impliedClusters = Set(
+      implied.map { "\(workbench.familyNames[$0.family]) \($0.topology ?? "")" }
+    ).sorted()
+    if sides.contains(where: { $0.family == origin.family }) {
+      switchTo(family: origin.family, session: origin.session)
+    } else {
+      switchTo(family: sides[0].family, session: Workbench.mainSession)
+    }
+  }
+
+  /// Whether the sides are of different families. Each then runs only its own.
+  var isMixed: Bool { sides.contains { $0.family != sides[0].family } }
+
+  /// For each side, whether it runs a line in the language of the addressed family.
+  func recipients() throws(EngineError) -> [Bool] {
+    let flags = sides.map { !isMixed || $0.family == address.family }
+    guard flags.contains(true) else {
+      let names = console.workbench.familyNames
+      throw .usage(
+        "no side of this comparison runs \(names[address.family])",
+        hint: "Begin the line with a side's family, such as `\(names[sides[0].family])`.")
+    }
+    return flags
   }
 
   /// Returns the console to the user's own data.
@@ -76,7 +106,7 @@ final class Comparison {
 
   func prepareSides() {
     for side in sides {
-      side.select(family: address.family, session: address.session)
+      side.select(family: isMixed ? side.family : address.family, session: address.session)
       side.syncAfterTimeTravel()
     }
   }
@@ -110,14 +140,45 @@ final class Comparison {
   func run(_ statement: String, at location: ScriptLocation?) -> ExitStatus? {
     prepareSides()
     let number = nextStepNumber
-    let results = sides.map { $0.run(statement, step: number) }
+    let flags: [Bool]
+    do throws(EngineError) { flags = try recipients() } catch {
+      return console.report(error, in: "", at: location)
+    }
+    var processorTimes = sides.map { _ in 0 }
+    let results = sides.enumerated().map { index, side -> RecordedResult? in
+      guard flags[index] else {
+        side.skip(statement, step: number)
+        return nil
+      }
+      let start = console.stopwatch.monotonicNanoseconds
+      defer { processorTimes[index] = Int(console.stopwatch.monotonicNanoseconds - start) }
+      return side.run(statement, step: number)
+    }
     let line = statement.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     var step = step(line, number: number, results: results)
     step.client = String(HostedSession.suffix(of: address.session).dropFirst())
-    step.isDifferent = step.isDifferent || results.contains { !results[0].value.matches($0.value) }
+    let values = results.compactMap { $0?.value }
+    step.isDifferent = step.isDifferent || values.contains { !values[0].matches($0) }
+    step.latencies = sides.map(\.history.lastLatency)
+    step.timings = sides.indices.map {
+      flags[$0] ? timing(step.latencies[$0], among: step.latencies, processorTimes[$0]) : ""
+    }
     show(step, at: location)
     guard console.workbench.interrupt.isSet else { return nil }
     return console.report(.interrupted(), in: "", at: location)
+  }
+
+  /// The line under a side's result; empty if there is nothing to report.
+  private func timing(_ latency: Tick?, among all: [Tick?], _ processorTime: Tick) -> FigureText {
+    var parts: [FigureText] = []
+    let showsTiming = console.printer.showsTiming
+    if let latency, showsTiming || all.contains(where: { $0 ?? 0 >= Self.noticeableLatency }) {
+      parts.append(
+        FigureText(
+          "took \(Ticks.text(latency))", latency >= Self.noticeableLatency ? .warning : .dim))
+    }
+    if showsTiming { parts.append(FigureText("processor \(Ticks.text(processorTime))", .dim)) }
+    return FigureText(joining: parts, separator: ", ")
   }
 
   var nextStepNumber: Int { (sides.map(\.history.stepCount).max() ?? 0) + 1 }
@@ -163,17 +224,23 @@ final class Comparison {
   // Display.
 
   var viewModel: ComparisonViewModel {
-    ComparisonViewModel(settings: sides.map(\.setting), verdicts: sides.map(\.verdict))
+    ComparisonViewModel(
+      settings: sides.map(\.setting), verdicts: sides.map(\.verdict),
+      impliedClusters: impliedClusters, width: console.printer.presentation.figureWidth)
   }
 
-  /// The verdicts and witnesses. They are computed again only after a history has changed.
+  /// The verdicts and witnesses. The strips of a load are in the sides' own panes.
   var verdictPanel: Figure {
     for side in sides { side.syncAfterTimeTravel() }
-    let revisions = sides.map(\.history.revision)
-    if let cachedPanel, cachedPanel.revisions == revisions { return cachedPanel.figure }
-    let figure = viewModel.figure()
-    cachedPanel = (revisions, figure)
-    return figure
+    let isShort = console.screen?.size.rows ?? .max < Self.tallScreenRows
+    return viewModel.figure(with: [], namesSides: !isShort)
+  }
+
+  /// A side's pane under a load; nil without a load.
+  func loadPanel(of side: Int, in room: Area) -> Figure? {
+    viewModel.strip(of: side, columns: room.columns, rows: room.rows).map {
+      .panel(Figure.Panel(title: "load", subject: "", body: $0, claim: nil))
+    }
   }
 
   /// - Parameter body: replaces the step's results.
@@ -182,7 +249,7 @@ final class Comparison {
     var viewModel = viewModel
     viewModel.steps = [step]
     for (side, verdict) in zip(sides, viewModel.verdicts) {
-      side.shownAnomaly = verdict.violation?.name
+      side.shownAnomaly = verdict.violation.map { "\($0.name) \(verdict.wrongStep ?? 0)" }
     }
     if collected != nil { return collect(viewModel) }
     if [.json, .jsonl].contains(console.printer.presentation.format) {
@@ -193,9 +260,12 @@ final class Comparison {
     // A script does not echo its statements.
     var parts =
       (location == nil || console.echo != nil ? [] : [step.heading]) + [body ?? step.columns]
-    for (index, verdict) in viewModel.verdicts.enumerated() where known[index] == nil {
+    for (index, verdict) in viewModel.verdicts.enumerated()
+    where known[index] != sides[index].shownAnomaly {
       guard let violation = verdict.violation else { continue }
-      let hint = console.screen?.isOpen == true ? "" : " (\\compare shows the witness)"
+      let hint =
+        console.screen?.isOpen == true || violation.diagram == nil
+        ? "" : " (\\compare shows the witness)"
       let name = FigureText("✗ \(violation.name) under \(sides[index].setting)", .bad)
       parts.append(.notes([FigureNote("", "\(name)\(hint, .dim)")]))
     }
@@ -207,7 +277,7 @@ final class Comparison {
     guard console.screen != nil, collected?.frames.count ?? 0 < Self.frameCountMax,
       let line = viewModel.steps.first?.line
     else { return }
-    let figure = viewModel.figure(with: sides.map(\.state))
+    let figure = viewModel.figure(with: viewModel.hasLoad ? viewModel.strips : sides.map(\.state))
     collected?.frames.append(Playback.Frame(line, figure, isFault: line.hasPrefix("\\")))
   }
 }

@@ -1,4 +1,5 @@
 import EngineAPI
+import Topologies
 
 /// The checker's verdict on one side.
 struct ComparisonVerdict: Equatable, Sendable, CustomReflectable {
@@ -7,10 +8,13 @@ struct ComparisonVerdict: Equatable, Sendable, CustomReflectable {
     var name: String
     var explanation: String
     var isAboutIsolation: Bool
-    var diagram: SpaceTimeDiagram
+    /// Nil for the writes of a load, whose strip shows the loss.
+    var diagram: SpaceTimeDiagram?
   }
 
+  static let loadReason = "the results of a load's requests are not recorded"
   private static let intervalCountMax = 4
+  private static let lostStepCountMax = 5
   private static let faultCountMax = 3
 
   /// The number of statements that succeeded, out of `count`.
@@ -26,11 +30,16 @@ struct ComparisonVerdict: Equatable, Sendable, CustomReflectable {
   var notChecked: [String] = []
   var isCluster = false
   var hasTransactions = false
+  var metrics = SideMetrics()
+  /// The steps whose acknowledged writes were destroyed.
+  var lostSteps: [Int] = []
 
   init() {}
 
+  /// - Parameter lostTimes: the operations whose writes were destroyed.
   init(
-    _ operations: [RecordedOperation], _ transactions: [RecordedTransaction], _ check: HistoryCheck
+    _ operations: [RecordedOperation], _ transactions: [RecordedTransaction], _ check: HistoryCheck,
+    lostTimes: Set<Int>
   ) {
     let statements = operations.filter { $0.kind == .statement && $0.step > 0 }
     count = statements.count
@@ -39,12 +48,34 @@ struct ComparisonVerdict: Equatable, Sendable, CustomReflectable {
     committedCount = transactions.count { $0.isExplicit && $0.status == .committed }
     abortedCount = transactions.count { $0.isExplicit && $0.status == .aborted }
     notChecked = check.reasons
-    guard let anomaly = check.anomaly else { return }
+    let lost = transactions.filter { transaction in
+      transaction.status == .committed && transaction.last.completion?.failure == nil
+        && transaction.last.step > 0
+        && transaction.operations.contains { lostTimes.contains($0.time) }
+    }
+    lostSteps = lost.map(\.last.step)
+    metrics = SideMetrics(statements, lostCount: lost.count)
+    guard let anomaly = LostWrites.anomaly(check.anomaly, lost: lost) else { return }
     wrongStep = anomaly.step
+    // A read can prove the loss of data that is never logged.
+    if anomaly.name == AnomalySearch.lostWrite, lost.isEmpty {
+      (lostSteps, metrics.lostCount) = (anomaly.witness.prefix(1).map(\.last.step), 1)
+    }
     violation = Violation(
       name: anomaly.name, explanation: anomaly.explanation,
       isAboutIsolation: anomaly.isAboutIsolation,
       diagram: Self.diagram(of: anomaly.witness, among: transactions, operations))
+  }
+
+  /// Adds the totals of the side's load.
+  mutating func add(_ load: LoadViewModel) {
+    metrics.add(load)
+    notChecked.append(Self.loadReason)
+    guard violation == nil, load.lost > 0 else { return }
+    violation = Violation(
+      name: AnomalySearch.lostWrite,
+      explanation: "a failover or crash destroyed \(counted(load.lost, "acknowledged write"))",
+      isAboutIsolation: false)
   }
 
   var customMirror: Mirror {
@@ -52,18 +83,26 @@ struct ComparisonVerdict: Equatable, Sendable, CustomReflectable {
       "answeredCount": succeededCount, "count": count, "wrongStep": wrongStep as Any,
       "anomaly": violation?.name as Any, "explanation": violation?.explanation as Any,
       "notChecked": notChecked, "committedCount": committedCount, "abortedCount": abortedCount,
+      "lostCount": metrics.lostCount, "lostSteps": lostSteps,
+      "availability": metrics.availability as Any,
+      "latencyMilliseconds": metrics.latencyMilliseconds as Any, "isLostExact": metrics.isLostExact,
+      "p99Milliseconds": metrics.load?.p99Milliseconds as Any,
+      "longestGapMilliseconds": metrics.load?.longestGapMilliseconds as Any,
     ]
     return Mirror(self, children: members, displayStyle: .struct)
   }
 
   /// A line for each property that applies.
-  var notes: [FigureNote] {
+  /// - Parameter all: the verdicts of all sides, which set the scale.
+  func notes(among all: [ComparisonVerdict]) -> [FigureNote] {
     let isAboutIsolation = violation?.isAboutIsolation
     let verdict: FigureText =
       if let violation {
         FigureText("✗ no: \(violation.name)", .bad)
       } else if notChecked.isEmpty {
         FigureText("✓ yes", .good)
+      } else if notChecked == [Self.loadReason] {
+        FigureText("? load not checked", .dim)
       } else {
         FigureText("? not checked: " + notChecked.joined(separator: "; "), .warning)
       }
@@ -76,11 +115,29 @@ struct ComparisonVerdict: Equatable, Sendable, CustomReflectable {
       let aborted = FigureText("\(abortedCount) aborted", abortedCount > 0 ? .warning : .plain)
       notes.append(FigureNote("transactions", "\(committedCount) committed, \(aborted)"))
     }
-    let succeeded = FigureText(
-      "\(succeededCount) of \(counted(count, "statement"))",
-      succeededCount < count ? .warning : .plain)
     // In a narrow column, only labels of equal length stay aligned.
-    return notes + [FigureNote("succeeded   ", succeeded)]
+    if all.contains(where: { $0.isCluster || $0.metrics.load != nil || $0.metrics.lostCount > 0 }) {
+      notes.append(FigureNote("lost writes ", lossText))
+    }
+    if metrics.load == nil {
+      let text = "\(succeededCount) of \(counted(count, "statement"))"
+      notes.append(
+        FigureNote("succeeded   ", FigureText(text, succeededCount < count ? .warning : .plain)))
+    }
+    return notes + metrics.notes(among: all.map(\.metrics))
+  }
+
+  private var lossText: FigureText {
+    guard metrics.lostCount > 0 else {
+      return metrics.isLostExact
+        ? FigureText("✓ none", .good) : FigureText("? not all tracked", .dim)
+    }
+    var text = FigureText("✗ \(metrics.lostCount)\(metrics.isLostExact ? "" : "+") lost", .bad)
+    guard !lostSteps.isEmpty else { return text }
+    let named = lostSteps.prefix(Self.lostStepCountMax).map { "\($0)" }
+    let list = (named + (named.count < metrics.lostCount ? ["…"] : [])).joined(separator: ", ")
+    text.append(" (\(named.count == 1 ? "step" : "steps") \(list))")
+    return text
   }
 
   private static func diagram(
@@ -113,12 +170,13 @@ struct ComparisonVerdict: Equatable, Sendable, CustomReflectable {
           "step \(operation.step)",
           "\(client) \(operation.shownLine) → \(operation.summary, .accent)")
       })
+    let faults = operations.filter(\.isFault)
+    // A write that nothing reads can be destroyed by the fault after it.
+    let later = faults.filter { $0.time > end }.prefix(witness.count == 1 ? 1 : 0)
+    let during = faults.filter { $0.time > start && $0.time < end }
     // The last fault before the witness is usually its cause.
-    let faults = operations.filter {
-      $0.text.hasPrefix("\\") && $0.words.first != "advance" && $0.time < end
-    }
     let earlier = faults.filter { $0.time < start }.suffix(1)
-    diagram.faults = (earlier + faults.filter { $0.time > start }).suffix(faultCountMax).map {
+    diagram.faults = (Array(earlier) + during + Array(later)).suffix(faultCountMax).map {
       SpaceTimeDiagram.Point(time: $0.time, label: String($0.shownLine.trimmingPrefix("\\")))
     }
     return diagram

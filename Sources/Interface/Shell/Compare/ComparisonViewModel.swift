@@ -1,4 +1,6 @@
 import EngineAPI
+import Simulation
+import Topologies
 
 /// The same steps under several settings, with a verdict for each setting.
 struct ComparisonViewModel: ViewModel, CustomReflectable {
@@ -17,11 +19,16 @@ struct ComparisonViewModel: ViewModel, CustomReflectable {
     /// For `--json`: each side's result in the piped output format. Empty for a command that
     /// succeeded.
     var plainResults: [String] = []
+    /// Each side's cluster time for a statement.
+    var latencies: [Tick?] = []
+    /// The line under each side's result that says how long it took.
+    var timings: [FigureText] = []
 
     var customMirror: Mirror {
       let members: KeyValuePairs<String, Any> = [
         "line": line, "answers": plainResults, "session": client,
         "isDifferent": isDifferent,
+        "latencyMilliseconds": latencies.map { $0.map(Ticks.inMilliseconds) },
       ]
       return Mirror(self, children: members, displayStyle: .struct)
     }
@@ -35,26 +42,35 @@ struct ComparisonViewModel: ViewModel, CustomReflectable {
 
     /// The results side by side. `≠` marks the lines that some other side does not have.
     var columns: Figure {
-      guard results.contains(where: { !$0.isEmpty }) else { return .stack([]) }
       let sets = results.map { Set($0) }
-      return .columns(
-        zip(results, failures).map { lines, hasFailed in
-          .notes(
-            lines.enumerated().map { index, line in
-              let isMarked = isDifferent && !sets.allSatisfy { $0.contains(line) }
-              let role: Figure.Role =
-                hasFailed ? (index == 0 ? .bad : .dim) : isMarked ? .warning : .plain
-              let mark = isMarked && (index == 0 || !hasFailed) ? "≠" : " "
-              return FigureNote(mark, FigureText(line, role))
-            })
-        })
+      let notes = results.indices.map { side -> [FigureNote] in
+        let hasFailed = failures[side]
+        let lines = results[side].enumerated().map { index, line in
+          let isMarked = isDifferent && !sets.allSatisfy { $0.contains(line) }
+          let role: Figure.Role =
+            hasFailed ? (index == 0 ? .bad : .dim) : isMarked ? .warning : .plain
+          let mark = isMarked && (index == 0 || !hasFailed) ? "≠" : " "
+          return FigureNote(mark, FigureText(line, role))
+        }
+        guard side < timings.count, !timings[side].pieces.isEmpty else { return lines }
+        return lines + [FigureNote(" ", timings[side])]
+      }
+      return notes.allSatisfy(\.isEmpty) ? .stack([]) : .columns(notes.map(Figure.notes))
     }
   }
+
+  private static let stripLabelColumns = 9
 
   var settings: [String]
   var steps: [Step] = []
   var verdicts: [ComparisonVerdict]
   var frames: [Playback.Frame] = []
+  /// The clusters that the settings imply, as `FAMILY TOPOLOGY`.
+  var impliedClusters: [String]
+  /// The number of columns that the strips share.
+  var width: Int
+
+  var hasLoad: Bool { verdicts.contains { $0.metrics.load != nil } }
 
   var customMirror: Mirror {
     let members: KeyValuePairs<String, Any> = [
@@ -66,11 +82,15 @@ struct ComparisonViewModel: ViewModel, CustomReflectable {
   var playback: Playback? { frames.isEmpty ? nil : Playback("compare", frames: frames) }
 
   var claim: Claim? {
+    let tradeOffs = zip(settings, verdicts).compactMap { setting, verdict in
+      verdict.metrics.conclusion(among: verdicts.map(\.metrics)).map { "\(setting) \($0)" }
+    }
+    if hasLoad, !tradeOffs.isEmpty { return Claim(tradeOffs.joined(separator: "; "), .observation) }
     let violations = zip(settings, verdicts).compactMap { setting, verdict in
       verdict.violation.map { "\($0.name) under \(setting): \($0.explanation)" }
     }
     if !violations.isEmpty { return Claim(violations.joined(separator: "; "), .observation) }
-    guard !steps.isEmpty else { return nil }
+    guard !steps.isEmpty, !hasLoad else { return nil }
     guard let first = steps.first(where: \.isDifferent) else {
       return Claim("every setting gives the same results", .observation)
     }
@@ -81,25 +101,58 @@ struct ComparisonViewModel: ViewModel, CustomReflectable {
 
   /// The settings, each above its column.
   var header: Figure {
-    .columns(settings.indices.map { .notes([FigureNote(" ", title(of: $0))]) })
+    let notes = impliedClusters.map {
+      FigureNote("", FigureText("The settings need replicas, so they run on: \($0)", .dim))
+    }
+    return .stack([
+      .notes(notes), .columns(settings.indices.map { .notes([FigureNote(" ", title(of: $0))]) }),
+    ])
   }
 
-  func figure() -> Figure { figure(with: []) }
+  /// A side's load over time, on the scale of all sides; nil without a load.
+  /// - Parameter rows: if these are too few, the rows that the summary repeats are left out first.
+  func strip(of side: Int, columns: Int, rows: Int = .max) -> Figure? {
+    let loads = verdicts.compactMap(\.metrics.load)
+    let strip = verdicts[side].metrics.load?.strip(
+      columns: columns - Self.stripLabelColumns, sharingScaleWith: loads)
+    guard case .notes(var notes)? = strip else { return strip }
+    let minor = loads.contains { $0.failed > 0 } ? "waiting" : "errors"
+    // One row stays free for the faults.
+    for label in ["latency", minor, "lost"] where notes.count(where: { !$0.label.isEmpty }) >= rows
+    {
+      notes.removeAll { $0.label == label }
+    }
+    return .notes(Array(notes.prefix(max(1, rows))))
+  }
+
+  /// Each side's strip under its setting.
+  var strips: [Figure] {
+    settings.indices.map { side in
+      let strip = strip(of: side, columns: (width + 2) / settings.count - 3)
+      return .stack([.notes([FigureNote("", title(of: side))]), strip ?? .text("no load")])
+    }
+  }
+
+  func figure() -> Figure { figure(with: hasLoad ? strips : []) }
 
   /// - Parameter states: a view of each side's state, or none.
-  func figure(with states: [Figure]) -> Figure {
+  /// - Parameter namesSides: false if the panes above the verdicts name them.
+  func figure(with states: [Figure], namesSides: Bool = true) -> Figure {
     var parts = steps.isEmpty ? [] : [header] + steps.flatMap { [$0.heading, $0.columns] }
     if !states.isEmpty { parts.append(.columns(states)) }
-    if !parts.isEmpty { parts.append(.text("")) }
+    let isUnderStrips = hasLoad && !states.isEmpty
+    if !parts.isEmpty, !isUnderStrips { parts.append(.text("")) }
     parts.append(
       .columns(
         verdicts.indices.map {
-          .stack([.notes([FigureNote("", title(of: $0))]), .notes(verdicts[$0].notes)])
+          let heading: Figure = isUnderStrips ? .text("") : .notes([FigureNote("", title(of: $0))])
+          return .stack(
+            (namesSides ? [heading] : []) + [.notes(verdicts[$0].notes(among: verdicts))])
         }))
     for (index, verdict) in verdicts.enumerated() {
-      guard let violation = verdict.violation else { continue }
+      guard let violation = verdict.violation, let diagram = violation.diagram else { continue }
       let heading: FigureText = "\("✗ \(violation.name)", .bad) under \(title(of: index))"
-      parts += [.text(""), .notes([FigureNote("", heading)]), violation.diagram.figure]
+      parts += [.text(""), .notes([FigureNote("", heading)]), diagram.figure]
     }
     return .panel(
       Figure.Panel(

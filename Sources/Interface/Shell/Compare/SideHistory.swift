@@ -1,4 +1,5 @@
 import EngineAPI
+import Simulation
 
 /// The operations of one side. Those that were undone are kept, because they can be redone.
 struct SideHistory {
@@ -11,13 +12,17 @@ struct SideHistory {
   private var appliedCount = 0
   /// The highest step number that the side's undo history has had.
   private var newestUndoStep: UInt64 = 0
-  private var time = 0
+  /// The newest logical timestamp.
+  private(set) var time = 0
   private var clusterMilliseconds: Int64 = 0
   /// A counter that changes whenever ``operations`` does.
   private(set) var revision = 0
 
   /// The number of the last step that is in effect.
   var stepCount: Int { all[..<appliedCount].last { $0.step > 0 }?.step ?? 0 }
+
+  /// The cluster time that the newest operation took.
+  var lastLatency: Tick? { all[..<appliedCount].last?.completion?.latency }
 
   /// The operations that are in effect.
   var operations: [RecordedOperation] {

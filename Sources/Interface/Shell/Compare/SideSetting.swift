@@ -6,6 +6,7 @@ import Workbench
 ///
 ///     raft nodes=5                  a topology
 ///     serializable                  a name from the family's `ShellSupport.namedSettings`
+///     doc replicaset w:1            a family, which comes first, with both of these
 ///     CONFIG SET appendfsync no     a statement
 ///     default                       no change
 struct SideSetting {
@@ -15,26 +16,63 @@ struct SideSetting {
     var isNamed: Bool
   }
 
+  let text: String
+  private(set) var family: Int
   private(set) var topology: String?
   private(set) var statements: [Statement] = []
+  /// Whether a named setting, rather than the user, chose ``topology``.
+  private(set) var isTopologyImplied = false
+  private var impliedTopologies: [String] = []
 
-  init(_ text: String, for family: Family) throws(EngineError) {
-    let named = family.shellSupport.namedSettings
-    for part in Self.parts(of: text) where part != "default" {
+  /// Parses the settings of all sides. If a named setting needs replicas and its family runs on
+  /// one node, the family's sides without a topology all get the same cluster.
+  static func all(_ texts: [String], in workbench: Workbench) throws(EngineError) -> [SideSetting] {
+    var settings: [SideSetting] = []
+    for text in texts { settings.append(try SideSetting(text, in: workbench)) }
+    let open = settings.filter { $0.topology == nil && !workbench.isReplicated($0.family) }
+    for (index, setting) in settings.enumerated() where setting.topology == nil {
+      let implied = open.filter { $0.family == setting.family }.flatMap(\.impliedTopologies)
+      // The longest one is the most specific.
+      settings[index].topology = implied.max { $0.count < $1.count }
+      settings[index].isTopologyImplied = !implied.isEmpty
+    }
+    return settings
+  }
+
+  private init(_ text: String, in workbench: Workbench) throws(EngineError) {
+    guard workbench.currentFamily != nil else { throw .noFamilies() }
+    let first = text.trimmed.prefix { !$0.isWhitespace && $0 != ";" }
+    let named = try? workbench.familyIndex(named: String(first))
+    (self.text, family) = (text, named ?? workbench.currentFamilyIndex)
+    // This also resumes a saved cluster.
+    _ = try workbench.host(family)
+    try workbench.expectLocalEngine(family)
+    let support = workbench.families[family].shellSupport
+    let parts = Self.parts(of: named == nil ? text : String(text.trimmed.dropFirst(first.count)))
+    for part in parts where part != "default" {
       let words = part.split(whereSeparator: \.isWhitespace).map(String.init)
       // `quorum` is a topology, and `QUORUM` a consistency level.
-      if Topology.words.contains(words[0]) {
+      if Topology.words.contains(words[0]), !words[0].contains("=") {
         guard topology == nil else { throw .usage("'\(text)' names two topologies") }
-        topology = part
-      } else if let statement = named[words.joined(separator: " ").lowercased()] {
-        statements.append(Statement(text: statement, isNamed: true))
-      } else if words.count == 2, let pattern = named[words[0].lowercased() + " *"] {
-        let statement = pattern.split(separator: "*").joined(separator: words[1])
-        statements.append(Statement(text: statement, isNamed: true))
-      } else {
+        var kept = [words[0]]
+        for word in words.dropFirst() where !add(named: word, support) { kept.append(word) }
+        topology = kept.joined(separator: " ")
+      } else if !add(named: part, support) {
         statements.append(Statement(text: part, isNamed: false))
       }
     }
+  }
+
+  /// - Returns: false if the family has no setting of this name.
+  private mutating func add(named text: String, _ support: ShellSupport) -> Bool {
+    let words = text.split { $0.isWhitespace || "=:{}'".contains($0) }
+    var name = words.joined(separator: " ").lowercased().filter { $0 != "\"" }
+    if support.namedSettings[name] == nil, words.count == 2 { name = words[0].lowercased() + " *" }
+    guard let pattern = support.namedSettings[name], let argument = words.last else { return false }
+    let statement = pattern.split(separator: "*").joined(separator: String(argument))
+    statements.append(Statement(text: statement, isNamed: true))
+    if let topology = support.impliedTopologies[name] { impliedTopologies.append(topology) }
+    return true
   }
 
   private static func parts(of text: String) -> [String] {

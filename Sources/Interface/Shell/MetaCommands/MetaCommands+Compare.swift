@@ -12,11 +12,15 @@ extension MetaCommand {
         + "changed. "
         + "Without FILE, every statement, fault and session switch applies to all copies "
         + "until you run `\\compare off`. `≠` marks results that differ. `\\compare` with "
-        + "no argument shows the checker's verdict for each setting.",
+        + "no argument shows each setting's verdict, lost writes, availability and latency. "
+        + "`\\load` runs on every side.",
       "SETTING can be a topology in `\\topology` syntax, a statement, or `default`. In "
         + "sql, it can also be an isolation level or `synchronous_commit off`. In kv, it can "
         + "be `appendfsync always`. In cql, it can be an uppercase consistency level or "
-        + "`leveled TABLE`. Use semicolons to combine settings.",
+        + "`leveled TABLE`. doc takes `w:1` or `w:majority`, and stream takes `acks=1` or "
+        + "`acks=all`. Use semicolons to combine settings.",
+      "A setting can begin with a family, as in `doc replicaset`. Faults and time then go to "
+        + "every side, and a statement goes to the sides of its own family.",
       "For each setting, a checker searches for a serial order of the statements and "
         + "transactions. That order must respect their real-time order and produce the "
         + "recorded results. The checker ignores values that depend on the clock or on "
@@ -32,6 +36,7 @@ extension MetaCommand {
       .init("\\compare \"read committed\" vs serializable", "compares two isolation levels"),
       .init(
         "\\compare \"replicas async\" vs raft failover.sql", "shows which rows survive a failover"),
+      .init("\\compare \"doc w:majority\" vs \"cql ONE\"", "compares MongoDB with Cassandra"),
       .init("\\compare here vs there schema.sql", "compares the results with PostgreSQL's"),
     ],
     argument: .file

@@ -26,8 +26,11 @@ package struct ShellSupport: Sendable {
   /// The family runs `\connect DATABASE` as a statement.
   package var connectsToDatabases = false
   /// Statements that `\compare` accepts by a short name in lower case. A name that ends in ` *`
-  /// takes one argument, which replaces the `*` in its statement.
+  /// takes one argument, which replaces the `*` in its statement. The user may type a space in a
+  /// name as `=` or `:`.
   package var namedSettings: [String: String] = [:]
+  /// The topology that `\compare` starts for a named setting that needs replicas.
+  package var impliedTopologies: [String: String] = [:]
   /// Finds the positions in a statement at which script variables are substituted, in order.
   package var variableSites: @Sendable ([UInt8], any Session) -> [VariableSite] = { text, _ in
     WordSyntax(.doubled).sites(in: text[...])

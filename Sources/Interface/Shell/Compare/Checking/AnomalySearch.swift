@@ -18,6 +18,7 @@ struct AnomalySearch {
     var isAboutIsolation = true
   }
 
+  static let lostWrite = "lost write"
   private static let pairCountMax = 8
   private static let writeCountMax = 24
 
@@ -123,7 +124,7 @@ struct AnomalySearch {
       observer.map { "the write of step \(write.last.step), which step \($0.last.step) had seen" }
       ?? "the write that was \(isAcknowledged ? "acknowledged" : "sent") at step \(write.last.step)"
     return Anomaly(
-      name: isAfterCrash ? "lost write" : "stale read",
+      name: isAfterCrash ? Self.lostWrite : "stale read",
       explanation: "step \(read.step) returned \(read.summary), which misses \(reason)",
       witness: [write] + (observer.map { [$0] } ?? []) + [deadEnd.transaction], step: read.step,
       isAboutIsolation: false)

@@ -1,5 +1,7 @@
 import EngineAPI
 import EngineHost
+import Simulation
+import Topologies
 import Workbench
 
 /// One statement or command in the history of a side.
@@ -22,6 +24,10 @@ struct RecordedOperation {
     var isInTransaction: Bool
     /// How much cluster time has passed since the previous completion.
     var clusterMilliseconds: Int64 = 0
+    /// The cluster time from the statement's start to its result; nil on one node.
+    var latency: Tick?
+    /// On one node, the number of acknowledged log records that a crash would now lose.
+    var unsyncedCount = 0
   }
 
   var kind: Kind
@@ -39,6 +45,10 @@ struct RecordedOperation {
   var clockMilliseconds: Int64
   var hasPassword = false
   var wasInTransaction = false
+  /// Identifies the statement's writes in a cluster.
+  var receipt: Topologies.WriteReceipt?
+  /// The operation started a load that may change the data that typed statements use.
+  var sharesDataWithLoad = false
   /// The operation's completion; nil while the statement is blocked.
   var completion: Completion?
 
@@ -50,6 +60,9 @@ struct RecordedOperation {
 
   /// The statement's first word, without any arguments.
   var verb: String { String(line.prefix { !" ;(".contains($0) }) }
+
+  /// Whether the operation is a command that does more than move time or start a load.
+  var isFault: Bool { text.hasPrefix("\\") && !["advance", "load"].contains(words.first) }
 
   /// The statement's words in lowercase, without punctuation.
   var words: [Substring] { text.lowercased().split { !$0.isLetter } }
