@@ -9,7 +9,12 @@ public final class WorkbenchClock {
   private let source: any TimeSource
   private let virtual: VirtualClock?
   /// The offset that `\clock +…` has applied to a real clock.
-  public private(set) var offsetMilliseconds: Int64 = 0
+  public var offsetMilliseconds: Int64 {
+    shiftMilliseconds - (heldAtMilliseconds.map { source.nowMilliseconds - $0 } ?? 0)
+  }
+  private var shiftMilliseconds: Int64 = 0
+  /// The system time at which ``hold()`` was called.
+  private var heldAtMilliseconds: Int64?
   /// The sum of all moves, of a real or a virtual clock.
   package private(set) var movedMilliseconds: Int64 = 0
 
@@ -27,19 +32,30 @@ public final class WorkbenchClock {
 
   public var isVirtual: Bool { virtual != nil }
 
-  public var nowMilliseconds: Int64 { source.nowMilliseconds &+ offsetMilliseconds }
+  public var nowMilliseconds: Int64 {
+    (heldAtMilliseconds ?? source.nowMilliseconds) &+ shiftMilliseconds
+  }
+
+  /// Stops following the system time. A load that plays in real time moves the clock itself, and
+  /// that time must not count twice.
+  package func hold() {
+    if virtual == nil, heldAtMilliseconds == nil { heldAtMilliseconds = source.nowMilliseconds }
+  }
+
+  /// Follows the system time again, without a jump.
+  package func release() { (shiftMilliseconds, heldAtMilliseconds) = (offsetMilliseconds, nil) }
 
   /// The time source for measuring durations.
   public var stopwatch: any TimeSource { source }
 
   /// Copies the time into an engine's clock, which is then frozen until the next statement.
   public func set(_ clock: StatementClock) {
-    clock.nowMilliseconds = source.nowMilliseconds &+ offsetMilliseconds
+    clock.nowMilliseconds = nowMilliseconds
   }
 
   /// Reverts or reapplies clock moves until their sum matches that of another step.
   package func restore(movedMilliseconds total: Int64) {
-    offsetMilliseconds += total - movedMilliseconds
+    shiftMilliseconds += total - movedMilliseconds
     movedMilliseconds = total
   }
 
@@ -49,7 +65,7 @@ public final class WorkbenchClock {
     if let virtual {
       virtual.advance(byMilliseconds: duration)
     } else {
-      offsetMilliseconds += duration
+      shiftMilliseconds += duration
     }
   }
 }

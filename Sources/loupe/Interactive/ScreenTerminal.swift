@@ -93,6 +93,7 @@ final class ScreenTerminal: EditorSurface {
     }
     let start = SystemClock().monotonicNanoseconds
     commandStartNanoseconds = start
+    screen.suspendLoad()
     screen.perform(work)
     screen.resumeLoad()
     guard screen.isOpen else { return }
@@ -153,6 +154,7 @@ final class ScreenTerminal: EditorSurface {
   func wait(_ milliseconds: Int, using sleep: (Int) -> Void) {
     repaintIfDue()
     guard screen.isPlayingLoad else { return sleep(milliseconds) }
+    defer { screen.suspendLoad() }
     func now() -> Int { Int(SystemClock().monotonicNanoseconds / 1_000_000) }
     let start = now()
     repeat {

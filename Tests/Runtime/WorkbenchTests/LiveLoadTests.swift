@@ -15,7 +15,7 @@ struct LiveLoadTests {
   init() {
     let workbench = Workbench(
       families: FamilyScript.all.map(\.family), disks: .memory,
-      clock: WorkbenchClock(virtual: VirtualClock()), interrupt: InterruptFlag())
+      clock: WorkbenchClock(stopwatch), interrupt: InterruptFlag())
     let console = Console(
       workbench: workbench, presentation: Presentation(), output: TextBuffer(),
       errors: TextBuffer(), files: SessionFiles())
@@ -41,6 +41,7 @@ struct LiveLoadTests {
 
   @Test func `the time controls drive a load on one node`() {
     #expect(type("kv", #"\load 10/s INCR n"#) == 1000)
+    #expect(screen.console.workbench.clock.nowMilliseconds == stopwatch.nowMilliseconds)
     #expect(type(#"\play off"#) == 1000)
     #expect(type(#"\speed 2"#, #"\play"#) == 3000)
     #expect(type(#"\undo"#) == 1000)

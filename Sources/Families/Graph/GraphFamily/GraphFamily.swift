@@ -15,6 +15,7 @@ public var graphFamily: Family {
     .adding { ShakeSupport.neo4j }
     .adding { LoadSupport.neo4j }
     .adding { GraphSample() as any SampleWriter }
+    .adding { activitySupport }
     .adding { shellSupport }
     .adding { faultSupport }
 }

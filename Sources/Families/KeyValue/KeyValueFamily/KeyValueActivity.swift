@@ -11,7 +11,8 @@ let activitySupport = ActivitySupport(
       "cached charts and recent readings", "sensors:chart", "XREVRANGE", "sensors:attic",
       "+ - COUNT 1"),
     load(
-      "cached drafts and recent messages", "chat:draft", "XREVRANGE", "chat:general", "+ - COUNT 3"),
+      "cached drafts and recent messages", "chat:draft", "XREVRANGE", "chat:general",
+      "+ - COUNT 3"),
   ], pane: "memory",
   gauges: [
     .replicationLag(.bytes) { $0.integers(at: "servers.lagBytes") },

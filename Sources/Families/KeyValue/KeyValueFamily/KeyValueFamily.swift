@@ -17,6 +17,7 @@ public var keyValueFamily: Family {
     .adding { RingSupport.dynamo }
     .adding { ShardingSupport { _ in KeyValueRouter() } }
     .adding { KeyValueSample() as any SampleWriter }
+    .adding { activitySupport }
     .adding { ChangeCaptureSupport(target: KeyValueTarget()) }
     .adding { ShakeSupport.redis }
     .adding { LoadSupport.redis }

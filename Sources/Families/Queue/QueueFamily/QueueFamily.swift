@@ -17,6 +17,7 @@ public var queueFamily: Family {
     .adding { ShakeSupport.rabbitMQ }
     .adding { LoadSupport.rabbitMQ }
     .adding { QueueSample() as any SampleWriter }
+    .adding { activitySupport }
     .adding { shellSupport }
     .adding { faultSupport }
 }

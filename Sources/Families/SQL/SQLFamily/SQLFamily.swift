@@ -18,6 +18,7 @@ public var sqlFamily: Family {
     .adding { LoadSupport.postgres }
     .adding { ShardingSupport { SQLRouter(by: $0) } }
     .adding { SQLSample() as any SampleWriter }
+    .adding { activitySupport }
     .adding { ChangeCaptureSupport(sources: { [LogSource(table: $0), TriggerSource(table: $0)] }) }
     .adding { meterSupport }
     .adding { shellSupport }

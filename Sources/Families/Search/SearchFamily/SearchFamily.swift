@@ -13,6 +13,7 @@ public var searchFamily: Family {
     .adding { httpWire }
     .adding { httpMonitoring }
     .adding { SearchSample() as any SampleWriter }
+    .adding { activitySupport }
     .adding { ChangeCaptureSupport(target: SearchTarget()) }
     .adding { IndexExport.support }
     .adding { ClusterSupport.search }

@@ -1,4 +1,5 @@
 import EngineAPI
+import EngineHost
 import Rendering
 import Simulation
 import Topologies
@@ -38,6 +39,9 @@ extension Screen {
     }
   }
 
+  /// Called before a typed statement, during which the clock follows the system time.
+  public func suspendLoad() { console.workbench.clock.release() }
+
   /// Called after a typed statement, whose real time the load does not make up for.
   public func resumeLoad() {
     guard isPlayingLoad else { return pacer = nil }
@@ -56,6 +60,7 @@ extension Screen {
     let speed = players.first?.speed ?? 1
     let milliseconds = pacer.nextSlice(at: stopwatch.monotonicNanoseconds, speed: speed)
     let playing = players.filter { $0.isPlaying && ($0.hasLoad || $0.workbench.clusterTime != nil) }
+    for player in playing where player.workbench.hasStandaloneLoad { player.workbench.clock.hold() }
     for player in playing where milliseconds > 0 {
       player.advance(by: milliseconds * Ticks.millisecond, stopsAtEvent: false)
     }
@@ -93,7 +98,7 @@ extension Screen {
     if isZoomed, focus == index {
       box = room.body
     } else if mode == .comparison {
-      box = box.divided(into: slots.count)[index]
+      return console.comparison?.loadPanel(of: index, in: size)
     } else if leadsWithLoad {
       box.rows = min(box.rows - slots[index].pane.sparklines.count, Self.loadRows)
     } else if index < drawn.boxes.count, let last = drawn.boxes[index] {
@@ -127,8 +132,11 @@ extension Screen {
     let name = gaugedName(of: slots[other])
     load.sparklines = history.sparklines { !$0.panes.contains(name) }
     let least = name == "cluster" ? Self.companionRowsMin.picture : Self.companionRowsMin.other
-    if other > 0, room.rows >= Self.loadRows + load.sparklines.count + least {
-      let (upper, lower) = room.split(rows: Self.loadRows + load.sparklines.count)
+    // One node has no latencies and no failovers to draw.
+    let isReplicated = console.workbench.isReplicated(console.workbench.currentFamilyIndex)
+    let rows = Self.loadRows - (isReplicated ? 0 : 2) + load.sparklines.count
+    if other > 0, room.rows >= rows + least {
+      let (upper, lower) = room.split(rows: rows)
       (boxes[0], boxes[other]) = (upper, lower)
     } else {
       load.sparklines = history.sparklines { _ in true }

@@ -92,6 +92,7 @@ extension Player {
 
   func pause() {
     isPlaying = false
+    workbench.clock.release()
     (playedStep, motionIndex) = (nil, nil)
   }
 
@@ -156,9 +157,7 @@ extension Player {
       by: limit, after: step, stopsAtEvent: stopsAtEvent)
     playedStep = step?.number ?? workbench.steps.last
     recorder?.record(played: duration, in: workbench.currentLabel)
-    if case .tag(let text, _) = outcome, text != ClusterTime.noEventsMessage,
-      workbench.clusterTime != nil
-    {
+    if case .tag(let text, _) = outcome, text != ClusterTime.noEventsMessage {
       lines += text.split(separator: "\n").map(String.init)
     }
   }

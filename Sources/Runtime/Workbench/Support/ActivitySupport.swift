@@ -14,8 +14,8 @@ package struct ActivitySupport: Sendable {
   }
 }
 
-/// A sample's mix of requests, and the view that shows whether the sample is loaded. Unlike a query,
-/// a view adds no step, cannot wait, and cannot abort the user's transaction.
+/// A sample's mix of requests, and the view that shows whether the sample is loaded. Unlike a
+/// query, a view adds no step, cannot wait, and cannot abort the user's transaction.
 package struct SampleLoad: Sendable {
   let mix: LoadMix
   let view: [String]
