@@ -98,7 +98,8 @@ extension Screen {
     if isZoomed, focus == index {
       box = room.body
     } else if mode == .comparison {
-      return console.comparison?.loadPanel(of: index, in: size)
+      let side = box.divided(into: slots.count)[index]
+      return console.comparison?.loadPanel(of: index, in: side.inner)
     } else if leadsWithLoad {
       box.rows = min(box.rows - slots[index].pane.sparklines.count, Self.loadRows)
     } else if index < drawn.boxes.count, let last = drawn.boxes[index] {
