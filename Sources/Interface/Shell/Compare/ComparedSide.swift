@@ -107,9 +107,9 @@ final class ComparedSide {
     }
     var verdict = checkedVerdict
     verdict.metrics.isLostExact = !lostWrites.mayMissLosses(in: operations)
-    if let load, inheritsLoad || operations.contains(where: { $0.verb == "\\load" }) {
-      verdict.add(load)
-    }
+    guard inheritsLoad || operations.contains(where: \.startsLoad) else { return verdict }
+    verdict.notChecked.append(ComparisonVerdict.loadReason)
+    if let load { verdict.add(load) }
     return verdict
   }
 

@@ -135,7 +135,8 @@ extension Comparison {
       guard let kind, let number else { continue }
       let sharesData =
         hasRun && load != nil && (hasStatement || !isMixed && side.workbench.sampleLoad() != nil)
-      side.record(hasRun ? kind : .event, line, step: number, sharesDataWithLoad: sharesData)
+      let recorded = isLoad && !hasRun ? "" : line
+      side.record(hasRun ? kind : .event, recorded, step: number, sharesDataWithLoad: sharesData)
     }
     let viewModels = results.map { result -> (any ViewModel)? in
       if case .view(_, let viewModel)? = result?.makeOutcome?() { viewModel } else { nil }

@@ -70,7 +70,6 @@ struct ComparisonVerdict: Equatable, Sendable, CustomReflectable {
   /// Adds the totals of the side's load.
   mutating func add(_ load: LoadViewModel) {
     metrics.add(load)
-    notChecked.append(Self.loadReason)
     guard violation == nil, load.lost > 0 else { return }
     violation = Violation(
       name: AnomalySearch.lostWrite,

@@ -47,7 +47,10 @@ struct SideMetrics: Equatable, Sendable {
 
   /// The time for which no request succeeded: the sum of the recent gaps, or the longest one.
   private static func outageMilliseconds(of load: LoadViewModel) -> Int {
-    guard load.hasOutage else { return 0 }
+    // A low rate or a long round trip leaves gaps that are not outages.
+    let usualGap =
+      2000 / (load.loads.map(\.rate).min() ?? 1) + 2 * Int(min(250, load.p50Milliseconds))
+    guard load.longestGapMilliseconds > max(100, usualGap) else { return 0 }
     let stalledCount = zip(load.intervals, load.intervals.dropFirst()).count {
       $1.acknowledged == 0 && ($0.waiting > 0 || $1.failed > 0)
     }
