@@ -28,7 +28,8 @@ struct LoadTests {
     run(#"\load 20/s keys=5"#, #"\advance 1s"#)
     let first = try view()
     #expect(
-      [first.sent, first.acknowledged, first.lost] == [20, 20, 0], "\(first.lastError ?? "")")
+      first.sent == 20 && first.acknowledged == 20 && first.lost == 0,
+      Comment(rawValue: first.lastError ?? ""))
     run(#"\advance 500ms"#, #"\undo"#)
     #expect(try view() == first)
   }
