@@ -18,6 +18,7 @@ public var documentFamily: Family {
     .adding { LoadSupport.mongoDB }
     .adding { ShardingSupport { DocumentRouter(by: $0) } }
     .adding { DocumentSample() as any SampleWriter }
+    .adding { activitySupport }
     .adding {
       ChangeCaptureSupport(sources: { [CollectionSource(table: $0)] }, target: DocumentTarget())
     }

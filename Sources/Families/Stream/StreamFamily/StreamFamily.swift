@@ -17,6 +17,7 @@ public var streamFamily: Family {
     .adding { LoadSupport.kafka }
     .adding { ShardingSupport(assignsPartitions: true) { _ in StreamRouter() } }
     .adding { StreamSample() as any SampleWriter }
+    .adding { activitySupport }
     .adding { ChangeCaptureSupport(log: { ChangeTopic(name: $0, source: $1) }) }
     .adding { shellSupport }
     .adding { faultSupport }

@@ -17,6 +17,7 @@ public var wideColumnFamily: Family {
     .adding { ShakeSupport.cassandra }
     .adding { LoadSupport.cassandra }
     .adding { WideColumnSample() as any SampleWriter }
+    .adding { activitySupport }
     .adding { ChangeCaptureSupport(target: WideColumnTarget()) }
     .adding { shellSupport }
     .adding { faultSupport }
