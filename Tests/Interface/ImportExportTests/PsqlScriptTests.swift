@@ -10,7 +10,7 @@ import Testing
   private static let script = #"""
     \t on
     \echo :ERROR :LAST_ERROR_SQLSTATE :'missing'
-    \set a 'O''B' x "q ""r" '\101\x41\q\\\''
+    \set a 'O''B' 'x' "q ""r" '\101\x41\q\\\''
     \echo :a :'a' :"a" ':a' ":a" x:a
     \echo -n one
     \echo '-n' two

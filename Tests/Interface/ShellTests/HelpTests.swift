@@ -9,7 +9,9 @@ import Testing
   private let harness = ShellHarness()
 
   private func commands(in text: String) -> Set<String> {
-    let names = text.split(separator: "\\").dropFirst().map { String($0.prefix(while: \.isLetter)) }
+    let names = text.split(separator: "\\").dropFirst().map {
+      $0.first == "!" ? "!" : String($0.prefix(while: \.isLetter))
+    }
     return Set(names)
   }
 

@@ -134,10 +134,7 @@ struct ShardedPostgreSQLTests {
     let script = try #require(Self.scripts[name])
     let sharded = Harness([sqlFamily])
     try sharded.shard()
-    // An error that a shard raises during COPY does not name the line.
-    let expected = try Self.transcript(script, on: Harness([sqlFamily])).map {
-      $0.replacing(#" W=COPY t, line 3: "1\x09c\x092""#, with: "")
-    }
+    let expected = try Self.transcript(script, on: Harness([sqlFamily]))
     let found = try Self.transcript(script, on: sharded)
     let first = zip(found, expected).enumerated().first { $1.0 != $1.1 }?.offset ?? found.count
     #expect(found.dropFirst(first - 2).prefix(5) == expected.dropFirst(first - 2).prefix(5))

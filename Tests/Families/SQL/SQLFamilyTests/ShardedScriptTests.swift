@@ -7,7 +7,8 @@ import Testing
 struct ShardedScriptTests {
   private static let setup = """
     CREATE TABLE t (id int PRIMARY KEY, v int, c char(2), s text COLLATE "en-x-icu");
-    INSERT INTO t SELECT n, n % 4, 'D' || n, (ARRAY['a', 'B'])[n % 2 + 1] FROM generate_series(1, 9) n;
+    INSERT INTO t SELECT n, n % 4, 'D' || n, (ARRAY['a', 'B'])[n % 2 + 1] \
+    FROM generate_series(1, 9) n;
     CREATE TABLE r (x int);
     INSERT INTO r VALUES (1), (2);
     """
