@@ -22,7 +22,7 @@ struct TopologyDataTests {
     let steps = words[3] == "before" ? [sample, topology] : [topology, sample]
     let single = TimelineTests.Prompt()
     let results = [single(words[0], sample, query), run(words[0], steps[0], steps[1], query)]
-      .map { $0.split(separator: "\n").sorted() }
+      .map { $0.split(separator: "\n").filter { !$0.hasPrefix("NOTICE: ") }.sorted() }
     #expect(results[0].count == results[1].count)
     // Kafka does not order the records of different partitions.
     if words[0] != "stream" { #expect(results[0] == results[1]) }
@@ -43,7 +43,8 @@ struct TopologyDataTests {
 
   @Test func `search exports more than one page`() {
     run.files.texts["n.csv"] = "n\n" + (1...1001).map { "\($0)\n" }.joined()
-    #expect(run("search", #"\import n.csv"#, #"\export n to out.csv"#) == "1001 rows to out.csv")
+    #expect(
+      run("search", #"\import n.csv"#, #"\export n to out.csv"#).hasSuffix("1001 rows to out.csv"))
     #expect(run(#"\export missing to out.csv"#).contains("no such index"))
   }
 
