@@ -90,7 +90,11 @@ final class FaultConsole: Session {
       guard engine.model.memberNodes.count > 1 else {
         throw .cluster("the last node cannot leave the cluster")
       }
-      return try change { () throws(EngineError) in try engine.model.leave(node) }
+      return try change { () throws(EngineError) in
+        let wasRunning = cluster.isRunning(node)
+        try engine.model.leave(node)
+        if !wasRunning { cluster.ledger.noteUntracked("writes that only a removed node held") }
+      }
     case "split", "merge",
       "stop" where words.count == 4 && words[2] == "when":
       throw .cluster(

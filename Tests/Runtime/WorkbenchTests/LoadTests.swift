@@ -81,6 +81,45 @@ struct LoadTests {
     #expect(lost > 0 && kept == "\(250 - lost)")
   }
 
+  /// A family, a setup statement, a write and faults.
+  private static let untrackedLosses: [[String]] = [
+    [
+      "sql", "CREATE UNLOGGED TABLE t (n int);", "INSERT INTO t VALUES (:n);", #"\stop n1 kill"#,
+      #"\start n1"#,
+    ],
+    [
+      "search", #"PUT /i {"settings": {"index.translog.durability": "async"}}"#,
+      #"PUT /i/_doc/:n {"a": 1}"#, #"\crash"#,
+    ],
+    ["cypher", "RETURN 1;", "CREATE ();", #"\disk n1 wipe"#],
+    ["queue", "queue.declare q", "basic.publish :n routing_key=q", #"\crash"#, #"\load 1/s"#],
+  ].filter { lines in FamilyScript.all.contains { $0.name == lines[0] } }
+
+  @Test(arguments: untrackedLosses)
+  func `a count that may miss losses says so`(lines: [String]) throws {
+    run(
+      lines[0], #"\topology cluster"#, lines[1], #"\load 4/s \#(lines[2])"#, #"\advance 1s"#,
+      #"\load off"#)
+    #expect(try view().isLostExact)
+    for line in lines.dropFirst(3) { run(line) }
+    let after = try view()
+    #expect(!after.isLostExact && after.untracked != nil)
+  }
+
+  @Test func `a failed setup is reported, and a repeated one is not`() {
+    let load = #"\load 1/s"#
+    #expect(run("sql", #"\topology cluster"#, #"\stop n1"#, load).contains("setup"))
+    #expect(!run(#"\start n1"#, #"\settle"#, load, load).contains("setup"))
+  }
+
+  @Test(arguments: ["", " COMMIT;"])
+  func `a request must end its transaction`(end: String) throws {
+    run(
+      "sql", "CREATE TABLE t (n int);", #"\load 4/s BEGIN; INSERT INTO t VALUES (:n);"# + end,
+      #"\advance 1s"#)
+    #expect(try view().acknowledged == (end.isEmpty ? 0 : 4))
+  }
+
   @Test(arguments: Effort.sample(setups, oneIn: 5) + weakSetups)
   func `lost writes are those that a final read lacks`(setup: [String]) throws {
     let script = try #require(FamilyScript.all.first { $0.name == setup[0] })

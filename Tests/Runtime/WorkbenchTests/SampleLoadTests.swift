@@ -46,6 +46,13 @@ struct SampleLoadTests {
     Issue.record("\(effect) did not happen: \(values)")
   }
 
+  @Test func `data with all of a sample's names gets no sample load`() {
+    run("stream", #"\sample shop"#, #"\reset"#, "topic create orders")
+    #expect(run.workbench.sampleLoad() == nil)
+    run(#"\sample chat"#)
+    #expect(run(#"\load 1/s"#).contains("new messages"))
+  }
+
   @Test func `a table that only shares a sample's name gets no sample load`() {
     run("sql", "CREATE TABLE products (id integer PRIMARY KEY, stock integer);")
     #expect(run.workbench.sampleLoad() == nil)

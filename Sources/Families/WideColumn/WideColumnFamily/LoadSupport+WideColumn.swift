@@ -4,9 +4,9 @@ extension LoadSupport {
   static var cassandra: LoadSupport {
     LoadSupport(
       setup: [
-        "CREATE KEYSPACE load WITH replication = "
+        "CREATE KEYSPACE IF NOT EXISTS load WITH replication = "
           + "{'class': 'NetworkTopologyStrategy', 'replication_factor': :replicas};",
-        "CREATE TABLE load.items (id int PRIMARY KEY, n bigint);",
+        "CREATE TABLE IF NOT EXISTS load.items (id int PRIMARY KEY, n bigint);",
       ],
       write: "UPDATE load.items SET n = :n WHERE id = :key;",
       read: "SELECT n FROM load.items WHERE id = :key;")

@@ -66,6 +66,7 @@ extension Workbench {
         throw error
       }
     }
+    if let index = Sample.allCases.firstIndex(of: sample) { noteSample(at: index) }
     return script
   }
 

@@ -11,6 +11,8 @@ package struct LoadDefinition: Sendable {
   package var title = ""
   /// The node to which the clients connect; nil if they find the right one.
   package var node: Int?
+  /// See ``LoadSupport/untracked``.
+  package var untracked: String?
   package var sessionSetup: [String] = []
   /// The ``Session/savedState`` with which each client starts.
   package var sessionState: [UInt8] = []

@@ -19,6 +19,12 @@ final class LoadClient {
   /// The end of the statement in flight, once it has one.
   var result: (error: EngineError?, time: Tick)?
 
+  /// Whether a request of several statements has left a transaction open.
+  var isInTransaction: Bool {
+    guard let request, request.statements.endIndex - request.setupCount > 1 else { return false }
+    return session?.promptSupport?.promptMark.hasSuffix("(TX)") == true
+  }
+
   init(_ identity: ClientIdentity) { self.identity = identity }
 }
 
@@ -66,6 +72,8 @@ extension LoadRunner {
       if let (error, time) = client.result.take() {
         if let error {
           fail(client, error)
+        } else if request.statements.isEmpty, client.isInTransaction {
+          fail(client, .cluster("the request did not commit its transaction"))
         } else if request.statements.isEmpty {
           acknowledge(request, at: time)
           client.request = nil

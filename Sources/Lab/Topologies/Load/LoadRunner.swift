@@ -72,6 +72,7 @@ package final class LoadRunner {
       guard let interval = receipt.interval else { return }
       self?.state.statistics.addLost(receipt.isLost ? 1 : -1, in: interval)
     }
+    ledger.didSkip = { [weak self] in self?.state.statistics.untracked = $0 }
     attach(to: engine)
   }
 
@@ -95,6 +96,7 @@ package final class LoadRunner {
         (state.loads, clients) = ([], [])
       }
       state.loads.append(Load(definition: definition, start: now))
+      if let writes = definition.untracked { ledger.noteUntracked(writes) }
       addClients()
       hasResults = true
     case .stop:
@@ -257,6 +259,10 @@ package final class LoadRunner {
       statistics.pass(time - networkTime)
     }
     if !ledger.isExact { statistics.isLostExact = false }
-    return LoadViewModel(statistics, state.loads)
+    var view = LoadViewModel(statistics, state.loads)
+    if let writes = statistics.untracked, !view.marks.isEmpty {
+      (view.untracked, view.isLostExact) = (writes, false)
+    }
+    return view
   }
 }

@@ -12,6 +12,8 @@ struct LoadStatistics: Sendable {
   var sent = 0
   private(set) var (acknowledged, failed, lost) = (0, 0, 0)
   var isLostExact = true
+  /// The last kind of write whose loss the ledger cannot detect.
+  var untracked: String?
   private(set) var longestGap: Tick = 0
   private(set) var lastError: String?
   private(set) var intervals = [LoadViewModel.Interval()]

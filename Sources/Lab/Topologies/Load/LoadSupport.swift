@@ -2,8 +2,8 @@
 package struct LoadMix: Sendable {
   /// A noun phrase for views: `orders and lookups in the shop`.
   package var name: String
-  /// Statements that run once, before the first request. They may fail, as they do if an earlier
-  /// load has run them. `:replicas` is the replication factor that suits the topology.
+  /// Statements that run once, before the first request. A failure is only a notice.
+  /// `:replicas` is the replication factor that suits the topology.
   package var setup: [String] = []
   /// Statements that run in each client's session.
   package var sessionSetup: [String] = []

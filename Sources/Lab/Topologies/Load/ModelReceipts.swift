@@ -31,6 +31,9 @@ extension LogShippingCluster {
 extension RingCluster {
   /// Records a statement's updates. An update is kept while a replica or a hint includes it.
   func noteWrites(of run: StatementRun, for receipt: WriteReceipt) {
+    if run.isTruncated, !run.updates.isEmpty {
+      cluster.ledger.noteUntracked("writes to many partitions in one statement")
+    }
     for (update, round) in zip(run.updates, run.operations.filter { $0.kind == .write }) {
       let lives = round.responded.nodes.map { (node: $0, life: network.life(of: $0)) }
       cluster.ledger.add(receipt) { [weak self] audit in

@@ -87,6 +87,7 @@ package final class WriteLedger {
   /// The receipt of the statement that a router is running.
   var routedReceipt: WriteReceipt?
   var didChange: ((WriteReceipt) -> Void)?
+  var didSkip: ((_ writes: String) -> Void)?
   private(set) var isExact = true
   private var logs: [String: Log] = [:]
   private var positions: [Int: WALPosition] = [:]
@@ -120,6 +121,10 @@ package final class WriteLedger {
     }
     unordered.append((receipt, false, isKept))
   }
+
+  /// Reports a kind of write that a fault can destroy without a trace in any log.
+  /// - Parameter writes: a noun phrase for the view.
+  package func noteUntracked(_ writes: String) { didSkip?(writes) }
 
   /// Attributes the unsynced records that an engine has added since the last call.
   func observe(_ engine: any Engine, on node: Int = 0, writtenFor receipt: WriteReceipt? = nil) {
@@ -181,7 +186,9 @@ package final class WriteLedger {
       loseSuffix(of: log) { log.contains(audit, $0) == false }
     }
     let cluster = model.cluster
-    let lives = cluster.nodes.map { cluster.isRunning($0.id) ? cluster.network.life(of: $0.id) : 0 }
+    let lives = cluster.present.map {
+      cluster.isRunning($0.id) ? cluster.network.life(of: $0.id) : 0
+    }
     guard lives != auditedLives else { return audit }
     auditedLives = lives
     for index in unordered.indices {

@@ -18,6 +18,8 @@ package final class StatementRun {
   package private(set) var updates: [PartitionData] = []
   /// An error on a replica, such as a full disk. It is reported instead of a timeout.
   var replicaFailure: EngineError?
+  /// Whether ``operations`` may be incomplete.
+  var isTruncated: Bool { operations.count == Self.recordCountMax }
 
   init(_ label: String, at coordinator: Int, _ waiter: Waiter, start: Tick) {
     (self.label, self.coordinator, self.waiter, self.start) = (label, coordinator, waiter, start)

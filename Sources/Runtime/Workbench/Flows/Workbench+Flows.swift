@@ -124,6 +124,7 @@ extension Workbench {
     let host = try host(familyIndex)
     advanceFlows()
     try host.reset()
+    addedSamples[familyIndex] = nil
     for live in flows where live.stopReason == nil && live.upstream.contains(host.lineage) {
       let stop = FlowHistory.Action.stop(live.number, reason: "\(host.family.name) was reset")
       apply(.init(step: steps.last, lineage: host.lineage, action: stop))

@@ -4,6 +4,7 @@ import Topologies
 
 /// The loads of a family's samples, and the storage activity that the panes show under a load.
 package struct ActivitySupport: Sendable {
+  /// In the order in which `\sample` lists the samples.
   package let sampleLoads: [SampleLoad]
   /// The view that is shown with the load on one node; nil for the first default pane.
   package let pane: String?
@@ -30,17 +31,31 @@ package struct SampleLoad: Sendable {
 extension Workbench {
   package var activitySupport: ActivitySupport? { currentFamily?.support(ActivitySupport.self) }
 
-  /// The mix of the first sample that the current family holds.
+  /// Lets `\load` write to a sample that was just added to the current family.
+  /// - Parameter index: its position in ``ActivitySupport/sampleLoads``.
+  package func noteSample(at index: Int) {
+    addedSamples[currentFamilyIndex, default: []].insert(index)
+  }
+
+  /// The mix of the first sample that `\sample` has added and the current family still holds. Names
+  /// are not enough, because the user's own data can have the same ones.
   package func sampleLoad() -> LoadMix? {
     // One shard may hold the object, and any node may be down.
     let nodes = [[]] + nodeNames(of: currentFamilyIndex).map { ["@\($0)"] }
-    return activitySupport?.sampleLoads.first { load in
+    let added = addedSamples[currentFamilyIndex] ?? []
+    let loads = (activitySupport?.sampleLoads ?? []).enumerated().filter {
+      added.contains($0.offset)
+    }
+    let found = loads.map(\.element).first { load in
       nodes.contains { node in
         guard let text = json(ofView: load.view + node)?.serialized() else { return false }
-        let found = text.split { !$0.isLetter && !$0.isNumber && $0 != "_" }
-        return Set(found).isSuperset(of: load.words)
+        let words = text.split { !$0.isLetter && !$0.isNumber && $0 != "_" }
+        return Set(words).isSuperset(of: load.words)
       }
-    }?.mix
+    }
+    guard var mix = found?.mix else { return nil }
+    mix.note = "The requests change the sample's data." + (mix.note.map { "\n\($0)" } ?? "")
+    return mix
   }
 
   /// The current value of each gauge that applies to the current family's topology and data.

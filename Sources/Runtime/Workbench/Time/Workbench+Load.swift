@@ -29,15 +29,7 @@ extension Workbench {
   package var hasStandaloneLoad: Bool { isLoadRunning && !isReplicated(currentFamilyIndex) }
 
   package func loadView() -> LoadViewModel? {
-    guard let runner = loadRunner else { return nil }
-    var view = runner.viewModel(audits: slots[currentFamilyIndex].current?.isBusy == false)
-    if !view.marks.isEmpty, let support = currentFamily?.support(LoadSupport.self),
-      let untracked = support.untracked,
-      view.loads.contains(where: { $0.title != support.simple.name })
-    {
-      (view.untracked, view.isLostExact) = (untracked, false)
-    }
-    return view
+    loadRunner?.viewModel(audits: slots[currentFamilyIndex].current?.isBusy == false)
   }
 
   /// Starts a load whose clients have the current session's settings and node.
@@ -64,6 +56,7 @@ extension Workbench {
         hint: "Start the load first, or in another session.")
     }
     (definition.title, definition.node) = (mix.name, current.client.node)
+    if mix.name != support?.simple.name { definition.untracked = support?.untracked }
     definition.keyCount = definition.keyCount ?? mix.keyCount
     definition.sessionSetup = settings + (support?.sessionSetup ?? []) + mix.sessionSetup
     let state = current.session.savedState
@@ -111,12 +104,21 @@ extension Workbench {
     let hosted = try host.hostedSession(named: "(setup)")
     defer { host.close(hosted) }
     let replicas = (host.engine as? ClusterEngine)?.usualReplicationFactor ?? 1
+    var failure: String?
     for statement in statements where !hosted.isWaiting {
       let text = LoadDefinition.filling(statement, with: [("replicas", replicas)])
       do throws(EngineError) { _ = try host.execute(text.span, in: hosted) } catch {
         if error.category == .interrupted { throw error }
+        // An earlier load may have run the same setup.
+        if !error.message.contains("already exists") { failure = failure ?? error.message }
       }
     }
+    if hosted.isWaiting { failure = failure ?? "it is blocked" }
+    guard let failure else { return }
+    notices.append(
+      Notice(
+        "the load's setup did not finish (\(failure)); "
+          + "if requests keep failing, use \\load off and start it again"))
   }
 
   /// Moves the clock, and sends the requests of every load on a single node, as one step.

@@ -25,7 +25,7 @@ extension StreamingServer {
       return try model.restart(id)
     }
     try database.logEndOfRecovery()
-    try database.discardUnloggedState(isPromotion: true)
+    try discardUnloggedState(isPromotion: true)
     (leader, receiver.conflictStart) = (nil, nil)
     closeSenders()
     try configure()

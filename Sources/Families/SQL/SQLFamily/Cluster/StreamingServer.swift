@@ -83,7 +83,7 @@ final class StreamingServer {
     database.host = self
     noteEndOfWAL(isCommit: false)
     if let ending = model.endings.removeValue(forKey: id), ending != .clean, !isStandby {
-      try database.discardUnloggedState(isPromotion: ending == .promotion)
+      try discardUnloggedState(isPromotion: ending == .promotion)
     }
     if !isStandby, history.forks.last?.startLSN == database.flushLSN {
       try database.logEndOfRecovery()
@@ -93,6 +93,14 @@ final class StreamingServer {
     network.every(Ticks.second, on: id) { [self] in
       run { () throws(EngineError) in try tick() }
     }
+  }
+
+  func discardUnloggedState(isPromotion: Bool) throws(EngineError) {
+    let before = database.nextTransactionID
+    try database.discardUnloggedState(isPromotion: isPromotion)
+    // It runs a transaction only if an unlogged table has rows.
+    guard database.nextTransactionID != before else { return }
+    cluster.ledger.noteUntracked("writes to unlogged tables, which recovery emptied")
   }
 
   /// Runs background work, and crashes the server if it fails.

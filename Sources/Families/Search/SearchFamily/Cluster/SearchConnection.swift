@@ -28,6 +28,9 @@ final class SearchConnection: ClusterConnection {
     let parsed = try parse(pending.statement)
     let request = DistributedRequest(parsed)
     let node = node
+    if pending.receipt != nil, hasAsyncTranslog {
+      model.cluster.ledger.noteUntracked("writes to an index with an async translog")
+    }
     pending.timeout = 150 * Ticks.second
     model.cluster.deliver(pending, to: node, isRouter: true) { [weak self, model] in
       guard let process = model.nodes[node] else { return }
@@ -39,6 +42,13 @@ final class SearchConnection: ClusterConnection {
         pending.finish(result.map { Outcome.response($0) })
       }
       process.runDueLifecycles { coordination.start() }
+    }
+  }
+
+  /// Without one, every in-sync copy has synced a write before it is acknowledged.
+  private var hasAsyncTranslog: Bool {
+    model.nodes.values.contains { node in
+      node.copies.values.contains { $0.store.syncIntervalMilliseconds != nil }
     }
   }
 
