@@ -112,8 +112,9 @@ struct LoadTests {
     #expect(!run(#"\start n1"#, #"\settle"#, load, load).contains("setup"))
   }
 
-  @Test(arguments: ["", " COMMIT;"])
-  func `a request must end its transaction`(end: String) throws {
+  @Test(arguments: ["", " COMMIT;"], ["cluster", "sharded"])
+  func `a request must end its transaction`(end: String, topology: String) throws {
+    run("sql", #"\topology \#(topology)"#)
     run(
       "sql", "CREATE TABLE t (n int);", #"\load 4/s BEGIN; INSERT INTO t VALUES (:n);"# + end,
       #"\advance 1s"#)
