@@ -19,13 +19,14 @@ struct CellShape {
     "┃": "ud", "┏": "rd", "┓": "ld", "┗": "ru", "┛": "lu", "┯": "lrd", "┷": "lru",
   ]
   private static let shades: [Character: Double] = ["█": 1, "▓": 0.7, "▒": 0.42, "░": 0.2]
+  private static let eighths: [Character] = Array("▁▂▃▄▅▆▇")
 
   let path: String
   private let paint: Paint
 
   /// Whether a run of this character can be drawn as a single shape.
   static func repeats(_ character: Character) -> Bool {
-    "─━┄═".contains(character) || shades[character] != nil
+    "─━┄═".contains(character) || shades[character] != nil || eighths.contains(character)
   }
 
   /// - Returns: nil for a character that is drawn as text.
@@ -61,6 +62,10 @@ struct CellShape {
     } else if let opacity = Self.shades[character] {
       path = Self.rectangle(row: row, columns: columns, inset: 3)
       paint = .fill(opacity: opacity)
+    } else if let index = Self.eighths.firstIndex(of: character) {
+      let rise = Self.number((Self.height - 6) * Double(index + 1) / 8)
+      path = "M\(point(left, bottom - 3))H\(Self.number(right))v-\(rise)H\(Self.number(left))z"
+      paint = .fill(opacity: 1)
     } else if let code = character.unicodeScalars.first?.value, (0x2800...0x28FF).contains(code) {
       let dots = [(0, 0), (0, 1), (0, 2), (1, 0), (1, 1), (1, 2), (0, 3), (1, 3)]
       path = dots.indices.filter { code >> $0 & 1 == 1 }.map { bit in

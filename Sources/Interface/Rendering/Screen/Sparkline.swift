@@ -21,7 +21,7 @@ public struct Sparkline: Equatable, Sendable {
     func spaces(_ count: Int) -> String { String(repeating: " ", count: max(0, count)) }
     let bars = (usesASCII ? "_.-:=+*#" : "▁▂▃▄▅▆▇█").map(String.init)
     let room = max(0, columns - labelColumns - 2 - max(Self.valueColumns, text.count + 1))
-    let shown = values.suffix(room)
+    let shown = values.suffix(room).drop { $0 == nil }
     let peak = Double(max(1, shown.compactMap { $0 }.max() ?? 0))
     var line = FigureText(label + spaces(labelColumns + 2 - label.count), .dim)
     for value in shown {

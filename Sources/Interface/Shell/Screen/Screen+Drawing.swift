@@ -63,7 +63,7 @@ extension Screen {
       tabs.append((width(line) + 1..<width(line) + 1 + width(text), key))
       line.append(" \(text)" as FigureText)
     }
-    canvas.write(line, in: size)
+    canvas.write(line, in: clock.isPresent ? Area(rows: 1, columns: max(1, room)) : size)
     canvas.write("\(clock.text) ", in: size, alignsRight: true)
   }
 

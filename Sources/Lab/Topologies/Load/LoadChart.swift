@@ -24,7 +24,7 @@ struct LoadChart {
     let count = all.map(\.intervals.count).max() ?? 0
     // A column without an arrival would look like an outage.
     let least = max((count + columns - 1) / columns, (3 + view.rate) / view.rate)
-    let size = [1, 2, 4, 6, 8, 12, 16].first { $0 >= least } ?? least
+    let size = [1, 2, 3, 4, 6, 8, 10, 12, 16].first { $0 >= least } ?? least
     let end = view.firstInterval + view.intervals.count
     (self.view, self.all, self.columns, intervalsPerColumn) = (view, all, columns, size)
     firstColumn = max(view.firstInterval / size, (end - 1) / size + 1 - columns)
@@ -41,6 +41,12 @@ struct LoadChart {
       milliseconds += min(
         view.intervalMilliseconds, view.elapsedMilliseconds - number * view.intervalMilliseconds)
       cells[column] = (sum, milliseconds)
+    }
+    // A column that has only just begun is not an outage.
+    if let (sum, milliseconds) = cells.last, milliseconds < size * view.intervalMilliseconds,
+      sum.acknowledged + sum.failed == 0, sum.waiting <= 1
+    {
+      cells.removeLast()
     }
   }
 

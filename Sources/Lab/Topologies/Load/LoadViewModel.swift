@@ -109,7 +109,10 @@ package struct LoadViewModel: ViewModel {
     let isSending = loads.contains(where: \.isSending)
     let totalsWidth = columns >= 50 ? 13 : 0
     let chart = LoadChart(self, columns: max(8, columns - 11 - totalsWidth), peers: [])
-    var notes = chart.notes(height: rows >= 12 ? 3 : rows >= 9 ? 2 : 1, hasTotals: totalsWidth > 0)
+    // The marks and two lines of the claim take priority over tall bars.
+    let spareRows = rows - 2 - chart.notes(height: 1, hasTotals: false).count
+    let height = max(1, min(1 + spareRows, rows >= 12 ? 3 : rows >= 9 ? 2 : 1))
+    var notes = chart.notes(height: height, hasTotals: totalsWidth > 0)
     if let lastError, notes.count + 1 < rows {
       let line = Self.shortened(lastError, to: columns - 11)
       notes.append(FigureNote("error", FigureText(line, .dim)))
@@ -120,9 +123,10 @@ package struct LoadViewModel: ViewModel {
       isSending ? nil : "off", p99Milliseconds > 0 ? "p50 \(Self.text(p50Milliseconds))" : nil,
       Self.text(Double(elapsedMilliseconds)),
     ]
+    let titleColumns = columns - (isSending && p99Milliseconds == 0 ? 30 : 48)
     return .panel(
       Figure.Panel(
-        title: "load", subject: "\(rate)/s \(Self.shortened(title, to: columns - 48))",
+        title: "load", subject: "\(rate)/s \(Self.shortened(title, to: titleColumns))",
         facts: facts.compactMap(\.self), body: .notes(notes), claim: claim,
         keys: isSending ? [Figure.Key("o", "load off", "\\load off")] : []))
   }
