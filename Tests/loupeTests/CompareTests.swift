@@ -158,19 +158,20 @@ import Testing
     (
       "sql",
       table + "\\compare \"cluster async\" vs \"cluster sync\" / \\slow n3 80ms / DELETE FROM t;",
-      ["took 16", "ms faster", "ms slower"]
+      ["took 16", "ms (faster)", "ms (slower)"]
     ),
+    ("kv", "\\load 5/s / \\compare raft vs default", ["Your load does not run here"]),
     ("doc", rollback, ["doc replicaset", "✗ 1 lost (step 2)", "✓ none"]),
     (
       "doc",
       "\\compare w:1 vs w:majority / \\load 5/s db.t.insertOne({_id: :n}) / \\advance 2s / "
-        + "\\partition n1 / \\advance 20s", ["more available, but lost", "% down", "✓ none"]
+        + "\\partition n1 / \\advance 20s", ["more available, but lost", "% (down", "✓ none"]
     ),
     (
       "sql",
       "\\compare \"doc replicaset\" vs \"cql cluster; ONE\" / \\load 5/s / \\advance 2s / "
         + "\\stop n3 / \\advance 2s / kv GET a",
-      ["100% stayed up", "no side of this comparison runs kv"]
+      ["100% (stayed up)", "no side of this comparison runs kv"]
     ),
   ])
   func `the summary shows the trade-off`(family: String, script: String, parts: [String]) throws {

@@ -3,11 +3,21 @@ public final class StepNumbers {
   package private(set) var last: UInt64 = 0
   private var holdCount = 0
   private var engineCount = 0
+  /// For a copy: the original, which numbers the engines of both.
+  private var original: StepNumbers?
   private var names: [UInt64: String] = [:]
   /// The steps of each script that has ended, in order. A script includes those that it ran.
   private var scripts: [(steps: ClosedRange<UInt64>, name: String)] = []
 
   public init() {}
+
+  /// A numbering that continues from here independently, so that ``holdLast()`` in one workbench
+  /// never extends a step of another.
+  package func copied() -> StepNumbers {
+    let copy = StepNumbers()
+    (copy.last, copy.names, copy.scripts, copy.original) = (last, names, scripts, original ?? self)
+    return copy
+  }
 
   package var isHeld: Bool { holdCount > 0 }
 
@@ -19,6 +29,7 @@ public final class StepNumbers {
 
   /// A number that no other engine of these hosts has had.
   package func nextEngineNumber() -> Int {
+    if let original { return original.nextEngineNumber() }
     engineCount += 1
     return engineCount
   }

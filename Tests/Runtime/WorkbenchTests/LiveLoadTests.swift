@@ -56,6 +56,23 @@ struct LiveLoadTests {
     #expect(screen.slots[1].pane.sparklines.map(\.values.count) == [3])
   }
 
+  @Test func `played time is one step on each side of a comparison`() throws {
+    _ = type("kv", #"\compare default vs raft"#, #"\load 5/s"#)
+    for side in try #require(screen.console.comparison).sides {
+      let step = side.workbench.pastSteps(countMax: 1).steps.first
+      #expect(step?.duration == 1000 * Ticks.millisecond)
+      #expect(step?.number == side.workbench.steps.last)
+    }
+  }
+
+  @Test func `every load runs while a statement waits on one side`() throws {
+    _ = type(
+      "doc", #"\compare w:1 vs w:majority"#, #"\load 2/s"#, #"\slow n1 200ms"#,
+      "db.t.insertOne({_id: 1})")
+    let times = try #require(screen.console.comparison).sides.map { $0.workbench.loadTime ?? 0 }
+    #expect(times[0] > 0 && abs(times[0] - times[1]) < 3 * Ticks.millisecond)
+  }
+
   /// - Parameter cost: the real nanoseconds that one millisecond of the load takes.
   @Test(arguments: [100_000, 800_000, 2_000_000])
   func `slices stay short, and time slows only if it must`(cost: Int) {

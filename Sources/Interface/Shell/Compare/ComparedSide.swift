@@ -1,6 +1,7 @@
 import EngineAPI
 import EngineHost
 import Rendering
+import Simulation
 import Topologies
 import Workbench
 
@@ -22,7 +23,7 @@ final class ComparedSide {
   private var checkedRevision = -1
   private var lostWrites = LostWrites()
   private var checkedLostTimes: Set<Int> = []
-  /// The side began with a load that was running.
+  /// The side began with waiting requests of an earlier load.
   private let inheritsLoad: Bool
   private var checkedVerdict = ComparisonVerdict()
 
@@ -36,6 +37,8 @@ final class ComparedSide {
     console.player.isDriven = original.printer.presentation.hasPrompt
     console.player.isInLockstep = true
     if family != console.workbench.currentFamilyIndex { console.workbench.switchTo(family: family) }
+    // The clients of an earlier load would not have this side's setting.
+    try console.workbench.stopLoads()
     if parsed.topology != nil { _ = try console.workbench.leaveCluster(family) }
     var origin = try Self.reference(for: console)
     if let topology = parsed.topology, topology != "standalone" {
@@ -61,7 +64,6 @@ final class ComparedSide {
   /// A copy without faults. If the data is in a cluster, all of its replicas take part in reads.
   private static func reference(for console: Console) throws(EngineError) -> Console {
     let origin = try console.copied(output: TextBuffer(), errors: TextBuffer())
-    if origin.workbench.isLoadRunning { _ = origin.runText("\\load off") }
     let nodes = origin.workbench.nodeNames(of: origin.workbench.currentFamilyIndex)
     guard !nodes.isEmpty else { return origin }
     let strongest = origin.workbench.currentFamily?.shellSupport.namedSettings["all"]
@@ -152,6 +154,16 @@ final class ComparedSide {
     defer { workbench.steps.release() }
     for statement in sessionSetup { _ = execute(statement, step: 0) }
     return work()
+  }
+
+  /// Extends the newest step by the time for which it waited on another side.
+  func runLoad(for duration: Tick) {
+    guard duration >= Ticks.millisecond, workbench.isLoadRunning,
+      workbench.steps.last == workbench.newestUndoStep
+    else { return }
+    workbench.steps.holdLast()
+    defer { workbench.steps.release() }
+    _ = try? workbench.advance(by: duration, stopsAtEvent: false)
   }
 
   /// Takes an empty step while the sides of another family run a line.

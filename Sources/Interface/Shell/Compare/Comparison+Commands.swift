@@ -121,6 +121,7 @@ extension Comparison {
     let hasStatement = load?.title.isEmpty == false
     var flags = sides.map { _ in true }
     if hasStatement || call.command.name == "copy" { flags = try recipients() }
+    let loadTimes = sides.map(\.workbench.loadTime)
     let undoSteps = sides.map(\.workbench.newestUndoStep)
     let results = zip(sides, flags).map { $1 ? result(of: line, load: load, on: $0) : nil }
     let failures = results.compactMap(\.self).map(\.failure)
@@ -138,6 +139,7 @@ extension Comparison {
       let recorded = isLoad && !hasRun ? "" : line
       side.record(hasRun ? kind : .event, recorded, step: number, sharesDataWithLoad: sharesData)
     }
+    if kind != nil { alignLoads(since: loadTimes) }
     let viewModels = results.map { result -> (any ViewModel)? in
       if case .view(_, let viewModel)? = result?.makeOutcome?() { viewModel } else { nil }
     }

@@ -12,6 +12,7 @@ import Workbench
 /// Invariants:
 /// 1. The user's own engines only split the input into statements. They run none of them.
 /// 2. Every side has the same seed, and a virtual clock.
+/// 3. Under a load, a step takes the same time on every side, to within a millisecond.
 final class Comparison {
   typealias Side = ComparedSide
   typealias Step = ComparisonViewModel.Step
@@ -34,6 +35,7 @@ final class Comparison {
   var collected: ComparisonViewModel?
   /// The clusters that the settings imply, as `FAMILY TOPOLOGY`.
   private let impliedClusters: [String]
+  private let omitsLoad: Bool
 
   init(_ settings: [String], at console: Console) throws(EngineError) {
     let workbench = console.workbench
@@ -53,6 +55,7 @@ final class Comparison {
     (self.sides, self.console) = (sides, console)
     origin = (workbench.currentFamilyIndex, workbench.currentSessionName)
     chosen = origin
+    omitsLoad = workbench.isLoadRunning
     let implied = settings.filter(\.isTopologyImplied)
     impliedClusters = Set(
       implied.map { "\(workbench.familyNames[$0.family]) \($0.topology ?? "")" }
@@ -144,6 +147,7 @@ final class Comparison {
     do throws(EngineError) { flags = try recipients() } catch {
       return console.report(error, in: "", at: location)
     }
+    let loadTimes = sides.map(\.workbench.loadTime)
     var processorTimes = sides.map { _ in 0 }
     let results = sides.enumerated().map { index, side -> RecordedResult? in
       guard flags[index] else {
@@ -154,6 +158,7 @@ final class Comparison {
       defer { processorTimes[index] = Int(console.stopwatch.monotonicNanoseconds - start) }
       return side.run(statement, step: number)
     }
+    alignLoads(since: loadTimes)
     let line = statement.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     var step = step(line, number: number, results: results)
     step.client = String(HostedSession.suffix(of: address.session).dropFirst())
@@ -166,6 +171,18 @@ final class Comparison {
     show(step, at: location)
     guard console.workbench.interrupt.isSet else { return nil }
     return console.report(.interrupted(), in: "", at: location)
+  }
+
+  /// Runs each side's load for as long as the step took on the slowest side.
+  func alignLoads(since starts: [Tick?]) {
+    let durations = zip(sides, starts).map { side, start -> Tick? in
+      guard let start, let now = side.workbench.loadTime, now >= start else { return nil }
+      return now - start
+    }
+    let longest = durations.compactMap(\.self).max() ?? 0
+    for case (let side, let duration?) in zip(sides, durations) {
+      side.runLoad(for: longest - duration)
+    }
   }
 
   /// The line under a side's result; empty if there is nothing to report.
@@ -226,7 +243,8 @@ final class Comparison {
   var viewModel: ComparisonViewModel {
     ComparisonViewModel(
       settings: sides.map(\.setting), verdicts: sides.map(\.verdict),
-      impliedClusters: impliedClusters, width: console.printer.presentation.figureWidth)
+      impliedClusters: impliedClusters, omitsLoad: omitsLoad,
+      width: console.printer.presentation.figureWidth)
   }
 
   /// The verdicts and witnesses. The strips of a load are in the sides' own panes.

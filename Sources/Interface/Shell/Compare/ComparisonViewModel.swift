@@ -67,6 +67,8 @@ struct ComparisonViewModel: ViewModel, CustomReflectable {
   var frames: [Playback.Frame] = []
   /// The clusters that the settings imply, as `FAMILY TOPOLOGY`.
   var impliedClusters: [String]
+  /// Whether a load was running on the user's own data when the comparison began.
+  var omitsLoad: Bool
   /// The number of columns that the strips share.
   var width: Int
 
@@ -101,8 +103,12 @@ struct ComparisonViewModel: ViewModel, CustomReflectable {
 
   /// The settings, each above its column.
   var header: Figure {
-    let notes = impliedClusters.map {
+    var notes = impliedClusters.map {
       FigureNote("", FigureText("The settings need replicas, so they run on: \($0)", .dim))
+    }
+    if omitsLoad {
+      let text = "Your load does not run here. Use \\load to start one with each setting."
+      notes.append(FigureNote("", FigureText(text, .warning)))
     }
     return .stack([
       .notes(notes), .columns(settings.indices.map { .notes([FigureNote(" ", title(of: $0))]) }),
@@ -121,6 +127,11 @@ struct ComparisonViewModel: ViewModel, CustomReflectable {
     for label in ["latency", minor, "lost"] where notes.count(where: { !$0.label.isEmpty }) >= rows
     {
       notes.removeAll { $0.label == label }
+    }
+    // In a narrow column, only labels of equal length stay aligned.
+    let labelColumns = notes.map(\.label.count).max() ?? 0
+    for index in notes.indices {
+      notes[index].label += String(repeating: " ", count: labelColumns - notes[index].label.count)
     }
     return .notes(Array(notes.prefix(max(1, rows))))
   }

@@ -97,10 +97,10 @@ struct SideMetrics: Equatable, Sendable {
     let percent = Int(availability * 100)
     let role: Figure.Role = percent == 100 ? .good : percent >= 90 ? .warning : .bad
     let seconds = Math.format(
-      Double(outageMilliseconds) / 1000, decimals: outageMilliseconds < 1000 ? 1 : 0)
+      Double(outageMilliseconds) / 1000, decimals: outageMilliseconds < 9950 ? 1 : 0)
     let state =
       percent == 100 ? "stayed up" : outageMilliseconds > 0 ? "down \(seconds) s" : "errors"
-    return Self.bar(availability, "\(percent)% \(state)", role)
+    return Self.bar(availability, "\(percent)% (\(state))", role)
   }
 
   private func latencyText(among all: [SideMetrics]) -> FigureText {
@@ -108,12 +108,17 @@ struct SideMetrics: Equatable, Sendable {
     let fraction =
       own / all.compactMap(\.latencyMilliseconds).reduce(Self.latencyMillisecondsMin, max)
     let text = Ticks.text(Ticks.milliseconds(own))
-    if leads(all, by: Self.isFaster) { return Self.bar(fraction, text + " faster", .good) }
+    if leads(all, by: Self.isFaster) { return Self.bar(fraction, text + " (faster)", .good) }
     return all.contains { $0.isFaster(than: self) }
-      ? Self.bar(fraction, text + " slower", .warning) : FigureText(text)
+      ? Self.bar(fraction, text + " (slower)", .warning) : FigureText(text)
   }
 
   private static func bar(_ fraction: Double, _ text: String, _ role: Figure.Role) -> FigureText {
-    FigureText(joining: [.bar(fraction, columns: barColumns, role), FigureText(text, role)])
+    // Full blocks on adjacent lines would merge into one shape.
+    let count = fraction > 0 ? max(1, Int(min(1, fraction) * Double(barColumns))) : 0
+    var line = FigureText(String(repeating: "■", count: count), role)
+    line.append(String(repeating: "·", count: barColumns - count), .dim)
+    line.append(" " + text, role)
+    return line
   }
 }
