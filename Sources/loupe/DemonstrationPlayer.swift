@@ -29,7 +29,8 @@ struct DemonstrationPlayer {
         status = .usage
         continue
       }
-      for line in renderer.lines(of: report.figure()) { output.write(line + "\n") }
+      let figure = DemonstrationViewModel(report, of: demonstration).figure()
+      for line in renderer.lines(of: figure) { output.write(line + "\n") }
       if isAll { output.write("\n") }
       output.flush()
       if isChecking, !report.isAsExpected { status = .checkFailed }

@@ -34,6 +34,6 @@ extension MetaCommand {
     let report = try SimulationControl.run(until: call.workbench.interrupt) {
       demonstration.play(seed: seed, families: call.workbench.families)
     }
-    return .view(name: "demo", report)
+    return .view(name: "demo", DemonstrationViewModel(report, of: demonstration))
   }
 }
