@@ -17,7 +17,7 @@ extension Workbench {
       families: families, disks: .memory, clock: WorkbenchClock(virtual: now), budget: budget,
       options: options)
     // The copied journals continue the same step numbering.
-    copy.steps = steps
+    copy.steps = steps.copied()
     copy.addedSamples = addedSamples
     var snapshot = try snapshot(taking: snapshotForCopy)
     snapshot.clockMovedMilliseconds = 0

@@ -73,6 +73,14 @@ struct LiveLoadTests {
     #expect(times[0] > 0 && abs(times[0] - times[1]) < 3 * Ticks.millisecond)
   }
 
+  @Test func `a comparison counts only its own load, and leaves a node that a side lacks`() throws {
+    _ = type("kv", #"\topology kv raft nodes=5"#, "kv@n5", #"\load 20/s"#)
+    _ = type(#"\compare default vs raft"#, #"\load 5/s"#)
+    for side in try #require(screen.console.comparison).sides {
+      #expect(side.workbench.loadView()?.sent == 5)
+    }
+  }
+
   /// - Parameter cost: the real nanoseconds that one millisecond of the load takes.
   @Test(arguments: [100_000, 800_000, 2_000_000])
   func `slices stay short, and time slows only if it must`(cost: Int) {

@@ -38,7 +38,7 @@ final class ComparedSide {
     console.player.isInLockstep = true
     if family != console.workbench.currentFamilyIndex { console.workbench.switchTo(family: family) }
     // The clients of an earlier load would not have this side's setting.
-    try console.workbench.stopLoads()
+    inheritsLoad = try console.workbench.forgetLoads() && parsed.topology == nil
     if parsed.topology != nil { _ = try console.workbench.leaveCluster(family) }
     var origin = try Self.reference(for: console)
     if let topology = parsed.topology, topology != "standalone" {
@@ -53,7 +53,6 @@ final class ComparedSide {
         origin = try Self.reference(for: console)
       }
     }
-    inheritsLoad = console.workbench.isLoadRunning
     check = HistoryCheck(
       origin: origin, isSharded: console.workbench.forks(of: family).current == "@sharded")
     for statement in try classify(parsed.statements) { _ = execute(statement, step: 0) }
@@ -108,7 +107,9 @@ final class ComparedSide {
       checkedVerdict.isCluster = workbench.isReplicated(family)
     }
     var verdict = checkedVerdict
-    verdict.metrics.isLostExact = !lostWrites.mayMissLosses(in: operations)
+    verdict.metrics.isLostExact = !inOwnFamily {
+      lostWrites.mayMissLosses(in: operations, workbench)
+    }
     guard inheritsLoad || operations.contains(where: \.startsLoad) else { return verdict }
     verdict.notChecked.append(ComparisonVerdict.loadReason)
     if let load { verdict.add(load) }

@@ -61,7 +61,13 @@ final class Comparison {
       implied.map { "\(workbench.familyNames[$0.family]) \($0.topology ?? "")" }
     ).sorted()
     if sides.contains(where: { $0.family == origin.family }) {
-      switchTo(family: origin.family, session: origin.session)
+      // A side's own cluster may lack the prompt's node.
+      let (client, family) = (ClientIdentity(parsing: origin.session), origin.family)
+      let isServed = sides.allSatisfy {
+        let nodes = $0.workbench.nodeNames(of: family)
+        return nodes.isEmpty || client.node.map { nodes.contains("n\($0 + 1)") } != false
+      }
+      switchTo(family: family, session: isServed ? origin.session : client.owner)
     } else {
       switchTo(family: sides[0].family, session: Workbench.mainSession)
     }

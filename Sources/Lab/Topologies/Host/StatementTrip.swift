@@ -147,6 +147,8 @@ package final class StatementTrip {
     let promoted = logs.filter { node, tail in
       tail.isLeader && initialEnds[CopyID(log: tail.id, node: node)]?.isLeader == false
         && (writes.isEmpty || writes.contains { $0.logID == tail.id })
+        // An election beyond a partition is not what the client waited for.
+        && cluster.network.areLinked(visits.last?.node ?? node, node)
     }
     guard
       let (node, tail) = promoted.first(where: { $0.node == visits.last?.node }) ?? promoted.first

@@ -103,6 +103,8 @@ package struct LoadDefinition: Sendable {
 package enum LoadCommand: Sendable {
   indirect case start(LoadDefinition)
   case stop
+  /// Drops all loads, with their waiting requests and their statistics.
+  case forget
   /// Lets time pass on a single node. In a cluster, loads follow the network's time.
   case run(milliseconds: Int64)
 }

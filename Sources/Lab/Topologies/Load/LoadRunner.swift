@@ -34,6 +34,8 @@ package final class LoadRunner {
   struct State: Sendable {
     var loads: [Load] = []
     var statistics = LoadStatistics()
+    /// The requests that were sent before the ``statistics`` began.
+    var forgottenCount = 0
     var random: SeededRandom
   }
 
@@ -82,7 +84,8 @@ package final class LoadRunner {
   }
 
   package var now: Tick { state.statistics.now }
-  package var requestCount: Int { state.statistics.sent }
+  package var isEmpty: Bool { state.loads.isEmpty }
+  package var requestCount: Int { state.forgottenCount + state.statistics.sent }
   package var sendingCount: Int { state.loads.count(where: \.isSending) }
   /// Whether requests are still arriving or waiting.
   package var isRunning: Bool { state.statistics.waiting > 0 || sendingCount > 0 }
@@ -102,6 +105,10 @@ package final class LoadRunner {
     case .stop:
       stopSending()
       for client in clients.joined() where client.request == nil { disconnect(client) }
+    case .forget:
+      disconnect()
+      ledger.forget()
+      (state, clients) = (State(forgottenCount: requestCount, random: state.random), [])
     case .run(let milliseconds): try run(for: Int(milliseconds) * Ticks.millisecond)
     }
   }

@@ -89,6 +89,7 @@ package final class WriteLedger {
   var didChange: ((WriteReceipt) -> Void)?
   var didSkip: ((_ writes: String) -> Void)?
   private(set) var isExact = true
+  package private(set) var hasUntrackedWrites = false
   private var logs: [String: Log] = [:]
   private var positions: [Int: WALPosition] = [:]
   private var unordered: [Unordered] = []
@@ -124,7 +125,16 @@ package final class WriteLedger {
 
   /// Reports a kind of write that a fault can destroy without a trace in any log.
   /// - Parameter writes: a noun phrase for the view.
-  package func noteUntracked(_ writes: String) { didSkip?(writes) }
+  package func noteUntracked(_ writes: String) {
+    hasUntrackedWrites = true
+    didSkip?(writes)
+  }
+
+  /// Stops following the writes so far.
+  func forget() {
+    (logs, unordered, hasDroppedUnordered) = ([:], [], false)
+    (isExact, hasUntrackedWrites) = (true, false)
+  }
 
   /// Attributes the unsynced records that an engine has added since the last call.
   func observe(_ engine: any Engine, on node: Int = 0, writtenFor receipt: WriteReceipt? = nil) {

@@ -97,7 +97,7 @@ struct ClusterPicture {
     guard serviceTime > 0 else { return rows }
     let count = (cluster.backlog(of: node) + serviceTime - 1) / serviceTime
     let bar = FigureText.bar(min(1, Double(count) / 10), columns: 5, count < 3 ? .good : .warning)
-    return rows + [.text("\("queue", .dim)\(bar)\(String(count))")]
+    return rows + [.text("\("wait ", .dim)\(bar)\(String(count))")]
   }
 
   private var deploymentNotes: [FigureNote] {

@@ -70,7 +70,7 @@ struct ShardsViewModel: ViewModel {
       }
       if let indivisibleValue { return "\(start), and a split cannot divide '\(indivisibleValue)'" }
       if rows.contains(where: { isHot($0) && $0.rowCount ?? 2 < 2 }) { return start }
-      return "\(start): \\split n\(hot.node + 1) would move half of them to a new shard"
+      return "\(start): \\split n\(hot.node + 1) would move some of its keys to a new shard"
     }
     guard countsRows else { return nil }
     if let ignoredKeysNotice { return ignoredKeysNotice }

@@ -16,7 +16,8 @@ extension EngineHost {
 /// `\load`, for the current family.
 extension Workbench {
   private var loadRunner: LoadRunner? {
-    families.isEmpty ? nil : slots[currentFamilyIndex].current?.loadRunner
+    let runner = families.isEmpty ? nil : slots[currentFamilyIndex].current?.loadRunner
+    return runner?.isEmpty == false ? runner : nil
   }
 
   /// Whether a load has figures to show.
@@ -82,6 +83,16 @@ extension Workbench {
     steps.hold(as: "\\load off")
     defer { steps.release() }
     try host(currentFamilyIndex).perform(loadCommand: LoadCommand.stop)
+  }
+
+  /// Drops the loads and their figures.
+  /// - Returns: whether requests were waiting. Those that were sent can still take effect.
+  package func forgetLoads() throws(EngineError) -> Bool {
+    guard let view = loadView() else { return false }
+    steps.hold(as: "\\load off")
+    defer { steps.release() }
+    try host(currentFamilyIndex).perform(loadCommand: LoadCommand.forget)
+    return view.waiting > 0
   }
 
   private func statements(in request: String, _ session: any Session) throws(EngineError)
@@ -156,6 +167,13 @@ extension Workbench {
     let ledger = (currentEngine as? ClusterEngine)?.cluster.ledger
     ledger?.nextReceipt = WriteReceipt()
     return ledger?.nextReceipt
+  }
+
+  /// Whether a fault in the cluster can have destroyed writes without a trace in their receipts.
+  package var hasUntrackedWrites: Bool {
+    guard let engine = currentEngine as? ClusterEngine else { return false }
+    return engine.cluster.ledger.hasUntrackedWrites
+      || currentFamily?.support(LoadSupport.self)?.untracked != nil
   }
 
   /// Whether a crash or a failover has destroyed a statement's writes.

@@ -34,10 +34,11 @@ struct LostWrites {
       Self.unsyncedAtCrashes(operations))
   }
 
-  /// Whether a fault may have destroyed writes that are no longer tracked.
-  func mayMissLosses(in operations: [RecordedOperation]) -> Bool {
-    operations.contains(where: \.isFault)
-      && operations.contains { $0.time <= untrackedTime && $0.step > 0 && $0.receipt != nil }
+  /// Whether a fault may have destroyed writes that are not tracked.
+  func mayMissLosses(in operations: [RecordedOperation], _ workbench: Workbench) -> Bool {
+    let end = workbench.hasUntrackedWrites ? .max : untrackedTime
+    return operations.contains(where: \.isFault)
+      && operations.contains { $0.time <= end && $0.step > 0 && $0.receipt != nil }
   }
 
   /// On one node, a crash loses the operations that have added log records since the last fsync.
