@@ -3,6 +3,7 @@ import EngineHost
 import Rendering
 import Simulation
 import Testing
+import Topologies
 import Workbench
 
 @testable import Shell
