@@ -105,6 +105,10 @@ extension RowWriter {
     for (attribute, value) in conflict.values {
       row[attribute] = try value.value(input, statement)
     }
+    // The expressions can run a WITH query or a function that changes the same row.
+    guard case .current = try claims.claim(existing, .noKeyUpdate, keepsLock: false) else {
+      return nil
+    }
     guard let row = try fireBeforeUpdate(existing, before, row) else { return nil }
     lastHadConflict = true
     return try replace(VersionedRow(index: existing, row: before), try complete(row), moves: nil)
