@@ -28,6 +28,8 @@ extension SQLSession {
     case .release(let name): return try release(name)
     case .rollbackTo(let name): return try rollBack(to: name)
     case .prepare where branches != nil:
+      // As on one node, a PREPARE that fails ends the transaction.
+      if transaction != nil { rollBack() }
       throw .sql(
         .featureNotSupported, "PREPARE TRANSACTION is not supported on shards",
         hint: "COMMIT is already atomic across shards.")
