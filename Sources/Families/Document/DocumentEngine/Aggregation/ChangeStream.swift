@@ -13,7 +13,8 @@ final class ChangeStream: BatchSource {
     "$match", "$project", "$addFields", "$set", "$unset", "$replaceRoot", "$replaceWith", "$redact",
   ]
 
-  let engine: DocumentEngine
+  /// The engine owns its open cursors.
+  unowned let engine: DocumentEngine
   private let namespace: Namespace
   /// The stages after `$changeStream`; nil if there are none.
   private let first: (any Stage)?

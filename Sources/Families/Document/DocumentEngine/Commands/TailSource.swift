@@ -3,7 +3,7 @@ import EngineAPI
 /// A tailable cursor, which returns the documents of a capped collection and then any that are
 /// added later.
 final class TailSource: BatchSource {
-  private let engine: DocumentEngine
+  private unowned let engine: DocumentEngine
   private let namespace: Namespace
   private let test: DocumentTest
   private let first: any Stage
