@@ -96,6 +96,7 @@ import Testing
     ("kv sentinel", #"SET a 1|WAIT 2 100|\stop n1|\start n1|\advance 5s"#),
     ("kv sentinel", #"\partition n1|SET b 2|\advance 2s|\stop n1|\start n1|\advance 45s"#),
     ("cypher replicas", #"\partition n1|CREATE (:A)|\advance 5s|\heal|\advance 5s"#),
+    ("cypher replicas", #"\partition n1|CREATE (:A)|\advance 5s|\heal|\advance 5s|\stop n2"#),
   ])
   func `a loss is still reported after a restart or a repair`(topology: String, script: String)
     throws

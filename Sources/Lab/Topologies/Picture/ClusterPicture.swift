@@ -184,7 +184,10 @@ struct ClusterPicture {
       .map {
         FigureNote("data lost", FigureText("n\(($0.node ?? 0) + 1): \($0.words)", .bad))
       }
-    let losses = [lossNotes, cluster.faultMemory.losses, discarded].first { !$0.isEmpty } ?? []
+    var losses = [lossNotes, cluster.faultMemory.losses, discarded].first { !$0.isEmpty } ?? []
+    if losses.isEmpty, let text = cluster.faultMemory.earlierLoss {
+      losses = [FigureNote("data lost", "after an earlier fault: \(text)")]
+    }
     return Array(logs.compactMap(takeoverNote).prefix(2) + losses.prefix(2))
   }
 

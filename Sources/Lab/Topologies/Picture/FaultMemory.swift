@@ -12,11 +12,14 @@ struct FaultMemory {
 
   /// The losses that were visible at the last fault or repair, which may since have erased them.
   private(set) var losses: [FigureNote] = []
+  /// The last loss of acknowledged writes that a later fault has replaced in ``losses``.
+  private(set) var earlierLoss: FigureText?
 
   func remembering(_ picture: ClusterPicture, before fault: Fault) -> Self {
     var memory = self
     if !fault.isRepair || !picture.lossNotes.isEmpty { memory.losses = picture.lossNotes }
     guard !fault.isRepair else { return memory }
+    memory.earlierLoss = losses.last { $0.label == "data lost" }?.text ?? earlierLoss
     let stopped: Int? = if case .stop(let node) = fault { node } else { nil }
     for log in picture.logs {
       if let leader = log.leader, stopped ?? leader == leader { memory.leaders[log.id] = leader }

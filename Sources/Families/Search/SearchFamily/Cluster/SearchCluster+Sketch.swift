@@ -12,7 +12,8 @@ extension SearchCluster {
   }
 
   var sketch: ClusterSketch {
-    var sketch = ClusterSketch(status, of: cluster, terms: .init("operation"))
+    var sketch = ClusterSketch(
+      status, of: cluster, terms: .init("operation", acknowledgesPending: hasAsyncTranslog))
     let shards = newestState.sortedIndices.flatMap(\.shards).map(\.id).prefix(32)
     let isOneIndex = Set(shards.map(\.index)).count == 1
     if let shard = shards.first {

@@ -189,6 +189,13 @@ extension SearchCluster {
       }
   }
 
+  /// Without one, every in-sync copy has synced a write before it is acknowledged.
+  var hasAsyncTranslog: Bool {
+    nodes.values.contains { node in
+      node.copies.values.contains { $0.store.syncIntervalMilliseconds != nil }
+    }
+  }
+
   /// A killed process loses the buffer of an asynchronous translog.
   func prepareToStop(_ node: Int, _ mode: StopMode) throws(EngineError) {
     if mode == .clean { try writeBack(node) }

@@ -28,7 +28,7 @@ final class SearchConnection: ClusterConnection {
     let parsed = try parse(pending.statement)
     let request = DistributedRequest(parsed)
     let node = node
-    if pending.receipt != nil, hasAsyncTranslog {
+    if pending.receipt != nil, model.hasAsyncTranslog {
       model.cluster.ledger.noteUntracked("writes to an index with an async translog")
     }
     pending.timeout = 150 * Ticks.second
@@ -42,13 +42,6 @@ final class SearchConnection: ClusterConnection {
         pending.finish(result.map { Outcome.response($0) })
       }
       process.runDueLifecycles { coordination.start() }
-    }
-  }
-
-  /// Without one, every in-sync copy has synced a write before it is acknowledged.
-  private var hasAsyncTranslog: Bool {
-    model.nodes.values.contains { node in
-      node.copies.values.contains { $0.store.syncIntervalMilliseconds != nil }
     }
   }
 
