@@ -14,9 +14,9 @@ package struct ClusterTime {
   package var advanced: Tick
   /// Whether the cluster's timeouts are too short to follow in real time.
   package var playsSlowly: Bool
-  /// How long until the next timer or message is due; only if ``playsSlowly``.
+  /// How long until the next timer or message is due; only if ``playsSlowly`` without a load.
   package var untilEvent: Tick?
-  /// How long until the next message arrives; only if ``playsSlowly``.
+  /// How long until the next message arrives; only if ``playsSlowly`` without a load.
   package var untilArrival: Tick?
 
   /// How far one frame of `\play` should move: a part of a message's flight, or during quiet time a
@@ -47,7 +47,8 @@ package struct ClusterTime {
     network = cluster.network
     (now, elapsed, playsSlowly) = (network.now, network.elapsed, cluster.pacing.playsSlowly)
     advanced = network.elapsed + network.skipped
-    guard playsSlowly else { return }
+    // A load plays in real time, and has too many timers to sort for each slice.
+    guard playsSlowly, cluster.load?.isRunning != true else { return }
     untilEvent = network.nextEventTime.map { $0 - network.now }
     untilArrival = network.flights.first.map { $0.arrival - network.now }
   }
