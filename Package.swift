@@ -226,6 +226,7 @@ func targets(of family: Family) -> [Target] {
 }
 
 let runtime: [Target] = [
+  module("Runtime/ChangeCapture", uses: ["EngineAPI"]),
   module("Runtime/EngineHost", uses: ["EngineAPI"]),
   module("Runtime/RemoteClient", uses: ["EngineAPI", "Server", "TLS", "Workbench"]),
   module(
@@ -233,13 +234,16 @@ let runtime: [Target] = [
   module("Runtime/Workbench", uses: ["ChangeCapture", "EngineAPI", "EngineHost", "Topologies"]),
 ]
 
-let lab: [Target] = [
-  module("Lab/ChangeCapture", uses: ["EngineAPI"]),
-  module("Lab/ConsistencyCheckers", uses: ["Core"]),
-  module("Lab/Demos", uses: ["ChangeCapture", "EngineAPI", "Simulation", "Topologies"]),
-  module("Lab/Labs", uses: ["ConsistencyCheckers", "EngineAPI", "JavaScript", "Simulation"]),
-  module("Lab/Simulation", uses: ["ConsistencyCheckers", "Containers", "EngineAPI"]),
-  module("Lab/Topologies", uses: ["ConsistencyCheckers", "EngineAPI", "Simulation", "Storage"]),
+let clusters: [Target] = [
+  module("Clusters/ConsistencyCheckers", uses: ["Core"]),
+  module("Clusters/Simulation", uses: ["ConsistencyCheckers", "Containers", "EngineAPI"]),
+  module(
+    "Clusters/Topologies", uses: ["ConsistencyCheckers", "EngineAPI", "Simulation", "Storage"]),
+]
+
+let teaching: [Target] = [
+  module("Teaching/Demos", uses: ["ChangeCapture", "EngineAPI", "Simulation", "Topologies"]),
+  module("Teaching/Labs", uses: ["ConsistencyCheckers", "EngineAPI", "JavaScript", "Simulation"]),
 ]
 
 let interface: [Target] = [
@@ -353,12 +357,12 @@ let testTargets: [Target] = [
   tests(of: "Runtime/EngineHost", uses: ["Storage"]),
   tests(of: "Runtime/Server", uses: ["ServerKit"] + everyFamily),
   tests(of: "Runtime/Workbench", uses: ["ServerKit"] + everyFamily),
-  tests(of: "Lab/ChangeCapture", uses: ["Demos"] + everyFamily),
-  tests(of: "Lab/Simulation", uses: ["SQLFamily"]),
-  tests(of: "Lab/Topologies", uses: ["ServerKit"] + everyFamily),
-  tests(of: "Lab/ConsistencyCheckers"),
-  tests(of: "Lab/Labs"),
-  tests(of: "Lab/Demos", uses: everyFamily),
+  tests(of: "Runtime/ChangeCapture", uses: ["Demos"] + everyFamily),
+  tests(of: "Clusters/Simulation", uses: ["SQLFamily"]),
+  tests(of: "Clusters/Topologies", uses: ["ServerKit"] + everyFamily),
+  tests(of: "Clusters/ConsistencyCheckers"),
+  tests(of: "Teaching/Labs"),
+  tests(of: "Teaching/Demos", uses: everyFamily),
   tests(of: "Interface/ImportExport", uses: ["Shell"] + everyFamily),
   tests(of: "Interface/Lessons", uses: everyFamily),
   .executableTarget(
@@ -381,7 +385,8 @@ let package = Package(
     .library(name: "EngineAPI", targets: ["EngineAPI"]),
     .library(name: "Simulation", targets: ["Simulation"]),
   ],
-  targets: libraries + families.flatMap { targets(of: $0) } + runtime + lab + interface + platform
+  targets: libraries + families.flatMap { targets(of: $0) } + runtime + clusters + teaching
+    + interface + platform
     + plugins + [program] + testTargets
 )
 narrow(package)

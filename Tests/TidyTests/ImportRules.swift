@@ -35,14 +35,18 @@ enum ImportRules {
     case (_, "loupe"): return !group.hasPrefix("Families/")
     case (_, "TestKit"): return ["EngineHost", "Rendering"].contains(imported)
     case ("Interface", "Shell"), ("Interface", "Lessons"):
-      return ["Runtime", "Lab", "Interface"].contains(group) && imported != "LineEditor"
+      return ["Runtime", "Clusters", "Teaching", "Interface"].contains(group)
+        && imported != "LineEditor"
     case (_, "LineEditor"): return imported == "Rendering"
-    case ("Runtime", "Workbench"): return imported == "EngineHost" || group == "Lab"
+    case ("Runtime", "Workbench"):
+      return ["ChangeCapture", "EngineHost"].contains(imported) || group == "Clusters"
+    case ("Runtime", "ChangeCapture"): return false
     case ("Runtime", _): return isServerSide
-    case ("Lab", _), ("Platform", _): return group == file.group
+    case ("Teaching", _): return group == "Clusters" || imported == "ChangeCapture"
+    case ("Clusters", _), ("Platform", _): return group == file.group
     case (let own, let module) where own.hasPrefix("Families/"):
       if module.hasSuffix("Family") {
-        return group == own || group == "Lab" || isServerSide || imported == "Samples"
+        return group == own || group == "Clusters" || isServerSide || imported == "Samples"
       }
       return group == own || module.hasSuffix("Wire") && isServerSide
     default: return false

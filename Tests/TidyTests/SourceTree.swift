@@ -80,7 +80,7 @@ struct SourceFile: Sendable {
   private var groupDepth: Int {
     switch folders.first {
     case "Families": 2
-    case "Base", "Libraries", "Runtime", "Lab", "Interface", "Platform": 1
+    case "Base", "Libraries", "Runtime", "Clusters", "Teaching", "Interface", "Platform": 1
     default: 0
     }
   }

@@ -55,11 +55,11 @@ import Testing
   }
 
   @Test(arguments: [
-    ("Runtime/Server", "Shell"), ("Lab/Demos", "Shell"), ("Lab/Demos", "SQLSyntax"),
+    ("Runtime/Server", "Shell"), ("Teaching/Demos", "Shell"), ("Teaching/Demos", "SQLSyntax"),
     ("Interface/Shell", "SQLEngine"), ("Interface/Rendering", "Workbench"), ("loupe", "SQLEngine"),
     ("Families/SQL/SQLEngine", "KeyValueEngine"), ("Families/SQL/SQLEngine", "Workbench"),
     ("Families/SQL/PostgresWire", "Demos"), ("Families/SQL/SQLFamily", "Shell"),
-    ("Libraries/Storage", "EngineHost"), ("Base/Core", "Storage"), ("Lab/Demos", "Foundation"),
+    ("Libraries/Storage", "EngineHost"), ("Base/Core", "Storage"), ("Teaching/Demos", "Foundation"),
   ])
   func `the import rules reject a dependency that points up or sideways`(
     folder: String, imported: String
