@@ -48,6 +48,7 @@ public struct Environment {
   }
 
   public var interrupt: InterruptFlag { budget.interrupt }
+  public var strictness: Strictness { budget.strictness }
 
   /// Returns an independent random number generator for one named purpose.
   ///

@@ -23,6 +23,8 @@ public final class StatementBudget {
   public let interrupt: InterruptFlag
   /// A copy of the most recently started statement.
   public let statement = StatementCopy()
+  /// Whether statements fail where the real system fails.
+  public let strictness = Strictness()
   /// How often a poll has found too little memory. That depends on the machine, so a statement
   /// during which this grows cannot be replayed.
   public private(set) var memoryStopCount = 0
