@@ -66,7 +66,10 @@ extension PostgreSQLHandler {
     session = opened
     let connect = DriverRequest.connect(
       database: database, user: request.user,
-      settings: request.settings + [(DriverRequest.addressKey, connection.client.address)])
+      settings: request.settings + [
+        (DriverRequest.addressKey, connection.client.address),
+        (DriverRequest.serverAddressKey, connection.socketAddress),
+      ])
     let pending = submit(connect)
     guard let result = pending.result else {
       activity = Admission(pending, of: self)

@@ -30,7 +30,7 @@ private struct CaptureExperiment {
   init(_ settings: Demonstration.Settings) { self.settings = settings }
 
   private func walPosition(_ databases: MemoryDatabases) throws(EngineError) -> Double {
-    let rows = try databases.rows("SELECT pg_current_wal_lsn() - '0/0'", in: "sql")
+    let rows = try databases.rows("SELECT loupe_wal_lsn() - '0/0'", in: "sql")
     return Double((rows.first?.first ?? nil) ?? "") ?? 0
   }
 

@@ -40,6 +40,7 @@ extension Binder {
     if call.isPlainUnary, let other = try castOrField(call.name, arguments[0], candidates) {
       return other
     }
+    try session.access.refuse(CountLimit.arguments.error(for: arguments.count))
     let resolved = try resolve(
       name, candidates, arguments, names: call.arguments.compactMap(\.name?.text),
       isVariadic: call.isVariadic, at: call.name.span)

@@ -4,6 +4,7 @@ import SQLSyntax
 /// Binding of row and array constructors, field selections and subscripts.
 extension Binder {
   func bindRow(_ parts: [Expression]) throws(EngineError) -> BoundExpression {
+    try session.access.refuse(CountLimit.rowEntries.error(for: parts.count))
     var values: [BoundExpression] = []
     var fields: [TypeInfo.Field] = []
     for part in parts {

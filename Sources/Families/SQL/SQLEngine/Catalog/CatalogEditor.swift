@@ -71,6 +71,7 @@ struct CatalogEditor {
     guard let table = session.catalog.relation(id), let heap = database.heaps[table.heap],
       heap.versionCount > 0
     else { return }
+    heap.layout.isUnlogged = table.isUnlogged
     heap.layout.adopt(HeapShape(table, session))
   }
 

@@ -21,7 +21,7 @@ struct Relation {
   /// truncated, or the sequence is restarted.
   var heap: ObjectID = 0
   var isTemporary = false
-  /// Declared UNLOGGED. The catalog and dumps report it, but its rows are still logged.
+  /// Declared UNLOGGED. The ``WALModel`` ignores it, but Loupe's own log still has its rows.
   var isUnlogged = false
   var onCommit: OnCommit = .preserve
   var replicaIdentity = ReplicaIdentity.primaryKey

@@ -19,6 +19,12 @@ enum AdministrationFunctions {
     function("inet_client_port() int4", .stable) { _, context throws(EngineError) in
       try session(context).activity.client.map { .int($0.port) } ?? .null
     },
+    function("inet_server_addr() inet", .stable) { _, context throws(EngineError) in
+      try session(context).activity.server?.host ?? .null
+    },
+    function("inet_server_port() int4", .stable) { _, context throws(EngineError) in
+      try session(context).activity.server.map { .int($0.port) } ?? .null
+    },
     function("pg_database_size(oid) int8", .volatile) { a, context throws(EngineError) in
       let session = try session(context)
       guard a[0].integer != 0, let database = session.catalog.database(id(a[0])) else {

@@ -114,6 +114,7 @@ struct TypeCommands {
         .programLimitExceeded, "there is no room between the neighbours of label \"\(label.text)\"")
     }
     type.labels.insert(UserType.Label(value: value, name: label.text), at: position)
+    session.transaction?.addedEnumValues.append((type.info.id, value))
   }
 
   /// Creates the composite type of a table's rows.

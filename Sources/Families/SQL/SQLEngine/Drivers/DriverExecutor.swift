@@ -173,12 +173,12 @@ struct DriverExecutor {
       let burst = session.engine.pace.burst
       session.recorder.noteCachedPlan(isRepeat: burst != nil && known.burst == burst)
       known.burst = burst
-      return try plan.run(values, session)
+      return try known.counting(plan).run(values, session)
     }
     let cached = CachedStatement<StatementPlan>(
       try BoundStatement(statement, Binder(session: session, parameterTypes: known.types)))
     known.cached = cached
-    return try cached.plan(for: values, session).run(values, session)
+    return try known.counting(cached.plan(for: values, session)).run(values, session)
   }
 }
 

@@ -24,6 +24,7 @@ package enum DriverRequest: Request {
 
   /// The name under which the settings of ``connect`` carry the client's address.
   package static let addressKey = "loupe.client_address"
+  package static let serverAddressKey = "loupe.server_address"
 
   package static let cancelWords = ["cancel"]
 
@@ -87,9 +88,11 @@ extension SQLSession {
     var warnings: [Notice] = []
     switch request {
     case .connect(let database, let user, let settings):
-      let key = DriverRequest.addressKey
-      warnings = try connect(driverTo: database, as: user, settings.filter { $0.name != key })
+      let (key, serverKey) = (DriverRequest.addressKey, DriverRequest.serverAddressKey)
+      warnings = try connect(
+        driverTo: database, as: user, settings.filter { $0.name != key && $0.name != serverKey })
       activity.clientAddress = settings.last { $0.name == key }?.value ?? ""
+      activity.serverAddress = settings.last { $0.name == serverKey }?.value ?? ""
     case .prepare(let name, let text, let types): try prepared.prepare(name, text, types)
     case .deallocate(let name): prepared[name] = nil
     case .closeCursor(let name): cursors[name] = nil
@@ -119,6 +122,10 @@ extension SQLSession {
   ) throws(EngineError) -> [Notice] {
     let isOwnName = database == user && catalog.database(named: database) == nil
     let role = try login.loginRole(named: user)
+    let strictness = engine.environment.strictness
+    if let error = ServerLimits(session: self).connectionError(for: role) {
+      try strictness.refuse(error)
+    }
     // CREATE DATABASE has truncated a long name in the same way.
     var name =
       isOwnName ? Catalog.defaultDatabaseName : String(database.prefix(Catalog.nameByteCountMax))
@@ -127,6 +134,7 @@ extension SQLSession {
     try login.requireConnectPrivilege(of: role)
     settings.put(SettingNames.client, "on", isLocal: false)
     return try StoredSettingCommands(session: self).applyInitialSettings(of: given)
+      + strictness.takeWarnings(system: "PostgreSQL")
   }
 }
 

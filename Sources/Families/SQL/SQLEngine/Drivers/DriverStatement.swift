@@ -12,6 +12,9 @@ final class DriverStatement {
   var cached: CachedStatement<StatementPlan>?
   /// The burst of statements in which it last ran; see ``StatementPace``.
   var burst: Int?
+  /// The runs with each kind of plan, for pg_prepared_statements.
+  private(set) var genericPlanCount = 0
+  private(set) var customPlanCount = 0
   private let context: PlanContext
 
   init(
@@ -24,6 +27,11 @@ final class DriverStatement {
       parameterTypes: types.map { session.access.oid(of: $0.id) }, columns: columns,
       transfer: transfer)
     context = session.planContext
+  }
+
+  func counting(_ plan: StatementPlan) -> StatementPlan {
+    if cached?.isGeneric(plan) == true { genericPlanCount += 1 } else { customPlanCount += 1 }
+    return plan
   }
 
   func isCurrent(for session: SQLSession) -> Bool {

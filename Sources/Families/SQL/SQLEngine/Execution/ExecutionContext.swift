@@ -16,6 +16,8 @@ final class ExecutionContext {
   private(set) lazy var operatorState = OperatorState()
   /// Work counters for the execution so far.
   var work = WorkCounts()
+  /// The session's page accesses before the statement.
+  var earlierPageCount = 0
   /// The number of index lookups so far, which ``PageReader`` samples by.
   var lookupCount = 0
   /// The number of rows that a LIMIT wants from the index scan that is about to open.

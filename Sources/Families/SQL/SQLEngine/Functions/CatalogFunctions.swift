@@ -161,6 +161,5 @@ enum CatalogFunctions {
     unaryLookup("pg_function_is_visible(oid) bool") { .functionIsVisible(id($0)) },
     unaryLookup("pg_get_userbyid(oid) name") { .roleName(id($0)) },
     unaryLookup("current_schemas(bool) _name") { .schemas(withImplicit: $0.boolean) },
-    function("inet_server_port() int4", .stable) { _, _ in .null },
   ]
 }

@@ -68,28 +68,41 @@ enum MiscellaneousFunctions {
 
   private static func enumArray(
     _ types: CallTypes, _ range: ClosedRange<Int64>, _ context: EvaluationContext
-  ) -> SQLValue {
+  ) throws(EngineError) -> SQLValue {
     let type = types.arguments[0].id
     let values = context.catalog.enumValues(of: type).filter(range.contains)
+    for value in values { try context.catalog.requireCommitted(value, ofEnum: type) }
     return .array(SQLArray(values.map { .int($0) }, of: type))
   }
 
+  private static func enumValue(
+    _ types: CallTypes, _ context: EvaluationContext, _ pick: ([Int64]) -> Int64?
+  ) throws(EngineError) -> SQLValue {
+    let type = types.arguments[0].id
+    guard let value = pick(context.catalog.enumValues(of: type)) else { return .null }
+    try context.catalog.requireCommitted(value, ofEnum: type)
+    return .int(value)
+  }
+
   private static let enums: [FunctionDefinition] = [
-    typedFunction("enum_first(anyenum) anyenum", strict: false, .stable) { _, types, context in
-      context.catalog.enumValues(of: types.arguments[0].id).first.map { .int($0) } ?? .null
+    typedFunction("enum_first(anyenum) anyenum", strict: false, .stable) {
+      _, types, context throws(EngineError) in
+      try enumValue(types, context) { $0.first }
     },
-    typedFunction("enum_last(anyenum) anyenum", strict: false, .stable) { _, types, context in
-      context.catalog.enumValues(of: types.arguments[0].id).last.map { .int($0) } ?? .null
+    typedFunction("enum_last(anyenum) anyenum", strict: false, .stable) {
+      _, types, context throws(EngineError) in
+      try enumValue(types, context) { $0.last }
     },
-    typedFunction("enum_range(anyenum) anyarray", strict: false, .stable) { _, types, context in
-      enumArray(types, Int64.min...Int64.max, context)
+    typedFunction("enum_range(anyenum) anyarray", strict: false, .stable) {
+      _, types, context throws(EngineError) in
+      try enumArray(types, Int64.min...Int64.max, context)
     },
     typedFunction("enum_range(anyenum, anyenum) anyarray", strict: false, .stable) {
-      a, types, context in
+      a, types, context throws(EngineError) in
       let low = a[0].isNull ? Int64.min : a[0].integer
       let high = a[1].isNull ? Int64.max : a[1].integer
       return low <= high
-        ? enumArray(types, low...high, context)
+        ? try enumArray(types, low...high, context)
         : .array(SQLArray([], of: types.arguments[0].id))
     },
   ]

@@ -126,7 +126,9 @@ enum RelationFunctions {
         throw .sql(.wrongObjectType, "\"\(relation.name)\" is not a sequence")
       }
       try session.privileges.require(.select, .usage, on: .relation(relation))
-      return session.database.sequences[relation.heap].flatMap { $0.isCalled ? .int($0.last) : nil }
+      return session.database.visibleState(of: relation).flatMap {
+        $0.isCalled ? .int($0.last) : nil
+      }
     },
     sessionFunction("row_security_active(oid) bool") { a, session in
       .bool(hasRowSecurity(a[0].objectID, session))

@@ -15,7 +15,6 @@ enum ToolFunctions {
   private static let infoFunctions: [FunctionDefinition] = [
     function("pg_tablespace_location(oid) text", .stable) { _, _ in .text("") },
     function("pg_jit_available() bool", .stable) { _, _ in .bool(false) },
-    function("inet_server_addr() inet", .stable) { _, _ in .null },
     function("acldefault(char, oid) aclitem[]", .stable) { a, context throws(EngineError) in
       let owner = UInt32(truncatingIfNeeded: a[1].integer)
       let name = try context.catalog.evaluate(.roleName(owner), &context).bytes

@@ -63,6 +63,9 @@ enum UsageFunctions {
       func reset(in store: SQLSession) {
         store.heap(of: id)?.usage = UsageCounts()
         store.bufferFile(of: id)?.counts = BufferCounts()
+        if let storage = store.catalog.objects[id]?.storageID {
+          store.database.sequenceAccessCounts[storage] = nil
+        }
         if let index = store.catalog.index(id) {
           store.database.indexes[index.storage]?.usage = UsageCounts()
         }

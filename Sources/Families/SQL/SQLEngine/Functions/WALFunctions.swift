@@ -10,9 +10,10 @@ enum WALFunctions {
   private static let segmentSizeBytes: UInt64 = 16 << 20
 
   static let functions: [FunctionDefinition] = [
-    position("pg_current_wal_lsn") { $0.endLSN },
-    position("pg_current_wal_insert_lsn") { $0.endLSN },
-    position("pg_current_wal_flush_lsn") { $0.durableLSN },
+    position("pg_current_wal_lsn") { $0.end() },
+    position("pg_current_wal_insert_lsn") { $0.end() },
+    position("pg_current_wal_flush_lsn") { $0.flushed() },
+    position("loupe_wal_lsn") { $0.database.log.log?.endLSN ?? 0 },
     function("pg_walfile_name(lsn:pg_lsn) text") { a, context throws(EngineError) in
       .text(try fileName(a[0], "pg_walfile_name", context))
     },
@@ -31,7 +32,7 @@ enum WALFunctions {
       session.noteOnce(
         "pg_switch_wal() only syncs the WAL in Loupe, which starts a new segment at each checkpoint"
       )
-      return LogSequenceNumber.value(session.access.logEndLSN)
+      return LogSequenceNumber.value(session.database.walPositions.end())
     },
     sessionFunction("pg_stat_reset_shared(text) void", .volatile) {
       a, session throws(EngineError) in
@@ -42,11 +43,11 @@ enum WALFunctions {
   ]
 
   private static func position(
-    _ name: String, _ read: @escaping @Sendable (WriteAheadLog) -> UInt64
+    _ name: String, _ read: @escaping @Sendable (WALPositions) -> UInt64
   ) -> FunctionDefinition {
     sessionFunction("\(name)() pg_lsn", .volatile) { _, session throws(EngineError) in
       if session.engine.isStandby { throw .recoveryInProgress("WAL control functions") }
-      return LogSequenceNumber.value(session.database.log.log.map(read) ?? 0)
+      return LogSequenceNumber.value(read(session.database.walPositions))
     }
   }
 
@@ -77,7 +78,8 @@ enum WALFunctions {
     case "wal":
       let log = session.database.log
       log.statistics = TransactionLog.Statistics(
-        earlierSyncCount: log.log?.syncCount ?? 0, resetMicroseconds: session.engine.microseconds)
+        earlierUsage: log.model.usage, earlierSyncCount: log.log?.syncCount ?? 0,
+        resetMicroseconds: session.engine.microseconds)
     // Loupe neither archives nor prefetches, so these have no counts.
     case "archiver", "recovery_prefetch": break
     case "bgwriter":

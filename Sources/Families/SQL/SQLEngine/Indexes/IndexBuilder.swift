@@ -59,6 +59,14 @@ struct IndexBuilder {
     tree.lossy = lossy
     buildPages(of: index, tree, relation, heap, entries)
     if isNew, !isRecovery, heap.versionCount > 0 {
+      tree.pages?.logBuild()
+      for entry in entries where tree.pages?.mayOverflow(entry) == true {
+        guard
+          context.visibility.state(of: heap.version(entry.version), index: entry.version) == .live,
+          let values = try keys.key(of: heap.row(entry.version), context)
+        else { continue }
+        try session.access.refuse(tree.pages?.overflow(values, entry.version, index, of: relation))
+      }
       let own = session.transaction?.id
       heap.layout.storeStatistics(heap.layout.census(session.database.transactions, own: own))
     }

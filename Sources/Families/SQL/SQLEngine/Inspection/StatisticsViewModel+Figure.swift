@@ -101,6 +101,10 @@ extension StatisticsViewModel {
   var claim: Claim? {
     guard let featured else { return nil }
     if let claim = featured.reach.claim { return claim }
+    if featured.hasFreshSample, featured.expectation == nil {
+      return Claim(
+        "\(featured.table) has no statistics, and autovacuum is off; run ANALYZE", .observation)
+    }
     guard featured.hasFreshSample, let expectation = featured.expectation else {
       let words =
         tables.first { $0.name == featured.table }?.sample == nil

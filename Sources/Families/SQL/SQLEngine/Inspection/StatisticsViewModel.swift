@@ -129,7 +129,7 @@ private struct StatisticsReader {
     func size(_ relation: Relation) -> Int { database.heaps[relation.heap]?.versionCount ?? 0 }
     func isFresh(_ relation: Relation) -> Bool {
       guard let heap = database.heaps[relation.heap] else { return true }
-      return database.statistics.isFresh(heap)
+      return database.statistics.isFresh(heap) || !database.catalog.autovacuums(relation)
     }
     let best =
       relations.first { !isFresh($0) && !$0.isTemporary && size($0) > 0 }

@@ -5,6 +5,7 @@ import Storage
 /// Implements the SQL functions that create, read and drop replication slots.
 extension SessionAccess {
   private var database: Database { session.database }
+  private var positions: WALPositions { database.walPositions }
 
   var logEndLSN: UInt64 { database.log.log?.endLSN ?? 0 }
 
@@ -31,9 +32,10 @@ extension SessionAccess {
       database.log.append(.dropped(name))
       return []
     case .changes(let name, let end, let countMax, let options, let isTaken):
-      let limit = (end: end, countMax: countMax)
+      let limit = (end: end.map(positions.position), countMax: countMax)
       return try changes(of: name, limit, options, isTaken: isTaken, &context)
-    case .advance(let name, let lsn): return [try advance(name, to: lsn, context.budget)]
+    case .advance(let name, let lsn):
+      return [try advance(name, to: positions.position(of: lsn), context.budget)]
     }
   }
 
@@ -72,11 +74,13 @@ extension SessionAccess {
     if database.slots[name] != nil {
       throw .sql(.duplicateObject, "replication slot \"\(name)\" already exists")
     }
+    try refuse(ServerLimits(session: session).slotError)
+    database.log.appendSequences(database.sequences)
     let lsn = logEndLSN
     store(
       ReplicationSlot(
         name: name, plugin: plugin, database: session.databaseID, restart: lsn, confirmed: lsn))
-    return [.text(name), .int(Int64(bitPattern: lsn))]
+    return [.text(name), .int(Int64(bitPattern: positions.reported(lsn)))]
   }
 
   private static let nameLengthMax = 63
@@ -147,7 +151,8 @@ extension SessionAccess {
       }
       for line in try text.lines(of: transaction, &context) {
         rows.append([
-          LogSequenceNumber.value(line.lsn), .int(Int64(line.transaction)), .text(line.text),
+          LogSequenceNumber.value(positions.reported(line.lsn)), .int(Int64(line.transaction)),
+          .text(line.text),
         ])
       }
     }
@@ -175,13 +180,14 @@ extension SessionAccess {
     if lsn < slot.confirmed {
       throw .sql(
         .objectNotInPrerequisiteState,
-        "cannot advance replication slot to \(LogSequenceNumber.text(lsn)), minimum is "
-          + LogSequenceNumber.text(slot.confirmed))
+        "cannot advance replication slot to \(LogSequenceNumber.text(positions.reported(lsn))), "
+          + "minimum is "
+          + LogSequenceNumber.text(positions.reported(slot.confirmed)))
     }
     let decoder = try decoded(slot, budget)
     let end = max(slot.confirmed, min(lsn, database.log.log?.durableLSN ?? 0))
     confirm(slot, end, decoder)
-    return [.text(name), LogSequenceNumber.value(end)]
+    return [.text(name), LogSequenceNumber.value(positions.reported(end))]
   }
 }
 

@@ -18,7 +18,8 @@ struct Autovacuum {
     guard !isFirst, !engine.isStandby else { return }
     for relation in engine.database.catalog.userRelations where !relation.isTemporary {
       guard let heap = engine.database.heaps[relation.heap], heap.versionCount > 0,
-        relation.allowsAutovacuum, !engine.isLocked(relation.id, for: .shareUpdateExclusive)
+        engine.database.catalog.autovacuums(relation),
+        !engine.isLocked(relation.id, for: .shareUpdateExclusive)
       else { continue }
       process(relation, heap)
     }

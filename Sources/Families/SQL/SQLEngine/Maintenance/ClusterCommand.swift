@@ -35,6 +35,9 @@ struct ClusterCommand {
     }
     for target in targets { try session.lock(target.relation, .accessExclusive) }
     for target in targets {
+      try session.access.requireNoPendingEvents(on: target.relation, by: "CLUSTER")
+    }
+    for target in targets {
       guard let relation = session.catalog.relation(target.relation), !relation.isPartitioned,
         let index = session.catalog.index(target.index)
       else { continue }

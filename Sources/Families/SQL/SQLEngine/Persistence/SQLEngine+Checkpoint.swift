@@ -78,7 +78,7 @@ extension SQLEngine {
       database.log.isWriting($0.id)
     }
     let storageIDs = storagesInUse(running)
-    for id in storageIDs {
+    for id in [WALPositions.shiftID] + storageIDs {
       guard let state = database.sequences[id] else { continue }
       try writer.add(.sequence) { bytes in
         bytes.append(number: id)

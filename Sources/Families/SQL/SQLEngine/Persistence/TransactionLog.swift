@@ -20,8 +20,8 @@ import Storage
 final class TransactionLog {
   /// The counters of pg_stat_wal.
   struct Statistics {
-    var recordCount = 0
-    var sizeBytes = 0
+    /// The modeled WAL before the counters were reset.
+    var earlierUsage = WALUsage()
     /// The number of writes before a commit, because the buffer was full.
     var fullBufferCount = 0
     /// The number of syncs before the counters were reset.
@@ -73,6 +73,9 @@ final class TransactionLog {
   private(set) var recordCount = 0
   private(set) var counters = LogRecord.Counters(nextObject: 0, nextTransaction: 0)
   var statistics = Statistics()
+  let model = WALModel()
+  /// The LSN of the model's start; nil until ``WALPositions`` reports one.
+  var modelOrigin: Int64?
   var scratch: [UInt8] = []
   var reserve = DiskReserve()
   /// The buffer size that triggers a write before commit. It is raised after a failed write.
@@ -122,8 +125,6 @@ final class TransactionLog {
   func end(isChange: Bool = true) {
     guard let log, failure == nil, !isReadOnly else { return }
     if isChange { recordCount += 1 }
-    statistics.recordCount += 1
-    statistics.sizeBytes += WriteAheadLog.recordHeaderSizeBytes + scratch.count
     log.append(scratch)
     if log.bufferedSizeBytes >= earlyWriteSizeBytes { writeEarly(log) }
   }
@@ -151,6 +152,7 @@ final class TransactionLog {
     scratch.append(number: id)
     scratch.append(optional: before) { $0.append(sized: $1) }
     scratch.append(optional: after) { $0.append(sized: $1) }
+    if !isReadOnly { model.add(scratch.count) }
     end()
   }
 
@@ -201,6 +203,7 @@ final class TransactionLog {
     self.counters = counters
     commitCount = 0
     loadedSizeBytes = [:]
+    model.noteCheckpoint()
   }
 
   private func appendCounters(_ new: LogRecord.Counters) {
@@ -226,6 +229,7 @@ final class TransactionLog {
     scratch.append(ranges: LogRecord.TransactionEnd.ranges(ids))
     appendCounters(counters)
     state?.append(to: &scratch)
+    model.add(WALModel.RecordSize.transactionEnd)
     end()
   }
 
@@ -317,6 +321,7 @@ extension TransactionLog {
 
   private func sync(_ log: WriteAheadLog) throws(StorageError) {
     try log.sync()
+    model.noteSync()
     unsyncedCommitCount = 0
     lostCommitCount = 0
     hasPendingGroupCommit = false

@@ -31,6 +31,9 @@ extension Planner {
       case let database = session.estimatedDatabase(of: relation.heap),
       let heap = database.heaps[relation.heap]
     else { return nil }
+    guard session.catalog.autovacuums(relation) else {
+      return database.statistics.withoutSampling(heap.id)
+    }
     let manager = database.transactions
     let visibility =
       database === session.database

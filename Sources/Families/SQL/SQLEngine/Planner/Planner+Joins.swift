@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Plans joins.
 extension Planner {
@@ -22,6 +23,14 @@ extension Planner {
     let left = try side(join.left, parts.left, wanted)
     wantedOrder = nil
     let right = try side(join.right, parts.right, wanted)
+    if join.kind == .full, parts.on.contains(where: { !$0.columns.isEmpty }),
+      parts.on.allSatisfy({ $0.equalitySides(left.columns, right.columns) == nil })
+    {
+      try session.access.refuse(
+        .sql(
+          .featureNotSupported,
+          "FULL JOIN is only supported with merge-joinable or hash-joinable join conditions"))
+    }
     let node: PlanNode
     if join.isLateral {
       node = try lateral(join.kind, left.node, right.node, join.right, parts.on)

@@ -67,7 +67,7 @@ extension Planner {
         "Result", outputs.map(\.id), running: FixedRows(rows: .empty(columnCount: outputs.count)))
     }
     if relation.kind == .sequence {
-      let scan = SequenceScan(sequence: relation.heap, outputs: outputs)
+      let scan = SequenceScan(sequence: relation, outputs: outputs)
       return PlanNode("Seq Scan", outputs.map(\.id), running: scan)
     }
     return SystemTables.isSystem(relation) ? try planSystemScan(relation, outputs, conditions) : nil

@@ -61,7 +61,10 @@ final class StatementPlan: ReusablePlan {
   }
 
   func context(_ parameters: [SQLValue], _ session: SQLSession) -> ExecutionContext {
-    ExecutionContext(session: session, visibility: session.visibility(), parameters: parameters)
+    let context = ExecutionContext(
+      session: session, visibility: session.visibility(), parameters: parameters)
+    context.earlierPageCount = session.bufferUsage.accessCount
+    return context
   }
 
   /// Runs the plan to completion, or up to the first rows of a long result; see ``PulledRows``.
@@ -94,6 +97,7 @@ final class StatementPlan: ReusablePlan {
       } else {
         // The estimate was far off. Start again with batches, which can wait for the client.
         (rows, context.work) = (RowBatch(columnCount: columns.count), WorkCounts())
+        context.earlierPageCount = session.bufferUsage.accessCount
         context.meter = session.recorder.meterIfMeasured(session)
       }
     }

@@ -39,7 +39,7 @@ enum ReplicationFunctions {
       ], .volatile
     ) { _, _, context in
       let timelines = context.session?.replication?.host?.timelines ?? (current: 1, previous: 1)
-      let lsn = LogSequenceNumber.value(context.session?.database.log.log?.segmentBase ?? 0)
+      let lsn = LogSequenceNumber.value(context.session?.database.walPositions.checkpoint() ?? 0)
       return ListProducer([[lsn, .int(timelines.current), .int(timelines.previous)]])
     },
   ]

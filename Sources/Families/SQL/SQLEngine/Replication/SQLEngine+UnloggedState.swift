@@ -35,6 +35,14 @@ extension SQLEngine {
   }
 }
 
+extension Database {
+  /// The state that a query sees. A standby knows only what PostgreSQL would have logged.
+  func visibleState(of sequence: Relation) -> SequenceState? {
+    let state = sequences[sequence.heap]
+    return log.isReadOnly ? state.flatMap(sequence.recovered) : state
+  }
+}
+
 extension Relation {
   /// A sequence's state according to PostgreSQL's WAL, where each record covers 32 further values.
   ///

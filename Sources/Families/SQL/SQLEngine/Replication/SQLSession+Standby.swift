@@ -3,7 +3,7 @@ import SQLSyntax
 
 /// The statements whose behavior depends on a node's role.
 extension SQLSession {
-  /// The settings that `ALTER SYSTEM` can change.
+  /// The settings that `ALTER SYSTEM` changes on one node of a cluster.
   static let serverSettings = [
     "hot_standby_feedback", "max_standby_streaming_delay", "primary_conninfo", "synchronous_commit",
     "synchronous_standby_names",
@@ -43,7 +43,6 @@ extension SQLSession {
   /// Runs `ALTER SYSTEM SET` or `ALTER SYSTEM RESET`.
   /// - Parameter name: nil for `RESET ALL`.
   func alterSystem(_ name: Identifier?, _ values: [SettingValue]) throws(EngineError) -> Outcome {
-    guard let host = replication?.host else { throw .unsupported("ALTER SYSTEM") }
     try preventInTransactionBlock("ALTER SYSTEM")
     guard routines.subtransactionCount == 0, case .alterSystem? = run?.statement else {
       throw .sql(.activeSQLTransaction, "ALTER SYSTEM cannot be executed from a function")
@@ -57,10 +56,12 @@ extension SQLSession {
       guard SettingNames.defaults[key] != nil else {
         throw .sql(.undefinedObject, "unrecognized configuration parameter \"\(key)\"")
       }
-      guard Self.serverSettings.contains(key) else {
+      let supported =
+        Catalog.serverSettingNames.sorted() + (replication == nil ? [] : Self.serverSettings)
+      guard supported.contains(key) else {
         throw .sql(
           .featureNotSupported, "ALTER SYSTEM is not supported for parameter \"\(key)\"",
-          hint: "Loupe supports it for \(Self.serverSettings.joined(separator: ", ")).")
+          hint: "Loupe supports it for \(supported.joined(separator: ", ")).")
       }
       guard values.count <= 1 else {
         throw .sql(.invalidParameterValue, "SET \(key) takes only one argument")
@@ -69,7 +70,12 @@ extension SQLSession {
         value = try SettingRules.canonical(key, [given.text], current: nil)
       }
     }
-    try host.submit(.alterSystem(name: key, value: value))
+    if key.map(Catalog.serverSettingNames.contains) ?? !engine.isStandby {
+      try ServerLimits(session: self).set(key, to: value)
+    }
+    if key.map(Self.serverSettings.contains) ?? true {
+      try replication?.host?.submit(.alterSystem(name: key, value: value))
+    }
     return tag("ALTER SYSTEM")
   }
 }

@@ -18,6 +18,8 @@ final class Database {
   /// The buffers of all temporary tables.
   let localBuffers = BufferCache(capacity: BufferCache.localCapacity)
   private(set) var sequences: [ObjectID: SequenceState] = [:]
+  /// The calls of `nextval`, for pg_statio_all_sequences.
+  var sequenceAccessCounts: [ObjectID: Int] = [:]
   /// The write-ahead log.
   let log: TransactionLog
   let transactions = TransactionManager()
@@ -25,8 +27,10 @@ final class Database {
   /// Replication slots by name. While any exist, the WAL includes extra data for logical decoding
   /// (``TransactionLog/hasLogicalConsumers``).
   var slots: [String: ReplicationSlot] = [:] {
-    didSet { log.hasLogicalConsumers = !slots.isEmpty }
+    didSet { (log.hasLogicalConsumers, log.modelOrigin) = (!slots.isEmpty, nil) }
   }
+  /// Whether the database belongs to a primary or a standby.
+  var isReplicated = false
   /// See ``IndexLocks``.
   var contendedIndexes: [IndexLocks.Contended] = []
   let rowLocks = RowLocks()
@@ -115,6 +119,7 @@ final class Database {
       }
       if let file = indexes.removeValue(forKey: storage)?.pages?.file { file.cache?.discard(file) }
       statistics.forget(storage)
+      sequenceAccessCounts[storage] = nil
     }
   }
 

@@ -12,6 +12,8 @@ struct LastPlan {
   var step = 0
   /// Whether the plan came from EXPLAIN, which runs it only with ANALYZE.
   var isExplained = false
+  /// The accesses to 8 kB pages, as `EXPLAIN (BUFFERS)` counts them.
+  var pageCount = 0
   /// The values of `$n`; kept only if the run was measured or found no rows.
   var parameters: [SQLValue] = []
   /// The statement's snapshot; kept only if it found no rows, for ``EmptyResult``.

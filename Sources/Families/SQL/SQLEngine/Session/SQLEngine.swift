@@ -83,6 +83,7 @@ final class SQLEngine: Engine {
     for part in prepared { part.holder.tearDown() }
     prepared = []
     replication?.heldCommits = []
+    database.isReplicated = replication != nil
     let recovery = Recovery(self, database)
     if let cache { try recovery.run(using: cache) } else { try recovery.run() }
     recoveryReport = recovery.report

@@ -58,6 +58,7 @@ extension SQLSession {
     Autovacuum(engine: engine).runIfDue(at: evaluation.statementTime)
     if !evaluation.notices.isEmpty { evaluation.notices = [] }
     if !notices.isEmpty { notices = [] }
+    followStrictMode()
     if activity.isTerminated { return .failure(signals.reportTermination()) }
     activity.begin(statement, atMicroseconds: evaluation.statementTime)
     engine.pace.record(atMicroseconds: evaluation.statementTime)
@@ -200,6 +201,7 @@ extension SQLSession {
       evaluation.budget.startTimer(milliseconds: run.timeoutMilliseconds - passed)
     }
     if let sample = run.sample { sample.measure(in: database, step) } else { step() }
+    takeStrictWarnings()
   }
 
   /// Ends a failed statement, and rolls back or aborts its transaction.
@@ -230,8 +232,12 @@ extension SQLSession {
     // lazily. A router reaches its shards only while the statement runs.
     pullsRows = run.statement.returnsQueryRows && transaction.serializable == nil && branches == nil
     defer { pullsRows = false }
+    let lockCount = database.locks.targetCount
     let outcome = try runStatement(run)
     if let error = fiber.unwindingError { throw error }
+    if let error = ServerLimits(session: self).lockError(countBefore: lockCount) {
+      try access.refuse(error)
+    }
     try catalogEditor.readBackDefinitions(from: catalogCount)
     try branches.map(DefinitionShipment.init)?.run()
     if run.cached == nil, run.driverStatement?.cached == nil, !run.statement.isDescribedByPlan {
@@ -293,6 +299,7 @@ extension SQLSession {
 
   /// Attaches the statement's notices to a row result.
   private func attachingNotices(_ outcome: Outcome) -> Outcome {
+    if takeStrictWarnings(), case .tag(let text, _) = outcome { return tag(text) }
     if notices.isEmpty, evaluation.notices.isEmpty { return outcome }
     if case .rows(let source) = outcome {
       let all = allNotices

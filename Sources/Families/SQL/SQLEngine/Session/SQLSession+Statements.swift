@@ -7,7 +7,12 @@ extension SQLSession {
     try refuseIfReadOnly(statement)
     if replication != nil { try refuseOnStandby(statement) }
     guard statement.isDefinition else { return try dispatch(statement, values) }
-    return try define { () throws(EngineError) in try dispatch(statement, values) }
+    return try define { () throws(EngineError) in
+      let first = transaction?.catalogChanges.count ?? 0
+      let outcome = try dispatch(statement, values)
+      try DefinitionLimits(session: self).check(statement, changesFrom: first)
+      return outcome
+    }
   }
 
   private func dispatch(_ statement: Statement, _ values: [SQLValue]) throws(EngineError) -> Outcome

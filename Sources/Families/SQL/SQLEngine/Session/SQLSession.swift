@@ -52,6 +52,7 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
   var sequences = SessionSequences()
   var copyInput = CopyCommand.Input()
   var plans = PlanCache()
+  var hasStrictPlans = false
   let writePlans = WritePlanCache()
   let recorder = StatementRecorder()
   /// Whether one of the session's temporary tables has an ON COMMIT action.
@@ -113,6 +114,7 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
       budget: engine.environment.budget)
     evaluation.time = engine.environment.time
     evaluation.catalog = access
+    hasStrictPlans = engine.environment.strictness.isOn
   }
 
   /// The database that the session is connected to; 0 for the first one.
@@ -189,8 +191,13 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
 
   /// The value of a setting, by its lowercase name; nil if there is no such setting.
   func setting(_ name: String) -> String? {
-    settings.values[name] ?? replication?.setting(name) ?? SettingNames.defaults[name]
+    settings.values[name] ?? serverSetting(name) ?? SettingNames.defaults[name]
       ?? (settings.layers.customKeys.contains(name) ? "" : nil)
+  }
+
+  /// The value that `ALTER SYSTEM` has given a setting.
+  func serverSetting(_ name: String) -> String? {
+    replication?.setting(name) ?? database.catalog.serverSetting(name)
   }
 
   // MARK: - Session

@@ -187,6 +187,7 @@ final class SessionAccess: CatalogAccess {
     guard let relation = catalog.relation(id), let parameters = relation.sequence else {
       throw notSequence(id)
     }
+    session.database.sequenceAccessCounts[relation.heap, default: 0] += 1
     var state =
       session.database.sequences[relation.heap]
       ?? SequenceState(last: parameters.start, isCalled: false)

@@ -14,6 +14,7 @@ struct SessionActivity {
   private var queryBytes: [UInt8] = []
   /// Such as `127.0.0.1:51734`; empty for a session without a socket.
   var clientAddress = ""
+  var serverAddress = ""
   /// See ``SQLEngine/terminate(_:_:)``.
   var termination: Termination?
 
@@ -39,13 +40,16 @@ struct SessionActivity {
     return String(text)
   }
 
-  /// The parts of ``clientAddress``, with the host as an `inet`.
-  var client: (host: SQLValue, port: Int)? {
-    guard let colon = clientAddress.lastIndex(of: ":"),
-      let port = Int(clientAddress[clientAddress.index(after: colon)...])
+  var client: (host: SQLValue, port: Int)? { Self.parts(of: clientAddress) }
+  var server: (host: SQLValue, port: Int)? { Self.parts(of: serverAddress) }
+
+  /// The parts of an address, with the host as an `inet`.
+  private static func parts(of address: String) -> (host: SQLValue, port: Int)? {
+    guard let colon = address.lastIndex(of: ":"),
+      let port = Int(address[address.index(after: colon)...])
     else { return nil }
     var context = EvaluationContext()
-    let text = Array(clientAddress[..<colon].filter { $0 != "[" && $0 != "]" }.utf8)
+    let text = Array(address[..<colon].filter { $0 != "[" && $0 != "]" }.utf8)
     return (try? TextForm.parse(text, as: SQLType(.inet), &context)).map { ($0, port) }
   }
 
@@ -55,6 +59,7 @@ struct SessionActivity {
     bytes.append(optional: queryStartMicroseconds) { $0.append(number: $1) }
     bytes.append(sized: queryBytes)
     bytes.append(text: clientAddress)
+    bytes.append(text: serverAddress)
     bytes.append(termination?.rawValue ?? 0)
   }
 
@@ -66,6 +71,7 @@ struct SessionActivity {
     }
     queryBytes = try reader.array()
     clientAddress = try reader.text()
+    serverAddress = try reader.text()
     termination = Termination(rawValue: try reader.byte())
   }
 }

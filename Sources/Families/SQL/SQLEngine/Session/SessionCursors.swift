@@ -150,15 +150,17 @@ final class SessionCursors {
     return session.tag("CLOSE CURSOR")
   }
 
-  /// - Throws: 55006 if a cursor of the current transaction reads the table.
+  /// - Throws: 55006 if a cursor of the current transaction reads the table, or if the table has
+  ///   pending trigger events.
   func requireUnused(_ name: QualifiedName, by command: String) throws(EngineError) {
-    guard !byName.isEmpty, case .relation(let table)? = session.names.findRelation(name) else {
+    guard case .relation(let table)? = session.names.findRelation(name) else {
       return
     }
     try requireUnused(table.id, by: command)
   }
 
   func requireUnused(_ id: ObjectID, by command: String) throws(EngineError) {
+    try session.access.requireNoPendingEvents(on: id, by: command)
     guard byName.values.contains(where: { $0.transaction != nil && $0.relations.contains(id) }),
       let table = session.catalog.relation(id),
       table.kind != .view

@@ -38,6 +38,7 @@ final class StatementRecorder {
     var noted = LastPlan(
       plan: plan, meter: context.meter, rowCount: rowCount, work: context.work,
       nanoseconds: now(session) - start, step: last.step)
+    noted.pageCount = session.bufferUsage.accessCount - context.earlierPageCount
     if rowCount == 0 || context.meter != nil { noted.parameters = context.parameters }
     if rowCount == 0 { noted.visibility = context.visibility }
     last.hasPlan = true

@@ -28,7 +28,7 @@ extension SettingDefinition {
 
   private static let summaries: [String: String] = [
     "application_name": "The client's name in pg_stat_activity.",
-    "autovacuum": "Autovacuum is always on, except for tables with autovacuum_enabled = off.",
+    "autovacuum": "Vacuums and analyzes tables automatically.",
     "autovacuum_analyze_scale_factor":
       "The share of changed rows that starts an automatic ANALYZE.",
     "autovacuum_analyze_threshold": "The number of changed rows that starts an automatic ANALYZE.",
@@ -63,6 +63,10 @@ extension SettingDefinition {
       "The minimum duration of a statement in \\view sql.slow; -1 disables it.",
     "log_min_statement_work":
       "The minimum units of work of a statement in \\view sql.slow; -1 disables it.",
+    "max_connections": "The maximum number of client connections, in strict mode.",
+    "max_locks_per_transaction": "Sizes the shared lock table, in strict mode.",
+    "max_replication_slots": "The maximum number of replication slots, in strict mode.",
+    "superuser_reserved_connections": "The connections that only superusers may use.",
     "max_prepared_transactions": "The maximum number of prepared transactions.",
     "password_encryption": "The hash that is used to store new passwords.",
     "pg_stat_statements.max": "The maximum number of statements in pg_stat_statements.",

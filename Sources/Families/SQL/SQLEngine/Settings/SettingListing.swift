@@ -18,7 +18,7 @@ struct SettingListing {
     }
     var choices = SQLValue.null
     if case .choice(let names) = setting.kind { choices = CatalogReader.names(names) }
-    let initial = session.settings.layers.initial[key]?.value ?? session.replication?.setting(key)
+    let initial = session.settings.layers.initial[key]?.value ?? session.serverSetting(key)
     let limits = [number?.range.lowerBound, number?.range.upperBound].map { limit in
       CatalogReader.optional(limit.flatMap { number?.printed($0) })
     }
@@ -36,6 +36,7 @@ struct SettingListing {
     if session.settingCommands.transactionMode(named: key) != nil { return "override" }
     if layers.assigned[key] != nil { return "session" }
     if let initial = layers.initial[key] { return initial.source }
+    if session.catalog.serverSetting(key) != nil { return "configuration file" }
     return session.replication?.settings[key] == nil ? "default" : "configuration file"
   }
 

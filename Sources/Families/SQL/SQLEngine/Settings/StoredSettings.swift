@@ -53,7 +53,9 @@ struct StoredSettings {
 }
 
 extension Catalog {
-  var storedSettings: [StoredSettings] { entries(of: .settings).map(StoredSettings.init) }
+  var storedSettings: [StoredSettings] {
+    entries(of: .settings).filter { $0.name != Self.serverSettingsName }.map(StoredSettings.init)
+  }
 
   func storedSettings(_ scope: StoredSettings.Scope) -> StoredSettings? {
     guard case .entry(let entry)? = find(.entry(.settings), scope.name, in: scope.database ?? 0)

@@ -35,6 +35,10 @@ struct TuningNotices {
   /// Reports what a catalog change has added to an object.
   func note(_ change: CatalogChange) {
     guard let after = change.after else { return }
+    if case .relation(let new) = after, new.isUnlogged, session.replication == nil {
+      session.noteOnce(
+        "PostgreSQL empties unlogged tables after a crash; Loupe does so only in a cluster")
+    }
     let subjects = Self.ignoredParts(of: after)
     guard !subjects.isEmpty else { return }
     let earlier = change.before.map(Self.ignoredParts) ?? []
@@ -56,9 +60,7 @@ struct TuningNotices {
   private static func ignoredParts(of object: CatalogObject) -> [Part] {
     switch object {
     case .relation(let relation):
-      let unlogged = Part(subject: "UNLOGGED", reason: "changes are still written to the WAL")
-      return (relation.isUnlogged ? [unlogged] : []) + ignored(relation.options)
-        + relation.columns.flatMap(ignoredParts)
+      return ignored(relation.options) + relation.columns.flatMap(ignoredParts)
     case .index(let index):
       guard ["gist", "spgist", "bloom"].contains(index.method), index.exclusion.isEmpty else {
         let targets = index.statisticsTargets.isEmpty ? [] : [statisticsTarget]

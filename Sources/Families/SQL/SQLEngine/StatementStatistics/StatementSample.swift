@@ -5,8 +5,7 @@ import Storage
 /// The measurements of one statement for ``StatementStatistics``, across its waits.
 final class StatementSample {
   let statement: NormalizedStatement
-  private(set) var walRecordCount = 0
-  private(set) var walSizeBytes = 0
+  private(set) var wal = WALUsage()
   private(set) var buffers = BufferUsage()
   private let startNanoseconds: UInt64
   /// False for a statement whose tag has a number that PostgreSQL does not count as rows.
@@ -45,11 +44,10 @@ final class StatementSample {
   /// Adds the buffers and WAL that the statement uses until it ends or waits.
   func measure(in database: Database, _ step: () -> Void) {
     let (log, before) = (database.log, database.bufferUsage)
-    let (recordCount, start) = (log.recordCount, log.log?.endLSN ?? 0)
+    let start = log.model.usage
     step()
     buffers = buffers + (database.bufferUsage - before)
-    walRecordCount += log.recordCount - recordCount
-    walSizeBytes += max(0, Int(log.log?.endLSN ?? 0) - Int(start))
+    wal = wal + (log.model.usage - start)
   }
 
   /// Counts a statement that has succeeded.

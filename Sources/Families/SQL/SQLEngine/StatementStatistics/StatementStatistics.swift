@@ -27,6 +27,7 @@ final class StatementStatistics {
     var buffers = BufferUsage()
     var walRecordCount = 0
     var walSizeBytes = 0
+    var walImageCount = 0
     var minMilliseconds = Double.infinity
     var maxMilliseconds = 0.0
     var meanMilliseconds = 0.0
@@ -77,8 +78,9 @@ final class StatementStatistics {
     entries[key]?.rowCount += rowCount
     let buffers = entries[key]?.buffers ?? BufferUsage()
     entries[key]?.buffers = buffers + sample.buffers
-    entries[key]?.walRecordCount += sample.walRecordCount
-    entries[key]?.walSizeBytes += sample.walSizeBytes
+    entries[key]?.walRecordCount += sample.wal.recordCount
+    entries[key]?.walSizeBytes += sample.wal.sizeBytes
+    entries[key]?.walImageCount += sample.wal.imageCount
   }
 
   private func evictLeastUsed() {
@@ -117,7 +119,7 @@ extension StatementStatistics {
   }
 
   private static var counts: [WritableKeyPath<Entry, Int>] {
-    [\.callCount, \.rowCount, \.walRecordCount, \.walSizeBytes]
+    [\.callCount, \.rowCount, \.walRecordCount, \.walSizeBytes, \.walImageCount]
   }
 
   private static var times: [WritableKeyPath<Entry, Double>] {

@@ -118,6 +118,7 @@ enum StatementStatisticsExtension {
       case "mean_exec_time": .double(entry.meanMilliseconds)
       case "stddev_exec_time": .double((entry.squaredDeviation / callCount).squareRoot())
       case "wal_records": .int(Int64(entry.walRecordCount))
+      case "wal_fpi": .int(entry.walImageCount)
       case "wal_bytes": .numeric(Numeric(Int64(entry.walSizeBytes)))
       default: column.type == .float8 ? .double(0) : .int(blocks[column.name] ?? 0)
       }

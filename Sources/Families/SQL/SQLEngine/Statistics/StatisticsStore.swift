@@ -2,7 +2,7 @@
 ///
 /// The results of ANALYZE are logged and checkpointed. If a table was never analyzed or has changed
 /// a lot since, the planner takes a small sample, which in memory costs less than a bad plan. These
-/// samples are not persisted.
+/// samples stand in for auto-analyze, and are not persisted.
 final class StatisticsStore {
   private var requested: [ObjectID: TableStatistics] = [:]
   private var samples: [ObjectID: TableStatistics] = [:]
@@ -49,6 +49,12 @@ final class StatisticsStore {
       heap.usage.sampleCount += 1
     }
     return fresh
+  }
+
+  /// The statistics of a table without autovacuum: those of its last ANALYZE, however stale.
+  func withoutSampling(_ heap: ObjectID) -> TableStatistics? {
+    if !isInspecting { samples[heap] = nil }
+    return requested[heap]
   }
 
   /// Whether the next plan will use the cached statistics instead of sampling the table.

@@ -37,6 +37,8 @@ final class InvertedIndex: LossyIndex {
   /// The operator class of each indexed column.
   let classes: [InvertedClass]
   private(set) var lastSearch: Search?
+  /// The size of PostgreSQL's index tuples for the last row.
+  private(set) var lastInsertSizeBytes = 0
   /// Maps an encoded key to its position in ``lists``.
   private let entryTree: BTreeIndex
   private var lists: [PostingList] = []
@@ -54,6 +56,7 @@ final class InvertedIndex: LossyIndex {
   private init(copying other: InvertedIndex) {
     classes = other.classes
     lastSearch = other.lastSearch
+    lastInsertSizeBytes = other.lastInsertSizeBytes
     lists = other.lists
     removed = other.removed
     removedCountMax = other.removedCountMax
@@ -74,6 +77,7 @@ final class InvertedIndex: LossyIndex {
   }
 
   func insert(_ values: [SQLValue], version: Int, in heap: Heap) {
+    lastInsertSizeBytes = 0
     for (position, value) in values.enumerated() {
       for key in classes[position].storedKeys(of: value) {
         let bytes = key.encoded(atKey: position)
@@ -85,6 +89,7 @@ final class InvertedIndex: LossyIndex {
           lists.append(PostingList(keyPosition: position, keySizeBytes: sizeBytes))
         }
         lists[number].insert(version)
+        lastInsertSizeBytes += (8 + lists[number].keySizeBytes).aligned(to: 8)
       }
     }
   }

@@ -42,23 +42,27 @@ enum TextSearchFunctions {
   }
 
   private static var documents: [FunctionDefinition] {
-    overloads("to_tsvector", "text", "tsvector") { configuration, a, _ in
+    overloads("to_tsvector", "text", "tsvector") { configuration, a, context throws(EngineError) in
       var position = 0
-      return value(TextVector(configuration.lexemes(in: a[0].bytes, after: &position)))
+      return try TextVector(configuration.lexemes(in: a[0].bytes, after: &position)).checkedValue(
+        context)
     }
-      + overloads("to_tsvector", "jsonb", "tsvector") { configuration, a, _ in
-        value(JSONWords.string.vector(of: a[0].json, configuration))
+      + overloads("to_tsvector", "jsonb", "tsvector") {
+        configuration, a, context throws(EngineError) in
+        try JSONWords.string.vector(of: a[0].json, configuration).checkedValue(context)
       }
-      + overloads("to_tsvector", "json", "tsvector") { configuration, a, _ throws(EngineError) in
-        value(JSONWords.string.vector(of: try tree(a[0]), configuration))
+      + overloads("to_tsvector", "json", "tsvector") {
+        configuration, a, context throws(EngineError) in
+        try JSONWords.string.vector(of: try tree(a[0]), configuration).checkedValue(context)
       }
       + overloads("jsonb_to_tsvector", "jsonb, jsonb", "tsvector") {
-        configuration, a, _ throws(EngineError) in
-        value(try JSONWords(parsing: a[1].json).vector(of: a[0].json, configuration))
+        configuration, a, context throws(EngineError) in
+        try JSONWords(parsing: a[1].json).vector(of: a[0].json, configuration).checkedValue(context)
       }
       + overloads("json_to_tsvector", "json, jsonb", "tsvector") {
-        configuration, a, _ throws(EngineError) in
-        value(try JSONWords(parsing: a[1].json).vector(of: try tree(a[0]), configuration))
+        configuration, a, context throws(EngineError) in
+        try JSONWords(parsing: a[1].json).vector(of: try tree(a[0]), configuration).checkedValue(
+          context)
       }
   }
 

@@ -80,6 +80,27 @@ struct TextVector {
     try self.init(parsing: kept)
   }
 
+  /// The stored form of a new value, which must be within PostgreSQL's limits.
+  func checkedValue(_ context: EvaluationContext) throws(EngineError) -> SQLValue {
+    var size = 0
+    for word in words {
+      let length = word.lexeme.count
+      if length > 2046 {
+        try context.catalog.refuse(
+          .sql(.programLimitExceeded, "word is too long (\(length) bytes, max 2046 bytes)"))
+      }
+      size += length
+      if !word.positions.isEmpty { size += size % 2 + 2 + 2 * word.positions.count }
+    }
+    if size >= 1 << 20 {
+      try context.catalog.refuse(
+        .sql(
+          .programLimitExceeded,
+          "string is too long for tsvector (\(size) bytes, max 1048575 bytes)"))
+    }
+    return .text(text)
+  }
+
   var text: [UInt8] {
     var result: [UInt8] = []
     for word in words {

@@ -70,6 +70,9 @@ final class LockManager {
     return table
   }
 
+  /// The number of locked objects, without those on the fast path.
+  var targetCount: Int { table.count }
+
   /// Acquires a lock if it can be granted immediately.
   /// - Parameter subtransaction: the acquiring (sub)transaction; 0 for a session-level lock.
   /// - Returns: whether the owner now holds the lock.

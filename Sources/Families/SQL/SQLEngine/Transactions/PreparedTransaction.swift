@@ -15,7 +15,7 @@ import SQLSyntax
 ///    passed.
 /// 2. It exists in memory exactly as long as crash recovery would find it prepared.
 struct PreparedTransaction {
-  /// The value of `max_prepared_transactions`.
+  /// The default of `max_prepared_transactions`.
   static let countMax = 64
   /// The maximum length of a global identifier, from PostgreSQL's `GIDSIZE`.
   static let nameLengthMax = 199

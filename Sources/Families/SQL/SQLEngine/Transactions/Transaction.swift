@@ -100,6 +100,8 @@ final class Transaction {
   /// Maps the heaps and indexes of the objects that the transaction has changed to those objects.
   var storages: [ObjectID: ObjectID] = [:]
   var deferredChecks: [DeferredCheck] = []
+  /// The values of `ALTER TYPE … ADD VALUE`, which PostgreSQL cannot use before the commit.
+  var addedEnumValues: [(type: TypeID, value: Int64)] = []
   /// Whether SET CONSTRAINTS has deferred each named constraint, by constraint ID.
   var constraintModes: [ObjectID: Bool] = [:]
   var allConstraintsDeferred: Bool?

@@ -106,11 +106,17 @@ struct TwoPhaseCommit {
     if session.engine.prepared.contains(where: { $0.state.name == name }) {
       throw .sql(.duplicateObject, "transaction identifier \"\(name)\" is already in use")
     }
-    if session.engine.prepared.count >= PreparedTransaction.countMax {
+    let countMax = ServerLimits(session: session).value("max_prepared_transactions")
+    if countMax == 0 {
+      throw .sql(
+        .objectNotInPrerequisiteState, "prepared transactions are disabled",
+        hint: "Set max_prepared_transactions to a nonzero value.")
+    }
+    if session.engine.prepared.count >= countMax {
       throw .sql(
         .outOfMemory, "maximum number of prepared transactions reached",
         hint: "COMMIT PREPARED or ROLLBACK PREPARED makes room: max_prepared_transactions is "
-          + "\(PreparedTransaction.countMax).")
+          + "\(countMax).")
     }
   }
 

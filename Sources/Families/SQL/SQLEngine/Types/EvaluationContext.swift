@@ -63,6 +63,10 @@ protocol CatalogAccess: AnyObject {
   func enumLabel(of value: Int64, in type: TypeID) -> String?
   /// All values of an enum, in order.
   func enumValues(of type: TypeID) -> [Int64]
+  /// Refuses a value that the open transaction has added to an enum.
+  func requireCommitted(_ value: Int64, ofEnum type: TypeID) throws(EngineError)
+  /// Throws PostgreSQL's error, if any, in strict mode. Otherwise it becomes a warning.
+  func refuse(_ error: EngineError?) throws(EngineError)
 
   /// Checks a value against a domain's constraints, those of its base domains included.
   /// - Throws: 23514, 23502.
@@ -137,6 +141,8 @@ final class BuiltinCatalog: CatalogAccess {
   func enumValue(of label: String, in type: TypeID) -> Int64? { nil }
   func enumLabel(of value: Int64, in type: TypeID) -> String? { nil }
   func enumValues(of type: TypeID) -> [Int64] { [] }
+  func requireCommitted(_ value: Int64, ofEnum type: TypeID) throws(EngineError) {}
+  func refuse(_ error: EngineError?) throws(EngineError) {}
   func checkDomain(_ value: SQLValue, type: TypeID, _ context: inout EvaluationContext)
     throws(EngineError)
   {}

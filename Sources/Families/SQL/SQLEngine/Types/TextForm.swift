@@ -34,6 +34,7 @@ enum TextForm {
           .invalidTextRepresentation,
           "invalid input value for enum \(info.displayName): \"\(label)\"")
       }
+      try context.catalog.requireCommitted(value, ofEnum: type.id)
       return .int(value)
     case .composite(let fields):
       return .record(try RecordText.parse(text, type: type.id, fields: fields, &context))
@@ -111,7 +112,7 @@ enum TextForm {
     case .ltxtquery: .text(try LabelTextQuery(parsing: text).text)
     case .ltree: .text(try LabelTreeExtension.parse(text))
     case .hstore: .text(try HstoreText(parsing: text).text)
-    case .tsvector: .text(try TextVector(parsing: text).text)
+    case .tsvector: try TextVector(parsing: text).checkedValue(context)
     case .tsquery: .text(try TextQuery(parsing: text).text)
     case .regconfig:
       .text(

@@ -156,6 +156,7 @@ package enum SQLState: String, CaseIterable, Sendable {
   case diskFull = "53100"
   case outOfMemory = "53200"
   case tooManyConnections = "53300"
+  case configurationLimitExceeded = "53400"
 
   case programLimitExceeded = "54000"
   case statementTooComplex = "54001"
@@ -166,6 +167,7 @@ package enum SQLState: String, CaseIterable, Sendable {
   case objectInUse = "55006"
   case cantChangeRuntimeParam = "55P02"
   case lockNotAvailable = "55P03"
+  case unsafeNewEnumValueUsage = "55P04"
 
   case queryCanceled = "57014"
   case adminShutdown = "57P01"

@@ -1,10 +1,10 @@
 /// Reads a sequence's current state as a one-row table.
 struct SequenceScan: PlanOperator {
-  let sequence: ObjectID
+  let sequence: Relation
   let outputs: [TableScan.Output]
 
   func open(_ context: ExecutionContext) -> BatchStream {
-    let state = context.session.database.sequences[sequence]
+    let state = context.session.database.visibleState(of: sequence)
     let values: [SQLValue] = [
       .int(state?.last ?? 1), .int(0), .bool(state?.isCalled ?? false),
     ]

@@ -44,13 +44,20 @@ extension RowWriter {
         pages.insert(keys, engine)
       } else {
         for key in keys { tree.insert(key) }
+        heap.layout.wal?.add(WALModel.RecordSize.hashInsert, count: keys.count)
       }
     }
     for (version, keys) in zip(versions, others) {
-      for (tree, values) in keys { tree.insert(values, version: version, in: heap) }
+      for (tree, values) in keys { add(values, to: tree, for: version, isHot: false) }
     }
     transaction.hasWritten = true
     assert(versions.suffix(1).allSatisfy(isIndexed), "each index has the rows")
+    try checkRowSize()
+    for (index, new) in zip(plan.indexes, keys) where new.tree.pages?.tuples.fixedSizeBytes == nil {
+      for key in new.keys {
+        try checkSize(of: key, in: index, for: versions.lowerBound + key.version)
+      }
+    }
     for index in references.indices {
       try references[index].add(columns, count: count, after: insertedCount, context.budget)
     }

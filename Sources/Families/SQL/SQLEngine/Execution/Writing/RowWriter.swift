@@ -63,6 +63,7 @@ final class RowWriter {
   }
 
   private func adoptShape() {
+    heap.layout.isUnlogged = plan.relation.isUnlogged
     guard heap.layout.catalogVersion != plan.catalogVersion else { return }
     heap.layout.adopt(HeapShape(plan.relation, context.session))
     heap.layout.catalogVersion = plan.catalogVersion
@@ -134,6 +135,7 @@ final class RowWriter {
     assert(isIndexed(version), "each index has a row that is deleted")
     try tracker?.change(version)
     heap.usage.deleteCount += 1
+    heap.layout.wal?.add(WALModel.RecordSize.delete)
     if isMove {
       heap.markMoved(version, by: transaction.writerID, command: transaction.commandID)
     } else {
@@ -204,7 +206,7 @@ final class RowWriter {
     let isUpdate = old != nil
     if let (index, key) = first { add(key.bytes, to: index.tree, for: version, isUpdate, isHot) }
     for (index, key) in entries { add(key.bytes, to: index.tree, for: version, isUpdate, isHot) }
-    for (tree, values) in others { tree.insert(values, version: version, in: heap) }
+    for (tree, values) in others { add(values, to: tree, for: version, isHot: isHot) }
     if let old, !database.rowLocks.isEmpty {
       database.rowLocks.copy(
         from: RowLocks.Row(heap: heap.id, version: old.index),
@@ -212,6 +214,9 @@ final class RowWriter {
     }
     (transaction.hasWritten, lastVersion) = (true, version)
     assert(isIndexed(version) && isIndexed(old?.index ?? version), "each index has the row")
+    try checkRowSize()
+    if let (index, key) = first { try checkSize(of: key.bytes, in: index, for: version) }
+    for (index, key) in entries { try checkSize(of: key.bytes, in: index, for: version) }
     if isCopied { try updateCopies(old?.row, row) }
     return true
   }
@@ -252,7 +257,18 @@ final class RowWriter {
   ) {
     key.version = version
     tree.insert(key)
-    if !isHot { tree.pages?.insert(key, isUpdate: isUpdate, context.session.engine) }
+    guard !isHot else { return }
+    guard let pages = tree.pages else {
+      return heap.layout.wal?.add(WALModel.RecordSize.hashInsert) ?? ()
+    }
+    pages.insert(key, isUpdate: isUpdate, context.session.engine)
+  }
+
+  /// Adds a row to a GIN or BRIN index.
+  func add(_ values: [SQLValue], to tree: BTreeIndex, for version: Int, isHot: Bool) {
+    tree.insert(values, version: version, in: heap)
+    guard !isHot, let inverted = tree.lossy as? InvertedIndex else { return }
+    heap.layout.wal?.add(WALModel.RecordSize.invertedInsert + inverted.lastInsertSizeBytes)
   }
 
   /// A row's values for each GIN and BRIN index that includes it.

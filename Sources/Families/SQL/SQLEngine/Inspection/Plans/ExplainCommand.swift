@@ -1,6 +1,5 @@
 import EngineAPI
 import SQLSyntax
-import Storage
 
 /// Runs EXPLAIN. With ANALYZE it also executes the statement and measures each plan node.
 struct ExplainCommand {
@@ -12,7 +11,7 @@ struct ExplainCommand {
     let start = time.monotonicNanoseconds
     let (plan, parameters) = try planToExplain(statement.statement, values, isRun: options.analyzes)
     let planned = time.monotonicNanoseconds
-    let logBefore = session.engine.logPosition
+    let logBefore = session.database.log.model.usage
     let meter = options.analyzes ? PlanMeter(time, isExact: true) : nil
     let context = plan.context(parameters, session)
     context.meter = meter
@@ -32,10 +31,11 @@ struct ExplainCommand {
     session.recorder.last.hasPlan = true
     session.recorder.lastPlan = LastPlan(
       plan: plan, meter: meter, rowCount: rowCount, work: context.work,
-      nanoseconds: Int64(ended - planned), step: session.recorder.last.step, isExplained: true)
+      nanoseconds: Int64(ended - planned), step: session.recorder.last.step, isExplained: true,
+      pageCount: session.bufferUsage.accessCount - context.earlierPageCount)
     var tree = PlanTreeBuilder(plan, session, meter: meter, isVerbose: options.isVerbose).tree()
     if options.showsLog {
-      tree.details += Self.logDetails(session.engine.logPosition, since: logBefore)
+      tree.details += Self.logDetails(session.database.log.model.usage - logBefore)
     }
     return Self.result(
       tree, options,
@@ -71,14 +71,11 @@ struct ExplainCommand {
     }
   }
 
-  private static func logDetails(_ now: LogPosition, since before: LogPosition)
-    -> [PlanTree.Detail]
-  {
-    let records = now.recordCount - before.recordCount
-    guard records > 0 else { return [] }
-    return [
-      .init(name: "WAL", value: .text("records=\(records) bytes=\(now.offset - before.offset)"))
-    ]
+  private static func logDetails(_ usage: WALUsage) -> [PlanTree.Detail] {
+    guard usage.recordCount > 0 else { return [] }
+    let images = usage.imageCount > 0 ? " fpi=\(usage.imageCount)" : ""
+    let text = "records=\(usage.recordCount)\(images) bytes=\(usage.sizeBytes)"
+    return [.init(name: "WAL", value: .text(text))]
   }
 
   private static func result(
@@ -155,17 +152,5 @@ struct ExplainSummary {
         ("Execution Time", .number(PlanText.milliseconds(Double(executionNanoseconds)))))
     }
     return members
-  }
-}
-
-/// The current WAL position, as a record count and a byte offset.
-struct LogPosition {
-  var recordCount: Int
-  var offset: UInt64
-}
-
-extension SQLEngine {
-  var logPosition: LogPosition {
-    LogPosition(recordCount: database.log.recordCount, offset: database.log.log?.endLSN ?? 0)
   }
 }

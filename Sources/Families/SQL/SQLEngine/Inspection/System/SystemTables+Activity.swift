@@ -30,8 +30,8 @@ extension SystemTables {
         return [
           .text(slot.name), .text(slot.plugin.rawValue), CatalogReader.id(database?.id ?? 5),
           .text(database?.name ?? Catalog.defaultDatabaseName),
-          LogSequenceNumber.value(slot.restart),
-          LogSequenceNumber.value(slot.confirmed),
+          LogSequenceNumber.value(reader.session.database.walPositions.reported(slot.restart)),
+          LogSequenceNumber.value(reader.session.database.walPositions.reported(slot.confirmed)),
         ]
       }
     },
@@ -54,11 +54,16 @@ extension SystemTables {
     ) { reader in
       reader.session.prepared.sorted.map { name, prepared in
         let types = prepared.types.map { CatalogReader.id(($0 ?? .text).id.rawValue) }
+        let oids = prepared.types.map { reader.session.access.oid(of: ($0 ?? .text).id) }
+        let driver = prepared.text.withUnsafeBufferPointer {
+          reader.session.drivers.find($0, oids, reader.session)
+        }
         return [
           .text(name), .text(prepared.text), prepared.preparedAt.map { .int($0) } ?? .null,
           .array(SQLArray(types, of: .regtype)),
-          .bool(prepared.isFromSQL), prepared.isFromSQL ? .int(prepared.genericPlanCount) : .null,
-          .int(prepared.customPlanCount),
+          .bool(prepared.isFromSQL),
+          .int(prepared.genericPlanCount + (driver?.genericPlanCount ?? 0)),
+          .int(prepared.customPlanCount + (driver?.customPlanCount ?? 0)),
         ]
       }
     },
@@ -144,7 +149,7 @@ extension SystemTables {
     ) { reader in
       reader.relations.compactMap { relation in
         guard let sequence = relation.sequence else { return nil }
-        let state = reader.session.database.sequences[relation.heap]
+        let state = reader.session.database.visibleState(of: relation)
         return [
           reader.schemaName(relation.schema), .text(relation.name), ownerName(of: relation, reader),
           CatalogReader.id(sequence.type.id.rawValue), .int(sequence.start),

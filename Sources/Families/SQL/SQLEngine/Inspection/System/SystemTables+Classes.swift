@@ -12,8 +12,8 @@ extension SystemTables {
         + " relkind char, relnatts int2, relchecks int2, relhasrules bool,"
         + " relhastriggers bool, relhassubclass bool, relrowsecurity bool,"
         + " relforcerowsecurity bool, relispopulated bool, relreplident char,"
-        + " relispartition bool, relrewrite oid=0, relfrozenxid xid=null,"
-        + " relminmxid xid=null,"
+        + " relispartition bool, relrewrite oid=0, relfrozenxid xid,"
+        + " relminmxid xid,"
         + " relacl _aclitem, reloptions _text, relpartbound pg_node_tree"
     ) { reader in
       let indexes = reader.indexes.map { classRow(reader, $0) }
@@ -126,8 +126,8 @@ extension SystemTables {
     row[23] = .bool(rules?.isRowSecurityForced == true)
     row[24] = .bool(relation.isPopulated)
     row[26] = .bool(relation.isPartition)
-    row[27] = reader.accessList(relation.id)
-    row[29] = CatalogReader.optional(reader.session.printer.partitionBound(of: relation))
+    row[29] = reader.accessList(relation.id)
+    row[31] = CatalogReader.optional(reader.session.printer.partitionBound(of: relation))
     return row
   }
 
@@ -171,7 +171,10 @@ extension SystemTables {
       .bool(false),
       .text(Catalog.isTemporary(schema) ? "t" : "p"), .text(kind), .int(attributes), .int(0),
       .bool(false), .bool(false), .bool(false), .bool(false), .bool(false), .bool(true),
-      .text(isTable ? "d" : "n"), .bool(false), .null,
+      .text(isTable ? "d" : "n"), .bool(false),
+      // No row is ever frozen, so the oldest IDs are the first ones.
+      .int(isTable || kind == "t" ? Int(TransactionManager.first) : 0),
+      .int(isTable || kind == "t" ? 1 : 0), .null,
       options.isEmpty ? .null : CatalogReader.names(options), .null,
     ]
   }

@@ -6,8 +6,8 @@ extension SystemTables {
     SystemTable(
       1262, "pg_database",
       "oid oid, datname name, datdba oid, encoding int4=6, datlocprovider char,"
-        + " datistemplate bool, datallowconn bool, datconnlimit int4, datfrozenxid xid=null,"
-        + " datminmxid xid=null, dattablespace oid=1663, datcollate text, datctype text,"
+        + " datistemplate bool, datallowconn bool, datconnlimit int4, datfrozenxid xid=3,"
+        + " datminmxid xid=1, dattablespace oid=1663, datcollate text, datctype text,"
         + " daticulocale text, datcollversion text=null, datacl _aclitem"
     ) { reader in
       reader.catalog.databases.map { database in

@@ -8,7 +8,7 @@ extension SystemTables {
         12_017, "pg_locks", isView: true,
         "locktype text, database oid, relation oid, page int4, tuple int2, virtualxid text,"
           + " transactionid xid, classid oid, objid oid, objsubid int2, virtualtransaction text,"
-          + " pid int4, mode text, granted bool, fastpath bool=null, waitstart timestamptz"
+          + " pid int4, mode text, granted bool, fastpath bool, waitstart timestamptz"
       ) { reader in
         reader.session.engine.holders.flatMap { SystemLocks($0).rows }
           + PredicateLocks(reader.session.engine).rows
@@ -118,6 +118,14 @@ private struct SystemLocks {
     }
   }
 
+  /// PostgreSQL keeps a weak table lock in the backend, unless a strong one is held or requested.
+  private func isFastPath(_ key: Key, _ mode: LockMode) -> Bool {
+    guard case .int(let id) = key.relation else { return key.kind == "virtualxid" }
+    guard mode <= .rowExclusive, !session.isHolder else { return false }
+    guard let state = session.database.locks.states[.relation(ObjectID(id))] else { return true }
+    return state.queue.isEmpty && state.holders.allSatisfy { $0.mode <= .shareUpdateExclusive }
+  }
+
   private func row(_ key: Key, _ mode: LockMode, isGranted: Bool) -> [SQLValue] {
     let isOfDatabase = key.kind == "relation" || key.kind == "advisory"
     let start = (session.run?.waitStartMilliseconds ?? 0) * 1000 - SQLSession.epochMicroseconds
@@ -128,7 +136,7 @@ private struct SystemLocks {
       key.transaction,
     ] + key.parts + [
       virtualID, session.isHolder ? .null : .int(session.number), .text(mode.catalogName),
-      .bool(isGranted), isGranted ? .null : .int(start),
+      .bool(isGranted), .bool(isGranted && isFastPath(key, mode)), isGranted ? .null : .int(start),
     ]
   }
 }
@@ -158,7 +166,7 @@ private struct PredicateLocks {
         let database = CatalogReader.id(engine.databaseOID(of: id))
         return [.text(kind), database, CatalogReader.id(id), page, tuple]
           + [SQLValue](repeating: .null, count: 5)
-          + [virtualID, pid, .text("SIReadLock"), .bool(true), .null]
+          + [virtualID, pid, .text("SIReadLock"), .bool(true), .bool(false), .null]
       }
     }
   }

@@ -51,8 +51,12 @@ extension SystemTables {
       }
     },
     // The buffer cache model leaves out sequences.
-    usage(12_312, "statio", "sequences", "blks_read int8=null, blks_hit int8=null") { reader in
-      reader.relations.filter { $0.kind == .sequence }.map(reader.names(of:))
+    usage(12_312, "statio", "sequences", "blks_read int8, blks_hit int8") { reader in
+      reader.relations.filter { $0.kind == .sequence }.map { sequence -> [SQLValue] in
+        // A sequence has one page, which only its first access has to read.
+        let count = reader.session.database.sequenceAccessCounts[sequence.heap] ?? 0
+        return reader.names(of: sequence) + [.int(min(count, 1)), .int(max(count - 1, 0))]
+      }
     },
   ]
 

@@ -3,21 +3,21 @@ import Storage
 /// Statistics about the WAL since the database was opened.
 extension SystemTables {
   static let walTables: [SystemTable] = [
-    // Loupe's records are logical, so there are no full-page images.
     SystemTable(
       12_380, "pg_stat_wal", isView: true,
       """
-      wal_records int8, wal_fpi int8=0, wal_bytes numeric, wal_buffers_full int8, \
+      wal_records int8, wal_fpi int8, wal_bytes numeric, wal_buffers_full int8, \
       wal_write int8=null, wal_sync int8, wal_write_time float8=null, wal_sync_time float8=null, \
       stats_reset timestamptz
       """
     ) { reader in
       let database = reader.session.database
       let counts = database.log.statistics
+      let usage = database.log.model.usage - counts.earlierUsage
       let opened = database.openedMicroseconds - SQLSession.epochMicroseconds
       let syncCount = (database.log.log?.syncCount ?? 0) - counts.earlierSyncCount
       let row: [SQLValue] = [
-        .int(counts.recordCount), .numeric(Numeric(Int64(counts.sizeBytes))),
+        .int(usage.recordCount), .int(usage.imageCount), .numeric(Numeric(Int64(usage.sizeBytes))),
         .int(counts.fullBufferCount), .int(syncCount), .int(counts.resetMicroseconds ?? opened),
       ]
       return [row]

@@ -72,8 +72,10 @@ struct Refusal: Equatable, Sendable {
         "statement_timeout (\(session.setting("statement_timeout") ?? "")) expired; without "
           + "it, the statement would keep waiting", .disableTimeout("statement_timeout"))
     case .queryCanceled, .diskFull, .outOfMemory, .statementTooComplex, .ioError:
-      self = Refusal("the statement was interrupted, and its changes were rolled back", .unknown)
-    default: self = Self.other
+      self = Refusal(
+        Self.limit(in: error) ?? "the statement was interrupted, and its changes were rolled back",
+        .unknown)
+    default: self = Self.limit(in: error).map { Refusal($0, .unknown) } ?? Self.other
     }
   }
 

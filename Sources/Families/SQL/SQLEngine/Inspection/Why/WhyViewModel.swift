@@ -13,6 +13,8 @@ struct WhyViewModel: ViewModel {
   var session: String
   var rowCount: Int
   var work: WorkCounts
+  /// The accesses to 8 kB pages, as `EXPLAIN (BUFFERS)` counts them.
+  var pageCount: Int
   var isMeasured: Bool
   var steps: [Step]
   var omittedCount: Int
@@ -55,6 +57,7 @@ struct WhyViewModel: ViewModel {
     self.session = session.name
     rowCount = last.rowCount
     work = last.work
+    pageCount = last.pageCount
     isMeasured = last.meter != nil
     isOnlyPlanned = last.isExplained && last.meter == nil
     steps = Array(reasons.prefix(Self.stepsShownMax))
@@ -97,7 +100,7 @@ struct WhyViewModel: ViewModel {
       let heap = session.database.heaps[relation.heap], last.work.versions < heap.versionCount,
       let index = node.detail.index?.name ?? node.inputs.first?.detail.index?.name
     else { return nil }
-    return IndexSavings(index: index, pageCount: heap.pages.count, versionCount: heap.versionCount)
+    return IndexSavings(index: index, pageCount: heap.blockCount, versionCount: heap.versionCount)
   }
 
   /// Describes the lowest node that returned no rows although its inputs did.
@@ -175,22 +178,7 @@ struct WhyViewModel: ViewModel {
         [.run("CREATE INDEX ON \(missing.keys)", in: session)],
         expectation("work.versions", missing.versionCount))
     }
-    guard let spared else {
-      let pages = [(work.indexPages, "index page"), (work.heapPages, "table page")]
-        .filter { $0.0 > 0 }.map { counted($0, $1) }
-      let written = work.written > 0 ? "wrote \(counted(work.written, "row")) and " : ""
-      let words =
-        pages.isEmpty
-        ? "the statement \(written)read no table pages"
-        : "the statement \(written)read \(pages.joined(separator: " and ")), examining "
-          + "\(counted(work.versions, "row version"))"
-      guard isCountedAlike else { return Claim(words, .observation) }
-      return claim(
-        words, [],
-        expectation("work.indexPages", work.indexPages),
-        expectation("work.heapPages", work.heapPages),
-        expectation("work.versions", work.versions))
-    }
+    guard let spared else { return pageClaim }
     let switches = ["indexscan = off", "indexonlyscan = off", "bitmapscan = off", "seqscan = on"]
     return claim(
       "without \(spared.index), the query would read "
@@ -198,7 +186,27 @@ struct WhyViewModel: ViewModel {
         + "\(counted(spared.versionCount, "row version")) instead of \(work.versions)",
       switches.map { .run("SET enable_\($0)", in: session) },
       expectation("work.versions", spared.versionCount),
-      expectation("work.heapPages", spared.pageCount))
+      expectation("pageCount", spared.pageCount))
+  }
+
+  private var pageClaim: Claim {
+    let written = work.written > 0 ? "wrote \(counted(work.written, "row")) and " : ""
+    let isScan = work.indexPages == 0 && work.written == 0
+    let pages = counted(pageCount, isScan ? "table page" : "page")
+    let versions = counted(work.versions, "row version")
+    let action: String =
+      switch (pageCount, work.versions) {
+      case (0, 0): "read no table pages"
+      case (0, _): "examined \(versions)"
+      case (_, 0): "read \(pages)"
+      default: "read \(pages), examining \(versions)"
+      }
+    let words = "the statement \(written)\(action)"
+    guard isCountedAlike else { return Claim(words, .observation) }
+    let examined = expectation("work.versions", work.versions)
+    // A copy's indexes lack dead entries, so they can lead to fewer pages.
+    return isScan
+      ? claim(words, [], expectation("pageCount", pageCount), examined) : claim(words, [], examined)
   }
 
   private func expectation(_ value: String, _ due: Int) -> Experiment.Step {

@@ -6,6 +6,8 @@ final class BufferFile {
   var cache: BufferCache?
   /// The accesses since the statistics were reset, for `pg_statio_*`.
   var counts = BufferCounts()
+  /// For each page, the checkpoint interval of its last change. See ``WALModel``.
+  var imageEpochs: [UInt32] = []
 
   /// - Parameter weight: the number of accesses that this one represents.
   @inline(__always)
@@ -41,6 +43,8 @@ struct BufferCounts: Equatable, Sendable {
 struct BufferUsage: Equatable, Sendable {
   var shared = BufferCounts()
   var local = BufferCounts()
+
+  var accessCount: Int { shared.hit + shared.read + local.hit + local.read }
 
   static func + (a: Self, b: Self) -> Self {
     Self(shared: a.shared + b.shared, local: a.local + b.local)

@@ -34,6 +34,7 @@ extension HeapLayout {
       }
     }
     pendingUpdates = [:]
+    excessBytes = 0
   }
 
   private func catchUp(with version: Int) {

@@ -54,11 +54,15 @@ final class HeapLayout {
   var statistics = Statistics()
   /// The page that the last insert went to.
   var targetBlock: Int?
+  /// Set when a row was too big for a page, until its writer has reported that.
+  var excessBytes = 0
   /// The number of pages with a prune hint.
   var hintedCount = 0
   /// `relfilenode`. It differs from the heap's ID after a change that PostgreSQL makes in place.
   var fileNode: ObjectID
   var hasVisibilityMap = false
+  /// Whether the table is UNLOGGED, so that the ``WALModel`` ignores it.
+  var isUnlogged = false
   let file = BufferFile()
   /// For each new version of an update that recovery has replayed, the old one.
   var pendingUpdates: [Int: Int] = [:]
@@ -83,6 +87,7 @@ final class HeapLayout {
     hintedCount = other.hintedCount
     fileNode = other.fileNode
     hasVisibilityMap = other.hasVisibilityMap
+    isUnlogged = other.isUnlogged
     pendingUpdates = other.pendingUpdates
   }
 
@@ -102,7 +107,8 @@ final class HeapLayout {
   /// Assigns a page to the heap's newest version.
   func insert(_ row: [SQLValue], as version: Int) {
     guard version == locations.count, let tuple = shape?.tuples.tuple(of: row) else { return }
-    if !tuple.toasted.isEmpty { toast.add(tuple.toasted, of: version) }
+    if tuple.excessBytes > 0 { excessBytes = tuple.excessBytes }
+    if !tuple.toasted.isEmpty { addToasted(tuple.toasted, of: version) }
     withUnsafePointer(to: tuple.sizeBytes) { append(UnsafeBufferPointer(start: $0, count: 1)) }
   }
 
@@ -112,18 +118,30 @@ final class HeapLayout {
     var sizes = tuples.plainSizes(of: columns, count: versions.count)
     for row in sizes.indices where sizes[row] > TupleLayout.toastThresholdBytes {
       let tuple = tuples.tuple(of: columns.map { $0[row] })
-      if !tuple.toasted.isEmpty { toast.add(tuple.toasted, of: versions.lowerBound + row) }
+      if tuple.excessBytes > 0 { excessBytes = tuple.excessBytes }
+      if !tuple.toasted.isEmpty { addToasted(tuple.toasted, of: versions.lowerBound + row) }
       sizes[row] = tuple.sizeBytes
     }
     sizes.withUnsafeBufferPointer { append($0) }
   }
 
+  private func addToasted(
+    _ values: [TupleLayout.ToastedValue], of version: Int,
+    sharing shared: [TupleLayout.ToastedValue] = []
+  ) {
+    let before = toast.used
+    toast.add(values, of: version, sharing: shared)
+    logChunks(since: before)
+  }
+
   /// Fills page after page with the tuples of the next versions.
   private func append(_ sizes: UnsafeBufferPointer<Int>) {
     let reserved = shape?.reservedSizeBytes ?? 0
+    if let wal { for size in sizes { wal.add(WALModel.RecordSize.insert &+ size) } }
     var done = 0
     while done < sizes.count {
       let number = block(withRoomFor: Self.neededSizeBytes(sizes[done], reserved))
+      touch(number)
       let (version, first) = (locations.count, done)
       let isRun = blocks[number].lineCount == 0 || blocks[number].run.upperBound == version
       if number >= Self.firstRunBlock, isRun {
@@ -213,6 +231,7 @@ final class HeapLayout {
     guard index < blocks[number].lines.count, case var line = blocks[number].lines[index],
       line.version == version, line.state == .normal
     else { return false }
+    touch(number)
     (line.isEnded, line.link) = (true, 0)
     blocks[number].lines[index] = line
     blocks[number].isAllVisible = false
@@ -236,19 +255,25 @@ final class HeapLayout {
     }
     let kept = toast.values.isEmpty ? [] : toast.values[old]?.filter { isUnchanged($0.attribute) }
     let tuple = shape.tuples.tuple(of: row, keeping: kept ?? [])
-    if !tuple.toasted.isEmpty { toast.add(tuple.toasted, of: version, sharing: kept ?? []) }
+    if tuple.excessBytes > 0 { excessBytes = tuple.excessBytes }
+    if !tuple.toasted.isEmpty { addToasted(tuple.toasted, of: version, sharing: kept ?? []) }
     var line = LinePointer(version: version, sizeBytes: tuple.sizeBytes)
     line.isFromUpdate = true
+    let recordSizeBytes = WALModel.RecordSize.update + tuple.sizeBytes
     if let location = locations[old], end(old, at: location, by: writer) {
       if tuple.sizeBytes.aligned(to: 8) <= blocks[location.block].freeSizeBytes {
         line.isHeapOnly = shape.indexedAttributes.allSatisfy(isUnchanged)
         let offset = add(line, to: location.block)
         if line.isHeapOnly { blocks[location.block].lines[location.offset - 1].link = offset }
+        wal?.add(recordSizeBytes)
         return line.isHeapOnly
       }
       blocks[location.block].isFull = true
     }
     let number = block(withRoomFor: Self.neededSizeBytes(tuple.sizeBytes, shape.reservedSizeBytes))
+    touch(number)
+    wal?.add(WALModel.RecordSize.delete)
+    wal?.add(recordSizeBytes + WALModel.RecordSize.furtherPage)
     add(line, to: number)
     file.read(number)
     file.markDirty(number)

@@ -111,6 +111,7 @@ extension SQLSession {
   /// Gives a table's layout its shape if it has none, and assigns pages to its new row versions.
   func completeLayout(of relation: Relation) {
     guard let heap = database.heaps[relation.heap], heap.versionCount > 0 else { return }
+    heap.layout.isUnlogged = relation.isUnlogged
     if heap.layout.shape == nil { heap.layout.adopt(HeapShape(relation, self)) }
     heap.layout.catchUp()
   }

@@ -167,6 +167,7 @@ final class IndexPages {
     guard let position = descend(to: key) else { return }
     file.markDirty(structure.leaves[position].block)
     let size = tuples.sizeBytes(of: key, in: heap) + HeapBlock.linePointerSizeBytes
+    logInsert(intoLeaf: position, sizeBytes: size)
     fills[position].sizeBytes += size
     fills[position].entryCount += 1
     // Every leaf but the last also holds a high key.
@@ -198,6 +199,7 @@ final class IndexPages {
       for index in done..<end { tree.insert(keys[index]) }
       descend(to: keys[done], weight: end - done)
       file.markDirty(structure.leaves[last].block)
+      logInsert(intoLeaf: last, sizeBytes: size, count: end - done)
       fills[last].sizeBytes += (end - done) * size
       fills[last].entryCount += end - done
       guard end < keys.count else { return }
@@ -213,6 +215,7 @@ final class IndexPages {
         continue
       }
       descend(to: keys[end])
+      logInsert(intoLeaf: last, sizeBytes: size)
       fills[last] = Fill(sizeBytes: keptCount * size, entryCount: keptCount)
       addLeaf(
         from: keys[done - movedCount], Fill(sizeBytes: movedCount * size, entryCount: movedCount))
@@ -286,6 +289,7 @@ final class IndexPages {
     let before = structure.pageCount
     let position = structure.addLeaf(from: lowest)
     fills.insert(fill, at: position)
+    logSplit(toLeaf: position)
     for block in before..<structure.pageCount { file.cache?.extend(file, with: block) }
     file.markDirty(structure.leaves[position].block)
     if isLogged { heap.changes?.log.append(.split(lowest), of: storage) } else { log() }

@@ -17,13 +17,14 @@ struct IndexTupleLayout {
   /// The longest posting lists that a build and an insert create.
   static let builtPostingSizeBytesMax = 812
   static let postingSizeBytesMax = 1352
-  private static let tupleSizeBytesMax = 2704
+  static let tupleSizeBytesMax = 2704
   /// Equal values of these types can look different, so their entries cannot be merged.
   private static let unmergeable: Set<TypeID> = [.numeric, .float4, .float8, .jsonb]
 
   /// The key and INCLUDE columns. An expression has no attribute.
   let columns: [(attribute: Int?, layout: ColumnLayout)]
   let isUnique: Bool
+  let hasIncludedColumns: Bool
   let deduplicates: Bool
   let fillFactor: Int
   /// The size of every tuple; nil if it depends on the values.
@@ -35,6 +36,7 @@ struct IndexTupleLayout {
       zip(index.keys, types).map { ($0.attribute, ColumnLayout($1, session)) }
       + index.included.map { ($0, ColumnLayout(relation.columns[$0].type, session)) }
     isUnique = index.isUnique
+    hasIncludedColumns = !index.included.isEmpty
     deduplicates =
       index.included.isEmpty && !StorageOptions.isOff("deduplicate_items", in: index.options)
       && types.allSatisfy { type in

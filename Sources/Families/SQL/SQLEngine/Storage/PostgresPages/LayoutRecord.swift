@@ -118,6 +118,7 @@ extension HeapLayout {
   func commit(_ record: LayoutRecord) {
     if case .statistics = record {} else { logShape() }
     heap.changes?.log.append(record, of: heap.id)
+    logCleanup(record)
     apply(record)
   }
 

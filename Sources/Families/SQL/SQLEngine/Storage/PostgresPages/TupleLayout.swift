@@ -22,6 +22,8 @@ struct TupleLayout: Equatable, Sendable {
   struct Tuple {
     var sizeBytes: Int
     var toasted: [ToastedValue] = []
+    /// The bytes that do not fit in a page.
+    var excessBytes = 0
   }
 
   static let toastThresholdBytes = 2032
@@ -60,7 +62,8 @@ struct TupleLayout: Equatable, Sendable {
     // PostgreSQL refuses a row that still does not fit in a page. Loupe gives it a page of its own.
     return Tuple(
       sizeBytes: min(toaster.sizeBytes, Self.tupleSizeBytesMax),
-      toasted: toaster.toasted.compactMap { $0 })
+      toasted: toaster.toasted.compactMap { $0 },
+      excessBytes: max(0, toaster.sizeBytes.aligned(to: 8) - Self.tupleSizeBytesMax))
   }
 }
 
@@ -70,6 +73,18 @@ extension TupleLayout {
     if let target = StorageOptions.number("toast_tuple_target", in: relation.options) {
       toastTargetBytes = Int(target)
     }
+  }
+}
+
+extension SQLValue {
+  /// The size after compression, with its header; nil if compression does not pay.
+  func compressedSizeBytes(of dataSizeBytes: Int) -> Int? {
+    var bytes: [UInt8] = []
+    if case .text(let text) = self { bytes = text } else { ValueCodec.append(self, to: &bytes) }
+    guard let size = PGLZ.compressedSizeBytes(of: bytes, representing: dataSizeBytes),
+      size + 8 < dataSizeBytes - 2
+    else { return nil }
+    return size + 8
   }
 }
 
@@ -140,20 +155,12 @@ private struct Toaster {
   }
 
   private mutating func compress(_ attribute: Int) {
-    var bytes: [UInt8] = []
-    if case .text(let text) = row[attribute] {
-      bytes = text
-    } else {
-      ValueCodec.append(row[attribute], to: &bytes)
-    }
-    let data = dataSizes[attribute]
-    guard let size = PGLZ.compressedSizeBytes(of: bytes, representing: data), size + 8 < data - 2
-    else {
+    guard let size = row[attribute].compressedSizeBytes(of: dataSizes[attribute]) else {
       isIncompressible[attribute] = true
       return
     }
     toasted[attribute] = .init(
-      attribute: attribute, sizeBytes: size + 8, isCompressed: true, isExternal: false)
+      attribute: attribute, sizeBytes: size, isCompressed: true, isExternal: false)
   }
 
   private mutating func moveOut(_ attribute: Int) {
