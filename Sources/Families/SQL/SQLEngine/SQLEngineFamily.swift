@@ -6,3 +6,25 @@ public let sqlEngineFamily = Family(
   summary: "tables, SQL queries and MVCC transactions",
   manual: { SQLManual.manual },
   open: { environment throws(EngineError) in try SQLEngine(environment: environment) })
+
+extension SQLEngine {
+  convenience init(environment: Environment) throws(EngineError) {
+    try self.init(environment: environment, inspector: ViewInspector())
+  }
+}
+
+extension ReplicatedDatabase {
+  package convenience init(_ environment: Environment, node: Int, isStandby: Bool)
+    throws(EngineError)
+  {
+    try self.init(environment, ViewInspector(), node: node, isStandby: isStandby)
+  }
+}
+
+extension RouterEngine {
+  package convenience init(_ environment: Environment, keys: ShardKeyChoice, host: any ShardHost)
+    throws(EngineError)
+  {
+    try self.init(environment, ViewInspector(), keys: keys, host: host)
+  }
+}

@@ -143,7 +143,7 @@ import Testing
   }
 
   @Test func `every system table can be found by name and by OID`() {
-    let catalog = Catalog()
+    let catalog = Catalog(system: BuiltinObjects.self)
     for table in SystemTables.all {
       #expect(catalog.find(.relation, table.name, in: table.schema)?.id == table.id)
       #expect(catalog.relation(table.id)?.columns.isEmpty == false, "\(table.name)")

@@ -66,7 +66,7 @@ import Testing
       let own = base &+ packed.code(at: random.below(24))
       let bounds = [own, own &+ 1, base, base &- 1, base &+ 1 << 32, .min, .max]
       for (bound, number) in bounds.flatMap({ bound in (0..<6).map { (bound, $0) } }) {
-        guard let test = ConstantComparison.Test(rawValue: number) else { return "no test" }
+        guard let test = ComparisonTest(rawValue: number) else { return "no test" }
         let type: TypeID = scale == nil ? .int8 : .numeric
         let loops = ComparisonLoops(test: test, operandType: type, constantType: type)
         let value = scale.map { SQLValue.numeric(.small(bound, scale: $0)) } ?? .int(bound)

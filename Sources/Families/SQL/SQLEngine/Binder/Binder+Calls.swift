@@ -40,7 +40,7 @@ extension Binder {
     if call.isPlainUnary, let other = try castOrField(call.name, arguments[0], candidates) {
       return other
     }
-    try session.access.refuse(CountLimit.arguments.error(for: arguments.count))
+    try session.typeCatalog.refuse(CountLimit.arguments.error(for: arguments.count))
     let resolved = try resolve(
       name, candidates, arguments, names: call.arguments.compactMap(\.name?.text),
       isVariadic: call.isVariadic, at: call.name.span)
@@ -50,7 +50,7 @@ extension Binder {
     if case .routine(let id) = resolved.definition.implementation,
       session.catalog.routine(id)?.kind == .procedure
     {
-      let types = arguments.map { session.access.displayName(of: $0.type) }
+      let types = arguments.map { session.typeCatalog.displayName(of: $0.type) }
       throw .sql(
         .wrongObjectType, "\(name)(\(types.joined(separator: ", "))) is a procedure",
         at: call.name.span,
@@ -96,10 +96,10 @@ extension Binder {
     _ name: QualifiedName, _ argument: BoundExpression, _ candidates: [FunctionDefinition]
   ) throws(EngineError) -> BoundExpression? {
     let fields = name.schema == nil ? fields(of: argument) : nil
-    let type = session.access.typeID(named: name.name.text, schema: name.schema?.text)
+    let type = session.typeCatalog.typeID(named: name.name.text, schema: name.schema?.text)
     switch CallNotation(
       name.name.text, of: argument.type.id, among: candidates, fields: fields, type: type,
-      session.access)
+      session.typeCatalog)
     {
     case .function: return nil
     case .cast(let type): return try coerced(argument, to: SQLType(type), in: .explicit)
@@ -148,7 +148,7 @@ extension Binder {
   func resolveCall(_ name: String, _ arguments: [BoundExpression], at span: SyntaxSpan)
     throws(EngineError) -> BoundExpression
   {
-    let candidates = FunctionRegistry.overloads(of: name)
+    let candidates = session.catalog.system.functions(named: name)
     return .call(try resolve(name, candidates, arguments, at: span).call)
   }
 
@@ -170,7 +170,7 @@ extension Binder {
     do throws(EngineError) {
       let found = try OverloadResolution.function(
         name, among: candidates, arguments: arguments.map(\.type.id), names: names,
-        isVariadicArray: isVariadic, catalog: session.access)
+        isVariadicArray: isVariadic, catalog: session.typeCatalog)
       var coerced: [BoundExpression] = []
       for (index, value) in arguments.enumerated() {
         let type = index < found.argumentTypes.count ? found.argumentTypes[index] : .any
@@ -190,7 +190,7 @@ extension Binder {
         arguments: coerced.map(\.type), result: SQLType(found.resultType),
         isVariadicArray: isVariadic)
       return ResolvedCall(
-        call: try collated(BoundCall(definition, coerced, types, access: session.access)),
+        call: try collated(BoundCall(definition, coerced, types, access: session.typeCatalog)),
         definition: definition)
     } catch {
       throw positioned(error, at: span)

@@ -46,9 +46,9 @@ extension Binder {
   func defaultValue(of column: RelationColumn) throws(EngineError) -> BoundExpression {
     if let value = column.defaultValue, !value.isGenerated { return value.bound }
     guard column.defaultValue == nil else { return .constant(.null, column.type) }
-    guard let value = session.access.domainDefault(column.type.id) else {
+    guard let value = session.typeCatalog.domainDefault(column.type.id) else {
       // Coerce the NULL, because the domain may have a NOT NULL constraint.
-      let null = BoundExpression.constant(.null, session.access.baseType(of: column.type))
+      let null = BoundExpression.constant(.null, session.typeCatalog.baseType(of: column.type))
       return try assigned(null, to: column.name, column.type, at: .none)
     }
     return try inClause(.defaults) { () throws(EngineError) in

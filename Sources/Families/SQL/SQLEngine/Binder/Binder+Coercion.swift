@@ -32,7 +32,7 @@ extension Binder {
     }
     if target.id == .any { return expression }
     if target.id.isPolymorphic {
-      let types = PolymorphicTypes.resolve([target.id], [source.id], catalog: session.access)
+      let types = PolymorphicTypes.resolve([target.id], [source.id], catalog: session.typeCatalog)
       return types == nil ? nil : expression
     }
     if source.id == target.id {
@@ -44,9 +44,9 @@ extension Binder {
     {
       return try row(parts, as: fields, target, in: context)
     }
-    if target.id == .record, session.access.isRow(source.id) { return expression }
+    if target.id == .record, session.typeCatalog.isRow(source.id) { return expression }
     let path = CastRegistry.path(
-      from: source.id, to: target.id, in: context, catalog: session.access)
+      from: source.id, to: target.id, in: context, catalog: session.typeCatalog)
     guard path != nil || source.id == .unknown else { return nil }
     if case .routine(let id)? = path, let call = try castCall(expression, id) {
       return try coerced(call, to: target, in: context)
@@ -164,7 +164,7 @@ extension Binder {
       return (expressions, first.collated(collation))
     }
     let id = try OverloadResolution.commonType(
-      types.map(\.id), context: context, catalog: session.access)
+      types.map(\.id), context: context, catalog: session.typeCatalog)
     // The common type has no modifier, so a literal does not inherit a length or scale.
     let type = SQLType(id == .unknown ? .text : id)
     var result: [BoundExpression] = []
@@ -189,5 +189,16 @@ extension Binder {
     throw .sql(
       .cannotCoerce, "cannot cast type \(typeName(bound.type)) to \(typeName(target))",
       at: operand.span)
+  }
+
+  /// Builds a call to the function of a user-defined cast.
+  func castCall(_ expression: BoundExpression, _ id: ObjectID) throws(EngineError)
+    -> BoundExpression?
+  {
+    guard let routine = session.catalog.routine(id) else { return nil }
+    recordDependency(id)
+    let resolved = try resolve(
+      routine.name, [routine.definition], [expression], isVariadic: false, at: .none)
+    return .call(resolved.call)
   }
 }

@@ -136,41 +136,6 @@ extension Binder {
   }
 }
 
-extension RelationBuilder {
-  /// Binds a key of an index or of a partitioned table, with its COLLATE clause.
-  func bindKey(_ element: IndexElement, _ clause: Clause = .index) throws(EngineError)
-    -> BoundExpression
-  {
-    let plain = try bindOverColumns(element.expression, clause)
-    let bound = try Binder(session: session).collate(plain, element.collation)
-    if bound.type.collation?.isConflict == true {
-      throw .indeterminateCollation(for: String(clause.name.dropLast()))
-    }
-    if let name = element.operatorClass?.name.text, name.hasSuffix("_pattern_ops"),
-      bound.type.collation?.rules.isDeterministic == false
-    {
-      throw .sql(
-        .featureNotSupported,
-        "nondeterministic collations are not supported for operator class \"\(name)\"")
-    }
-    return bound
-  }
-
-  /// A stored key in the form in which its expression is bound now, without its own COLLATE clause.
-  func comparable(_ key: IndexDefinition.Key) -> BoundExpression {
-    guard CollationFunctions.areLegacy(in: key.bound), let syntax = key.syntax,
-      let bound = try? bindOverColumns(syntax, .index)
-    else { return key.bound.withoutCollation }
-    return bound.withoutCollation
-  }
-}
-
-extension Expression {
-  var withoutCollation: Expression {
-    if case .collate(let operand, _) = kind { operand.withoutCollation } else { self }
-  }
-}
-
 extension IndexElement {
   /// The same key, with `(a COLLATE b)` written as `a COLLATE b`.
   var hoistingCollation: IndexElement {
@@ -183,22 +148,13 @@ extension IndexElement {
   }
 }
 
-extension BoundExpression {
-  /// The collation of a COLLATE clause that applies to the whole expression.
-  var outerCollation: Collation? {
-    guard case .cast(let operand, let type, isExplicit: false) = self, operand.type == type,
-      type.collation?.derivation == .explicit
-    else { return nil }
-    return type.collation
-  }
-
-  var withoutCollation: BoundExpression {
-    guard outerCollation != nil, case .cast(let operand, _, _) = self else { return self }
-    return operand.withoutCollation
-  }
-}
-
 extension NameTable {
   /// The key under which ``types`` holds the ID of a collation.
   static func collationKey(_ name: QualifiedName) -> String { "COLLATE " + key(name) }
+}
+
+extension Expression {
+  var withoutCollation: Expression {
+    if case .collate(let operand, _) = kind { operand.withoutCollation } else { self }
+  }
 }

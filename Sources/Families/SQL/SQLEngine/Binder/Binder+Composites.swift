@@ -4,7 +4,7 @@ import SQLSyntax
 /// Binding of row and array constructors, field selections and subscripts.
 extension Binder {
   func bindRow(_ parts: [Expression]) throws(EngineError) -> BoundExpression {
-    try session.access.refuse(CountLimit.rowEntries.error(for: parts.count))
+    try session.typeCatalog.refuse(CountLimit.rowEntries.error(for: parts.count))
     var values: [BoundExpression] = []
     var fields: [TypeInfo.Field] = []
     for part in parts {
@@ -167,7 +167,7 @@ extension Binder {
     throws(EngineError) -> BoundExpression
   {
     var value = try bind(base)
-    if case let inner = session.access.baseType(of: value.type), inner.id != value.type.id {
+    if case let inner = session.typeCatalog.baseType(of: value.type), inner.id != value.type.id {
       value = .cast(value, to: inner, isExplicit: true)
     }
     if value.type.id == .jsonb { return try bindMembers(value, parts) }

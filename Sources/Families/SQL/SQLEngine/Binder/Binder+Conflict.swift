@@ -98,12 +98,14 @@ extension Binder {
     _ elements: [IndexElement], _ filter: Expression?, _ target: WriteTarget, _ span: SyntaxSpan
   ) throws(EngineError) -> [ObjectID] {
     let relation = target.relation
-    let builder = RelationBuilder(session: session, relation: relation)
+
     var columns: Set<Int> = []
     var expressions: [BoundExpression] = []
     var collated: [BoundExpression] = []
     for element in elements.map(\.hoistingCollation) {
-      if element.collation != nil { collated.append(try builder.bindKey(element)) }
+      if element.collation != nil {
+        collated.append(try IndexKeyBinder(session: session, relation: relation).bindKey(element))
+      }
       if element.direction != .unspecified || element.nulls != .unspecified {
         throw .sql(
           .invalidColumnReference,
@@ -114,7 +116,8 @@ extension Binder {
       if case .column(let reference) = element.expression.kind, reference.table == nil {
         columns.insert(try inferredColumn(reference, target))
       } else {
-        let bound = try builder.bindOverColumns(element.expression, Clause(name: "ON CONFLICT"))
+        let bound = try session.binder(over: relation, Clause(name: "ON CONFLICT")).bind(
+          element.expression)
         if case .column(let index, _) = bound {
           columns.insert(index)
         } else {
@@ -125,14 +128,15 @@ extension Binder {
     requestSelect(of: columns.union(expressions.flatMap(\.columns)), target)
     let condition = try filter.map { (syntax) throws(EngineError) in
       try asBoolean(
-        try builder.bindOverColumns(syntax, .whereClause), of: "WHERE", at: syntax.span)
+        try session.binder(over: relation, .whereClause).bind(syntax), of: "WHERE", at: syntax.span)
     }
     let found = relation.indexes.filter { id in
       guard let index = session.catalog.index(id), index.isUnique, index.state == .valid,
         Set(index.keys.compactMap(\.attribute)) == columns
       else { return false }
       guard collated.allSatisfy(index.hasKey) else { return false }
-      let others = index.keys.filter { $0.attribute == nil }.map(builder.comparable)
+      let others = index.keys.filter { $0.attribute == nil }.map(
+        IndexKeyBinder(session: session, relation: relation).comparable)
       guard others.allSatisfy({ key in expressions.contains { $0.matches(key) } }),
         expressions.allSatisfy({ key in others.contains { $0.matches(key) } })
       else { return false }

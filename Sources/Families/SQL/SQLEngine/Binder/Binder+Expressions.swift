@@ -10,7 +10,8 @@ extension Binder {
       // A call does its work after its arguments are bound, so poll on the way up, too.
       try session.checkStack()
       assert(
-        bound.type.id.base == session.access.resolved(bound.type.id).base, "a domain has its base")
+        bound.type.id.base == session.typeCatalog.resolved(bound.type.id).base,
+        "a domain has its base")
       return bound
     } catch {
       throw positioned(error, at: expression.span)

@@ -219,7 +219,7 @@ final class GroupingRewrite {
         let relation = binder.session.catalog.relation(relationID)
       else { continue }
       let live = relation.liveColumns.map(\.index)
-      for constraint in relation.declaredConstraints {
+      for constraint in binder.session.catalog.declaredConstraints(of: relation) {
         guard case .primaryKey(let index) = constraint.kind, !constraint.isDeferrable else {
           continue
         }
@@ -234,13 +234,6 @@ final class GroupingRewrite {
         return isGrouped
       }
     }
-    return false
-  }
-}
-
-extension BoundExpression {
-  func isColumn(_ id: ColumnID) -> Bool {
-    if case .column(id, _) = self { return true }
     return false
   }
 }

@@ -25,7 +25,7 @@ extension Binder {
     _ symbol: String, _ left: BoundExpression?, _ right: BoundExpression, at span: SyntaxSpan
   ) throws(EngineError) -> BoundExpression {
     do throws(EngineError) {
-      let found = try session.access.binaryOperator(
+      let found = try session.typeCatalog.binaryOperator(
         symbol, left: left?.type.id, right: right.type.id)
       let operands = left.map { [$0, right] } ?? [right]
       var arguments: [BoundExpression] = []
@@ -129,12 +129,12 @@ extension Binder {
     let left = try bind(operand)
     var list = try bind(array)
     if list.type.id == .unknown {
-      var element = session.access.baseType(of: left.type)
+      var element = session.typeCatalog.baseType(of: left.type)
       if element.id == .unknown || element.id == .varchar && infersParameters { element = .text }
       let id = typeInfo(element)?.arrayID ?? .textArray
       list = try require(list, SQLType(id))
     }
-    if case let base = session.access.baseType(of: list.type), base.id != list.type.id {
+    if case let base = session.typeCatalog.baseType(of: list.type), base.id != list.type.id {
       list = .cast(list, to: base, isExplicit: true)
     }
     guard let element = typeInfo(list.type)?.elementID else {

@@ -164,7 +164,7 @@ extension Binder {
       let collation = try commonCollation([a, b])
       if a == b { return a.id == .unknown ? .text : a.collated(collation) }
       let id = try OverloadResolution.commonType(
-        [a.id, b.id], context: word, catalog: session.access)
+        [a.id, b.id], context: word, catalog: session.typeCatalog)
       return derived(SQLType(id == .unknown ? .text : id), from: collation)
     } catch {
       throw positioned(error, at: span)

@@ -53,7 +53,7 @@ extension Binder {
   ) throws(EngineError) {
     for (number, (a, b)) in zip(base, step).enumerated() {
       let common = try OverloadResolution.commonType(
-        [a.type.id, b.type.id], context: "UNION", catalog: session.access)
+        [a.type.id, b.type.id], context: "UNION", catalog: session.typeCatalog)
       let sameModifier = a.type.modifier == b.type.modifier || b.type.id == .unknown
       guard common == a.type.id || b.type.id == .unknown else {
         throw .sql(
@@ -67,7 +67,7 @@ extension Binder {
         throw .sql(
           .datatypeMismatch,
           "recursive query \"\(name)\" column \(number + 1) has type "
-            + "\(TypeNames.display(a.type, session.access)) in non-recursive term but type "
+            + "\(TypeNames.display(a.type, session.typeCatalog)) in non-recursive term but type "
             + "\(typeName(SQLType(common))) overall", at: span,
           hint: "Cast the output of the non-recursive term to the correct type.")
       }

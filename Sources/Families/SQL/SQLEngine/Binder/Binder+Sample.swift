@@ -52,7 +52,7 @@ extension Binder {
     }
     guard let number = try coerced(bound, to: type, in: .assignment) else {
       let (wanted, given) = (
-        session.access.displayName(of: type), session.access.displayName(of: bound.type)
+        session.typeCatalog.displayName(of: type), session.typeCatalog.displayName(of: bound.type)
       )
       throw .sql(
         .datatypeMismatch, "argument of \(clause) must be type \(wanted), not type \(given)",

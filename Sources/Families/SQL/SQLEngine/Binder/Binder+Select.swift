@@ -24,7 +24,7 @@ extension Binder {
       plan = .filter(plan, condition)
     }
     var items = try bindItems(core.items)
-    try session.access.refuse(CountLimit.targetList.error(for: items.count))
+    try session.typeCatalog.refuse(CountLimit.targetList.error(for: items.count))
     let keys = try bindGroupBy(core.groupBy, items, core.items)
     var having = try core.having.map { (syntax) throws(EngineError) in
       try inClause(.having) { () throws(EngineError) in

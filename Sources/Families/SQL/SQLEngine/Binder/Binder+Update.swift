@@ -153,7 +153,7 @@ extension Binder {
     guard let filter else { return rows }
     if case .currentOf(let cursor) = filter.kind {
       rows.plan = .filter(
-        rows.plan, try session.cursors.currentRow(of: cursor, target, rows.version))
+        rows.plan, try session.currentRow(of: cursor, target, rows.version))
       return rows
     }
     let condition = try inClause(.whereClause) { () throws(EngineError) in

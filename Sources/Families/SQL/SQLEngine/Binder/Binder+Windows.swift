@@ -134,7 +134,7 @@ extension Binder {
         "RANGE with offset PRECEDING/FOLLOWING requires exactly one ORDER BY column",
         at: frame.span)
     }
-    let key = session.access.baseType(of: orderBy[0].expression.type)
+    let key = session.typeCatalog.baseType(of: orderBy[0].expression.type)
     guard let wanted = FrameRange.offsetType(forKey: key.id) else {
       throw .sql(
         .featureNotSupported,

@@ -11,7 +11,7 @@ import SQLSyntax
 /// **Source:** PostgreSQL 15, src/backend/parser (parse_expr.c, parse_clause.c, parse_agg.c,
 /// parse_coerce.c), for the placement rules and the error messages.
 final class Binder {
-  let session: SQLSession
+  let session: any BindingContext
   var level: QueryLevel
   var commonTables: [VisibleCommonTable] = []
   /// The type of each `$n` parameter; nil until it is known.
@@ -67,13 +67,13 @@ final class Binder {
   /// The types of columns that DISTINCT and set operations compare by value.
   var columnTypes: [ColumnID: TypeID] = [:]
 
-  init(session: SQLSession, parameterTypes: [SQLType?] = [], firstColumn: ColumnID = 1) {
+  init(session: any BindingContext, parameterTypes: [SQLType?] = [], firstColumn: ColumnID = 1) {
     self.session = session
     self.parameterTypes = parameterTypes
     level = QueryLevel(parent: nil)
     nextColumn = firstColumn
     actingRole = session.security.ruleOwner
-    session.access.refreshCasts()
+    session.typeCatalog.refreshCasts()
   }
 
   /// The number of column IDs allocated so far.
@@ -119,7 +119,7 @@ final class Binder {
 
   /// Locks a table and records the lock, so that a cached plan can reacquire it.
   func lock(_ relation: ObjectID, _ mode: LockMode) throws(EngineError) {
-    if readsRows, mode == .accessShare, session.replication?.redo != nil,
+    if readsRows, mode == .accessShare, session.isReplayingLog,
       session.catalog.relation(relation)?.isUnlogged == true
     {
       throw .sql(
@@ -141,9 +141,7 @@ final class Binder {
 
   /// Resolves a relation name in the current context.
   func relation(named name: QualifiedName) throws(EngineError) -> Relation {
-    let relation = try declaredRelation(named: name)
-    guard relation.id == SystemTables.largeObjectPagesID else { return relation }
-    return session.largeObjects.store.table(LargeObjectStore.pagesName) ?? relation
+    session.backingRelation(of: try declaredRelation(named: name))
   }
 
   private func declaredRelation(named name: QualifiedName) throws(EngineError) -> Relation {
@@ -185,9 +183,9 @@ final class Binder {
     return type
   }
 
-  func typeInfo(_ type: SQLType) -> TypeInfo? { session.access.typeInfo(type.id) }
+  func typeInfo(_ type: SQLType) -> TypeInfo? { session.typeCatalog.typeInfo(type.id) }
 
-  func typeName(_ type: SQLType) -> String { session.access.displayName(of: type) }
+  func typeName(_ type: SQLType) -> String { session.typeCatalog.displayName(of: type) }
 
   /// Runs `work` at another query level, then restores the current one.
   func inLevel<T>(_ inner: QueryLevel, _ work: () throws(EngineError) -> T) throws(EngineError)
@@ -207,5 +205,22 @@ final class Binder {
     level.clause = clause
     defer { level.clause = before }
     return try work()
+  }
+}
+
+extension BindingContext {
+  /// A binder for expressions over the columns of one table, which it numbers by attribute.
+  func binder(over relation: Relation, _ clause: Clause) -> Binder {
+    let binder = Binder(session: self, firstColumn: relation.columns.count + 1)
+    var table = SourceTable(
+      alias: relation.name,
+      columns: relation.liveColumns.map { index, column in
+        SourceColumn(name: column.name, expression: .column(index, column.type))
+      })
+    table.relation = relation.id
+    table.rowType = names.rowType(of: relation)
+    binder.level.source = Source(table)
+    binder.level.clause = clause
+    return binder
   }
 }

@@ -191,6 +191,11 @@ extension BoundExpression {
     let theirs = other.children
     return mine.count == theirs.count && zip(mine, theirs).allSatisfy { $0.matches($1) }
   }
+
+  func isColumn(_ id: ColumnID) -> Bool {
+    if case .column(id, _) = self { return true }
+    return false
+  }
 }
 
 extension BoundExpression.Subscript {

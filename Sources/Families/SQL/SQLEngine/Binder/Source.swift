@@ -148,3 +148,20 @@ struct BoundQuery {
   /// The source tables whose rows FOR UPDATE can lock.
   var source = Source()
 }
+
+extension JoinedRows {
+  init(_ tables: [SourceTable]) {
+    for table in tables.flatMap(\.members) {
+      if let version = table.version {
+        versions.append(version)
+      } else if let inner = table.innerLocks.first?.joined {
+        versions += inner.versions
+        values += inner.values
+      } else if !table.isDependent {
+        for case .column(let id, let type) in table.columns.map(\.expression) {
+          values.append((id, type))
+        }
+      }
+    }
+  }
+}

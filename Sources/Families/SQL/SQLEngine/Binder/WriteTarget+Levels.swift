@@ -3,7 +3,7 @@ import SQLSyntax
 
 extension WriteTarget.Level {
   /// - Throws: 55000 if the view is not automatically updatable.
-  init(of view: Relation, _ kind: WriteTarget.Kind) throws(EngineError) {
+  init(of view: Relation, _ kind: WriteTarget.Kind, _ catalog: Catalog) throws(EngineError) {
     func refuse(_ detail: String) -> EngineError {
       let words = kind.words
       let preposition = words.preposition.isEmpty ? "" : words.preposition + " "
@@ -39,7 +39,7 @@ extension WriteTarget.Level {
     if plain.limit?.count != nil || plain.offset != nil {
       throw refuse("Views containing LIMIT or OFFSET are not automatically updatable.")
     }
-    try Self.rejectNonUpdatableCalls(core, refuse)
+    try Self.rejectNonUpdatableCalls(core, catalog, refuse)
     guard core.from.count == 1, case .table(let reference) = core.from[0] else {
       throw refuse(
         "Views that do not select from a single table or view are not automatically updatable.")
@@ -51,7 +51,9 @@ extension WriteTarget.Level {
   }
 
   /// Rejects views with aggregate, window or set-returning calls, whose rows have no base row.
-  private static func rejectNonUpdatableCalls(_ core: SelectCore, _ refuse: (String) -> EngineError)
+  private static func rejectNonUpdatableCalls(
+    _ core: SelectCore, _ catalog: Catalog, _ refuse: (String) -> EngineError
+  )
     throws(EngineError)
   {
     var found: String?
@@ -61,9 +63,9 @@ extension WriteTarget.Level {
       case .call(let call):
         if call.over != nil {
           found = found ?? "Views that return window functions are not automatically updatable."
-        } else if isAggregate(call) {
+        } else if isAggregate(call, catalog) {
           found = found ?? "Views that return aggregate functions are not automatically updatable."
-        } else if returnsSet(call) {
+        } else if returnsSet(call, catalog) {
           found =
             found ?? "Views that return set-returning functions are not automatically updatable."
         }
@@ -76,13 +78,13 @@ extension WriteTarget.Level {
     if let found { throw refuse(found) }
   }
 
-  private static func isAggregate(_ call: FunctionCall) -> Bool {
-    FunctionRegistry.overloads(of: call.name.name.text).contains { definition in
+  private static func isAggregate(_ call: FunctionCall, _ catalog: Catalog) -> Bool {
+    catalog.system.functions(named: call.name.name.text).contains { definition in
       if case .aggregate = definition.implementation { true } else { false }
     }
   }
 
-  private static func returnsSet(_ call: FunctionCall) -> Bool {
-    FunctionRegistry.overloads(of: call.name.name.text).contains(where: \.returnsSet)
+  private static func returnsSet(_ call: FunctionCall, _ catalog: Catalog) -> Bool {
+    catalog.system.functions(named: call.name.name.text).contains(where: \.returnsSet)
   }
 }

@@ -62,7 +62,7 @@ extension Binder {
       guard levels.count < Self.viewCountMax else {
         throw .sql(.statementTooComplex, "stack depth limit exceeded")
       }
-      let level = try WriteTarget.Level(of: current, kind)
+      let level = try WriteTarget.Level(of: current, kind, session.catalog)
       levels.append(level)
       let outer = storedNames
       storedNames = current.view?.names
@@ -74,7 +74,7 @@ extension Binder {
     switch current.kind {
     case .table:
       guard kind == .update || kind == .delete else { break }
-      try session.publications.requireReplicaIdentity(of: current, for: kind.rawValue.lowercased())
+      try requireReplicaIdentity(of: current, for: kind.rawValue.lowercased())
     case .materializedView:
       throw .sql(
         .wrongObjectType, "cannot change materialized view \"\(current.name)\"", at: name.span)
@@ -261,5 +261,29 @@ extension Query {
       query = inner
     }
     return query
+  }
+}
+
+extension Binder {
+  /// - Parameter operation: `update` or `delete`.
+  /// - Throws: 55000 if a subscriber could not identify the rows that the operation changes.
+  func requireReplicaIdentity(of table: Relation, for operation: String) throws(EngineError) {
+    let publishing = session.names.entries(of: .publication).map { Publication($0) }.filter {
+      $0.operations.contains(operation)
+    }
+    guard !publishing.isEmpty else { return }
+    for member in table.isPartitioned ? session.catalog.hierarchy(of: table.id) : [table]
+    where !member.isPartitioned && member.replicaColumns.isEmpty {
+      guard
+        publishing.contains(where: { $0.publishedAncestor(of: member, in: session.catalog) != nil })
+      else { continue }
+      let (verb, gerund) =
+        operation == "update" ? ("update", "updating") : ("delete from", "deleting from")
+      throw .sql(
+        .objectNotInPrerequisiteState,
+        "cannot \(verb) table \"\(member.name)\" because it does not have a replica identity and "
+          + "publishes \(operation)s",
+        hint: "To enable \(gerund) the table, set REPLICA IDENTITY using ALTER TABLE.")
+    }
   }
 }

@@ -24,12 +24,18 @@ extension Catalog {
       if case .call(let call) = node.kind {
         note(call.name.name.text, in: call.name.schema?.text) { routine($0.id) != nil }
       } else if case .literal(.string(let text)) = node.kind {
-        let path = NameResolver.names(inList: text, separatedBy: ".")
+        let path = IdentifierList.names(inList: text, separatedBy: ".")
         note(path.last ?? "", in: path.dropLast().last, where: \.isSequence)
       }
       return nil
     }
     for value in defaults { _ = mapping.map(value) }
     return found.subtracting([object.id]).sorted()
+  }
+}
+
+extension CatalogObject {
+  var isSequence: Bool {
+    if case .relation(let relation) = self { relation.kind == .sequence } else { false }
   }
 }

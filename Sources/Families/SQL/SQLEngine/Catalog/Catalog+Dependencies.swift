@@ -83,7 +83,7 @@ extension Catalog {
 
   /// The extension that provides a type; nil for a built-in type.
   private func extensionObject(of type: TypeID, in schema: ObjectID) -> ObjectID? {
-    ExtensionLibrary.owner(of: type).flatMap { extensionObject(named: $0, in: schema) }
+    system.extensionName(providing: type).flatMap { extensionObject(named: $0, in: schema) }
   }
 
   private func extensionObject(named owner: String, in schema: ObjectID) -> ObjectID? {
@@ -278,6 +278,11 @@ extension Catalog {
       result.add(.domainCheck(type.id, check.name), on: .object(type.id), .automatic)
       addObjects(in: check.bound, .domainCheck(type.id, check.name), &result)
     }
+  }
+
+  /// The extension that has created a view; nil for any other relation.
+  func extensionID(of relation: Relation) -> ObjectID? {
+    relation.view?.names.objects.first { if case .extension? = objects[$0] { true } else { false } }
   }
 }
 

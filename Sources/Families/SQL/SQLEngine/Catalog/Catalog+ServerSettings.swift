@@ -23,3 +23,7 @@ extension Catalog {
     table.allowsAutovacuum && serverSettings?["autovacuum"] != "off"
   }
 }
+
+extension Relation {
+  var allowsAutovacuum: Bool { !StorageOptions.isOff("autovacuum_enabled", in: options) }
+}

@@ -11,7 +11,7 @@ struct Catalog {
   static let nameByteCountMax = 63
 
   /// Copy-on-write storage, which makes copying a catalog cheap.
-  private var tables = Tables()
+  private var tables: Tables
   let numbers: CatalogNumbers
 
   /// The first ID for user objects. Lower IDs belong to system objects.
@@ -33,9 +33,12 @@ struct Catalog {
     /// The OID mapping of each copied database, keyed by ``DatabaseDefinition/id``.
     var oidMaps: [ObjectID: OIDMap] = [:]
 
-    init() {}
+    let system: any SystemObjects.Type
+
+    init(system: any SystemObjects.Type) { self.system = system }
 
     init(copying other: Tables) {
+      system = other.system
       objects = other.objects
       names = other.names
       childIDs = other.childIDs
@@ -47,19 +50,18 @@ struct Catalog {
   }
 
   /// All objects by ID.
-  var objects: Objects { Objects(stored: tables.objects) }
+  var objects: Objects { Objects(stored: tables.objects, system: tables.system) }
+
+  var system: any SystemObjects.Type { tables.system }
 
   /// Looks up stored objects by ID, falling back to the built-in system tables and indexes.
   struct Objects {
     fileprivate let stored: LayeredTable<ObjectID, CatalogObject>
+    fileprivate let system: any SystemObjects.Type
 
     subscript(id: ObjectID) -> CatalogObject? {
       if let found = stored[id] { return found }
-      guard id < Catalog.firstUserID else { return nil }
-      guard SystemTables.table(id) != nil else {
-        return SystemIndex.find(id).map { .index($0.definition) }
-      }
-      return SystemTables.definitions[id].map { .relation($0) }
+      return id < Catalog.firstUserID ? system.object(id) : nil
     }
   }
 
@@ -80,7 +82,8 @@ struct Catalog {
 
   static func isTemporary(_ schema: ObjectID) -> Bool { schema >= firstTemporarySchema }
 
-  init(numbers: CatalogNumbers = CatalogNumbers()) {
+  init(system: any SystemObjects.Type, numbers: CatalogNumbers = CatalogNumbers()) {
+    tables = Tables(system: system)
     self.numbers = numbers
     _ = put(.schema(SchemaDefinition(id: Self.systemSchema, name: "pg_catalog")))
     _ = put(
@@ -91,8 +94,7 @@ struct Catalog {
         ExtensionDefinition(
           id: Self.proceduralLanguage, schema: Self.systemSchema, name: "plpgsql", version: "1.0",
           comment: "PL/pgSQL procedural language")))
-    let routines = BuiltinTrigger.routines + LargeObjectFunctions.routines
-    for object in routines + DatabaseDefinition.builtInObjects { _ = put(object) }
+    for object in system.routines + DatabaseDefinition.builtInObjects { _ = put(object) }
   }
 
   /// A copy for another engine, which allocates its own IDs and versions.
@@ -201,7 +203,7 @@ struct Catalog {
   func oids(ofDatabase id: ObjectID) -> OIDMap { tables.oidMaps[id] ?? OIDMap() }
 
   var approximateObjectCount: Int {
-    tables.objects.approximateCount + SystemTables.all.count
+    tables.objects.approximateCount + system.tableIDs.count
   }
 
   /// The entries of a kind, oldest first.
@@ -245,7 +247,7 @@ struct Catalog {
   func find(_ space: NameSpace, _ name: String, in schema: ObjectID) -> CatalogObject? {
     let id =
       tables.names[ScopedName(space: space, schema: schema, name: name)]
-      ?? (space == .relation ? SystemTables.id(of: name, in: schema) : nil)
+      ?? (space == .relation ? system.tableID(named: name, in: schema) : nil)
     return id.flatMap { objects[$0] }
   }
 
@@ -268,8 +270,8 @@ struct Catalog {
 
   /// All objects, oldest first.
   var sorted: [CatalogObject] {
-    let stored = tables.objects.keys.filter { SystemTables.definitions[$0] == nil }
-    return (SystemTables.sortedIDs + stored).sorted().compactMap { objects[$0] }
+    let stored = tables.objects.keys.filter { !system.isTable($0) }
+    return (system.tableIDs + stored).sorted().compactMap { objects[$0] }
   }
 
   /// The user-created relations, oldest first.

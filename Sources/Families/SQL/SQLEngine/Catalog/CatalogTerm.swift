@@ -102,7 +102,7 @@ extension Catalog {
 
   /// The relation that holds a constraint or a trigger.
   func holder(ofPart part: ObjectID) -> Relation? {
-    (objects(with: .part(part)).first ?? SystemIndex.find(part)?.definition.relation).flatMap {
+    (objects(with: .part(part)).first ?? system.table(ofIndex: part)).flatMap {
       relation($0)
     }
   }

@@ -111,3 +111,14 @@ struct CatalogUpdate {
       .withHint("Only the foreign keys and check constraints of a table can be NOT VALID.")
   }
 }
+
+extension Statement {
+  /// Whether the statement has a plan: a query or a DML statement.
+  var isPlanned: Bool {
+    switch self {
+    case .update(let update): CatalogUpdate(update) == nil
+    case .query, .insert, .delete, .merge: true
+    default: false
+    }
+  }
+}

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Runs one command that may change the catalog, at the top level or inside a routine.
 ///
@@ -40,7 +41,7 @@ final class DefinitionRun {
     run.definitions.append(self)
     defer { run.definitions.removeLast() }
     while true {
-      let start = SQLSession.RollbackPoint(transaction)
+      let start = RollbackPoint(transaction)
       let writer = session.database.transactions.begin(under: transaction.id)
       transaction.liveIDs.append(writer)
       (transaction.writerID, concurrentChanges, isOutdated) = (writer, [], false)
@@ -153,6 +154,20 @@ extension SQLEngine {
       }
       if isUnused { database.release([retired.storage: retired.object]) }
       return isUnused
+    }
+  }
+}
+
+extension Statement {
+  /// Whether the statement itself may change the catalog, apart from the routines that it calls.
+  var isDefinition: Bool {
+    switch self {
+    case .query(let query): query.intoClause != nil
+    case .update: !isPlanned
+    case .insert, .delete, .merge, .execute, .explain, .prepare, .declareCursor, .copy, .call,
+      .doBlock:
+      false
+    default: requiresSnapshot
     }
   }
 }

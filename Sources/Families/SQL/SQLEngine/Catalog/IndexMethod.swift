@@ -60,22 +60,14 @@ struct IndexMethod: Sendable {
     all.first { $0.name == index.method } ?? btree
   }
 
-  /// The method of `USING name`; btree if the statement names none.
-  static func named(_ name: Identifier?, _ session: SQLSession) throws(EngineError) -> IndexMethod {
-    guard let name else { return btree }
-    guard let method = all.first(where: { $0.name == name.text }),
-      session.extensions.schema(ofMembersOf: method.owner) != nil
-    else {
-      throw .sql(.undefinedObject, "access method \"\(name.text)\" does not exist", at: name.span)
-    }
-    return method
-  }
-
   func require(_ feature: Feature) throws(EngineError) {
     guard !features.contains(feature) else { return }
     throw .sql(
       .featureNotSupported, "access method \"\(name)\" does not support \(feature.rawValue)")
   }
+
+  /// The name of the access method's handler function, as in `pg_am.amhandler`.
+  var handler: String { (["btree": "bt", "spgist": "spg"][name] ?? name) + "handler" }
 }
 
 extension IndexDefinition {

@@ -8,7 +8,7 @@ import SQLSyntax
 ///
 /// **Source:** PostgreSQL 15, namespace.c.
 struct NameResolver {
-  let session: SQLSession
+  let session: any BindingContext
 
   /// The effective search path: the temporary schema, `pg_catalog`, then `search_path`. The first
   /// two move if `search_path` lists them explicitly.
@@ -25,7 +25,7 @@ struct NameResolver {
     var found: [ObjectID] = []
     let text = session.setting("search_path") ?? "public"
     if text != session.parsedSearchPath.text {
-      session.parsedSearchPath = (text, Self.names(inList: text))
+      session.parsedSearchPath = (text, IdentifierList.names(inList: text))
     }
     for name in session.parsedSearchPath.names {
       guard let id = schema(named: name == "$user" ? session.roles.currentUser : name),
@@ -37,40 +37,6 @@ struct NameResolver {
     return found
   }
 
-  /// Splits an identifier list such as `a, "B c"`, folding unquoted names to lowercase.
-  /// - Parameter separator: `.` to split a qualified name.
-  static func names(inList text: String, separatedBy separator: Unicode.Scalar = ",") -> [String] {
-    var names: [String] = []
-    var current: [UInt8] = []
-    var isQuoted = false
-    var wasQuoted = false
-    func finished() -> String {
-      var bytes = current
-      if !wasQuoted {
-        while bytes.first == UInt8(ascii: " ") { bytes.removeFirst() }
-        while bytes.last == UInt8(ascii: " ") { bytes.removeLast() }
-        bytes = bytes.map { $0 &- 65 < 26 ? $0 + 32 : $0 }
-      }
-      return String(decoding: bytes, as: UTF8.self)
-    }
-    for byte in text.utf8 {
-      if byte == UInt8(ascii: "\"") {
-        if !isQuoted, !wasQuoted { current = [] }
-        if !isQuoted, wasQuoted { current.append(byte) }
-        isQuoted.toggle()
-        wasQuoted = true
-      } else if byte == UInt8(ascii: separator), !isQuoted {
-        names.append(finished())
-        current = []
-        wasQuoted = false
-      } else if isQuoted || !wasQuoted {
-        current.append(byte)
-      }
-    }
-    names.append(finished())
-    return names.filter { !$0.isEmpty }
-  }
-
   func existingSchema(_ name: Identifier) throws(EngineError) -> ObjectID {
     if let id = schema(named: name.text) { return id }
     throw .undefinedSchema(name.text, at: name.span)
@@ -79,7 +45,7 @@ struct NameResolver {
   /// Looks up a schema by name. `pg_temp` is the session's temporary schema.
   func schema(named name: String) -> ObjectID? {
     if name == "pg_temp" { return session.temporarySchema }
-    if name == LargeObjectStore.schemaName, !session.security.seesHiddenSchema { return nil }
+    if name == Catalog.largeObjectSchemaName, !session.security.seesHiddenSchema { return nil }
     let database = session.databaseID
     guard database != 0 else { return session.catalog.schema(named: name) }
     if let own = session.catalog.schema(named: name, in: database) { return own }
@@ -87,13 +53,6 @@ struct NameResolver {
     return session.catalog.schema(named: name).flatMap {
       Catalog.isSystem(schema: $0) || Catalog.isTemporary($0) ? $0 : nil
     }
-  }
-
-  private func makeTemporarySchema() {
-    guard session.catalog.objects[session.temporarySchema] == nil else { return }
-    _ = session.database.catalog.put(
-      .schema(SchemaDefinition(id: session.temporarySchema, name: "pg_temp_\(session.number)")))
-    session.engine.rebaseCatalogs()
   }
 
   /// The schema in which a new object is created.
@@ -110,13 +69,13 @@ struct NameResolver {
             .insufficientPrivilege,
             "permission denied to create temporary tables in database \"\(session.databaseName)\"")
         }
-        makeTemporarySchema()
+        session.makeTemporarySchema()
         return session.temporarySchema
       }
       guard let first = listedSchemas.first else {
         throw .sql(.invalidSchemaName, "no schema has been selected to create in", at: name.span)
       }
-      if first == session.temporarySchema { makeTemporarySchema() }
+      if first == session.temporarySchema { session.makeTemporarySchema() }
       try rejectSystemSchema(first, name)
       try session.privileges.requireCreate(in: first)
       return first
@@ -127,7 +86,7 @@ struct NameResolver {
         .invalidTableDefinition, "cannot create temporary relation in non-temporary schema",
         at: schema.span)
     }
-    if id == session.temporarySchema { makeTemporarySchema() }
+    if id == session.temporarySchema { session.makeTemporarySchema() }
     try rejectSystemSchema(id, name)
     try session.privileges.requireCreate(in: id)
     return id
@@ -189,14 +148,14 @@ struct NameResolver {
     }
     if resolvedID == nil { try session.privileges.requireUsage(of: name.name.schema) }
     guard
-      var id = resolvedID.map(session.access.resolved)
-        ?? session.access.typeID(named: text, schema: name.name.schema?.text)
+      var id = resolvedID.map(session.typeCatalog.resolved)
+        ?? session.typeCatalog.typeID(named: text, schema: name.name.schema?.text)
     else {
       throw .undefinedType(NameTable.key(name.name), at: name.name.span)
     }
     let modifier = try typeModifier(name, id)
-    if name.isArray, session.access.typeInfo(id)?.elementID == nil {
-      guard let array = session.access.typeInfo(id)?.arrayID, array != .none else {
+    if name.isArray, session.typeCatalog.typeInfo(id)?.elementID == nil {
+      guard let array = session.typeCatalog.typeInfo(id)?.arrayID, array != .none else {
         throw .undefinedType("\(text)[]", at: name.span)
       }
       id = array
@@ -211,7 +170,7 @@ struct NameResolver {
     let type = relation.columns[index].type
     session.notice(
       "type reference \(NameTable.key(name.name)).\(column.text)%TYPE converted to "
-        + session.access.displayName(of: type))
+        + session.typeCatalog.displayName(of: type))
     return type
   }
 
@@ -230,7 +189,7 @@ struct NameResolver {
       return mask << 16 | Int32(numbers.first.map { max(0, min($0, 6)) } ?? 0xFFFF)
     }
     return try TypeModifiers.encode(
-      numbers, id, typeName: session.access.displayName(of: SQLType(id)), at: name.span)
+      numbers, id, typeName: session.typeCatalog.displayName(of: SQLType(id)), at: name.span)
   }
 
   func rowType(of relation: Relation) -> SQLType {
@@ -289,13 +248,14 @@ struct NameResolver {
 
   /// Resolves the name of a user-defined type.
   func userType(_ name: QualifiedName) throws(EngineError) -> UserType {
-    guard let id = session.access.typeID(named: name.name.text, schema: name.schema?.text) else {
+    guard let id = session.typeCatalog.typeID(named: name.name.text, schema: name.schema?.text)
+    else {
       throw .undefinedType(NameTable.key(name), at: name.span)
     }
-    guard let type = session.access.userType(id) else {
+    guard let type = session.typeCatalog.userType(id) else {
       throw .sql(
         .insufficientPrivilege,
-        "must be owner of type \(session.access.displayName(of: SQLType(id)))")
+        "must be owner of type \(session.typeCatalog.displayName(of: SQLType(id)))")
     }
     return type
   }
@@ -364,4 +324,15 @@ extension AlterTableAction {
     default: "of this form"
     }
   }
+}
+
+extension TypeName {
+  /// The serial pseudo-types and their underlying integer types.
+  static let serials = [
+    "serial": "int4", "serial4": "int4", "bigserial": "int8", "serial8": "int8",
+    "smallserial": "int2", "serial2": "int2",
+  ]
+
+  /// The name to look up in ``serials``; empty if it is schema-qualified.
+  var serialWord: String { name.schema == nil ? name.name.text : "" }
 }

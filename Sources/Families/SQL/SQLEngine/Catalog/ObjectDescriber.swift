@@ -3,7 +3,7 @@ import SQLSyntax
 /// Names catalog objects in errors and notices, with a schema only where the search path requires
 /// it.
 struct ObjectDescriber {
-  let session: SQLSession
+  let session: any BindingContext
 
   /// The object's name, quoted if necessary and schema-qualified if it is not visible.
   func displayName(_ object: CatalogObject) -> String {
@@ -54,7 +54,9 @@ struct ObjectDescriber {
 
   /// A routine's signature for messages, such as `f(integer,text)`.
   private func displaySignature(_ routine: Routine) -> String {
-    let types = routine.parameters.filter(\.isInput).map { session.access.displayName(of: $0.type) }
+    let types = routine.parameters.filter(\.isInput).map {
+      session.typeCatalog.displayName(of: $0.type)
+    }
     let name = Deparser.quoted(routine.name)
     let isFound = session.names.searchPath.contains(routine.schema)
     return
@@ -72,7 +74,7 @@ struct ObjectDescriber {
       "\(routine.kind.displayName) \(displaySignature(routine))"
     case .extension(let found): "extension \(Deparser.quoted(found.name))"
     case .entry(let entry): describe(entry)
-    case .type(let type): "type \(session.access.displayName(of: SQLType(type.info.id)))"
+    case .type(let type): "type \(session.typeCatalog.displayName(of: SQLType(type.info.id)))"
     }
   }
 
@@ -85,8 +87,8 @@ struct ObjectDescriber {
     case .access: "privileges for \(home)"
     case .cast:
       UserCast(entry).map {
-        "cast from \(session.access.displayName(of: SQLType($0.source))) to "
-          + session.access.displayName(of: SQLType($0.target))
+        "cast from \(session.typeCatalog.displayName(of: SQLType($0.source))) to "
+          + session.typeCatalog.displayName(of: SQLType($0.target))
       } ?? "cast"
     default: "\(entry.kind.rawValue) \(Deparser.quoted(entry.name))"
     }

@@ -3,7 +3,7 @@ import SQLSyntax
 
 /// Finds the operator class of an index key among those installed in the session's database.
 struct OperatorClassResolver {
-  let session: SQLSession
+  let session: any BindingContext
 
   private static let byMethod = Dictionary(grouping: OperatorClass.all, by: \.method)
 
@@ -34,7 +34,7 @@ struct OperatorClassResolver {
       throw .sql(
         .datatypeMismatch,
         "operator class \"\(NameTable.key(name))\" does not accept data type "
-          + session.access.displayName(of: SQLType(type.id)))
+          + session.typeCatalog.displayName(of: SQLType(type.id)))
     }
     return found
   }
@@ -70,12 +70,12 @@ struct OperatorClassResolver {
     guard let found = operatorClass(of: key, in: index),
       key.operatorClass != nil || !found.isDefault
     else { return "" }
-    let text = " " + session.extensions.displayName(found.name, ofMemberOf: found.owner)
+    let text = " " + session.installedExtensions.displayName(found.name, ofMemberOf: found.owner)
     return key.classOptions.isEmpty ? text : text + " (\(StorageOptions.text(key.classOptions)))"
   }
 
   private func isInstalled(_ found: OperatorClass) -> Bool {
-    session.extensions.schema(ofMembersOf: found.owner) != nil
+    session.installedExtensions.schema(ofMembersOf: found.owner) != nil
   }
 
   private func named(_ name: QualifiedName, _ method: String) throws(EngineError)
@@ -86,8 +86,8 @@ struct OperatorClassResolver {
     }
     let candidates = (Self.byMethod[method] ?? []).filter { $0.name == name.name.text }
     let found = candidates.first { candidate in
-      schema.map { session.extensions.schema(ofMembersOf: candidate.owner) == $0 }
-        ?? session.extensions.areMembersVisible(of: candidate.owner)
+      schema.map { session.installedExtensions.schema(ofMembersOf: candidate.owner) == $0 }
+        ?? session.installedExtensions.areMembersVisible(of: candidate.owner)
     }
     if let found { return found }
     throw .sql(
@@ -99,8 +99,8 @@ struct OperatorClassResolver {
 
   /// The types whose classes accept values of a type without conversion, best match first.
   private func acceptedTypes(of type: SQLType) -> [TypeID] {
-    let base = session.access.baseType(of: type).id
-    guard let info = session.access.typeInfo(base) else { return [base] }
+    let base = session.typeCatalog.baseType(of: type).id
+    guard let info = session.typeCatalog.typeInfo(base) else { return [base] }
     switch info.kind {
     case .array: return [base, .anyArray]
     case .enumeration: return [.anyEnum]
@@ -125,14 +125,14 @@ struct OperatorClassResolver {
     }?.owner
     return .sql(
       .undefinedObject,
-      "data type \(session.access.displayName(of: SQLType(type.id))) has no default operator "
+      "data type \(session.typeCatalog.displayName(of: SQLType(type.id))) has no default operator "
         + "class for access method \"\(method.name)\"",
       hint: "You must specify an operator class for the index or define a default operator class "
         + "for the data type." + (owner.map { " CREATE EXTENSION \($0) provides one." } ?? ""))
   }
 }
 
-extension SQLSession {
+extension BindingContext {
   var operatorClasses: OperatorClassResolver { OperatorClassResolver(session: self) }
 }
 
@@ -154,5 +154,20 @@ extension IndexDefinition {
       names.append(candidate)
     }
     return names
+  }
+}
+
+extension IndexMethod {
+  /// The method of `USING name`; btree if the statement names none.
+  static func named(_ name: Identifier?, _ session: any BindingContext) throws(EngineError)
+    -> IndexMethod
+  {
+    guard let name else { return btree }
+    guard let method = all.first(where: { $0.name == name.text }),
+      session.installedExtensions.schema(ofMembersOf: method.owner) != nil
+    else {
+      throw .sql(.undefinedObject, "access method \"\(name.text)\" does not exist", at: name.span)
+    }
+    return method
   }
 }

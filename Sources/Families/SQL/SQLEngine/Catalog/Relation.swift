@@ -1,9 +1,6 @@
 import EngineAPI
 import SQLSyntax
 
-/// The permanent identifier of a catalog object, like a PostgreSQL OID.
-typealias ObjectID = UInt32
-
 /// A table, view, materialized view, sequence or composite type.
 struct Relation {
   enum Kind: Equatable { case table, view, materializedView, sequence, composite }
@@ -129,6 +126,9 @@ struct RelationColumn {
     /// The backing sequence of a serial or identity column.
     var sequence: ObjectID?
   }
+
+  /// Whether the column is GENERATED ALWAYS AS … STORED.
+  var isGenerated: Bool { defaultValue?.isGenerated == true }
 }
 
 /// A table constraint. NOT NULL is stored on the column instead.
@@ -154,6 +154,14 @@ struct Constraint {
   /// The table defines the check itself, although it also inherits it.
   var isAlsoLocal = false
   var comment: String?
+
+  /// The index that enforces the constraint.
+  var index: ObjectID? {
+    switch kind {
+    case .primaryKey(let index), .unique(let index), .exclude(let index): index
+    case .check, .foreignKey: nil
+    }
+  }
 }
 
 /// Identifies a column by relation ID and attribute index.
@@ -299,4 +307,9 @@ struct ExtensionDefinition {
   var comment: String?
   /// The containing database; 0 for the initial database.
   var database: ObjectID = 0
+}
+
+extension Relation {
+  /// Whether it is a table or view of pg_catalog or information_schema.
+  var isSystem: Bool { schema == Catalog.systemSchema || schema == Catalog.informationSchema }
 }

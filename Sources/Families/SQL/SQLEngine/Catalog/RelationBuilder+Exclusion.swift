@@ -57,7 +57,7 @@ extension RelationBuilder {
     if case .column(let reference) = element.expression.kind, reference.table == nil {
       attribute = try attributes([reference.column], of: .include)[0]
     }
-    let bound = try bindKey(element)
+    let bound = try keyBinder.bindKey(element)
     if InlinedVolatility(session: session).isVolatile(bound) {
       throw .sql(.invalidObjectDefinition, "functions in index expression must be marked IMMUTABLE")
     }

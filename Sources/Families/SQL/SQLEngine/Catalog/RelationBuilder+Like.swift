@@ -133,24 +133,4 @@ extension BoundExpression {
     if case .column(let id, let type) = self { return .column(attributeMap[id] ?? id, type) }
     return mapChildren { $0.renumbering(attributeMap) }
   }
-
-  /// Whether the expression calls a STABLE function, whose result can vary between statements.
-  var isStable: Bool {
-    // The text of these types depends on settings, such as `DateStyle`.
-    let formatted: [TypeID] = [.date, .timestamp, .timestamptz, .interval, .money]
-    let local: [TypeID] = [.date, .timestamp]
-    return contains { part in
-      switch part {
-      case .call(let call) where call.name == "||" && call.volatility == .stable:
-        return call.arguments.contains { formatted.contains($0.type.id) }
-      case .call(let call): return call.volatility == .stable
-      case .cast(let operand, let type, _):
-        let (from, to) = (operand.type.id, type.id)
-        return formatted.contains(from) && [.text, .varchar, .bpchar].contains(to)
-          || from == .timestamptz && local.contains(to)
-          || to == .timestamptz && local.contains(from)
-      default: return false
-      }
-    }
-  }
 }

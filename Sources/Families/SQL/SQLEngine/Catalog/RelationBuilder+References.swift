@@ -167,17 +167,4 @@ extension RelationBuilder {
   }
 }
 
-extension Constraint {
-  /// The index that enforces the constraint.
-  var index: ObjectID? {
-    switch kind {
-    case .primaryKey(let index), .unique(let index), .exclude(let index): index
-    case .check, .foreignKey: nil
-    }
-  }
-}
 
-extension RelationColumn {
-  /// Whether the column is GENERATED ALWAYS AS … STORED.
-  var isGenerated: Bool { defaultValue?.isGenerated == true }
-}

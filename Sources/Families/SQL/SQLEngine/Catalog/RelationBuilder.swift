@@ -259,6 +259,8 @@ final class RelationBuilder {
       syntax: Expression(.literal(.null)), bound: value, sequence: id)
   }
 
+  var keyBinder: IndexKeyBinder { IndexKeyBinder(session: session, relation: relation) }
+
   /// Binds an expression over the table's columns, using attribute indexes as column IDs.
   func bindOverColumns(_ expression: Expression, _ clause: Clause) throws(EngineError)
     -> BoundExpression
@@ -325,33 +327,5 @@ extension Expression {
     mapping.select = { _ in SelectCore() }
     _ = mapping.map(self)
     return found
-  }
-}
-
-extension TypeName {
-  /// The serial pseudo-types and their underlying integer types.
-  static let serials = [
-    "serial": "int4", "serial4": "int4", "bigserial": "int8", "serial8": "int8",
-    "smallserial": "int2", "serial2": "int2",
-  ]
-
-  /// The name to look up in ``serials``; empty if it is schema-qualified.
-  var serialWord: String { name.schema == nil ? name.name.text : "" }
-}
-
-extension SQLSession {
-  /// A binder for expressions over the columns of one table, which it numbers by attribute.
-  func binder(over relation: Relation, _ clause: Clause) -> Binder {
-    let binder = Binder(session: self, firstColumn: relation.columns.count + 1)
-    var table = SourceTable(
-      alias: relation.name,
-      columns: relation.liveColumns.map { index, column in
-        SourceColumn(name: column.name, expression: .column(index, column.type))
-      })
-    table.relation = relation.id
-    table.rowType = names.rowType(of: relation)
-    binder.level.source = Source(table)
-    binder.level.clause = clause
-    return binder
   }
 }

@@ -175,3 +175,22 @@ extension OptionValue {
     }
   }
 }
+
+extension OptionSetting {
+  /// The option's Boolean value. An option without a value is true.
+  /// - Throws: 42601 if the value is not a Boolean.
+  func flag() throws(EngineError) -> Bool {
+    switch word {
+    case nil, "on", "true", "1": return true
+    case "off", "false", "0": return false
+    default: throw .syntax("\(name.text) requires a Boolean value", at: name.span)
+    }
+  }
+
+  var word: String? {
+    switch value {
+    case .word(let text)?, .string(let text)?, .number(let text)?: text.lowercased()
+    default: nil
+    }
+  }
+}

@@ -30,7 +30,7 @@ struct Updatability {
     var current = relation
     // CREATE OR REPLACE VIEW can make a cycle.
     while current.kind == .view, !levels.contains(where: { $0.view.id == current.id }),
-      let level = try? WriteTarget.Level(of: current, .update),
+      let level = try? WriteTarget.Level(of: current, .update, catalog),
       let id = current.view?.names.relations[NameTable.key(level.reference.name)],
       let below = catalog.relation(id)
     {

@@ -1,4 +1,5 @@
 import Collations
+import EngineAPI
 
 /// `lower`, `upper` and `initcap` under a collation with Unicode case mapping.
 ///
@@ -47,4 +48,8 @@ struct CaseMapping: Sendable {
     let full = scalar.properties.uppercaseMapping
     return rules.isLinguistic || full.unicodeScalars.count == 1 ? full : String(scalar)
   }
+}
+
+extension CaseMapping {
+  static func folded(_ text: [UInt8]) -> [UInt8] { text.map { ASCII.lowercased($0) } }
 }

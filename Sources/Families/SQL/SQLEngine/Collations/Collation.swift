@@ -94,8 +94,8 @@ extension TypeID {
 
   func sortKey(of text: [UInt8]) -> [UInt8] {
     if self == .vector { return StoredVector(stored: text).sortKey }
-    guard isCollated else { return CaseInsensitiveText.folded(text) }
-    let text = rules.contains(.folded) ? CaseInsensitiveText.folded(text) : text
+    guard isCollated else { return CaseMapping.folded(text) }
+    let text = rules.contains(.folded) ? CaseMapping.folded(text) : text
     let isPadded = rawValue & Self.paddedBit != 0
     return CollationKey.make(isPadded ? ValueOrder.withoutPadding(text) : text, rules)
   }
@@ -107,49 +107,5 @@ extension TypeID {
 
   private var rules: CollationRules {
     CollationRules(rawValue: rawValue & ~(Self.collatedBit | Self.paddedBit))
-  }
-}
-
-extension CallTypes {
-  /// The collation that a call has derived from its arguments; nil for the default.
-  var collation: Collation? { arguments.first { $0.collation != nil }?.collation?.ofColumn }
-
-  /// The ID for comparing the elements of an argument.
-  func order(of array: SQLArray) -> TypeID {
-    SQLType(array.elementType).collated(collation).comparedAs
-  }
-}
-
-extension Relation {
-  /// Whether values that an index key equates are always in the same partition.
-  func isPartitioned(likeKey key: IndexDefinition.Key) -> Bool {
-    partitioning?.keys.contains { part in
-      part.attribute == key.attribute
-        && part.bound.type.hasCollation(of: key.bound.type, forEquality: true)
-    } == true
-  }
-}
-
-extension IndexDefinition {
-  /// Whether one of its keys is an expression under that expression's collation.
-  func hasKey(_ expression: BoundExpression) -> Bool {
-    keys.contains { key in
-      key.bound.withoutCollation.matches(expression.withoutCollation)
-        && key.bound.type.collation?.ofColumn == expression.type.collation?.ofColumn
-    }
-  }
-
-}
-
-extension BoundExpression {
-  /// The same value with another collation.
-  func collated(_ collation: Collation?) -> BoundExpression {
-    guard type.collation?.ofColumn != collation?.ofColumn else { return self }
-    let target = type.collated(collation)
-    switch self {
-    case .constant(let value, _): return .constant(value, target)
-    case .parameter(let number, _): return .parameter(number, target)
-    default: return .cast(self, to: target, isExplicit: false)
-    }
   }
 }

@@ -3,7 +3,7 @@ import SQLSyntax
 
 /// Looks up collations, and prints their names as the search path requires.
 struct CollationNames {
-  let session: SQLSession
+  let session: any BindingContext
 
   /// The built-in collations, and those of the session's database.
   var all: [CollationDefinition] {
@@ -75,7 +75,7 @@ struct CollationNames {
   /// The type that supplies the default collation: a domain's base type or an array's element type.
   private func underlying(_ type: SQLType) -> SQLType {
     guard type.collation == nil, !type.isText else { return type }
-    switch session.access.typeInfo(type.id)?.kind {
+    switch session.typeCatalog.typeInfo(type.id)?.kind {
     case .domain(let base)?: return underlying(base)
     case .array(let element)?: return underlying(SQLType(element))
     default: return type
@@ -129,31 +129,18 @@ struct CollationNames {
     throw .sql(
       .indeterminateCollation,
       "no collation was derived for column \"\(column.name)\" with collatable type "
-        + session.access.displayName(of: column.type), hint: EngineError.collationHint)
+        + session.typeCatalog.displayName(of: column.type), hint: EngineError.collationHint)
   }
 
   func requireCollatable(_ type: SQLType, at span: SyntaxSpan) throws(EngineError) {
     guard !isCollatable(type) else { return }
     throw .sql(
       .datatypeMismatch,
-      "collations are not supported by type \(session.access.displayName(of: type))",
+      "collations are not supported by type \(session.typeCatalog.displayName(of: type))",
       at: span)
   }
 }
 
-extension SQLSession {
+extension BindingContext {
   var collations: CollationNames { CollationNames(session: self) }
-}
-
-extension TypeID {
-  static let regcollation = TypeID(4191)
-}
-
-extension SQLType {
-  var isText: Bool {
-    switch id {
-    case .text, .varchar, .bpchar, .name, .citext, .unknown: true
-    default: false
-    }
-  }
 }

@@ -112,7 +112,9 @@ struct CopyCommand {
     }
     let relation = try copiedRelation(name, isIntoServer: true)
     let columns = try copiedColumns(relation, names)
-    if !session.temporaryTables.contains(relation.id) { try session.requireReadWrite("COPY FROM") }
+    if !session.catalog.isTemporary(relation: relation.id) {
+      try session.requireReadWrite("COPY FROM")
+    }
     guard var data = session.copyInput.data else {
       throw .sql(
         .featureNotSupported, "COPY FROM STDIN found no data",

@@ -146,7 +146,7 @@ final class CopySource {
 extension Binder {
   /// Binds the running COPY's input, if `reference` names it.
   func bindCopySource(_ reference: TableReference) throws(EngineError) -> FromItem? {
-    guard let source = session.copyInput.source, reference.name.schema == nil,
+    guard let source = session.copySource, reference.name.schema == nil,
       reference.name.name.text == CopySource.name
     else { return nil }
     let columns = source.columns.map {
@@ -168,7 +168,7 @@ extension Planner {
 /// Scans the input rows of the running COPY.
 private struct CopyScan: PlanOperator {
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    guard let source = context.session.copyInput.source else {
+    guard let source = context.session.copySource else {
       throw .internalError("a COPY that does not run")
     }
     return source.rows(context)

@@ -71,40 +71,11 @@ extension Catalog {
   }
 }
 
-extension NameResolver {
-  /// Whether an object is visible in the session's database. ID 0 is the initial database.
-  func isInCurrentDatabase(_ id: ObjectID) -> Bool {
-    session.catalog.objects[id].map(isInCurrentDatabase) ?? (id == 0)
+extension Catalog {
+  func isTemporary(relation id: ObjectID) -> Bool {
+    relation(id).map { $0.isTemporary || Catalog.isTemporary($0.schema) }
+      ?? false
   }
 
-  func isInCurrentDatabase(_ object: CatalogObject) -> Bool {
-    switch session.catalog.scope(of: object) {
-    case .shared: true
-    case .database(let id): id == session.databaseID
-    case .temporary(let schema):
-      session.engine.sessions.contains {
-        $0.temporarySchema == schema && $0.databaseName == session.databaseName
-      }
-    }
-  }
-
-  /// The entries of a kind that are visible in the session's database, oldest first.
-  func entries(of kind: CatalogEntry.Kind) -> [CatalogEntry] {
-    session.catalog.entries(of: kind).filter { isInCurrentDatabase(.entry($0)) }
-  }
-
-  /// The relations visible in the session's database, oldest first.
-  var relations: [Relation] { session.catalog.relations.filter { isInCurrentDatabase($0.schema) } }
-}
-
-extension SQLSession {
-  /// Runs code as a new session of a database would: the bodies of functions resolve their names
-  /// there.
-  func within<Failure>(database id: ObjectID, _ body: () throws(Failure) -> Void) throws(Failure) {
-    let before = settings
-    defer { settings = before }
-    settings = Settings()
-    if id != 0 { settings.put("loupe.database", catalog.database(id)?.name, isLocal: false) }
-    try body()
-  }
+  static let largeObjectSchemaName = "pg_storage"
 }

@@ -24,7 +24,7 @@ extension DatabaseCommands {
     session.settings = fresh
     if user.id != Role.superuserID {
       session.settings.put("loupe.user", String(user.id), isLocal: false)
-      session.roles.choose(user, "session_authorization", isLocal: false)
+      session.roleSwitch.choose(user, "session_authorization", isLocal: false)
     }
     session.activity = SessionActivity(startMicroseconds: session.engine.microseconds)
   }
@@ -57,5 +57,15 @@ extension SQLSession {
     sequences = SessionSequences()
     database.locks.releaseAll(owner: number) { _, holder in holder.isSessionLevel }
     if dropsTemporaryTables { try temporaryTables.dropAll() }
+  }
+
+  /// Runs code as a new session of a database would: the bodies of functions resolve their names
+  /// there.
+  func within<Failure>(database id: ObjectID, _ body: () throws(Failure) -> Void) throws(Failure) {
+    let before = settings
+    defer { settings = before }
+    settings = Settings()
+    if id != 0 { settings.put("loupe.database", catalog.database(id)?.name, isLocal: false) }
+    try body()
   }
 }

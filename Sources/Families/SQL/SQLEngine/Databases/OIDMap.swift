@@ -80,13 +80,7 @@ extension TypeID {
   }
 }
 
-extension SQLSession {
-  var oids: OIDMap { catalog.hasCopies ? catalog.oids(ofDatabase: databaseID) : OIDMap() }
-}
-
 extension CatalogAccess {
-  var oids: OIDMap { (self as? SessionAccess)?.session.oids ?? OIDMap() }
-
   /// A built-in type needs no session, which may have ended while its rows are still being sent.
   func oid(of type: TypeID) -> ObjectID {
     type < .firstUserDefined ? type.rawValue : oids.oid(of: type.rawValue)

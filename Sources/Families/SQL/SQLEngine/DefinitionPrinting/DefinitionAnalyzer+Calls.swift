@@ -80,10 +80,10 @@ extension DefinitionAnalyzer {
     }
     if name.schema?.text == "pg_catalog", !library.isEmpty { return library }
     let bundled = ExtensionLibrary.functions(named: text)
-      .filter { session.extensions.findExtension($0.owner) != nil }
+      .filter { session.installedExtensions.findExtension($0.owner) != nil }
       .map { part in
         let shown: () -> String = { [session] in
-          session.extensions.displayName(Deparser.quoted(text), ofMemberOf: part.owner)
+          session.installedExtensions.displayName(Deparser.quoted(text), ofMemberOf: part.owner)
         }
         return Candidate(definition: part.definition, name: Layout(.lookup(shown)))
       }

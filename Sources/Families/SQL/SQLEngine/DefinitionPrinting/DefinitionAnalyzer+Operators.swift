@@ -38,13 +38,13 @@ extension DefinitionAnalyzer {
   {
     let found = try OverloadResolution.binaryOperator(
       symbol, left: left, right: right, catalog: session.access,
-      among: session.extensions.bundledOperators(named: symbol))
+      among: session.installedExtensions.bundledOperators(named: symbol))
     let definition = found.definition
     let owner =
       ExtensionLibrary.operators(named: symbol).first {
         $0.definition.left == definition.left && $0.definition.right == definition.right
       }?.owner ?? ExtensionLibrary.owner(of: definition.left)
-    let name = session.extensions.displayName(symbol, ofMemberOf: owner)
+    let name = session.installedExtensions.displayName(symbol, ofMemberOf: owner)
     return (
       name == symbol ? symbol : "OPERATOR(\(name))", found.argumentTypes,
       SQLType(found.resultType)

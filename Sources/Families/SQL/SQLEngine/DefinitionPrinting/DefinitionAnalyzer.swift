@@ -160,7 +160,7 @@ final class DefinitionAnalyzer {
     else { throw .undefinedTable(key, at: .none) }
     namedObjects.insert(id)
     // Views of earlier releases refer to the table that stores the rows of pg_largeobject.
-    guard session.catalog.schemaName(relation.schema) == LargeObjectStore.schemaName else {
+    guard session.catalog.schemaName(relation.schema) == Catalog.largeObjectSchemaName else {
       return relation
     }
     return session.catalog.relation(SystemTables.largeObjectPagesID) ?? relation

@@ -68,7 +68,7 @@ struct StoredReferences {
 
   /// The stored relation that a `regclass` literal names.
   func relation(named text: String) -> SQLValue? {
-    let parts = NameResolver.names(inList: text, separatedBy: ".")
+    let parts = IdentifierList.names(inList: text, separatedBy: ".")
     let found = constants.filter { $0.type == .regclass }
       .compactMap { session.catalog.objects[session.oids.id(of: $0.value.objectID)] }
       .filter { $0.name == parts.last }

@@ -142,16 +142,3 @@ struct CastCommands {
     return session.tag("DROP CAST")
   }
 }
-
-extension Binder {
-  /// Builds a call to the function of a user-defined cast.
-  func castCall(_ expression: BoundExpression, _ id: ObjectID) throws(EngineError)
-    -> BoundExpression?
-  {
-    guard let routine = session.catalog.routine(id) else { return nil }
-    recordDependency(id)
-    let resolved = try resolve(
-      routine.name, [routine.definition], [expression], isVariadic: false, at: .none)
-    return .call(resolved.call)
-  }
-}

@@ -40,7 +40,8 @@ struct CommentCommand {
       routine.comment = text
       session.catalogEditor.put(.routine(routine))
     case (.extension, .name(let name)):
-      guard case .extension(var found)? = session.extensions.findExtension(name.name.text) else {
+      guard case .extension(var found)? = session.installedExtensions.findExtension(name.name.text)
+      else {
         throw .sql(
           .undefinedObject, "extension \"\(name.name.text)\" does not exist", at: name.span)
       }

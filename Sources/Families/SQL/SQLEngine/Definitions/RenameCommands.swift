@@ -316,7 +316,8 @@ struct RenameCommands {
     case (let kind, .name(let name)) where kind.entryKind != nil && kind != .publication:
       try session.namedEntries.change(name, kind) { $0.container = schema }
     case (.extension, .name(let name)):
-      guard case .extension(var found)? = session.extensions.findExtension(name.name.text) else {
+      guard case .extension(var found)? = session.installedExtensions.findExtension(name.name.text)
+      else {
         throw .sql(
           .undefinedObject, "extension \"\(name.name.text)\" does not exist", at: name.span)
       }
@@ -368,12 +369,6 @@ struct RenameCommands {
         "type \"\(type.name)\" already exists in schema \"\(session.catalog.schemaName(schema))\"")
     }
     session.types.rename(&type, to: type.name, schema: schema)
-  }
-}
-
-extension CatalogObject {
-  var isSequence: Bool {
-    if case .relation(let relation) = self { relation.kind == .sequence } else { false }
   }
 }
 

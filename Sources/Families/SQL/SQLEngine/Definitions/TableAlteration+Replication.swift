@@ -39,22 +39,6 @@ extension TableAlteration {
 }
 
 extension Relation {
-  /// The index of REPLICA IDENTITY USING INDEX, unless it has been dropped.
-  var replicaIndex: ObjectID? {
-    if case .index(let id, _) = replicaIdentity, indexes.contains(id) { id } else { nil }
-  }
-
-  /// The attributes that identify a row in logical decoding; empty if none do.
-  var replicaColumns: [Int] {
-    switch replicaIdentity {
-    case .full: liveColumns.map(\.index)
-    case .nothing: []
-    case .index(_, let columns): replicaIndex == nil ? [] : columns
-    case .primaryKey:
-      constraints.first { if case .primaryKey = $0.kind { true } else { false } }?.columns ?? []
-    }
-  }
-
   /// pg_class.relreplident.
   var replicaIdentityLetter: String {
     switch replicaIdentity {

@@ -124,7 +124,9 @@ struct TableCommands {
     try session.temporaryTables.setCommitAction(table.onCommit, of: &relation)
     try addColumns(of: bound, to: &relation, table)
     if table.isMaterializedView {
-      if binder.resolvedNames.relations.values.contains(where: session.temporaryTables.contains) {
+      if binder.resolvedNames.relations.values.contains(
+        where: session.catalog.isTemporary(relation:))
+      {
         throw .sql(
           .featureNotSupported, "materialized views must not use temporary tables or views")
       }
@@ -237,37 +239,6 @@ struct TableCommands {
           + "\"\(session.catalog.schemaName(relation.schema)).\(relation.name)\" concurrently",
         hint: "Create a unique index with no WHERE clause on one or more columns of the "
           + "materialized view.")
-    }
-  }
-}
-
-extension Query {
-  /// The INTO clause, which belongs to the first SELECT of a query.
-  var intoClause: IntoClause? {
-    get { body.intoClause }
-    set { body.intoClause = newValue }
-  }
-}
-
-extension QueryBody {
-  var intoClause: IntoClause? {
-    get {
-      switch self {
-      case .select(let core): core.into
-      case .setOperation(let operation): operation.left.intoClause
-      case .values, .nested: nil
-      }
-    }
-    set {
-      switch self {
-      case .select(var core):
-        core.into = newValue
-        self = .select(core)
-      case .setOperation(var operation):
-        operation.left.intoClause = newValue
-        self = .setOperation(operation)
-      case .values, .nested: break
-      }
     }
   }
 }

@@ -69,9 +69,4 @@ struct TemporaryTables {
           + "same ON COMMIT setting.")
     }
   }
-
-  func contains(_ relation: ObjectID) -> Bool {
-    session.catalog.relation(relation).map { $0.isTemporary || Catalog.isTemporary($0.schema) }
-      ?? false
-  }
 }

@@ -51,7 +51,7 @@ struct ViewCommands {
     throws(EngineError) -> Bool
   {
     if statement.persistence == .temporary { return true }
-    guard names.relations.values.contains(where: session.temporaryTables.contains) else {
+    guard names.relations.values.contains(where: session.catalog.isTemporary(relation:)) else {
       return false
     }
     session.notice("view \"\(statement.name.name.text)\" will be a temporary view")

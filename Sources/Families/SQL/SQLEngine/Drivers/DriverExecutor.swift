@@ -72,7 +72,7 @@ struct DriverExecutor {
       return nil
     case .explain(let explain):
       _ = try outputs(of: explain.statement, binder)
-      return [try ExplainOptions(explain.options).column]
+      return [try session.engine.inspector.column(of: explain)]
     case .execute(let execute):
       guard let prepared = session.prepared[execute.name.text] else { return nil }
       return try outputs(
@@ -82,7 +82,8 @@ struct DriverExecutor {
     case .call(let call):
       binder.level.clause = .execute
       let outputs = try binder.bindProcedure(call).outputs
-      return outputs.isEmpty ? nil : outputs.map { session.results.column($0.name, $0.type) }
+      return outputs.isEmpty
+        ? nil : outputs.map { session.columnDescriber.column($0.name, $0.type) }
     default: return nil
     }
   }
@@ -91,7 +92,7 @@ struct DriverExecutor {
     bound.columns.map { column in
       let shown = bound.plan.source(of: column.id)
       let origin = binder.origins[shown].map { ($0.relation, $0.attribute) }
-      return session.results.column(column.name, column.type, of: origin)
+      return session.columnDescriber.column(column.name, column.type, of: origin)
     }
   }
 

@@ -77,14 +77,6 @@ struct NotificationCommands {
   }
 }
 
-/// A NOTIFY message, held by its transaction until commit.
-struct Notification: Equatable {
-  var channel: String
-  var payload: String
-  /// The (sub)transaction that sent the notification. If it aborts, the notification is dropped.
-  var subtransaction: TransactionID
-}
-
 extension SessionAccess {
   func notify(_ channel: String, payload: String) throws(EngineError) {
     try session.notifications.notify(channel, payload: payload)
@@ -96,7 +88,7 @@ extension SessionAccess {
   func sleep(milliseconds: Int64) throws(EngineError) -> Bool {
     guard session.isDriver, session.run != nil else { return false }
     // Counted from the last value of clock_timestamp(), rounded up.
-    let start = (session.engine.statementTime + SQLSession.epochMicroseconds + 999) / 1000
+    let start = (session.engine.statementTime + DateTimeText.epochMicroseconds + 999) / 1000
     if session.engine.environment.time.nowMilliseconds < start + milliseconds {
       try session.wait(for: .time(milliseconds: start + milliseconds))
     }
@@ -104,29 +96,19 @@ extension SessionAccess {
   }
 }
 
-extension CatalogAccess {
-  func notify(_ channel: String, payload: String) throws(EngineError) {
-    throw .unsupported("a notification outside of a session")
-  }
-
-  var channels: [String] { [] }
-
-  func sleep(milliseconds: Int64) throws(EngineError) -> Bool { false }
-}
-
 /// The SQL functions for LISTEN and NOTIFY.
 enum NotificationFunctions {
   static let functions: [FunctionDefinition] = [
-    function("pg_notify(text, text) void", strict: false, .volatile) {
-      a, context throws(EngineError) in
+    systemFunction("pg_notify(text, text) void", strict: false, .volatile) {
+      a, session, _ throws(EngineError) in
       let words = a.map { value -> String in
         if case .text(let bytes) = value { String(decoding: bytes, as: UTF8.self) } else { "" }
       }
-      try context.catalog.notify(words[0], payload: words[1])
+      try session.access.notify(words[0], payload: words[1])
       return .text("")
     },
-    setFunction("pg_listening_channels() setof text", .stable) { _, _, context in
-      ListProducer(context.catalog.channels.map { [.text($0)] })
+    systemSetFunction("pg_listening_channels() setof text", .stable) { _, session, _ in
+      ListProducer(session.access.channels.map { [.text($0)] })
     },
     function("pg_notification_queue_usage() float8", .volatile) { _, _ in .double(0) },
   ]

@@ -42,7 +42,7 @@ extension SQLSession: StatementPreparer {
   }
 
   func columns(ofCursor name: String) -> [Column]? {
-    cursors[name].map { $0.columns.map { results.column($0.name, $0.type) } }
+    cursors[name].map { $0.columns.map { columnDescriber.column($0.name, $0.type) } }
   }
 
   func preparedStatement(named name: String) -> PreparedText? {

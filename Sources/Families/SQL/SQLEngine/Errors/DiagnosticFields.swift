@@ -59,23 +59,7 @@ extension EngineError {
     return error
   }
 
-  /// The error with the schema and name of the table that it is about.
-  func about(
-    _ table: Relation, in session: SQLSession, column: String? = nil, constraint: String? = nil
-  ) -> EngineError {
-    with([
-      .schema: session.catalog.schemaName(table.schema), .table: table.name, .column: column,
-      .constraint: constraint,
-    ])
-  }
 
-  /// The error with the schema and name of the domain that it is about.
-  func about(_ domain: UserType, in session: SQLSession, constraint: String? = nil) -> EngineError {
-    with([
-      .schema: session.catalog.schemaName(domain.schema), .dataType: domain.name,
-      .constraint: constraint,
-    ])
-  }
 
   /// Turns the error's position into a position in a query that a routine runs.
   /// - Parameter prefixSizeBytes: the length of the text that was prepended to parse the query.
@@ -95,11 +79,3 @@ extension Notice {
   }
 }
 
-extension SQLSession {
-  /// An error as it leaves the engine: with its context and the notices that preceded it.
-  func reported(_ error: EngineError, after notices: [Notice] = []) -> EngineError {
-    var failure = routines.withErrorContext(error)
-    failure.notices = notices
-    return failure
-  }
-}

@@ -3,7 +3,7 @@ import SQLSyntax
 
 /// SQLSTATE class 23: integrity constraint violations.
 extension EngineError {
-  static func notNull(_ column: String, of table: Relation, row: String, _ session: SQLSession)
+  static func notNull(_ column: String, of table: Relation, row: String, _ session: any RunContext)
     -> EngineError
   {
     sql(
@@ -13,7 +13,7 @@ extension EngineError {
     ).about(table, in: session, column: column).with([.routine: "ExecConstraints"])
   }
 
-  static func check(_ name: String, of table: Relation, row: String, _ session: SQLSession)
+  static func check(_ name: String, of table: Relation, row: String, _ session: any RunContext)
     -> EngineError
   {
     sql(
@@ -23,7 +23,7 @@ extension EngineError {
     ).about(table, in: session, constraint: name).with([.routine: "ExecConstraints"])
   }
 
-  static func partitionViolation(_ table: Relation, row: String, _ session: SQLSession)
+  static func partitionViolation(_ table: Relation, row: String, _ session: any RunContext)
     -> EngineError
   {
     sql(
@@ -33,7 +33,7 @@ extension EngineError {
   }
 
   static func unique(
-    _ index: IndexDefinition, of table: Relation, values: String, _ session: SQLSession
+    _ index: IndexDefinition, of table: Relation, values: String, _ session: any RunContext
   ) -> EngineError {
     sql(
       .uniqueViolation, "duplicate key value violates unique constraint \"\(index.name)\"",
@@ -41,7 +41,9 @@ extension EngineError {
     ).about(table, in: session, constraint: index.name).with([.routine: "_bt_check_unique"])
   }
 
-  static func missingKey(_ name: String, of table: Relation, detail: String, _ session: SQLSession)
+  static func missingKey(
+    _ name: String, of table: Relation, detail: String, _ session: any RunContext
+  )
     -> EngineError
   {
     sql(
@@ -53,7 +55,7 @@ extension EngineError {
 
   /// The fields name the referencing table, which has the constraint.
   static func keyStillUsed(
-    _ name: String, on table: String, by other: Relation, detail: String, _ session: SQLSession
+    _ name: String, on table: String, by other: Relation, detail: String, _ session: any RunContext
   ) -> EngineError {
     sql(
       .foreignKeyViolation,
@@ -77,5 +79,25 @@ extension EngineError {
       .cardinalityViolation, "ON CONFLICT DO UPDATE command cannot affect row a second time",
       hint: "Ensure that no rows proposed for insertion within the same command have "
         + "duplicate constrained values.")
+  }
+
+  /// The error with the schema and name of the table that it is about.
+  func about(
+    _ table: Relation, in session: any RunContext, column: String? = nil, constraint: String? = nil
+  ) -> EngineError {
+    with([
+      .schema: session.catalog.schemaName(table.schema), .table: table.name, .column: column,
+      .constraint: constraint,
+    ])
+  }
+
+  /// The error with the schema and name of the domain that it is about.
+  func about(_ domain: UserType, in session: any RunContext, constraint: String? = nil)
+    -> EngineError
+  {
+    with([
+      .schema: session.catalog.schemaName(domain.schema), .dataType: domain.name,
+      .constraint: constraint,
+    ])
   }
 }

@@ -133,4 +133,23 @@ extension EngineError {
       .deadlockDetected, "deadlock detected", hint: "See server log for query details.",
       detail: detail)
   }
+
+  /// The error without its source position, which refers to a text other than the caller's.
+  var withoutPosition: EngineError {
+    var error = self
+    error.span = nil
+    return error
+  }
+
+  func withHint(_ hint: String) -> EngineError {
+    var error = self
+    error.hint = hint
+    return error
+  }
+
+  func withDetail(_ detail: String) -> EngineError {
+    var error = self
+    error.detail = detail
+    return error
+  }
 }

@@ -12,6 +12,13 @@ extension SQLSession {
   }
 
   func inform(_ message: String) { notices.append(Notice(message, severity: .info)) }
+
+  /// An error as it leaves the engine: with its context and the notices that preceded it.
+  func reported(_ error: EngineError, after notices: [Notice] = []) -> EngineError {
+    var failure = routines.withErrorContext(error)
+    failure.notices = notices
+    return failure
+  }
 }
 
 extension Notice {

@@ -3,7 +3,7 @@ import EngineAPI
 /// The state shared by the operators of a running statement.
 final class ExecutionContext {
   /// A strong reference, because a cursor or a view may outlive the session's other owners.
-  let session: SQLSession
+  let session: any RunContext
   let budget: StatementBudget
   let visibility: Visibility
   /// The values of the `$n` parameters.
@@ -22,7 +22,7 @@ final class ExecutionContext {
   var lookupCount = 0
   /// The number of rows that a LIMIT wants from the index scan that is about to open.
   var wantedRowCount: Int?
-  lazy var deadVersions = DeadVersions(session.engine)
+  lazy var deadVersions = DeadVersions(session.snapshotRegistry)
   /// Per-node instrumentation; nil unless the plan is being measured.
   var meter: PlanMeter?
   /// The number of rows inserted, updated or deleted.
@@ -68,10 +68,10 @@ final class ExecutionContext {
     /// The rows of each uncorrelated ``Gather`` that has run.
     var gatheredRows: [ObjectIdentifier: [Batch]] = [:]
     /// The system tables that have been read.
-    var systemRows: [ObjectID: SystemRows] = [:]
+    var systemRows: [ObjectID: any SystemRowSource] = [:]
   }
 
-  init(session: SQLSession, visibility: Visibility, parameters: [SQLValue]) {
+  init(session: any RunContext, visibility: Visibility, parameters: [SQLValue]) {
     self.session = session
     budget = session.evaluation.budget
     self.visibility = visibility
@@ -107,11 +107,9 @@ final class ExecutionContext {
   /// Checks for cancellation. Called once per batch.
   func checkInterrupt() throws(EngineError) { try budget.check() }
 
-  static var pollRowCount: Int { 64 }
-
   /// Checks for cancellation periodically in a per-row loop, where each row may be slow.
   @inline(__always)
   func checkInterrupt(atRow row: Int) throws(EngineError) {
-    if (row + 1) % Self.pollRowCount == 0 { try budget.check(taking: 0) }
+    try budget.check(atRow: row)
   }
 }

@@ -139,7 +139,8 @@ final class PulledRows: RowSource {
     tag = "SELECT \(rowCount)"
     sample?.finish(tag: "SELECT \(rowCount)", in: session)
     session.recorder.note(
-      plan, run.context, rowCount: rowCount, since: session.recorder.now(session) - nanoseconds)
+      plan, run.context, rowCount: rowCount, since: session.recorder.now(session) - nanoseconds,
+      session)
     if session.recorder.isSlow {
       let text = text
       session.recorder.keepSlow(text.span, session)
@@ -153,35 +154,5 @@ extension SQLEngine {
   func finishRows(before session: SQLSession?) {
     if statementQueue.resumesWaits { return session?.pulledRows?.finish() ?? () }
     for other in sessions { other.pulledRows?.finish() }
-  }
-}
-
-extension LogicalPlan {
-  /// Whether the plan has no side effects: it writes and locks no rows, and calls no function that
-  /// uses sequences or random numbers or that runs statements.
-  var canBePulled: Bool { onlyReads(orCalls: []) }
-
-  /// Like ``canBePulled``, but allows calls of some built-in functions.
-  func onlyReads(orCalls names: Set<String>) -> Bool {
-    switch self {
-    case .modify, .lockRows: return false
-    default: break
-    }
-    return expressions.allSatisfy { $0.onlyReads(orCalls: names) }
-      && inputs.allSatisfy { $0.onlyReads(orCalls: names) }
-  }
-}
-
-extension BoundExpression {
-  fileprivate func onlyReads(orCalls names: Set<String>) -> Bool {
-    switch self {
-    case .call(let call):
-      if case .routine = call.body { return false }
-      guard call.volatility != .volatile || names.contains(call.name) else { return false }
-    case .subquery(let subquery):
-      guard subquery.plan.plan.onlyReads(orCalls: names) else { return false }
-    default: break
-    }
-    return children.allSatisfy { $0.onlyReads(orCalls: names) }
   }
 }

@@ -18,3 +18,9 @@ struct BundledExtension: Sendable {
   /// A notice sent on CREATE EXTENSION, for extensions that have no effect in Loupe.
   var notice: String?
 }
+
+/// A function or operator, with the name of the extension that provides it.
+struct ExtensionMember<Definition: Sendable>: Sendable {
+  var owner: String
+  var definition: Definition
+}

@@ -43,11 +43,11 @@ extension CaseInsensitiveText {
     function("citext_larger(citext, citext) citext") { a, _ in order(a) > 0 ? a[0] : a[1] },
     function("citext_smaller(citext, citext) citext") { a, _ in order(a) < 0 ? a[0] : a[1] },
     function("citext_hash(citext) int4") { a, _ in
-      .int(Int64(Int32(truncatingIfNeeded: Lookup3.hash(folded(a[0].bytes), seed: 0))))
+      .int(Int64(Int32(truncatingIfNeeded: Lookup3.hash(CaseMapping.folded(a[0].bytes), seed: 0))))
     },
     function("citext_hash_extended(citext, int8) int8") { a, _ in
       let seed = UInt64(bitPattern: a[1].integer)
-      return .int(Int64(bitPattern: Lookup3.hash(folded(a[0].bytes), seed: seed)))
+      return .int(Int64(bitPattern: Lookup3.hash(CaseMapping.folded(a[0].bytes), seed: seed)))
     },
   ]
 
@@ -59,8 +59,8 @@ extension CaseInsensitiveText {
 
   /// Looks up the built-in text function with this name and argument count.
   private static func builtin(_ name: String, _ count: Int) -> FunctionDefinition.Implementation? {
-    FunctionRegistry.overloads(of: name).first {
-      $0.arguments == Array(repeating: .text, count: count)
+    [RegularExpressionFunctions.functions, StringFunctions.functions].joined().first {
+      $0.name == name && $0.arguments == Array(repeating: .text, count: count)
     }?.implementation
   }
 
@@ -93,7 +93,7 @@ extension CaseInsensitiveText {
   }
 
   private static let splitPart = function("split_part(citext, citext, int4) text") { a, _ in
-    let (text, separator) = (folded(a[0].bytes), folded(a[1].bytes))
+    let (text, separator) = (CaseMapping.folded(a[0].bytes), CaseMapping.folded(a[1].bytes))
     var parts: [Range<Int>] = []
     var start = 0
     if separator.isEmpty { parts = text.indices.map { $0..<$0 + 1 } }
@@ -113,7 +113,7 @@ extension CaseInsensitiveText {
   private static let translate = function("translate(citext, citext, text) text") {
     a, context throws(EngineError) in
     guard case .scalar(let body)? = builtin("translate", 3) else { return .null }
-    let lower = try body([a[0], .text(folded(a[1].bytes)), a[2]], &context)
+    let lower = try body([a[0], .text(CaseMapping.folded(a[1].bytes)), a[2]], &context)
     return try body([lower, .text(a[1].bytes.map { ASCII.uppercased($0) }), a[2]], &context)
   }
 }

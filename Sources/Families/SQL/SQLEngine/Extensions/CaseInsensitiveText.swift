@@ -3,15 +3,13 @@ import RegularExpressions
 
 /// citext: the case-insensitive text type.
 ///
-/// Ordering, equality, and keys use the lowercased text (``folded(_:)``).
+/// Ordering, equality, and keys use the lowercased text (``CaseMapping.folded(_:)``).
 ///
 /// **Source:** PostgreSQL 15, manual, "citext".
 enum CaseInsensitiveText {
   static let bundle = BundledExtension(
     name: "citext", version: "1.6", comment: "data type for case-insensitive character strings",
     functions: functions + derivedFunctions, operators: patterns + patternOrder, types: [.citext])
-
-  static func folded(_ text: [UInt8]) -> [UInt8] { text.map { ASCII.lowercased($0) } }
 
   private static func search(_ a: [SQLValue], _ context: inout EvaluationContext)
     throws(EngineError) -> [RegularExpression.Match]
@@ -45,11 +43,11 @@ enum CaseInsensitiveText {
     [
       function("strpos(citext, citext) int4") { a, _ in
         let matchOffset = StringFunctions.offset(
-          of: folded(a[1].bytes), in: folded(a[0].bytes), from: 0)
+          of: CaseMapping.folded(a[1].bytes), in: CaseMapping.folded(a[0].bytes), from: 0)
         return .int(matchOffset.map { UTF8Text.characterCount(Array(a[0].bytes[..<$0])) + 1 } ?? 0)
       },
       function("replace(citext, citext, citext) text") { a, _ in
-        let (text, part) = (folded(a[0].bytes), folded(a[1].bytes))
+        let (text, part) = (CaseMapping.folded(a[0].bytes), CaseMapping.folded(a[1].bytes))
         guard !part.isEmpty else { return .text(a[0].bytes) }
         var result: [UInt8] = []
         var start = 0

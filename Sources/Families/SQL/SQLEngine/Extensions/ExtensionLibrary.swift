@@ -1,21 +1,15 @@
 /// The registry of bundled extensions and their functions, operators, and types.
 enum ExtensionLibrary {
-  /// A function or operator, with the name of the extension that provides it.
-  struct Part<Definition: Sendable>: Sendable {
-    var owner: String
-    var definition: Definition
-  }
-
   static func named(_ name: String) -> BundledExtension? { byName[name] }
 
   /// All bundled extensions, sorted by name.
   static var all: [BundledExtension] { byName.keys.sorted().compactMap { byName[$0] } }
 
-  static func functions(named name: String) -> [Part<FunctionDefinition>] {
+  static func functions(named name: String) -> [ExtensionMember<FunctionDefinition>] {
     functionsByName[name] ?? []
   }
 
-  static func operators(named name: String) -> [Part<OperatorDefinition>] {
+  static func operators(named name: String) -> [ExtensionMember<OperatorDefinition>] {
     operatorsByName[name] ?? []
   }
 
@@ -40,14 +34,14 @@ enum ExtensionLibrary {
   private static let byName: [String: BundledExtension] = Dictionary(
     uniqueKeysWithValues: list.map { ($0.name, $0) })
 
-  private static let functionsByName: [String: [Part<FunctionDefinition>]] = Dictionary(
+  private static let functionsByName: [String: [ExtensionMember<FunctionDefinition>]] = Dictionary(
     grouping: list.flatMap { bundle in
-      bundle.functions.map { Part(owner: bundle.name, definition: $0) }
+      bundle.functions.map { ExtensionMember(owner: bundle.name, definition: $0) }
     }, by: \.definition.name)
 
-  private static let operatorsByName: [String: [Part<OperatorDefinition>]] = Dictionary(
+  private static let operatorsByName: [String: [ExtensionMember<OperatorDefinition>]] = Dictionary(
     grouping: list.flatMap { bundle in
-      bundle.operators.map { Part(owner: bundle.name, definition: $0) }
+      bundle.operators.map { ExtensionMember(owner: bundle.name, definition: $0) }
     }, by: \.definition.name)
 
   private static let typeOwners: [TypeID: String] = {

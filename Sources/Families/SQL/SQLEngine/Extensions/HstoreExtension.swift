@@ -137,7 +137,7 @@ enum HstoreExtension {
     let changes = try store(a[1])
     for (index, field) in row.fields.enumerated() {
       guard let pair = changes[Array(field.name.utf8)] else { continue }
-      row.values[index] = try TableFunctions.parsed(pair.value, as: field.type, &context)
+      row.values[index] = try TextForm.parsed(pair.value, as: field.type, &context)
     }
     return .record(row)
   }

@@ -33,7 +33,7 @@ struct LabelQuery {
       }
     }
 
-    func matches(_ label: LabelTreeExtension.Label) -> Bool {
+    func matches(_ label: LabelPath.Label) -> Bool {
       let label = ignoresCase ? label.map { ASCII.lowercased($0) } : Array(label)
       let text = ignoresCase ? text.map { ASCII.lowercased($0) } : text
       guard isWord else { return isPrefix ? label.starts(with: text) : label == text }
@@ -63,7 +63,7 @@ struct LabelQuery {
       return Array(prefix.utf8) + variants.map(\.formatted).joined(separator: [124]) + suffix.utf8
     }
 
-    func matches(_ label: LabelTreeExtension.Label) -> Bool {
+    func matches(_ label: LabelPath.Label) -> Bool {
       variants.isEmpty || variants.contains { $0.matches(label) } != isNegated
     }
   }
@@ -112,7 +112,7 @@ struct LabelQuery {
 
   /// Matches by tracking the set of reachable label positions after each level, which avoids
   /// exponential backtracking.
-  func matches(_ labels: [LabelTreeExtension.Label], _ budget: StatementBudget)
+  func matches(_ labels: [LabelPath.Label], _ budget: StatementBudget)
     throws(EngineError) -> Bool
   {
     var reached: Set<Int> = [0]

@@ -72,7 +72,7 @@ struct LabelTextQuery {
     }
   }
 
-  func matches(_ labels: [LabelTreeExtension.Label]) -> Bool {
+  func matches(_ labels: [LabelPath.Label]) -> Bool {
     func holds(_ node: Node) -> Bool {
       switch node {
       case .word(let word): labels.contains { word.matches($0) }

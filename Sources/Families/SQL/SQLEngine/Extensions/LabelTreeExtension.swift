@@ -9,29 +9,11 @@ enum LabelTreeExtension {
     name: "ltree", version: "1.2", comment: "data type for hierarchical tree-like structures",
     functions: functions, operators: operators, types: [.ltree, .lquery, .ltxtquery])
 
-  typealias Label = ArraySlice<UInt8>
-
-  static func labels(_ value: SQLValue) -> [Label] {
+  static func labels(_ value: SQLValue) -> [LabelPath.Label] {
     value.bytes.isEmpty ? [] : value.bytes.split(separator: 46, omittingEmptySubsequences: false)
   }
 
-  /// - Throws: 42601 if `text` is not a valid label path.
-  static func parse(_ text: [UInt8]) throws(EngineError) -> [UInt8] {
-    var position = 0
-    for label in text.isEmpty ? [] : text.split(separator: 46, omittingEmptySubsequences: false) {
-      position += label.count
-      guard !label.isEmpty else {
-        throw .sql(.syntaxError, "ltree syntax error at character \(position + 1)")
-      }
-      if let wrong = label.firstIndex(where: { !ASCII.isWord($0) && $0 < 0x80 }) {
-        throw .sql(.syntaxError, "ltree syntax error at character \(wrong + 1)")
-      }
-      position += 1
-    }
-    return text
-  }
-
-  private static func path(_ labels: some Collection<Label>) -> SQLValue {
+  private static func path(_ labels: some Collection<LabelPath.Label>) -> SQLValue {
     .text(Array(labels.joined(separator: [46])))
   }
 
@@ -97,7 +79,7 @@ enum LabelTreeExtension {
     function("index(ltree, ltree) int4") { a, _ in find(a, from: 0) },
     function("index(ltree, ltree, int4) int4") { a, _ in find(a, from: a[2].position) },
     function("text2ltree(text) ltree") { a, _ throws(EngineError) in
-      .text(try parse(a[0].bytes))
+      .text(try LabelPath.parse(a[0].bytes))
     },
     function("ltree2text(ltree) text") { a, _ in a[0] },
     function("lca(ltree[]) ltree") { a, _ throws(EngineError) in
@@ -123,10 +105,10 @@ enum LabelTreeExtension {
       },
       operation("ltree || ltree = ltree") { a, _ in path(labels(a[0]) + labels(a[1])) },
       operation("ltree || text = ltree") { a, _ throws(EngineError) in
-        path(labels(a[0]) + labels(.text(try parse(a[1].bytes))))
+        path(labels(a[0]) + labels(.text(try LabelPath.parse(a[1].bytes))))
       },
       operation("text || ltree = ltree") { a, _ throws(EngineError) in
-        path(labels(.text(try parse(a[0].bytes))) + labels(a[1]))
+        path(labels(.text(try LabelPath.parse(a[0].bytes))) + labels(a[1]))
       },
       operation("ltree ~ lquery = bool") { a, context throws(EngineError) in
         .bool(try LabelQuery(parsing: a[1].bytes).matches(labels(a[0]), context.budget))

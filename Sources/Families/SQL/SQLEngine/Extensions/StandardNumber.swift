@@ -8,12 +8,6 @@ import SQLSyntax
 /// EAN-13 types are not implemented, because their hyphenation depends on agency tables. Weak mode
 /// is also missing.
 enum StandardNumber {
-  static let bundle = BundledExtension(
-    name: "isn", version: "1.2",
-    comment: "data types for international product numbering standards",
-    types: [.issn, .issn13, .upc],
-    notice: "extension \"isn\" provides only the types issn, issn13 and upc, and no functions")
-
   private static let issnPrefix = Array("977".utf8)
   private static let zero = UInt8(ascii: "0")
 

@@ -44,18 +44,11 @@ enum TableFunctions {
         var evaluation = queries.session.evaluation
         return try body(a, types, queries).map { row throws(EngineError) in
           try zip(row, types).map { (text, type) throws(EngineError) in
-            try parsed(text, as: type, &evaluation)
+            try TextForm.parsed(text, as: type, &evaluation)
           }
         }
       }
     }
-  }
-
-  static func parsed(_ text: [UInt8]?, as type: SQLType, _ context: inout EvaluationContext)
-    throws(EngineError) -> SQLValue
-  {
-    guard let text else { return .null }
-    return try TextForm.parse(text, as: type, &context)
   }
 
   /// Groups consecutive rows that have the same first column.

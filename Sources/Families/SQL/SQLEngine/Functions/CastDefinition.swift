@@ -1,16 +1,5 @@
 import EngineAPI
 
-/// The contexts in which a cast may be applied, as in `pg_cast.castcontext`.
-enum CoercionContext: Int, Comparable, Sendable {
-  /// Applied automatically in any context, including operands and arguments.
-  case implicit = 0
-  /// Applied automatically only when a value is assigned to a column.
-  case assignment = 1
-  /// Applied only by CAST or `::`.
-  case explicit = 2
-
-  static func < (a: CoercionContext, b: CoercionContext) -> Bool { a.rawValue < b.rawValue }
-}
 
 /// Converts a value to a target type and applies its type modifier.
 /// - Parameter isExplicit: an explicit cast truncates an overlong value; an implicit cast rejects

@@ -63,7 +63,7 @@ enum Casts {
         let exact = Int64(exactly: whole)
       else { throw .outOfRange(title) }
       number = exact
-    case .numeric(let decimal): number = try integer(decimal, title)
+    case .numeric(let decimal): number = try Numeric.integer(decimal, title)
     case .text(let text):
       number = Int64(Int8(bitPattern: text.first ?? 0))
     case .bits(let bits):
@@ -73,21 +73,12 @@ enum Casts {
       number =
         target == .int8
         ? Int64(bitPattern: pattern) : Int64(Int32(truncatingIfNeeded: Int64(bitPattern: pattern)))
-    case .jsonb(.number(let decimal)): number = try integer(decimal, title)
+    case .jsonb(.number(let decimal)): number = try Numeric.integer(decimal, title)
     case .jsonb(let node): throw jsonMismatch(node, title)
     default: return value
     }
     guard range.contains(number) else { throw .outOfRange(title) }
     return .int(number)
-  }
-
-  static func integer(_ decimal: Numeric, _ title: String) throws(EngineError) -> Int64 {
-    if decimal.isNaN { throw .sql(.featureNotSupported, "cannot convert NaN to \(title)") }
-    if decimal.decimal == nil {
-      throw .sql(.featureNotSupported, "cannot convert infinity to \(title)")
-    }
-    guard let number = decimal.int64 else { throw .outOfRange(title) }
-    return number
   }
 
   private static func jsonMismatch(_ node: JSONNode, _ title: String) -> EngineError {
@@ -116,19 +107,11 @@ enum Casts {
         throw .sql(.numericValueOutOfRange, "value out of range: underflow")
       }
       return .double(Double(narrow))
-    case .numeric(let decimal): return .double(try float(decimal, isReal: isReal))
-    case .jsonb(.number(let decimal)): return .double(try float(decimal, isReal: isReal))
+    case .numeric(let decimal): return .double(try Numeric.float(decimal, isReal: isReal))
+    case .jsonb(.number(let decimal)): return .double(try Numeric.float(decimal, isReal: isReal))
     case .jsonb(let node): throw jsonMismatch(node, isReal ? "real" : "double precision")
     default: return value
     }
-  }
-
-  static func float(_ decimal: Numeric, isReal: Bool) throws(EngineError) -> Double {
-    guard decimal.decimal != nil else { return decimal.double }
-    let double = decimal.double
-    let isLost = !double.isFinite || double == 0 && decimal.signum != 0
-    return isReal || isLost || decimal.decimal?.digits.count ?? 0 > 4
-      ? try ScalarText.parseDouble(decimal.text, isReal: isReal) : double
   }
 
   private static func numeric(_ value: SQLValue, from source: TypeID) throws(EngineError)

@@ -1,46 +1,6 @@
 import EngineAPI
 import SQLSyntax
 
-/// A catalog lookup made by a SQL function, such as for a definition, a name, or a privilege.
-enum CatalogQuery: Sendable {
-  enum RoutinePart: Sendable {
-    case definition, arguments, identityArguments, result, body
-    /// The default of a parameter, counted from 1.
-    case argumentDefault(Int)
-  }
-
-  case viewDefinition(UInt32, Deparser.Style, wrapColumn: Int = 0)
-  case expression(StoredExpression, Deparser.Style)
-  case indexDefinition(UInt32, column: Int, Deparser.Style)
-  case constraintDefinition(UInt32, Deparser.Style)
-  case serialSequence(table: String, column: String)
-  case comment(UInt32, subID: Int)
-  /// Large objects are numbered independently of all other objects.
-  case largeObjectComment(UInt32)
-  case isVisible(UInt32)
-  case searchObjectIsVisible(UInt32)
-  case typeIsVisible(UInt32)
-  case functionIsVisible(UInt32)
-  case roleName(UInt32)
-  case schema(String)
-  case role(String)
-  case schemas(withImplicit: Bool)
-  case routineText(UInt32, RoutinePart)
-  /// Resolves a function name for regproc, or a name with parameter types for regprocedure.
-  case routine(String, withTypes: Bool)
-  case routineName(UInt32, withTypes: Bool)
-  case triggerDefinition(UInt32, Deparser.Style)
-  case statisticsDefinition(UInt32, keysOnly: Bool)
-  case isPublishable(UInt32)
-  case ruleDefinition(UInt32, Deparser.Style)
-  case partitionKey(UInt32)
-  /// A relation and its partitioned ancestors.
-  case partitionAncestors(UInt32)
-  /// The total size of all tables, in bytes.
-  case databaseSize
-  case privilege(PrivilegeQuery)
-}
-
 /// The system information functions that query the catalog.
 ///
 /// **Source:** PostgreSQL 15, manual, "System Information Functions and Operators".
@@ -69,26 +29,26 @@ enum CatalogFunctions {
     _ signature: String, volatility: Volatility = .stable,
     _ makeQuery: @escaping @Sendable ([SQLValue]) -> CatalogQuery
   ) -> FunctionDefinition {
-    let body: ScalarBody = { a, context throws(EngineError) in
-      try context.catalog.evaluate(makeQuery(a), &context)
+    let body: ScalarBody = inSession { a, session, context throws(EngineError) in
+      try session.access.evaluate(makeQuery(a), &context)
     }
     return definition(signature, isStrict: true, volatility, .catalogLookup(body))
   }
 
   private static func viewByName(_ signature: String) -> FunctionDefinition {
-    let body: ScalarBody = { a, context throws(EngineError) in
+    let body: ScalarBody = inSession { a, session, context throws(EngineError) in
       let view = try RegistryNames.id(of: string(a[0]), as: .regclass, &context)
       let makeQuery = CatalogQuery.viewDefinition(view, a.count > 1 ? style(a[1]) : .catalog)
-      return try context.catalog.evaluate(makeQuery, &context)
+      return try session.access.evaluate(makeQuery, &context)
     }
     return definition(signature, isStrict: true, .stable, .catalogLookup(body))
   }
 
   private static func expression(_ signature: String) -> FunctionDefinition {
-    let body: ScalarBody = { a, context throws(EngineError) in
+    let body: ScalarBody = inSession { a, session, context throws(EngineError) in
       guard let stored = StoredExpression(string(a[0])) else { return a[0] }
       let makeQuery = CatalogQuery.expression(stored, a.count > 2 ? style(a[2]) : .catalog)
-      return try context.catalog.evaluate(makeQuery, &context)
+      return try session.access.evaluate(makeQuery, &context)
     }
     return definition(signature, isStrict: true, .stable, .catalogLookup(body))
   }
@@ -141,12 +101,13 @@ enum CatalogFunctions {
       .comment(id($0[0]), subID: Int($0[1].integer))
     },
     unaryLookup("obj_description(oid) text") { .comment(id($0), subID: 0) },
-    function("obj_description(oid, name) text", .stable) { a, context throws(EngineError) in
+    systemFunction("obj_description(oid, name) text", .stable) {
+      a, session, context throws(EngineError) in
       let (object, name) = (id(a[0]), a[1].string)
       let table = SystemTables.id(of: name, in: Catalog.systemSchema)
       let builtin = SystemTables.builtinComments.first { $0.id == object && $0.catalog == table }
       if let builtin { return .text(builtin.text) }
-      return try context.catalog.evaluate(
+      return try session.access.evaluate(
         name == "pg_largeobject" ? .largeObjectComment(object) : .comment(object, subID: 0),
         &context)
     },

@@ -5,16 +5,9 @@ import Collations
 enum CollationFunctions {
   private static let mapping = CaseMapping(rules: .root)
 
-  /// Whether an expression was bound by a release that used the functions named `… root`.
-  static func areLegacy(in expression: BoundExpression) -> Bool {
-    if case .call(let call) = expression, call.name.hasSuffix(" root") { return true }
-    return expression.children.contains(where: areLegacy)
-  }
-
   static let functions: [FunctionDefinition] = [
-    function("pg_collation_is_visible(oid) bool", .stable) { a, context in
-      let collations = (context.catalog as? SessionAccess)?.session.collations
-      return collations?.isVisible(ObjectID(truncatingIfNeeded: a[0].integer)).map(SQLValue.bool)
+    systemFunction("pg_collation_is_visible(oid) bool", .stable) { a, session, _ in
+      session.collations.isVisible(ObjectID(truncatingIfNeeded: a[0].integer)).map(SQLValue.bool)
         ?? .null
     },
     function("collate root(text) text") { a, _ in a[0] },

@@ -17,7 +17,9 @@ enum ColumnSizeFunctions {
   ]
 
   /// The body of one of the functions for a table's column; nil for any other function.
-  static func body(of name: String, for attribute: Int, of table: Relation, _ session: SQLSession)
+  static func body(
+    of name: String, for attribute: Int, of table: Relation, _ session: any StorageContext
+  )
     -> ScalarBody?
   {
     guard functions.contains(where: { $0.name == name }) else { return nil }

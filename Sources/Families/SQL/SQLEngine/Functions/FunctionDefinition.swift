@@ -42,14 +42,9 @@ protocol RowProducer {
   /// the set.
   /// - Returns: nil if the producer does not support columnar output.
   mutating func nextColumn(count: Int) -> ColumnVector?
-
-  /// All rows at once, if producing them needs the running statement; otherwise nil.
-  func rows(in context: ExecutionContext) throws(EngineError) -> [[SQLValue]]?
 }
 
 extension RowProducer {
-  func rows(in context: ExecutionContext) throws(EngineError) -> [[SQLValue]]? { nil }
-
   mutating func nextColumn(count: Int) -> ColumnVector? { nil }
 }
 
@@ -96,4 +91,14 @@ struct FunctionDefinition: Sendable {
   var volatility: Volatility
   var implementation: Implementation
   var vectorBody: VectorBody?
+}
+
+extension CallTypes {
+  /// The collation that a call has derived from its arguments; nil for the default.
+  var collation: Collation? { arguments.first { $0.collation != nil }?.collation?.ofColumn }
+
+  /// The ID for comparing the elements of an argument.
+  func order(of array: SQLArray) -> TypeID {
+    SQLType(array.elementType).collated(collation).comparedAs
+  }
 }

@@ -13,14 +13,6 @@ enum FunctionRegistry {
     Dictionary(grouping: FunctionTables.all.flatMap { $0 }, by: \.name)
 }
 
-/// The registry of built-in operators, by name.
-enum OperatorRegistry {
-  static func overloads(of name: String) -> [OperatorDefinition] { byName[name] ?? [] }
-
-  private static let byName: [String: [OperatorDefinition]] =
-    Dictionary(grouping: OperatorTables.all.flatMap { $0 }, by: \.name)
-}
-
 /// The function tables that make up ``FunctionRegistry``, one per category.
 enum FunctionTables {
   static var all: [[FunctionDefinition]] {
@@ -41,21 +33,6 @@ enum FunctionTables {
       CatalogFunctions.functions, HashFunctions.functions, RelationFunctions.functions,
       InformationFunctions.functions, UsageFunctions.functions, AccessListFunctions.functions,
       IndexPropertyFunctions.functions, ObjectFunctions.functions,
-    ]
-  }
-}
-
-/// The tables that make up ``OperatorRegistry``.
-enum OperatorTables {
-  static var all: [[OperatorDefinition]] {
-    [
-      IntegerOperators.operators, NumericOperators.operators, ComparisonOperators.operators,
-      StringOperators.operators, DateTimeOperators.operators, RangeFunctions.operators,
-      ArrayOperators.operators,
-      JSONOperators.operators, JSONPathFunctions.operators,
-      BitFunctions.operators, RegularExpressionFunctions.operators,
-      TextSearchFunctions.operators, NetworkFunctions.operators, GeometricFunctions.operators,
-      SlotFunctions.operators, MoneyFunctions.operators, AccessListFunctions.operators,
     ]
   }
 }

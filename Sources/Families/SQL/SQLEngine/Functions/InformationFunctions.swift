@@ -75,10 +75,10 @@ enum InformationFunctions {
           && session.catalog.objects[id] != nil)
     },
     sessionFunction("pg_postmaster_start_time() timestamptz") { _, session in
-      .int(session.database.openedMicroseconds - SQLSession.epochMicroseconds)
+      .int(session.database.openedMicroseconds - DateTimeText.epochMicroseconds)
     },
     sessionFunction("pg_conf_load_time() timestamptz") { _, session in
-      .int(session.database.openedMicroseconds - SQLSession.epochMicroseconds)
+      .int(session.database.openedMicroseconds - DateTimeText.epochMicroseconds)
     },
     sessionFunction("current_query() text", .volatile) { _, session in
       .text(session.activity.query)
@@ -99,9 +99,8 @@ enum InformationFunctions {
   {
     let names = columns.map(\.key)
     let outputs = columns.map { FunctionDefinition.Output(name: $0.key, type: $0.value) }
-    return setFunction("\(name)() setof record", outputs: outputs, .stable) { _, _, context in
-      let session = (context.catalog as? SessionAccess)?.session
-      return ListProducer(session.map { CatalogReader(session: $0).rows(of: name, names) } ?? [])
+    return systemSetFunction("\(name)() setof record", outputs: outputs, .stable) { _, session, _ in
+      ListProducer(CatalogReader(session: session).rows(of: name, names))
     }
   }
 }

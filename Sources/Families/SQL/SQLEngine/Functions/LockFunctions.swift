@@ -18,12 +18,14 @@ struct AdvisoryLock: Equatable, Sendable {
 
 /// Functions for advisory locks, sleeping, and information about the current transaction.
 enum LockFunctions {
-  private static func sleep(seconds: Double, _ context: inout EvaluationContext)
+  private static func sleep(
+    seconds: Double, _ session: SQLSession, _ context: inout EvaluationContext
+  )
     throws(EngineError) -> SQLValue
   {
     let milliseconds =
       seconds > 0 ? Int64(min((seconds * 1e6).rounded() / 1000, 1e15).rounded(.up)) : 0
-    if try !context.catalog.sleep(milliseconds: milliseconds) {
+    if try !session.access.sleep(milliseconds: milliseconds) {
       context.notices.append(
         "pg_sleep does not advance time here; use \\clock, which affects all sessions")
     }
@@ -46,22 +48,22 @@ enum LockFunctions {
               keys: a.map(\.integer), isShared: isShared, isTransactionLevel: isOfTransaction)
           }
           result.append(
-            function("pg_advisory_\(scope)lock\(suffix)(\(keys)) void", .volatile) {
-              a, context throws(EngineError) in
-              _ = try context.catalog.takeLock(lock(a), waits: true)
+            systemFunction("pg_advisory_\(scope)lock\(suffix)(\(keys)) void", .volatile) {
+              a, session, _ throws(EngineError) in
+              _ = try session.access.takeLock(lock(a), waits: true)
               return .text("")
             })
           result.append(
-            function("pg_try_advisory_\(scope)lock\(suffix)(\(keys)) bool", .volatile) {
-              a, context throws(EngineError) in
-              .bool(try context.catalog.takeLock(lock(a), waits: false))
+            systemFunction("pg_try_advisory_\(scope)lock\(suffix)(\(keys)) bool", .volatile) {
+              a, session, _ throws(EngineError) in
+              .bool(try session.access.takeLock(lock(a), waits: false))
             })
         }
         result.append(
-          function("pg_advisory_unlock\(suffix)(\(keys)) bool", .volatile) {
-            a, context throws(EngineError) in
+          systemFunction("pg_advisory_unlock\(suffix)(\(keys)) bool", .volatile) {
+            a, session, context throws(EngineError) in
             let lock = AdvisoryLock(keys: a.map(\.integer), isShared: isShared)
-            let isHeld = try context.catalog.releaseLock(lock)
+            let isHeld = session.access.releaseLock(lock)
             if !isHeld {
               context.notices.append(
                 .warning("you don't own a lock of type \(isShared ? "ShareLock" : "ExclusiveLock")")
@@ -75,40 +77,34 @@ enum LockFunctions {
   }()
 
   private static let others: [FunctionDefinition] = [
-    function("pg_advisory_unlock_all() void", .volatile) { _, context throws(EngineError) in
-      try context.catalog.releaseAllLocks()
+    systemFunction("pg_advisory_unlock_all() void", .volatile) {
+      _, session, _ throws(EngineError) in
+      session.access.releaseAllLocks()
       return .text("")
     },
-    function("pg_sleep(float8) void", .volatile) { a, context throws(EngineError) in
-      try sleep(seconds: a[0].double, &context)
+    systemFunction("pg_sleep(float8) void", .volatile) { a, session, context throws(EngineError) in
+      try sleep(seconds: a[0].double, session, &context)
     },
-    function("pg_sleep_for(interval) void", .volatile) { a, context throws(EngineError) in
+    systemFunction("pg_sleep_for(interval) void", .volatile) {
+      a, session, context throws(EngineError) in
       let now = context.readClock()
       let end = try IntervalMath.add(a[0].interval, to: now, in: context.settings.timeZone)
-      return try sleep(seconds: (Double(end) - Double(now)) / 1e6, &context)
+      return try sleep(seconds: (Double(end) - Double(now)) / 1e6, session, &context)
     },
-    function("pg_sleep_until(timestamptz) void", .volatile) { a, context throws(EngineError) in
-      try sleep(seconds: (Double(a[0].integer) - Double(context.readClock())) / 1e6, &context)
+    systemFunction("pg_sleep_until(timestamptz) void", .volatile) {
+      a, session, context throws(EngineError) in
+      try sleep(
+        seconds: (Double(a[0].integer) - Double(context.readClock())) / 1e6, session, &context)
     },
     function("pg_trigger_depth() int4", .stable) { _, context in
       .int(context.catalog.sessionInfo("trigger_depth").flatMap { Int($0) } ?? 0)
     },
-    function("pg_backend_pid() int4", .stable) { _, context in
-      .int(Int64(context.catalog.sessionNumber))
+    systemFunction("pg_backend_pid() int4", .stable) { _, session, _ in
+      .int(Int64(session.access.sessionNumber))
     },
-    function("txid_current() int8", .stable) { _, context throws(EngineError) in
-      try context.refuseDuringRecovery("pg_current_xact_id()")
-      return .int(context.catalog.transactionNumber)
+    systemFunction("txid_current() int8", .stable) { _, session, _ throws(EngineError) in
+      try session.refuseDuringRecovery("pg_current_xact_id()")
+      return .int(session.access.transactionNumber)
     },
   ]
-}
-
-extension CatalogAccess {
-  func takeLock(_ lock: AdvisoryLock, waits: Bool) throws(EngineError) -> Bool {
-    throw .unsupported("an advisory lock outside of a session")
-  }
-  func releaseLock(_ lock: AdvisoryLock) throws(EngineError) -> Bool { false }
-  func releaseAllLocks() throws(EngineError) {}
-  var sessionNumber: Int { 0 }
-  var transactionNumber: Int64 { 0 }
 }

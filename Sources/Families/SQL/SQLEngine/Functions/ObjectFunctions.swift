@@ -10,7 +10,8 @@ enum ObjectFunctions {
     sessionFunction("pg_describe_object(oid, oid, int4) text") { a, session in
       CatalogReader.optional(
         part(a, session).map { session.describer.describe($0) }
-          ?? session.describer.describeLibraryObject(a[1].objectID, in: a[0].objectID))
+          ?? CatalogReader(session: session).describeLibraryObject(a[1].objectID, in: a[0].objectID)
+      )
     },
     identify,
   ]

@@ -6,7 +6,7 @@ import SQLSyntax
 struct QueryingRows: RowProducer {
   let compute: (InnerQueries) throws(EngineError) -> [[SQLValue]]
 
-  func rows(in context: ExecutionContext) throws(EngineError) -> [[SQLValue]]? {
+  func rows(in context: ExecutionContext) throws(EngineError) -> [[SQLValue]] {
     try compute(InnerQueries(context: context))
   }
 
@@ -19,7 +19,7 @@ struct QueryingRows: RowProducer {
 struct InnerQueries {
   let context: ExecutionContext
 
-  var session: SQLSession { context.session }
+  var session: any RunContext { context.session }
 
   func plan(_ text: [UInt8]) throws(EngineError) -> PreparedPlan {
     do throws(EngineError) {

@@ -1,23 +1,6 @@
 import EngineAPI
 import SQLSyntax
 
-/// Defines a function that reads session state. Outside a session, it returns NULL.
-func sessionFunction(
-  _ signature: String, _ volatility: Volatility = .stable,
-  _ body: @escaping @Sendable ([SQLValue], SQLSession) throws(EngineError) -> SQLValue?
-) -> FunctionDefinition {
-  let asking: ScalarBody = { a, context throws(EngineError) in
-    guard let session = (context.catalog as? SessionAccess)?.session else { return .null }
-    return try body(a, session) ?? .null
-  }
-  return definition(signature, isStrict: true, volatility, .catalogLookup(asking))
-}
-
-extension SQLValue {
-  /// The value of an `oid`, or of an OID alias type such as `regclass`.
-  var objectID: ObjectID { ObjectID(truncatingIfNeeded: integer) }
-}
-
 /// Functions that report a relation's size, partitions, and updatability.
 ///
 /// **Source:** PostgreSQL 15, manual, "System Administration Functions".
@@ -63,15 +46,14 @@ enum RelationFunctions {
       }
       return CatalogReader.id(root.id)
     },
-    setFunction(
+    systemSetFunction(
       "pg_partition_tree(regclass) setof record",
       outputs: [
         .init(name: "relid", type: .regclass), .init(name: "parentrelid", type: .regclass),
         .init(name: "isleaf", type: .bool), .init(name: "level", type: .int4),
       ], .volatile
-    ) { a, _, context in
-      let catalog = (context.catalog as? SessionAccess)?.session.catalog
-      return ListProducer(catalog.map { partitionTree(a[0].objectID, $0) } ?? [])
+    ) { a, session, _ in
+      ListProducer(partitionTree(a[0].objectID, session.catalog))
     },
   ]
 

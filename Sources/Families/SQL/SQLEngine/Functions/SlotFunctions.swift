@@ -17,55 +17,48 @@ enum SlotRequest: Sendable {
 enum SlotFunctions {
   static let functions: [FunctionDefinition] = slots + changes + [difference]
 
-  static let operators: [OperatorDefinition] = [
-    operation("pg_lsn - pg_lsn = numeric") { a, _ throws(EngineError) in try distance(a) }
-  ]
-
-  private static func distance(_ a: [SQLValue]) throws(EngineError) -> SQLValue {
-    .numeric(try Numeric.subtract(Numeric(a[0].integer), Numeric(a[1].integer)))
-  }
-
   private static let slots: [FunctionDefinition] = [
-    setFunction(
+    systemSetFunction(
       "pg_create_logical_replication_slot("
         + "slot_name:name, plugin:name, temporary:bool, twophase:bool) setof record",
       outputs: [.init(name: "slot_name", type: .name), .init(name: "lsn", type: .lsn)], .volatile,
       defaults: [.bool(false), .bool(false)]
-    ) { a, _, context throws(EngineError) in
+    ) { a, session, context throws(EngineError) in
       if a[2].boolean { throw .unsupported("a temporary replication slot") }
       if a[3].boolean { throw .unsupported("decoding of prepared transactions") }
       let request = SlotRequest.create(name: a[0].string, plugin: a[1].string)
-      return ListProducer(try context.catalog.use(request, &context))
+      return ListProducer(try session.access.use(request, &context))
     },
-    function("pg_drop_replication_slot(name) void", .volatile) { a, context throws(EngineError) in
-      _ = try context.catalog.use(.drop(name: a[0].string), &context)
+    systemFunction("pg_drop_replication_slot(name) void", .volatile) {
+      a, session, context throws(EngineError) in
+      _ = try session.access.use(.drop(name: a[0].string), &context)
       return .text("")
     },
-    setFunction(
+    systemSetFunction(
       "pg_replication_slot_advance(slot_name:name, upto_lsn:pg_lsn) setof record",
       outputs: [.init(name: "slot_name", type: .name), .init(name: "end_lsn", type: .lsn)],
       .volatile
-    ) { a, _, context throws(EngineError) in
+    ) { a, session, context throws(EngineError) in
       let lsn = UInt64(bitPattern: a[1].integer)
       if lsn == 0 { throw .sql(.invalidParameterValue, "invalid target WAL LSN") }
       return ListProducer(
-        try context.catalog.use(.advance(name: a[0].string, to: lsn), &context))
+        try session.access.use(.advance(name: a[0].string, to: lsn), &context))
     },
   ]
 
   /// The get and peek functions, each with and without output plugin options.
   private static let changes = ["get", "peek"].flatMap { verb in
     ["", ", variadic options:text[]"].map { options in
-      setFunction(
+      systemSetFunction(
         "pg_logical_slot_\(verb)_changes("
           + "slot_name:name, upto_lsn:pg_lsn, upto_nchanges:int4\(options)) setof record",
         outputs: [
           .init(name: "lsn", type: .lsn), .init(name: "xid", type: .xid),
           .init(name: "data", type: .text),
         ], strict: false, .volatile
-      ) { a, _, context throws(EngineError) in
+      ) { a, session, context throws(EngineError) in
         let request = try request(a, isConsuming: verb == "get")
-        return ListProducer(try context.catalog.use(request, &context))
+        return ListProducer(try session.access.use(request, &context))
       }
     }
   }
@@ -88,13 +81,6 @@ enum SlotFunctions {
   }
 
   private static let difference = function("pg_wal_lsn_diff(pg_lsn, pg_lsn) numeric") {
-    a, _ throws(EngineError) in try distance(a)
+    a, _ throws(EngineError) in try SystemOperators.lsnDistance(a)
   }
-}
-
-extension CatalogAccess {
-  func use(_ request: SlotRequest, _ context: inout EvaluationContext) throws(EngineError)
-    -> [[SQLValue]]
-  { throw .unsupported("a replication slot outside of a session") }
-  var logEndLSN: UInt64 { 0 }
 }

@@ -6,12 +6,12 @@ enum SnapshotFunctions {
     family("pg", "xid8", value: { FullTransactionID.value($0) }, id: { FullTransactionID.id($0) })
       + family("txid", "int8", value: { .int(Int64(bitPattern: $0)) }) { UInt64(bitPattern: $0) }
       + [
-        function("pg_current_xact_id() xid8", .stable) { _, context throws(EngineError) in
-          try context.refuseDuringRecovery("pg_current_xact_id()")
-          return FullTransactionID.value(UInt64(context.catalog.transactionNumber))
+        systemFunction("pg_current_xact_id() xid8", .stable) { _, session, _ throws(EngineError) in
+          try session.refuseDuringRecovery("pg_current_xact_id()")
+          return FullTransactionID.value(UInt64(session.access.transactionNumber))
         },
-        function("pg_export_snapshot() text", .volatile) { _, context throws(EngineError) in
-          guard let session = (context.catalog as? SessionAccess)?.session else { return .null }
+        systemFunction("pg_export_snapshot() text", .volatile) {
+          _, session, _ throws(EngineError) in
           return .text(try ExportedSnapshots(session: session).export())
         },
       ]
@@ -23,7 +23,9 @@ enum SnapshotFunctions {
   ) -> [FunctionDefinition] {
     let type = prefix + "_snapshot"
     return [
-      function("\(prefix)_current_snapshot() \(type)", .stable) { _, context in current(context) },
+      systemFunction("\(prefix)_current_snapshot() \(type)", .stable) { _, session, _ in
+        current(session)
+      },
       function("\(type)_xmin(\(type)) \(number)") { a, _ throws(EngineError) in
         value(try SnapshotText(parsing: a[0].bytes).xmin)
       },
@@ -41,8 +43,7 @@ enum SnapshotFunctions {
   }
 
   /// The session's own transaction counts for `xmin`, but is not listed.
-  private static func current(_ context: EvaluationContext) -> SQLValue {
-    guard let session = (context.catalog as? SessionAccess)?.session else { return .null }
+  private static func current(_ session: SQLSession) -> SQLValue {
     let seen = session.visibility()
     let others = seen.snapshot.running.filter {
       $0 != seen.transactionID && seen.manager.topLevelID(of: $0) == $0

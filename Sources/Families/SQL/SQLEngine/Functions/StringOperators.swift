@@ -23,30 +23,13 @@ enum StringOperators {
     return .text(a + b)
   }
 
-  private static let joinedTexts: ScalarBody = { values, context throws(EngineError) in
+  static let joinedTexts: ScalarBody = { values, context throws(EngineError) in
     try joined(values[0].bytes, values[1].bytes, context.budget)
-  }
-
-  /// Rewrites `text || integer` as `text || integer::text`, which can be vectorized.
-  /// - Returns: nil if the call does not have that form.
-  static func rewriteIntegerConcatenation(_ call: BoundCall) -> BoundCall? {
-    guard call.isOperator, call.name == "||", call.types.result.id == .text,
-      let integerIndex = call.types.arguments.firstIndex(where: {
-        [.int2, .int4, .int8].contains($0.id)
-      })
-    else { return nil }
-    var joining = call
-    joining.arguments[integerIndex] = .cast(
-      call.arguments[integerIndex], to: SQLType(.text), isExplicit: true)
-    joining.types.arguments[integerIndex] = SQLType(.text)
-    joining.body = .scalar(joinedTexts)
-    joining.vectorBody = joinedColumns
-    return joining
   }
 
   /// Vectorized `||` for small batches. Large inputs use the scalar path, which checks each
   /// result's size.
-  private static func joinedColumns(
+  static func joinedColumns(
     _ columns: [ColumnVector], _ context: inout EvaluationContext
   ) throws(EngineError) -> ColumnVector? {
     guard case .texts(let left) = columns[0].storage, case .texts(let right) = columns[1].storage,

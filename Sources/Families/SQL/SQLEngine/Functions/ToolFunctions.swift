@@ -15,9 +15,10 @@ enum ToolFunctions {
   private static let infoFunctions: [FunctionDefinition] = [
     function("pg_tablespace_location(oid) text", .stable) { _, _ in .text("") },
     function("pg_jit_available() bool", .stable) { _, _ in .bool(false) },
-    function("acldefault(char, oid) aclitem[]", .stable) { a, context throws(EngineError) in
+    systemFunction("acldefault(char, oid) aclitem[]", .stable) {
+      a, session, context throws(EngineError) in
       let owner = UInt32(truncatingIfNeeded: a[1].integer)
-      let name = try context.catalog.evaluate(.roleName(owner), &context).bytes
+      let name = try session.access.evaluate(.roleName(owner), &context).bytes
       return defaultPrivileges(
         a[0].bytes.first ?? 0, of: AccessControl.itemName(String(decoding: name, as: UTF8.self)))
     },
@@ -47,13 +48,13 @@ enum ToolFunctions {
     ) { a, _, _ in
       ListProducer(a[0].array.elements.enumerated().map { [$0.element, .int($0.offset + 1)] })
     },
-    setFunction(
+    systemSetFunction(
       "pg_partition_ancestors(regclass) setof regclass",
       outputs: [.init(name: "relid", type: .regclass)], .stable
     ) {
-      a, _, context throws(EngineError) in
+      a, session, context throws(EngineError) in
       let id = UInt32(truncatingIfNeeded: a[0].integer)
-      let line = try context.catalog.evaluate(.partitionAncestors(id), &context)
+      let line = try session.access.evaluate(.partitionAncestors(id), &context)
       return ListProducer(line.array.elements.map { [$0] })
     },
   ]
@@ -95,12 +96,10 @@ enum ToolFunctions {
     ]
   }
 
-  private static let sizes: [FunctionDefinition] = [
-    function("pg_tablespace_size(oid) int8", .volatile, databaseSize),
-    function("pg_tablespace_size(name) int8", .volatile, databaseSize),
-  ]
-
-  @Sendable private static func databaseSize(
-    _ arguments: [SQLValue], _ context: inout EvaluationContext
-  ) throws(EngineError) -> SQLValue { try context.catalog.evaluate(.databaseSize, &context) }
+  private static let sizes: [FunctionDefinition] = ["oid", "name"].map { type in
+    systemFunction("pg_tablespace_size(\(type)) int8", .volatile) {
+      _, session, context throws(EngineError) in
+      try session.access.evaluate(.databaseSize, &context)
+    }
+  }
 }

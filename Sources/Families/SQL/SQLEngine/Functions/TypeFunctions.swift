@@ -22,8 +22,8 @@ enum TypeFunctions {
         "plpgsql_call_handler() language_handler",
         "heap_tableam_handler(internal) table_am_handler",
       ]
-      + IndexMethod.all.filter { $0.owner == nil }.map {
-        "\($0.handler)(internal) index_am_handler"
+      + ["bt", "hash", "gist", "gin", "spg", "brin"].map {
+        "\($0)handler(internal) index_am_handler"
       }
     let generic = [
       ("array_", "anyarray"), ("enum_", "anyenum"), ("range_", "anyrange"),
@@ -108,9 +108,4 @@ enum TypeFunctions {
       )
     }
   }
-}
-
-extension IndexMethod {
-  /// The name of the access method's handler function, as in `pg_am.amhandler`.
-  var handler: String { (["btree": "bt", "spgist": "spg"][name] ?? name) + "handler" }
 }

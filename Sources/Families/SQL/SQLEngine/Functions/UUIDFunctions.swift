@@ -22,7 +22,7 @@ enum UUIDFunctions {
     },
     function("uuid_extract_timestamp(uuid) timestamptz") { a, _ in
       guard case .uuid(let uuid) = a[0], let time = unixMicroseconds(of: uuid) else { return .null }
-      return .int(time - SQLSession.epochMicroseconds)
+      return .int(time - DateTimeText.epochMicroseconds)
     },
   ]
 
@@ -49,7 +49,7 @@ enum UUIDFunctions {
   private static func timeOrdered(at timestamp: Int64, _ context: inout EvaluationContext)
     throws(EngineError) -> SQLValue
   {
-    let unix = UInt64(bitPattern: timestamp &+ SQLSession.epochMicroseconds)
+    let unix = UInt64(bitPattern: timestamp &+ DateTimeText.epochMicroseconds)
     guard unix / 1000 < 1 << 48 else {
       throw .sql(
         .datetimeFieldOverflow, "timestamp out of range for UUID version 7",

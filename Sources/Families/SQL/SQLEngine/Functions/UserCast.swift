@@ -25,46 +25,11 @@ struct UserCast {
     self.method = method
   }
 
-  init?(_ entry: CatalogEntry) {
-    guard entry.kind == .cast, let source = entry["source"].flatMap({ UInt32($0) }),
-      let target = entry["target"].flatMap({ UInt32($0) })
-    else { return nil }
-    id = entry.id
-    self.source = TypeID(source)
-    self.target = TypeID(target)
-    context =
-      switch entry["context"] {
-      case "i": .implicit
-      case "a": .assignment
-      default: .explicit
-      }
-    if let function = entry["function"].flatMap({ UInt32($0) }) {
-      method = .function(function)
-    } else {
-      method = entry[flag: "relabels"] ? .relabel : .throughText
-    }
-  }
 
   static func name(_ source: TypeID, _ target: TypeID) -> String {
     "\(source.rawValue) \(target.rawValue)"
   }
 
-  /// - Parameter home: the ID of the database that contains the cast.
-  func entry(in home: UInt32) -> CatalogEntry {
-    var entry = CatalogEntry(
-      id: id, kind: .cast, container: home, name: Self.name(source, target))
-    entry["source"] = String(source.rawValue)
-    entry["target"] = String(target.rawValue)
-    entry["context"] = contextCode
-    var needs = Set([source, target].filter { $0 >= .firstUserDefined }.map(\.rawValue))
-    if case .function(let id) = method {
-      entry["function"] = String(id)
-      needs.insert(id)
-    }
-    entry[flag: "relabels"] = method == .relabel
-    entry.requiredObjects = needs
-    return entry
-  }
 
   /// The coercion context as a `pg_cast.castcontext` code.
   var contextCode: String {
@@ -74,4 +39,16 @@ struct UserCast {
     case .explicit: "e"
     }
   }
+}
+
+/// The contexts in which a cast may be applied, as in `pg_cast.castcontext`.
+enum CoercionContext: Int, Comparable, Sendable {
+  /// Applied automatically in any context, including operands and arguments.
+  case implicit = 0
+  /// Applied automatically only when a value is assigned to a column.
+  case assignment = 1
+  /// Applied only by CAST or `::`.
+  case explicit = 2
+
+  static func < (a: CoercionContext, b: CoercionContext) -> Bool { a.rawValue < b.rawValue }
 }

@@ -14,14 +14,14 @@ enum WALFunctions {
     position("pg_current_wal_insert_lsn") { $0.end() },
     position("pg_current_wal_flush_lsn") { $0.flushed() },
     position("loupe_wal_lsn") { $0.database.log.log?.endLSN ?? 0 },
-    function("pg_walfile_name(lsn:pg_lsn) text") { a, context throws(EngineError) in
-      .text(try fileName(a[0], "pg_walfile_name", context))
+    systemFunction("pg_walfile_name(lsn:pg_lsn) text") { a, session, _ throws(EngineError) in
+      .text(try fileName(a[0], "pg_walfile_name", session))
     },
-    setFunction(
+    systemSetFunction(
       "pg_walfile_name_offset(lsn:pg_lsn) setof record",
       outputs: [.init(name: "file_name", type: .text), .init(name: "file_offset", type: .int4)]
-    ) { a, _, context throws(EngineError) in
-      let name = try fileName(a[0], "pg_walfile_name_offset", context)
+    ) { a, session, _ throws(EngineError) in
+      let name = try fileName(a[0], "pg_walfile_name_offset", session)
       let offset = UInt64(bitPattern: a[0].integer) % segmentSizeBytes
       return ListProducer([[.text(name), .int(Int(offset))]])
     },
@@ -52,12 +52,11 @@ enum WALFunctions {
   }
 
   /// The timeline and the segment number. An LSN on a boundary belongs to the earlier segment.
-  private static func fileName(_ lsn: SQLValue, _ function: String, _ context: EvaluationContext)
+  private static func fileName(_ lsn: SQLValue, _ function: String, _ session: SQLSession)
     throws(EngineError) -> String
   {
-    let session = (context.catalog as? SessionAccess)?.session
-    if session?.engine.isStandby == true { throw .recoveryInProgress(function + "()") }
-    let timeline = session?.replication?.host?.timelines.current ?? 1
+    if session.engine.isStandby { throw .recoveryInProgress(function + "()") }
+    let timeline = session.replication?.host?.timelines.current ?? 1
     let segment = (UInt64(bitPattern: lsn.integer) &- 1) / segmentSizeBytes
     return [UInt64(timeline), segment >> 8, segment & 0xFF].map { part in
       let digits = String(part, radix: 16, uppercase: true)

@@ -57,7 +57,7 @@ struct IndexBuilder {
     }
     tree.build(sorted: entries)
     tree.lossy = lossy
-    buildPages(of: index, tree, relation, heap, entries)
+    session.buildPages(of: index, tree, relation, heap, entries)
     if isNew, !isRecovery, heap.versionCount > 0 {
       tree.pages?.logBuild()
       for entry in entries where tree.pages?.mayOverflow(entry) == true {
@@ -146,20 +146,6 @@ struct IndexBuilder {
       session.database.heap(relation.heap), relation, session.plainContext())
   }
 
-  /// Builds the page model of a B-tree.
-  func buildPages(
-    of index: IndexDefinition, _ tree: BTreeIndex, _ relation: Relation, _ heap: Heap,
-    _ entries: [TreeKey]
-  ) {
-    guard index.method == "btree" else { return }
-    var (entries, dead) = (entries, DeadVersions(session.engine))
-    if heap.deletedCount > 0 { entries.removeAll { dead.contains(heap.version($0.version)) } }
-    let tuples = IndexTupleLayout(index, of: relation, session)
-    tree.pages = IndexPages(tree, storage: index.storage, tuples, of: heap, entries: entries)
-    tree.pages?.file.cache = heap.layout.file.cache
-    tree.pages?.log()
-  }
-
   /// - Parameter entries: the index entries in key order.
   private func rejectDuplicates(
     in entries: [TreeKey], _ keys: IndexKeys, _ heap: Heap, _ relation: Relation,
@@ -237,5 +223,19 @@ extension IndexDefinition {
     expressions.contains {
       $0.contains { if case .call(let call) = $0 { call.routineID != nil } else { false } }
     }
+  }
+
+  /// An empty GIN or BRIN index; nil for other methods.
+  func makeLossyIndex(_ session: SQLSession) -> (any LossyIndex)? {
+    guard isLossy else { return nil }
+    let classNames = keys.map { session.operatorClasses.operatorClass(of: $0, in: self)?.name }
+    guard method == "gin" else {
+      return BlockRangeIndex(
+        types: keys.map { $0.searchedType(session).comparedAs }, classNames: classNames,
+        pagesPerRange: pagesPerRange)
+    }
+    return InvertedIndex(
+      classes: zip(keys, classNames).map { InvertedClass(named: $1, for: $0.searchedType(session)) }
+    )
   }
 }

@@ -122,7 +122,7 @@ struct IndexCommands {
         }
         attribute = index
       }
-      let bound = try builder.bindKey(element)
+      let bound = try builder.keyBinder.bindKey(element)
       if InlinedVolatility(session: session).isVolatile(bound) {
         throw .sql(
           .invalidObjectDefinition, "functions in index expression must be marked IMMUTABLE")

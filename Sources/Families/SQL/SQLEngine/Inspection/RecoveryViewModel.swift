@@ -125,7 +125,7 @@ struct RecoveryViewModel: ViewModel {
   private static func row(_ phase: String, _ line: Line, _ role: Figure.Role) -> FigureTable.Row {
     FigureTable.Row(
       [
-        phase, WALViewModel.text(line.lsn), line.text.transaction, line.text.operation,
+        phase, WriteAheadLog.text(ofLSN: line.lsn), line.text.transaction, line.text.operation,
         line.text.target, line.text.change,
       ], role: role)
   }

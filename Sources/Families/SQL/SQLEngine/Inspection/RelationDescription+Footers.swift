@@ -20,7 +20,7 @@ extension RelationDescription {
 
   /// The row security lines, printed after the constraints.
   func policyLines(_ relation: Relation) -> [String] {
-    let policies = session.policies.policies(of: relation.id)
+    let policies = session.catalog.policies(of: relation.id)
     let rules = session.privileges.accessRules(of: relation.id)
     let isOn = rules?.hasRowSecurity == true
     guard isOn || !policies.isEmpty else { return [] }

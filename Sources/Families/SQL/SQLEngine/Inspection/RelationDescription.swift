@@ -181,16 +181,3 @@ struct RelationDescription {
   }
 }
 
-extension String {
-  /// Returns the text after the first occurrence of `word`, or the whole string if there is none.
-  func part(after word: String) -> String {
-    let text = Array(utf8)
-    let sought = Array(word.utf8)
-    guard text.count >= sought.count else { return self }
-    for offset in 0...(text.count - sought.count)
-    where Array(text[offset..<(offset + sought.count)]) == sought {
-      return String(decoding: text[(offset + sought.count)...], as: UTF8.self)
-    }
-    return self
-  }
-}

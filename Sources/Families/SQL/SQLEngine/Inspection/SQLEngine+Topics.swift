@@ -2,7 +2,7 @@ import EngineAPI
 
 /// The `\view` topics of the SQL engine.
 extension SQLEngine {
-  var topics: [Topic] {
+  var viewTopics: [Topic] {
     [
       Topic(
         "sql.mvcc", "row versions, and the version that each session sees",
@@ -41,7 +41,7 @@ extension SQLEngine {
         ? [] : [Topic("sql.repair", "the indexes that the last recovery could not rebuild")])
   }
 
-  func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel {
+  func inspect(_ topic: String, arguments: [String]) throws(EngineError) -> any ViewModel {
     try database.statistics.inspecting { () throws(EngineError) in
       try makeSnapshot(of: topic, arguments)
     }
@@ -97,7 +97,7 @@ extension SQLEngine {
   /// The maximum number of names offered as argument completions.
   private static let argumentCountMax = 200
 
-  func arguments(of topic: String, after words: [String]) -> [String] {
+  func viewArguments(of topic: String, after words: [String]) -> [String] {
     let tables = database.catalog.relations.filter {
       $0.heap != 0 && ($0.kind == .table || $0.kind == .materializedView)
         && database.heaps[$0.heap] != nil

@@ -35,7 +35,9 @@ final class SlowStatements {
     entry.rowCount += run.rowCount
     entry.totalNanoseconds += run.nanoseconds
     entry.totalWork += run.work.units
-    if entry.plan == nil || run.work.units > entry.maxWork { entry.plan = run.tree(session) }
+    if entry.plan == nil || run.work.units > entry.maxWork {
+      entry.plan = session.engine.inspector.tree(of: run, session)
+    }
     entry.maxNanoseconds = max(entry.maxNanoseconds, run.nanoseconds)
     entry.maxWork = max(entry.maxWork, run.work.units)
     entry.lastNumber = number

@@ -36,7 +36,7 @@ struct TransactionsViewModel: ViewModel {
 
   init(_ engine: SQLEngine) {
     let database = engine.database
-    let now = engine.environment.time.nowMicroseconds - SQLSession.epochMicroseconds
+    let now = engine.environment.time.nowMicroseconds - DateTimeText.epochMicroseconds
     rows = engine.holders.compactMap { session in
       guard let transaction = session.transaction else { return nil }
       let tracked = transaction.serializable

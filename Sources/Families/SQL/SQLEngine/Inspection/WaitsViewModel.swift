@@ -4,29 +4,8 @@ import EngineAPI
 struct WaitsViewModel: ViewModel {
   static let edgesShownMax = 24
 
-  /// An edge from a waiting session to a session that blocks it.
-  struct Edge: Equatable, Sendable {
-    var waiter: String
-    var blocker: String
-    /// The requested lock, such as `row stock (1)` or `table stock, AccessExclusiveLock`.
-    var target: String
-    /// True if the blocker holds no conflicting lock, but is ahead in the lock's wait queue.
-    var isQueued: Bool
-
-    var text: String {
-      "\(waiter) \(isQueued ? "is queued behind" : "waits for") \(blocker): \(target)"
-    }
-  }
-
-  /// A cycle that was broken by aborting a statement.
-  struct Deadlock: Equatable, Sendable {
-    /// The edges in order, beginning with the victim's.
-    var cycle: [Edge]
-    var victim: String
-  }
-
   /// The edges, in the order in which the waits began.
-  var edges: [Edge]
+  var edges: [WaitDescription]
   var omittedCount: Int
   var waits: Waits
   var lastDeadlock: Deadlock?
@@ -44,7 +23,9 @@ struct WaitsViewModel: ViewModel {
     lastDeadlock = engine.lastDeadlock
   }
 
-  fileprivate static func describe(_ edges: [WaitGraph.Edge], _ engine: SQLEngine) -> [Edge] {
+  fileprivate static func describe(_ edges: [WaitGraph.Edge], _ engine: SQLEngine)
+    -> [WaitDescription]
+  {
     let (reader, waits, holders) = (LockReader(engine), Waits(engine), engine.holders)
     return edges.compactMap { edge in
       guard let waiter = holders.first(where: { $0.number == edge.waiter }),
@@ -53,7 +34,8 @@ struct WaitsViewModel: ViewModel {
       else { return nil }
       var target = lock.target
       if case .lock(.relation, _) = edge.wait { target += ", \(lock.mode)" }
-      return Edge(waiter: waiter.name, blocker: blocker.name, target: target, isQueued: edge.isSoft)
+      return WaitDescription(
+        waiter: waiter.name, blocker: blocker.name, target: target, isQueued: edge.isSoft)
     }
   }
 
@@ -115,7 +97,7 @@ struct WaitsViewModel: ViewModel {
   }
 }
 
-extension WaitsViewModel.Deadlock {
+extension Deadlock {
   /// - Precondition: the sessions of the cycle are still waiting.
   init(_ edges: [WaitGraph.Edge], victim: SQLSession, _ engine: SQLEngine) {
     let start = edges.firstIndex { $0.waiter == victim.number } ?? 0

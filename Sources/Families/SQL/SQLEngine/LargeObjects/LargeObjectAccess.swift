@@ -83,7 +83,7 @@ struct LargeObjectAccess {
   func objects(ownedBy role: ObjectID) -> [Int64] {
     session.catalog.userRelations.filter {
       $0.name == LargeObjectStore.ownersName
-        && session.catalog.schemaName($0.schema) == LargeObjectStore.schemaName
+        && session.catalog.schemaName($0.schema) == Catalog.largeObjectSchemaName
     }.flatMap { store.objects(in: $0) }.filter { $0.owner == role }.map(\.id)
   }
 }

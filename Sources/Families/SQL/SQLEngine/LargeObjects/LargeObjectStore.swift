@@ -17,7 +17,6 @@ import SQLSyntax
 /// **Source:** PostgreSQL 15, manual, "Large Objects". **Differs:** two transactions that write
 /// different pages of one object do not wait for each other there.
 struct LargeObjectStore {
-  static let schemaName = "pg_storage"
   static let pagesName = "pg_largeobject"
   static let ownersName = "pg_largeobject_owner"
   static let pageSizeBytes: Int64 = 2048
@@ -34,7 +33,9 @@ struct LargeObjectStore {
 
   /// - Returns: nil until the database has had a large object.
   func table(_ name: String) -> Relation? {
-    guard let schema = session.catalog.schema(named: Self.schemaName, in: session.databaseID),
+    guard
+      let schema = session.catalog.schema(
+        named: Catalog.largeObjectSchemaName, in: session.databaseID),
       case .relation(let table)? = session.catalog.find(.relation, name, in: schema)
     else { return nil }
     return table
@@ -244,7 +245,8 @@ struct LargeObjectStore {
     transaction.isReadOnly = false
     do throws(EngineError) {
       let schema = SchemaDefinition(
-        id: session.database.newObjectID(), name: Self.schemaName, database: session.databaseID)
+        id: session.database.newObjectID(), name: Catalog.largeObjectSchemaName,
+        database: session.databaseID)
       creator.catalogEditor.put(.schema(schema))
       for parsed in try SQLText.statements(Self.definitions, for: creator) {
         _ = try creator.perform(parsed.statement, [])
@@ -271,5 +273,5 @@ struct LargeObjectStore {
 
 extension SchemaDefinition {
   /// Whether this is the schema of ``LargeObjectStore``, which catalogs and dumps omit.
-  var isHidden: Bool { name == LargeObjectStore.schemaName }
+  var isHidden: Bool { name == Catalog.largeObjectSchemaName }
 }

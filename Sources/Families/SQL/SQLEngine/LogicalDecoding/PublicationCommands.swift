@@ -60,7 +60,7 @@ struct PublicationCommands {
       switch option.name.text {
       case "publish_via_partition_root": publication.isViaRoot = try option.flag()
       case "publish":
-        let words = NameResolver.names(inList: option.value?.text ?? "").filter { !$0.isEmpty }
+        let words = IdentifierList.names(inList: option.value?.text ?? "").filter { !$0.isEmpty }
         if let wrong = words.first(where: { !Publication.operationNames.contains($0) }) {
           throw .syntax("unrecognized value for publication option \"publish\": \"\(wrong)\"")
         }
@@ -149,26 +149,6 @@ struct PublicationCommands {
         .duplicateObject, "\(title) is already member of publication \"\(publication.entry.name)\"")
     // The list names the same object twice.
     case (_, _?): break
-    }
-  }
-
-  /// - Parameter operation: `update` or `delete`.
-  /// - Throws: 55000 if a subscriber could not identify the rows that the operation changes.
-  func requireReplicaIdentity(of table: Relation, for operation: String) throws(EngineError) {
-    let publishing = all.filter { $0.operations.contains(operation) }
-    guard !publishing.isEmpty else { return }
-    for member in table.isPartitioned ? session.catalog.hierarchy(of: table.id) : [table]
-    where !member.isPartitioned && member.replicaColumns.isEmpty {
-      guard
-        publishing.contains(where: { $0.publishedAncestor(of: member, in: session.catalog) != nil })
-      else { continue }
-      let (verb, gerund) =
-        operation == "update" ? ("update", "updating") : ("delete from", "deleting from")
-      throw .sql(
-        .objectNotInPrerequisiteState,
-        "cannot \(verb) table \"\(member.name)\" because it does not have a replica identity and "
-          + "publishes \(operation)s",
-        hint: "To enable \(gerund) the table, set REPLICA IDENTITY using ALTER TABLE.")
     }
   }
 }

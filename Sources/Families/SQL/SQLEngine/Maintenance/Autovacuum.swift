@@ -47,7 +47,3 @@ struct Autovacuum {
     engine.database.storeIndexStatistics(of: relation, engine)
   }
 }
-
-extension Relation {
-  var allowsAutovacuum: Bool { !StorageOptions.isOff("autovacuum_enabled", in: options) }
-}

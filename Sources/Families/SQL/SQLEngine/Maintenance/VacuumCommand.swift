@@ -157,8 +157,8 @@ extension SQLEngine {
   /// cannot lock immediately.
   func compact(oneStep: Bool) -> Outcome {
     guard oneStep else {
-      database.vacuum = nil
-      database.vacuumQueue = []
+      self.vacuum = nil
+      self.vacuumQueue = []
       let reports = vacuumable.compactMap { relation -> Notice? in
         guard var vacuum = nextVacuum(of: relation.id) else { return nil }
         vacuum.run(self, PageVacuum.Options(for: relation))
@@ -166,16 +166,16 @@ extension SQLEngine {
       }
       return .tag("VACUUM", notices: reports)
     }
-    if database.vacuum == nil, database.vacuumQueue.isEmpty {
-      database.vacuumQueue = vacuumable.map(\.id)
+    if self.vacuum == nil, self.vacuumQueue.isEmpty {
+      self.vacuumQueue = vacuumable.map(\.id)
     }
-    if database.vacuum?.isCurrent(in: database) != true { database.vacuum = nil }
-    while database.vacuum == nil, !database.vacuumQueue.isEmpty {
-      database.vacuum = nextVacuum(of: database.vacuumQueue.removeFirst())
+    if self.vacuum?.isCurrent(in: database) != true { self.vacuum = nil }
+    while self.vacuum == nil, !self.vacuumQueue.isEmpty {
+      self.vacuum = nextVacuum(of: self.vacuumQueue.removeFirst())
     }
-    guard var vacuum = database.vacuum else { return .tag("VACUUM", notices: []) }
+    guard var vacuum = self.vacuum else { return .tag("VACUUM", notices: []) }
     vacuum.step(self)
-    database.vacuum = vacuum.isDone ? nil : vacuum
+    self.vacuum = vacuum.isDone ? nil : vacuum
     return .tag("VACUUM", notices: [Notice(vacuum.report.text)])
   }
 

@@ -60,4 +60,9 @@ extension Catalog {
     guard relation(index.relation)?.isPartitioned == true else { return index.state == .valid }
     return partitions(of: index).count(where: isComplete) == children(of: index.relation).count
   }
+
+  /// The PRIMARY KEY, UNIQUE or EXCLUDE constraint that an index enforces.
+  func constraint(ofIndex id: ObjectID) -> Constraint? {
+    index(id).flatMap { relation($0.relation) }?.constraints.first { $0.index == id }
+  }
 }

@@ -167,7 +167,7 @@ struct PartitionCommands {
         let text = String(
           decoding: try TextForm.printed(value, as: key.bound.type, &session.evaluation),
           as: UTF8.self)
-        let isNumber = session.results.kind(of: key.bound.type) == .number
+        let isNumber = session.columnDescriber.kind(of: key.bound.type) == .number
         parts.append(isNumber ? text : "'\(text)'")
       }
     }

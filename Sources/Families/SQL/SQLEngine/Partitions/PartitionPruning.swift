@@ -10,9 +10,9 @@ import EngineAPI
 struct PartitionPruning {
   private let scan: TableScan
   private let conditions: [BoundExpression]
-  private let session: SQLSession
+  private let session: any PlanningContext
 
-  init(_ scan: TableScan, _ conditions: [BoundExpression], _ session: SQLSession) {
+  init(_ scan: TableScan, _ conditions: [BoundExpression], _ session: any PlanningContext) {
     self.scan = scan
     self.conditions = conditions
     self.session = session
@@ -136,10 +136,10 @@ extension BoundExpression {
       guard let flipped = symbols[call.name] else { return nil }
       switch (call.arguments[0], call.arguments[1]) {
       case (.column(let id, let type), .constant(let value, let other))
-      where ScannedTable.areKeyCompatible(type.id, other.id):
+      where KeyEncoding.areKeyCompatible(type.id, other.id):
         return (id, call.name, [value])
       case (.constant(let value, let other), .column(let id, let type))
-      where ScannedTable.areKeyCompatible(type.id, other.id):
+      where KeyEncoding.areKeyCompatible(type.id, other.id):
         return (id, flipped, [value])
       default: return nil
       }

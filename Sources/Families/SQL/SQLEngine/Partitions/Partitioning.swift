@@ -100,24 +100,6 @@ struct Partitioning {
   }
 }
 
-/// Identifies a row in an inheritance tree by packing its table's ID and version index into an Int.
-enum RowAddress {
-  static func encoded(_ relation: ObjectID, _ version: Int) -> Int {
-    Int(relation) << 32 | version
-  }
-
-  /// - Returns: a nil relation if the address is a plain version index.
-  static func decoded(_ address: Int) -> (relation: ObjectID?, version: Int) {
-    let relation = ObjectID(truncatingIfNeeded: address >> 32)
-    return (relation == 0 ? nil : relation, address & 0xFFFF_FFFF)
-  }
-
-  /// The version index that an address refers to in a table; nil if it refers to another table.
-  static func version(_ address: Int, in relation: ObjectID) -> Int? {
-    let (table, version) = decoded(address)
-    return table == nil || table == relation ? version : nil
-  }
-}
 
 extension Catalog {
   /// A table and all its descendants, breadth-first, with siblings in creation order.

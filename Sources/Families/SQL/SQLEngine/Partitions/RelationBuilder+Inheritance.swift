@@ -150,7 +150,7 @@ extension RelationBuilder {
         }
         attribute = index
       }
-      let bound = try bindKey(element, Clause(name: "partition key expressions"))
+      let bound = try keyBinder.bindKey(element, Clause(name: "partition key expressions"))
       if bound.isVolatile || bound.isStable {
         throw .sql(
           .invalidObjectDefinition,

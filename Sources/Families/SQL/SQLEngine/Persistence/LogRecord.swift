@@ -43,7 +43,7 @@ enum LogRecord: Equatable {
   /// A table's statistics, as collected by ANALYZE.
   case statistics(heap: ObjectID, [UInt8])
   /// PREPARE TRANSACTION. The `TransactionEnd` lists the IDs that COMMIT PREPARED will commit.
-  case prepare(TransactionEnd, PreparedTransaction.State)
+  case prepare(TransactionEnd, PreparedState)
   case note(LogicalDecodingRecord)
   case layout(storage: ObjectID, LayoutRecord)
 
@@ -181,7 +181,7 @@ extension LogRecord {
         heap: try reader.number(), removed: try reader.ranges(),
         mark: try reader.optional { (reader) throws(RecordError) in try reader.vacuumMark() })
     case .statistics: self = .statistics(heap: try reader.number(), reader.remainingBytes())
-    case .prepare: self = .prepare(try reader.end(), try PreparedTransaction.State(&reader))
+    case .prepare: self = .prepare(try reader.end(), try PreparedState(&reader))
     case .note: self = .note(try LogicalDecodingRecord(&reader))
     }
     try reader.finish()

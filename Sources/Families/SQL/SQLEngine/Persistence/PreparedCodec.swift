@@ -9,7 +9,7 @@ import EngineAPI
 /// | serializable | a flag |
 /// | locks | a list: target kind (0 relation, 1 advisory, 2 two-key advisory), target IDs, mode |
 /// | row locks | a list: heap, version, strength |
-extension PreparedTransaction.State {
+extension PreparedState {
   func append(to bytes: inout [UInt8]) {
     bytes.append(text: name)
     bytes.append(number: owner)
@@ -47,14 +47,14 @@ extension PreparedTransaction.State {
       guard let mode = LockMode(rawValue: try reader.index()) else {
         throw reader.makeError("unknown lock mode")
       }
-      return PreparedTransaction.Lock(target: target, mode: mode)
+      return PreparedState.Lock(target: target, mode: mode)
     }
     rowLocks = try reader.list { (reader) throws(RecordError) in
       let row = RowLocks.Row(heap: try reader.number(), version: try reader.index())
       guard let strength = RowLockStrength(rawValue: try reader.index()) else {
         throw reader.makeError("unknown lock strength")
       }
-      return PreparedTransaction.RowLock(row: row, strength: strength)
+      return PreparedState.RowLock(row: row, strength: strength)
     }
   }
 

@@ -41,7 +41,7 @@ extension Recovery {
       case .prepared:
         let id: TransactionID = try reader.number()
         let time = try reader.signed()
-        open[id]?.prepared = (try PreparedTransaction.State(&reader), time)
+        open[id]?.prepared = (try PreparedState(&reader), time)
       case .version: try loadVersion(&reader)
       case .slot:
         guard case .slot(let slot) = try LogicalDecodingRecord(&reader) else {

@@ -64,7 +64,7 @@ final class Recovery {
     /// The transaction's catalog changes, oldest first.
     var changes: [Change] = []
     /// The state and time recorded by PREPARE TRANSACTION; nil if the transaction is not prepared.
-    var prepared: (state: PreparedTransaction.State, time: Int64)?
+    var prepared: (state: PreparedState, time: Int64)?
     /// The number of WAL records that the transaction has written.
     var recordCount = 0
     /// The transaction's most recent WAL records.
@@ -298,7 +298,7 @@ final class Recovery {
   }
 
   /// Keeps a prepared transaction open, along with the IDs that can still commit.
-  private func prepare(_ end: LogRecord.TransactionEnd, _ state: PreparedTransaction.State) {
+  private func prepare(_ end: LogRecord.TransactionEnd, _ state: PreparedState) {
     advance(to: end.counters)
     var transaction = open.removeValue(forKey: end.transaction) ?? OpenTransaction()
     aborted += transaction.transactionIDs.filter { !end.includes($0) }

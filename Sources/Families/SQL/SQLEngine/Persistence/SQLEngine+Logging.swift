@@ -5,7 +5,7 @@ import Storage
 /// WAL logging of commits, prepares, aborts and catalog changes.
 extension SQLEngine {
   var microseconds: Int64 {
-    environment.time.nowMicroseconds - SQLSession.epochMicroseconds
+    environment.time.nowMicroseconds - DateTimeText.epochMicroseconds
   }
 
   /// Logs a commit at the session's durability level, before the commit becomes visible.
@@ -22,7 +22,7 @@ extension SQLEngine {
   /// Logs PREPARE TRANSACTION. The record is always fsynced, because the coordinator relies on it.
   /// - Throws: as ``makeDurable(_:of:)``.
   func logPrepare(
-    _ transaction: Transaction, of session: SQLSession, _ state: PreparedTransaction.State
+    _ transaction: Transaction, of session: SQLSession, _ state: PreparedState
   ) throws(EngineError) {
     // A prepared transaction needs a commit or abort record even if it has written nothing.
     database.log.writing.insert(transaction.id)
@@ -40,7 +40,7 @@ extension SQLEngine {
   /// - Parameter kind: the type of record to write: commit, abort or prepare.
   private func append(
     _ kind: LogRecord.Kind, _ transaction: Transaction, of session: SQLSession,
-    _ durability: Durability, _ state: PreparedTransaction.State? = nil
+    _ durability: Durability, _ state: PreparedState? = nil
   ) throws(EngineError) {
     let log = database.log
     let isWriting = log.isWriting(transaction.id)

@@ -215,7 +215,7 @@ final class TransactionLog {
   /// Logs a commit, prepare or abort record for a transaction or its subtransactions.
   func append(
     _ kind: LogRecord.Kind, _ transaction: TransactionID, _ ids: [TransactionID], time: Int64,
-    _ counters: LogRecord.Counters, _ state: PreparedTransaction.State? = nil
+    _ counters: LogRecord.Counters, _ state: PreparedState? = nil
   ) {
     if kind == .commit {
       commitCount += 1

@@ -60,7 +60,7 @@ struct LossyPath {
   }
 
   /// The keys that a term looks up, if its value is known already.
-  private static func query(_ term: Term, _ index: InvertedIndex, _ session: SQLSession)
+  private static func query(_ term: Term, _ index: InvertedIndex, _ session: any PlanningContext)
     -> InvertedQuery?
   {
     guard let value = term.value.flatMap(session.plainPlanner().knownValue) else { return nil }
@@ -77,7 +77,7 @@ struct LossyPath {
     }
     if case .isNull(let operand, let isNegated) = condition, table.isKey(operand, key) {
       // A row whose fields are all NULL also passes IS NULL.
-      guard !table.session.access.isRow(operand.type.id) else { return nil }
+      guard !table.session.typeCatalog.isRow(operand.type.id) else { return nil }
       return term(isNegated ? LossyCondition.isNotNull : LossyCondition.isNull)
     }
     if let array = table.membership(condition, key) { return term(LossyCondition.equalsAny, array) }

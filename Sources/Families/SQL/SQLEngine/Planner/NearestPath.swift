@@ -11,7 +11,7 @@ struct NearestPath {
   /// A path for each vector index that produces the requested order.
   static func all(
     _ table: ScannedTable, _ conditions: [BoundExpression], _ wanted: RequiredOrdering?,
-    _ session: SQLSession
+    _ session: any PlanningContext
   ) -> [NearestPath] {
     guard let wanted, wanted.isLimited, wanted.terms.count == 1, let term = wanted.terms.first,
       !term.isDescending, !term.nullsFirst, case .call(let call) = term.expression,

@@ -82,6 +82,16 @@ final class PlanNode {
       try operation.open(context)
     }
   }
+
+  /// This node and its descendants.
+  var subtree: [PlanNode] { [self] + inputs.flatMap(\.subtree) }
+
+  func positions(of columns: [PlanColumn]) throws(EngineError) -> [Int] {
+    try columns.map { (column) throws(EngineError) in
+      if let position = outputs.firstIndex(of: column.id) { return position }
+      throw .internalError("the plan lost the column \(column.name)")
+    }
+  }
 }
 
 /// A node's estimated rows and costs, and the known properties of its output.

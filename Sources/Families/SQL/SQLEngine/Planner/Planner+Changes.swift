@@ -5,9 +5,9 @@ extension Planner {
   func planModify(_ node: ModifyNode) throws(EngineError) -> PlanNode {
     let isInterleaved = node.input.runsStatements || node.returnsEachRow && node.input.hasEffects
     pullsRows = isInterleaved
-    if session.branches != nil { lockedVersions.formUnion(node.inputColumns.prefix(1)) }
+    if session.shardMap != nil { lockedVersions.formUnion(node.inputColumns.prefix(1)) }
     let input = try plan(node.input)
-    if session.branches != nil { noteWrite(node, of: input) }
+    if session.shardMap != nil { noteWrite(node, of: input) }
     let general = try RowChanges(node, input, isInterleaved: isInterleaved, self)
     return PlanNode(
       "Modify", node.returning?.map(\.id) ?? [], inputs: [input],

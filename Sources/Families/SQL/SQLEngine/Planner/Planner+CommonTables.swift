@@ -41,7 +41,7 @@ extension Planner {
     }
     commonTableRows[table.index] = base.facts.rows + 10 * (step?.facts.rows ?? 0)
     let rows = try table.recursion.flatMap { (recursion) throws(EngineError) in
-      session.engine.environment.budget.forces(.general)
+      session.database.environment.budget.forces(.general)
         ? nil : try RecursiveStep(table, recursion, self)
     }
     return CommonTableDefinitions.Definition(

@@ -26,7 +26,7 @@ extension Planner {
     if join.kind == .full, parts.on.contains(where: { !$0.columns.isEmpty }),
       parts.on.allSatisfy({ $0.equalitySides(left.columns, right.columns) == nil })
     {
-      try session.access.refuse(
+      try session.typeCatalog.refuse(
         .sql(
           .featureNotSupported,
           "FULL JOIN is only supported with merge-joinable or hash-joinable join conditions"))
@@ -245,7 +245,7 @@ extension Planner {
       source.plan.isIndexed(id, session.catalog), let origin = origins[id],
       let relation = session.catalog.relation(origin.relation)
     else { return nil }
-    if SystemTables.isSystem(relation) { return { _ in Self.systemLookupCost } }
+    if relation.isSystem { return { _ in Self.systemLookupCost } }
     let size = tableSize(relation)
     let share = statistics(of: inner)?.equalitySelectivity ?? 1 / max(size.rows, 1)
     let settings = settings
@@ -402,7 +402,7 @@ extension LogicalPlan {
   }
 
   /// A rough row estimate, for decisions made before the scans are planned.
-  func roughRowCount(_ session: SQLSession) -> Int {
+  func roughRowCount(_ session: any PlanningContext) -> Int {
     switch self {
     case .scan(let scan): session.estimatedHeap(of: scan.relation)?.versionCount ?? 1000
     case .values(_, let rows): rows.count

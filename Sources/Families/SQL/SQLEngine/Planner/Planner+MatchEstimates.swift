@@ -48,7 +48,7 @@ extension Planner {
       let type = call.arguments[0].type.id
       let isSearched =
         [.jsonb, .hstore, .tsvector, .tsquery].contains(type)
-        || session.access.typeInfo(type)?.isArray == true
+        || session.typeCatalog.typeInfo(type)?.isArray == true
       guard isSearched else { return nil }
       let condition = BoundExpression.call(call)
       if let known = sampledSelectivities.first(where: { $0.condition.matches(condition) }) {

@@ -27,7 +27,7 @@ extension Planner {
     let table = ScannedTable(relation, scan, session)
     let reading = TableReading(
       table: table, outputs: all, keptCount: kept.count, conditions: conditions)
-    if sharding.isInFragment, session.branches?.hasUnshippedChanges == true {
+    if sharding.isInFragment, session.shardMap?.hasUnshippedChanges == true {
       return labeled(try pinned(try tableScan(reading), reading), relation, scan)
     }
     assert(
@@ -70,7 +70,7 @@ extension Planner {
       let scan = SequenceScan(sequence: relation, outputs: outputs)
       return PlanNode("Seq Scan", outputs.map(\.id), running: scan)
     }
-    return SystemTables.isSystem(relation) ? try planSystemScan(relation, outputs, conditions) : nil
+    return relation.isSystem ? try planSystemScan(relation, outputs, conditions) : nil
   }
 
   /// A unique index lookup, which is taken to be the cheapest path if the table has not been

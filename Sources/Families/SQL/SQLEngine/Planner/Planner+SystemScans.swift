@@ -145,7 +145,7 @@ extension LogicalPlan {
   /// for each outer row with a key, like a single table, instead of computing it for all objects.
   var isSystemView: Bool {
     switch self {
-    case .scan(let scan): SystemTables.table(scan.relation) != nil
+    case .scan(let scan): scan.relation < Catalog.firstUserID
     case .filter(let input, let condition): input.isSystemView && !condition.isVolatile
     case .project(let input, let items):
       input.isSystemView && !items.contains(where: \.expression.isVolatile)

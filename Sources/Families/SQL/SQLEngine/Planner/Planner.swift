@@ -7,7 +7,7 @@ import EngineAPI
 /// equalities become hash joins; equalities and ranges on indexed columns become index scans;
 /// unreferenced columns are not read, and columns are dropped after their last use.
 final class Planner {
-  let session: SQLSession
+  let session: any PlanningContext
   /// The columns referenced anywhere in the statement.
   var needed: Set<ColumnID>
   /// The types of the columns whose values are compared directly, as in DISTINCT or UNION.
@@ -56,7 +56,7 @@ final class Planner {
   var locks: [(relation: ObjectID, mode: LockMode)] = []
 
   init(
-    session: SQLSession, needed: Set<ColumnID>, columnTypes: [ColumnID: TypeID],
+    session: any PlanningContext, needed: Set<ColumnID>, columnTypes: [ColumnID: TypeID],
     nextColumn: ColumnID = 1 << 20
   ) {
     self.session = session
@@ -84,7 +84,7 @@ final class Planner {
 
   /// Creates a planner for a statement with the given output columns.
   convenience init(
-    _ session: SQLSession, _ bindings: Bindings, for plan: LogicalPlan, outputs: [ColumnID]
+    _ session: any PlanningContext, _ bindings: Bindings, for plan: LogicalPlan, outputs: [ColumnID]
   ) {
     var needed = Set(outputs)
     plan.collectNeeded(into: &needed)
@@ -163,7 +163,7 @@ final class Planner {
       }
       (wantedOrder, pullsRows) = (nil, pulls)
       pinnedColumns.formUnion(locks[0].joined.values.map(\.id))
-      if session.branches != nil { lockedVersions.formUnion(locks.map(\.version)) }
+      if session.shardMap != nil { lockedVersions.formUnion(locks.map(\.version)) }
       let rows = try requiring(needed) { () throws(EngineError) in
         try plan(input, conditions: conditions.filter(isLocal))
       }

@@ -34,7 +34,7 @@ struct PlannerSettings {
 
   init() {}
 
-  init(_ session: SQLSession) {
+  init(_ session: any PlanningContext) {
     // Fast path: most sessions change no planner settings, and short statements are planned often.
     guard session.settings.values.keys.contains(where: Self.isPlannerSetting) else { return }
     func isOn(_ name: String) -> Bool { session.setting(name) != "off" }

@@ -92,18 +92,8 @@ extension BoundExpression {
 }
 
 extension IndexDefinition.Key {
-  /// Whether the key has `text_pattern_ops` or one of its relatives.
-  var hasPatternClass: Bool { operatorClass?.hasSuffix("_pattern_ops") == true }
-
-  /// The type by which the entries are sorted. A pattern class compares bytes in any deterministic
-  /// collation.
-  var storedType: SQLType {
-    hasPatternClass && bound.type.collation?.rules.isDeterministic == true
-      ? bound.type.collated(nil) : bound.type
-  }
-
   /// The type of the values that the key can be searched for: its own, or a domain's base type.
-  func searchedType(_ session: SQLSession) -> SQLType {
-    session.access.baseType(of: bound.type).collated(bound.type.collation)
+  func searchedType(_ session: any PlanningContext) -> SQLType {
+    session.typeCatalog.baseType(of: bound.type).collated(bound.type.collation)
   }
 }

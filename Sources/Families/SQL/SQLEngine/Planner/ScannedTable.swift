@@ -8,12 +8,12 @@ struct ScannedTable {
   /// The GIN and BRIN indexes.
   let lossyIndexes: [IndexDefinition]
   /// For use during planning only. A session owns its cached plans.
-  unowned let session: SQLSession
+  unowned let session: any PlanningContext
   /// The column IDs of this scan.
   let columnIDs: Set<ColumnID>
   private let attributes: [ColumnID: Int]
 
-  init(_ relation: Relation, _ scan: TableScan, _ session: SQLSession) {
+  init(_ relation: Relation, _ scan: TableScan, _ session: any PlanningContext) {
     self.relation = relation
     oid = session.oids.oid(of: relation.id)
     self.scan = scan
@@ -65,7 +65,7 @@ struct ScannedTable {
   /// Whether a cast only turns a domain into the type by which the key is sorted.
   private func isRelabeling(_ domain: SQLType, to type: SQLType, _ key: IndexDefinition.Key) -> Bool
   {
-    let base = session.access.baseType(of: domain)
+    let base = session.typeCatalog.baseType(of: domain)
     return base.id != domain.id && base.id == key.searchedType(session).id
       && (type.modifier == SQLType.noModifier || type.modifier == base.modifier)
       && (type.id == base.id || [type.id, base.id].allSatisfy { $0 == .text || $0 == .varchar })
@@ -75,7 +75,7 @@ struct ScannedTable {
   private func isUsable(_ value: BoundExpression, _ type: TypeID, _ key: IndexDefinition.Key)
     -> Bool
   {
-    Self.areKeyCompatible(type, key.searchedType(session).id) && isKnownAtStart(value)
+    KeyEncoding.areKeyCompatible(type, key.searchedType(session).id) && isKnownAtStart(value)
   }
 
   /// Whether a value can be computed once, before the scan starts.
@@ -141,7 +141,7 @@ struct ScannedTable {
   func excludesNulls(_ condition: BoundExpression, _ key: IndexDefinition.Key) -> Bool {
     guard case .isNull(let operand, isNegated: true) = condition else { return false }
     // For a row value, the condition also tests each field.
-    return !session.access.isRow(operand.type.id) && isKey(operand, key)
+    return !session.typeCatalog.isRow(operand.type.id) && isKey(operand, key)
   }
 
   /// Matches `key = ANY (array)` and returns the array.
@@ -153,13 +153,6 @@ struct ScannedTable {
       isUsable(quantified.array, type, key)
     else { return nil }
     return quantified.array
-  }
-
-  /// Whether values of two types have the same index key representation.
-  static func areKeyCompatible(_ a: TypeID, _ b: TypeID) -> Bool {
-    if a == b { return true }
-    let groups: [[TypeID]] = [[.int2, .int4, .int8], [.text, .varchar], [.float4, .float8]]
-    return groups.contains { $0.contains(a) && $0.contains(b) }
   }
 }
 

@@ -49,6 +49,38 @@ extension BoundExpression {
     }
     return children.contains(where: \.mayFail)
   }
+
+  /// Whether the expression calls a STABLE function, whose result can vary between statements.
+  var isStable: Bool {
+    // The text of these types depends on settings, such as `DateStyle`.
+    let formatted: [TypeID] = [.date, .timestamp, .timestamptz, .interval, .money]
+    let local: [TypeID] = [.date, .timestamp]
+    return contains { part in
+      switch part {
+      case .call(let call) where call.name == "||" && call.volatility == .stable:
+        return call.arguments.contains { formatted.contains($0.type.id) }
+      case .call(let call): return call.volatility == .stable
+      case .cast(let operand, let type, _):
+        let (from, to) = (operand.type.id, type.id)
+        return formatted.contains(from) && [.text, .varchar, .bpchar].contains(to)
+          || from == .timestamptz && local.contains(to)
+          || to == .timestamptz && local.contains(from)
+      default: return false
+      }
+    }
+  }
+
+  fileprivate func onlyReads(orCalls names: Set<String>) -> Bool {
+    switch self {
+    case .call(let call):
+      if case .routine = call.body { return false }
+      guard call.volatility != .volatile || names.contains(call.name) else { return false }
+    case .subquery(let subquery):
+      guard subquery.plan.plan.onlyReads(orCalls: names) else { return false }
+    default: break
+    }
+    return children.allSatisfy { $0.onlyReads(orCalls: names) }
+  }
 }
 
 extension TypeID {
@@ -76,6 +108,20 @@ extension LogicalPlan {
       expressions.contains(where: predicate) || inputs.contains { $0.producesRows(with: predicate) }
     default: false
     }
+  }
+
+  /// Whether the plan has no side effects: it writes and locks no rows, and calls no function that
+  /// uses sequences or random numbers or that runs statements.
+  var canBePulled: Bool { onlyReads(orCalls: []) }
+
+  /// Like ``canBePulled``, but allows calls of some built-in functions.
+  func onlyReads(orCalls names: Set<String>) -> Bool {
+    switch self {
+    case .modify, .lockRows: return false
+    default: break
+    }
+    return expressions.allSatisfy { $0.onlyReads(orCalls: names) }
+      && inputs.allSatisfy { $0.onlyReads(orCalls: names) }
   }
 }
 

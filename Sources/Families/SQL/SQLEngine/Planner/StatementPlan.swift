@@ -54,7 +54,7 @@ final class StatementPlan: ReusablePlan {
       || statement.isQuery && bound.plan.onlyReads(orCalls: StatementAccess.harmlessFunctions)
     let sources = planner.origins
     displayColumns = bound.columns.map { column in
-      session.results.column(
+      session.columnDescriber.column(
         column.name, column.type,
         of: sources[column.id].map { ($0.relation, $0.attribute) })
     }
@@ -114,7 +114,7 @@ final class StatementPlan: ReusablePlan {
       }
     }
     let affected = isQuery ? count : context.affectedCount
-    session.recorder.note(self, context, rowCount: affected, since: start)
+    session.recorder.note(self, context, rowCount: affected, since: start, session)
     let tag = affected == 1 ? singleRowTag : "\(tagWord) \(affected)"
     if columns.isEmpty, !isQuery { return session.tag(tag) }
     return .rows(RowList(columns: displayColumns, batch: rows, tag: tag))
@@ -138,17 +138,5 @@ final class StatementPlan: ReusablePlan {
   ) throws(EngineError) {
     rows.append(
       value.isNull ? nil : try session.results.cell(value, columns[column].type, at: column, forms))
-  }
-}
-
-extension PlanNode {
-  /// This node and its descendants.
-  var subtree: [PlanNode] { [self] + inputs.flatMap(\.subtree) }
-
-  func positions(of columns: [PlanColumn]) throws(EngineError) -> [Int] {
-    try columns.map { (column) throws(EngineError) in
-      if let position = outputs.firstIndex(of: column.id) { return position }
-      throw .internalError("the plan lost the column \(column.name)")
-    }
   }
 }

@@ -9,7 +9,7 @@ extension Binder {
     -> [FunctionDefinition]
   {
     let text = name.name.text
-    let library = FunctionRegistry.overloads(of: text)
+    let library = session.catalog.system.functions(named: text)
     if isSystem { return library }
     let routines = session.catalog.routines(named: text)
     // In a stored definition, a name resolves as it did at creation, regardless of the current
@@ -20,14 +20,15 @@ extension Binder {
       let schema = name.schema.flatMap { session.names.schema(named: $0.text) }
       let own = known.filter { $0.schema == schema }
       if name.schema != nil, schema != Catalog.systemSchema, !known.isEmpty {
-        return session.extensions.bundledFunctions(named: text)
+        return session.installedExtensions.bundledFunctions(named: text)
           + (own.isEmpty ? known : own).map { $0.definition }
       }
       if !known.isEmpty, UUIDFunctions.replaceableNames.contains(text) {
         return known.map { $0.definition }
       }
       let found =
-        library + session.extensions.bundledFunctions(named: text) + known.map { $0.definition }
+        library + session.installedExtensions.bundledFunctions(named: text)
+        + known.map { $0.definition }
       if !found.isEmpty { return found }
     }
     if let schema = name.schema {
@@ -36,10 +37,10 @@ extension Binder {
       let isLibrary =
         id == Catalog.systemSchema || id == Catalog.informationSchema && text.hasPrefix("_pg_")
       return (isLibrary ? library : [])
-        + session.extensions.bundledFunctions(named: text, in: id)
+        + session.installedExtensions.bundledFunctions(named: text, in: id)
         + routines.filter { $0.schema == id }.map { $0.definition }
     }
-    let bundled = session.extensions.bundledFunctions(named: text, in: nil)
+    let bundled = session.installedExtensions.bundledFunctions(named: text, in: nil)
     guard !routines.isEmpty else { return library + bundled }
     var found = library + bundled
     var seen: Set<String> = []
@@ -94,16 +95,12 @@ extension Routine {
   }
 
   private var implementation: FunctionDefinition.Implementation {
-    guard case .aggregate(let aggregate) = body else { return .routine(id) }
+    guard case .aggregate = body else { return .routine(id) }
     return .aggregate(
       AggregateDefinition(
         kind: .normal, isStrict: false, emptyResult: .null, routine: id
-      ) { types, _, context throws(EngineError) in
-        guard let access = context.catalog as? SessionAccess else {
-          throw .internalError("an aggregate outside of a session")
-        }
-        try access.session.privileges.require(.execute, on: .routine(self))
-        return try UserAggregateStates(aggregate, types, access.session)
+      ) { _, _, _ throws(EngineError) in
+        throw .internalError("only the executor can start a user-defined aggregate")
       })
   }
 }

@@ -259,13 +259,3 @@ final class CompiledSQLFunction: CompiledRoutine {
   private var hasResult: Bool { if case .nothing = shape { false } else { true } }
 }
 
-extension Statement {
-  /// Whether the statement has a plan: a query or a DML statement.
-  var isPlanned: Bool {
-    switch self {
-    case .update(let update): CatalogUpdate(update) == nil
-    case .query, .insert, .delete, .merge: true
-    default: false
-    }
-  }
-}

@@ -8,7 +8,7 @@ import SQLSyntax
 ///
 /// **Source:** PostgreSQL wiki, "Inlining of SQL functions".
 struct InlinedVolatility {
-  let session: SQLSession
+  let session: any BindingContext
   /// The functions being inlined; a recursive function is not inlined again.
   var enclosing: [ObjectID] = []
 

@@ -47,6 +47,4 @@ extension Routine {
       result: SQLType(result), language: .internal, body: .statements([]), source: symbol,
       isStrict: true)
   }
-
-  var isNative: Bool { if case .statements = body { language == .internal } else { false } }
 }

@@ -17,7 +17,7 @@ final class PreparedPlan: ReusablePlan {
   let node: PlanNode
   /// The index of each column among the node's outputs.
   let outputPositions: [Int]
-  let cursorStrategy: CursorQuery.Strategy
+  let cursorStrategy: CursorStrategy
   let locks: [(relation: ObjectID, mode: LockMode)]
   private let write: PlannedWrite?
 
@@ -31,7 +31,7 @@ final class PreparedPlan: ReusablePlan {
     self.statement = statement
     columns = bound.columns
     readsBackward = bound.plan.readsBackward
-    cursorStrategy = CursorQuery.Strategy(bound.plan, node)
+    cursorStrategy = CursorStrategy(bound.plan, node)
     isQuery = statement.isQuery
     locks = planner.locks
     (write, text, referencedObjects) = (source.write, source.text, source.referencedObjects)
@@ -40,7 +40,7 @@ final class PreparedPlan: ReusablePlan {
   /// Plans a statement that is not cached.
   /// - Parameter values: if given, the plan is right only for them.
   convenience init(
-    _ statement: Statement, _ session: SQLSession, parameterTypes: [SQLType?] = [],
+    _ statement: Statement, _ session: any RunContext, parameterTypes: [SQLType?] = [],
     values: [SQLValue] = []
   ) throws(EngineError) {
     let binder = Binder(session: session, parameterTypes: parameterTypes)
@@ -53,7 +53,7 @@ final class PreparedPlan: ReusablePlan {
   /// Starts an execution and returns a cursor over its rows.
   /// - Parameter rowCount: the number of rows that the caller will read at once, if it knows.
   func open(
-    _ parameters: [SQLValue], _ session: SQLSession, _ visibility: Visibility,
+    _ parameters: [SQLValue], _ session: any RunContext, _ visibility: Visibility,
     reading rowCount: Int? = nil
   )
     throws(EngineError) -> Cursor
@@ -72,9 +72,9 @@ final class PreparedPlan: ReusablePlan {
     return cursor
   }
 
-  func authorize(_ session: SQLSession) throws(EngineError) { try write?.check(in: session) }
+  func authorize(_ session: any RunContext) throws(EngineError) { try write?.check(in: session) }
 
-  func context(_ parameters: [SQLValue], _ session: SQLSession, _ visibility: Visibility)
+  func context(_ parameters: [SQLValue], _ session: any RunContext, _ visibility: Visibility)
     -> ExecutionContext
   {
     ExecutionContext(session: session, visibility: visibility, parameters: parameters)

@@ -99,4 +99,6 @@ struct Routine {
 
   /// Whether any parameter is polymorphic, so that a call must supply the actual argument types.
   var isPolymorphic: Bool { parameters.contains { $0.type.id.isPolymorphic } }
+
+  var isNative: Bool { if case .statements = body { language == .internal } else { false } }
 }

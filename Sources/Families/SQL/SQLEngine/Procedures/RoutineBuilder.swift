@@ -324,11 +324,3 @@ extension SetStatement {
   }
 }
 
-extension EngineError {
-  /// The error without its source position, which refers to a text other than the caller's.
-  var withoutPosition: EngineError {
-    var error = self
-    error.span = nil
-    return error
-  }
-}

@@ -236,7 +236,7 @@ struct RoutineCommands {
         value.isNull
           ? nil : try session.results.cell(value, field.type, at: index, session.resultFormats))
     }
-    let columns = bound.outputs.map { session.results.column($0.name, $0.type) }
+    let columns = bound.outputs.map { session.columnDescriber.column($0.name, $0.type) }
     return .rows(RowList(columns: columns, batch: rows, tag: "CALL"))
   }
 
@@ -288,7 +288,7 @@ extension Binder {
 
 extension Binder.ResolvedCall {
   /// Returns the call if it resolved to a procedure; otherwise throws 42809.
-  func checkedProcedure(_ session: SQLSession, at span: SyntaxSpan) throws(EngineError)
+  func checkedProcedure(_ session: any BindingContext, at span: SyntaxSpan) throws(EngineError)
     -> BoundCall
   {
     if case .routine(let id) = definition.implementation,
@@ -296,7 +296,7 @@ extension Binder.ResolvedCall {
     {
       return call
     }
-    let types = call.types.arguments.map { session.access.displayName(of: $0) }
+    let types = call.types.arguments.map { session.typeCatalog.displayName(of: $0) }
     throw .sql(
       .wrongObjectType, "\(definition.name)(\(types.joined(separator: ", "))) is not a procedure",
       at: span,

@@ -10,9 +10,11 @@ package final class ReplicatedDatabase {
   private let sql: SQLEngine
   private let replication: Replication
 
-  package init(_ environment: Environment, node: Int, isStandby: Bool) throws(EngineError) {
+  init(_ environment: Environment, _ inspector: any Inspector, node: Int, isStandby: Bool)
+    throws(EngineError)
+  {
     replication = Replication(node: node, isStandby: isStandby)
-    sql = try SQLEngine(environment: environment, replication: replication)
+    sql = try SQLEngine(environment: environment, inspector: inspector, replication: replication)
   }
 
   /// Formats an LSN as PostgreSQL does, such as `16/B374D848`.

@@ -10,78 +10,82 @@ enum ReplicationFunctions {
   static let functions: [FunctionDefinition] = status + control + [rewind]
 
   private static let status: [FunctionDefinition] = [
-    function("pg_is_in_recovery() bool", .volatile) { _, context in .bool(context.redo != nil) },
-    function("pg_last_wal_receive_lsn() pg_lsn", .volatile) { _, context in
+    systemFunction("pg_is_in_recovery() bool", .volatile) { _, session, _ in
+      .bool(session.redo != nil)
+    },
+    systemFunction("pg_last_wal_receive_lsn() pg_lsn", .volatile) { _, session, _ in
       let lsn: UInt64? =
-        context.redo == nil ? context.session?.replication?.promotedLSN : context.catalog.logEndLSN
+        session.redo == nil ? session.replication?.promotedLSN : session.access.logEndLSN
       return lsn.map(LogSequenceNumber.value) ?? .null
     },
-    function("pg_last_wal_replay_lsn() pg_lsn", .volatile) { _, context in
-      let lsn: UInt64? = context.redo?.replayLSN ?? context.session?.replication?.promotedLSN
+    systemFunction("pg_last_wal_replay_lsn() pg_lsn", .volatile) { _, session, _ in
+      let lsn: UInt64? = session.redo?.replayLSN ?? session.replication?.promotedLSN
       return lsn.map(LogSequenceNumber.value) ?? .null
     },
-    function("pg_last_xact_replay_timestamp() timestamptz", .volatile) { _, context in
-      guard let time = context.redo?.lastTransactionTime else { return .null }
+    systemFunction("pg_last_xact_replay_timestamp() timestamptz", .volatile) { _, session, _ in
+      guard let time = session.redo?.lastTransactionTime else { return .null }
       return .int(time)
     },
-    function("pg_is_wal_replay_paused() bool", .volatile) { _, context throws(EngineError) in
-      .bool(try context.requireRecovery().isPaused)
+    systemFunction("pg_is_wal_replay_paused() bool", .volatile) {
+      _, session, _ throws(EngineError) in
+      .bool(try session.requireRecovery().isPaused)
     },
-    function("pg_get_wal_replay_pause_state() text", .volatile) { _, context throws(EngineError) in
-      let isPaused = try context.requireRecovery().isPaused
+    systemFunction("pg_get_wal_replay_pause_state() text", .volatile) {
+      _, session, _ throws(EngineError) in
+      let isPaused = try session.requireRecovery().isPaused
       return .text(isPaused ? "paused" : "not paused")
     },
-    setFunction(
+    systemSetFunction(
       "pg_control_checkpoint() setof record",
       outputs: [
         .init(name: "checkpoint_lsn", type: .lsn), .init(name: "timeline_id", type: .int4),
         .init(name: "prev_timeline_id", type: .int4),
       ], .volatile
-    ) { _, _, context in
-      let timelines = context.session?.replication?.host?.timelines ?? (current: 1, previous: 1)
-      let lsn = LogSequenceNumber.value(context.session?.database.walPositions.checkpoint() ?? 0)
+    ) { _, session, _ in
+      let timelines = session.replication?.host?.timelines ?? (current: 1, previous: 1)
+      let lsn = LogSequenceNumber.value(session.database.walPositions.checkpoint())
       return ListProducer([[lsn, .int(timelines.current), .int(timelines.previous)]])
     },
   ]
 
   private static let control: [FunctionDefinition] = [
-    function("pg_reload_conf() bool", .volatile) { _, context throws(EngineError) in
-      guard context.session?.replication != nil else { return .bool(true) }
-      try context.host(for: "pg_reload_conf")?.submit(.reloadConfiguration)
+    systemFunction("pg_reload_conf() bool", .volatile) { _, session, _ throws(EngineError) in
+      guard session.replication != nil else { return .bool(true) }
+      try session.host(for: "pg_reload_conf")?.submit(.reloadConfiguration)
       return .bool(true)
     },
-    function(
+    systemFunction(
       "pg_promote(wait:bool, wait_seconds:int4) bool", .volatile, defaults: [.bool(true), .int(60)]
-    ) { a, context throws(EngineError) in
-      let host = try context.host(for: "pg_promote")
-      _ = try context.requireRecovery()
+    ) { a, session, _ throws(EngineError) in
+      let host = try session.host(for: "pg_promote")
+      _ = try session.requireRecovery()
       guard a[1].integer > 0 else {
         throw .sql(.numericValueOutOfRange, "\"wait_seconds\" must not be negative or zero")
       }
       try host?.submit(.promote)
       return .bool(true)
     },
-    function("pg_wal_replay_pause() void", .volatile) { _, context throws(EngineError) in
-      _ = try context.host(for: "pg_wal_replay_pause")
-      try context.requireRecovery().isPaused = true
+    systemFunction("pg_wal_replay_pause() void", .volatile) { _, session, _ throws(EngineError) in
+      _ = try session.host(for: "pg_wal_replay_pause")
+      try session.requireRecovery().isPaused = true
       return .text("")
     },
-    function("pg_wal_replay_resume() void", .volatile) { _, context throws(EngineError) in
-      let host = try context.host(for: "pg_wal_replay_resume")
-      try context.requireRecovery().isPaused = false
+    systemFunction("pg_wal_replay_resume() void", .volatile) { _, session, _ throws(EngineError) in
+      let host = try session.host(for: "pg_wal_replay_resume")
+      try session.requireRecovery().isPaused = false
       try host?.submit(.resumeReplay)
       return .text("")
     },
   ]
 
-  private static let rewind = setFunction(
+  private static let rewind = systemSetFunction(
     "loupe_rewind(source:text) setof record",
     outputs: [
       .init(name: "lsn", type: .lsn), .init(name: "xid", type: .xid),
       .init(name: "discarded", type: .text),
     ], .volatile
-  ) { a, _, context throws(EngineError) in
-    guard let host = try context.host(for: "loupe_rewind"), let engine = context.session?.engine
+  ) { a, session, context throws(EngineError) in
+    guard let host = try session.host(for: "loupe_rewind")
     else {
       throw .sql(
         .objectNotInPrerequisiteState, "this server is not part of a cluster",
@@ -96,16 +100,15 @@ enum ReplicationFunctions {
         "servers diverged at WAL location \(LogSequenceNumber.text(fork.lsn)) on timeline "
           + "\(fork.timeline)"))
     var rows: [[SQLValue]] = []
-    for lost in engine.committedTransactions(from: fork.lsn) {
+    for lost in session.engine.committedTransactions(from: fork.lsn) {
       rows.append([LogSequenceNumber.value(lost.lsn), .int(Int64(lost.id)), .text(lost.changes)])
     }
     return ListProducer(rows)
   }
 }
 
-extension EvaluationContext {
-  fileprivate var session: SQLSession? { (catalog as? SessionAccess)?.session }
-  fileprivate var redo: StandbyRedo? { session?.replication?.redo }
+extension SQLSession {
+  fileprivate var redo: StandbyRedo? { replication?.redo }
 
   fileprivate func requireRecovery() throws(EngineError) -> StandbyRedo {
     guard let redo else {
@@ -118,14 +121,9 @@ extension EvaluationContext {
 
   /// - Throws: 42501 unless the session's role is a superuser.
   fileprivate func host(for function: String) throws(EngineError) -> (any ReplicationHost)? {
-    guard session?.roles.isSuperuser != false else {
+    guard roles.isSuperuser else {
       throw .sql(.insufficientPrivilege, "permission denied for function \(function)")
     }
-    return session?.replication?.host
-  }
-
-  /// - Throws: 25006 on a standby.
-  func refuseDuringRecovery(_ command: String) throws(EngineError) {
-    try session?.refuseDuringRecovery(command)
+    return replication?.host
   }
 }

@@ -5,7 +5,7 @@ import SQLSyntax
 ///
 /// **Source:** PostgreSQL 15, manual, "Privileges"; aclchk.c.
 struct AccessControl {
-  let session: SQLSession
+  let session: any BindingContext
 
   /// An object's owner and ACL; nil if it has no entry.
   func accessRules(of object: ObjectID) -> AccessRules? {
@@ -28,7 +28,7 @@ struct AccessControl {
     case .type: return publicGrants(.usage)
     case .schema(let schema) where schema.name == "public" || schema.id < Catalog.firstUserID:
       return publicGrants(.usage)
-    case .relation(let relation) where SystemTables.isSystem(relation): return publicGrants(.select)
+    case .relation(let relation) where relation.isSystem: return publicGrants(.select)
     case .entry(let entry) where entry.kind == .database:
       return entry.id < Catalog.firstUserID
         ? publicGrants(.connect) : publicGrants(.temporary, .connect)
@@ -133,15 +133,6 @@ struct AccessControl {
     else { return }
     throw .sql(
       .insufficientPrivilege, "permission denied for schema \(session.catalog.schemaName(schema))")
-  }
-
-  /// Edits an object's access rules, creating them if necessary.
-  func changeAccess(of object: ObjectID, _ edit: (inout AccessRules) -> Void) {
-    var rules =
-      accessRules(of: object) ?? AccessRules(id: session.database.newObjectID(), object: object)
-    rules.owner = owner(of: object)
-    edit(&rules)
-    session.catalogEditor.put(.entry(rules.entry))
   }
 
   func owner(of object: ObjectID) -> ObjectID {
@@ -256,14 +247,5 @@ struct AccessControl {
     case .entry(let entry) where entry.kind == .largeObject: [.select, .update]
     case .entry: [.create, .connect, .temporary]
     }
-  }
-}
-
-extension CatalogReader {
-  func accessList(_ object: ObjectID, column: Int? = nil) -> SQLValue {
-    let texts = catalog.objects[object].flatMap {
-      session.privileges.accessList(of: $0, column: column)
-    }
-    return texts.map { Self.accessList(of: $0) } ?? .null
   }
 }

@@ -40,13 +40,6 @@ struct AccessItem {
     }
   }
 
-  static func normalized(_ text: [UInt8], _ context: EvaluationContext) throws(EngineError)
-    -> SQLValue
-  {
-    guard let session = (context.catalog as? SessionAccess)?.session else { return .text(text) }
-    return .text(try Self(parsing: String(decoding: text, as: UTF8.self), session).text(session))
-  }
-
   /// Consumes a role's name, which may be quoted; nil for the empty name.
   private static func role(_ text: inout Substring, _ session: SQLSession) throws(EngineError)
     -> ObjectID?
@@ -89,13 +82,18 @@ struct AccessItem {
   }
 }
 
-extension TypeID {
-  static let aclitem = TypeID(1033)
-}
-
 extension CatalogReader {
   /// Builds an `aclitem[]` value from item texts.
   static func accessList(of items: [String]) -> SQLValue {
     .array(SQLArray(items.map { .text($0) }, of: .aclitem))
+  }
+}
+
+extension CatalogReader {
+  func accessList(_ object: ObjectID, column: Int? = nil) -> SQLValue {
+    let texts = catalog.objects[object].flatMap {
+      session.privileges.accessList(of: $0, column: column)
+    }
+    return texts.map { Self.accessList(of: $0) } ?? .null
   }
 }

@@ -7,16 +7,13 @@ enum AccessListFunctions {
     [explode, make] + parameterInquiries + absent("server", "server")
     + absent("foreign_data_wrapper", "foreign-data wrapper")
 
-  private static let explode = setFunction(
+  private static let explode = systemSetFunction(
     "aclexplode(aclitem[]) setof record",
     outputs: [
       .init(name: "grantor", type: .oid), .init(name: "grantee", type: .oid),
       .init(name: "privilege_type", type: .text), .init(name: "is_grantable", type: .bool),
     ], .stable
-  ) { a, _, context throws(EngineError) in
-    guard let session = (context.catalog as? SessionAccess)?.session else {
-      return ListProducer([])
-    }
+  ) { a, session, _ throws(EngineError) in
     var rows: [[SQLValue]] = []
     for item in a[0].array.elements {
       guard !item.isNull else {
@@ -46,18 +43,6 @@ enum AccessListFunctions {
     item.privileges[privilege] = a[3].boolean
     return .text(item.text(session))
   }
-
-  static let operators: [OperatorDefinition] = [
-    operation("aclitem = aclitem = bool") { a, _ in .bool(a[0].bytes == a[1].bytes) },
-    operation("aclitem[] @> aclitem = bool", .stable) { a, context throws(EngineError) in
-      guard let session = (context.catalog as? SessionAccess)?.session else { return .null }
-      let wanted = try AccessItem(parsing: a[1].string, session)
-      for item in a[0].array.elements where !item.isNull {
-        if try AccessItem(parsing: item.string, session).includes(wanted) { return .bool(true) }
-      }
-      return .bool(false)
-    },
-  ]
 
   private static let roleArguments = ["", "name, ", "oid, "]
 

@@ -35,7 +35,7 @@ extension Binder {
         .insufficientPrivilege,
         "query would be affected by row-level security policy for table \"\(relation.name)\"")
     }
-    let policies = session.policies.policies(of: relation.id)
+    let policies = session.catalog.policies(of: relation.id)
     var parts: [BoundExpression] = []
     for command in commands {
       // SELECT policies check a new row with USING, so that a statement cannot write a row it

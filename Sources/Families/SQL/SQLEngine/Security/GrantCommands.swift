@@ -63,7 +63,7 @@ struct GrantCommands {
         }
       }
     }
-    session.privileges.changeAccess(of: object.id) { rules in
+    session.grants.changeAccess(of: object.id) { rules in
       rules.grants = grants
       rules.revokedFromOwner = withheld
     }
@@ -238,5 +238,17 @@ struct GrantCommands {
       }
     }
     return found
+  }
+}
+
+extension GrantCommands {
+  /// Edits an object's access rules, creating them if necessary.
+  func changeAccess(of object: ObjectID, _ edit: (inout AccessRules) -> Void) {
+    var rules =
+      session.privileges.accessRules(of: object)
+      ?? AccessRules(id: session.database.newObjectID(), object: object)
+    rules.owner = session.privileges.owner(of: object)
+    edit(&rules)
+    session.catalogEditor.put(.entry(rules.entry))
   }
 }

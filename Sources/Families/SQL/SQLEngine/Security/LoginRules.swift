@@ -33,7 +33,7 @@ struct LoginRules {
     var fields = [Value.Field("verifier", .text(verifier))]
     if case .int(let time) = validUntil(of: role) {
       fields.append(
-        Value.Field("expiry", .int64(time / 1000 + SQLSession.epochMicroseconds / 1000)))
+        Value.Field("expiry", .int64(time / 1000 + DateTimeText.epochMicroseconds / 1000)))
     }
     return .records([Record(fields)])
   }

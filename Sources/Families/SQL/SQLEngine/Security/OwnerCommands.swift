@@ -23,7 +23,7 @@ struct OwnerCommands {
   func setOwner(of object: ObjectID, to owner: ObjectID) {
     // Do nothing if the owner is unchanged, so that superuser-owned objects need no entry.
     guard owner != session.privileges.owner(of: object) else { return }
-    session.privileges.changeAccess(of: object) { rules in
+    session.grants.changeAccess(of: object) { rules in
       let before = rules.owner
       rules.owner = owner
       rules.grants = rules.grants?.map { grant in
@@ -64,7 +64,7 @@ struct OwnerCommands {
       grants.removeAll { $0.grantee == Role.publicID }
     }
     for grant in defaults.flatMap(\.grants) where !grants.contains(grant) { grants.append(grant) }
-    session.privileges.changeAccess(of: object.id) {
+    session.grants.changeAccess(of: object.id) {
       ($0.grants, $0.revokedFromOwner) = (grants, withheld)
     }
   }
@@ -151,7 +151,7 @@ struct OwnerCommands {
     where session.catalog.objects[rule.id] != nil && rule.grants != nil
       && session.names.isInCurrentDatabase(rule.object)
     {
-      session.privileges.changeAccess(of: rule.object) {
+      session.grants.changeAccess(of: rule.object) {
         $0.grants?.removeAll { ids.contains($0.grantee) }
       }
     }

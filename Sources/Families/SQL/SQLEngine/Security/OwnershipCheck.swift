@@ -129,7 +129,7 @@ struct OwnershipCheck {
     switch kind {
     case .schema:
       found = session.names.schema(named: name.name.text).flatMap { session.catalog.objects[$0] }
-    case .extension: found = session.extensions.findExtension(name.name.text)
+    case .extension: found = session.installedExtensions.findExtension(name.name.text)
     case .database:
       // Ignore a missing database, which DROP … IF EXISTS allows.
       found = try? session.databases.databaseObject(named: name.name)

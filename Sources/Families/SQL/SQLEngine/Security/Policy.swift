@@ -60,3 +60,10 @@ struct Policy {
       && roles.contains { $0 == Role.publicID || held.contains($0) }
   }
 }
+
+extension Catalog {
+  func policies(of table: ObjectID) -> [Policy] {
+    entries(of: .policy).filter { $0.container == table }.map(Policy.init)
+      .sorted { $0.name < $1.name }
+  }
+}

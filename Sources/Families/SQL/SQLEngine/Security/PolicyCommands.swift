@@ -5,11 +5,6 @@ import SQLSyntax
 struct PolicyCommands {
   let session: SQLSession
 
-  func policies(of table: ObjectID) -> [Policy] {
-    session.catalog.entries(of: .policy).filter { $0.container == table }.map(Policy.init)
-      .sorted { $0.name < $1.name }
-  }
-
   func policy(_ statement: PolicyStatement) throws(EngineError) -> Outcome {
     let relation = try session.names.relation(named: statement.table)
     guard relation.kind == .table else {
@@ -138,7 +133,7 @@ struct PolicyCommands {
   }
 
   func setRowSecurity(_ change: AlterTableAction.RowSecurity, of table: ObjectID) {
-    session.privileges.changeAccess(of: table) { rules in
+    session.grants.changeAccess(of: table) { rules in
       switch change {
       case .enable: rules.hasRowSecurity = true
       case .disable: rules.hasRowSecurity = false
@@ -157,10 +152,31 @@ struct PolicyCommands {
       else { return }
       condition?.text = Deparser.text(mapping.map(syntax))
     }
-    for var policy in policies(of: relation.id) {
+    for var policy in session.catalog.policies(of: relation.id) {
       rename(&policy.filter)
       rename(&policy.check)
       session.catalogEditor.put(.entry(policy.entry))
     }
+  }
+}
+
+extension CatalogEntry {
+  /// Adds an expression over a table's columns, and the objects and columns that it depends on.
+  @discardableResult
+  mutating func add(
+    _ expression: Expression, over table: Relation, in clause: String, _ session: SQLSession
+  ) throws(EngineError) -> BoundExpression {
+    let binder = session.binder(over: table, Clause(name: clause))
+    let bound = try binder.bind(expression)
+    if bound.hasSubquery {
+      throw .sql(
+        .featureNotSupported, "cannot use subquery in \(clause.dropLast())", at: expression.span)
+    }
+    let stored = PolicyCondition(expression, binder.resolvedNames, on: table)
+    expressions.append(stored)
+    requiredObjects.formUnion(stored.dependencies.subtracting([table.id]))
+    requiredColumns.formUnion(
+      bound.columns.map { ColumnAddress(relation: table.id, attribute: $0) })
+    return bound
   }
 }

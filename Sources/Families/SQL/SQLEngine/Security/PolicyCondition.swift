@@ -81,24 +81,6 @@ extension CatalogEntry {
     }
   }
 
-  /// Adds an expression over a table's columns, and the objects and columns that it depends on.
-  @discardableResult
-  mutating func add(
-    _ expression: Expression, over table: Relation, in clause: String, _ session: SQLSession
-  ) throws(EngineError) -> BoundExpression {
-    let binder = session.binder(over: table, Clause(name: clause))
-    let bound = try binder.bind(expression)
-    if bound.hasSubquery {
-      throw .sql(
-        .featureNotSupported, "cannot use subquery in \(clause.dropLast())", at: expression.span)
-    }
-    let stored = PolicyCondition(expression, binder.resolvedNames, on: table)
-    expressions.append(stored)
-    requiredObjects.formUnion(stored.dependencies.subtracting([table.id]))
-    requiredColumns.formUnion(
-      bound.columns.map { ColumnAddress(relation: table.id, attribute: $0) })
-    return bound
-  }
 
   /// The attribute indices of a statistics object's or a published table's column list.
   var listedColumns: [Int] {

@@ -59,8 +59,8 @@ enum PrivilegeFunctions {
   private static func inquiryFunction(
     _ signature: String, _ question: @escaping @Sendable ([SQLValue]) -> PrivilegeQuery
   ) -> FunctionDefinition {
-    function(signature, .stable) { values, context throws(EngineError) in
-      try context.catalog.evaluate(.privilege(question(values)), &context)
+    systemFunction(signature, .stable) { values, session, context throws(EngineError) in
+      try session.access.evaluate(.privilege(question(values)), &context)
     }
   }
 }

@@ -5,7 +5,7 @@ import SQLSyntax
 ///
 /// The chosen roles are stored as settings, so a rollback also undoes SET ROLE.
 struct SessionRoles {
-  let session: SQLSession
+  let session: any BindingContext
 
   /// The session user: the role that connected, unless SET SESSION AUTHORIZATION changed it.
   var sessionRole: Role { chosenRole("session_authorization") ?? Role.superuser }
@@ -38,13 +38,6 @@ struct SessionRoles {
       return role(named: name) ?? Role(id: .max, name: name)
     }
     return role(id) ?? Role(id: id, name: name)
-  }
-
-  /// Stores a role in the `role` or `session_authorization` setting; nil resets it to the default.
-  func choose(_ role: Role?, _ setting: String, isLocal: Bool) {
-    session.settings.put(setting, role?.name, isLocal: isLocal)
-    session.settings.put("loupe." + setting, role.map { String($0.id) }, isLocal: isLocal)
-    session.settings.put("is_superuser", isSuperuser ? nil : "off", isLocal: isLocal)
   }
 
   /// Whether the current user is a superuser. The common case of no role change has a fast path.
@@ -117,39 +110,5 @@ struct SessionRoles {
       held.insert(Role.databaseOwnerID)
     }
     return held
-  }
-
-  /// Runs SET ROLE or SET SESSION AUTHORIZATION.
-  /// - Parameter name: the new role; nil (or `none` for SET ROLE) restores the default.
-  func changeRole(_ setting: String, to name: String?, isLocal: Bool) throws(EngineError) {
-    let isRole = setting == "role"
-    guard let name else {
-      if !isRole { choose(connectedRole, setting, isLocal: isLocal) }
-      return choose(nil, "role", isLocal: isLocal)
-    }
-    if isRole, name == "none" { return chooseNoRole(isLocal: isLocal) }
-    guard let role = role(named: name) else {
-      throw .sql(.invalidParameterValue, "role \"\(name)\" does not exist")
-    }
-    let own = isRole ? sessionRole : connectedRole ?? Role.superuser
-    let isAllowed =
-      own.has(.superuser) || own.id == role.id
-      || isRole && rolesHeld(by: own.id, all: true).contains(role.id)
-    guard isAllowed else {
-      throw .sql(
-        .insufficientPrivilege,
-        "permission denied to set " + (isRole ? "role \"\(name)\"" : "session authorization"))
-    }
-    choose(role, setting, isLocal: isLocal)
-    if !isRole { chooseNoRole(isLocal: isLocal) }
-  }
-
-  /// Runs SET ROLE NONE, which also overrides the session's initial role.
-  private func chooseNoRole(isLocal: Bool) {
-    guard session.settings.layers.initial["role"] != nil else {
-      return choose(nil, "role", isLocal: isLocal)
-    }
-    session.settings.put("role", "none", isLocal: isLocal)
-    session.settings.put("is_superuser", isSuperuser ? nil : "off", isLocal: isLocal)
   }
 }

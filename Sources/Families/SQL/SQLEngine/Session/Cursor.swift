@@ -198,20 +198,3 @@ final class Cursor {
       hint: "Declare it with SCROLL option to enable backward scan.")
   }
 }
-
-extension LogicalPlan {
-  /// Whether PostgreSQL's executor could scan the query backward without materializing it. This
-  /// determines whether a cursor without SCROLL or NO SCROLL is scrollable.
-  var readsBackward: Bool {
-    switch self {
-    case .scan, .values, .sort, .functions, .commonTable, .single, .nothing: true
-    case .filter(let input, _), .distinct(let input, _): input.readsBackward
-    case .project(let input, let items):
-      input.readsBackward && !items.contains { $0.expression.isVolatile }
-    case .limit(let node): node.input.readsBackward
-    case .setOperation(let node):
-      node.kind == .union && node.isAll && node.left.readsBackward && node.right.readsBackward
-    case .join, .aggregate, .window, .projectSet, .with, .modify, .lockRows: false
-    }
-  }
-}

@@ -2,27 +2,6 @@ import EngineAPI
 
 /// Produces a cursor's rows over many statements.
 final class CursorQuery {
-  enum Strategy {
-    /// The query only reads, or locks the rows that it returns.
-    case streamed
-    /// Only the select list has side effects, so it is evaluated one row at a time.
-    case projected(Projection)
-    /// The query has other side effects, so it starts at the first fetch.
-    case deferred
-
-    init(_ plan: LogicalPlan, _ node: PlanNode) {
-      if plan.onlyLocksItsRows {
-        self = .streamed
-      } else if case .project(let input, let items) = plan, input.onlyLocksItsRows,
-        !items.contains(where: { $0.expression.hasSubquery }), let projection = node.projection
-      {
-        self = .projected(projection)
-      } else {
-        self = .deferred
-      }
-    }
-  }
-
   let plan: PreparedPlan
   private let context: ExecutionContext
   /// The running query; nil until it starts.
@@ -60,37 +39,5 @@ final class CursorQuery {
 
   private func rows(of batch: Batch) -> [[SQLValue]] {
     (0..<batch.count).map { row in plan.outputPositions.map { batch.columns[$0][row] } }
-  }
-}
-
-extension LogicalPlan {
-  /// Whether the plan has no effects but the row locks at its top.
-  fileprivate var onlyLocksItsRows: Bool {
-    switch self {
-    case .project, .limit, .lockRows:
-      !expressions.contains(where: \.mayHaveEffects) && inputs.allSatisfy(\.onlyLocksItsRows)
-    default: !mayHaveEffects
-    }
-  }
-
-  fileprivate var mayHaveEffects: Bool {
-    switch self {
-    case .modify, .lockRows: true
-    default:
-      expressions.contains(where: \.mayHaveEffects) || inputs.contains(where: \.mayHaveEffects)
-    }
-  }
-}
-
-extension BoundExpression {
-  /// Whether evaluation may sleep, run a routine or have another side effect.
-  fileprivate var mayHaveEffects: Bool {
-    effectCount > 0
-      || contains { part in
-        if case .subquery(let subquery) = part { return subquery.plan.plan.mayHaveEffects }
-        guard case .call(let call) = part else { return false }
-        if case .routine = call.body { return true }
-        return call.name.hasPrefix("pg_sleep")
-      }
   }
 }

@@ -32,14 +32,11 @@ final class Database {
   /// Whether the database belongs to a primary or a standby.
   var isReplicated = false
   /// See ``IndexLocks``.
-  var contendedIndexes: [IndexLocks.Contended] = []
+  var contendedIndexes: [ContendedIndex] = []
   let rowLocks = RowLocks()
   let serializable = SerializableTransactions()
   /// The tables whose dead versions are freed after the current statement.
   var vacuumDue: Set<ObjectID> = []
-  /// An incremental vacuum in progress. `vacuumQueue` holds the tables that it has yet to process.
-  var vacuum: Vacuum?
-  var vacuumQueue: [ObjectID] = []
   /// Incremented by every change; `\undo` uses it to detect changes.
   var changeCount = 0
   /// The number of transactions committed in each database since the engine was opened.
@@ -50,11 +47,11 @@ final class Database {
   var writerReset: (counts: [Int], microseconds: Int64)?
 
   /// - Parameter lastVersion: the last version of the catalog that this database replaces.
-  init(environment: Environment, lastVersion: Int = 0) {
+  init(environment: Environment, system: any SystemObjects.Type, lastVersion: Int = 0) {
     self.environment = environment
     log = TransactionLog(budget: environment.budget)
     openedMicroseconds = environment.time.nowMicroseconds
-    catalog = Catalog(numbers: CatalogNumbers(lastVersion: lastVersion))
+    catalog = Catalog(system: system, numbers: CatalogNumbers(lastVersion: lastVersion))
   }
 
   deinit {
@@ -127,10 +124,18 @@ final class Database {
   func openIndex(_ definition: IndexDefinition) {
     indexes[definition.storage] = BTreeIndex(order: definition.order)
   }
-}
 
-/// A sequence's last value, and whether `nextval` has returned it (`is_called`).
-struct SequenceState: Equatable, Sendable {
-  var last: Int64
-  var isCalled: Bool
+  /// Schedules a table for cleanup if enough of its versions have been deleted or updated.
+  func noteDeletions(in heap: Heap, of relation: ObjectID) {
+    let ended = heap.deletedCount - heap.vacuumMark.endedCount
+    if ended > Heap.vacuumThreshold, heap.isVacuumWorthwhile(for: ended) {
+      vacuumDue.insert(relation)
+    }
+  }
+
+  /// The state that a query sees. A standby knows only what PostgreSQL would have logged.
+  func visibleState(of sequence: Relation) -> SequenceState? {
+    let state = sequences[sequence.heap]
+    return log.isReadOnly ? state.flatMap(sequence.recovered) : state
+  }
 }

@@ -12,7 +12,7 @@ extension SQLSession {
     let timeout =
       isInTransaction ? settings.idleTimeouts.transaction : settings.idleTimeouts.session
     guard timeout > 0 else { return nil }
-    let since = (activity.stateChangeMicroseconds + Self.epochMicroseconds) / 1000
+    let since = (activity.stateChangeMicroseconds + DateTimeText.epochMicroseconds) / 1000
     return (since + timeout, isInTransaction ? .idleInTransaction : .idle)
   }
 

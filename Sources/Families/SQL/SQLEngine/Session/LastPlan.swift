@@ -21,41 +21,4 @@ struct LastPlan {
 
   /// An expression with its parameters replaced by their values.
   func inlined(_ expression: BoundExpression) -> BoundExpression { expression.inlining(parameters) }
-
-  /// Conditions of a scan, as EXPLAIN prints them.
-  func text(of conditions: [BoundExpression], at node: PlanNode, _ session: SQLSession) -> String {
-    let names = PlanNames(plan)
-    var text = ExpressionText(session: session, origins: plan.columnOrigins, names: names) { _ in
-      "(SubPlan)"
-    }
-    text.unqualifiedAlias = names.columnAlias(of: node) ?? names.onlyAlias
-    return text.text(conditions.map(inlined))
-  }
-
-  func tree(_ session: SQLSession) -> PlanTree {
-    PlanTreeBuilder(plan, session, meter: meter, isVerbose: false).tree()
-  }
-}
-
-/// The thresholds at which a statement is recorded for `\view sql.slow`.
-struct SlowLimits: Equatable {
-  /// The `log_min_duration_statement` threshold; nil if disabled.
-  var nanosecondsMin: Int64?
-  /// The `log_min_statement_work` threshold, in ``WorkCounts`` units; nil if disabled.
-  var workMin: Int? = 1000
-
-  init() {}
-
-  init(_ setting: (String) -> String?) {
-    let name = "log_min_duration_statement"
-    let duration = NumericSetting.value(of: name, setting(name)) ?? -1
-    nanosecondsMin = duration >= 0 ? Int64(duration) * 1_000_000 : nil
-    let work = setting("log_min_statement_work").flatMap { Int($0) } ?? -1
-    workMin = work < 0 ? nil : work
-  }
-
-  func isMet(work: WorkCounts, nanoseconds: Int64) -> Bool {
-    if let workMin, work.units >= workMin { return true }
-    return nanosecondsMin.map { nanoseconds >= $0 } ?? false
-  }
 }

@@ -64,7 +64,7 @@ final class PreparedStatements {
     byName[statement.name.text] = Entry(
       statement: statement.statement, types: binder.parameterTypes,
       text: Array((source ?? "").utf8), preparedAt: session.evaluation.statementTime,
-      result: bound.columns.map { ResultColumn(session.results.column($0.name, $0.type)) },
+      result: bound.columns.map { ResultColumn(session.columnDescriber.column($0.name, $0.type)) },
       literalSettings: session.settings.values.filter {
         ["timezone", "datestyle", "intervalstyle"].contains($0.key)
       })
@@ -158,7 +158,7 @@ final class PreparedStatements {
     guard let statement = known.statement else { return }
     byName[name] = Entry(
       statement: statement, types: known.types, text: text, isFromSQL: false,
-      preparedAt: session.engine.environment.time.nowMicroseconds - SQLSession.epochMicroseconds,
+      preparedAt: session.engine.environment.time.nowMicroseconds - DateTimeText.epochMicroseconds,
       result: known.outline.columns?.map(ResultColumn.init) ?? [])
   }
 }

@@ -4,7 +4,7 @@ extension SQLEngine {
   /// The time at which a statement begins, in microseconds since 2000. It is never before a value
   /// that `clock_timestamp()` has returned.
   var statementTime: Int64 {
-    max(environment.time.nowMicroseconds - SQLSession.epochMicroseconds, lastClockReading)
+    max(environment.time.nowMicroseconds - DateTimeText.epochMicroseconds, lastClockReading)
   }
 
   /// A new value for `clock_timestamp()`. The clock counts milliseconds, so each reading adds a
@@ -13,7 +13,7 @@ extension SQLEngine {
   func readClock(isUnique: Bool) -> Int64 {
     let time = environment.time
     let elapsed = time.readElapsedMilliseconds()
-    let now = time.nowMicroseconds + (elapsed ?? 0) * 1000 - SQLSession.epochMicroseconds
+    let now = time.nowMicroseconds + (elapsed ?? 0) * 1000 - DateTimeText.epochMicroseconds
     // Rapid readings must not run ahead of a real-time clock.
     let isAtLimit = !isUnique && elapsed != nil && lastClockReading >= now + 999
     if !isAtLimit { lastClockReading = max(now, lastClockReading + 1) }
@@ -21,12 +21,8 @@ extension SQLEngine {
   }
 }
 
-extension EvaluationContext {
-  /// The value of `clock_timestamp()`, in microseconds since 2000.
-  func readClock(isUnique: Bool = false) -> Int64 {
-    guard let session = (catalog as? SessionAccess)?.session, session.run != nil else {
-      return statementTime
-    }
-    return session.engine.readClock(isUnique: isUnique)
+extension SessionAccess {
+  func readClock(isUnique: Bool) -> Int64? {
+    session.run == nil ? nil : session.engine.readClock(isUnique: isUnique)
   }
 }

@@ -13,6 +13,7 @@ import Storage
 /// 2. ``Visibility`` alone decides which row versions a transaction can see.
 final class SQLEngine: Engine {
   let environment: Environment
+  let inspector: any Inspector
   /// The shared state. It is reloaded from disk after a commit fails to be written.
   private(set) var database: Database
   /// The replication state; nil for a standalone engine.
@@ -50,7 +51,7 @@ final class SQLEngine: Engine {
   /// The sessions with a blocked statement, in the order in which they began to wait.
   var waiting: [SQLSession] = []
   /// The most recent deadlock, for `\view sql.waits`.
-  var lastDeadlock: WaitsViewModel.Deadlock?
+  var lastDeadlock: Deadlock?
 
   /// Replaced heaps and indexes, which stay until the statements whose plans read them have ended.
   var retiredStorages: [RetiredStorage] = []
@@ -58,16 +59,22 @@ final class SQLEngine: Engine {
   var pausedRuns: [PausedRun] = []
   /// The number of times that any statement has started or continued.
   var runCount = 0
+  /// An incremental vacuum in progress. `vacuumQueue` holds the tables that it has yet to process.
+  var vacuum: Vacuum?
+  var vacuumQueue: [ObjectID] = []
   var statementQueue = StatementQueue()
   var events = EventQueue()
   /// Signals sent by the running statement and not yet delivered. See ``SessionSignals``.
   var pendingSignals: [(signal: SessionSignals.Signal, target: SQLSession)] = []
 
-  init(environment: Environment, replication: Replication? = nil) throws(EngineError) {
+  init(environment: Environment, inspector: any Inspector, replication: Replication? = nil)
+    throws(EngineError)
+  {
     self.environment = environment
+    self.inspector = inspector
     self.replication = replication
     seeds = SessionSeeds(seed: environment.seed)
-    database = Database(environment: environment)
+    database = Database(environment: environment, system: BuiltinObjects.self)
     do throws(StorageError) { try recover(using: environment.budget.recoveryCache) } catch {
       throw error.engineError
     }
@@ -119,8 +126,8 @@ final class SQLEngine: Engine {
     for session in sessions { session.forgetPlans() }
     database.statistics.forgetSamples()
     for heap in database.heaps.values { heap.noteImage() }
-    database.vacuum = nil
-    database.vacuumQueue = []
+    vacuum = nil
+    vacuumQueue = []
     forgetPreparedReads()
   }
 
@@ -144,11 +151,12 @@ final class SQLEngine: Engine {
     for statement in statementQueue.pausedStatements() { statement.interrupt() }
     do throws(StorageError) {
       try database.log.log?.rollBackAfterError()
-      let recorder = itemRecorder
-      defer { itemRecorder = recorder }
+      let recorder = database.itemRecorder
+      defer { database.itemRecorder = recorder }
       database = Database(
-        environment: environment, lastVersion: database.catalog.numbers.lastVersion)
-      retiredStorages = []
+        environment: environment, system: BuiltinObjects.self,
+        lastVersion: database.catalog.numbers.lastVersion)
+      (retiredStorages, vacuum, vacuumQueue) = ([], nil, [])
       for session in sessions { session.database = database }
       try recover()
     } catch {

@@ -2,10 +2,7 @@ import EngineAPI
 
 /// Evaluates expressions and internal queries that have no statement of their own.
 extension SQLSession {
-  /// A planner for standalone expressions, such as defaults and checks.
-  func plainPlanner() -> Planner { Planner(session: self, needed: [], columnTypes: [:]) }
-
-  func plainContext(_ parameters: [SQLValue] = []) -> ExecutionContext {
+  func plainContext(_ parameters: [SQLValue]) -> ExecutionContext {
     ExecutionContext(session: self, visibility: visibility(), parameters: parameters)
   }
 
@@ -16,14 +13,6 @@ extension SQLSession {
       transactionID: transaction?.id ?? 0,
       command: (transaction?.commandID ?? 0) + 1)
     return ExecutionContext(session: self, visibility: visibility, parameters: [])
-  }
-
-  /// Evaluates an expression that references no columns.
-  func evaluate(_ expression: BoundExpression, parameters: [SQLValue] = []) throws(EngineError)
-    -> SQLValue
-  {
-    let evaluator = try ExpressionCompiler([], plainPlanner()).compile(expression)
-    return try evaluator.evaluate(.single, plainContext(parameters))[0]
   }
 
   /// Collects the rows of a plan whose column IDs start at 0. It sees the latest committed data and

@@ -3,9 +3,6 @@ import SQLSyntax
 
 /// Statement execution.
 extension SQLSession {
-  /// The offset from the Unix epoch to PostgreSQL's epoch (2000-01-01), in microseconds.
-  static let epochMicroseconds: Int64 = 946_684_800_000_000
-
   func execute(_ statement: Span<UInt8>, parameters: Parameters) throws(EngineError) -> Outcome {
     if settings.clientEncoding == nil, settings.hasStandardStrings,
       (try? ClientEncoding.requireUTF8(statement)) != nil

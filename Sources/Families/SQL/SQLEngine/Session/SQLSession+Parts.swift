@@ -1,8 +1,6 @@
 /// The session's stateless components. Each wraps one reference, so creating it allocates nothing.
 extension SQLSession {
   // MARK: - Catalog
-  var names: NameResolver { NameResolver(session: self) }
-  var describer: ObjectDescriber { ObjectDescriber(session: self) }
   var printer: DefinitionPrinter { DefinitionPrinter(session: self) }
   var catalogEditor: CatalogEditor { CatalogEditor(session: self) }
 
@@ -35,12 +33,9 @@ extension SQLSession {
   var statisticsObjects: StatisticsObjectCommands { StatisticsObjectCommands(session: self) }
   var publications: PublicationCommands { PublicationCommands(session: self) }
   var rules: RuleCommands { RuleCommands(session: self) }
-  var triggers: TriggerCompiler { TriggerCompiler(session: self) }
-  var converter: AssignmentConverter { AssignmentConverter(session: self) }
 
   // MARK: - Security
-  var roles: SessionRoles { SessionRoles(session: self) }
-  var privileges: AccessControl { AccessControl(session: self) }
+  var roleSwitch: RoleSwitch { RoleSwitch(session: self) }
   var login: LoginRules { LoginRules(session: self) }
   var roleCommands: RoleCommands { RoleCommands(session: self) }
   var grants: GrantCommands { GrantCommands(session: self) }

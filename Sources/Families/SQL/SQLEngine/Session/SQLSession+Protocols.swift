@@ -28,12 +28,16 @@ extension SQLSession {
 
   func tokens(in text: String) -> [Token] { SQLHighlighter.tokens(in: text) }
 
+  func why() -> (any ViewModel)? { engine.inspector.why(self) }
+
+  func whyRefused() -> (any ViewModel)? { engine.inspector.whyRefused(self) }
+
   func listing(_ name: String, pattern: String?, isLong: Bool) throws(EngineError) -> Outcome? {
-    try CatalogListings(session: self).listing(name, pattern: pattern, isLong: isLong)
+    try engine.inspector.listing(name, pattern: pattern, isLong: isLong, self)
   }
 
   func listingStatement(_ name: String, pattern: String?, isLong: Bool) -> String? {
-    CatalogListings(session: self).listingStatement(name, pattern: pattern, isLong: isLong)
+    engine.inspector.listingStatement(name, pattern: pattern, isLong: isLong, self)
   }
 
   func fileTransfer(_ text: String) throws(EngineError) -> FileTransfer? {

@@ -40,7 +40,7 @@ extension SQLSession {
     case .execute(let statement): return try prepared.execute(statement)
     case .deallocate(let name): return try prepared.deallocate(name)
     case .explain(let statement):
-      return try ExplainCommand(session: self).explain(statement, values)
+      return try engine.inspector.explain(statement, values, self)
     case .declareCursor(let statement): return try cursors.declare(statement, values)
     case .fetch(let statement): return try cursors.fetch(statement)
     case .closeCursor(let name): return try cursors.close(name)

@@ -117,17 +117,6 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
     hasStrictPlans = engine.environment.strictness.isOn
   }
 
-  /// The database that the session is connected to; 0 for the first one.
-  var databaseID: ObjectID {
-    guard let name = settings.values["loupe.database"] else { return 0 }
-    return catalog.find(.entry(.database), name, in: 0)?.id ?? 0
-  }
-
-  var databaseName: String { settings.values["loupe.database"] ?? Catalog.defaultDatabaseName }
-
-  /// The ID of the session's temporary schema, which is created on first use.
-  var temporarySchema: ObjectID { Catalog.firstTemporarySchema + ObjectID(max(0, number)) }
-
   /// The catalog visible to the session, including its transaction's uncommitted changes.
   var catalog: Catalog { transaction?.catalog ?? database.catalog }
 
@@ -141,10 +130,6 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
   func checkStack() throws(EngineError) {
     if stack.isExhausted { throw .stackExhausted() }
     if shallowStack.isExhausted { try engine.environment.budget.check(taking: 0) }
-  }
-
-  func heap(of relation: ObjectID) -> Heap? {
-    catalog.objects[relation]?.storageID.flatMap { database.heaps[$0] }
   }
 
   func visibility() -> Visibility {
@@ -248,20 +233,4 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
   var promptMark: String {
     transaction?.isExplicit == true ? transaction?.isFailed == true ? "(!)" : "(TX)" : ""
   }
-
-  /// Explains the session's current wait, or else the error, effect or plan of its last
-  /// statement.
-  func why() -> (any ViewModel)? {
-    guard run?.wait == nil else { return WaitViewModel(self) }
-    if let refusal = whyRefused() { return refusal }
-    if let utility = UtilityViewModel(self) { return utility }
-    guard recorder.last.hasPlan else {
-      guard recorder.last.step > 0 || recorder.lastPlan != nil else { return nil }
-      return NoPlanViewModel(
-        session: name, isRunning: pulledRows?.isRunning == true)
-    }
-    return database.statistics.inspecting { WhyViewModel(self) }
-  }
-
-  func whyRefused() -> (any ViewModel)? { RefusalViewModel(self) }
 }

@@ -7,7 +7,7 @@ enum SQLText {
   private static let levelSizeBytes = 2 << 10
 
   /// - Returns: nil if the text contains no statement.
-  static func parse(_ text: Span<UInt8>, for session: SQLSession) throws(EngineError)
+  static func parse(_ text: Span<UInt8>, for session: any BindingContext) throws(EngineError)
     -> ParsedStatement?
   {
     let statements = try statements(text, for: session)
@@ -18,13 +18,13 @@ enum SQLText {
   }
 
   /// Parses a text that may contain several statements.
-  static func statements(_ text: Span<UInt8>, for session: SQLSession) throws(EngineError)
+  static func statements(_ text: Span<UInt8>, for session: any BindingContext) throws(EngineError)
     -> [ParsedStatement]
   {
     try SQLParser.parse(text, heightMax: heightMax(for: session), stack: session.stack)
   }
 
-  static func statements(_ text: String, for session: SQLSession) throws(EngineError)
+  static func statements(_ text: String, for session: any BindingContext) throws(EngineError)
     -> [ParsedStatement]
   {
     let bytes = Array(text.utf8)
@@ -32,15 +32,15 @@ enum SQLText {
   }
 
   /// Parses a text that consists of a single expression.
-  static func expression(_ text: String, for session: SQLSession) throws(EngineError)
+  static func expression(_ text: String, for session: any BindingContext) throws(EngineError)
     -> Expression
   {
     try SQLParser.parseExpression(
       text, heightMax: heightMax(for: session), stack: session.stack)
   }
 
-  private static func heightMax(for session: SQLSession) -> Int {
-    max(SQLParser.smallHeightMax, session.engine.environment.stackSizeBytes / levelSizeBytes)
+  private static func heightMax(for session: any BindingContext) -> Int {
+    max(SQLParser.smallHeightMax, session.database.environment.stackSizeBytes / levelSizeBytes)
   }
 
   /// Converts parameters to text values, which are later parsed as each placeholder's type.

@@ -65,7 +65,9 @@ extension SessionAccess {
 
   /// - Parameter owner: the extension that provides the object, if any.
   private func visibility(_ id: UInt32, isBuiltin: Bool, owner: String?) -> SQLValue {
-    if isBuiltin || owner != nil { return .bool(session.extensions.areMembersVisible(of: owner)) }
+    if isBuiltin || owner != nil {
+      return .bool(session.installedExtensions.areMembersVisible(of: owner))
+    }
     return session.catalog.objects[id].map { .bool(session.describer.isVisible($0)) } ?? .null
   }
 
@@ -91,7 +93,7 @@ extension SessionAccess {
   }
 
   private static func folded(_ name: String) -> String {
-    NameResolver.names(inList: name).first ?? name
+    IdentifierList.names(inList: name).first ?? name
   }
 
   private func indexText(_ id: UInt32, _ column: Int, _ style: Deparser.Style) -> SQLValue {
@@ -128,7 +130,9 @@ extension SessionAccess {
 
   private func constraintText(_ id: UInt32, _ style: Deparser.Style) -> SQLValue {
     if let relation = session.catalog.holder(ofPart: id) {
-      if let constraint = relation.declaredConstraints.first(where: { $0.id == id }) {
+      if let constraint = session.catalog.declaredConstraints(of: relation).first(where: {
+        $0.id == id
+      }) {
         return .text(
           session.printer.constraintDefinition(of: constraint, in: relation, style: style))
       }
@@ -199,7 +203,7 @@ extension Routine {
     let (builtin, member) = (SystemTables.builtinFunction(id), ExtensionFunction.find(id))
     guard
       let found = builtin ?? member?.definition,
-      let schema = session.extensions.schema(ofMembersOf: member?.owner)
+      let schema = session.installedExtensions.schema(ofMembersOf: member?.owner)
     else { return nil }
     self = .native(
       id, found.name, in: schema, found.arguments, result: found.result, symbol: found.name)

@@ -7,7 +7,7 @@ extension SessionAccess {
   /// - Throws: 42883 if no function matches, 42725 if a bare name is ambiguous.
   func routineID(of text: String, withTypes: Bool) throws(EngineError) -> UInt32 {
     let name = text.prefix { $0 != "(" }
-    let parts = NameResolver.names(inList: String(name), separatedBy: ".")
+    let parts = IdentifierList.names(inList: String(name), separatedBy: ".")
     var types: [TypeID]?
     if withTypes {
       guard let end = text.lastIndex(of: ")"), name.endIndex < end else {
@@ -50,7 +50,9 @@ extension SessionAccess {
       }
     }
     for function in ExtensionFunction.all where function.definition.name == name {
-      guard session.extensions.schema(ofMembersOf: function.owner).map(schemas.contains) == true
+      guard
+        session.installedExtensions.schema(ofMembersOf: function.owner).map(schemas.contains)
+          == true
       else { continue }
       found.append((function.id, function.definition.arguments))
     }
@@ -69,7 +71,8 @@ extension SessionAccess {
         isVisible ? Deparser.quoted(routine.name) : session.printer.qualifiedName(.routine(routine))
       types = routine.arguments.map(\.type)
     } else if let function = ExtensionFunction.find(id) {
-      name = session.extensions.displayName(function.definition.name, ofMemberOf: function.owner)
+      name = session.installedExtensions.displayName(
+        function.definition.name, ofMemberOf: function.owner)
       types = function.definition.arguments.map { SQLType($0) }
     } else {
       guard let function = SystemTables.builtinFunction(id) else { return nil }

@@ -2,7 +2,7 @@ import EngineAPI
 import SQLSyntax
 
 /// Gives a session's expressions access to the catalog.
-final class SessionAccess: CatalogAccess {
+final class SessionAccess: TypeCatalog {
   /// Unowned, because the session owns this object.
   unowned let session: SQLSession
 
@@ -23,7 +23,7 @@ final class SessionAccess: CatalogAccess {
     -> OverloadResolution.Resolved<OperatorDefinition>
   {
     // Which of the extensions' operators are visible depends on the search path.
-    let bundled = session.extensions.bundledOperators(named: name)
+    let bundled = session.installedExtensions.bundledOperators(named: name)
     if bundled.isEmpty, let known = operators[[left, right]]?[name] { return known }
     let found = try OverloadResolution.binaryOperator(
       name, left: left, right: right, catalog: self, among: bundled)
@@ -59,7 +59,7 @@ final class SessionAccess: CatalogAccess {
 
   func typeID(named name: String, schema: String?) -> TypeID? {
     if let schema {
-      if let builtin = session.extensions.builtinType(named: name, schema: schema) {
+      if let builtin = session.installedExtensions.builtinType(named: name, schema: schema) {
         return builtin
       }
       guard let id = session.names.schema(named: schema),
@@ -67,7 +67,9 @@ final class SessionAccess: CatalogAccess {
       else { return nil }
       return type.info.id
     }
-    if let builtin = session.extensions.builtinType(named: name, schema: nil) { return builtin }
+    if let builtin = session.installedExtensions.builtinType(named: name, schema: nil) {
+      return builtin
+    }
     for id in session.names.searchPath {
       if case .type(let type)? = catalog.find(.type, name, in: id) { return type.info.id }
     }
@@ -76,7 +78,7 @@ final class SessionAccess: CatalogAccess {
 
   func shownName(of type: TypeInfo) -> String {
     guard case .type(let user)? = catalog.objects[type.id.rawValue] else {
-      return session.extensions.displayName(
+      return session.installedExtensions.displayName(
         type.displayName, ofMemberOf: ExtensionLibrary.owner(of: type.id))
     }
     let object = CatalogObject.type(user)
@@ -127,7 +129,7 @@ final class SessionAccess: CatalogAccess {
   }
 
   func relationID(named name: String) throws(EngineError) -> UInt32? {
-    let parts = NameResolver.names(inList: name, separatedBy: ".")
+    let parts = IdentifierList.names(inList: name, separatedBy: ".")
     guard let last = parts.last else { return nil }
     if parts.first == "pg_toast", let oid = ObjectID(last.dropFirst("pg_toast_".count)) {
       return catalog.relation(session.oids.id(of: oid)).flatMap(session.toastID)
@@ -171,7 +173,7 @@ final class SessionAccess: CatalogAccess {
   func nextSequenceValue(_ id: UInt32) throws(EngineError) -> Int64 {
     if let relation = catalog.relation(id), relation.sequence != nil {
       try require(.usage, .update, on: relation)
-      if !session.temporaryTables.contains(id) {
+      if !session.catalog.isTemporary(relation: id) {
         try session.requireReadWrite("nextval()")
         session.transaction?.hasChangedSequence = true
       }
@@ -249,7 +251,7 @@ final class SessionAccess: CatalogAccess {
       throw notSequence(id)
     }
     try require(.update, on: relation)
-    if !session.temporaryTables.contains(id) {
+    if !session.catalog.isTemporary(relation: id) {
       try session.requireReadWrite("setval()")
       try session.branches?.willSetSequence()
       session.transaction?.hasChangedSequence = true

@@ -136,7 +136,7 @@ final class SessionCursors {
       }
       if cursor.columns.isEmpty { batch.appendEmptyRow() }
     }
-    let columns = cursor.columns.map { results.column($0.name, $0.type) }
+    let columns = cursor.columns.map { session.columnDescriber.column($0.name, $0.type) }
     return .rows(RowList(columns: columns, batch: batch, tag: "FETCH \(rows.count)"))
   }
 

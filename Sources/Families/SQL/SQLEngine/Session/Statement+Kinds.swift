@@ -83,16 +83,35 @@ extension Statement {
     default: true
     }
   }
+}
 
-  /// Whether the statement itself may change the catalog, apart from the routines that it calls.
-  var isDefinition: Bool {
-    switch self {
-    case .query(let query): query.intoClause != nil
-    case .update: !isPlanned
-    case .insert, .delete, .merge, .execute, .explain, .prepare, .declareCursor, .copy, .call,
-      .doBlock:
-      false
-    default: requiresSnapshot
+extension Query {
+  /// The INTO clause, which belongs to the first SELECT of a query.
+  var intoClause: IntoClause? {
+    get { body.intoClause }
+    set { body.intoClause = newValue }
+  }
+}
+
+extension QueryBody {
+  var intoClause: IntoClause? {
+    get {
+      switch self {
+      case .select(let core): core.into
+      case .setOperation(let operation): operation.left.intoClause
+      case .values, .nested: nil
+      }
+    }
+    set {
+      switch self {
+      case .select(var core):
+        core.into = newValue
+        self = .select(core)
+      case .setOperation(var operation):
+        operation.left.intoClause = newValue
+        self = .setOperation(operation)
+      case .values, .nested: break
+      }
     }
   }
 }

@@ -32,8 +32,10 @@ final class StatementRecorder {
     return Int64(clamping: session.engine.environment.time.monotonicNanoseconds)
   }
 
-  func note(_ plan: StatementPlan, _ context: ExecutionContext, rowCount: Int, since start: Int64) {
-    let session = context.session
+  func note(
+    _ plan: StatementPlan, _ context: ExecutionContext, rowCount: Int, since start: Int64,
+    _ session: SQLSession
+  ) {
     context.work.written = context.affectedCount
     var noted = LastPlan(
       plan: plan, meter: context.meter, rowCount: rowCount, work: context.work,

@@ -66,15 +66,15 @@ struct NumericSetting {
 
   private func parse(_ text: String, name: String) throws(EngineError) -> Double {
     guard let (number, suffix) = split(text[...].trimmingBlanks), number.isFinite else {
-      throw SettingRules.invalid(name, text)
+      throw SettingNames.invalid(name, text)
     }
     var value = number
     if !suffix.isEmpty {
-      guard let scale = unit?.scale else { throw SettingRules.invalid(name, text) }
+      guard let scale = unit?.scale else { throw SettingNames.invalid(name, text) }
       guard let index = scale.firstIndex(where: { $0.name == suffix }) else {
         let names = scale.reversed().map { "\"\($0.name)\"" }
         let list = names.dropLast().joined(separator: ", ") + ", and " + (names.last ?? "")
-        throw SettingRules.invalid(name, text, hint: "Valid units for this parameter are \(list).")
+        throw SettingNames.invalid(name, text, hint: "Valid units for this parameter are \(list).")
       }
       value *= scale[index].size
       // A fraction is rounded to a multiple of the next smaller unit.
@@ -84,7 +84,7 @@ struct NumericSetting {
     }
     guard isInteger else { return value }
     guard let integer = Int32(exactly: value.rounded(.toNearestOrEven)) else {
-      throw SettingRules.invalid(name, text, hint: "Value exceeds integer range.")
+      throw SettingNames.invalid(name, text, hint: "Value exceeds integer range.")
     }
     return Double(integer)
   }

@@ -94,7 +94,7 @@ struct SettingCommands {
           .insufficientPrivilege, "cannot set parameter \"\(key)\" within security-definer function"
         )
       }
-      return try session.roles.changeRole(key, to: value, isLocal: isLocal)
+      return try session.roleSwitch.changeRole(key, to: value, isLocal: isLocal)
     }
     guard let value else { return session.settings.put(key, nil, isLocal: isLocal) }
     var text = try SettingRules.canonical(key, [value], current: session.setting(key))
@@ -105,7 +105,7 @@ struct SettingCommands {
 
   private func searchConfiguration(named name: String) throws(EngineError) -> String {
     guard let found = try? SearchConfigurationName(name, session.access) else {
-      throw SettingRules.invalid("default_text_search_config", name)
+      throw SettingNames.invalid("default_text_search_config", name)
     }
     return SearchConfiguration.names.contains(found.text) ? "pg_catalog." + found.text : name
   }

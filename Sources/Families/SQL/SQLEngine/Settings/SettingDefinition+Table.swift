@@ -244,7 +244,7 @@ extension SettingDefinition {
     hash_mem_multiplier|user|real 1 1000|2
     logical_decoding_work_mem|user|integer 64 max kB|64MB
     maintenance_work_mem|user|integer 1024 max kB|64MB
-    max_prepared_transactions|postmaster|integer 0 262143|\(PreparedTransaction.countMax)
+    max_prepared_transactions|postmaster|integer 0 262143|\(PreparedState.countMax)
     max_stack_depth|superuser|integer 100 max kB|2MB
     shared_buffers|postmaster|integer 16 1073741823 8kB|128MB
     temp_buffers|user|integer 100 1073741823 8kB|8MB

@@ -41,11 +41,10 @@ struct SettingListing {
   }
 
   /// `pg_show_all_settings()`.
-  static let function = setFunction(
+  static let function = systemSetFunction(
     "pg_show_all_settings() setof record", outputs: outputs, .stable
-  ) { _, _, context in
-    guard let access = context.catalog as? SessionAccess else { return ListProducer([]) }
-    return ListProducer(SettingListing(session: access.session).rows)
+  ) { _, session, _ in
+    ListProducer(SettingListing(session: session).rows)
   }
 
   private static var outputs: [FunctionDefinition.Output] {

@@ -21,7 +21,7 @@ enum SettingNames {
 
   /// The values with which SET restores a setting's text: one, except for a list of names.
   static func items(of value: String, for key: String) -> [String] {
-    let names = key == "search_path" ? NameResolver.names(inList: value) : []
+    let names = key == "search_path" ? IdentifierList.names(inList: value) : []
     return names.isEmpty ? [value] : names
   }
 
@@ -49,34 +49,6 @@ enum SettingNames {
     .sql(.undefinedObject, "unrecognized configuration parameter \"\(name)\"")
   }
 
-  /// - Throws: 55P02 for a setting that no session can change, 42501 for one that needs a
-  ///   privilege.
-  static func requireChangeable(_ key: String, in session: SQLSession) throws(EngineError) {
-    let isReserved = isInternal(key) && key != "loupe.autocommit"
-    let message = "parameter \"\(key)\" cannot be changed"
-    switch isReserved ? .internal : SettingDefinition.all[key]?.context ?? .user {
-    case .user: return
-    case .superuser:
-      try requirePrivilege(on: key, in: session)
-    case .internal: throw .sql(.cantChangeRuntimeParam, message)
-    case .postmaster:
-      throw .sql(.cantChangeRuntimeParam, message + " without restarting the server")
-    case .sighup:
-      let isOfCluster = SQLSession.serverSettings.contains(key)
-      throw .sql(
-        .cantChangeRuntimeParam, message + " now",
-        hint: isOfCluster
-          ? "In a cluster, use ALTER SYSTEM SET and then SELECT pg_reload_conf()." : nil)
-    }
-  }
-
-  static func requirePrivilege(on key: String, in session: SQLSession) throws(EngineError) {
-    if ParameterPrivileges(session: session).has(.set, on: key, role: session.roles.current.id) {
-      return
-    }
-    throw .sql(.insufficientPrivilege, "permission denied to set parameter \"\(key)\"")
-  }
-
   /// A setting's name as SHOW prints it.
   static func displayName(_ name: String) -> String {
     SettingDefinition.all[name.lowercased()]?.name ?? name.lowercased()
@@ -90,5 +62,13 @@ enum SettingNames {
     ]
     return others.contains(key)
       || SettingDefinition.all[key]?.category.hasPrefix("Query Tuning") == true
+  }
+
+  static func invalid(
+    _ name: String, _ value: String, hint: String? = nil, detail: String? = nil
+  ) -> EngineError {
+    .sql(
+      .invalidParameterValue, "invalid value for parameter \"\(name)\": \"\(value)\"", hint: hint,
+      detail: detail)
   }
 }

@@ -16,22 +16,24 @@ enum SettingRules {
     switch key {
     case "datestyle": return try dateStyle(text, current: current ?? "ISO, MDY")
     case "timezone":
-      guard let zone = SQLTimeZone(text) else { throw invalid("TimeZone", text) }
+      guard let zone = SQLTimeZone(text) else { throw SettingNames.invalid("TimeZone", text) }
       return zone.name
     case "client_encoding":
       _ = try ClientEncoding(named: text)
       return ClientEncoding.properName(text)
     case "default_tablespace" where !["", "pg_default"].contains(text):
-      throw invalid(key, text, detail: "Tablespace \"\(text)\" does not exist.")
+      throw SettingNames.invalid(key, text, detail: "Tablespace \"\(text)\" does not exist.")
     case "default_table_access_method" where text != "heap":
-      throw invalid(key, text, detail: "Table access method \"\(text)\" does not exist.")
+      throw SettingNames.invalid(
+        key, text, detail: "Table access method \"\(text)\" does not exist.")
     case "application_name":
       let printable = text.utf8.prefix(63).map { (32...126).contains($0) ? $0 : UInt8(ascii: "?") }
       return String(decoding: printable, as: UTF8.self)
     case "lc_messages", "lc_monetary", "lc_numeric", "lc_time":
       // These locales print numbers, dates and messages alike.
       guard ["", "C", "POSIX", "en_US"].contains(text.prefix { $0 != "." }) else {
-        throw invalid(key, text, hint: "Loupe has only the locales C, POSIX and en_US.")
+        throw SettingNames.invalid(
+          key, text, hint: "Loupe has only the locales C, POSIX and en_US.")
       }
     case "default_with_oids":
       if try flag(key, text) {
@@ -64,21 +66,14 @@ enum SettingRules {
     if choices.contains("on"), let isOn = try? flag(name, text) { return isOn ? "on" : "off" }
     if choices.contains("debug2"), word == "debug" { return "debug2" }
     if name == "client_min_messages", word == "info" { return word }
-    throw invalid(name, text, hint: "Available values: \(choices.joined(separator: ", ")).")
+    throw SettingNames.invalid(
+      name, text, hint: "Available values: \(choices.joined(separator: ", ")).")
   }
 
   private static func flag(_ key: String, _ text: String) throws(EngineError) -> Bool {
     do throws(EngineError) { return try ScalarText.parseBoolean(Array(text.utf8)) } catch {
       throw .invalidParameter("parameter \"\(key)\" requires a Boolean value")
     }
-  }
-
-  static func invalid(
-    _ name: String, _ value: String, hint: String? = nil, detail: String? = nil
-  ) -> EngineError {
-    .sql(
-      .invalidParameterValue, "invalid value for parameter \"\(name)\": \"\(value)\"", hint: hint,
-      detail: detail)
   }
 
   /// Parses a DateStyle such as `ISO, MDY`. An omitted output format or field order keeps its
@@ -106,11 +101,12 @@ enum SettingRules {
       case _ where word.hasPrefix("noneuro"): set(&order, "MDY")
       case "default": before = ["ISO", "MDY"]
       default:
-        throw invalid("DateStyle", text, detail: "Unrecognized key word: \"\(word)\".")
+        throw SettingNames.invalid("DateStyle", text, detail: "Unrecognized key word: \"\(word)\".")
       }
     }
     if conflicts {
-      throw invalid("DateStyle", text, detail: "Conflicting \"datestyle\" specifications.")
+      throw SettingNames.invalid(
+        "DateStyle", text, detail: "Conflicting \"datestyle\" specifications.")
     }
     if form == "German", order == nil { order = "DMY" }
     return "\(form ?? before.first ?? "ISO"), \(order ?? before.last ?? "MDY")"

@@ -27,10 +27,13 @@ package final class RouterEngine {
   package var engine: any Engine { sql }
 
   /// - Parameter environment: its disk holds a copy of one shard.
-  package init(_ environment: Environment, keys: ShardKeyChoice, host: any ShardHost)
+  init(
+    _ environment: Environment, _ inspector: any Inspector, keys: ShardKeyChoice,
+    host: any ShardHost
+  )
     throws(EngineError)
   {
-    sql = try SQLEngine(environment: environment)
+    sql = try SQLEngine(environment: environment, inspector: inspector)
     (self.keys, self.host) = (keys, host)
     let database = sql.database
     (database.log.log, database.slots) = (nil, [:])

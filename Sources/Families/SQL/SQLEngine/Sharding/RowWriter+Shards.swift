@@ -5,19 +5,19 @@ import SQLSyntax
 extension RowWriter {
   /// Creates a writer that stores the statement's rows on a shard.
   convenience init(
-    _ table: Relation, on branch: ShardBranch, changed: Set<Int> = [],
+    _ table: Relation, on branch: any ShardConnection, changed: Set<Int> = [],
     _ statement: ExecutionContext
   ) throws(EngineError) {
-    let plan = try WritePlan.locking(table.id, branch.session)
+    let plan = try WritePlan.locking(table.id, branch.runContext)
     guard plan.heap.id == table.heap, plan.columnCount == table.columns.count else {
       throw .sql(.objectInUse, "table \"\(table.name)\" is being altered by the same statement")
     }
-    branch.origin.branches?.work.hasWrittenRows = true
+    branch.noteWrittenRows()
     try self.init(plan, changed: changed, branch.context(for: statement), for: statement)
   }
 
   /// The shard that stores the rows; nil for the statement's own engine.
-  var shard: Int? { statement === context ? nil : context.session.branch?.shard }
+  var shard: Int? { statement === context ? nil : context.session.shardConnection?.shard }
 
   /// Repeats a write to a reference table on every shard.
   func updateCopies(_ old: [SQLValue]?, _ new: [SQLValue]?) throws(EngineError) {
@@ -38,13 +38,15 @@ extension RowWriter {
   }
 }
 
-extension ShardBranches {
+extension ShardConnections {
   /// The shard that stores a new row.
-  func shard(of row: [SQLValue], in table: Relation, _ key: Placement.Key) throws(EngineError)
+  func shard(
+    of row: [SQLValue], in table: Relation, _ key: Placement.Key, _ session: any RunContext
+  ) throws(EngineError)
     -> Int
   {
     let text = try key.type.key(of: row[key.attribute], session)
-    let shard = router.host.shard(ofKey: text, isRequest: true)
+    let shard = host.shard(ofKey: text, isRequest: true)
     if traffic.reason.isEmpty {
       let name = table.columns[key.attribute].name
       traffic.reason = "\(name) = \(text ?? "NULL") belongs to n\(shard + 1)"

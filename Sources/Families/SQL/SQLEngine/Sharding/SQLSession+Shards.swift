@@ -41,10 +41,6 @@ extension SQLSession {
     } ?? database
   }
 
-  func estimatedHeap(of table: ObjectID) -> Heap? {
-    catalog.objects[table]?.storageID.flatMap { estimatedDatabase(of: $0).heaps[$0] }
-  }
-
   /// Empties the router's storage of a table whose rows the shards now have.
   func discardRows(of table: Relation) throws(EngineError) {
     let indexes = table.indexes.compactMap(catalog.index)
@@ -66,29 +62,6 @@ extension SQLSession {
         heap.isVisible($0, to: context.visibility)
       }
       if !versions.isEmpty { try body(reader.batch(of: versions), versions) }
-    }
-  }
-}
-
-/// A row version on a shard has the shard's number in place of a partition's ID.
-extension RowAddress {
-  /// What each shard adds to the block numbers of `ctid`, so that it identifies one row.
-  private static let blocksPerShard = 10_000_000
-
-  static func member(forShard shard: Int) -> ObjectID { ObjectID(shard + 1) }
-
-  static func shard(ofMember id: ObjectID?) -> Int? {
-    id.flatMap { $0 < Catalog.firstUserID ? Int($0) - 1 : nil }
-  }
-
-  /// A system column's value on a shard, as the router shows it.
-  static func value(_ value: SQLValue, of attribute: Int, onShard shard: Int) -> SQLValue {
-    switch (value, attribute) {
-    case (.int(let version), TableScan.System.version):
-      .int(encoded(member(forShard: shard), Int(version)))
-    case (.int(let tuple), TableScan.System.ctid):
-      .int(tuple + Int64(shard * blocksPerShard) << TupleID.offsetBitCount)
-    default: value
     }
   }
 }

@@ -13,7 +13,7 @@ final class ShardBranch {
   /// Nil unless the shard takes part in the router's transaction.
   private(set) var transaction: Transaction?
   /// The subtransactions, each with the router's ``Transaction/liveIDs`` count when it began.
-  private var levels: [(liveCount: Int, id: TransactionID, undo: SQLSession.RollbackPoint)] = []
+  private var levels: [(liveCount: Int, id: TransactionID, undo: RollbackPoint)] = []
 
   init(_ shard: Int, _ engine: SQLEngine, of origin: SQLSession) {
     (self.shard, self.engine, self.origin) = (shard, engine, origin)
@@ -43,7 +43,7 @@ final class ShardBranch {
     (transaction.isolation, transaction.isReadOnly) = (parent.isolation, parent.isReadOnly)
     transaction.commandID = parent.commandID
     if parent.liveIDs.count > levels.last?.liveCount ?? 1 {
-      let undo = SQLSession.RollbackPoint(transaction)
+      let undo = RollbackPoint(transaction)
       transaction.writerID = session.database.transactions.begin(under: transaction.id)
       transaction.liveIDs.append(transaction.writerID)
       levels.append((parent.liveIDs.count, transaction.writerID, undo))
@@ -157,36 +157,8 @@ final class ShardBranch {
   }
 }
 
-/// The shards' parts of one of the router's snapshots.
-///
-/// A statement's snapshot takes them all at once. A transaction's takes each when it first uses the
-/// shard, as in Citus, so isolation holds only within a shard.
-final class ShardSnapshots: Equatable {
-  private struct Part {
-    var shard: Int
-    weak var database: Database?
-    var snapshot: MVCCSnapshot
-  }
+extension ShardBranch: ShardConnection {
+  var runContext: any RunContext { session }
 
-  private var parts: [Part] = []
-
-  static func == (a: ShardSnapshots, b: ShardSnapshots) -> Bool { a === b }
-
-  func part(in database: Database) -> MVCCSnapshot? {
-    parts.first { $0.database === database }?.snapshot
-  }
-
-  @discardableResult
-  func take(_ shard: Int, _ database: Database) -> MVCCSnapshot {
-    if let known = part(in: database) { return known }
-    let snapshot = database.transactions.takeSnapshot()
-    parts.append(Part(shard: shard, database: database, snapshot: snapshot))
-    return snapshot
-  }
-
-  func forget(_ shard: Int) { parts.removeAll { $0.shard == shard } }
-
-  func hasLost(_ shard: Int, _ database: Database) -> Bool {
-    parts.contains { $0.shard == shard && $0.database !== database }
-  }
+  func noteWrittenRows() { origin.branches?.work.hasWrittenRows = true }
 }

@@ -2,14 +2,6 @@ import EngineAPI
 
 /// The branches of one of the router's sessions.
 final class ShardBranches {
-  /// What the transaction has done.
-  struct Work {
-    var hasRead = false
-    var hasWrittenRows = false
-    var hasWrittenCopies = false
-    var hasSetSequence = false
-  }
-
   unowned let router: RouterEngine
   unowned let session: SQLSession
   private(set) var all: [ShardBranch] = []
@@ -18,7 +10,7 @@ final class ShardBranches {
   private var asked: (command: UInt32?, shards: [Int]) = (nil, [])
   /// What the transaction's ``DefinitionShipment``s have sent, oldest first.
   var shipments: [(liveCount: Int, changeCount: Int, heaps: [ObjectID])] = []
-  var work = Work()
+  var work = ShardWork()
   /// The isolation level that the transaction has been warned about.
   private var warnedLevel: IsolationLevel?
 
@@ -108,7 +100,7 @@ final class ShardBranches {
 
   func endTransaction() {
     for branch in enlisted { branch.leave() }
-    (shipments, work, warnedLevel, asked) = ([], Work(), nil, (nil, []))
+    (shipments, work, warnedLevel, asked) = ([], ShardWork(), nil, (nil, []))
   }
 
   func endStatement() {
@@ -146,5 +138,21 @@ final class ShardBranches {
       return WaitGraph.Edge(
         waiter: session.number, blocker: blocker.number, wait: .shard(branch.shard), isSoft: false)
     }
+  }
+}
+
+extension ShardBranches: ShardMap, ShardConnections {
+  var host: any ShardHost { router.host }
+
+  func connection(to shard: Int, locking tables: [ObjectID]) throws(EngineError)
+    -> any ShardConnection
+  {
+    try enter(shard, locking: tables)
+  }
+
+  func connection(to shard: Int, _ words: @autoclosure () -> String, locking tables: [ObjectID])
+    throws(EngineError) -> any ShardConnection
+  {
+    try request(shard, words(), locking: tables)
   }
 }

@@ -12,13 +12,13 @@ struct ShardKeyType: Equatable {
   /// False for a user-defined array, range or composite type, whose keys ALTER TYPE could change.
   private(set) var isSafe = true
 
-  init(_ type: SQLType, _ session: SQLSession) {
+  init(_ type: SQLType, _ session: any StorageContext) {
     switch type.comparedAs.forEquality {
     case .int2, .int4: id = .int8
     case .varchar, .name: id = .text
     case let other: id = other
     }
-    guard id >= .firstUserDefined, let own = session.access.userType(id) else { return }
+    guard id >= .firstUserDefined, let own = session.typeCatalog.userType(id) else { return }
     (labels, isSafe) = (own.labels, own.info.isEnumeration)
   }
 
@@ -37,14 +37,14 @@ struct ShardKeyType: Equatable {
   }
 
   /// - Returns: nil for NULL and for the values that sort before all other keys.
-  func key(of value: SQLValue, _ session: SQLSession) throws(EngineError) -> String? {
+  func key(of value: SQLValue, _ session: any StorageContext) throws(EngineError) -> String? {
     switch (value, id) {
     case (.null, _): return nil
     case (.int(let number), .int8): return String(number)
     case (.bool(let flag), _): return String(flag)
     case (.text(let text), .text): return String(decoding: text, as: UTF8.self)
     case (.text(let text), .citext):
-      return String(decoding: CaseInsensitiveText.folded(text), as: UTF8.self)
+      return String(decoding: CaseMapping.folded(text), as: UTF8.self)
     case (.text(var text), .bpchar):
       while text.last == UInt8(ascii: " ") { text.removeLast() }
       return String(decoding: text, as: UTF8.self)
@@ -64,7 +64,7 @@ struct ShardKeyType: Equatable {
     }
   }
 
-  private func printed(_ value: SQLValue, as type: TypeID, _ session: SQLSession)
+  private func printed(_ value: SQLValue, as type: TypeID, _ session: any StorageContext)
     throws(EngineError) -> String
   {
     var context = session.evaluation

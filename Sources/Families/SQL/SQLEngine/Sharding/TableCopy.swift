@@ -19,13 +19,13 @@ final class TableCopy {
   static func all(of table: Relation, _ context: ExecutionContext) throws(EngineError)
     -> [TableCopy]
   {
-    guard let branches = context.session.branches else { return [] }
+    guard let branches = context.session.shardConnections else { return [] }
     branches.work.hasWrittenCopies = true
     if branches.traffic.reason.isEmpty {
       branches.traffic.reason = "every shard has a full copy of \(table.name)"
     }
-    return try branches.router.host.shards.map { (shard) throws(EngineError) in
-      let branch = try branches.request(shard, "write to \(table.name)", locking: [])
+    return try branches.host.shards.map { (shard) throws(EngineError) in
+      let branch = try branches.connection(to: shard, "write to \(table.name)", locking: [])
       return TableCopy(try RowWriter(table, on: branch, context))
     }
   }

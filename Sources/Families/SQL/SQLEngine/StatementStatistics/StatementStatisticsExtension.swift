@@ -17,28 +17,28 @@ enum StatementStatisticsExtension {
     isTrusted: false)
 
   private static let functions: [FunctionDefinition] = [
-    setFunction("pg_stat_statements(showtext: bool) setof record", outputs: outputs, .volatile) {
-      a, _, context throws(EngineError) in
-      let session = try session(of: context)
+    systemSetFunction(
+      "pg_stat_statements(showtext: bool) setof record", outputs: outputs, .volatile
+    ) {
+      a, session, _ throws(EngineError) in
       let entries = session.engine.statementStatistics.sorted
       return ListProducer(entries.map { row($0, showsText: a[0].boolean, for: session) })
     },
-    setFunction(
+    systemSetFunction(
       "pg_stat_statements_info() setof record",
       outputs: [
         .init(name: "dealloc", type: .int8), .init(name: "stats_reset", type: .timestamptz),
       ],
       .volatile
-    ) { _, _, context throws(EngineError) in
-      let statistics = try session(of: context).engine.statementStatistics
+    ) { _, session, _ throws(EngineError) in
+      let statistics = session.engine.statementStatistics
       let reset: SQLValue = statistics.resetMicroseconds.map { .int($0) } ?? .null
       return ListProducer([[.int(statistics.evictionCount), reset]])
     },
-    function(
+    systemFunction(
       "pg_stat_statements_reset(userid: oid, dbid: oid, queryid: int8) void", .volatile,
       defaults: [.int(0), .int(0), .int(0)]
-    ) { a, context throws(EngineError) in
-      let session = try session(of: context)
+    ) { a, session, context throws(EngineError) in
       guard session.roles.isSuperuser else {
         throw .sql(
           .insufficientPrivilege, "permission denied for function pg_stat_statements_reset")
@@ -49,13 +49,6 @@ enum StatementStatisticsExtension {
       return .text("")
     },
   ]
-
-  private static func session(of context: EvaluationContext) throws(EngineError) -> SQLSession {
-    guard let access = context.catalog as? SessionAccess else {
-      throw .internalError("pg_stat_statements needs a session")
-    }
-    return access.session
-  }
 
   /// The columns `userid`, `dbid` and `queryid`.
   private static func identifiers(_ key: StatementStatistics.Key) -> [Int64] {

@@ -95,7 +95,7 @@ extension SQLSession {
   /// - Returns: nil if the table's rows are always short enough, as in PostgreSQL.
   func toastID(of table: Relation) -> ObjectID? {
     guard [.table, .materializedView].contains(table.kind), !table.isPartitioned,
-      !SystemTables.isSystem(table)
+      !table.isSystem
     else { return nil }
     var (sizeBytesMax, isToastable) = (24, false)
     for (_, column) in table.liveColumns {

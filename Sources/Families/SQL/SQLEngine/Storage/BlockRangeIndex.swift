@@ -86,14 +86,14 @@ final class BlockRangeIndex: LossyIndex {
     }
   }
 
-  func candidates(for conditions: [LossyCondition], in heap: Heap, _ context: ExecutionContext)
+  func candidates(for conditions: [LossyCondition], in heap: Heap, _ session: any StorageContext)
     throws(EngineError) -> [Int]
   {
     let matches = matchingRanges(conditions)
     lastMatches = matches
     var isMatch = [Bool](repeating: false, count: (matches.max() ?? -1) + 1)
     for number in matches { isMatch[number] = true }
-    try context.checkInterrupt()
+    try session.evaluation.budget.check()
     var found = heap.layout.locations.versions { block in
       block / pagesPerRange < isMatch.count && isMatch[block / pagesPerRange]
     }

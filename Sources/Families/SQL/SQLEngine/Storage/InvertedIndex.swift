@@ -123,14 +123,14 @@ final class InvertedIndex: LossyIndex {
 
   // MARK: - Searching
 
-  func candidates(for conditions: [LossyCondition], in heap: Heap, _ context: ExecutionContext)
+  func candidates(for conditions: [LossyCondition], in heap: Heap, _ session: any StorageContext)
     throws(EngineError) -> [Int]
   {
     lastSearch = Search()
     var parts: [[Int]] = []
     for condition in conditions {
-      let query = try classes[condition.keyPosition].query(condition, context.session)
-      if let found = try versions(query, condition.keyPosition, context) { parts.append(found) }
+      let query = try classes[condition.keyPosition].query(condition, session)
+      if let found = try versions(query, condition.keyPosition, session) { parts.append(found) }
     }
     var found =
       Self.intersection(parts)
@@ -141,10 +141,10 @@ final class InvertedIndex: LossyIndex {
   }
 
   /// - Returns: nil if every row may match.
-  private func versions(_ query: InvertedQuery, _ position: Int, _ context: ExecutionContext)
+  private func versions(_ query: InvertedQuery, _ position: Int, _ session: any StorageContext)
     throws(EngineError) -> [Int]?
   {
-    try context.checkInterrupt()
+    try session.evaluation.budget.check()
     switch query {
     case .key(let key): return list(of: key, atKey: position).map(read) ?? []
     case .prefix(let text):
@@ -155,13 +155,13 @@ final class InvertedIndex: LossyIndex {
     case .all(let queries):
       var parts: [[Int]] = []
       for query in queries {
-        if let found = try versions(query, position, context) { parts.append(found) }
+        if let found = try versions(query, position, session) { parts.append(found) }
       }
       return Self.intersection(parts)
     case .atLeast(let count, let queries):
       guard !query.matchesEveryRow else { return nil }
       var parts: [[Int]] = []
-      for query in queries { parts.append(try versions(query, position, context) ?? []) }
+      for query in queries { parts.append(try versions(query, position, session) ?? []) }
       return Self.merged(parts, countMin: count)
     }
   }

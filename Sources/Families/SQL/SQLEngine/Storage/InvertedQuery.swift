@@ -93,7 +93,7 @@ extension InvertedClass {
   func supports(_ symbol: String, _ operand: SQLType) -> Bool {
     switch self {
     case .scalar(let type):
-      symbol == "=" && ScannedTable.areKeyCompatible(type.id, operand.id)
+      symbol == "=" && KeyEncoding.areKeyCompatible(type.id, operand.id)
     case .array(let type): ["=", "@>", "<@", "&&"].contains(symbol) && type.id == operand.id
     case .jsonb, .hstore: symbol == "@>" || Self.nameTests.contains(symbol)
     case .jsonbPath: symbol == "@>"
@@ -105,7 +105,7 @@ extension InvertedClass {
   }
 
   /// Translates a condition whose operator this class supports.
-  func query(_ condition: LossyCondition, _ session: SQLSession) throws(EngineError)
+  func query(_ condition: LossyCondition, _ session: any StorageContext) throws(EngineError)
     -> InvertedQuery
   {
     let (symbol, value) = (condition.symbol, condition.value)

@@ -1,3 +1,5 @@
+import Collations
+
 /// Decodes index keys back into values, for index-only scans.
 ///
 /// This works only for types whose encoding is lossless, which excludes numerics (1.0 and 1.00 have
@@ -42,4 +44,28 @@ enum KeyDecoding {
     }
     return text
   }
+}
+
+extension IndexDefinition {
+  /// The sort order of the index entries.
+  var order: KeyOrder {
+    KeyOrder(
+      terms: keys.map { key in
+        KeyOrder.Term(
+          type: key.storedType.comparedAs, isDescending: key.isDescending,
+          nullsFirst: key.nullsFirst)
+      })
+  }
+}
+
+extension IndexDefinition.Key {
+  /// The type by which the entries are sorted. A pattern class compares bytes in any deterministic
+  /// collation.
+  var storedType: SQLType {
+    hasPatternClass && bound.type.collation?.rules.isDeterministic == true
+      ? bound.type.collated(nil) : bound.type
+  }
+
+  /// Whether the key has `text_pattern_ops` or one of its relatives.
+  var hasPatternClass: Bool { operatorClass?.hasSuffix("_pattern_ops") == true }
 }

@@ -174,4 +174,11 @@ enum KeyEncoding {
       }
     }
   }
+
+  /// Whether values of two types have the same index key representation.
+  static func areKeyCompatible(_ a: TypeID, _ b: TypeID) -> Bool {
+    if a == b { return true }
+    let groups: [[TypeID]] = [[.int2, .int4, .int8], [.text, .varchar], [.float4, .float8]]
+    return groups.contains { $0.contains(a) && $0.contains(b) }
+  }
 }

@@ -20,7 +20,7 @@ protocol LossyIndex: AnyObject {
   func supports(_ symbol: String, _ operand: SQLType?, atKey position: Int) -> Bool
 
   /// The row versions that may satisfy all conditions, in ascending order.
-  func candidates(for conditions: [LossyCondition], in heap: Heap, _ context: ExecutionContext)
+  func candidates(for conditions: [LossyCondition], in heap: Heap, _ session: any StorageContext)
     throws(EngineError) -> [Int]
 }
 
@@ -48,19 +48,5 @@ extension IndexDefinition {
   var pagesPerRange: Int {
     let option = options.first { $0.hasPrefix("pages_per_range=") }
     return option.flatMap { Int($0.drop { $0 != "=" }.dropFirst()) }.map { max($0, 1) } ?? 128
-  }
-
-  /// An empty GIN or BRIN index; nil for other methods.
-  func makeLossyIndex(_ session: SQLSession) -> (any LossyIndex)? {
-    guard isLossy else { return nil }
-    let classNames = keys.map { session.operatorClasses.operatorClass(of: $0, in: self)?.name }
-    guard method == "gin" else {
-      return BlockRangeIndex(
-        types: keys.map { $0.searchedType(session).comparedAs }, classNames: classNames,
-        pagesPerRange: pagesPerRange)
-    }
-    return InvertedIndex(
-      classes: zip(keys, classNames).map { InvertedClass(named: $1, for: $0.searchedType(session)) }
-    )
   }
 }

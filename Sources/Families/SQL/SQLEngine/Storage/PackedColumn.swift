@@ -238,3 +238,15 @@ extension ColumnVector.Storage {
     }
   }
 }
+
+extension IntegerBitmap {
+  /// Returns the rows of a packed column whose value is in the set.
+  /// - Returns: nil if the column does not hold integers.
+  func rows(in column: PackedColumn, among rows: [Int]?) -> [Int]? {
+    guard case .offsets(let base, nil) = column.encoding else { return nil }
+    let offset = base &- first
+    return words.withUnsafeBufferPointer { words in
+      column.rows(among: rows) { Self.isSet($0 &+ offset, in: words) }
+    }
+  }
+}

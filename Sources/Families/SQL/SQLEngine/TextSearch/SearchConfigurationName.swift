@@ -12,7 +12,7 @@ struct SearchConfigurationName {
   /// - Throws: 42704.
   init(_ name: String, _ catalog: any CatalogAccess) throws(EngineError) {
     let name = UInt32(name).flatMap { id in Self.all(catalog).first { $0.id == id }?.name } ?? name
-    let parts = NameResolver.names(inList: name.split(separator: ".").joined(separator: ","))
+    let parts = IdentifierList.names(inList: name.split(separator: ".").joined(separator: ","))
     let isSystem = parts.count < 2 || parts[0] == "pg_catalog"
     if isSystem, let last = parts.last, SearchConfiguration.names.contains(last) {
       text = last
@@ -28,13 +28,9 @@ struct SearchConfigurationName {
   /// The ID and name of each configuration in pg_ts_config.
   private static func all(_ catalog: any CatalogAccess) -> [(id: ObjectID, name: String)] {
     let builtins = SearchConfiguration.names.enumerated().map {
-      (id: ObjectID(SystemTables.firstConfiguration + $0), name: $1)
+      (id: ObjectID(firstID + $0), name: $1)
     }
-    guard let session = (catalog as? SessionAccess)?.session else { return builtins }
-    return builtins
-      + session.names.entries(of: .searchConfiguration).map {
-        ($0.id, session.printer.qualifiedName(.entry($0)))
-      }
+    return builtins + catalog.searchConfigurations
   }
 
   /// The object ID of the configuration that a value names.
@@ -48,4 +44,7 @@ struct SearchConfigurationName {
     self.language = language
     self.removesAccents = removesAccents
   }
+
+  /// PostgreSQL's OID for the first built-in configuration; the others are numbered consecutively.
+  static let firstID = 3748
 }

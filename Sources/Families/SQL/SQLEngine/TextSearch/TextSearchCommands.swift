@@ -35,7 +35,7 @@ struct TextSearchCommands {
 
   private func name(in option: OptionSetting) -> QualifiedName {
     if case .type(let type)? = option.value { return type.name }
-    let parts = NameResolver.names(inList: option.value?.text ?? "", separatedBy: ".")
+    let parts = IdentifierList.names(inList: option.value?.text ?? "", separatedBy: ".")
     return QualifiedName(
       schema: parts.count > 1 ? Identifier(parts[0]) : nil, Identifier(parts.last ?? ""))
   }
@@ -155,7 +155,8 @@ struct TextSearchCommands {
   /// The name of a mapping's dictionary, with its schema if the search path does not find it.
   func shownName(ofDictionary stored: String) -> String {
     if let entry = userDictionary(stored) { return session.describer.displayName(.entry(entry)) }
-    return session.extensions.displayName(stored, ofMemberOf: stored == "unaccent" ? stored : nil)
+    return session.installedExtensions.displayName(
+      stored, ofMemberOf: stored == "unaccent" ? stored : nil)
   }
 
   /// The text of a `regconfig` value, which stores the name that was visible when it was written.

@@ -8,14 +8,7 @@ import EngineAPI
 /// **Source:** PostgreSQL 15, plancat.c (`get_relation_info`). **Differs:** a query's index locks
 /// are implied by its table lock, and enter the lock table only when a REINDEX conflicts with them.
 struct IndexLocks {
-  /// An index that REINDEX has locked or waits for.
-  struct Contended {
-    var index: ObjectID
-    /// The index's table and its ancestors, because a query locks only the table that it names.
-    var tables: [ObjectID]
-  }
-
-  let session: SQLSession
+  let session: any BindingContext
 
   /// Waits for the open transactions that have read the indexes' tables, and blocks new readers.
   func lockExclusively(_ indexes: [IndexDefinition]) throws(EngineError) {
@@ -38,7 +31,7 @@ struct IndexLocks {
         !database.contendedIndexes.contains(where: { $0.index == index.id })
       {
         let tables = [table.id] + session.catalog.ancestors(of: table).map(\.id)
-        database.contendedIndexes.append(Contended(index: index.id, tables: tables))
+        database.contendedIndexes.append(ContendedIndex(index: index.id, tables: tables))
       }
       try session.lock(index.id, .accessExclusive)
     }
@@ -57,7 +50,7 @@ struct IndexLocks {
   }
 }
 
-extension SQLSession {
+extension BindingContext {
   /// Locks a table that a plan reads or writes, together with its indexes.
   func lockWithIndexes(_ relation: ObjectID, _ mode: LockMode) throws(EngineError) {
     try lock(relation, mode)

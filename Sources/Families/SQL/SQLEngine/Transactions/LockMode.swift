@@ -73,3 +73,10 @@ enum RowLockStrength: Int, Comparable, Sendable {
     }
   }
 }
+
+/// An index that REINDEX has locked or waits for.
+struct ContendedIndex {
+  var index: ObjectID
+  /// The index's table and its ancestors, because a query locks only the table that it names.
+  var tables: [ObjectID]
+}

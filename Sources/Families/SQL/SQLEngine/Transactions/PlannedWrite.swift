@@ -16,7 +16,7 @@ struct PlannedWrite {
     let session = binder.session
     guard
       binder.locks.contains(where: {
-        $0.mode >= .rowShare && !session.temporaryTables.contains($0.relation)
+        $0.mode >= .rowShare && !session.catalog.isTemporary(relation: $0.relation)
       })
     else { return nil }
     if statement.isQuery, let strength = binder.firstRowLockStrength {
@@ -27,5 +27,7 @@ struct PlannedWrite {
   }
 
   /// - Throws: 25006 in a read-only transaction.
-  func check(in session: SQLSession) throws(EngineError) { try session.requireReadWrite(command) }
+  func check(in session: any RunContext) throws(EngineError) {
+    try session.requireReadWrite(command)
+  }
 }

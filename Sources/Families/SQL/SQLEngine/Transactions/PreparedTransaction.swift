@@ -15,40 +15,16 @@ import SQLSyntax
 ///    passed.
 /// 2. It exists in memory exactly as long as crash recovery would find it prepared.
 struct PreparedTransaction {
-  /// The default of `max_prepared_transactions`.
-  static let countMax = 64
   /// The maximum length of a global identifier, from PostgreSQL's `GIDSIZE`.
   static let nameLengthMax = 199
 
-  let state: State
+  let state: PreparedState
   let holder: SQLSession
 
-  /// The state that is persisted along with the transaction's changes.
-  struct State: Equatable {
-    /// The global transaction identifier (GID), chosen by the client.
-    var name: String
-    /// The role that prepared the transaction.
-    var owner: ObjectID
-    /// The transaction's database; 0 for the initial database.
-    var database: ObjectID
-    var isSerializable: Bool
-    /// The transaction's locks, in acquisition order.
-    var locks: [Lock]
-    var rowLocks: [RowLock]
-  }
-
-  struct Lock: Equatable {
-    var target: LockTarget
-    var mode: LockMode
-  }
-
-  struct RowLock: Equatable {
-    var row: RowLocks.Row
-    var strength: RowLockStrength
-  }
-
   /// Attaches a detached transaction to a new holder session.
-  init(_ state: State, _ transaction: Transaction, preparedAt time: Int64, _ engine: SQLEngine) {
+  init(
+    _ state: PreparedState, _ transaction: Transaction, preparedAt time: Int64, _ engine: SQLEngine
+  ) {
     self.state = state
     transaction.startMicroseconds = time
     transaction.isIDExposed = true

@@ -32,7 +32,7 @@ struct RowClaims {
     /// The columns that a foreign key can reference. Updating one takes the strongest row lock.
     let keyColumns: [Int]
 
-    init(_ relation: Relation, _ session: SQLSession) {
+    init(_ relation: Relation, _ session: any RunContext) {
       name = relation.name
       types = relation.columns.map(\.type.id.base)
       var columns: [Int] = []
@@ -46,7 +46,7 @@ struct RowClaims {
     }
   }
 
-  let session: SQLSession
+  let session: any RunContext
   let table: Table
   let heap: Heap
   let transaction: Transaction
@@ -54,14 +54,14 @@ struct RowClaims {
   private var manager: TransactionManager { session.database.transactions }
   private var locks: RowLocks { session.database.rowLocks }
 
-  init?(_ relation: ObjectID, _ session: SQLSession) throws(EngineError) {
+  init?(_ relation: ObjectID, _ session: any RunContext) throws(EngineError) {
     guard let plan = try session.writePlans.plan(relation, session),
       let transaction = session.transaction
     else { return nil }
     self.init(plan.claimed, plan.heap, transaction, session)
   }
 
-  init(_ table: Table, _ heap: Heap, _ transaction: Transaction, _ session: SQLSession) {
+  init(_ table: Table, _ heap: Heap, _ transaction: Transaction, _ session: any RunContext) {
     self.session = session
     self.table = table
     self.heap = heap

@@ -8,7 +8,7 @@ extension SQLSession {
   /// Locks a table until the end of the transaction, waiting if necessary. The table may have been
   /// altered or dropped by then. A ``DefinitionRun`` handles that for its command.
   /// - Throws: 55P03 under NOWAIT.
-  func lock(_ relation: ObjectID, _ mode: LockMode, noWait: Bool = false) throws(EngineError) {
+  func lock(_ relation: ObjectID, _ mode: LockMode, noWait: Bool) throws(EngineError) {
     guard !tryLock(relation, mode) else { return }
     guard !noWait else {
       throw .lockNotAvailable(relation: catalog.objects[relation]?.name ?? "?")
@@ -64,16 +64,5 @@ extension SQLSession {
     }
     let isHeld = locks.acquire(target, mode, owner: number, subtransaction: subtransaction)
     assert(isHeld, "a lock is granted before its waiter continues")
-  }
-
-  /// Repeats a lookup that locks what it finds, until no wait in it has outdated its result.
-  ///
-  /// **Source:** PostgreSQL 15, `RangeVarGetRelidExtended`.
-  func resolving<Found>(_ lookUp: () throws(EngineError) -> Found) throws(EngineError) -> Found {
-    while true {
-      let (waits, version) = (waitCount, database.catalog.version)
-      let found = try lookUp()
-      if waitCount == waits || database.catalog.version == version { return found }
-    }
   }
 }

@@ -56,7 +56,7 @@ final class StatementRun {
     self.driverStatement = driverStatement
     timeoutMilliseconds = session.settings.timeoutMilliseconds
     startMilliseconds =
-      (session.evaluation.statementTime + SQLSession.epochMicroseconds) / 1000
+      (session.evaluation.statementTime + DateTimeText.epochMicroseconds) / 1000
       - session.engine.environment.time.queuedMilliseconds
   }
 

@@ -56,7 +56,7 @@ final class Transaction {
     var name: String
     /// The ID of the subtransaction that the savepoint starts.
     var id: TransactionID
-    var undo: SQLSession.RollbackPoint
+    var undo: RollbackPoint
     /// The access mode when the savepoint was set. RELEASE restores this too.
     var isReadOnly: Bool
   }
@@ -146,7 +146,7 @@ final class Transaction {
   }
 
   /// Restores the constraint modes and the pending checks, including checks that have run since.
-  func undoDeferrals(to undo: SQLSession.RollbackPoint) {
+  func undoDeferrals(to undo: RollbackPoint) {
     if earlierDeferrals.count > undo.deferralCount {
       (constraintModes, allConstraintsDeferred, deferredChecks) =
         earlierDeferrals[undo.deferralCount]
@@ -156,7 +156,7 @@ final class Transaction {
   }
 
   /// As in PostgreSQL, the modes set under a released savepoint survive a rollback to an outer one.
-  func keepConstraintModes(since undo: SQLSession.RollbackPoint) {
+  func keepConstraintModes(since undo: RollbackPoint) {
     for index in earlierDeferrals.indices.dropFirst(undo.deferralCount) {
       earlierDeferrals[index].modes = constraintModes
       earlierDeferrals[index].all = allConstraintsDeferred
@@ -169,4 +169,12 @@ final class Transaction {
     return constraintModes[constraint.id] ?? allConstraintsDeferred
       ?? constraint.isInitiallyDeferred
   }
+}
+
+/// A NOTIFY message, held by its transaction until commit.
+struct Notification: Equatable {
+  var channel: String
+  var payload: String
+  /// The (sub)transaction that sent the notification. If it aborts, the notification is dropped.
+  var subtransaction: TransactionID
 }

@@ -51,19 +51,19 @@ struct TwoPhaseCommit {
   }
 
   private func preparedState(_ name: String, _ transaction: Transaction)
-    -> PreparedTransaction.State
+    -> PreparedState
   {
     let rowLocks = session.database.rowLocks
-    return PreparedTransaction.State(
+    return PreparedState(
       name: name, owner: session.roles.current.id, database: session.databaseID,
       isSerializable: transaction.serializable != nil,
       locks: session.database.locks.held(by: session.number).filter { !$0.holder.isSessionLevel }
         .map {
-          PreparedTransaction.Lock(target: $0.target, mode: $0.holder.mode)
+          PreparedState.Lock(target: $0.target, mode: $0.holder.mode)
         },
       rowLocks: rowLocks.rows(of: transaction.id).flatMap { row in
         (rowLocks.holders[row] ?? []).filter { $0.owner == transaction.id }.map {
-          PreparedTransaction.RowLock(row: row, strength: $0.strength)
+          PreparedState.RowLock(row: row, strength: $0.strength)
         }
       })
   }
@@ -84,7 +84,7 @@ struct TwoPhaseCommit {
     let usesTemporary =
       held.contains { lock in
         if case .relation(let id) = lock.target, !lock.holder.isSessionLevel {
-          return session.temporaryTables.contains(id)
+          return session.catalog.isTemporary(relation: id)
         }
         return false
       }

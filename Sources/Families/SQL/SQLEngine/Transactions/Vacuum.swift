@@ -81,7 +81,7 @@ struct Vacuum {
   /// Vacuums the next page.
   mutating func step(_ engine: SQLEngine) {
     guard !isDone else { return }
-    vacuumPage(engine.database, engine.vacuumLimits, reader(engine))
+    vacuumPage(engine.database, engine.vacuumLimits, removalRecorder(engine))
     finishBatch(engine.database)
     if isDone { _ = vacuumPages(engine, PageVacuum.Options(for: relation)) }
   }
@@ -95,18 +95,18 @@ struct Vacuum {
     let limits = engine.vacuumLimits
     let endedCount = heap.deletedCount - heap.vacuumMark.endedCount
     usesBulkDelete = endedCount > max(HeapPage.rowCountMax, heap.liveCount / 16)
-    let reader = reader(engine)
-    while !isDone { vacuumPage(engine.database, limits, reader) }
+    let noteRemoval = removalRecorder(engine)
+    while !isDone { vacuumPage(engine.database, limits, noteRemoval) }
     finishBatch(engine.database)
   }
 
   /// Describes the removed versions for views; nil unless one is open.
-  private func reader(_ engine: SQLEngine) -> VersionReader? {
-    heap.recorder == nil ? nil : try? VersionReader(engine, relation)
+  private func removalRecorder(_ engine: SQLEngine) -> ((_ version: Int) -> Void)? {
+    heap.recorder == nil ? nil : engine.inspector.removalRecorder(for: relation, engine)
   }
 
   private mutating func vacuumPage(
-    _ database: Database, _ limits: VacuumLimits, _ reader: VersionReader?
+    _ database: Database, _ limits: VacuumLimits, _ noteRemoval: ((Int) -> Void)?
   ) {
     let page = heap.pages[nextPage]
     let first = nextPage * HeapPage.rowCountMax
@@ -120,7 +120,7 @@ struct Vacuum {
     for (slot, version) in page.versions.enumerated() where !version.isRemoved {
       if limits.allowRemoval(of: version, database.transactions) {
         if keepsUnpruned, heap.layout.line(of: first + slot) != nil { continue }
-        reader?.noteRemoval(first + slot)
+        noteRemoval?(first + slot)
         remove(first + slot, database)
       } else if version.xmax != TransactionManager.none,
         database.transactions.status(of: version.xmax) == .committed
@@ -213,14 +213,6 @@ extension SQLEngine {
 }
 
 extension Database {
-  /// Schedules a table for cleanup if enough of its versions have been deleted or updated.
-  func noteDeletions(in heap: Heap, of relation: ObjectID) {
-    let ended = heap.deletedCount - heap.vacuumMark.endedCount
-    if ended > Heap.vacuumThreshold, heap.isVacuumWorthwhile(for: ended) {
-      vacuumDue.insert(relation)
-    }
-  }
-
   /// After a rollback, schedules a table for cleanup if it has grown enough since its last
   /// VACUUM.
   func noteRollback(of relation: ObjectID) {

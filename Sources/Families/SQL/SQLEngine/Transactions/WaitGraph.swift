@@ -94,7 +94,7 @@ extension SQLEngine {
       guard let victim else { return nil }
       let error = deadlock(cycle, seenBy: victim)
       database.deadlockCounts[victim.databaseID, default: 0] += 1
-      lastDeadlock = WaitsViewModel.Deadlock(cycle, victim: victim, self)
+      lastDeadlock = inspector.deadlock(cycle, victim: victim)
       guard victim === session else {
         failWait(of: victim, error)
         continue

@@ -87,7 +87,7 @@ enum Money {
     } else {
       dollars = Numeric(value.integer)
     }
-    return try Casts.integer(try Numeric.multiply(dollars, Numeric(Int64(100))), "bigint")
+    return try Numeric.integer(try Numeric.multiply(dollars, Numeric(Int64(100))), "bigint")
   }
 
   /// Casts cents to `numeric`.

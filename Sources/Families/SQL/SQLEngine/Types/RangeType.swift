@@ -20,7 +20,7 @@ struct RangeType {
     guard case .range(let subtype, _)? = catalog.typeInfo(range)?.kind else {
       throw .internalError("type \(id.rawValue) is not a range type")
     }
-    let collation = (catalog as? SessionAccess)?.userType(range)?.range.collation
+    let collation = catalog.collation(ofRange: range)
     let order = catalog.baseType(of: SQLType(subtype)).collated(collation).comparedAs
     (self.id, self.subtype) = (range, SQLType(subtype))
     boundOrder = order.hasSortKeys || order == .bpchar ? order : .none

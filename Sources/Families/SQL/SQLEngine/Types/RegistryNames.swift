@@ -38,43 +38,21 @@ enum RegistryNames {
         throw .sql(.undefinedObject, "type \"\(name)\" does not exist")
       }
       return Int64(id.rawValue)
-    case .regcollation:
-      let parts = NameResolver.names(inList: name, separatedBy: ".")
-      let collations = (context.catalog as? SessionAccess)?.session.collations
-      guard let found = collations?.find(parts.last ?? "", schema: parts.dropLast().last) else {
-        throw .sql(
-          .undefinedObject,
-          "collation \"\(parts.joined(separator: "."))\" for encoding \"UTF8\" does not exist")
-      }
-      return Int64(found.id)
-    case .regnamespace, .regrole:
-      let isRole = type == .regrole
-      guard
-        case .int(let id) =
-          try context.catalog.evaluate(isRole ? .role(name) : .schema(name), &context)
-      else {
-        throw isRole
-          ? .sql(.undefinedObject, "role \"\(name)\" does not exist")
-          : .sql(.invalidSchemaName, "schema \"\(name)\" does not exist")
-      }
-      return id
     default:
-      let question = CatalogQuery.routine(name, withTypes: type == .regprocedure)
-      guard case .int(let id) = try context.catalog.evaluate(question, &context) else {
-        throw .sql(.undefinedFunction, "function \"\(name)\" does not exist")
-      }
-      return id
+      if let id = try context.catalog.objectID(named: name, as: type, &context) { return id }
+      throw undefined(name, as: type)
     }
   }
 
-  private static func routineName(
-    _ id: UInt32, withTypes: Bool, _ context: inout EvaluationContext
-  ) -> String? {
-    let question = CatalogQuery.routineName(id, withTypes: withTypes)
-    guard case .text(let name)? = try? context.catalog.evaluate(question, &context) else {
-      return nil
+  private static func undefined(_ name: String, as type: TypeID) -> EngineError {
+    switch type {
+    case .regcollation:
+      let path = IdentifierList.names(inList: name, separatedBy: ".").joined(separator: ".")
+      return .sql(.undefinedObject, "collation \"\(path)\" for encoding \"UTF8\" does not exist")
+    case .regrole: return .sql(.undefinedObject, "role \"\(name)\" does not exist")
+    case .regnamespace: return .sql(.invalidSchemaName, "schema \"\(name)\" does not exist")
+    default: return .sql(.undefinedFunction, "function \"\(name)\" does not exist")
     }
-    return String(decoding: name, as: UTF8.self)
   }
 
   /// Looks up a type by its SQL name or its name in pg_type.
@@ -91,7 +69,6 @@ enum RegistryNames {
   {
     if number == 0 { return [UInt8(ascii: "-")] }
     let id = context.catalog.oids.id(of: ObjectID(truncatingIfNeeded: number))
-    let session = (context.catalog as? SessionAccess)?.session
     let name: String? =
       switch type {
       case .regclass: context.catalog.relationName(id)
@@ -100,9 +77,7 @@ enum RegistryNames {
           TypeNames.display(SQLType($0.id), context.catalog)
         }
       case .regnamespace: context.catalog.schemaName(id)
-      case .regcollation: session?.collations.qualifiedName(id)
-      case .regrole: session?.roles.role(id)?.name
-      default: routineName(id, withTypes: type == .regprocedure, &context)
+      default: context.catalog.objectName(id, as: type, &context)
       }
     return Array((name ?? String(number)).utf8)
   }

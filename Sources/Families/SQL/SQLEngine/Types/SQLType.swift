@@ -48,4 +48,11 @@ struct SQLType: Hashable, Sendable {
   }
   static func varchar(_ count: Int) -> SQLType { SQLType(.varchar, modifier: Int32(count) + 4) }
   static func character(_ count: Int) -> SQLType { SQLType(.bpchar, modifier: Int32(count) + 4) }
+
+  var isText: Bool {
+    switch id {
+    case .text, .varchar, .bpchar, .name, .citext, .unknown: true
+    default: false
+    }
+  }
 }

@@ -72,4 +72,7 @@ extension SQLValue {
     guard case .record(let value) = self else { preconditionFailure("expected a record") }
     return value
   }
+
+  /// The value of an `oid`, or of an OID alias type such as `regclass`.
+  var objectID: ObjectID { ObjectID(truncatingIfNeeded: integer) }
 }

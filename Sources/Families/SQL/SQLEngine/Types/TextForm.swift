@@ -110,7 +110,7 @@ enum TextForm {
     case .issn, .issn13, .upc: .text(try StandardNumber.parse(text, as: type))
     case .lquery: .text(try LabelQuery(parsing: text).text)
     case .ltxtquery: .text(try LabelTextQuery(parsing: text).text)
-    case .ltree: .text(try LabelTreeExtension.parse(text))
+    case .ltree: .text(try LabelPath.parse(text))
     case .hstore: .text(try HstoreText(parsing: text).text)
     case .tsvector: try TextVector(parsing: text).checkedValue(context)
     case .tsquery: .text(try TextQuery(parsing: text).text)
@@ -119,7 +119,8 @@ enum TextForm {
         try SearchConfigurationName(String(decoding: text, as: UTF8.self), context.catalog).text)
     case .regdictionary: .text(text)
     case .snapshot, .txidSnapshot: .text(try SnapshotText(parsing: text).text)
-    case .aclitem: try AccessItem.normalized(text, context)
+    case .aclitem:
+      .text(try context.catalog.normalized(accessItem: String(decoding: text, as: UTF8.self)))
     case .inet, .cidr:
       .text(try NetworkAddress(parsing: text, isNetwork: type == .cidr).stored)
     case .macaddr: .text(try HardwareAddress.parse(text, byteCount: 6))
@@ -160,8 +161,7 @@ enum TextForm {
       case .issn, .issn13, .upc:
         return StandardNumber.printed(text, as: try baseType(type.id, &context))
       case .regconfig:
-        let commands = (context.catalog as? SessionAccess)?.session.textSearch
-        return commands.map { Array($0.shownName(ofConfiguration: value.string).utf8) } ?? text
+        return Array(context.catalog.shownName(ofConfiguration: value.string).utf8)
       case .vector: return StoredVector(stored: text).text
       case .inet: return Array(NetworkAddress(stored: text).text(isNetwork: false).utf8)
       case .cidr: return Array(NetworkAddress(stored: text).text(isNetwork: true).utf8)
@@ -263,4 +263,13 @@ extension CatalogAccess {
 
   /// The type's name as format_type prints it, with its modifier.
   func displayName(of type: SQLType) -> String { TypeNames.display(type, self) }
+}
+
+extension TextForm {
+  static func parsed(_ text: [UInt8]?, as type: SQLType, _ context: inout EvaluationContext)
+    throws(EngineError) -> SQLValue
+  {
+    guard let text else { return .null }
+    return try TextForm.parse(text, as: type, &context)
+  }
 }

@@ -7,14 +7,7 @@ import SQLSyntax
 enum TupleID {
   static let offsetBitCount: Int64 = 16
 
-  /// - Parameter location: nil gives PostgreSQL's invalid `tid`.
-  static func value(of location: TupleLocation?) -> Int64 {
-    Int64(location?.block ?? Int(UInt32.max)) << offsetBitCount | Int64(location?.offset ?? 0)
-  }
 
-  static func text(of location: TupleLocation?) -> String {
-    String(decoding: printed(value(of: location)), as: UTF8.self)
-  }
 
   static func printed(_ value: Int64) -> [UInt8] {
     let offset = value & (1 << offsetBitCount - 1)

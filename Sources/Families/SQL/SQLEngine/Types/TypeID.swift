@@ -156,4 +156,11 @@ extension TypeID {
       .anyCompatibleMultirange,
     ].contains(self)
   }
+
+  static let regcollation = TypeID(4191)
+
+  static let aclitem = TypeID(1033)
 }
+
+/// The permanent identifier of a catalog object, like a PostgreSQL OID.
+typealias ObjectID = UInt32

@@ -27,4 +27,16 @@ enum UTF8Text {
     for scalar in scalars { result.append(contentsOf: UTF8.encode(scalar) ?? .init()) }
     return result
   }
+
+  /// Returns the end offset of the UTF-8 character that starts at `offset`.
+  static func end(ofCharacterAt offset: Int, in text: [UInt8]) -> Int {
+    var end = offset + 1
+    while end < text.count, text[end] & 0xC0 == 0x80 { end += 1 }
+    return end
+  }
+}
+
+/// Converts ASCII letters to lowercase.
+enum ASCIICase {
+  static func lower(_ byte: UInt8) -> UInt8 { (65...90).contains(byte) ? byte + 32 : byte }
 }

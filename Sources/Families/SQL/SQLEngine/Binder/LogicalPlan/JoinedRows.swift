@@ -4,19 +4,4 @@ struct JoinedRows: Sendable {
   var versions: [ColumnID] = []
   /// The columns of the other FROM items, such as VALUES, whose rows are copied.
   var values: [(id: ColumnID, type: SQLType)] = []
-
-  init(_ tables: [SourceTable] = []) {
-    for table in tables.flatMap(\.members) {
-      if let version = table.version {
-        versions.append(version)
-      } else if let inner = table.innerLocks.first?.joined {
-        versions += inner.versions
-        values += inner.values
-      } else if !table.isDependent {
-        for case .column(let id, let type) in table.columns.map(\.expression) {
-          values.append((id, type))
-        }
-      }
-    }
-  }
 }

@@ -170,3 +170,10 @@ struct RowLock: Sendable {
   var wait: LockingClause.Wait
   var joined = JoinedRows()
 }
+
+extension SortTerm {
+  var keyTerm: KeyOrder.Term {
+    KeyOrder.Term(
+      type: expression.type.comparedAs, isDescending: isDescending, nullsFirst: nullsFirst)
+  }
+}

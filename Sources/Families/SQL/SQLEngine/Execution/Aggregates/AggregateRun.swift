@@ -43,9 +43,7 @@ final class AggregateRun {
     if set.isEmpty { _ = table.insert([], count: 1) }
     for (index, call) in calls.enumerated() where !call.needsAllRows && call.direct.isEmpty {
       let definition = call.call.definition
-      var state = try context.withEvaluation(for: definition) { (evaluation) throws(EngineError) in
-        try definition.makeAccumulator(call.call.types, [], &evaluation)
-      }
+      var state = try context.accumulator(of: definition, call.call.types)
       state.reserve(groupCount: table.count)
       states[index] = state
     }
@@ -188,10 +186,7 @@ final class AggregateRun {
       return try orderedSet(
         compiled, rows, selected, groups, groupCount, arguments)
     }
-    var state = try context.withEvaluation(for: call.definition) {
-      (evaluation) throws(EngineError) in
-      try call.definition.makeAccumulator(call.types, [], &evaluation)
-    }
+    var state = try context.accumulator(of: call.definition, call.types)
     state.reserve(groupCount: groupCount)
     for start in stride(from: 0, to: selected.count, by: ColumnVector.batchRowCountMax) {
       try context.checkInterrupt()

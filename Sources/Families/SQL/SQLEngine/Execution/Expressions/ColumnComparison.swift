@@ -9,7 +9,7 @@ final class ColumnComparison: Evaluator {
   /// - Returns: nil if the call is not a supported comparison of two columns.
   init?(_ call: BoundCall, _ general: CallEvaluator) {
     guard call.isOperator, call.vectorBody != nil, general.arguments.count == 2,
-      let test = ConstantComparison.Test(call.name),
+      let test = ComparisonTest(call.name),
       let left = general.arguments[0].columnIndex, let right = general.arguments[1].columnIndex
     else { return nil }
     self.general = general
@@ -38,7 +38,7 @@ final class ColumnComparison: Evaluator {
   func test(_ context: ExecutionContext) -> RowTest? { rowTest }
 
   private static func rows(
-    _ test: ConstantComparison.Test, _ a: ColumnVector, _ b: ColumnVector, among rows: [Int]?
+    _ test: ComparisonTest, _ a: ColumnVector, _ b: ColumnVector, among rows: [Int]?
   ) -> [Int]? {
     let rows = b.nonNullRows(among: a.nonNullRows(among: rows))
     switch (a.storage, b.storage) {
@@ -50,7 +50,7 @@ final class ColumnComparison: Evaluator {
   }
 
   private static func compare(
-    _ test: ConstantComparison.Test, _ x: [Int64], _ y: [Int64], among rows: [Int]?
+    _ test: ComparisonTest, _ x: [Int64], _ y: [Int64], among rows: [Int]?
   ) -> [Int] {
     precondition(x.count == y.count)
     return x.withUnsafeBufferPointer { x in

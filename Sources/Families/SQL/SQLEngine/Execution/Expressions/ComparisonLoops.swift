@@ -4,7 +4,7 @@ import DateTime
 ///
 /// The constant is rescaled, or converted from a timestamp to a day, once instead of per row.
 struct ComparisonLoops: Sendable {
-  typealias Test = ConstantComparison.Test
+  typealias Test = ComparisonTest
 
   let test: Test
   let operandType: TypeID

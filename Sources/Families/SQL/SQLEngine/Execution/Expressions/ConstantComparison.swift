@@ -5,28 +5,6 @@ import EngineAPI
 ///
 /// Cases without a specialized loop fall back to the general call evaluator.
 final class ConstantComparison: Evaluator {
-  /// The comparison operators, numbered as in ``ComparisonOperators``.
-  enum Test: Int {
-    case equal, notEqual, less, lessOrEqual, greater, greaterOrEqual
-
-    init?(_ name: String) {
-      let names = ["=", "<>", "<", "<=", ">", ">="]
-      guard let index = names.firstIndex(of: name) else { return nil }
-      self.init(rawValue: index)
-    }
-
-    /// The equivalent test with the operands swapped.
-    var mirrored: Test {
-      switch self {
-      case .equal, .notEqual: self
-      case .less: .greater
-      case .lessOrEqual: .greaterOrEqual
-      case .greater: .less
-      case .greaterOrEqual: .lessOrEqual
-      }
-    }
-  }
-
   private let general: CallEvaluator
   private let operand: any Evaluator
   private let constant: any Evaluator
@@ -34,7 +12,7 @@ final class ConstantComparison: Evaluator {
 
   /// - Returns: nil if the call is not a supported comparison with a constant.
   init?(_ call: BoundCall, _ general: CallEvaluator) {
-    guard call.isOperator, call.arguments.count == 2, let test = Test(call.name) else {
+    guard call.isOperator, call.arguments.count == 2, let test = ComparisonTest(call.name) else {
       return nil
     }
     let isMirrored = call.arguments[0].isFixed

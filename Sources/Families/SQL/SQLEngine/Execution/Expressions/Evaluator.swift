@@ -150,7 +150,7 @@ final class CallEvaluator: Evaluator {
   {
     let columns = try arguments.evaluate(batch, context)
     // Thousands of calls may be nested, and a kernel does not poll.
-    if batch.count >= ExecutionContext.pollRowCount { try context.budget.check(taking: 0) }
+    if batch.count >= StatementBudget.pollRowCount { try context.budget.check(taking: 0) }
     if batch.count > 4, let kernel = call.vectorBody,
       let result = try kernel(columns, &context.session.evaluation)
     {
@@ -226,7 +226,7 @@ extension BoundCall {
       defer { context.session.evaluation.notices = evaluation.notices }
       return try body(values, &evaluation)
     case .routine(let id, returnsSet: false):
-      return try context.session.routines.value(of: id, types, values, context)
+      return try context.session.routineCalls.value(of: id, types, values, context)
     case .set, .routine:
       throw .sql(
         .featureNotSupported, "set-valued function called in context that cannot accept a set")
@@ -320,7 +320,7 @@ final class DomainEvaluator: Evaluator {
     // Use a copy, because the check expressions use the session's evaluation context.
     var evaluation = context.session.evaluation
     for row in 0..<batch.count {
-      try context.session.access.checkDomain(column[row], type: type.id, &evaluation)
+      try context.session.typeCatalog.checkDomain(column[row], type: type.id, &evaluation)
     }
     return column
   }

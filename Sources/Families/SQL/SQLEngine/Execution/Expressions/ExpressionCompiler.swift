@@ -64,7 +64,7 @@ struct ExpressionCompiler {
     case .or(let parts): return LogicEvaluator(isAnd: false, try parts.map(narrow))
     case .not(let operand): return TestEvaluator(try compile(operand), .not)
     case .isNull(let operand, let negated):
-      let isRecord = planner.session.access.isRow(operand.type.id)
+      let isRecord = planner.session.typeCatalog.isRow(operand.type.id)
       return TestEvaluator(
         try compile(operand), .isNull(isNegated: negated), isRecord: isRecord)
     case .isTruth(let operand, let truth, let negated):
@@ -128,7 +128,7 @@ struct ExpressionCompiler {
         .record(SQLRecord(type: type.id, fields: fields, values: values))
       }
     case .array(let parts, let type, let isNested):
-      let element = planner.session.access.typeInfo(type.id)?.elementID ?? .text
+      let element = planner.session.typeCatalog.typeInfo(type.id)?.elementID ?? .text
       return RowwiseEvaluator(try compile(parts), type: type) { (values, _) throws(EngineError) in
         try ValueConstructors.array(values, element: element, isNested: isNested)
       }
@@ -219,6 +219,6 @@ struct ExpressionCompiler {
     return SubqueryEvaluator(
       subquery, plan, test: test, outerReferences: free.sorted().map { ($0, layout[$0]) },
       isVolatile: subquery.plan.plan.isVolatile, isUncorrelated: isClosed && test == nil,
-      access: planner.session.access)
+      access: planner.session.typeCatalog)
   }
 }

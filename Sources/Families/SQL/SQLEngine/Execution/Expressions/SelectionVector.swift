@@ -34,7 +34,7 @@ enum SelectionVector {
   /// - Parameter rows: the candidate rows, or nil for all rows.
   @inline(__always)
   static func rows(
-    _ test: ConstantComparison.Test, count: Int, among rows: [Int]?, _ left: (Int) -> Int64,
+    _ test: ComparisonTest, count: Int, among rows: [Int]?, _ left: (Int) -> Int64,
     _ right: (Int) -> Int64
   ) -> [Int] {
     @inline(__always)

@@ -115,7 +115,8 @@ final class SubqueryEvaluator: Evaluator {
     guard subquery.kind == .array else { return values.first ?? .null }
     // The values of a domain over an array are elements, not further dimensions.
     let isNested =
-      context.session.access.typeInfo(context.session.access.baseType(of: SQLType(elementType)).id)?
+      context.session.typeCatalog.typeInfo(
+        context.session.typeCatalog.baseType(of: SQLType(elementType)).id)?
       .isArray != true && values.contains { if case .array = $0 { true } else { false } }
     return try ValueConstructors.array(values, element: elementType, isNested: isNested)
   }

@@ -14,7 +14,7 @@ struct ForeignKeyCheck {
   let context: ExecutionContext
   let target: Relation
 
-  var session: SQLSession { context.session }
+  var session: any RunContext { context.session }
 
   /// - Returns: nil if the transaction has dropped the referenced table, and with it the key.
   init?(
@@ -49,17 +49,18 @@ struct ForeignKeyCheck {
     throws(EngineError) -> [KeySearch]
   {
     let types = key.targetColumns.map { target.columns[$0].type }
-    if let branches = session.branches, let shardKey = session.shardKey(of: table) {
-      var shards = branches.router.host.shards
+    if let branches = session.shardConnections, let shardKey = session.shardKey(of: table) {
+      var shards = branches.host.shards
       if let wanted, let position = columns.firstIndex(of: shardKey.attribute),
         ShardKeyType(types[position], session) == shardKey.type
       {
         let text = try shardKey.type.key(of: wanted[position], session)
-        shards = [branches.router.host.shard(ofKey: text, isRequest: false)]
+        shards = [branches.host.shard(ofKey: text, isRequest: false)]
       }
       return try shards.map { (shard) throws(EngineError) in
-        let branch = try branches.request(shard, "check \(constraint.name)", locking: [table.id])
-        return try KeySearch(table, columns, keyTypes: types, branch.session)
+        let branch = try branches.connection(
+          to: shard, "check \(constraint.name)", locking: [table.id])
+        return try KeySearch(table, columns, keyTypes: types, branch.runContext)
       }
     }
     return try session.catalog.leaves(of: table).map { (leaf) throws(EngineError) in
@@ -158,7 +159,7 @@ struct ForeignKeyCheck {
   }
 }
 
-extension SQLSession {
+extension RunContext {
   /// Locks the other table of a foreign key.
   /// - Returns: nil if it has been dropped.
   func lockWithPartitions(_ id: ObjectID, _ mode: LockMode) throws(EngineError) -> Relation? {

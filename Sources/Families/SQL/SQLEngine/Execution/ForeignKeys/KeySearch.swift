@@ -15,7 +15,7 @@ struct KeySearch {
   /// A wait may let another session replace the index, which then misses new rows.
   private let waitCount: Int
 
-  init(_ table: Relation, _ columns: [Int], keyTypes: [SQLType], _ session: SQLSession)
+  init(_ table: Relation, _ columns: [Int], keyTypes: [SQLType], _ session: any RunContext)
     throws(EngineError)
   {
     assert(session.holdsLock(on: table.id, .rowShare), "both tables of a foreign key are locked")
@@ -25,7 +25,7 @@ struct KeySearch {
       throw .internalError("a table without rows")
     }
     // During ALTER TABLE, a shard has the new heap before it has the new definition.
-    let heap = session.branch == nil ? plan.heap : try session.database.heap(table.heap)
+    let heap = session.shardConnection == nil ? plan.heap : try session.database.heap(table.heap)
     let claims = RowClaims(plan.claimed, heap, transaction, session)
     (self.table, self.claims, self.heap, waitCount) = (
       table.id, claims, claims.heap, session.waitCount
@@ -46,7 +46,7 @@ struct KeySearch {
       // The index must keep together all values that the referenced column equates.
       let fits = zip(positions, index.tree.order.terms).allSatisfy { position, term in
         let equality = keyTypes[position].comparedAs.forEquality
-        return ScannedTable.areKeyCompatible(equality, term.type.forEquality)
+        return KeyEncoding.areKeyCompatible(equality, term.type.forEquality)
           || !equality.hasOwnTextOrder && equality != .float4 && equality != .float8
       }
       if fits, positions.count == columns.count { return (index.tree, positions) }
@@ -56,11 +56,13 @@ struct KeySearch {
 
   /// What a statement sees of this heap, which may be on a shard.
   func own(_ visibility: Visibility) -> Visibility {
-    claims.session.branch?.visibility(visibility) ?? visibility
+    claims.session.shardConnection?.visibility(visibility) ?? visibility
   }
 
   /// The member of ``RowAddress`` for the heap's shard; nil on one node.
-  var shardMember: ObjectID? { claims.session.branch.map { RowAddress.member(forShard: $0.shard) } }
+  var shardMember: ObjectID? {
+    claims.session.shardConnection.map { RowAddress.member(forShard: $0.shard) }
+  }
 
   /// - Parameter key: values of the referenced columns' types.
   func versions(with key: [SQLValue], _ visibility: Visibility) throws(EngineError) -> [Int] {
@@ -109,7 +111,7 @@ struct KeySearch {
   }
 }
 
-extension SQLSession {
+extension RunContext {
   /// Converts a value to the type on the other side of a foreign key.
   /// - Returns: NULL if no value of that type is equal to it.
   func keyValue(_ value: SQLValue, _ source: SQLType, as target: SQLType) throws(EngineError)
@@ -117,14 +119,14 @@ extension SQLSession {
   {
     guard source.id != target.id, !value.isNull else { return value }
     let (from, to) = (
-      SQLType(access.baseType(of: source).id), SQLType(access.baseType(of: target).id)
+      SQLType(typeCatalog.baseType(of: source).id), SQLType(typeCatalog.baseType(of: target).id)
     )
-    if ScannedTable.areKeyCompatible(from.id, to.id) { return value }
+    if KeyEncoding.areKeyCompatible(from.id, to.id) { return value }
     var context = evaluation
     do throws(EngineError) {
       let result = try CastRegistry.cast(value, from: from, to: to, isExplicit: true, &context)
       if to.isText
-        || CastRegistry.path(from: from.id, to: to.id, in: .implicit, catalog: access) != nil
+        || CastRegistry.path(from: from.id, to: to.id, in: .implicit, catalog: typeCatalog) != nil
       {
         return result
       }

@@ -12,7 +12,7 @@ struct ReferentialAction {
   /// Nil if the key was deleted.
   private let new: [SQLValue]?
 
-  private var session: SQLSession { check.session }
+  private var session: any RunContext { check.session }
 
   /// Locks the referencing table.
   /// - Returns: nil if one of the tables has been dropped.
@@ -99,7 +99,7 @@ struct ReferentialAction {
     )
     return try columns.enumerated().map { (position, attribute) throws(EngineError) in
       let column = check.child.columns[attribute]
-      var value = BoundExpression.constant(.null, session.access.baseType(of: column.type))
+      var value = BoundExpression.constant(.null, session.typeCatalog.baseType(of: column.type))
       if action == .setDefault { value = try binder.defaultValue(of: column) }
       if action == .cascade, let new {
         value = .constant(new[position], check.target.columns[key.targetColumns[position]].type)

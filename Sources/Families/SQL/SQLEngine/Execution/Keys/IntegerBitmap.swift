@@ -6,9 +6,9 @@ struct IntegerBitmap {
   /// Above this many bits per key, the bitmap would be far larger than the hash table.
   private static let bitsPerKeyMax = 256
 
-  private let first: Int64
+  let first: Int64
   /// The bitmap. The last word is always zero and is read for any value outside the range.
-  private let words: [UInt64]
+  let words: [UInt64]
 
   /// The approximate fraction of the range that is in the set.
   let density: Double
@@ -41,18 +41,8 @@ struct IntegerBitmap {
     }
   }
 
-  /// Returns the rows of a packed column whose value is in the set.
-  /// - Returns: nil if the column does not hold integers.
-  func rows(in column: PackedColumn, among rows: [Int]?) -> [Int]? {
-    guard case .offsets(let base, nil) = column.encoding else { return nil }
-    let offset = base &- first
-    return words.withUnsafeBufferPointer { words in
-      column.rows(among: rows) { Self.isSet($0 &+ offset, in: words) }
-    }
-  }
-
   @inline(__always)
-  private static func isSet(_ bit: Int64, in words: UnsafeBufferPointer<UInt64>) -> Bool {
+  static func isSet(_ bit: Int64, in words: UnsafeBufferPointer<UInt64>) -> Bool {
     let bit = UInt64(bitPattern: bit)
     return words[min(Int(bit >> 6), words.count &- 1)] &>> bit & 1 != 0
   }

@@ -30,9 +30,3 @@ struct KeyOrder: Sendable {
   }
 }
 
-extension SortTerm {
-  var keyTerm: KeyOrder.Term {
-    KeyOrder.Term(
-      type: expression.type.comparedAs, isDescending: isDescending, nullsFirst: nullsFirst)
-  }
-}

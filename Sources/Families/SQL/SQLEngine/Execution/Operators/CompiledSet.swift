@@ -24,13 +24,16 @@ struct CompiledSet {
     guard let call else { return SetRun([values], type) }
     if call.isStrict, values.contains(where: \.isNull) { return SetRun([], type) }
     if case .routine(let id, _) = call.body {
-      return SetRun(try context.session.routines.rows(of: id, call.types, values, context), type)
+      return SetRun(
+        try context.session.routineCalls.rows(of: id, call.types, values, context), type)
     }
     guard case .set(let body) = call.body else { return SetRun([values], type) }
     var producer = try context.withEvaluation(toFunctionReturning: call.types.result.id) {
       (evaluation) throws(EngineError) in try body(values, call.types, &evaluation)
     }
-    if let rows = try producer.rows(in: context) { producer = ListProducer(rows) }
+    if let rows = try (producer as? QueryingRows)?.rows(in: context) {
+      producer = ListProducer(rows)
+    }
     return SetRun(producer, type, fields: call.outputs)
   }
 }

@@ -63,7 +63,9 @@ final class IndexScanRun {
 
   /// Lets later scans skip the entries from `start` on that VACUUM could remove.
   private func findDeadRange(at start: TreeKey) {
-    let (limits, transactions) = (context.session.engine.vacuumLimits, context.visibility.manager)
+    let (limits, transactions) = (
+      context.session.snapshotRegistry.vacuumLimits, context.visibility.manager
+    )
     var next: TreeKey? =
       index.deadRange?.contains(start) == true ? index.deadRange?.upperBound : start
     while let key = next, let end {

@@ -19,7 +19,7 @@ final class KeyedRow {
   /// - Parameter outputs: the plan's output columns.
   /// - Returns: nil if the plan is not a unique key lookup.
   init?(_ plan: LogicalPlan, _ outputs: [ColumnID], _ planner: Planner) throws(EngineError) {
-    if planner.session.engine.environment.budget.forces(.general) { return nil }
+    if planner.session.database.environment.budget.forces(.general) { return nil }
     var input = plan
     var computed: [LogicalPlan.Computed] = []
     if case .project(let below, let items) = plan {
@@ -29,7 +29,7 @@ final class KeyedRow {
     guard case .filter(.scan(let scan), let filter) = input,
       let table = planner.session.catalog.relation(scan.relation), table.kind == .table,
       planner.session.shardKey(of: table) == nil,
-      !SystemTables.isSystem(table), !planner.session.catalog.hasChildren(table.id),
+      !table.isSystem, !planner.session.catalog.hasChildren(table.id),
       planner.settings.allowsIndexScan, !filter.hasSubquery,
       !computed.contains(where: \.expression.hasSubquery)
     else { return nil }

@@ -54,7 +54,7 @@ struct LossyIndexScan: PlanOperator {
     let heap = try context.session.database.heap(heapID)
     let index = try context.session.database.tree(storage)
     guard let lossy = index.lossy else { throw .internalError("an index without contents") }
-    let found = try lossy.candidates(for: try conditions(context), in: heap, context)
+    let found = try lossy.candidates(for: try conditions(context), in: heap, context.session)
     index.usage.scanCount += 1
     heap.recorder?.noteSearch(of: storage, in: heap)
     context.work.countEntries(in: index, count: found.count)

@@ -25,13 +25,18 @@ struct NearestScan: PlanOperator {
     let tree = try session.database.tree(path.index.storage)
     tree.usage.scanCount += 1
     try SerializableReads(context)?.readTable(heap)
+    var keys: IndexKeys?
     let cache = try VectorIndexCache.current(
-      for: path, of: reading.table.relation, heap, tree, context)
+      for: path.index, path.distance, heap, tree, context.budget
+    ) { (row) throws(EngineError) in
+      if keys == nil { keys = try IndexKeys(path.index, reading.table.relation, context.session) }
+      return try keys?.key(of: row, context)?.first
+    }
     let value = try target.value([], context)
     let usesGraph =
       mayApproximate && path.index.method == "hnsw" && !value.isNull
       && cache.vectors.count > HNSWIndex.exhaustiveCountMax
-    let wanted = session.access.setting("hnsw.ef_search").flatMap { Int($0) }
+    let wanted = session.typeCatalog.setting("hnsw.ef_search").flatMap { Int($0) }
     var rounds = Rounds(
       cache: cache, distance: path.distance,
       target: value.isNull ? nil : StoredVector(stored: value.bytes).components,
@@ -70,7 +75,8 @@ struct NearestScan: PlanOperator {
         guard let count = candidateCount else { return nil }
         if let target, count <= Self.candidateCountMax {
           try requireSize(of: target)
-          pending = try ranked(cache.candidates(near: target, count: count, context), context)[...]
+          pending = try ranked(
+            cache.candidates(near: target, count: count, context.budget), context)[...]
           candidateCount = count * 4
         } else {
           pending = (try ranked(Array(cache.versions.indices), context) + cache.nullVersions)[...]

@@ -5,7 +5,8 @@
 /// looks up many more rows than the planner expected still takes linear time.
 ///
 /// **Source:** the break-even rule for the ski rental problem.
-final class SystemRows {
+final class SystemRows: SystemRowSource {
+  private let session: SQLSession
   private let table: SystemTable
   private var whole: [[SQLValue]]?
   /// Positions in ``whole``, by attribute and value.
@@ -13,31 +14,32 @@ final class SystemRows {
   /// The number of objects visited and rows computed by lookups so far.
   private var lookupCost = 0
 
-  init(_ table: SystemTable) { self.table = table }
+  init(_ table: SystemTable, _ session: SQLSession) {
+    (self.table, self.session) = (table, session)
+  }
 
-  func all(_ session: SQLSession) -> [[SQLValue]] {
+  func all() -> [[SQLValue]] {
     let rows = whole ?? table.rowsWithOIDs(CatalogReader(session: session))
     whole = rows
     return rows
   }
 
-  /// Returns the rows whose key is in `values`, in the order of ``all(_:)``.
-  func rows(where key: SystemKey, isIn values: Set<SystemKey.Value>, _ session: SQLSession)
+  func rows(where key: SystemKey, isIn values: Set<SystemKey.Value>)
     -> [[SQLValue]]
   {
     guard !values.isEmpty else { return [] }
-    if whole == nil, let scope = scope(key, values, session) {
+    if whole == nil, let scope = scope(key, values) {
       let rows = table.rowsWithOIDs(CatalogReader(session: session, scope: scope))
       lookupCost += 1 + scope.count + rows.count
       return rows.filter { SystemKey.Value($0[key.attribute]).map(values.contains) == true }
     }
-    let rows = all(session)
+    let rows = all()
     let index = positions[key.attribute] ?? Self.index(rows, by: key.attribute)
     positions[key.attribute] = index
     return values.flatMap { index[$0] ?? [] }.sorted().map { rows[$0] }
   }
 
-  private func scope(_ key: SystemKey, _ values: Set<SystemKey.Value>, _ session: SQLSession)
+  private func scope(_ key: SystemKey, _ values: Set<SystemKey.Value>)
     -> Set<ObjectID>?
   {
     let catalog = session.catalog

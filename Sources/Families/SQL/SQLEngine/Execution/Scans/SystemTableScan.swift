@@ -18,7 +18,7 @@ struct SystemTableScan: PlanOperator {
     let columns = outputs.map { output in
       guard relation.columns.indices.contains(output.attribute) else {
         let isTable = output.attribute == TableScan.System.tableoid
-        let value = isTable ? CatalogReader.id(relation.id) : .null
+        let value: SQLValue = isTable ? .int(Int64(relation.id)) : .null
         return ColumnVector(.values(rows.map { _ in value }))
       }
       return ColumnVector(
@@ -28,14 +28,21 @@ struct SystemTableScan: PlanOperator {
   }
 
   private func rows(_ context: ExecutionContext) throws(EngineError) -> [[SQLValue]] {
-    guard let table = SystemTables.table(relation.id) else { return [] }
-    let source = context.operatorState.systemRows[table.id] ?? SystemRows(table)
-    context.operatorState.systemRows[table.id] = source
-    guard let probe else { return source.all(context.session) }
+    let known = context.operatorState.systemRows[relation.id]
+    guard let source = known ?? context.session.rows(ofSystemTable: relation.id) else { return [] }
+    context.operatorState.systemRows[relation.id] = source
+    guard let probe else { return source.all() }
     let values = try probe.values.values([], context).flatMap { value -> [SQLValue] in
       if case .array(let array) = value { array.elements } else { [value] }
     }
     return source.rows(
-      where: probe.key, isIn: Set(values.compactMap(SystemKey.Value.init)), context.session)
+      where: probe.key, isIn: Set(values.compactMap(SystemKey.Value.init)))
   }
+}
+
+/// The rows of one system table during one statement.
+protocol SystemRowSource: AnyObject {
+  func all() -> [[SQLValue]]
+  /// The rows whose key is in `values`, in the order of ``all()``.
+  func rows(where key: SystemKey, isIn values: Set<SystemKey.Value>) -> [[SQLValue]]
 }

@@ -98,10 +98,7 @@ struct WindowPartition {
   /// Evaluates an aggregate over frames that only grow.
   private func growing(_ definition: AggregateDefinition) throws(EngineError) -> [SQLValue] {
     var frames = WindowFrames(run, rows)
-    var state = try run.context.withEvaluation(for: definition) {
-      (evaluation) throws(EngineError) in
-      try definition.makeAccumulator(run.window.call.types, [], &evaluation)
-    }
+    var state = try run.context.accumulator(of: definition, run.window.call.types)
     state.reserve(groupCount: 1)
     var results: [SQLValue] = []
     results.reserveCapacity(rows.count)
@@ -162,10 +159,7 @@ struct WindowPartition {
   /// floating-point sums, whose rounding depends on the order of addition.
   private func recomputed(_ definition: AggregateDefinition) throws(EngineError) -> [SQLValue] {
     var frames = WindowFrames(run, rows)
-    var state = try run.context.withEvaluation(for: definition) {
-      (evaluation) throws(EngineError) in
-      try definition.makeAccumulator(run.window.call.types, [], &evaluation)
-    }
+    var state = try run.context.accumulator(of: definition, run.window.call.types)
     state.reserve(groupCount: 1)
     var results: [SQLValue] = []
     var last: (frame: WindowFrames.Frame, value: SQLValue)?

@@ -90,7 +90,7 @@ final class AfterTriggerQueue {
     if let changes, definition.hasTransitionTables {
       // Once a trigger has seen the rows, later ones go into new transition tables.
       openChanges.removeAll { $0 === changes }
-      tables = TransitionTables(definition, changes, depth: context.session.routines.depth + 1)
+      tables = TransitionTables(definition, changes, depth: context.session.routineDepth + 1)
     }
     _ = try trigger.fire(event, tables, context.session)
   }

@@ -52,8 +52,8 @@ struct DeferredCheck {
     // The transaction may have dropped the table since.
     guard let table = session.catalog.relation(relation) else { return }
     var own = context
-    if let shard, heap == table.heap, let branches = session.branches {
-      own = try branches.enter(shard, locking: []).context(for: context)
+    if let shard, heap == table.heap, let branches = session.shardConnections {
+      own = try branches.connection(to: shard, locking: []).context(for: context)
     }
     switch check {
     case .present(let constraint, let key, let values, let version):
@@ -80,7 +80,7 @@ struct DeferredCheck {
   }
 
   /// Whether a row version has been updated or deleted by this transaction or by a committed one.
-  private func isReplaced(_ version: Int, in table: Relation, _ session: SQLSession) -> Bool {
+  private func isReplaced(_ version: Int, in table: Relation, _ session: any RunContext) -> Bool {
     guard let heap = session.database.heaps[table.heap], version < heap.versionCount else {
       return true
     }

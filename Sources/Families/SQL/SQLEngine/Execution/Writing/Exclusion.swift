@@ -27,7 +27,8 @@ struct Exclusion {
 
   /// - Parameter isImmediate: whether every row is checked as it is written.
   /// - Returns: nil if the index does not back an exclusion constraint.
-  init?(_ index: IndexDefinition, isImmediate: Bool, _ session: SQLSession) throws(EngineError) {
+  init?(_ index: IndexDefinition, isImmediate: Bool, _ session: any RunContext) throws(EngineError)
+  {
     guard !index.exclusion.isEmpty else { return nil }
     let binder = Binder(session: session)
     let count = index.keys.count
@@ -41,9 +42,9 @@ struct Exclusion {
     condition = try ExpressionCompiler(Array(0..<(2 * count)), session.plainPlanner())
       .compile(parts.count == 1 ? parts[0] : .and(parts))
     equalCount = index.exclusion.prefix { $0.symbol == "=" }.count
-    let last = index.keys.last.map { session.access.baseType(of: $0.bound.type) }
+    let last = index.keys.last.map { session.typeCatalog.baseType(of: $0.bound.type) }
     var isRange = false
-    if let last, case .range? = session.access.typeInfo(last.id)?.kind { isRange = true }
+    if let last, case .range? = session.typeCatalog.typeInfo(last.id)?.kind { isRange = true }
     hasDisjointRanges =
       isImmediate && isRange && equalCount == count - 1 && index.exclusion.last?.symbol == "&&"
   }

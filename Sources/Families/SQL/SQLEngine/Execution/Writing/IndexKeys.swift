@@ -11,7 +11,7 @@ struct IndexKeys {
   private let predicate: (any Evaluator)?
   private let order: KeyOrder
 
-  init(_ definition: IndexDefinition, _ relation: Relation, _ session: SQLSession)
+  init(_ definition: IndexDefinition, _ relation: Relation, _ session: any RunContext)
     throws(EngineError)
   {
     self.definition = definition
@@ -79,23 +79,11 @@ struct IndexKeys {
 }
 
 extension IndexDefinition {
-  /// The sort order of the index entries.
-  var order: KeyOrder {
-    KeyOrder(
-      terms: keys.map { key in
-        KeyOrder.Term(
-          type: key.storedType.comparedAs, isDescending: key.isDescending,
-          nullsFirst: key.nullsFirst)
-      })
-  }
-}
-
-extension IndexDefinition {
   /// The key names as they appear in error messages.
-  func columnNames(of relation: Relation, _ session: SQLSession) -> String {
+  func columnNames(of relation: Relation, _ session: any RunContext) -> String {
     keys.map { key in
       key.attribute.map { relation.columns[$0].name }
-        ?? key.syntax.map { session.printer.keyText($0, key.bound, in: relation, .pretty) }
+        ?? key.syntax.map { session.keyText($0, key.bound, in: relation) }
         ?? "expr"
     }.joined(separator: ", ")
   }

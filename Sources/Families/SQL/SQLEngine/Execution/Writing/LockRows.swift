@@ -33,13 +33,15 @@ struct LockRows: RowOperator {
   }
 
   /// - Parameter member: the partition or the shard that has the row.
-  private func claims(in member: ObjectID?, _ lock: RowLock, _ session: SQLSession)
+  private func claims(in member: ObjectID?, _ lock: RowLock, _ session: any RunContext)
     throws(EngineError) -> RowClaims?
   {
-    guard let shard = RowAddress.shard(ofMember: member), let branches = session.branches else {
+    guard let shard = RowAddress.shard(ofMember: member), let branches = session.shardConnections
+    else {
       return try RowClaims(member ?? lock.relation, session)
     }
-    return try RowClaims(lock.relation, branches.request(shard, "lock rows", locking: []).session)
+    return try RowClaims(
+      lock.relation, branches.connection(to: shard, "lock rows", locking: []).runContext)
   }
 
   /// Locks a row in each of its tables.

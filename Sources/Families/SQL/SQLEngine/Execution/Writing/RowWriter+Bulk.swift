@@ -37,7 +37,7 @@ extension RowWriter {
       columns, count: count, by: transaction.writerID, command: transaction.commandID)
     heap.layout.insert(columns, as: versions)
     heap.usage.insertCount += count
-    let engine = context.session.engine
+    let engine = context.session.snapshotRegistry
     for case (let tree, var keys) in keys {
       for index in keys.indices { keys[index].version += versions.lowerBound }
       if let pages = tree.pages {

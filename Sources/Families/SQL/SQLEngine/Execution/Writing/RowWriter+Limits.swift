@@ -10,7 +10,7 @@ extension RowWriter {
     let limit = TupleLayout.tupleSizeBytesMax
     let size = limit + heap.layout.excessBytes
     heap.layout.excessBytes = 0
-    try statement.session.access.refuse(
+    try statement.session.typeCatalog.refuse(
       .sql(.programLimitExceeded, "row is too big: size \(size), maximum size \(limit)"))
   }
 
@@ -22,7 +22,7 @@ extension RowWriter {
     guard pages.mayOverflow(entry), let values = try index.key(stored(version), context) else {
       return
     }
-    try statement.session.access.refuse(
+    try statement.session.typeCatalog.refuse(
       pages.overflow(values, version, index.definition, of: relation))
   }
 }

@@ -48,7 +48,7 @@ extension RowWriter {
   func waitForWriter(of index: Int) throws(EngineError) -> Bool {
     let version = heap.version(index)
     let writer = [version.xmin, version.xmax].first { effectiveStatus(of: $0) == .running }
-    if let writer { try context.session.wait(forTransactions: [writer]) }
+    if let writer { try context.session.wait(forTransactions: [writer], of: nil) }
     return writer != nil
   }
 

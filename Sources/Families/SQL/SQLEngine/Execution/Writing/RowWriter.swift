@@ -51,7 +51,7 @@ final class RowWriter {
     assert(session.holdsLock(on: plan.relationID, .rowExclusive), "a writer has locked its table")
     (self.plan, catalogVersion, changedColumns) = (plan, plan.catalogVersion, changed)
     (self.context, statement) = (context, origin ?? context)
-    isCopied = session.branches != nil && session.placement(of: plan.relation) == .copied
+    isCopied = session.shardConnections != nil && session.placement(of: plan.relation) == .copied
     heap = plan.heap
     self.transaction = transaction
     database = session.database
@@ -261,7 +261,7 @@ final class RowWriter {
     guard let pages = tree.pages else {
       return heap.layout.wal?.add(WALModel.RecordSize.hashInsert) ?? ()
     }
-    pages.insert(key, isUpdate: isUpdate, context.session.engine)
+    pages.insert(key, isUpdate: isUpdate, context.session.snapshotRegistry)
   }
 
   /// Adds a row to a GIN or BRIN index.

@@ -76,8 +76,8 @@ final class TableWriter {
 
   private func member(_ id: ObjectID) throws(EngineError) -> Member {
     if let found = members[id] { return found }
-    if let shard = RowAddress.shard(ofMember: id), let branches = context.session.branches {
-      let branch = try branches.request(shard, "write to \(relation.name)", locking: [])
+    if let shard = RowAddress.shard(ofMember: id), let branches = context.session.shardConnections {
+      let branch = try branches.connection(to: shard, "write to \(relation.name)", locking: [])
       let writer = try RowWriter(relation, on: branch, changed: changed, context)
       writer.policies = policies
       return add(Member(writer: writer, attributes: [], hasSameLayout: true), as: id)
@@ -145,10 +145,12 @@ final class TableWriter {
   func insert(
     _ values: [SQLValue], conflict: CompiledConflict?, as event: PolicyCheck.Event = .inserted
   ) throws(EngineError) -> [SQLValue]? {
-    if let branches = context.session.branches, let key = context.session.shardKey(of: relation) {
+    if let branches = context.session.shardConnections,
+      let key = context.session.shardKey(of: relation)
+    {
       // A trigger or a generated column may set the key.
       guard let row = try member(relation.id).writer.prepare(values, as: event) else { return nil }
-      let shard = try branches.shard(of: row, in: relation, key)
+      let shard = try branches.shard(of: row, in: relation, key, context.session)
       last = try member(RowAddress.member(forShard: shard)).writer
       return try last?.insert(prepared: row, conflict: conflict, as: event)
     }

@@ -120,7 +120,7 @@ final class WritePlan {
   /// True if some constraints are checked only after all rows have been written.
   let hasLateChecks: Bool
 
-  init(_ relation: Relation, _ session: SQLSession) throws(EngineError) {
+  init(_ relation: Relation, _ session: any RunContext) throws(EngineError) {
     guard let heap = session.database.heaps[relation.heap] else {
       throw .internalError("a table without rows")
     }
@@ -143,7 +143,7 @@ final class WritePlan {
       }
       // An index that was created with its table has not been filled.
       if tree.pages == nil, tree.entryCount == 0 {
-        session.indexBuilder.buildPages(of: definition, tree, relation, heap, [])
+        session.buildPages(of: definition, tree, relation, heap, [])
       }
       let predicate = try compiler.compile(ifAny: definition.predicate?.bound)
       let isDeferrable = relation.constraints.contains { $0.isDeferrable && $0.index == id }
@@ -181,7 +181,8 @@ final class WritePlan {
   }
 
   /// Locks a table for writing, and returns the plan that holds from then on.
-  static func locking(_ table: ObjectID, _ session: SQLSession) throws(EngineError) -> WritePlan {
+  static func locking(_ table: ObjectID, _ session: any RunContext) throws(EngineError) -> WritePlan
+  {
     try session.lockWhileRunning(table, .rowExclusive)
     if let plan = try session.writePlans.plan(table, session) { return plan }
     throw .internalError("a table without rows")
@@ -207,5 +208,21 @@ final class WritePlan {
       }
     }
     return references
+  }
+}
+
+extension RunContext {
+  /// Builds the page model of a B-tree.
+  func buildPages(
+    of index: IndexDefinition, _ tree: BTreeIndex, _ relation: Relation, _ heap: Heap,
+    _ entries: [TreeKey]
+  ) {
+    guard index.method == "btree" else { return }
+    var (entries, dead) = (entries, DeadVersions(snapshotRegistry))
+    if heap.deletedCount > 0 { entries.removeAll { dead.contains(heap.version($0.version)) } }
+    let tuples = IndexTupleLayout(index, of: relation, self)
+    tree.pages = IndexPages(tree, storage: index.storage, tuples, of: heap, entries: entries)
+    tree.pages?.file.cache = heap.layout.file.cache
+    tree.pages?.log()
   }
 }

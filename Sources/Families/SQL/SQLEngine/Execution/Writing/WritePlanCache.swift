@@ -8,7 +8,7 @@ final class WritePlanCache {
   private var partitionIndexes: [ObjectID: PartitionIndex] = [:]
   private var triggers: [ObjectID: (context: PlanContext, compiled: [CompiledTrigger])] = [:]
 
-  func plan(_ id: ObjectID, _ session: SQLSession) throws(EngineError) -> WritePlan? {
+  func plan(_ id: ObjectID, _ session: any RunContext) throws(EngineError) -> WritePlan? {
     // Catalog versions are unique, even across a recovery.
     let version = session.catalogVersion
     if let last, last.relationID == id, last.catalogVersion == version { return last }
@@ -24,7 +24,9 @@ final class WritePlanCache {
     return plan
   }
 
-  func partitionIndex(of relation: Relation, _ partitioning: Partitioning, _ session: SQLSession)
+  func partitionIndex(
+    of relation: Relation, _ partitioning: Partitioning, _ session: any PlanningContext
+  )
     -> PartitionIndex
   {
     if let known = partitionIndexes[relation.id],
@@ -39,7 +41,8 @@ final class WritePlanCache {
   }
 
   /// A table's enabled triggers. They depend on the settings, and on the role's privileges.
-  func triggers(of table: Relation, _ session: SQLSession) throws(EngineError) -> [CompiledTrigger]
+  func triggers(of table: Relation, _ session: any RunContext) throws(EngineError)
+    -> [CompiledTrigger]
   {
     let context = session.planContext
     if let known = triggers[table.id], known.context == context { return known.compiled }

@@ -29,7 +29,7 @@ struct IndexPageReader {
       let tree = session.database.indexes[index.storage],
       let heap = session.database.heaps[table.heap]
     else { return nil }
-    if tree.pages == nil { session.indexBuilder.buildPages(of: index, tree, table, heap, []) }
+    if tree.pages == nil { session.buildPages(of: index, tree, table, heap, []) }
     guard let pages = tree.pages else { return nil }
     pages.refresh(session.engine)
     (self.index, self.pages, self.session) = (index, pages, session)

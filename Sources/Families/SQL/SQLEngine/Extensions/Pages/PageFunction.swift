@@ -13,11 +13,8 @@ enum PageFunction {
       let words = column.split(separator: " ").map(String.init)
       return FunctionDefinition.Output(name: words[0], type: BuiltinTypes.byName[words[1]] ?? .text)
     }
-    return setFunction("\(signature) setof record", outputs: outputs, .volatile) {
-      a, _, context throws(EngineError) in
-      guard let session = (context.catalog as? SessionAccess)?.session else {
-        return ListProducer([])
-      }
+    return systemSetFunction("\(signature) setof record", outputs: outputs, .volatile) {
+      a, session, _ throws(EngineError) in
       try requireSuperuser(session, signature)
       return ListProducer(try body(a, session))
     }

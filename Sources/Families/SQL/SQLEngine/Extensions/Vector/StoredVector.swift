@@ -65,7 +65,7 @@ struct StoredVector {
       switch element {
       case .int(let number): components.append(Float(number))
       case .double(let number): components.append(Float(number))
-      case .numeric(let number): components.append(Float(try Casts.float(number, isReal: true)))
+      case .numeric(let number): components.append(Float(try Numeric.float(number, isReal: true)))
       default: throw .sql(.nullValueNotAllowed, "array must not contain nulls")
       }
     }

@@ -20,13 +20,6 @@ struct VectorDistance: Sendable {
       metric: .taxicab, symbol: "<+>", function: "l1_distance", operatorClass: "vector_l1_ops"),
   ]
 
-  /// The distance by which an index orders rows; nil unless it is a vector index.
-  static func of(_ index: IndexDefinition) -> VectorDistance? {
-    guard ["hnsw", "ivfflat"].contains(index.method), let key = index.keys.first,
-      key.bound.type.id.base == .vector
-    else { return nil }
-    return all.first { $0.operatorClass == key.operatorClass ?? "vector_l2_ops" }
-  }
 
   /// The cosine distance from a zero vector is NaN.
   func between(_ a: ArraySlice<Float>, _ b: [Float]) -> Double {

@@ -26,20 +26,20 @@ final class VectorIndexCache {
   }
 
   static func current(
-    for path: NearestPath, of relation: Relation, _ heap: Heap, _ tree: BTreeIndex,
-    _ context: ExecutionContext
+    for index: IndexDefinition, _ distance: VectorDistance, _ heap: Heap, _ tree: BTreeIndex,
+    _ budget: StatementBudget, key: ([SQLValue]) throws(EngineError) -> SQLValue?
   ) throws(EngineError) -> VectorIndexCache {
     let kept = tree.vectorCache.flatMap { $0.known.count > 2 * tree.entryCount ? nil : $0 }
-    let cache = kept ?? VectorIndexCache(path.index, path.distance)
+    let cache = kept ?? VectorIndexCache(index, distance)
     tree.vectorCache = cache
     guard cache.updatedAt != (tree.entryCount, heap.versionCount) else { return cache }
-    let keys = try IndexKeys(path.index, relation, context.session)
+
     let added = tree.entries.map(\.version).filter {
       $0 < heap.versionCount && !cache.known.contains($0)
     }
     for (row, version) in added.sorted().enumerated() {
-      try context.checkInterrupt(atRow: row)
-      if case .text(let stored)? = try keys.key(of: heap.row(version), context)?.first {
+      try budget.check(atRow: row)
+      if case .text(let stored)? = try key(heap.row(version)) {
         cache.vectors.append(StoredVector(stored: stored).components)
         cache.versions.append(version)
       } else {
@@ -53,11 +53,11 @@ final class VectorIndexCache {
 
   /// Returns the indexes of the approximate `count` nearest vectors, after adding any new vectors
   /// to the graph.
-  func candidates(near target: [Float], count: Int, _ context: ExecutionContext)
+  func candidates(near target: [Float], count: Int, _ budget: StatementBudget)
     throws(EngineError) -> [Int]
   {
     while graph.count < vectors.count {
-      try context.checkInterrupt(atRow: graph.count)
+      try budget.check(atRow: graph.count)
       graph.addNext(of: vectors)
     }
     return graph.nearest(to: VectorSet.Target(target), count: count, in: vectors).map(\.number)

@@ -32,3 +32,13 @@ enum VectorIndexRules {
     }
   }
 }
+
+extension VectorDistance {
+  /// The distance by which an index orders rows; nil unless it is a vector index.
+  static func of(_ index: IndexDefinition) -> VectorDistance? {
+    guard ["hnsw", "ivfflat"].contains(index.method), let key = index.keys.first,
+      key.bound.type.id.base == .vector
+    else { return nil }
+    return all.first { $0.operatorClass == key.operatorClass ?? "vector_l2_ops" }
+  }
+}

@@ -222,7 +222,3 @@ extension DateTimeScanner {
   }
 }
 
-/// Converts ASCII letters to lowercase.
-enum ASCIICase {
-  static func lower(_ byte: UInt8) -> UInt8 { (65...90).contains(byte) ? byte + 32 : byte }
-}

@@ -150,11 +150,3 @@ enum FormatText {
   }
 }
 
-extension UTF8Text {
-  /// Returns the end offset of the UTF-8 character that starts at `offset`.
-  static func end(ofCharacterAt offset: Int, in text: [UInt8]) -> Int {
-    var end = offset + 1
-    while end < text.count, text[end] & 0xC0 == 0x80 { end += 1 }
-    return end
-  }
-}

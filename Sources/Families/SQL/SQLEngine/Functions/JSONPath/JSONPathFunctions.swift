@@ -114,21 +114,3 @@ enum JSONPathFunctions {
   }
 }
 
-/// A per-session cache of recently parsed paths.
-struct JSONPathCache {
-  private static let countMax = 32
-  private var paths: [[UInt8]: JSONPath] = [:]
-  /// The cached path texts, oldest first.
-  private var order: [[UInt8]] = []
-
-  /// - Throws: 22P02 or 42601 if `text` is not a valid jsonpath.
-  mutating func path(_ text: [UInt8]) throws(EngineError) -> JSONPath {
-    if let found = paths[text] { return found }
-    var parser = JSONPathParser(text)
-    let made = try parser.parse()
-    if order.count >= Self.countMax { paths[order.removeFirst()] = nil }
-    order.append(text)
-    paths[text] = made
-    return made
-  }
-}

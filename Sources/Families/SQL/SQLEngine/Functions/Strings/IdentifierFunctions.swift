@@ -239,7 +239,7 @@ enum IdentifierFunctions {
     return types.map { name, type in
       function("to_\(name)(text) \(name)", .stable) { a, context in
         let id = try? RegistryNames.id(of: a[0].string, as: type, &context)
-        return id.map(CatalogReader.id) ?? .null
+        return id.map { .int(Int64($0)) } ?? .null
       }
     }
   }

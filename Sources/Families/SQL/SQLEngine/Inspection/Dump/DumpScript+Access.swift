@@ -33,7 +33,7 @@ extension DumpScript {
     }
     if rules.hasRowSecurity { add("ALTER \(target) ENABLE ROW LEVEL SECURITY") }
     if rules.isRowSecurityForced { add("ALTER \(target) FORCE ROW LEVEL SECURITY") }
-    for policy in session.policies.policies(of: object.id) { add(text(of: policy, on: target)) }
+    for policy in session.catalog.policies(of: object.id) { add(text(of: policy, on: target)) }
     for privilege in AccessRules.Privilege.allCases where rules.revokedFromOwner.contains(privilege)
     {
       add("REVOKE \(privilege.rawValue.uppercased()) ON \(target) FROM \(role(rules.owner))")

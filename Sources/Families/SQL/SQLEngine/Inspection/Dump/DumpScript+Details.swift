@@ -128,7 +128,7 @@ extension DumpScript {
     let parts =
       relation.constraints.map { ("CONSTRAINT", $0.name, $0.comment) }
       + relation.triggers.map { (word(for: $0), $0.name, $0.comment) }
-      + session.policies.policies(of: relation.id).map { ("POLICY", $0.name, $0.comment) }
+      + session.catalog.policies(of: relation.id).map { ("POLICY", $0.name, $0.comment) }
     for (word, part, text) in parts {
       comment(text, on: "\(word) \(Deparser.quoted(part)) ON \(name)")
     }

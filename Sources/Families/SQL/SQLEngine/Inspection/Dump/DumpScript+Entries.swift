@@ -18,7 +18,8 @@ extension DumpScript {
       }
       guard entry.kind == .searchDictionary else { return [] }
       let owner = entry.searchTemplate == "unaccent" ? "unaccent" : nil
-      let template = session.extensions.displayName(entry.searchTemplate, ofMemberOf: owner)
+      let template = session.installedExtensions.displayName(
+        entry.searchTemplate, ofMemberOf: owner)
       let options = entry.searchOptions.map { ", " + $0 } ?? ""
       return ["CREATE TEXT SEARCH DICTIONARY \(name) (TEMPLATE = \(template)\(options))"]
     }

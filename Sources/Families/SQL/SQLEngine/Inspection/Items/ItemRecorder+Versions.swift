@@ -87,16 +87,3 @@ extension ItemRecorder {
   }
 }
 
-extension VersionReader {
-  /// Reports a version that VACUUM is about to remove.
-  @inline(never)
-  func noteRemoval(_ index: Int) {
-    guard let recorder = heap.recorder else { return }
-    guard recorder.acceptsWrites else { return recorder.noteUnrecordedWrites() }
-    let sessionCount = min(engine.sessions.count, VersionsViewModel.viewersShownMax)
-    let cells = VersionsViewModel.row(listed(index), [], hasRemovable: false).cells
-    recorder.noteWrite(
-      heap.itemID(index), before: UInt64(heap.version(index).xmax), after: nil,
-      removedCells: cells + Array(repeating: "·", count: sessionCount) + ["✝"])
-  }
-}

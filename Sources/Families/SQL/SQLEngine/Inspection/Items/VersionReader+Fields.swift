@@ -86,4 +86,16 @@ extension VersionReader {
         return FigureTable.Row([String(decoding: part, as: UTF8.self)])
       })
   }
+
+  /// Reports a version that VACUUM is about to remove.
+  @inline(never)
+  func noteRemoval(_ index: Int) {
+    guard let recorder = heap.recorder else { return }
+    guard recorder.acceptsWrites else { return recorder.noteUnrecordedWrites() }
+    let sessionCount = min(engine.sessions.count, VersionsViewModel.viewersShownMax)
+    let cells = VersionsViewModel.row(listed(index), [], hasRemovable: false).cells
+    recorder.noteWrite(
+      heap.itemID(index), before: UInt64(heap.version(index).xmax), after: nil,
+      removedCells: cells + Array(repeating: "·", count: sessionCount) + ["✝"])
+  }
 }

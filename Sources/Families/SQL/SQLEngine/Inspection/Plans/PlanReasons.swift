@@ -192,7 +192,7 @@ struct PlanReasons {
   }
 
   private func indexScan(_ node: PlanNode) -> [String] {
-    guard let relation = relation(of: node), !SystemTables.isSystem(relation) else { return [] }
+    guard let relation = relation(of: node), !relation.isSystem else { return [] }
     let detail = node.detail
     let all = tableRows(relation)
     let full = planner.settings.sequentialScan(

@@ -263,3 +263,19 @@ extension BoundExpression {
     return children.flatMap(\.subqueryPlans)
   }
 }
+
+extension LastPlan {
+  /// Conditions of a scan, as EXPLAIN prints them.
+  func text(of conditions: [BoundExpression], at node: PlanNode, _ session: SQLSession) -> String {
+    let names = PlanNames(plan)
+    var text = ExpressionText(session: session, origins: plan.columnOrigins, names: names) { _ in
+      "(SubPlan)"
+    }
+    text.unqualifiedAlias = names.columnAlias(of: node) ?? names.onlyAlias
+    return text.text(conditions.map(inlined))
+  }
+
+  func tree(_ session: SQLSession) -> PlanTree {
+    PlanTreeBuilder(plan, session, meter: meter, isVerbose: false).tree()
+  }
+}

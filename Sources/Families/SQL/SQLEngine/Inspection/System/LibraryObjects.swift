@@ -37,7 +37,7 @@ struct ListedCast {
   }
 }
 
-extension ObjectDescriber {
+extension CatalogReader {
   /// Describes an object that is built in or comes with an extension, and so is not in the catalog.
   /// - Parameter table: the system table that lists it.
   func describeLibraryObject(_ id: ObjectID, in table: ObjectID) -> String? {
@@ -56,7 +56,7 @@ extension ObjectDescriber {
         "cast from \(list([$0.cast.source])) to \(list([$0.cast.target]))"
       }
     case 2612:
-      let rows = CatalogReader(session: session).rows(of: "pg_language", ["oid", "lanname"])
+      let rows = self.rows(of: "pg_language", ["oid", "lanname"])
       return rows.first { $0[0].objectID == id }.map { "language \($0[1].string)" }
     case 2616, 2753:
       return OperatorClass.all.first { $0.id == id }.map {
@@ -78,6 +78,6 @@ extension SystemTables {
     [(2612, 13_569, "PL/pgSQL procedural language")]
     + SearchConfiguration.names.enumerated().map { index, name in
       let text = name == "simple" ? "simple configuration" : "configuration for \(name) language"
-      return (3602, ObjectID(firstConfiguration + index), text)
+      return (3602, ObjectID(SearchConfigurationName.firstID + index), text)
     }
 }

@@ -168,10 +168,3 @@ struct SystemIndex: Sendable {
     175 user_mapping u user_mapping_user_server_index umuser,umserver
     """
 }
-
-extension Relation {
-  /// The relation's constraints or, for a system catalog, the keys that PostgreSQL declares on it.
-  var declaredConstraints: [Constraint] {
-    id < Catalog.firstUserID ? SystemIndex.of(id).compactMap(\.constraint) : constraints
-  }
-}

@@ -96,7 +96,9 @@ extension SystemTables {
         ]
       }
       return reader.relations.flatMap { relation in
-        relation.declaredConstraints.map { constraintRow(reader, relation, $0) }
+        reader.catalog.declaredConstraints(of: relation).map {
+          constraintRow(reader, relation, $0)
+        }
       } + ofDomains
     },
   ]
@@ -269,7 +271,9 @@ extension SystemTables {
 
   private static func indexRow(_ reader: CatalogReader, _ index: IndexDefinition) -> [SQLValue] {
     let relation = reader.catalog.relation(index.relation)
-    let constraint = relation?.declaredConstraints.first { $0.index == index.id }
+    let constraint = relation.map(reader.catalog.declaredConstraints)?.first {
+      $0.index == index.id
+    }
     var isPrimary = false
     if case .primaryKey? = constraint?.kind { isPrimary = true }
     let state = index.id < Catalog.firstUserID ? .valid : reader.session.database.state(of: index)

@@ -120,3 +120,19 @@ extension TypeInfo {
     }
   }
 }
+
+extension CollationDefinition {
+  /// The collation's row in pg_collation.
+  func row(_ reader: CatalogReader) -> [SQLValue] {
+    let isLibc = provider == .libc
+    let encoding = isLibc && id > 951 ? 6 : -1
+    let letter = isLibc ? "c" : provider == .icu ? "i" : "d"
+    let collate: SQLValue = isLibc ? .text(locale) : .null
+    let ctype: SQLValue = isLibc ? .text(characterLocale ?? locale) : .null
+    let icuLocale: SQLValue = provider == .icu ? .text(locale) : .null
+    return [
+      CatalogReader.id(id), .text(name), CatalogReader.id(schema), reader.owner(of: id),
+      .text(letter), .bool(isDeterministic), .int(encoding), collate, ctype, icuLocale,
+    ]
+  }
+}

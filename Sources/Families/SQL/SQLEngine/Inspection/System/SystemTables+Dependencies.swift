@@ -230,14 +230,11 @@ extension CatalogReader {
   /// The installed extensions, oldest first, whatever the scope.
   var extensions: [ExtensionDefinition] {
     (["plpgsql"] + ExtensionLibrary.all.map(\.name)).compactMap { name in
-      if case .extension(let found)? = session.extensions.findExtension(name) { found } else { nil }
+      if case .extension(let found)? = session.installedExtensions.findExtension(name) {
+        found
+      } else {
+        nil
+      }
     }.sorted { $0.id < $1.id }
-  }
-}
-
-extension Catalog {
-  /// The PRIMARY KEY, UNIQUE or EXCLUDE constraint that an index enforces.
-  func constraint(ofIndex id: ObjectID) -> Constraint? {
-    index(id).flatMap { relation($0.relation) }?.constraints.first { $0.index == id }
   }
 }

@@ -25,7 +25,9 @@ extension SystemTables {
     },
     SystemTable(2601, "pg_am", "oid oid, amname name, amhandler regproc, amtype char") { reader in
       [[.int(2), .text("heap"), builtinFunction(named: "heap_tableam_handler"), .text("t")]]
-        + IndexMethod.all.filter { reader.session.extensions.schema(ofMembersOf: $0.owner) != nil }
+        + IndexMethod.all.filter {
+          reader.session.installedExtensions.schema(ofMembersOf: $0.owner) != nil
+        }
         .map {
           [CatalogReader.id($0.id), .text($0.name), builtinFunction(named: $0.handler), .text("i")]
         }
@@ -57,7 +59,7 @@ extension SystemTables {
   private static func row(of found: OperatorClass, named name: String, _ reader: CatalogReader)
     -> [SQLValue]?
   {
-    guard let schema = reader.session.extensions.schema(ofMembersOf: found.owner),
+    guard let schema = reader.session.installedExtensions.schema(ofMembersOf: found.owner),
       let method = IndexMethod.all.first(where: { $0.name == found.method })
     else { return nil }
     return [

@@ -48,6 +48,6 @@ extension SystemTables {
   }
 
   private static func timestamp(_ microsecondsSince1970: Int64) -> SQLValue {
-    .int(microsecondsSince1970 - SQLSession.epochMicroseconds)
+    .int(microsecondsSince1970 - DateTimeText.epochMicroseconds)
   }
 }

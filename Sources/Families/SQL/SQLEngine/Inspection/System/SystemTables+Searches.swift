@@ -5,20 +5,21 @@ extension SystemTables {
   static let searchTemplates: [String: ObjectID] = [
     "simple": 3727, "snowball": 13_500, "unaccent": 13_501,
   ]
-  /// PostgreSQL's OID for the first built-in configuration; the others are numbered consecutively.
-  static let firstConfiguration = 3748
 
   static let searchTables: [SystemTable] = [
     SystemTable(
       3602, "pg_ts_config",
       "oid oid, cfgname name, cfgnamespace oid, cfgowner oid, cfgparser oid=3722"
-    ) { reader in rows(reader, .searchConfiguration, from: firstConfiguration, suffix: "") },
+    ) { reader in
+      rows(reader, .searchConfiguration, from: SearchConfigurationName.firstID, suffix: "")
+    },
     SystemTable(
       3603, "pg_ts_config_map",
       "mapcfg oid, maptokentype int4, mapseqno int4, mapdict regdictionary"
     ) { reader in
       SearchConfiguration.names.enumerated().flatMap {
-        mappingRows(SearchTokenType.mappings(language: $1), of: firstConfiguration + $0, reader)
+        mappingRows(
+          SearchTokenType.mappings(language: $1), of: SearchConfigurationName.firstID + $0, reader)
       }
         + reader.session.names.entries(of: .searchConfiguration).flatMap {
           mappingRows($0.searchMappings, of: Int($0.id), reader)
@@ -39,7 +40,8 @@ extension SystemTables {
       "oid oid, tmplname name, tmplnamespace oid, tmplinit regproc=0, tmpllexize regproc=0"
     ) { reader in
       searchTemplates.sorted { $0.value < $1.value }.compactMap { name, id in
-        reader.session.extensions.schema(ofMembersOf: name == "unaccent" ? name : nil).map {
+        reader.session.installedExtensions.schema(ofMembersOf: name == "unaccent" ? name : nil).map
+        {
           [CatalogReader.id(id), .text(name), CatalogReader.id($0)]
         }
       }
@@ -73,9 +75,10 @@ extension SystemTables {
       + reader.session.names.entries(of: .searchDictionary).map {
         definition($0.searchTemplate, $0.searchOptions)
       }
-    let heads = rows(reader, .searchDictionary, from: firstConfiguration + 100, suffix: "_stem")
+    let heads = rows(
+      reader, .searchDictionary, from: SearchConfigurationName.firstID + 100, suffix: "_stem")
     var result = zip(heads, definitions).map { $0 + $1 }
-    if let schema = reader.session.extensions.schema(ofMembersOf: "unaccent") {
+    if let schema = reader.session.installedExtensions.schema(ofMembersOf: "unaccent") {
       let own = definition("unaccent", "rules = 'unaccent'")
       result.append(
         [own[0], .text("unaccent"), CatalogReader.id(schema), CatalogReader.ownerID] + own)

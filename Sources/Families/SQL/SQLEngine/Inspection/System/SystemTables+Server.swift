@@ -42,7 +42,7 @@ extension SystemTables {
   private static func zoneKind(_ name: String, _ reader: CatalogReader) -> TimeZoneRules
     .LocalTimeType?
   {
-    let now = (reader.session.evaluation.statementTime + SQLSession.epochMicroseconds) / 1_000_000
+    let now = (reader.session.evaluation.statementTime + DateTimeText.epochMicroseconds) / 1_000_000
     return TimeZoneTable.zone(named: name)?.rules.localTimeType(atUnixSeconds: Int(now))
   }
 

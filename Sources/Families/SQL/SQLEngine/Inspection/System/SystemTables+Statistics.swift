@@ -128,7 +128,7 @@ private struct SystemLocks {
 
   private func row(_ key: Key, _ mode: LockMode, isGranted: Bool) -> [SQLValue] {
     let isOfDatabase = key.kind == "relation" || key.kind == "advisory"
-    let start = (session.run?.waitStartMilliseconds ?? 0) * 1000 - SQLSession.epochMicroseconds
+    let start = (session.run?.waitStartMilliseconds ?? 0) * 1000 - DateTimeText.epochMicroseconds
     return [
       .text(key.kind),
       isOfDatabase ? CatalogReader.id(DatabaseDefinition.oid(of: session.databaseID)) : .null,
@@ -191,7 +191,7 @@ extension CatalogReader {
   /// User tables and materialized views that have a heap.
   var tables: [(Relation, Heap)] {
     relations.compactMap { relation in
-      guard [.table, .materializedView].contains(relation.kind), !SystemTables.isSystem(relation),
+      guard [.table, .materializedView].contains(relation.kind), !relation.isSystem,
         let heap = session.database.heaps[relation.heap]
       else { return nil }
       return (relation, heap)

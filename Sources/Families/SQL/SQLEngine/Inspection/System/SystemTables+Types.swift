@@ -24,7 +24,8 @@ extension SystemTables {
         + " oprcom oid=0, oprnegate oid=0, oprcode regproc=0, oprrest regproc=0, oprjoin regproc=0"
     ) { reader in
       ListedOperator.all.compactMap { listed -> [SQLValue]? in
-        guard let schema = reader.session.extensions.schema(ofMembersOf: listed.owner) else {
+        guard let schema = reader.session.installedExtensions.schema(ofMembersOf: listed.owner)
+        else {
           return nil
         }
         let definition = listed.definition
@@ -41,8 +42,10 @@ extension SystemTables {
       2605, "pg_cast",
       "oid oid, castsource oid, casttarget oid, castfunc oid, castcontext char, castmethod char"
     ) { reader in
-      ListedCast.all.filter { reader.session.extensions.schema(ofMembersOf: $0.owner) != nil }
-        .map { castRow($0.cast) } + reader.session.casts.all.map(castRow)
+      ListedCast.all.filter {
+        reader.session.installedExtensions.schema(ofMembersOf: $0.owner) != nil
+      }
+      .map { castRow($0.cast) } + reader.session.casts.all.map(castRow)
     },
   ]
 

@@ -14,7 +14,7 @@ extension SystemTables {
       let database = reader.session.database
       let counts = database.log.statistics
       let usage = database.log.model.usage - counts.earlierUsage
-      let opened = database.openedMicroseconds - SQLSession.epochMicroseconds
+      let opened = database.openedMicroseconds - DateTimeText.epochMicroseconds
       let syncCount = (database.log.log?.syncCount ?? 0) - counts.earlierSyncCount
       let row: [SQLValue] = [
         .int(usage.recordCount), .int(usage.imageCount), .numeric(Numeric(Int64(usage.sizeBytes))),

@@ -101,10 +101,6 @@ enum SystemTables {
     uniqueKeysWithValues: all.map {
       (ScopedName(space: .relation, schema: $0.schema, name: $0.name), $0.id)
     })
-
-  static func isSystem(_ relation: Relation) -> Bool {
-    relation.schema == Catalog.systemSchema || relation.schema == Catalog.informationSchema
-  }
 }
 
 /// Provides the catalog data from which the rows of system tables are computed.

@@ -1,7 +1,9 @@
 extension BoundStatement {
   /// The parameters that, with these values, complete the expression or predicate of an index: in
   /// `to_tsvector($1, body) @@ $2`, an index on `to_tsvector('english', body)` needs `$1`.
-  func parameters(completingIndexesWith values: [SQLValue], _ session: SQLSession) -> Set<Int> {
+  func parameters(completingIndexesWith values: [SQLValue], _ session: any PlanningContext) -> Set<
+    Int
+  > {
     func indexes(of table: ObjectID) -> [IndexDefinition] {
       (session.catalog.relation(table)?.indexes ?? []).compactMap(session.catalog.index).filter {
         $0.attributes == nil || $0.predicate != nil

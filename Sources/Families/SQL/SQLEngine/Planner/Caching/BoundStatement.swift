@@ -39,11 +39,11 @@ struct BoundStatement {
   }
 
   /// Whether a literal such as `'now'` would still have the same value.
-  func hasCurrentTime(in session: SQLSession) -> Bool {
+  func hasCurrentTime(in session: any PlanningContext) -> Bool {
     literalTime == nil || literalTime == session.evaluation.transactionTime
   }
 
-  func planner(_ session: SQLSession) -> Planner {
+  func planner(_ session: any PlanningContext) -> Planner {
     let planner = Planner(session, bindings, for: query.plan, outputs: query.columns.map(\.id))
     planner.pullsRows = pullsRows
     return planner
@@ -61,7 +61,7 @@ struct BoundStatement {
   }
 
   /// The statement as if it had been written with these values as literals.
-  func inlining(_ values: [SQLValue], _ session: SQLSession) -> BoundStatement {
+  func inlining(_ values: [SQLValue], _ session: any PlanningContext) -> BoundStatement {
     guard !values.isEmpty else { return self }
     var result = self
     result.query.plan = query.plan.mapExpressions { $0.inlining(values, session) }
@@ -72,7 +72,7 @@ struct BoundStatement {
 extension BoundExpression {
   /// The expression with its parameters replaced by their values.
   /// - Parameter session: nil to leave the casts of those values unevaluated.
-  func inlining(_ values: [SQLValue], _ session: SQLSession? = nil) -> BoundExpression {
+  func inlining(_ values: [SQLValue], _ session: (any PlanningContext)? = nil) -> BoundExpression {
     if case .parameter(let number, let type) = self, values.indices.contains(number - 1) {
       return .constant(values[number - 1], type)
     }
@@ -88,7 +88,7 @@ extension BoundExpression {
   }
 
   /// Folds a cast of a constant, if the result cannot differ at run time.
-  func foldingCast(_ session: SQLSession) -> BoundExpression {
+  func foldingCast(_ session: any BindingContext) -> BoundExpression {
     guard case .cast(.constant(let value, let source), let target, let isExplicit) = self
     else { return self }
     if value.isNull { return .constant(.null, target) }
@@ -97,5 +97,21 @@ extension BoundExpression {
         value, from: source, to: target, isExplicit: isExplicit, &session.evaluation)
     else { return self }
     return .constant(result, target)
+  }
+}
+
+/// A plan that holds no execution state, so that it can run many times.
+protocol ReusablePlan: AnyObject {
+  init(_ bound: BoundStatement, _ planner: Planner) throws(EngineError)
+  var node: PlanNode { get }
+}
+
+extension ReusablePlan {
+  /// Makes a custom plan, which is right only for these values.
+  init(_ bound: BoundStatement, for values: [SQLValue], _ session: any PlanningContext)
+    throws(EngineError)
+  {
+    let custom = bound.inlining(values, session)
+    try self.init(custom, custom.planner(session))
   }
 }

@@ -1,18 +1,6 @@
 import EngineAPI
 
-/// A plan that holds no execution state, so that it can run many times.
-protocol ReusablePlan: AnyObject {
-  init(_ bound: BoundStatement, _ planner: Planner) throws(EngineError)
-  var node: PlanNode { get }
-}
 
-extension ReusablePlan {
-  /// Makes a custom plan, which is right only for these values.
-  init(_ bound: BoundStatement, for values: [SQLValue], _ session: SQLSession) throws(EngineError) {
-    let custom = bound.inlining(values, session)
-    try self.init(custom, custom.planner(session))
-  }
-}
 
 /// A bound statement that runs repeatedly, and the choice between its generic and custom plans.
 /// Repeated texts, prepared statements and routines all get their plans here.

@@ -19,7 +19,7 @@ struct AppendExpression {
       call.isOperator && call.name == "||" || call.name == "array_append",
       case .parameter(let number, let type) = call.arguments[0], type == call.types.result
     else { return nil }
-    let element = compiler.planner.session.access.typeInfo(type.id)?.elementID
+    let element = compiler.planner.session.typeCatalog.typeInfo(type.id)?.elementID
     isText = type.id == .text && call.types.arguments[1].id == .text
     guard isText || element == call.arguments[1].type.id else { return nil }
     elementType = element ?? .text

@@ -2,23 +2,25 @@ import EngineAPI
 
 /// Converts values and records to a target type by the assignment rules of PL/pgSQL.
 struct AssignmentConverter {
-  let session: SQLSession
+  let session: any RunContext
 
   /// Converts a value with an assignment cast if there is one, and otherwise through its text form.
   func converted(_ value: SQLValue, from source: SQLType, to target: SQLType)
     throws(EngineError) -> SQLValue
   {
     if source == target || target.id == .any { return value }
-    if value.isNull, session.access.typeInfo(target.id)?.isDomain != true { return .null }
-    let base = session.access.baseType(of: target)
+    if value.isNull, session.typeCatalog.typeInfo(target.id)?.isDomain != true { return .null }
+    let base = session.typeCatalog.baseType(of: target)
     var result = value
-    if case .record(let record) = value, case .composite? = session.access.typeInfo(base.id)?.kind {
+    if case .record(let record) = value,
+      case .composite? = session.typeCatalog.typeInfo(base.id)?.kind
+    {
       result = .record(try self.record(record, as: base))
     } else if !value.isNull, source.id != base.id || base.modifier != SQLType.noModifier {
       let path = CastRegistry.path(
-        from: source.id, to: base.id, in: .assignment, catalog: session.access)
+        from: source.id, to: base.id, in: .assignment, catalog: session.typeCatalog)
       if source.id != base.id, case .routine(let id)? = path {
-        result = try session.routines.value(
+        result = try session.routineCalls.value(
           of: id, CallTypes(arguments: [SQLType(source.id)], result: SQLType(base.id)), [value],
           session.plainContext())
       } else if source.id == base.id || path != nil {
@@ -33,7 +35,7 @@ struct AssignmentConverter {
     }
     if base != target {
       var copy = session.evaluation
-      try session.access.checkDomain(result, type: target.id, &copy)
+      try session.typeCatalog.checkDomain(result, type: target.id, &copy)
     }
     return result
   }
@@ -45,7 +47,7 @@ struct AssignmentConverter {
     -> SQLRecord
   {
     if record.type == type.id { return record }
-    let fields = PLpgSQLScope.fields(of: type, session)
+    let fields = AssignmentConverter.fields(of: type, session)
     if !isLoose, fields.count != record.values.count {
       throw .mismatch("returned record type does not match expected record type")
         .withDetail(
@@ -61,6 +63,13 @@ struct AssignmentConverter {
       let source = index < record.fields.count ? record.fields[index].type : SQLType.unknown
       values.append(try converted(record.values[index], from: source, to: field.type))
     }
-    return SQLRecord(type: session.access.baseType(of: type).id, fields: fields, values: values)
+    return SQLRecord(
+      type: session.typeCatalog.baseType(of: type).id, fields: fields, values: values)
+  }
+
+  static func fields(of type: SQLType, _ session: any RunContext) -> [TypeInfo.Field] {
+    let base = session.typeCatalog.baseType(of: type)
+    if case .composite(let fields)? = session.typeCatalog.typeInfo(base.id)?.kind { return fields }
+    return []
   }
 }

@@ -212,7 +212,7 @@ final class PLpgSQLCompiler {
     if let found = namespace.find(path.map(\.text)) {
       var type = variables[found.variable].type
       for name in path[found.used...] {
-        let fields = PLpgSQLScope.fields(of: type, session)
+        let fields = AssignmentConverter.fields(of: type, session)
         guard let field = fields.first(where: { $0.name == name.text }) else {
           throw .undefinedColumn(name.text, at: .none)
         }

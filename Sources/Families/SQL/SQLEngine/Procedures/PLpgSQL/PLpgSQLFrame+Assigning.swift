@@ -98,16 +98,3 @@ extension SQLValue {
   var isRecord: Bool { if case .record = self { true } else { false } }
 }
 
-extension EngineError {
-  func withDetail(_ detail: String) -> EngineError {
-    var error = self
-    error.detail = detail
-    return error
-  }
-
-  func withHint(_ hint: String) -> EngineError {
-    var error = self
-    error.hint = hint
-    return error
-  }
-}

@@ -46,7 +46,7 @@ final class PLpgSQLScope: VariableScope {
         throw .sql(.undefinedColumn, "record \"\(variable.name)\" has no field \"\(name)\"")
       }
       value = .field(value, index, fields[index].type)
-      fields = Self.fields(of: fields[index].type, frame.session)
+      fields = AssignmentConverter.fields(of: fields[index].type, frame.session)
     }
     return value
   }
@@ -60,16 +60,12 @@ final class PLpgSQLScope: VariableScope {
 
   private func fields(of index: Int) throws(EngineError) -> [TypeInfo.Field] {
     let variable = frame.code.variables[index]
-    if variable.type.id != .record { return Self.fields(of: variable.type, frame.session) }
+    if variable.type.id != .record {
+      return AssignmentConverter.fields(of: variable.type, frame.session)
+    }
     guard let fields = frame.fields(ofRecord: index) else { throw .notAssigned(variable.name) }
     if !shapes.contains(where: { $0.variable == index }) { shapes.append((index, fields)) }
     return fields
-  }
-
-  static func fields(of type: SQLType, _ session: SQLSession) -> [TypeInfo.Field] {
-    let base = session.access.baseType(of: type)
-    if case .composite(let fields)? = session.access.typeInfo(base.id)?.kind { return fields }
-    return []
   }
 }
 

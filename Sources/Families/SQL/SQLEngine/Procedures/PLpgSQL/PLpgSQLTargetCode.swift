@@ -117,7 +117,7 @@ struct PLpgSQLTargetCode {
       if case .record(let given) = base {
         record = given
       } else {
-        let fields = PLpgSQLScope.fields(of: type, frame.session)
+        let fields = AssignmentConverter.fields(of: type, frame.session)
         record = SQLRecord(
           type: frame.session.access.baseType(of: type).id, fields: fields,
           values: Array(repeating: .null, count: fields.count))

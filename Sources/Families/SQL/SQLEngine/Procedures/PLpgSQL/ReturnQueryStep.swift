@@ -37,7 +37,7 @@ final class ReturnQueryStep: PLpgSQLStep {
       let fields = columns.map { TypeInfo.Field(name: $0.name, type: $0.type) }
       return try RowShape(columns, fields, .record, access)
     }
-    let fields = PLpgSQLScope.fields(of: code.result, frame.session)
+    let fields = AssignmentConverter.fields(of: code.result, frame.session)
     guard !fields.isEmpty else {
       return try RowShape(
         columns, [TypeInfo.Field(name: "", type: code.result)], nil, access)

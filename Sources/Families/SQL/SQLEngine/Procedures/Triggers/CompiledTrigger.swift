@@ -14,10 +14,10 @@ final class CompiledTrigger {
   private let liveColumns: [Int]
   private let template: TriggerCall
 
-  init(_ trigger: Trigger, of relation: Relation, _ session: SQLSession) throws(EngineError) {
+  init(_ trigger: Trigger, of relation: Relation, _ session: any RunContext) throws(EngineError) {
     let routine =
       trigger.rule == nil
-      ? session.catalog.routine(trigger.routine) : try RuleDefinition.routine(of: trigger)
+      ? session.catalog.routine(trigger.routine) : try session.routineCalls.routine(ofRule: trigger)
     guard let routine else {
       throw .sql(.undefinedFunction, "function with OID \(trigger.routine) does not exist")
     }
@@ -40,14 +40,14 @@ final class CompiledTrigger {
   }
 
   /// - Returns: the function's result: a record or NULL.
-  func fire(_ event: TriggerEvent, _ tables: TransitionTables?, _ session: SQLSession)
+  func fire(_ event: TriggerEvent, _ tables: TransitionTables?, _ session: any RunContext)
     throws(EngineError) -> SQLValue
   {
     var call = template
     (call.values[0], call.values[1]) = (record(event.new), record(event.old))
     call.values[2] = .text(event.operation.rawValue)
     let owner = definition.rule == nil ? nil : session.privileges.owner(of: event.relation)
-    return try session.routines.fire(routine, call, tables, ruleOwner: owner)
+    return try session.routineCalls.fire(routine, call, tables, ruleOwner: owner)
   }
 
   private func record(_ row: [SQLValue]?) -> SQLValue {
@@ -59,7 +59,7 @@ final class CompiledTrigger {
 
 /// Prepares triggers to be fired.
 struct TriggerCompiler {
-  let session: SQLSession
+  let session: any RunContext
 
   /// The enabled triggers of a table, in name order.
   func compile(_ relation: Relation) throws(EngineError) -> [CompiledTrigger] {

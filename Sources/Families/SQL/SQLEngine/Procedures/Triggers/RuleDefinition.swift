@@ -62,3 +62,9 @@ extension Statement {
     }
   }
 }
+
+extension RoutineRunner: RoutineCaller {
+  func routine(ofRule rule: Trigger) throws(EngineError) -> Routine {
+    try RuleDefinition.routine(of: rule)
+  }
+}

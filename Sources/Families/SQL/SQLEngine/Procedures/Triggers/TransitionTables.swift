@@ -24,10 +24,10 @@ extension Binder {
   func bindTransitionTable(_ reference: TableReference) throws(EngineError) -> FromItem? {
     let name = reference.name.name.text
     guard reference.name.schema == nil, storedNames == nil,
-      let tables = session.routines.transitionTables,
+      let tables = session.transitionTables,
       name == tables.trigger.oldTable || name == tables.trigger.newTable,
       // It must not hide a real table from a function that the trigger's function calls.
-      tables.depth == session.routines.depth || session.names.findRelation(reference.name) == nil
+      tables.depth == session.routineDepth || session.names.findRelation(reference.name) == nil
     else { return nil }
     let index =
       name == tables.trigger.oldTable ? TransitionTables.oldIndex : TransitionTables.newIndex
@@ -45,7 +45,7 @@ extension Planner {
     PlanNode(
       "Named Tuplestore Scan", columns,
       running: TransitionTableScan(
-        number: number, trigger: session.routines.transitionTables?.trigger.id))
+        number: number, trigger: session.transitionTables?.trigger.id))
   }
 }
 
@@ -55,7 +55,7 @@ private struct TransitionTableScan: PlanOperator {
   let trigger: ObjectID?
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    guard let tables = context.session.routines.transitionTables, tables.trigger.id == trigger
+    guard let tables = context.session.transitionTables, tables.trigger.id == trigger
     else {
       throw .sql(.objectNotInPrerequisiteState, "a transition table was read after its trigger")
     }

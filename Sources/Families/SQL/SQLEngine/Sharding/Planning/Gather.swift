@@ -30,7 +30,7 @@ final class Gather: PlanOperator {
   }
 
   /// The shards that the constant conditions leave.
-  func expectedShards(_ session: SQLSession, _ host: any ShardHost) -> [Int] {
+  func expectedShards(_ session: any PlanningContext, _ host: any ShardHost) -> [Int] {
     var pruning = ShardBound.Evaluation(session: session, host: host, isRequest: false) {
       guard $0.columns.isEmpty, !$0.contains(where: \.isParameter) else { return nil }
       return Self.value(of: $0, session.plainContext())
@@ -71,7 +71,7 @@ final class Gather: PlanOperator {
   }
 
   private func read(_ context: ExecutionContext) throws(EngineError) -> [Batch] {
-    guard let branches = context.session.branches else { throw .internalError("no shards") }
+    guard let branches = context.session.shardConnections else { throw .internalError("no shards") }
     try supplyValues(context)
     // A recheck reads the rows that it has pinned, which are all on one shard.
     let pins = context.pinnedVersions.filter { addresses[$0.key] != nil }
@@ -99,9 +99,10 @@ final class Gather: PlanOperator {
     return batches
   }
 
-  private func chooseShards(_ context: ExecutionContext, _ branches: ShardBranches) -> [Int] {
+  private func chooseShards(_ context: ExecutionContext, _ branches: any ShardConnections) -> [Int]
+  {
     var pruning = ShardBound.Evaluation(
-      session: context.session, host: branches.router.host, isRequest: true
+      session: context.session, host: branches.host, isRequest: true
     ) { Self.value(of: $0, context) }
     let shards = pruning.shards(within: bound)
     if !branches.traffic.hasSearched || pruning.reason == nil {
@@ -113,17 +114,17 @@ final class Gather: PlanOperator {
     return shards
   }
 
-  private func enter(_ shard: Int, _ branches: ShardBranches, _ context: ExecutionContext)
+  private func enter(_ shard: Int, _ branches: any ShardConnections, _ context: ExecutionContext)
     throws(EngineError) -> ExecutionContext
   {
     let waitCount = context.session.waitCount
-    let branch = try branches.enter(shard, locking: tables)
+    let branch = try branches.connection(to: shard, locking: tables)
     try branch.awaitCopies(of: tables)
     // As on one node, a statement that has waited for a table sees what the holder committed.
     if waitCount != context.session.waitCount, branch.transaction?.snapshot == nil {
       context.visibility.snapshot.shards?.forget(shard)
     }
-    if context.visibility.snapshot.shards?.hasLost(shard, branch.session.database) == true {
+    if context.visibility.snapshot.shards?.hasLost(shard, branch.runContext.database) == true {
       throw .serialization("n\(shard + 1) has restarted since the snapshot was taken")
     }
     let own = branch.context(for: context)

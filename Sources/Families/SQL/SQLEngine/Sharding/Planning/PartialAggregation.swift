@@ -106,7 +106,7 @@ struct PartialAggregation {
   private func aggregate(_ name: String, _ argument: BoundExpression) throws(EngineError)
     -> AggregateCall
   {
-    let candidates = FunctionRegistry.overloads(of: name)
+    let candidates = binder.session.catalog.system.functions(named: name)
     let found = try binder.resolve(name, candidates, [argument], at: .none)
     guard case .aggregate(let definition) = found.definition.implementation else {
       throw .internalError("\(name) is no aggregate")

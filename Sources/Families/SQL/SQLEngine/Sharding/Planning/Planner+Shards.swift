@@ -29,7 +29,7 @@ extension Planner {
   func planOnShards(_ logical: LogicalPlan, _ conditions: [BoundExpression]) throws(EngineError)
     -> PlanNode?
   {
-    guard let branches = session.branches, !sharding.isInFragment else { return nil }
+    guard let branches = session.shardMap, !sharding.isInFragment else { return nil }
     if case .commonTable(let index, _) = logical, index >= ShardPlanning.firstIndex {
       switch sharding.parts[index - ShardPlanning.firstIndex] {
       case .join(let join): return try plan(join, conditions: conditions)
@@ -83,7 +83,7 @@ extension Planner {
   private func gather(_ fragment: ShardFragment, thenFiltering conditions: [BoundExpression])
     throws(EngineError) -> PlanNode
   {
-    guard let host = session.branches?.router.host else { throw .internalError("no shards") }
+    guard let host = session.shardMap?.host else { throw .internalError("no shards") }
     let pulls = takePullsRows()
     var wanted = required
     for condition in conditions { condition.collectDeep(into: &wanted) }
@@ -168,7 +168,7 @@ extension Planner {
 
   /// A ``Gather`` cannot stop early, so the subquery of EXISTS gets a limit.
   func firstRow(of plan: LogicalPlan) -> LogicalPlan {
-    guard session.branches != nil, !sharding.isInFragment, plan.scans.contains(where: isSharded)
+    guard session.shardMap != nil, !sharding.isInFragment, plan.scans.contains(where: isSharded)
     else { return plan }
     return .limit(LimitNode(input: plan, count: .constant(.int(1), .int8)))
   }

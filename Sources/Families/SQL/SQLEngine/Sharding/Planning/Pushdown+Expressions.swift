@@ -10,13 +10,13 @@ extension Pushdown {
   ]
 
   /// Whether one node of an expression has the same value on a shard as in the router.
-  static func isPortable(_ expression: BoundExpression, _ session: SQLSession) -> Bool {
+  static func isPortable(_ expression: BoundExpression, _ session: any PlanningContext) -> Bool {
     let type = expression.type.id
     // A shard cannot name the temporary objects.
     if [.regclass, .regtype, .regproc, .regprocedure, .regnamespace].contains(type) {
       return false
     }
-    if type >= .firstUserDefined, let schema = session.access.userType(type)?.schema,
+    if type >= .firstUserDefined, let schema = session.typeCatalog.userType(type)?.schema,
       Catalog.isTemporary(schema)
     {
       return false
@@ -65,7 +65,7 @@ extension Pushdown {
     case .column(let id, _): found = keys[id]
     case .cast(let operand, let type, _)
     where type.modifier == SQLType.noModifier && type.id != .name
-      || type == session.access.baseType(of: operand.type):
+      || type == session.typeCatalog.baseType(of: operand.type):
       found = key(operand, in: keys)
     default: break
     }

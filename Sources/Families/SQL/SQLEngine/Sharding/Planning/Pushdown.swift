@@ -22,7 +22,7 @@ struct Pushdown {
   /// In a subquery, the keys of the outer row. The running shard has all rows with their values.
   var outerKeys: Keys = [:]
 
-  var session: SQLSession { planner.session }
+  var session: any PlanningContext { planner.session }
 
   /// - Returns: nil if the plan needs the router.
   func result(of plan: LogicalPlan) -> Result? {

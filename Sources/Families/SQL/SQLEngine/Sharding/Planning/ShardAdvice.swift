@@ -4,12 +4,12 @@ import EngineAPI
 struct ShardAdvice {
   private typealias Column = (table: Relation, attribute: Int)
 
-  private let session: SQLSession
+  private let session: any PlanningContext
   /// The plan's columns that are those of sharded tables.
   private var columns: [ColumnID: Column] = [:]
   private var equalities: [(BoundExpression, BoundExpression)] = []
 
-  init(_ plan: LogicalPlan, _ session: SQLSession) {
+  init(_ plan: LogicalPlan, _ session: any PlanningContext) {
     self.session = session
     add(plan)
   }
@@ -67,7 +67,7 @@ struct ShardAdvice {
     }
     let names = keys.map { "\($0.table.name).\($0.table.columns[$0.attribute].name)" }
     let unsafe = zip(keys, names).filter { key, _ in
-      ShardKeyChoice.firstSafe(of: [key.attribute], in: key.table, session) == nil
+      session.firstSafeShardKey(of: [key.attribute], in: key.table) == nil
     }.map(\.1)
     return "With by=\(names.joined(separator: ",")), \(benefit)."
       + (unsafe.isEmpty

@@ -17,7 +17,7 @@ indirect enum ShardBound {
 
   /// Evaluates a bound, and describes the result.
   struct Evaluation {
-    let session: SQLSession
+    let session: any PlanningContext
     let host: any ShardHost
     /// Whether the shards will be asked, so that the keys count toward their load.
     let isRequest: Bool

@@ -188,8 +188,8 @@ extension ColumnLayout {
       }
   }
 
-  init(_ type: SQLType, storage: RelationColumn.Storage? = nil, _ session: SQLSession) {
-    let access = session.access
+  init(_ type: SQLType, storage: RelationColumn.Storage? = nil, _ session: any StorageContext) {
+    let access = session.typeCatalog
     let layout = access.typeInfo(type.id).map { TypeLayout($0, lookUp: access.typeInfo) }
     self.init(layout, storage: storage)
   }

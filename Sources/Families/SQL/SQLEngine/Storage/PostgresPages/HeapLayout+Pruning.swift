@@ -1,11 +1,11 @@
 /// Decides which row versions no snapshot can see any longer.
 struct DeadVersions {
-  let engine: SQLEngine
+  let engine: any SnapshotRegistry
   let transactions: TransactionManager
   /// Computed only for recent transactions, because it visits every session.
   private var limits: VacuumLimits?
 
-  init(_ engine: SQLEngine) {
+  init(_ engine: any SnapshotRegistry) {
     self.engine = engine
     transactions = engine.database.transactions
   }

@@ -12,7 +12,7 @@ struct HeapShape: Equatable, Sendable {
 }
 
 extension HeapShape {
-  init(_ relation: Relation, _ session: SQLSession) {
+  init(_ relation: Relation, _ session: any StorageContext) {
     tuples = TupleLayout(relation, session)
     fillFactor = Int(StorageOptions.number("fillfactor", in: relation.options)?.rounded() ?? 100)
     var used: Set<ColumnID> = []
@@ -107,7 +107,7 @@ extension SQLValue {
   }
 }
 
-extension SQLSession {
+extension StorageContext {
   /// Gives a table's layout its shape if it has none, and assigns pages to its new row versions.
   func completeLayout(of relation: Relation) {
     guard let heap = database.heaps[relation.heap], heap.versionCount > 0 else { return }

@@ -161,7 +161,7 @@ final class IndexPages {
 
   /// Accounts for an entry that has just been added to the tree.
   /// - Parameter isUpdate: whether the entry is for a new version of an existing row.
-  func insert(_ key: TreeKey, isUpdate: Bool, _ engine: SQLEngine) {
+  func insert(_ key: TreeKey, isUpdate: Bool, _ engine: any SnapshotRegistry) {
     guard !isStale else { return refresh(engine) }
     if fills.isEmpty { addLeaf(from: key, Fill()) }
     guard let position = descend(to: key) else { return }
@@ -182,7 +182,7 @@ final class IndexPages {
 
   /// Adds a batch of new rows' entries to the tree, and accounts for them. Ascending unique keys of
   /// one size are counted by leaf.
-  func insert(_ keys: [TreeKey], _ engine: SQLEngine) {
+  func insert(_ keys: [TreeKey], _ engine: any SnapshotRegistry) {
     let size = tuples.fixedSizeBytes.map { $0.aligned(to: 8) + HeapBlock.linePointerSizeBytes }
     guard let size, isAppend(keys) else {
       for key in keys {
@@ -233,7 +233,7 @@ final class IndexPages {
   }
 
   /// Counts the bytes of every leaf again if the model has missed changes.
-  func refresh(_ engine: SQLEngine) {
+  func refresh(_ engine: any SnapshotRegistry) {
     guard isStale else { return }
     isStale = false
     if fills.isEmpty, tree.entryCount > 0 { addLeaf(from: .below([]), Fill()) }
@@ -297,7 +297,7 @@ final class IndexPages {
   }
 
   /// Removes the dead entries, and deletes the leaves that become empty. The file never shrinks.
-  func vacuum(_ engine: SQLEngine) {
+  func vacuum(_ engine: any SnapshotRegistry) {
     refresh(engine)
     var dead = DeadVersions(engine)
     var (leaves, kept, deleted) = ([IndexStructure.Leaf](), [Fill](), [Int]())
@@ -325,7 +325,7 @@ final class IndexPages {
   }
 
   /// Stores the current page count in `pg_class`.
-  func storeStatistics(rowCount: Int, _ engine: SQLEngine) {
+  func storeStatistics(rowCount: Int, _ engine: any SnapshotRegistry) {
     refresh(engine)
     guard structure.storedPageCount != structure.pageCount || structure.storedRowCount != rowCount
     else { return }

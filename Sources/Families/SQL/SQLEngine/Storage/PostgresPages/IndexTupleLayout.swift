@@ -30,7 +30,7 @@ struct IndexTupleLayout {
   /// The size of every tuple; nil if it depends on the values.
   let fixedSizeBytes: Int?
 
-  init(_ index: IndexDefinition, of relation: Relation, _ session: SQLSession) {
+  init(_ index: IndexDefinition, of relation: Relation, _ session: any StorageContext) {
     let types = index.keys.map(\.bound.type)
     columns =
       zip(index.keys, types).map { ($0.attribute, ColumnLayout($1, session)) }
@@ -40,7 +40,7 @@ struct IndexTupleLayout {
     deduplicates =
       index.included.isEmpty && !StorageOptions.isOff("deduplicate_items", in: index.options)
       && types.allSatisfy { type in
-        let info = session.access.typeInfo(session.access.baseType(of: type).id)
+        let info = session.typeCatalog.typeInfo(session.typeCatalog.baseType(of: type).id)
         return info.map { !Self.unmergeable.contains($0.id) && !$0.isArray && !$0.isComposite }
           ?? false
       }

@@ -68,7 +68,7 @@ struct TupleLayout: Equatable, Sendable {
 }
 
 extension TupleLayout {
-  init(_ relation: Relation, _ session: SQLSession) {
+  init(_ relation: Relation, _ session: any StorageContext) {
     columns = relation.columns.map { ColumnLayout($0.type, storage: $0.storage, session) }
     if let target = StorageOptions.number("toast_tuple_target", in: relation.options) {
       toastTargetBytes = Int(target)

@@ -86,3 +86,14 @@ struct TupleLocations {
     }
   }
 }
+
+extension TupleID {
+  /// - Parameter location: nil gives PostgreSQL's invalid `tid`.
+  static func value(of location: TupleLocation?) -> Int64 {
+    Int64(location?.block ?? Int(UInt32.max)) << offsetBitCount | Int64(location?.offset ?? 0)
+  }
+
+  static func text(of location: TupleLocation?) -> String {
+    String(decoding: printed(value(of: location)), as: UTF8.self)
+  }
+}

@@ -7,7 +7,7 @@ struct SerializableWrites {
   private let heap: ObjectID
 
   /// Returns nil if the transaction is not serializable.
-  init?(_ session: SQLSession, _ heap: Heap) {
+  init?(_ session: any RunContext, _ heap: Heap) {
     guard let transaction = session.transaction?.serializable else { return nil }
     database = session.database
     self.transaction = transaction

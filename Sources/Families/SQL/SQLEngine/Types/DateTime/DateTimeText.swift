@@ -185,4 +185,7 @@ enum DateTimeText {
     return microseconds >= 0
       ? (microseconds + half) / unit * unit : -((-microseconds + half) / unit * unit)
   }
+
+  /// The offset from the Unix epoch to PostgreSQL's epoch (2000-01-01), in microseconds.
+  static let epochMicroseconds: Int64 = 946_684_800_000_000
 }

@@ -11,17 +11,15 @@ final class TupleSizes {
   private var current: [Int32] = []
   private var longest: [Int32] = []
 
-  init(_ node: PlanNode, in plan: StatementPlan, _ session: SQLSession) {
-    columns = node.outputs.map { id in plan.type(of: id, session).map { ColumnLayout($0, session) }
-    }
-    isStored = node.outputs.contains { plan.columnSources[$0] != nil }
-  }
-
   /// The lengths in the loop with the most rows.
   var lengths: [Int32] { current.count >= longest.count ? current : longest }
 
   /// Whether each row is a single value that PostgreSQL passes by value.
   private(set) var isSingleDatum = false
+
+  init(columns: [ColumnLayout?], isStored: Bool) {
+    (self.columns, self.isStored) = (columns, isStored)
+  }
 
   func beginLoop() { (longest, current) = (lengths, []) }
 

@@ -25,7 +25,11 @@ struct WorkMemory {
       }
       let needsOutput = node.detail.isTopN || Self.isHashAggregate(node)
       for watched in node.inputs + (needsOutput ? [node] : []) {
-        meter.watch(watched, TupleSizes(watched, in: plan, session))
+        let columns = watched.outputs.map {
+          plan.type(of: $0, session).map { ColumnLayout($0, session) }
+        }
+        let isStored = watched.outputs.contains { plan.columnSources[$0] != nil }
+        meter.watch(watched, TupleSizes(columns: columns, isStored: isStored))
       }
     }
     ([plan.node] + plan.subplans.map(\.node)).forEach(visit)
