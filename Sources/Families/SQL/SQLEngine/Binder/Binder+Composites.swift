@@ -56,11 +56,11 @@ extension Binder {
   func attributeCall(_ name: Identifier, on row: BoundExpression) throws(EngineError)
     -> BoundExpression?
   {
-    let candidates = try functions(named: QualifiedName(name)).filter { !$0.isAggregate }
-    guard let resolved = try? resolve(name.text, candidates, [row], at: name.span),
+    let candidates = try calls.functions(named: QualifiedName(name)).filter { !$0.isAggregate }
+    guard let resolved = try? calls.resolve(name.text, candidates, [row], at: name.span),
       !resolved.isWindow
     else { return nil }
-    return try hoistSetCall(.call(resolved.call), at: name.span)
+    return try calls.hoistSetCall(.call(resolved.call), at: name.span)
   }
 
   /// The fields of a composite value; nil if it is not composite or its fields are unknown.
@@ -77,7 +77,9 @@ extension Binder {
     {
       return fields(of: call)
     }
-    if case .column(let id, .record) = value, let fields = recordFields[id] { return fields }
+    if case .column(let id, .record) = value, let fields = planColumns.recordFields[id] {
+      return fields
+    }
     return fields(ofType: value.type)
   }
 
@@ -122,7 +124,7 @@ extension Binder {
         .indeterminateDatatype, "cannot determine type of empty array",
         hint: "Explicitly cast to the desired type, for example ARRAY[]::integer[].")
     }
-    let (values, element) = try unify(try bindAll(parts), context: "ARRAY")
+    let (values, element) = try coercion.unify(try bindAll(parts), context: "ARRAY")
     let info = typeInfo(element)
     if info?.isArray == true { return .array(values, SQLType(element.id), isNested: true) }
     guard let id = info?.arrayID, id != .none else {
@@ -146,14 +148,14 @@ extension Binder {
       let value = try bind(part)
       if typeInfo(value.type)?.isArray == true {
         isNested = true
-        guard let cast = try coerced(value, to: target, in: .explicit) else {
+        guard let cast = try coercion.coerced(value, to: target, in: .explicit) else {
           throw .sql(
             .cannotCoerce, "cannot cast type \(typeName(value.type)) to \(typeName(target))")
         }
         values.append(cast)
         continue
       }
-      guard let cast = try coerced(value, to: element, in: .explicit) else {
+      guard let cast = try coercion.coerced(value, to: element, in: .explicit) else {
         throw .sql(
           .cannotCoerce, "cannot cast type \(typeName(value.type)) to \(typeName(element))",
           at: part.span)
@@ -203,15 +205,15 @@ extension Binder {
   private func character(of name: BoundExpression, at index: BoundExpression, _ span: SyntaxSpan)
     throws(EngineError) -> BoundExpression
   {
-    let position = try resolveOperator("+", index, .constant(.int(1), .int4), at: span)
-    let text = try resolveCall(
-      "substr", [try require(name, .text), position, .constant(.int(1), .int4)], at: span)
+    let position = try calls.resolveOperator("+", index, .constant(.int(1), .int4), at: span)
+    let text = try calls.resolveCall(
+      "substr", [try coercion.require(name, .text), position, .constant(.int(1), .int4)], at: span)
     return .cast(text, to: SQLType(.internalChar), isExplicit: true)
   }
 
   func subscriptIndex(_ expression: Expression) throws(EngineError) -> BoundExpression {
     let bound = try bind(expression)
-    guard let index = try coerced(bound, to: .int4, in: .assignment) else {
+    guard let index = try coercion.coerced(bound, to: .int4, in: .assignment) else {
       throw .mismatch("array subscript must have type integer", at: expression.span)
     }
     return index
@@ -228,8 +230,8 @@ extension Binder {
       let bound = try bind(index)
       let key =
         bound.type.id == .unknown || typeInfo(bound.type)?.category == .string
-        ? try require(bound, .text) : try require(bound, .int4)
-      value = try resolveOperator("->", value, key, at: index.span)
+        ? try coercion.require(bound, .text) : try coercion.require(bound, .int4)
+      value = try calls.resolveOperator("->", value, key, at: index.span)
     }
     return value
   }

@@ -6,7 +6,7 @@ extension Binder {
   func bind(_ expression: Expression) throws(EngineError) -> BoundExpression {
     try session.checkStack()
     do throws(EngineError) {
-      let bound = try withCollation(try bindKind(expression), for: expression)
+      let bound = try coercion.withCollation(try bindKind(expression), for: expression)
       // A call does its work after its arguments are bound, so poll on the way up, too.
       try session.checkStack()
       assert(
@@ -29,10 +29,10 @@ extension Binder {
   private func bindKind(_ expression: Expression) throws(EngineError) -> BoundExpression {
     switch expression.kind {
     case .literal(let literal):
-      if let number = literals?.parameter(for: literal, expression.span) {
-        return .parameter(number, parameterTypes[number - 1] ?? .unknown)
+      if let number = inputs.literals?.parameter(for: literal, expression.span) {
+        return .parameter(number, inputs.parameterTypes[number - 1] ?? .unknown)
       }
-      if case .string(let text) = literal { stringLiterals.append((text, expression.span)) }
+      if case .string(let text) = literal { inputs.stringLiterals.append((text, expression.span)) }
       return try bindLiteral(literal)
     case .column(let reference):
       let column = try bindColumn(reference)
@@ -42,8 +42,8 @@ extension Binder {
       return column
     case .parameter(let number): return try bindParameter(number, at: expression.span)
     case .unary(let name, let operand):
-      return try bindOperator(name, nil, try bind(operand))
-    case .binary(let name, let left, let right): return try bindBinary(name, left, right)
+      return try calls.bindOperator(name, nil, try bind(operand))
+    case .binary(let name, let left, let right): return try calls.bindBinary(name, left, right)
     case .and(let parts): return .and(try bindConditions(parts, of: "AND"))
     case .or(let parts): return .or(try bindConditions(parts, of: "OR"))
     case .not(let operand): return .not(try bindCondition(operand, of: "NOT"))
@@ -54,9 +54,9 @@ extension Binder {
     case .between(let between): return try bindBetween(between)
     case .inList(let operand, let list, let negated):
       return try bindInList(operand, list, isNegated: negated)
-    case .cast(let operand, let type): return try bindCast(operand, type)
-    case .collate(let operand, let name): return try bindCollation(operand, name)
-    case .call(let call): return try bindCall(call, at: expression.span)
+    case .cast(let operand, let type): return try coercion.bindCast(operand, type)
+    case .collate(let operand, let name): return try coercion.bindCollation(operand, name)
+    case .call(let call): return try calls.bindCall(call, at: expression.span)
     case .value(let function, let precision): return try bindValueFunction(function, precision)
     default: return try bindCompound(expression)
     }
@@ -65,19 +65,19 @@ extension Binder {
   private func bindCompound(_ expression: Expression) throws(EngineError) -> BoundExpression {
     switch expression.kind {
     case .caseExpression(let syntax):
-      return try disallowingSetCalls(
+      return try calls.disallowingSetCalls(
         "set-returning functions are not allowed in CASE", at: expression.span
       ) { () throws(EngineError) in try bindCase(syntax) }
     case .coalesce(let parts):
-      let bound = try disallowingSetCalls(
+      let bound = try calls.disallowingSetCalls(
         "set-returning functions are not allowed in COALESCE", at: expression.span
       ) { () throws(EngineError) in try bindAll(parts) }
-      let (unified, type) = try unify(bound, context: "COALESCE")
+      let (unified, type) = try coercion.unify(bound, context: "COALESCE")
       return .coalesce(unified, type)
     case .extreme(let which, let parts):
       let name = which == .greatest ? "GREATEST" : "LEAST"
       let bound = try bindAll(parts)
-      let (unified, type) = try unify(bound, context: name)
+      let (unified, type) = try coercion.unify(bound, context: name)
       if type.collation?.isConflict == true {
         throw .indeterminateCollation(for: "string comparison")
       }
@@ -87,7 +87,7 @@ extension Binder {
     case .array(let parts): return try bindArray(parts)
     case .subscripts(let base, let parts): return try bindSubscripts(base, parts)
     case .field(let base, let name): return try bindField(base, name)
-    case .grouping(let parts): return try bindGrouping(parts, at: expression.span)
+    case .grouping(let parts): return try calls.bindGrouping(parts, at: expression.span)
     case .inQuery, .quantifiedArray, .quantifiedQuery, .exists, .subquery, .arrayQuery:
       return try bindQueryExpression(expression)
     case .star(let table?):
@@ -139,13 +139,13 @@ extension Binder {
     -> BoundExpression
   {
     if let variable = try variables?.variable(ofParameter: number) { return variable }
-    if number > parameterTypes.count, infersParameters, number < 65536 {
-      parameterTypes += Array(repeating: nil, count: number - parameterTypes.count)
+    if number > inputs.parameterTypes.count, inputs.infersParameters, number < 65536 {
+      inputs.parameterTypes += Array(repeating: nil, count: number - inputs.parameterTypes.count)
     }
-    guard number >= 1, number <= parameterTypes.count else {
+    guard number >= 1, number <= inputs.parameterTypes.count else {
       throw .sql(.undefinedParameter, "there is no parameter $\(number)", at: span)
     }
-    return .parameter(number, parameterTypes[number - 1] ?? .unknown)
+    return .parameter(number, inputs.parameterTypes[number - 1] ?? .unknown)
   }
 
   func bindCondition(_ expression: Expression, of context: String) throws(EngineError)
@@ -158,7 +158,7 @@ extension Binder {
     throws(EngineError) -> BoundExpression
   {
     if bound.type.id == .bool { return bound }
-    guard let coerced = try coerced(bound, to: .bool, in: .implicit) else {
+    guard let coerced = try coercion.coerced(bound, to: .bool, in: .implicit) else {
       throw .mismatch(
         "argument of \(context) must be type boolean, not type \(typeName(bound.type))", at: span)
     }
@@ -187,7 +187,7 @@ extension Binder {
       return .isTruth(condition, truth, isNegated: negated)
     case .document: throw .unsupported("IS DOCUMENT", at: operand.span)
     case .normalized(let form):
-      let call = try resolveCall(
+      let call = try calls.resolveCall(
         "is_normalized", [bound, .constant(.text(form ?? "NFC"), .text)], at: operand.span)
       return negated ? .not(call) : call
     }
@@ -219,7 +219,7 @@ extension Binder {
       guard case .constant(.null, .unknown) = other else { continue }
       return .distinct(value, .constant(.null, value.type), isNegated: false)
     }
-    let equality = try resolveOperator("=", a, b, at: .none)
+    let equality = try calls.resolveOperator("=", a, b, at: .none)
     guard case .call(let call) = equality, call.arguments.count == 2 else {
       return .distinct(a, b, isNegated: false)
     }
@@ -232,7 +232,7 @@ extension Binder {
     -> (BoundExpression, BoundExpression)
   {
     if a.type.id == b.type.id { return (a, b) }
-    let (unified, _) = try unify([a, b], context: "comparison")
+    let (unified, _) = try coercion.unify([a, b], context: "comparison")
     return (unified[0], unified[1])
   }
 
@@ -241,7 +241,8 @@ extension Binder {
     let le = OperatorName("<=")
     func range(_ low: Expression, _ high: Expression) throws(EngineError) -> BoundExpression {
       .and([
-        try bindBinary(ge, between.operand, low), try bindBinary(le, between.operand, high),
+        try calls.bindBinary(ge, between.operand, low),
+        try calls.bindBinary(le, between.operand, high),
       ])
     }
     var result = try range(between.low, between.high)
@@ -257,19 +258,21 @@ extension Binder {
       list.allSatisfy { (element: Expression) in
         switch element.withoutCollation.kind {
         case .literal: true
-        case .parameter: infersParameters
+        case .parameter: inputs.infersParameters
         default: false
         }
-      } && (list.count > (infersParameters ? 1 : 2) || list.contains { $0 != $0.withoutCollation })
+      }
+      && (list.count > (inputs.infersParameters ? 1 : 2)
+        || list.contains { $0 != $0.withoutCollation })
     if isSimple {
       let left = try bind(operand)
       let elements = try bindAll(list)
-      if let (unified, type) = try? unify([left] + elements, context: "IN"),
+      if let (unified, type) = try? coercion.unify([left] + elements, context: "IN"),
         let arrayID = typeInfo(type)?.arrayID, arrayID != .none
       {
         let array = BoundExpression.array(
           Array(unified.dropFirst()), SQLType(arrayID).collated(type.collation), isNested: false)
-        let result = try quantified(
+        let result = try calls.quantified(
           left, OperatorName(isNegated ? "<>" : "=", span: operand.span), array,
           isAll: isNegated, element: type)
         return result
@@ -277,13 +280,14 @@ extension Binder {
     }
     if list.count == 1, operand.isRowConstructor, list[0].isRowConstructor {
       let name = OperatorName(isNegated ? "<>" : "=", span: list[0].span)
-      return try bindRowComparison(
+      return try calls.bindRowComparison(
         name, fieldValues(of: bind(operand)), fieldValues(of: bind(list[0])))
     }
     var parts: [BoundExpression] = []
     for element in list {
       parts.append(
-        try bindBinary(OperatorName(isNegated ? "<>" : "=", span: element.span), operand, element))
+        try calls.bindBinary(
+          OperatorName(isNegated ? "<>" : "=", span: element.span), operand, element))
     }
     if parts.count == 1, let only = parts.first { return only }
     return isNegated ? .and(parts) : .or(parts)
@@ -295,14 +299,14 @@ extension Binder {
     var operand: BoundExpression?
     if let written = syntax.operand {
       let bound = try bind(written)
-      operand = bound.type.id == .unknown ? try require(bound, .text) : bound
+      operand = bound.type.id == .unknown ? try coercion.require(bound, .text) : bound
     }
     var conditions: [BoundExpression] = []
     var results: [BoundExpression] = []
     for branch in syntax.branches {
       if let operand {
         conditions.append(
-          try resolveOperator(
+          try calls.resolveOperator(
             "=", operand, try bind(branch.condition), at: branch.condition.span))
       } else {
         conditions.append(try bindCondition(branch.condition, of: "CASE/WHEN"))
@@ -310,7 +314,7 @@ extension Binder {
       results.append(try bind(branch.result))
     }
     results.append(try syntax.otherwise.map(bind) ?? .constant(.null, .unknown))
-    let (unified, type) = try unify(results, context: "CASE")
+    let (unified, type) = try coercion.unify(results, context: "CASE")
     var branches: [BoundExpression.Branch] = []
     for (condition, result) in zip(conditions, unified) {
       branches.append(BoundExpression.Branch(condition: condition, result: result))
@@ -323,7 +327,7 @@ extension Binder {
   {
     let left = try bind(a)
     let right = try bind(b)
-    let equality = try resolveOperator("=", left, right, at: a.span)
+    let equality = try calls.resolveOperator("=", left, right, at: a.span)
     // The result has the type to which the `=` operator coerced the first argument.
     guard case .call(let call) = equality, let value = call.arguments.first else {
       return .nullIf(left, equality, left.type)
@@ -347,7 +351,7 @@ extension Binder {
       case .currentCatalog: ("current_database", .name)
       case .currentSchema: ("current_schema", .name)
       }
-    let call = try resolveCall(name, [], at: .none)
+    let call = try calls.resolveCall(name, [], at: .none)
     guard name == "now" else { return call }
     let target = SQLType(type, modifier: precision.map { Int32(min($0, 6)) } ?? -1)
     return .cast(call, to: target, isExplicit: true)

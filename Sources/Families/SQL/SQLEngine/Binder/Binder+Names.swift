@@ -25,12 +25,12 @@ extension Binder {
     while let scope = current {
       let found = scope.source.columns.filter { $0.name == name }
       if found.count > 1 { throw .ambiguousColumn(name, at: reference.span) }
-      if let found = found.first { return read(found) }
+      if let found = found.first { return access.read(found) }
       let system = scope.source.tables.compactMap { table in
         table.systemColumns.first { $0.name == name }
       }
       if system.count > 1 { throw .ambiguousColumn(name, at: reference.span) }
-      if let found = system.first { return read(found) }
+      if let found = system.first { return access.read(found) }
       current = scope.parent
     }
     // A column of any level takes precedence over a table with the same name.
@@ -49,7 +49,7 @@ extension Binder {
   /// A whole-row reference to a table.
   func rowValue(of table: SourceTable) -> BoundExpression {
     if table.isScalarFunction, table.columns.count == 1 { return table.columns[0].expression }
-    for column in table.columns { _ = read(column) }
+    for column in table.columns { _ = access.read(column) }
     let fields = table.columns.map { TypeInfo.Field(name: $0.name, type: $0.expression.type) }
     let row = BoundExpression.row(table.columns.map(\.expression), fields, table.rowType)
     guard table.isNullable else { return row }
@@ -70,7 +70,7 @@ extension Binder {
       let found = table.columns.filter { $0.name == name }
       if found.count > 1 { throw .ambiguousColumn(name, at: reference.span) }
       if let column = found.first ?? table.systemColumns.first(where: { $0.name == name }) {
-        return try bindVariable(reference, isColumn: true) ?? read(column)
+        return try bindVariable(reference, isColumn: true) ?? access.read(column)
       }
       if let variable = try bindVariable(reference, isColumn: false) { return variable }
       if let call = try attributeCall(reference.column, on: rowValue(of: table)) { return call }
@@ -149,14 +149,14 @@ extension Binder {
       guard !level.source.tables.isEmpty else {
         throw .syntax("SELECT * with no tables specified is not valid", at: span)
       }
-      for column in level.source.columns { _ = read(column) }
+      for column in level.source.columns { _ = access.read(column) }
       return level.source.columns
     }
     guard let table = try findTable(qualifier) else {
       if let columns = try variableColumns(qualifier) { return columns }
       throw missingTable(qualifier)
     }
-    for column in table.columns { _ = read(column) }
+    for column in table.columns { _ = access.read(column) }
     return table.columns
   }
 }

@@ -53,13 +53,13 @@ extension Binder {
     case .quantifiedQuery(let operand, let name, let quantifier, let query):
       return try bindComparison(operand, name, query, quantifier == .all ? .all : .any)
     case .quantifiedArray(let operand, let name, let quantifier, let array):
-      return try bindQuantifiedArray(operand, name, quantifier == .all, array)
+      return try calls.bindQuantifiedArray(operand, name, quantifier == .all, array)
     default: throw .internalError("no query in the expression")
     }
   }
 
   private func bindInner(_ query: Query) throws(EngineError) -> BoundQuery {
-    try bindQuery(query, parent: level)
+    try queries.bindQuery(query, parent: level)
   }
 
   private func bindComparison(
@@ -79,7 +79,8 @@ extension Binder {
     }
     let test =
       lefts.count == 1
-      ? try bindOperator(name, lefts[0], rights[0]) : try bindRowComparison(name, lefts, rights)
+      ? try calls.bindOperator(name, lefts[0], rights[0])
+      : try calls.bindRowComparison(name, lefts, rights)
     guard test.type.id == .bool else {
       throw .sql(
         .datatypeMismatch, "operator \(name.symbol) must return type boolean", at: name.span)

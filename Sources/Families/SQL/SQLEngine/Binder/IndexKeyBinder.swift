@@ -12,7 +12,7 @@ struct IndexKeyBinder {
     -> BoundExpression
   {
     let plain = try session.binder(over: relation, clause).bind(element.expression)
-    let bound = try Binder(session: session).collate(plain, element.collation)
+    let bound = try Binder(session: session).coercion.collate(plain, element.collation)
     if bound.type.collation?.isConflict == true {
       throw .indeterminateCollation(for: String(clause.name.dropLast()))
     }

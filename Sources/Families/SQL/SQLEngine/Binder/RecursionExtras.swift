@@ -73,7 +73,7 @@ struct RecursionExtras {
     let values: [BoundExpression]
     let type: SQLType
     do throws(EngineError) {
-      (values, type) = try binder.unify(
+      (values, type) = try binder.coercion.unify(
         [try binder.bind(cycle.markValue), try binder.bind(cycle.markDefault)], context: "CYCLE")
     } catch {
       throw binder.positioned(error, at: cycle.span)

@@ -47,7 +47,7 @@ struct WriteTarget {
   }
 }
 
-extension Binder {
+extension WriteBinder {
   /// The maximum nesting depth of views.
   private static let viewCountMax = 400
 
@@ -55,7 +55,7 @@ extension Binder {
   func writeTarget(_ name: QualifiedName, _ kind: WriteTarget.Kind) throws(EngineError)
     -> WriteTarget
   {
-    let named = try relation(named: name, lockedIn: .rowExclusive)
+    let named = try binder.lookup.relation(named: name, lockedIn: .rowExclusive)
     var levels: [WriteTarget.Level] = []
     var current = named
     while current.kind == .view, !current.hasInsteadTrigger(for: kind) {
@@ -64,10 +64,10 @@ extension Binder {
       }
       let level = try WriteTarget.Level(of: current, kind, session.catalog)
       levels.append(level)
-      let outer = storedNames
-      storedNames = current.view?.names
-      defer { storedNames = outer }
-      current = try relation(named: level.reference.name, lockedIn: .rowExclusive)
+      let outer = binder.lookup.storedNames
+      binder.lookup.storedNames = current.view?.names
+      defer { binder.lookup.storedNames = outer }
+      current = try binder.lookup.relation(named: level.reference.name, lockedIn: .rowExclusive)
     }
     // System catalogs are computed from the schema objects, so they cannot be modified.
     if current.view == nil { try session.names.rejectSystemRelation(current) }
@@ -91,7 +91,7 @@ extension Binder {
     } else {
       target.attributes = try viewAttributes(target)
     }
-    target.readRequestIndex = requestSelect(named)
+    target.readRequestIndex = binder.access.requestSelect(named)
     return target
   }
 
@@ -106,7 +106,7 @@ extension Binder {
     var table = base
     for level in target.levels.reversed() {
       let columns = try inView(level, over: table) { () throws(EngineError) in
-        try bindItems(level.core.items)
+        try binder.queries.bindItems(level.core.items)
       }
       var next = SourceTable(alias: level.view.name, columns: [])
       next.relation = level.view.id
@@ -121,7 +121,7 @@ extension Binder {
     if let alias { table.alias = alias }
     let named = target.levels.first?.view ?? target.relation
     table.schema = table.alias == named.name ? session.catalog.schemaName(named.schema) : nil
-    return marked(table, target)
+    return binder.access.marked(table, target)
   }
 
   /// The views' WHERE conditions over a base table row, innermost first.
@@ -137,7 +137,7 @@ extension Binder {
       let table = try projectThroughViews(inner, over: base, alias: nil)
       let condition = try inView(level, over: table) { () throws(EngineError) in
         try inClause(.whereClause) { () throws(EngineError) in
-          try bindCondition(filter, of: "WHERE")
+          try binder.bindCondition(filter, of: "WHERE")
         }
       }
       result.append((level, condition))
@@ -149,17 +149,17 @@ extension Binder {
   private func inView<T>(
     _ view: WriteTarget.Level, over table: SourceTable, _ work: () throws(EngineError) -> T
   ) throws(EngineError) -> T {
-    let outerNames = storedNames
-    let outerTables = commonTables
-    storedNames = view.view.view?.names
-    commonTables = []
+    let outerNames = binder.lookup.storedNames
+    let outerTables = binder.commonTables
+    binder.lookup.storedNames = view.view.view?.names
+    binder.commonTables = []
     defer {
-      storedNames = outerNames
-      commonTables = outerTables
+      binder.lookup.storedNames = outerNames
+      binder.commonTables = outerTables
     }
     var viewSource = table
     viewSource.alias = view.reference.alias?.name?.text ?? view.reference.name.name.text
-    let names = storedNames?.columns[table.relation ?? 0] ?? []
+    let names = binder.lookup.storedNames?.columns[table.relation ?? 0] ?? []
     var columns: [SourceColumn] = []
     for (position, kept) in names.enumerated() {
       guard let source = sourceColumn(kept.attribute, of: table) else { continue }
@@ -223,7 +223,7 @@ extension Binder {
   {
     guard let position = target.columns.firstIndex(where: { !$0.isDropped && $0.name == name.text })
     else {
-      if Self.systemColumns.contains(where: { $0.0 == name.text }) {
+      if FromBinder.systemColumns.contains(where: { $0.0 == name.text }) {
         throw .sql(
           .featureNotSupported, "cannot assign to system column \"\(name.text)\"", at: name.span)
       }
@@ -264,7 +264,7 @@ extension Query {
   }
 }
 
-extension Binder {
+extension WriteBinder {
   /// - Parameter operation: `update` or `delete`.
   /// - Throws: 55000 if a subscriber could not identify the rows that the operation changes.
   func requireReplicaIdentity(of table: Relation, for operation: String) throws(EngineError) {

@@ -142,7 +142,7 @@ extension IndexDefinition {
   func attributeNames(of relation: Relation) -> [String] {
     let keyNames = declaredKeyOrder.map { keyIndex in
       keys[keyIndex].attribute.map { relation.columns[$0].name }
-        ?? keys[keyIndex].syntax.map { Binder.indexColumnName(of: $0) } ?? "expr"
+        ?? keys[keyIndex].syntax.map { QueryBinder.indexColumnName(of: $0) } ?? "expr"
     }
     var names: [String] = []
     for name in keyNames + included.map({ relation.columns[$0].name }) {

@@ -10,7 +10,7 @@ extension RelationBuilder {
     var result: [Int] = []
     for name in names {
       guard let index = relation.attribute(named: name.text) else {
-        if Binder.systemColumns.contains(where: { $0.0 == name.text }) {
+        if FromBinder.systemColumns.contains(where: { $0.0 == name.text }) {
           throw .sql(
             .featureNotSupported,
             list == .foreignKey

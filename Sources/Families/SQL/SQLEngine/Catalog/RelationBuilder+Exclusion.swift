@@ -72,7 +72,7 @@ extension RelationBuilder {
     _ name: OperatorName, _ key: IndexDefinition.Key, method: String
   ) throws(EngineError) {
     let type = key.bound.type
-    let bound = try Binder(session: session).resolveOperator(
+    let bound = try Binder(session: session).calls.resolveOperator(
       name.symbol, .column(0, type), .column(1, type), at: name.span)
     let shown = session.access.displayName(of: type)
     let words = "operator \(name.symbol)(\(shown),\(shown))"

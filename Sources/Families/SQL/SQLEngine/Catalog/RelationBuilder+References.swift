@@ -89,7 +89,7 @@ extension RelationBuilder {
       let mine = BoundExpression.column(a, relation.columns[a].type)
       let theirs = BoundExpression.column(b, target.columns[b].type)
       do throws(EngineError) {
-        _ = try binder.resolveOperator("=", theirs, mine, at: .none)
+        _ = try binder.calls.resolveOperator("=", theirs, mine, at: .none)
       } catch {
         throw .sql(
           .datatypeMismatch, "foreign key constraint \"\(name)\" cannot be implemented", at: span,
@@ -117,7 +117,7 @@ extension RelationBuilder {
     }
     for name in reference.columns {
       guard let index = target.attribute(named: name.text) else {
-        if Binder.systemColumns.contains(where: { $0.0 == name.text }) {
+        if FromBinder.systemColumns.contains(where: { $0.0 == name.text }) {
           throw .sql(
             .featureNotSupported, "system columns cannot be used in foreign keys", at: name.span)
         }
@@ -166,5 +166,3 @@ extension RelationBuilder {
     }
   }
 }
-
-

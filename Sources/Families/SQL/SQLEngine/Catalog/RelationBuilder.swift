@@ -76,7 +76,7 @@ final class RelationBuilder {
     if relation.attribute(named: column.name) != nil {
       throw .sql(.duplicateColumn, "column \"\(column.name)\" specified more than once", at: span)
     }
-    if Binder.systemColumns.contains(where: { $0.0 == column.name }) {
+    if FromBinder.systemColumns.contains(where: { $0.0 == column.name }) {
       throw .sql(
         .duplicateColumn, "column name \"\(column.name)\" conflicts with a system column name",
         at: span)
@@ -218,7 +218,7 @@ final class RelationBuilder {
       throw .sql(
         .featureNotSupported, "cannot use column reference in DEFAULT expression", at: name)
     }
-    let bound = try binder.assigned(
+    let bound = try binder.coercion.assigned(
       try binder.bind(expression), to: column.name, column.type, at: expression.span)
     if bound.hasSubquery {
       throw .sql(
@@ -250,9 +250,9 @@ final class RelationBuilder {
       owner: (relation.id, index), isTemporary: relation.isTemporary)
     if relation.isUnlogged { session.catalogEditor.change(id) { $0.isUnlogged = true } }
     let binder = Binder(session: session)
-    let call = try binder.resolveCall(
+    let call = try binder.calls.resolveCall(
       "nextval", [.constant(session.oids.value(of: id), SQLType(.regclass))], at: .none)
-    let value = try binder.assigned(call, to: column.name, column.type, at: .none)
+    let value = try binder.coercion.assigned(call, to: column.name, column.type, at: .none)
     relation.columns[index].isNotNull = true
     relation.columns[index].identity = identity
     relation.columns[index].defaultValue = RelationColumn.DefaultValue(
@@ -273,7 +273,7 @@ final class RelationBuilder {
   func bindGenerated(_ expression: Expression, _ index: Int) throws(EngineError) {
     let column = relation.columns[index]
     let binder = Binder(session: session)
-    let bound = try binder.assigned(
+    let bound = try binder.coercion.assigned(
       try bindOverColumns(expression, .generated), to: column.name, column.type, at: expression.span
     )
     if bound.isVolatile || bound.isStable {

@@ -143,7 +143,7 @@ final class CopySource {
   }
 }
 
-extension Binder {
+extension FromBinder {
   /// Binds the running COPY's input, if `reference` names it.
   func bindCopySource(_ reference: TableReference) throws(EngineError) -> FromItem? {
     guard let source = session.copySource, reference.name.schema == nil,

@@ -65,7 +65,7 @@ extension DefinitionAnalyzer {
       level.referenceCount += 1
       return found.value
     }
-    if let system = Binder.systemColumns.first(where: { $0.0 == name }) {
+    if let system = FromBinder.systemColumns.first(where: { $0.0 == name }) {
       let tables = scope.chain.flatMap(\.names.tables)
       guard let entry = (table ?? tables.first { $0.rowType != .record })?.entry else {
         throw .undefinedColumn(name, at: .none)

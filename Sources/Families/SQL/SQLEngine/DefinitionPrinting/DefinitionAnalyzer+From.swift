@@ -129,7 +129,7 @@ extension DefinitionAnalyzer {
   // MARK: - Functions
 
   private func functions(_ reference: FunctionReference) throws(EngineError) -> Item {
-    let items = reference.functions.flatMap(Binder.expandingUnnest)
+    let items = reference.functions.flatMap(FromBinder.expandingUnnest)
     let before = scope.referenceCount
     var calls: [TypedExpression] = []
     var columns: [PrintScope.Column] = []
@@ -141,7 +141,7 @@ extension DefinitionAnalyzer {
       let alias = items.count == 1 ? reference.alias?.name?.text : nil
       let own =
         fields(of: call)?.map { PrintScope.Column($0.name, $0.type) }
-        ?? [PrintScope.Column(alias ?? Binder.outputName(of: item.expression), call.type)]
+        ?? [PrintScope.Column(alias ?? QueryBinder.outputName(of: item.expression), call.type)]
       columns += definitions.isEmpty ? own : definitions
       calls.append(call)
       let parts = definitions.map { column -> Layout in
@@ -150,7 +150,8 @@ extension DefinitionAnalyzer {
       listed.append(parts.isEmpty ? asCall(call) : "\(asCall(call)) AS (\(list: parts))")
     }
     if reference.withOrdinality { columns.append(PrintScope.Column("ordinality", .int8)) }
-    var table = add(columns, reference.alias, named: Binder.outputName(of: items[0].expression))
+    var table = add(
+      columns, reference.alias, named: QueryBinder.outputName(of: items[0].expression))
     table.entry.baseColumns = nil
     table.isScalarFunction =
       columns.count == 1 && session.access.typeInfo(calls[0].type.id)?.isComposite != true

@@ -44,7 +44,7 @@ extension DefinitionAnalyzer {
       let value = try analyze(item.expression)
       columns.append(
         PrintScope.Column(
-          name: item.alias?.text ?? Binder.outputName(of: item.expression),
+          name: item.alias?.text ?? QueryBinder.outputName(of: item.expression),
           value: use.resolvesLiteralTypes ? value : withDefaultType(value)))
     }
     return columns

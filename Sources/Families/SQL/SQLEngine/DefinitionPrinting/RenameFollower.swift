@@ -120,11 +120,11 @@ final class RenameFollower {
       case .query(let query) = followed(.query(view.query), DefinitionContext(view: old)), isChanged
     {
       let binder = Binder(session: session)
-      binder.readsRows = false
-      if let bound = try? binder.bindQuery(query, parent: nil) {
+      binder.lookup.readsRows = false
+      if let bound = try? binder.queries.bindQuery(query, parent: nil) {
         new.view = Relation.View(
-          query: query, names: binder.resolvedNames, checkOption: view.checkOption,
-          columns: binder.namedColumns(in: bound.plan))
+          query: query, names: binder.lookup.resolvedNames, checkOption: view.checkOption,
+          columns: binder.planColumns.namedColumns(in: bound.plan))
       }
     }
     for (index, column) in old.liveColumns {

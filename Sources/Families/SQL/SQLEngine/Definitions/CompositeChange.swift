@@ -101,9 +101,9 @@ struct CompositeChange {
   /// - Returns: nil if the view's query is not valid.
   private func columnTypes(of view: Relation) throws(EngineError) -> [TypeID]? {
     let binder = Binder(session: session)
-    binder.readsRows = false
+    binder.lookup.readsRows = false
     do throws(EngineError) {
-      return try binder.bindDefinition(of: view).columns.map(\.type.id)
+      return try binder.from.bindDefinition(of: view).columns.map(\.type.id)
     } catch {
       if error.sqlState == .lockNotAvailable || error.category == .conflict
         || error.category == .interrupted

@@ -40,7 +40,7 @@ struct DomainCommands {
   ) throws(EngineError) {
     let binder = Binder(session: session)
     binder.level.clause = .defaults
-    _ = try binder.assigned(try binder.bind(value), to: name, base, at: value.span)
+    _ = try binder.coercion.assigned(try binder.bind(value), to: name, base, at: value.span)
     var resolver = DefinitionResolver(session)
     domain.defaultValue = try resolver.resolved(
       value, DefinitionContext(homeSchema: schema, type: base))

@@ -100,7 +100,8 @@ struct RangeTypeCommand {
   ) throws(EngineError) {
     let shown = session.access.displayName(of: SQLType(subtype))
     let signature = "\(NameTable.key(function))(\(shown), \(shown))"
-    let candidates = try Binder(session: session, parameterTypes: []).functions(named: function)
+    let candidates = try Binder(session: session, parameterTypes: []).calls.functions(
+      named: function)
     guard let found = candidates.first(where: { $0.arguments == [subtype, subtype] }) else {
       throw .sql(.undefinedFunction, "function \(signature) does not exist")
     }

@@ -112,7 +112,7 @@ struct RenameCommands {
       try session.names.checkKind(relation, kind, at: name.span)
     }
     guard relation.attribute(named: column.text) != nil else {
-      if Binder.systemColumns.contains(where: { $0.0 == column.text }) {
+      if FromBinder.systemColumns.contains(where: { $0.0 == column.text }) {
         throw .sql(
           .featureNotSupported, "cannot rename system column \"\(column.text)\"", at: column.span)
       }
@@ -122,7 +122,7 @@ struct RenameCommands {
       throw .sql(
         .duplicateColumn, "column \"\(new)\" of relation \"\(relation.name)\" already exists")
     }
-    if Binder.systemColumns.contains(where: { $0.0 == new }) {
+    if FromBinder.systemColumns.contains(where: { $0.0 == new }) {
       throw .sql(.duplicateColumn, "column name \"\(new)\" conflicts with a system column name")
     }
     try session.inheritance.rejectInheritedRename(column, relation, isOnly: statement.isOnly)

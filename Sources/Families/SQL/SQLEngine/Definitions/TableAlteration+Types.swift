@@ -83,7 +83,7 @@ extension TableAlteration {
     } else {
       value = .column(index, before.columns[index].type)
     }
-    guard let converted = try binder.coerced(value, to: type, in: .assignment) else {
+    guard let converted = try binder.coercion.coerced(value, to: type, in: .assignment) else {
       let shown = session.access.displayName(of: type)
       guard using == nil else {
         throw .mismatch(
@@ -102,7 +102,7 @@ extension TableAlteration {
     let column = builder.relation.columns[index]
     guard let value = column.defaultValue, !value.isGenerated else { return }
     let binder = Binder(session: session)
-    guard let converted = try binder.coerced(value.bound, to: type, in: .assignment) else {
+    guard let converted = try binder.coercion.coerced(value.bound, to: type, in: .assignment) else {
       throw .mismatch(
         "default for column \"\(column.name)\" cannot be cast automatically to type "
           + session.access.displayName(of: type))

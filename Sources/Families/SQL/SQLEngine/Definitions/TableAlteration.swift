@@ -87,7 +87,7 @@ final class TableAlteration {
   /// The attribute index of a column to alter. System columns are rejected.
   func attribute(_ name: Identifier) throws(EngineError) -> Int {
     if let index = builder.relation.attribute(named: name.text) { return index }
-    if Binder.systemColumns.contains(where: { $0.0 == name.text }) {
+    if FromBinder.systemColumns.contains(where: { $0.0 == name.text }) {
       throw .sql(.featureNotSupported, "cannot alter system column \"\(name.text)\"", at: name.span)
     }
     throw .undefinedColumn(name.text, of: self.name, at: name.span)
@@ -124,15 +124,15 @@ final class TableAlteration {
     let column = builder.relation.columns[index]
     if column.isNotNull { notNullColumns.insert(index) }
     let binder = Binder(session: session)
-    let value = try binder.defaultValue(of: column)
-    newValues[index] = try binder.assigned(value, to: name, column.type, at: .none)
+    let value = try binder.writes.defaultValue(of: column)
+    newValues[index] = try binder.coercion.assigned(value, to: name, column.type, at: .none)
   }
 
   private func dropColumn(_ name: Identifier, _ ifExists: Bool, _ behavior: DropBehavior?)
     throws(EngineError)
   {
     guard let index = builder.relation.attribute(named: name.text) else {
-      if Binder.systemColumns.contains(where: { $0.0 == name.text }) {
+      if FromBinder.systemColumns.contains(where: { $0.0 == name.text }) {
         throw .sql(
           .featureNotSupported, "cannot drop system column \"\(name.text)\"", at: name.span)
       }

@@ -111,8 +111,8 @@ struct TableCommands {
     }
     let known = types + Array(repeating: nil, count: max(0, values.count - types.count))
     let binder = Binder(session: session, parameterTypes: known)
-    binder.readsRows = table.withData
-    let bound = try binder.bindQuery(query, parent: nil)
+    binder.lookup.readsRows = table.withData
+    let bound = try binder.queries.bindQuery(query, parent: nil)
     var relation = Relation(
       id: session.database.newObjectID(), schema: schema, name: name,
       kind: table.isMaterializedView ? .materializedView : .table)
@@ -124,16 +124,17 @@ struct TableCommands {
     try session.temporaryTables.setCommitAction(table.onCommit, of: &relation)
     try addColumns(of: bound, to: &relation, table)
     if table.isMaterializedView {
-      if binder.resolvedNames.relations.values.contains(
+      if binder.lookup.resolvedNames.relations.values.contains(
         where: session.catalog.isTemporary(relation:))
       {
         throw .sql(
           .featureNotSupported, "materialized views must not use temporary tables or views")
       }
       relation.view = Relation.View(
-        query: session.pinningTimes(in: query, binder.resolvedNames), names: binder.resolvedNames,
+        query: session.pinningTimes(in: query, binder.lookup.resolvedNames),
+        names: binder.lookup.resolvedNames,
         checkOption: nil,
-        columns: binder.namedColumns(in: bound.plan))
+        columns: binder.planColumns.namedColumns(in: bound.plan))
     }
     let rows = table.withData ? try rows(of: bound, binder, values) : .empty(columnCount: 0)
     session.catalogEditor.put(.relation(relation))
@@ -195,7 +196,7 @@ struct TableCommands {
     var rows = Batch.empty(columnCount: 0)
     if statement.withData {
       let binder = Binder(session: session)
-      let bound = try binder.bindDefinition(of: relation)
+      let bound = try binder.from.bindDefinition(of: relation)
       rows = try self.rows(of: bound, binder, [])
     }
     // As in PostgreSQL, an older snapshot sees the old rows after a concurrent refresh, and the new

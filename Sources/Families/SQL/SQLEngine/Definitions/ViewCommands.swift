@@ -9,9 +9,9 @@ struct ViewCommands {
     let query = statement.isRecursive ? statement.recursiveQuery : statement.query
     try checkOptions(statement)
     let binder = Binder(session: session)
-    binder.readsRows = false
-    let bound = try binder.bindQuery(query, parent: nil)
-    let isTemporary = try isTemporary(statement, binder.resolvedNames)
+    binder.lookup.readsRows = false
+    let bound = try binder.queries.bindQuery(query, parent: nil)
+    let isTemporary = try isTemporary(statement, binder.lookup.resolvedNames)
     let schema = try session.names.creationSchema(statement.name, isTemporary: isTemporary)
     let name = statement.name.name.text
     let existing = session.catalog.find(.relation, name, in: schema)
@@ -37,9 +37,10 @@ struct ViewCommands {
     view.options = statement.options.filter { $0.name.text != "check_option" }
       .map { "\($0.name.text)=\($0.value?.text ?? "true")" }
     view.view = Relation.View(
-      query: session.pinningTimes(in: query, binder.resolvedNames), names: binder.resolvedNames,
+      query: session.pinningTimes(in: query, binder.lookup.resolvedNames),
+      names: binder.lookup.resolvedNames,
       checkOption: option,
-      columns: binder.namedColumns(in: bound.plan))
+      columns: binder.planColumns.namedColumns(in: bound.plan))
     if case .relation(let old)? = existing { try replace(old, with: &view) }
     session.catalogEditor.put(.relation(view))
     if existing == nil { session.types.makeRowType(view) }

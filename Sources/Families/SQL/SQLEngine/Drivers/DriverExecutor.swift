@@ -22,10 +22,10 @@ struct DriverExecutor {
     let binder = Binder(
       session: session,
       parameterTypes: types.map { $0 == 0 ? nil : SQLType(session.access.type(withOID: $0)) })
-    binder.infersParameters = true
+    binder.inputs.infersParameters = true
     let columns = try outputs(of: parsed.statement, binder)
     var known: [SQLType] = []
-    for (index, type) in binder.parameterTypes.enumerated() {
+    for (index, type) in binder.inputs.parameterTypes.enumerated() {
       guard let type else {
         throw .sql(
           .indeterminateDatatype, "could not determine data type of parameter $\(index + 1)")
@@ -52,20 +52,20 @@ struct DriverExecutor {
   /// The statement's result columns; nil if it returns no rows.
   private func outputs(of statement: Statement, _ binder: Binder) throws(EngineError) -> [Column]? {
     if case .update(let update) = statement, let query = CatalogUpdate(update)?.query {
-      _ = try binder.bindQuery(query, parent: nil)
+      _ = try binder.queries.bindQuery(query, parent: nil)
       return nil
     }
     switch statement {
     case .query(let query) where query.intoClause != nil:
       var plain = query
       plain.intoClause = nil
-      _ = try binder.bindQuery(plain, parent: nil)
+      _ = try binder.queries.bindQuery(plain, parent: nil)
       return nil
     case .query, .insert, .update, .delete, .merge:
       let bound = try binder.bindStatement(statement)
       return bound.columns.isEmpty && !statement.isQuery ? nil : columns(of: bound, binder)
     case .declareCursor(let declare):
-      _ = try binder.bindQuery(declare.query, parent: nil)
+      _ = try binder.queries.bindQuery(declare.query, parent: nil)
       return nil
     case .createTableAs(let table):
       _ = try outputs(of: table.source, binder)
@@ -81,7 +81,7 @@ struct DriverExecutor {
     case .show(let show): return SettingCommands.columns(of: show)
     case .call(let call):
       binder.level.clause = .execute
-      let outputs = try binder.bindProcedure(call).outputs
+      let outputs = try binder.calls.bindProcedure(call).outputs
       return outputs.isEmpty
         ? nil : outputs.map { session.columnDescriber.column($0.name, $0.type) }
     default: return nil
@@ -91,7 +91,7 @@ struct DriverExecutor {
   private func columns(of bound: BoundQuery, _ binder: Binder) -> [Column] {
     bound.columns.map { column in
       let shown = bound.plan.source(of: column.id)
-      let origin = binder.origins[shown].map { ($0.relation, $0.attribute) }
+      let origin = binder.planColumns.origins[shown].map { ($0.relation, $0.attribute) }
       return session.columnDescriber.column(column.name, column.type, of: origin)
     }
   }

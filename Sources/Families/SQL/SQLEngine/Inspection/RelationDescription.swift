@@ -148,7 +148,7 @@ struct RelationDescription {
     let rows = index.keys.map { key -> FigureTable.Row in
       let name = key.attribute.flatMap { relation?.columns[$0].name }
       return FigureTable.Row([
-        name ?? key.syntax.map { Binder.indexColumnName(of: $0) } ?? "expr",
+        name ?? key.syntax.map { QueryBinder.indexColumnName(of: $0) } ?? "expr",
         TypeNames.display(key.bound.type, session.access), "yes",
         name ?? key.syntax.map { Deparser.text($0) } ?? "",
       ])
@@ -180,4 +180,3 @@ struct RelationDescription {
     return .stack(parts)
   }
 }
-

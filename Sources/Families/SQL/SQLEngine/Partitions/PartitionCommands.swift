@@ -147,7 +147,7 @@ struct PartitionCommands {
         .featureNotSupported, "cannot use column reference in partition bound expression", at: span)
     }
     let bound = try binder.bind(expression)
-    guard let value = try binder.coerced(bound, to: type, in: .assignment) else {
+    guard let value = try binder.coercion.coerced(bound, to: type, in: .assignment) else {
       throw .mismatch(
         "specified value cannot be cast to type \(session.access.displayName(of: type)) for column "
           + "\"\(Deparser.text(partitioning.keys[index].syntax))\"", at: expression.span)

@@ -133,7 +133,7 @@ extension RelationBuilder {
       if case .column(let reference) = element.expression.kind, reference.table == nil {
         let name = reference.column.text
         guard let index = relation.attribute(named: name) else {
-          if Binder.systemColumns.contains(where: { $0.0 == name }) {
+          if FromBinder.systemColumns.contains(where: { $0.0 == name }) {
             throw .sql(
               .invalidObjectDefinition, "cannot use system column \"\(name)\" in partition key",
               at: reference.span)

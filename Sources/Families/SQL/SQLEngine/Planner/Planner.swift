@@ -76,9 +76,9 @@ final class Planner {
 
     /// - Throws: 42501 if the role lacks a privilege that the statement requires.
     init(_ binder: Binder) throws(EngineError) {
-      try binder.checkAccessRequests()
-      (locks, columnTypes) = (binder.locks, binder.columnTypes)
-      (columnNames, columnCount) = (binder.columnNames, binder.columnCount)
+      try binder.access.checkAccessRequests()
+      (locks, columnTypes) = (binder.lookup.locks, binder.planColumns.columnTypes)
+      (columnNames, columnCount) = (binder.planColumns.columnNames, binder.planColumns.columnCount)
     }
   }
 

@@ -146,7 +146,7 @@ struct AggregateCommands {
     {
       name.schema = Identifier(session.catalog.schemaName(routine.schema))
     }
-    guard try !Binder(session: session).functions(named: name).isEmpty else {
+    guard try !Binder(session: session).calls.functions(named: name).isEmpty else {
       throw .sql(
         .undefinedFunction, "function \(NameTable.key(name)) does not exist", at: name.span)
     }
@@ -162,12 +162,12 @@ struct AggregateCommands {
     let state = BoundExpression.column(0, aggregate.stateType)
     if !types.arguments.contains(where: \.id.isPolymorphic) {
       let name = aggregate.transition
-      _ = try binder.resolve(
-        name.name.text, try binder.functions(named: name), [state] + arguments, at: name.span)
+      _ = try binder.calls.resolve(
+        name.name.text, try binder.calls.functions(named: name), [state] + arguments, at: name.span)
     }
     guard let final = aggregate.final else { return aggregate.stateType }
-    return try binder.resolve(
-      final.name.text, try binder.functions(named: final), [state], at: final.span
+    return try binder.calls.resolve(
+      final.name.text, try binder.calls.functions(named: final), [state], at: final.span
     ).call.types.result
   }
 }

@@ -154,7 +154,7 @@ final class CompiledSQLFunction: CompiledRoutine {
     var columns: [PlanColumn] = []
     for (index, (column, type)) in zip(query.columns, types).enumerated() {
       let value = BoundExpression.column(column.id, column.type)
-      guard let converted = try binder.coerced(value, to: type, in: .assignment) else {
+      guard let converted = try binder.coercion.coerced(value, to: type, in: .assignment) else {
         let actual = binder.typeName(column.type)
         throw mismatch(
           name,
@@ -258,4 +258,3 @@ final class CompiledSQLFunction: CompiledRoutine {
 
   private var hasResult: Bool { if case .nothing = shape { false } else { true } }
 }
-

@@ -124,7 +124,7 @@ struct RoutineBuilder {
         at: value.span)
     }
     if parameter.type.id.isPolymorphic { return }
-    _ = try binder.require(bound, parameter.type, at: value.span)
+    _ = try binder.coercion.require(bound, parameter.type, at: value.span)
   }
 
   private func checkNames(_ parameters: [Routine.Parameter]) throws(EngineError) {
@@ -323,4 +323,3 @@ extension SetStatement {
     if case .variable(let name, _) = target { name.text.lowercased() } else { nil }
   }
 }
-

@@ -213,9 +213,9 @@ struct RoutineCommands {
   func callProcedure(_ call: FunctionCall, _ values: [SQLValue]) throws(EngineError) -> Outcome {
     let binder = Binder(session: session, parameterTypes: session.parameterTypes(of: values))
     binder.level.clause = .execute
-    let bound = try binder.bindProcedure(call)
+    let bound = try binder.calls.bindProcedure(call)
     var arguments: [SQLValue] = []
-    try binder.checkAccessRequests()
+    try binder.access.checkAccessRequests()
     for argument in bound.arguments {
       arguments.append(try session.evaluate(argument, parameters: values))
     }
@@ -260,7 +260,7 @@ struct RoutineCommands {
   }
 }
 
-extension Binder {
+extension CallBinder {
   /// Resolves the procedure of a CALL and binds its arguments.
   func bindProcedure(_ call: FunctionCall) throws(EngineError) -> BoundCall {
     let name = call.name.name.text
@@ -270,7 +270,7 @@ extension Binder {
       guard case .routine(let id) = definition.implementation else { return false }
       return session.catalog.routine(id)?.kind == .procedure
     }
-    let arguments = try bindAll(call.arguments.map(\.value))
+    let arguments = try binder.bindAll(call.arguments.map(\.value))
     do throws(EngineError) {
       return try resolve(
         name, procedures.isEmpty ? candidates : procedures, arguments,
@@ -286,7 +286,7 @@ extension Binder {
   }
 }
 
-extension Binder.ResolvedCall {
+extension CallBinder.ResolvedCall {
   /// Returns the call if it resolved to a procedure; otherwise throws 42809.
   func checkedProcedure(_ session: any BindingContext, at span: SyntaxSpan) throws(EngineError)
     -> BoundCall

@@ -60,7 +60,7 @@ struct PolicyCommands {
   {
     let binder = session.binder(over: relation, Clause(name: "policy expressions"))
     _ = try binder.asBoolean(try binder.bind(expression), of: "POLICY", at: expression.span)
-    return PolicyCondition(expression, binder.resolvedNames, on: relation)
+    return PolicyCondition(expression, binder.lookup.resolvedNames, on: relation)
   }
 
   /// Binds a condition so that the binder records the columns that it references.
@@ -68,15 +68,15 @@ struct PolicyCommands {
     -> (binder: Binder, bound: BoundExpression)?
   {
     let binder = Binder(session: session, firstColumn: relation.columns.count + 1)
-    binder.tracksDefinitionColumns = true
-    binder.actingRole = Role.superuserID
+    binder.planColumns.tracksDefinitionColumns = true
+    binder.needs.actingRole = Role.superuserID
     let row = SourceTable(
       alias: relation.name,
       columns: relation.liveColumns.map { index, column in
-        binder.recordOrigin(index, relation.id, index)
+        binder.planColumns.recordOrigin(index, relation.id, index)
         return SourceColumn(name: column.name, expression: .column(index, column.type))
       })
-    return (try? binder.bind(condition, relation, over: row)).map { (binder, $0) }
+    return (try? binder.access.bind(condition, relation, over: row)).map { (binder, $0) }
   }
 
   /// The columns that a policy depends on.
@@ -84,7 +84,7 @@ struct PolicyCommands {
     guard let relation = session.catalog.relation(policy.table) else { return [] }
     return [policy.filter, policy.check].compactMap { $0 }.reduce(into: []) { columns, condition in
       guard let (binder, bound) = resolving(condition, relation) else { return }
-      columns.formUnion(binder.namedColumns(in: bound))
+      columns.formUnion(binder.planColumns.namedColumns(in: bound))
     }
   }
 
@@ -172,7 +172,7 @@ extension CatalogEntry {
       throw .sql(
         .featureNotSupported, "cannot use subquery in \(clause.dropLast())", at: expression.span)
     }
-    let stored = PolicyCondition(expression, binder.resolvedNames, on: table)
+    let stored = PolicyCondition(expression, binder.lookup.resolvedNames, on: table)
     expressions.append(stored)
     requiredObjects.formUnion(stored.dependencies.subtracting([table.id]))
     requiredColumns.formUnion(

@@ -55,14 +55,14 @@ final class PreparedStatements {
     var types: [SQLType?] = []
     for type in statement.types { types.append(try session.names.resolve(type)) }
     let binder = Binder(session: session, parameterTypes: types)
-    binder.infersParameters = true
+    binder.inputs.infersParameters = true
     let bound = try binder.bindStatement(statement.statement)
-    for (index, type) in binder.parameterTypes.enumerated() where type == nil {
+    for (index, type) in binder.inputs.parameterTypes.enumerated() where type == nil {
       throw .sql(.indeterminateDatatype, "could not determine data type of parameter $\(index + 1)")
     }
     let source = session.run?.source ?? Deparser.text(statement.statement, style: .pretty)
     byName[statement.name.text] = Entry(
-      statement: statement.statement, types: binder.parameterTypes,
+      statement: statement.statement, types: binder.inputs.parameterTypes,
       text: Array((source ?? "").utf8), preparedAt: session.evaluation.statementTime,
       result: bound.columns.map { ResultColumn(session.columnDescriber.column($0.name, $0.type)) },
       literalSettings: session.settings.values.filter {
@@ -105,7 +105,7 @@ final class PreparedStatements {
   private func bind(_ entry: Entry) throws(EngineError) -> BoundStatement {
     let binder = Binder(session: session, parameterTypes: entry.types)
     if let settings = entry.literalSettings, let time = entry.preparedAt {
-      binder.literalInput = (SQLSettings { settings[$0] ?? SettingNames.defaults[$0] }, time)
+      binder.inputs.literalInput = (SQLSettings { settings[$0] ?? SettingNames.defaults[$0] }, time)
     }
     return try BoundStatement(entry.statement, binder)
   }
@@ -128,7 +128,8 @@ final class PreparedStatements {
     var values: [SQLValue] = []
     for (index, (argument, type)) in zip(statement.arguments, found.types).enumerated() {
       let bound = try binder.bind(argument)
-      guard let value = try binder.coerced(bound, to: type ?? .text, in: .assignment) else {
+      guard let value = try binder.coercion.coerced(bound, to: type ?? .text, in: .assignment)
+      else {
         throw .mismatch(
           "parameter $\(index + 1) of type \(session.access.displayName(of: bound.type)) cannot be "
             + "coerced to the expected type \(session.access.displayName(of: type ?? .text))",

@@ -207,7 +207,7 @@ final class SessionCursors {
         .invalidCursorState, "cursor \"\(name.text)\" is not positioned on a row", at: name.span)
     }
     let binder = Binder(session: session)
-    return try binder.resolveOperator(
+    return try binder.calls.resolveOperator(
       "=", .column(version, .int8), .constant(row[cursor.columns.count + tableIndex], .int8),
       at: .none)
   }

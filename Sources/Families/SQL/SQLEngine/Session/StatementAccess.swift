@@ -95,10 +95,10 @@ enum StatementAccess {
     case .doBlock, .call: return .writing
     case .query, .insert, .update, .delete, .merge:
       let binder = Binder(session: session, parameterTypes: types)
-      binder.infersParameters = true
+      binder.inputs.infersParameters = true
       let plan = try binder.bindStatement(statement).plan
       guard statement.isQuery, plan.onlyReads(orCalls: harmlessFunctions) else { return .writing }
-      let readsTable = binder.locks.contains { $0.relation >= Catalog.firstUserID }
+      let readsTable = binder.lookup.locks.contains { $0.relation >= Catalog.firstUserID }
       return .reading(mayBeLong: readsTable || plan.generatesRows)
     default: return .exclusive
     }

@@ -15,11 +15,11 @@ struct PlannedWrite {
   init?(_ statement: Statement, _ binder: Binder) {
     let session = binder.session
     guard
-      binder.locks.contains(where: {
+      binder.lookup.locks.contains(where: {
         $0.mode >= .rowShare && !session.catalog.isTemporary(relation: $0.relation)
       })
     else { return nil }
-    if statement.isQuery, let strength = binder.firstRowLockStrength {
+    if statement.isQuery, let strength = binder.lookup.firstRowLockStrength {
       command = "SELECT \(strength.rowLock.keywords)"
     } else {
       command = statement.commandName

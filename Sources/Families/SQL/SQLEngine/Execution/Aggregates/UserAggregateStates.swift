@@ -24,8 +24,8 @@ struct UserAggregateStates: GroupedAccumulator {
     func call(_ name: QualifiedName, _ arguments: [BoundExpression]) throws(EngineError)
       -> BoundExpression
     {
-      let resolved = try binder.resolve(
-        name.name.text, try binder.functions(named: name), arguments, at: .none)
+      let resolved = try binder.calls.resolve(
+        name.name.text, try binder.calls.functions(named: name), arguments, at: .none)
       return .call(resolved.call)
     }
     let state = BoundExpression.column(0, aggregate.stateType)
@@ -33,7 +33,7 @@ struct UserAggregateStates: GroupedAccumulator {
     let step = try call(aggregate.transition, [state] + arguments)
     let layout = Array(0...types.arguments.count)
     let compiler = ExpressionCompiler(layout, session.plainPlanner())
-    transition = try compiler.compile(try binder.require(step, aggregate.stateType))
+    transition = try compiler.compile(try binder.coercion.require(step, aggregate.stateType))
     if case .call(let bound) = step { isStrict = bound.isStrict } else { isStrict = false }
     final = try aggregate.final.map { (name) throws(EngineError) in
       try compiler.compile(try call(name, [state]))

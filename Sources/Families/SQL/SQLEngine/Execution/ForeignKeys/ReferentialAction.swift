@@ -100,13 +100,14 @@ struct ReferentialAction {
     return try columns.enumerated().map { (position, attribute) throws(EngineError) in
       let column = check.child.columns[attribute]
       var value = BoundExpression.constant(.null, session.typeCatalog.baseType(of: column.type))
-      if action == .setDefault { value = try binder.defaultValue(of: column) }
+      if action == .setDefault { value = try binder.writes.defaultValue(of: column) }
       if action == .cascade, let new {
         value = .constant(new[position], check.target.columns[key.targetColumns[position]].type)
       }
       return (
         attribute,
-        try compiler.compile(binder.assigned(value, to: column.name, column.type, at: .none))
+        try compiler.compile(
+          binder.coercion.assigned(value, to: column.name, column.type, at: .none))
       )
     }
   }

@@ -36,7 +36,7 @@ struct Exclusion {
     for (keyPosition, part) in index.exclusion.enumerated() where keyPosition < count {
       let type = index.keys[keyPosition].bound.type
       parts.append(
-        try binder.resolveOperator(
+        try binder.calls.resolveOperator(
           part.symbol, .column(keyPosition, type), .column(count + keyPosition, type), at: .none))
     }
     condition = try ExpressionCompiler(Array(0..<(2 * count)), session.plainPlanner())

@@ -260,9 +260,9 @@ final class TableWriter {
   /// The system column values of the row most recently written or deleted.
   var systemValues: [SQLValue] {
     guard let last, let index = last.lastVersion else {
-      return Binder.systemColumns.map { _ in .null }
+      return FromBinder.systemColumns.map { _ in .null }
     }
-    return Binder.systemColumns.map {
+    return FromBinder.systemColumns.map {
       // Expose the lock that ON CONFLICT took in `xmax`, since clients test `xmax = 0` to
       // distinguish inserts from updates.
       if $0.1 == TableScan.System.xmax, last.lastHadConflict {

@@ -121,7 +121,7 @@ extension InformationReader {
       let binder = Binder(session: session, parameterTypes: inputs.map(\.type))
       binder.variables = scope
       guard let bound = try? binder.bindStatement(statement) else { continue }
-      found.formUnion(binder.namedColumns(in: bound.plan))
+      found.formUnion(binder.planColumns.namedColumns(in: bound.plan))
     }
     return found
   }

@@ -33,9 +33,10 @@ struct BoundStatement {
     query = try binder.bindStatement(statement)
     if let shaping { query = try shaping(query, binder) }
     bindings = try Planner.Bindings(binder)
-    (parameterTypes, literalTime) = (binder.parameterTypes, binder.literalTime)
+    (parameterTypes, literalTime) = (binder.inputs.parameterTypes, binder.inputs.literalTime)
     write = PlannedWrite(statement, binder)
-    referencedObjects = binder.resolvedNames.objects.union(binder.resolvedNames.relations.values)
+    referencedObjects = binder.lookup.resolvedNames.objects.union(
+      binder.lookup.resolvedNames.relations.values)
   }
 
   /// Whether a literal such as `'now'` would still have the same value.

@@ -100,7 +100,7 @@ final class PlanCache {
     shapes[key] = .unsuitable
     let slots = LiteralSlots(shape.literals, keeping: kept)
     let binder = Binder(session: session, parameterTypes: slots.parameterTypes)
-    binder.literals = slots
+    binder.inputs.literals = slots
     guard let parsed = try? SQLText.parse(Span(_unsafeElements: text), for: session),
       let bound = try? BoundStatement(parsed.statement, binder),
       !slots.isContradictory

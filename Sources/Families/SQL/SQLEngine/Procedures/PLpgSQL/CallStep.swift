@@ -19,7 +19,7 @@ final class CallStep: PLpgSQLStep {
       session: frame.session, parameterTypes: frame.code.variables.map { Optional($0.type) })
     binder.variables = PLpgSQLScope(namespace, frame)
     binder.level.clause = .execute
-    let bound = try binder.bindProcedure(call)
+    let bound = try binder.calls.bindProcedure(call)
     guard case .routine(let id, _) = bound.body, let routine = frame.session.catalog.routine(id)
     else { throw .internalError("a procedure without a body") }
     var inputs: [SQLValue] = []

@@ -127,10 +127,12 @@ final class PLpgSQLCode {
   private func converted(_ value: BoundExpression, to target: SQLType?, _ binder: Binder)
     throws(EngineError) -> BoundExpression
   {
-    guard let target else { return try binder.resolvingUnknown(value) }
-    if let result = try binder.coerced(value, to: target, in: .assignment) { return result }
-    if let text = try binder.coerced(value, to: .text, in: .explicit),
-      let result = try binder.coerced(text, to: target, in: .explicit)
+    guard let target else { return try binder.coercion.resolvingUnknown(value) }
+    if let result = try binder.coercion.coerced(value, to: target, in: .assignment) {
+      return result
+    }
+    if let text = try binder.coercion.coerced(value, to: .text, in: .explicit),
+      let result = try binder.coercion.coerced(text, to: target, in: .explicit)
     {
       return result
     }

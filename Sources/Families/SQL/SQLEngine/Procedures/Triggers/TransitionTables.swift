@@ -19,11 +19,11 @@ final class TransitionTables {
   }
 }
 
-extension Binder {
+extension FromBinder {
   /// Binds a table reference to a transition table; nil if none has that name.
   func bindTransitionTable(_ reference: TableReference) throws(EngineError) -> FromItem? {
     let name = reference.name.name.text
-    guard reference.name.schema == nil, storedNames == nil,
+    guard reference.name.schema == nil, binder.lookup.storedNames == nil,
       let tables = session.transitionTables,
       name == tables.trigger.oldTable || name == tables.trigger.newTable,
       // It must not hide a real table from a function that the trigger's function calls.

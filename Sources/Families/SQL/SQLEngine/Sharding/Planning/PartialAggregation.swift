@@ -77,7 +77,7 @@ struct PartialAggregation {
       (sum.filter, sum.isDistinct) = (call.filter, call.isDistinct)
       (count.filter, count.isDistinct) = (call.filter, call.isDistinct)
       // Without rows the sum is NULL, so nothing is divided by zero.
-      return try binder.resolveOperator(
+      return try binder.calls.resolveOperator(
         "/", Self.cast(try total(of: sum), type), try total(of: count), at: .none)
     case let name where Self.distributive.contains(name):
       var second = call
@@ -107,7 +107,7 @@ struct PartialAggregation {
     -> AggregateCall
   {
     let candidates = binder.session.catalog.system.functions(named: name)
-    let found = try binder.resolve(name, candidates, [argument], at: .none)
+    let found = try binder.calls.resolve(name, candidates, [argument], at: .none)
     guard case .aggregate(let definition) = found.definition.implementation else {
       throw .internalError("\(name) is no aggregate")
     }

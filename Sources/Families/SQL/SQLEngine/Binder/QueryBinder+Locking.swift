@@ -7,7 +7,7 @@ import SQLSyntax
 /// the query that has the clause, so that only the rows that it returns are locked.
 ///
 /// **Source:** PostgreSQL 15, `transformLockingClause` and `markQueryForLocking`.
-extension Binder {
+extension QueryBinder {
   /// The clauses of the current query that apply to the FROM item with this name.
   func lockingClauses(for alias: String) -> [LockingClause] {
     level.locking.compactMap { clause in
@@ -21,8 +21,8 @@ extension Binder {
 
   /// Binds a view or a subquery in FROM under the clauses that apply to it.
   func withLocking(
-    _ query: Query, alias: String, _ bind: (Query) throws(EngineError) -> FromItem
-  ) throws(EngineError) -> FromItem {
+    _ query: Query, alias: String, _ bind: (Query) throws(EngineError) -> FromBinder.FromItem
+  ) throws(EngineError) -> FromBinder.FromItem {
     let clauses = lockingClauses(for: alias)
 
     var locked = query
@@ -74,8 +74,8 @@ extension Binder {
         {
           continue
         }
-        try lock(relation, .rowShare)
-        firstRowLockStrength = firstRowLockStrength ?? clause.strength
+        try binder.lookup.lock(relation, .rowShare)
+        binder.lookup.firstRowLockStrength = binder.lookup.firstRowLockStrength ?? clause.strength
         locks.append(
           RowLock(
             relation: relation, version: version, strength: clause.strength.rowLock,

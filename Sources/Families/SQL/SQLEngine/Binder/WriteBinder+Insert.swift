@@ -2,7 +2,7 @@ import EngineAPI
 import SQLSyntax
 
 /// Binding of INSERT.
-extension Binder {
+extension WriteBinder {
   /// A table attribute and the plan column that supplies its value.
   typealias SuppliedValue = (attribute: Int, value: ColumnID)
 
@@ -26,7 +26,7 @@ extension Binder {
     case .query(let query):
       (plan, given) = try bindInsertSource(query, destinations, target, insert)
     }
-    requestWrite(target, .insert, given.map(\.attribute))
+    binder.access.requestWrite(target, .insert, given.map(\.attribute))
     (plan, given) = try addDefaults(plan, given, target)
     var node = ModifyNode(
       relation: relation.id, input: plan, action: .insert(given, conflict: nil), rowColumns: [])
@@ -34,12 +34,12 @@ extension Binder {
     let row = rowTable(relation, alias: relation.name, &node)
     let table = try projectThroughViews(target, over: row, alias: insert.alias?.text ?? target.name)
     node.viewChecks = try viewChecks(target, over: row)
-    node.policyChecks = try policyChecks(
+    node.policyChecks = try binder.access.policyChecks(
       target, [.inserted], over: row, reads: insert.readsTarget)
     if let conflict = insert.onConflict {
       let action = try bindConflict(conflict, target, table.alias)
       if action.update != nil {
-        node.policyChecks += try policyChecks(
+        node.policyChecks += try binder.access.policyChecks(
           target, [.conflicting, .updated], over: row, reads: true)
       }
       node.action = .insert(given, conflict: action)
@@ -95,7 +95,7 @@ extension Binder {
     {
       return try bindInsertValues(rows, destinations, target, insert)
     }
-    let bound = try bindQuery(query, parent: level, keepsUnknown: true)
+    let bound = try binder.queries.bindQuery(query, parent: level, keepsUnknown: true)
     try checkCount(bound.columns.count, destinations, insert)
     var items: [LogicalPlan.Computed] = []
     for (column, destination) in zip(bound.columns, destinations) {
@@ -105,7 +105,7 @@ extension Binder {
       let value =
         isDropped
         ? try defaultValue(of: destination.attribute, target)
-        : try assigned(
+        : try binder.coercion.assigned(
           .column(column.id, column.type), to: name.name, destination.type, at: .none)
       items.append(LogicalPlan.Computed(id: newColumn(), expression: value))
     }
@@ -160,7 +160,7 @@ extension Binder {
     _ rows: [[Expression]], _ destinations: [InsertDestination], _ target: WriteTarget,
     _ insert: InsertStatement
   ) throws(EngineError) -> (LogicalPlan, [SuppliedValue]) {
-    let rows = try expandingVariables(rows)
+    let rows = try binder.expandingVariables(rows)
     let count = rows.first?.count ?? 0
     try checkCount(count, destinations, insert, values: rows.first ?? [])
     let used = Array(destinations.prefix(count))
@@ -207,11 +207,11 @@ extension Binder {
     }
     try requireWritable(destination, target)
     let column = target.relation.columns[destination.attribute]
-    let value = try bind(cell)
+    let value = try binder.bind(cell)
     if try ignoresSuppliedValue(column, target.relation, insert) {
       return try defaultValue(of: destination.attribute, target)
     }
-    return try assigned(value, to: column.name, destination.type, at: cell.span)
+    return try binder.coercion.assigned(value, to: column.name, destination.type, at: cell.span)
   }
 
   /// Combines field and element assignments into whole column values.
@@ -263,7 +263,8 @@ extension Binder {
       let id = newColumn()
       items.append(
         LogicalPlan.Computed(
-          id: id, expression: try assigned(value, to: column.name, column.type, at: .none)))
+          id: id,
+          expression: try binder.coercion.assigned(value, to: column.name, column.type, at: .none)))
       all.append((index, id))
     }
     guard all.count > given.count else { return (plan, given) }

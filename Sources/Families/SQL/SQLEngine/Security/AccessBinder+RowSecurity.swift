@@ -16,7 +16,7 @@ import SQLSyntax
 ///
 /// **Source:** PostgreSQL 15, rowsecurity.c; manual, "CREATE POLICY", "Policies Applied by Command
 /// Type".
-extension Binder {
+extension AccessBinder {
   /// The combined condition that the policies impose on a row.
   /// - Parameter isCheck: true for a new row, to which WITH CHECK applies.
   /// - Returns: nil if row security does not apply to the role.
@@ -89,23 +89,23 @@ extension Binder {
       guard let name else { continue }
       own.columns.append(SourceColumn(name: name, expression: row.columns[position].expression))
     }
-    guard !activePolicyTables.contains(relation.id) else {
+    guard !binder.needs.activePolicyTables.contains(relation.id) else {
       throw .sql(
         .invalidObjectDefinition,
         "infinite recursion detected in policy for relation \"\(relation.name)\"")
     }
-    activePolicyTables.append(relation.id)
-    let outer = (storedNames, commonTables, variables)
-    (storedNames, commonTables, variables) = (condition.names, [], nil)
+    binder.needs.activePolicyTables.append(relation.id)
+    let outer = (binder.lookup.storedNames, binder.commonTables, binder.variables)
+    (binder.lookup.storedNames, binder.commonTables, binder.variables) = (condition.names, [], nil)
     defer {
-      (storedNames, commonTables, variables) = outer
-      activePolicyTables.removeLast()
+      (binder.lookup.storedNames, binder.commonTables, binder.variables) = outer
+      binder.needs.activePolicyTables.removeLast()
     }
     let inner = QueryLevel(parent: nil)
     inner.source = Source(own)
     inner.clause = .whereClause
     return try inLevel(inner) { () throws(EngineError) in
-      try asBoolean(try bind(syntax), of: "POLICY", at: .none)
+      try binder.asBoolean(try binder.bind(syntax), of: "POLICY", at: .none)
     }
   }
 

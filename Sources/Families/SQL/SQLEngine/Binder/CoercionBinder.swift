@@ -2,7 +2,9 @@ import EngineAPI
 import SQLSyntax
 
 /// Type coercion of expressions.
-extension Binder {
+struct CoercionBinder: BindingJob {
+  let binder: Binder
+
   /// Coerces an expression to a type; nil if no cast is allowed in `context`.
   func coerced(
     _ expression: BoundExpression, to target: SQLType, in context: CoercionContext
@@ -10,15 +12,19 @@ extension Binder {
     let source = expression.type
     if source == target { return expression }
     if source.id == .unknown, case .column(let id, _) = expression,
-      let number = parameterColumns[id], parameterTypes[number - 1] != .text
+      let number = binder.inputs.parameterColumns[id],
+      binder.inputs.parameterTypes[number - 1] != .text
     {
       return try coerced(
-        .parameter(number, parameterTypes[number - 1] ?? .unknown), to: target, in: context)
+        .parameter(number, binder.inputs.parameterTypes[number - 1] ?? .unknown), to: target,
+        in: context)
     }
     let target = derived(target, from: source.collation)
     if let info = typeInfo(target), case .domain(let base) = info.kind {
       if source.id == target.id { return expression }
-      if infersParameters, case .parameter(let number, _) = expression, source.id == .unknown {
+      if binder.inputs.infersParameters, case .parameter(let number, _) = expression,
+        source.id == .unknown
+      {
         return parameter(number, as: target, isExplicit: context == .explicit)
       }
       guard let inner = try coerced(expression, to: base, in: context) else { return nil }
@@ -64,22 +70,26 @@ extension Binder {
     // Parse without the type modifier, which is applied afterward and may truncate or reject.
     let plain = SQLType(target.id, modifier: target.id == .interval ? target.modifier : -1)
     let name = NameTable.namesObjects(plain.id) ? String(decoding: text, as: UTF8.self) : nil
-    if let name, let id = storedNames?.object(literal: name, plain.id) {
+    if let name, let id = binder.lookup.storedNames?.object(literal: name, plain.id) {
       return .constant(session.oids.value(of: id), plain)
     }
     // Use a copy, because domain checks need the session's evaluation context during parsing.
     var evaluation = session.evaluation
-    if let literalInput { (evaluation.settings, evaluation.transactionTime) = literalInput }
+    if let input = binder.inputs.literalInput {
+      (evaluation.settings, evaluation.transactionTime) = input
+    }
     if !plain.isText, text.count < 200, Self.namesRelativeTime(text) {
-      literalTime = evaluation.transactionTime
+      binder.inputs.literalTime = evaluation.transactionTime
     }
     let parsed: SQLValue
     do throws(EngineError) { parsed = try TextForm.parse(text, as: plain, &evaluation) } catch {
-      throw positioned(
-        error, at: stringLiterals.last { $0.text.utf8.elementsEqual(text) }?.span ?? .none)
+      throw binder.positioned(
+        error,
+        at: binder.inputs.stringLiterals.last { $0.text.utf8.elementsEqual(text) }?.span ?? .none)
     }
-    if let name, storedNames == nil, case .int = parsed {
-      resolvedNames.record(session.oids.id(of: parsed.objectID), literal: name, plain.id)
+    if let name, binder.lookup.storedNames == nil, case .int = parsed {
+      binder.lookup.resolvedNames.record(
+        session.oids.id(of: parsed.objectID), literal: name, plain.id)
     }
     let constant = BoundExpression.constant(parsed, plain)
     guard plain != target else { return constant }
@@ -101,10 +111,10 @@ extension Binder {
     // Infer the type without its modifier, which a cast then applies.
     let plain = SQLType(
       target.id, modifier: target.id == .interval ? target.modifier : SQLType.noModifier)
-    if let before = parameterTypes[number - 1], before != plain {
-      literals?.isContradictory = true
+    if let before = binder.inputs.parameterTypes[number - 1], before != plain {
+      binder.inputs.literals?.isContradictory = true
     }
-    parameterTypes[number - 1] = plain
+    binder.inputs.parameterTypes[number - 1] = plain
     let parameter = BoundExpression.parameter(number, plain)
     return plain == target ? parameter : .cast(parameter, to: target, isExplicit: isExplicit)
   }
@@ -180,11 +190,11 @@ extension Binder {
   }
 
   func bindCast(_ operand: Expression, _ name: TypeName) throws(EngineError) -> BoundExpression {
-    let target = try type(named: name)
+    let target = try binder.lookup.type(named: name)
     if case .array(let elements) = operand.kind, let element = typeInfo(target)?.elementID {
-      return try bindArray(elements, as: SQLType(element, modifier: target.modifier), target)
+      return try binder.bindArray(elements, as: SQLType(element, modifier: target.modifier), target)
     }
-    let bound = try bind(operand)
+    let bound = try binder.bind(operand)
     if let result = try coerced(bound, to: target, in: .explicit) { return result }
     throw .sql(
       .cannotCoerce, "cannot cast type \(typeName(bound.type)) to \(typeName(target))",
@@ -196,8 +206,8 @@ extension Binder {
     -> BoundExpression?
   {
     guard let routine = session.catalog.routine(id) else { return nil }
-    recordDependency(id)
-    let resolved = try resolve(
+    binder.lookup.recordDependency(id)
+    let resolved = try binder.calls.resolve(
       routine.name, [routine.definition], [expression], isVariadic: false, at: .none)
     return .call(resolved.call)
   }

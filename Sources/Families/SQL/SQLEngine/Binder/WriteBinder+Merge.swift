@@ -5,9 +5,9 @@ import SQLSyntax
 ///
 /// The source is joined to the target table. An unmatched source row has a NULL row version. The
 /// WHEN clause for each row is chosen and evaluated at run time.
-extension Binder {
+extension WriteBinder {
   func bindMerge(_ merge: MergeStatement) throws(EngineError) -> BoundQuery {
-    let relation = try relation(named: merge.table.name)
+    let relation = try binder.lookup.relation(named: merge.table.name)
     guard relation.kind == .table else {
       throw .sql(
         .featureNotSupported, "cannot execute MERGE on relation \"\(relation.name)\"",
@@ -18,7 +18,7 @@ extension Binder {
     try rejectUnreachableClauses(merge)
     let target = try writeTarget(merge.table.name, .update)
     let rows = try scanned(target, merge.table, policies: [.select])
-    let source = try bindFrom([merge.source])
+    let source = try binder.from.bindFrom([merge.source])
     for table in source.source.tables where table.alias == rows.alias {
       throw .sql(
         .duplicateAlias, "name \"\(table.alias)\" specified more than once", at: merge.table.span,
@@ -27,7 +27,7 @@ extension Binder {
     let both = rows.source + source.source
     level.source = both
     let condition = try inClause(Clause(name: "JOIN/ON")) { () throws(EngineError) in
-      try bindCondition(merge.condition, of: "JOIN/ON")
+      try binder.bindCondition(merge.condition, of: "JOIN/ON")
     }
     let keepsSource = merge.branches.contains { !$0.isMatched }
     let plan = LogicalPlan.join(
@@ -50,7 +50,7 @@ extension Binder {
     node.joined = JoinedRows(source.source.tables)
     node.sourceColumns = Set(source.plan.outputs)
     let row = rowTable(relation, alias: rows.alias, &node)
-    node.policyChecks = try policyChecks(
+    node.policyChecks = try binder.access.policyChecks(
       target, Set(branches.flatMap(\.policyEvents)).sorted { $0.rawValue < $1.rawValue }, over: row,
       reads: false)
     return BoundQuery(plan: .modify(node), columns: [])
@@ -72,18 +72,18 @@ extension Binder {
   ) throws(EngineError) -> MergeBranch {
     let condition = try branch.filter.map { (filter) throws(EngineError) in
       try inClause(Clause(name: "MERGE WHEN conditions")) { () throws(EngineError) in
-        try bindCondition(filter, of: "WHEN")
+        try binder.bindCondition(filter, of: "WHEN")
       }
     }
     switch branch.action {
     case .doNothing:
       return MergeBranch(isMatched: branch.isMatched, condition: condition, action: .nothing)
     case .delete:
-      requestWrite(target, .delete)
+      binder.access.requestWrite(target, .delete)
       return MergeBranch(isMatched: branch.isMatched, condition: condition, action: .delete)
     case .update(let assignments):
       let bound = try bindAssignments(assignments, target)
-      requestWrite(target, .update, bound.map(\.attribute))
+      binder.access.requestWrite(target, .update, bound.map(\.attribute))
       return MergeBranch(
         isMatched: branch.isMatched, condition: condition, action: .update(bound))
     case .insert(let columns, let overriding, let values):
@@ -118,7 +118,7 @@ extension Binder {
     if values.count < attributes.count, !columns.isEmpty, !values.isEmpty {
       throw .syntax("INSERT has more target columns than expressions", at: span)
     }
-    requestWrite(target, .insert, Array(attributes.prefix(values.count)))
+    binder.access.requestWrite(target, .insert, Array(attributes.prefix(values.count)))
     var result: [BoundAssignment] = []
     for (value, index) in zip(values, attributes) {
       let column = relation.columns[index]
@@ -135,8 +135,8 @@ extension Binder {
             ? "Column \"\(column.name)\" is a generated column."
             : "Column \"\(column.name)\" is an identity column defined as GENERATED ALWAYS.")
       }
-      let bound = try inClause(.values) { () throws(EngineError) in try bind(value) }
-      let given = try assigned(bound, to: column.name, column.type, at: value.span)
+      let bound = try inClause(.values) { () throws(EngineError) in try binder.bind(value) }
+      let given = try binder.coercion.assigned(bound, to: column.name, column.type, at: value.span)
       let isLeftAside = column.identity != nil && overriding == .user
       result.append((index, isLeftAside ? try defaultValue(of: column) : given))
     }
@@ -145,7 +145,7 @@ extension Binder {
       result.append(
         (
           index,
-          try assigned(
+          try binder.coercion.assigned(
             try defaultValue(of: column), to: column.name, column.type, at: .none)
         ))
     }

@@ -3,7 +3,7 @@ import SQLSyntax
 
 /// Binding of aggregates and window functions. A plan node computes each call, and the expression
 /// refers to that node's output column.
-extension Binder {
+extension CallBinder {
   func bindAggregate(
     _ call: FunctionCall, _ candidates: [FunctionDefinition], at span: SyntaxSpan
   ) throws(EngineError) -> BoundExpression {
@@ -13,7 +13,7 @@ extension Binder {
     defer { level.isInAggregate = wasInAggregate }
     let arguments = try disallowingSetCalls(
       "aggregate function calls cannot contain set-returning function calls", at: span
-    ) { () throws(EngineError) in try bindAll(call.arguments.map(\.value)) }
+    ) { () throws(EngineError) in try binder.bindAll(call.arguments.map(\.value)) }
     var terms = try sortTerms(of: call)
     let sorted = call.isWithinGroup ? terms.map(\.expression) : []
     if ["min", "max"].contains(name), arguments.first?.type.collation?.isConflict == true {
@@ -25,7 +25,7 @@ extension Binder {
     }
     try checkKind(call, definition, at: span)
     let filter = try call.filter.map { (condition) throws(EngineError) in
-      try bindCondition(condition, of: "FILTER")
+      try binder.bindCondition(condition, of: "FILTER")
     }
     var bound = resolved.call.arguments
     var direct: [BoundExpression] = []
@@ -87,7 +87,7 @@ extension Binder {
       // Leave a literal untyped, because WITHIN GROUP keys are also arguments.
       terms.append(
         call.isWithinGroup
-          ? try sortTerm(bind(key.expression), key) : try bindSortKey(key))
+          ? try sortTerm(binder.bind(key.expression), key) : try bindSortKey(key))
     }
     return terms
   }
@@ -132,9 +132,10 @@ extension Binder {
           + "\(sorted.count)).")
     }
     for index in direct.indices {
-      let type = try commonType(sorted[index].type, direct[index].type, "WITHIN GROUP", at: span)
-      direct[index] = try require(direct[index], type)
-      sorted[index] = try require(sorted[index], type)
+      let type = try binder.queries.commonType(
+        sorted[index].type, direct[index].type, "WITHIN GROUP", at: span)
+      direct[index] = try binder.coercion.require(direct[index], type)
+      sorted[index] = try binder.coercion.require(sorted[index], type)
     }
   }
 
@@ -237,7 +238,7 @@ extension Binder {
     try checkWindowCall(call, at: span)
     level.isInWindow = true
     defer { level.isInWindow = false }
-    let arguments = try bindAll(call.arguments.map(\.value))
+    let arguments = try binder.bindAll(call.arguments.map(\.value))
     let resolved = try resolve(call, candidates, arguments)
     let function: WindowCall.Function
     switch resolved.definition.implementation {
@@ -263,7 +264,7 @@ extension Binder {
         at: span)
     }
     let filter = try call.filter.map { (condition) throws(EngineError) in
-      try bindCondition(condition, of: "FILTER")
+      try binder.bindCondition(condition, of: "FILTER")
     }
     let window = try bindWindowDefinition(over, at: span)
     let bound = WindowCall(
@@ -275,11 +276,11 @@ extension Binder {
   }
 
   func bindSortKey(_ key: SortKey) throws(EngineError) -> SortTerm {
-    try sortTerm(try resolvingUnknown(try bind(key.expression)), key)
+    try sortTerm(try binder.coercion.resolvingUnknown(try binder.bind(key.expression)), key)
   }
 
   func sortTerm(_ expression: BoundExpression, _ key: SortKey) throws(EngineError) -> SortTerm {
-    try requireCollation(of: expression.type, at: key.expression.span)
+    try binder.coercion.requireCollation(of: expression.type, at: key.expression.span)
     var isDescending = key.direction == .descending
     if case .using(let name) = key.direction {
       guard ["<", ">", "<=", ">="].contains(name.symbol) else {
@@ -309,7 +310,7 @@ extension Binder {
     guard parts.count < 32 else {
       throw .sql(.tooManyArguments, "GROUPING must have fewer than 32 arguments", at: span)
     }
-    let arguments = try bindAll(parts)
+    let arguments = try binder.bindAll(parts)
     let owner = level(referencing: Set(arguments.flatMap(\.columns)))
     guard owner.clause.allowsAggregates else {
       throw .sql(

@@ -8,7 +8,7 @@ struct BoundGrouping {
   var sets: [[Int]]?
 }
 
-extension Binder {
+extension QueryBinder {
   /// - Returns: nil if there is no GROUP BY clause.
   func bindGroupBy(_ clause: GroupByClause?, _ items: [Item], _ syntax: [SelectItem])
     throws(EngineError) -> BoundGrouping?
@@ -82,7 +82,7 @@ extension Binder {
         .undefinedFunction, "could not identify an equality operator for type json",
         at: expression.span)
     }
-    try requireCollation(of: bound.type, at: expression.span)
+    try binder.coercion.requireCollation(of: bound.type, at: expression.span)
     grouping.keys.append(bound)
     return [grouping.keys.count - 1]
   }
@@ -108,7 +108,7 @@ extension Binder {
     }
     guard let found else {
       return try inClause(.groupBy) { () throws(EngineError) in
-        try resolvingUnknown(try bind(expression))
+        try binder.coercion.resolvingUnknown(try binder.bind(expression))
       }
     }
     let aggregates = Set(level.aggregates.map(\.id))
@@ -120,7 +120,7 @@ extension Binder {
       throw .sql(
         .windowingError, "window functions are not allowed in GROUP BY", at: expression.span)
     }
-    return try resolvingUnknown(found)
+    return try binder.coercion.resolvingUnknown(found)
   }
 }
 
@@ -141,7 +141,7 @@ final class GroupingRewrite {
   }
 
   func apply(
-    to items: inout [Binder.Item], _ having: inout BoundExpression?, _ terms: inout [SortTerm],
+    to items: inout [QueryBinder.Item], _ having: inout BoundExpression?, _ terms: inout [SortTerm],
     _ onKeys: inout [BoundExpression]
   ) throws(EngineError) {
     let change: (BoundExpression) throws(EngineError) -> BoundExpression = {
@@ -230,7 +230,7 @@ final class GroupingRewrite {
           return grouped.contains(keyID)
         }
         // Record the dependency, because the query is invalid without the primary key.
-        if isGrouped, index >= Catalog.firstUserID { binder.recordDependency(index) }
+        if isGrouped, index >= Catalog.firstUserID { binder.lookup.recordDependency(index) }
         return isGrouped
       }
     }

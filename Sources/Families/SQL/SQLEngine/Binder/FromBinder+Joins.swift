@@ -2,7 +2,7 @@ import EngineAPI
 import SQLSyntax
 
 /// Binding of joins.
-extension Binder {
+extension FromBinder {
   func bindJoin(_ join: Join, left outer: Source) throws(EngineError) -> FromItem {
     let left = try bindFromItem(join.left, left: outer)
     let right = try bindFromItem(join.right, left: outer + left.source)
@@ -68,7 +68,7 @@ extension Binder {
     level.source = source
     defer { level.source = before }
     return try inClause(.join) { () throws(EngineError) in
-      try bindCondition(condition, of: "JOIN/ON")
+      try binder.bindCondition(condition, of: "JOIN/ON")
     }
   }
 
@@ -98,8 +98,8 @@ extension Binder {
     for name in names {
       let a = try column(name, in: left, side: "left")
       let b = try column(name, in: right, side: "right")
-      conditions.append(try resolveOperator("=", a, b, at: name.span))
-      let (both, type) = try unify([a, b], context: "JOIN/USING")
+      conditions.append(try binder.calls.resolveOperator("=", a, b, at: name.span))
+      let (both, type) = try binder.coercion.unify([a, b], context: "JOIN/USING")
       var expression = kind == .right ? both[1] : both[0]
       if kind == .full {
         let id = newColumn()
@@ -140,7 +140,7 @@ extension Binder {
         "column \"\(name.text)\" specified in USING clause does not exist in \(side) table",
         at: name.span)
     }
-    return read(column)
+    return binder.access.read(column)
   }
 }
 

@@ -2,7 +2,7 @@ import EngineAPI
 import SQLSyntax
 
 /// Binding of WITH RECURSIVE.
-extension Binder {
+extension QueryBinder {
   func bindRecursive(_ item: CommonTableExpression, _ query: Query, _ index: Int)
     throws(EngineError) -> CommonTable
   {
@@ -14,12 +14,12 @@ extension Binder {
           + "non-recursive-term UNION [ALL] recursive-term", at: item.name.span)
     }
     try RecursionCheck(name: name, span: item.name.span).run(query, operation)
-    let visible = commonTables
+    let visible = binder.commonTables
     let inner = try query.with.map { (with) throws(EngineError) in try bindWith(with) } ?? []
     let base = try bindQuery(Query(operation.left), parent: level.parent)
     let columns = try renamed(base.columns, item)
-    let extras = try RecursionExtras(item, columns, operation, self)
-    commonTables.append(
+    let extras = try RecursionExtras(item, columns, operation, binder)
+    binder.commonTables.append(
       VisibleCommonTable(
         name: name, index: index, columns: columns, hidden: extras.columns))
     let step = try bindQuery(Query(operation.right), parent: level.parent, keepsUnknown: true)
@@ -31,16 +31,16 @@ extension Binder {
     var first = (plan: base.plan, columns: base.columns.map(\.id))
     var next = (plan: converted.plan, columns: converted.columns.map(\.id))
     if !extras.columns.isEmpty {
-      first = extras.start(first.plan, base.columns, self)
+      first = extras.start(first.plan, base.columns, binder)
       next = try extras.step(
-        next.plan, converted.columns, hiddenColumns[index] ?? [], self)
+        next.plan, converted.columns, binder.planColumns.hiddenColumns[index] ?? [], binder)
     }
     if !inner.isEmpty { first.plan = .with(inner, first.plan) }
-    commonTables = visible
+    binder.commonTables = visible
     for (id, column) in zip(first.columns, columns + extras.columns) {
-      columnTypes[id] = column.type.comparedAs
+      binder.planColumns.columnTypes[id] = column.type.comparedAs
     }
-    commonTables.append(
+    binder.commonTables.append(
       VisibleCommonTable(name: name, index: index, columns: columns + extras.columns))
     return CommonTable(
       index: index, name: name, plan: first.plan, columns: first.columns,
@@ -62,7 +62,7 @@ extension Binder {
             + "non-recursive term but type \(typeName(SQLType(common))) overall", at: span,
           hint: "Cast the output of the non-recursive term to the correct type.")
       }
-      try checkCollation(ofRecursive: name, number + 1, a.type, b.type)
+      try binder.coercion.checkCollation(ofRecursive: name, number + 1, a.type, b.type)
       if !sameModifier, a.type.modifier != SQLType.noModifier {
         throw .sql(
           .datatypeMismatch,

@@ -2,7 +2,9 @@ import EngineAPI
 import SQLSyntax
 
 /// Binding of the FROM clause: tables, subqueries, functions and joins.
-extension Binder {
+struct FromBinder: BindingJob {
+  let binder: Binder
+
   /// The plan of a FROM item, with the names that it brings into scope.
   struct FromItem {
     var plan: LogicalPlan
@@ -67,10 +69,12 @@ extension Binder {
     switch item {
     case .table(let reference): return try bindTableReference(reference)
     case .query(let reference):
-      return try withLocking(reference.query, alias: reference.alias?.name?.text ?? "") {
+      return try binder.queries.withLocking(
+        reference.query, alias: reference.alias?.name?.text ?? ""
+      ) {
         (syntax) throws(EngineError) in
         let query = try withSource(left, isReachable: reference.isLateral) {
-          () throws(EngineError) in try bindQuery(syntax, parent: level)
+          () throws(EngineError) in try binder.queries.bindQuery(syntax, parent: level)
         }
         return try derived(query, reference, isLateral: reference.isLateral)
       }
@@ -119,7 +123,7 @@ extension Binder {
     var result: [SourceColumn] = []
     for (index, column) in columns.enumerated() {
       let columnName = index < names.count ? names[index].text : column.name
-      columnNames[column.id] = (name, columnName)
+      binder.planColumns.columnNames[column.id] = (name, columnName)
       result.append(
         SourceColumn(name: columnName, expression: .column(column.id, column.type)))
     }
@@ -134,20 +138,22 @@ extension Binder {
 
   private func bindNamed(_ reference: TableReference) throws(EngineError) -> FromItem {
     if reference.name.schema == nil,
-      let common = commonTables.last(where: { $0.name == reference.name.name.text })
+      let common = binder.commonTables.last(where: { $0.name == reference.name.name.text })
     {
       return try bindCommonTable(common, reference)
     }
     if let rows = try bindTransitionTable(reference) { return rows }
     if let rows = try bindCopySource(reference) { return rows }
-    let relation = try relation(named: reference.name, lockedIn: .accessShare)
+    let relation = try binder.lookup.relation(named: reference.name, lockedIn: .accessShare)
     let alias = reference.alias?.name?.text ?? reference.name.name.text
-    let isLocked = !lockingClauses(for: alias).isEmpty
+    let isLocked = !binder.queries.lockingClauses(for: alias).isEmpty
     if relation.kind == .view, let definition = relation.view {
-      return try withAccessChecks(relation, isLocked: isLocked) { () throws(EngineError) in
+      return try binder.access.withAccessChecks(relation, isLocked: isLocked) {
+        () throws(EngineError) in
         // As in PostgreSQL, a locking clause does not reach into a view that is a UNION.
         if case .setOperation = definition.query.body { return try bindView(relation, reference) }
-        return try withLocking(definition.query, alias: alias) { (query) throws(EngineError) in
+        return try binder.queries.withLocking(definition.query, alias: alias) {
+          (query) throws(EngineError) in
           var view = relation
           view.view?.query = query
           return try bindView(view, reference)
@@ -159,13 +165,14 @@ extension Binder {
         .wrongObjectType, "cannot open relation \"\(relation.name)\"", at: reference.name.span,
         detail: "This operation is not supported for composite types.")
     }
-    if relation.kind == .materializedView, !relation.isPopulated, readsRows {
+    if relation.kind == .materializedView, !relation.isPopulated, binder.lookup.readsRows {
       throw .sql(
         .objectNotInPrerequisiteState,
         "materialized view \"\(relation.name)\" has not been populated",
         hint: "Use the REFRESH MATERIALIZED VIEW command.")
     }
-    return try withAccessChecks(relation, isLocked: isLocked) { () throws(EngineError) in
+    return try binder.access.withAccessChecks(relation, isLocked: isLocked) {
+      () throws(EngineError) in
       try bindScan(relation, reference)
     }
   }
@@ -176,9 +183,9 @@ extension Binder {
   {
     var outputs: [TableScan.Output] = []
     var columns: [PlanColumn] = []
-    for column in self.columns(of: relation) {
+    for column in self.binder.lookup.columns(of: relation) {
       let id = newColumn()
-      recordOrigin(id, relation.id, column.attribute)
+      binder.planColumns.recordOrigin(id, relation.id, column.attribute)
       outputs.append(TableScan.Output(id: id, attribute: column.attribute))
       columns.append(
         PlanColumn(id: id, name: column.name, type: relation.columns[column.attribute].type))
@@ -188,7 +195,7 @@ extension Binder {
     for (name, attribute, type) in Self.systemColumns {
       let id = newColumn()
       outputs.append(TableScan.Output(id: id, attribute: attribute))
-      columnNames[id] = (table.alias, name)
+      binder.planColumns.columnNames[id] = (table.alias, name)
       table.systemColumns.append(SourceColumn(name: name, expression: .column(id, type)))
     }
     let version = newColumn()
@@ -223,12 +230,13 @@ extension Binder {
       conversions.append(
         LogicalPlan.Computed(id: id, expression: .column(column.id, column.type)))
       outputs.append(id)
-      copiedColumns.append((id, column.id))
+      binder.planColumns.copiedColumns.append((id, column.id))
     }
     var columns: [PlanColumn] = []
-    for column in self.columns(of: view) where outputs.indices.contains(column.attribute) {
+    for column in self.binder.lookup.columns(of: view)
+    where outputs.indices.contains(column.attribute) {
       let id = outputs[column.attribute]
-      recordOrigin(id, view.id, column.attribute)
+      binder.planColumns.recordOrigin(id, view.id, column.attribute)
       columns.append(
         PlanColumn(id: id, name: column.name, type: view.columns[column.attribute].type))
     }
@@ -243,21 +251,21 @@ extension Binder {
   /// Binds a view's query, using the name resolutions stored when the view was created.
   func bindDefinition(of view: Relation) throws(EngineError) -> BoundQuery {
     guard let definition = view.view else { throw .internalError("a view without a query") }
-    let outerTables = commonTables
-    let outerNames = storedNames
-    let outerVariables = variables
-    let outerRole = actingRole
-    actingRole = session.privileges.actingRole(within: view)
-    commonTables = []
-    storedNames = definition.names
-    variables = nil
+    let outerTables = binder.commonTables
+    let outerNames = binder.lookup.storedNames
+    let outerVariables = binder.variables
+    let outerRole = binder.needs.actingRole
+    binder.needs.actingRole = session.privileges.actingRole(within: view)
+    binder.commonTables = []
+    binder.lookup.storedNames = definition.names
+    binder.variables = nil
     defer {
-      commonTables = outerTables
-      storedNames = outerNames
-      variables = outerVariables
-      actingRole = outerRole
+      binder.commonTables = outerTables
+      binder.lookup.storedNames = outerNames
+      binder.variables = outerVariables
+      binder.needs.actingRole = outerRole
     }
-    return try bindQuery(definition.query, parent: nil)
+    return try binder.queries.bindQuery(definition.query, parent: nil)
   }
 
   private func bindCommonTable(_ common: VisibleCommonTable, _ reference: TableReference)
@@ -271,7 +279,7 @@ extension Binder {
     }
     let table = try named(columns, reference.alias, fallback: common.name, kind: "table")
     let hidden = common.hidden.map { _ in newColumn() }
-    if !hidden.isEmpty { hiddenColumns[common.index] = hidden }
+    if !hidden.isEmpty { binder.planColumns.hiddenColumns[common.index] = hidden }
     return FromItem(
       plan: .commonTable(index: common.index, columns: columns.map(\.id) + hidden),
       source: Source(table))
@@ -284,12 +292,12 @@ extension Binder {
     let functions = reference.functions.flatMap(Self.expandingUnnest)
     for function in functions {
       var call = try inClause(.from) { () throws(EngineError) in
-        try resolvingUnknown(try bind(function.expression))
+        try binder.coercion.resolvingUnknown(try binder.bind(function.expression))
       }
       let definitions =
         function.definitions.isEmpty && reference.functions.count == 1
         ? reference.alias?.definitions ?? [] : function.definitions
-      let name = Self.outputName(of: function.expression)
+      let name = QueryBinder.outputName(of: function.expression)
       call = try applyingColumnDefinitions(definitions, in: call)
       let alias = functions.count == 1 ? reference.alias?.name?.text : nil
       let outputs = try functionColumns(call, definitions, name: alias ?? name, at: reference.span)
@@ -305,7 +313,7 @@ extension Binder {
       scan.ordinality = id
       columns.append(PlanColumn(id: id, name: "ordinality", type: .int8))
     }
-    let fallback = reference.functions.first.map { Self.outputName(of: $0.expression) } ?? ""
+    let fallback = reference.functions.first.map { QueryBinder.outputName(of: $0.expression) } ?? ""
     var table = try named(columns, reference.alias, fallback: fallback, kind: "table")
     table.isScalarFunction = isScalar && columns.count == 1
     return FromItem(plan: .functions(scan), source: Source(table), isLateral: true)
@@ -335,7 +343,7 @@ extension Binder {
     var fields: [TypeInfo.Field] = []
     for definition in definitions {
       fields.append(
-        TypeInfo.Field(name: definition.name.text, type: try type(of: definition)))
+        TypeInfo.Field(name: definition.name.text, type: try binder.coercion.type(of: definition)))
     }
     call.types.fields = fields
     return .call(call)
@@ -349,15 +357,16 @@ extension Binder {
       for definition in definitions {
         columns.append(
           PlanColumn(
-            id: newColumn(), name: definition.name.text, type: try type(of: definition))
+            id: newColumn(), name: definition.name.text,
+            type: try binder.coercion.type(of: definition))
         )
       }
       return (columns, true)
     }
-    if let fields = fields(of: call), !fields.isEmpty {
+    if let fields = binder.fields(of: call), !fields.isEmpty {
       // A single output parameter names a scalar, but a row type with one field is still a row.
       let isComposite =
-        fields.count > 1 || call.type.id == .record || self.fields(ofType: call.type) != nil
+        fields.count > 1 || call.type.id == .record || self.binder.fields(ofType: call.type) != nil
       return (
         fields.map { PlanColumn(id: newColumn(), name: $0.name, type: $0.type) }, isComposite
       )

@@ -2,16 +2,13 @@ import EngineAPI
 import SQLSyntax
 
 /// Binding shared by INSERT, UPDATE, DELETE and MERGE.
-extension Binder {
-  func bindStatement(_ statement: Statement) throws(EngineError) -> BoundQuery {
-    if case .query(let query) = statement { return try bindQuery(query, parent: nil) }
-    return try bindChange(statement)
-  }
+struct WriteBinder: BindingJob {
+  let binder: Binder
 
   func bindChange(_ statement: Statement) throws(EngineError) -> BoundQuery {
     try inLevel(QueryLevel(parent: nil)) { () throws(EngineError) in
-      let visible = commonTables
-      defer { commonTables = visible }
+      let visible = binder.commonTables
+      defer { binder.commonTables = visible }
       switch statement {
       case .insert(let insert):
         return try withTables(insert.with) { () throws(EngineError) in try bindInsert(insert) }
@@ -35,7 +32,7 @@ extension Binder {
     _ with: WithClause?, _ bind: () throws(EngineError) -> BoundQuery
   ) throws(EngineError) -> BoundQuery {
     guard let with else { return try bind() }
-    let tables = try bindWith(with)
+    let tables = try binder.queries.bindWith(with)
     var result = try bind()
     result.plan = .with(tables, result.plan)
     return result
@@ -49,10 +46,10 @@ extension Binder {
     guard let value = session.typeCatalog.domainDefault(column.type.id) else {
       // Coerce the NULL, because the domain may have a NOT NULL constraint.
       let null = BoundExpression.constant(.null, session.typeCatalog.baseType(of: column.type))
-      return try assigned(null, to: column.name, column.type, at: .none)
+      return try binder.coercion.assigned(null, to: column.name, column.type, at: .none)
     }
     return try inClause(.defaults) { () throws(EngineError) in
-      try assigned(try bind(value), to: column.name, column.type, at: .none)
+      try binder.coercion.assigned(try binder.bind(value), to: column.name, column.type, at: .none)
     }
   }
 
@@ -64,7 +61,8 @@ extension Binder {
     if let position = target.attributes.firstIndex(of: attribute), !target.levels.isEmpty,
       let viewDefault = target.columns[position].defaultValue
     {
-      return try assigned(viewDefault.bound, to: column.name, column.type, at: .none)
+      return try binder.coercion.assigned(
+        viewDefault.bound, to: column.name, column.type, at: .none)
     }
     return try defaultValue(of: column)
   }
@@ -84,18 +82,20 @@ extension Binder {
     guard !items.isEmpty else { return BoundQuery(plan: .modify(node), columns: []) }
     var result = node
     if let table = level.source.tables.first, table.relation == node.relation, node.viewRow == nil {
-      for (name, _, type) in Self.systemColumns {
+      for (name, _, type) in FromBinder.systemColumns {
         let id = newColumn()
         result.systemColumns.append(id)
         level.source.tables[0].systemColumns.append(
           SourceColumn(name: name, expression: .column(id, type)))
       }
     }
-    let bound = try inClause(.returning) { () throws(EngineError) in try bindItems(items) }
+    let bound = try inClause(.returning) { () throws(EngineError) in
+      try binder.queries.bindItems(items)
+    }
     var computed: [LogicalPlan.Computed] = []
     var columns: [PlanColumn] = []
     for item in bound {
-      let value = try resolvingUnknown(item.expression)
+      let value = try binder.coercion.resolvingUnknown(item.expression)
       computed.append(LogicalPlan.Computed(id: item.id, expression: value))
       columns.append(PlanColumn(id: item.id, name: item.name, type: value.type))
     }

@@ -2,7 +2,7 @@ import EngineAPI
 import SQLSyntax
 
 /// Binding of UPDATE and DELETE.
-extension Binder {
+extension WriteBinder {
   func bindUpdate(_ update: UpdateStatement) throws(EngineError) -> BoundQuery {
     let target = try writeTarget(update.table.name, .update)
     let reads = update.readsTarget
@@ -10,7 +10,7 @@ extension Binder {
       target, update.table, from: update.from, filter: update.filter,
       policies: reads ? [.update, .select] : [.update])
     let assignments = try bindAssignments(update.assignments, target)
-    requestWrite(target, .update, assignments.map(\.attribute))
+    binder.access.requestWrite(target, .update, assignments.map(\.attribute))
     var items = changed.plan.outputs.map { id in
       LogicalPlan.Computed(id: id, expression: .column(id, changed.type(of: id)))
     }
@@ -28,7 +28,7 @@ extension Binder {
     node.viewRow = changed.viewRow
     let row = rowTable(target.relation, alias: target.relation.name, &node)
     node.viewChecks = try viewChecks(target, over: row)
-    node.policyChecks = try policyChecks(target, [.updated], over: row, reads: reads)
+    node.policyChecks = try binder.access.policyChecks(target, [.updated], over: row, reads: reads)
     changed.source.replaceFirst(
       with: try projectThroughViews(target, over: row, alias: changed.alias))
     level.source = changed.source
@@ -37,7 +37,7 @@ extension Binder {
 
   func bindDelete(_ delete: DeleteStatement) throws(EngineError) -> BoundQuery {
     let target = try writeTarget(delete.table.name, .delete)
-    requestWrite(target, .delete)
+    binder.access.requestWrite(target, .delete)
     var changed = try changedRows(
       target, delete.table, from: delete.using, filter: delete.filter,
       policies: delete.readsTarget ? [.delete, .select] : [.delete])
@@ -75,17 +75,17 @@ extension Binder {
   func scanned(
     _ target: WriteTarget, _ reference: TableReference, policies: [PolicyStatement.Command]
   ) throws(EngineError) -> ChangedRows {
-    let names = storedNames
-    storedNames = nil
-    defer { storedNames = names }
+    let names = binder.lookup.storedNames
+    binder.lookup.storedNames = nil
+    defer { binder.lookup.storedNames = names }
     if reference.sample != nil {
       throw .sql(.syntaxError, "TABLESAMPLE is not allowed here", at: reference.span)
     }
     let baseReference = target.levels.isEmpty ? reference : TableReference(reference.name)
-    let item = try asViewOwner(target) { () throws(EngineError) in
+    let item = try binder.access.asViewOwner(target) { () throws(EngineError) in
       target.usesInsteadTrigger
-        ? try bindView(target.relation, baseReference)
-        : try bindScan(target.relation, baseReference)
+        ? try binder.from.bindView(target.relation, baseReference)
+        : try binder.from.bindScan(target.relation, baseReference)
     }
     guard var table = item.source.tables.first else {
       throw .internalError("a target without a table")
@@ -106,12 +106,12 @@ extension Binder {
     } else {
       rows.types[rows.version] = .int8
     }
-    let policy = try asViewOwner(target) { () throws(EngineError) in
-      try rowCondition(target.relation, policies, over: table, isCheck: false)
+    let policy = try binder.access.asViewOwner(target) { () throws(EngineError) in
+      try binder.access.rowCondition(target.relation, policies, over: table, isCheck: false)
     }
     if let policy { rows.plan = .filter(rows.plan, policy) }
     guard !target.levels.isEmpty else {
-      rows.source = Source(marked(table, target))
+      rows.source = Source(binder.access.marked(table, target))
       return rows
     }
     rows.alias = reference.alias?.name?.text ?? target.name
@@ -140,9 +140,9 @@ extension Binder {
       hidden.columns = []
       for index in hidden.tables.indices { hidden.tables[index].isUnreachable = true }
       level.source = hidden
-      let others = try bindFrom(from)
+      let others = try binder.from.bindFrom(from)
       level.source = outer
-      try checkAliases(rows.source, others.source, at: reference.span)
+      try binder.from.checkAliases(rows.source, others.source, at: reference.span)
       rows.plan = .join(
         JoinNode(
           kind: .inner, left: rows.plan, right: others.plan, condition: nil,
@@ -157,7 +157,7 @@ extension Binder {
       return rows
     }
     let condition = try inClause(.whereClause) { () throws(EngineError) in
-      try bindCondition(filter, of: "WHERE")
+      try binder.bindCondition(filter, of: "WHERE")
     }
     rows.plan = .filter(rows.plan, condition)
     return rows

@@ -2,7 +2,7 @@ import EngineAPI
 import SQLSyntax
 
 /// Binding of SET clauses, including assignments to fields and array elements.
-extension Binder {
+extension WriteBinder {
   typealias BoundAssignment = (attribute: Int, value: BoundExpression)
 
   func bindAssignments(_ assignments: [Assignment], _ target: WriteTarget)
@@ -32,7 +32,7 @@ extension Binder {
       let part = try partType(column.type, destination.path, destination.column)
       let changed = try replacing(
         destination.path, of: base, column.type,
-        with: try assigned(value, to: column.name, part, at: span))
+        with: try binder.coercion.assigned(value, to: column.name, part, at: span))
       if let known { result[known].value = changed } else { result.append((index, changed)) }
     }
     for assignment in assignments {
@@ -62,9 +62,11 @@ extension Binder {
       return (index, try defaultValue(of: index, target))
     }
     try rejectGeneratedColumn(column, at: destination.span)
-    let bound = try inClause(.update) { () throws(EngineError) in try bind(value) }
+    let bound = try inClause(.update) { () throws(EngineError) in try binder.bind(value) }
     guard destination.path.isEmpty else { return (index, bound) }
-    return (index, try assigned(bound, to: column.name, column.type, at: value.span))
+    return (
+      index, try binder.coercion.assigned(bound, to: column.name, column.type, at: value.span)
+    )
   }
 
   private func rejectGeneratedColumn(_ column: RelationColumn, at span: SyntaxSpan)
@@ -93,14 +95,18 @@ extension Binder {
     var result: [(AssignmentTarget, BoundExpression)] = []
     switch source.kind {
     case .row(let values, _) where values.contains(where: \.isExpandable):
-      guard case .row(let values, _, _) = try bind(source), values.count == destinations.count
+      guard case .row(let values, _, _) = try binder.bind(source),
+        values.count == destinations.count
       else { throw mismatch() }
       for (destination, value) in zip(destinations, values) {
         let index = try attribute(destination.column, target, .update)
         let column = target.relation.columns[index]
         try rejectGeneratedColumn(column, at: destination.span)
         result.append(
-          (destination, try assigned(value, to: column.name, column.type, at: source.span)))
+          (
+            destination,
+            try binder.coercion.assigned(value, to: column.name, column.type, at: source.span)
+          ))
       }
     case .row(let values, _):
       guard values.count == destinations.count else { throw mismatch() }
@@ -108,7 +114,7 @@ extension Binder {
         result.append((destination, try bindAssignment(destination, value, target).1))
       }
     case .subquery(let query):
-      let bound = try bindQuery(query, parent: level)
+      let bound = try binder.queries.bindQuery(query, parent: level)
       guard bound.columns.count == destinations.count else { throw mismatch() }
       for (destination, column) in zip(destinations, bound.columns) {
         let index = try attribute(destination.column, target, .update)
@@ -121,7 +127,8 @@ extension Binder {
           (
             destination,
             destination.path.isEmpty
-              ? try assigned(value, to: relation.name, relation.type, at: source.span) : value
+              ? try binder.coercion.assigned(
+                value, to: relation.name, relation.type, at: source.span) : value
           ))
       }
     default:
@@ -282,7 +289,7 @@ extension Binder {
   }
 
   private func assignedIndex(_ expression: Expression) throws(EngineError) -> BoundExpression {
-    try inClause(.update) { () throws(EngineError) in try subscriptIndex(expression) }
+    try inClause(.update) { () throws(EngineError) in try binder.subscriptIndex(expression) }
   }
 
   /// Binds a jsonb subscript assignment, such as `j['a'][0] = …`.
@@ -294,9 +301,11 @@ extension Binder {
       guard case .element(let key) = part else {
         throw .sql(.featureNotSupported, "jsonb subscript does not support slices")
       }
-      let bound = try inClause(.update) { () throws(EngineError) in try bind(key) }
+      let bound = try inClause(.update) { () throws(EngineError) in try binder.bind(key) }
       let isNumber = [.int2, .int4, .int8].contains(bound.type.id.base)
-      guard let step = try coerced(bound, to: isNumber ? .int4 : .text, in: .assignment) else {
+      guard
+        let step = try binder.coercion.coerced(bound, to: isNumber ? .int4 : .text, in: .assignment)
+      else {
         throw .mismatch(
           "subscript type \(typeName(bound.type)) is not supported", at: key.span,
           hint: "jsonb subscript must be coercible to either integer or text.")

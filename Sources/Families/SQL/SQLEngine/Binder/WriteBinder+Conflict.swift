@@ -2,7 +2,7 @@ import EngineAPI
 import SQLSyntax
 
 /// Binding of ON CONFLICT.
-extension Binder {
+extension WriteBinder {
   func bindConflict(
     _ conflict: InsertStatement.OnConflict, _ target: WriteTarget, _ alias: String
   ) throws(EngineError) -> ConflictAction {
@@ -22,10 +22,10 @@ extension Binder {
     let excluded = try projectThroughViews(target, over: proposed, alias: "excluded")
     level.source = Source(tables: [current, excluded], columns: current.columns)
     let bound = try bindAssignments(assignments, target)
-    requestWrite(target, .update, bound.map(\.attribute))
+    binder.access.requestWrite(target, .update, bound.map(\.attribute))
     let condition = try filter.map { (syntax) throws(EngineError) in
       try inClause(.whereClause) { () throws(EngineError) in
-        try bindCondition(syntax, of: "WHERE")
+        try binder.bindCondition(syntax, of: "WHERE")
       }
     }
     return ConflictAction(
@@ -75,7 +75,7 @@ extension Binder {
           .wrongObjectType, "ON CONFLICT DO UPDATE not supported with exclusion constraints",
           at: conflict.span)
       }
-      requestSelect(of: found.columns, target)
+      binder.access.requestSelect(of: found.columns, target)
       return [index]
     case .index(let elements, let filter):
       return try inferred(elements, filter, target, conflict.span)
@@ -125,9 +125,9 @@ extension Binder {
         }
       }
     }
-    requestSelect(of: columns.union(expressions.flatMap(\.columns)), target)
+    binder.access.requestSelect(of: columns.union(expressions.flatMap(\.columns)), target)
     let condition = try filter.map { (syntax) throws(EngineError) in
-      try asBoolean(
+      try binder.asBoolean(
         try session.binder(over: relation, .whereClause).bind(syntax), of: "WHERE", at: syntax.span)
     }
     let found = relation.indexes.filter { id in

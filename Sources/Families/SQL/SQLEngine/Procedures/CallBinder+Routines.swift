@@ -2,7 +2,7 @@ import EngineAPI
 import SQLSyntax
 
 /// Resolves calls to user-defined functions.
-extension Binder {
+extension CallBinder {
   /// All visible overloads of a name. Built-in functions come first, because `pg_catalog` is first
   /// in the search path.
   func functions(named name: QualifiedName, isSystem: Bool = false) throws(EngineError)
@@ -14,7 +14,7 @@ extension Binder {
     let routines = session.catalog.routines(named: text)
     // In a stored definition, a name resolves as it did at creation, regardless of the current
     // session.
-    if let known = storedNames?.routines(named: text, in: session.catalog) {
+    if let known = binder.lookup.storedNames?.routines(named: text, in: session.catalog) {
       // A schema-qualified name refers to that schema's function, even if a built-in has the same
       // name.
       let schema = name.schema.flatMap { session.names.schema(named: $0.text) }
@@ -65,12 +65,12 @@ extension Binder {
     {
       let inner = QueryLevel(parent: nil)
       inner.clause = .defaults
-      let outerVariables = variables
-      variables = nil
-      defer { variables = outerVariables }
-      let value = try inLevel(inner) { () throws(EngineError) in try bind(syntax) }
-      if parameter.type.id.isPolymorphic { return try resolvingUnknown(value) }
-      return try require(value, parameter.type)
+      let outerVariables = binder.variables
+      binder.variables = nil
+      defer { binder.variables = outerVariables }
+      let value = try inLevel(inner) { () throws(EngineError) in try binder.bind(syntax) }
+      if parameter.type.id.isPolymorphic { return try binder.coercion.resolvingUnknown(value) }
+      return try binder.coercion.require(value, parameter.type)
     }
     let defaultIndex = index - (definition.arguments.count - definition.defaults.count)
     let isKnown = definition.defaults.indices.contains(defaultIndex)

@@ -6,7 +6,7 @@ import SQLSyntax
 /// **Source:** PostgreSQL 15, manual, "SELECT".
 /// **Differs:** SYSTEM samples individual rows like BERNOULLI, because a page of 1,024 rows would
 /// be too coarse. A seed therefore selects different rows than in PostgreSQL.
-extension Binder {
+extension FromBinder {
   func sampled(_ item: FromItem, by sample: TableSample, at span: SyntaxSpan) throws(EngineError)
     -> FromItem
   {
@@ -48,9 +48,9 @@ extension Binder {
     throws(EngineError) -> BoundExpression
   {
     let bound = try inClause(Clause(name: "functions in FROM")) { () throws(EngineError) in
-      try bind(syntax)
+      try binder.bind(syntax)
     }
-    guard let number = try coerced(bound, to: type, in: .assignment) else {
+    guard let number = try binder.coercion.coerced(bound, to: type, in: .assignment) else {
       let (wanted, given) = (
         session.typeCatalog.displayName(of: type), session.typeCatalog.displayName(of: bound.type)
       )

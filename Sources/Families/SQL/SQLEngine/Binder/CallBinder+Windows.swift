@@ -2,7 +2,7 @@ import EngineAPI
 import SQLSyntax
 
 /// Binding of OVER clauses.
-extension Binder {
+extension CallBinder {
   /// A bound window definition.
   struct WindowDefinition {
     var partitionBy: [BoundExpression] = []
@@ -61,7 +61,7 @@ extension Binder {
       if merged.base != nil { return try bindWindowDefinition(merged, depth: depth + 1) }
     }
     let partitionBy = try merged.partitionBy.map { (expression) throws(EngineError) in
-      try resolvingUnknown(try bind(expression))
+      try binder.coercion.resolvingUnknown(try binder.bind(expression))
     }
     var orderBy: [SortTerm] = []
     for key in merged.orderBy { orderBy.append(try bindSortKey(key)) }
@@ -118,7 +118,7 @@ extension Binder {
   private func bindOffset(
     _ offset: Expression, _ isPreceding: Bool, _ frame: WindowFrame, _ orderBy: [SortTerm]
   ) throws(EngineError) -> WindowCall.Frame.Bound {
-    let bound = try bind(offset)
+    let bound = try binder.bind(offset)
     if !bound.columns.isDisjoint(with: level.sourceColumns) {
       let mode = "\(frame.mode)".uppercased()
       throw .sql(
@@ -126,7 +126,8 @@ extension Binder {
     }
     guard frame.mode == .range else {
       return .offset(
-        try require(bound, .int8, at: offset.span), isPreceding: isPreceding, inRange: nil)
+        try binder.coercion.require(bound, .int8, at: offset.span), isPreceding: isPreceding,
+        inRange: nil)
     }
     guard orderBy.count == 1 else {
       throw .sql(
@@ -142,9 +143,10 @@ extension Binder {
           + "\(typeName(key))", at: frame.span)
     }
     let typed =
-      infersParameters && bound.isParameter && bound.type == .unknown && wanted == .int8
-      ? try require(bound, key) : bound
-    guard let value = try coerced(typed, to: wanted, in: .implicit) else {
+      binder.inputs.infersParameters && bound.isParameter && bound.type == .unknown
+        && wanted == .int8
+      ? try binder.coercion.require(bound, key) : bound
+    guard let value = try binder.coercion.coerced(typed, to: wanted, in: .implicit) else {
       throw .sql(
         .featureNotSupported,
         "RANGE with offset PRECEDING/FOLLOWING is not supported for column type "

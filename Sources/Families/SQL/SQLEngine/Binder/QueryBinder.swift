@@ -2,15 +2,17 @@ import EngineAPI
 import SQLSyntax
 
 /// Binding of queries: WITH, set operations, VALUES, ORDER BY and LIMIT.
-extension Binder {
+struct QueryBinder: BindingJob {
+  let binder: Binder
+
   /// Binds a query together with its WITH, ORDER BY and LIMIT clauses.
   /// - Parameter keepsUnknown: leaves untyped literals unresolved, for INSERT and UNION.
   func bindQuery(_ query: Query, parent: QueryLevel?, keepsUnknown: Bool = false)
     throws(EngineError) -> BoundQuery
   {
     try inLevel(QueryLevel(parent: parent)) { () throws(EngineError) in
-      let visible = commonTables
-      defer { commonTables = visible }
+      let visible = binder.commonTables
+      defer { binder.commonTables = visible }
       let tables = try query.with.map { (with) throws(EngineError) in try bindWith(with) } ?? []
       var result = try bindBody(query, keepsUnknown: keepsUnknown)
       if !keepsUnknown { result = try resolveUnknownOutputs(result) }
@@ -80,7 +82,7 @@ extension Binder {
   private func converted(_ value: BoundExpression, to type: SQLType, _ context: String)
     throws(EngineError) -> BoundExpression
   {
-    if let result = try coerced(value, to: type, in: .implicit) { return result }
+    if let result = try binder.coercion.coerced(value, to: type, in: .implicit) { return result }
     throw .sql(
       .cannotCoerce,
       "\(context) could not convert type \(typeName(value.type)) to \(typeName(type))")
@@ -115,7 +117,7 @@ extension Binder {
       for (index, column) in member.columns.enumerated() {
         types[index] = try commonType(types[index], column.type, word, at: span)
         if !operation.isAll || operation.kind != .union {
-          try requireCollation(of: types[index], at: span)
+          try binder.coercion.requireCollation(of: types[index], at: span)
         }
       }
       members.append(member)
@@ -146,7 +148,7 @@ extension Binder {
   private func combined(
     _ a: BoundQuery, _ b: BoundQuery, _ kind: SetOperation.Kind, isAll: Bool
   ) -> BoundQuery {
-    for column in a.columns { columnTypes[column.id] = column.type.comparedAs }
+    for column in a.columns { binder.planColumns.columnTypes[column.id] = column.type.comparedAs }
     let columns = a.columns.map { PlanColumn(id: newColumn(), name: $0.name, type: $0.type) }
     return BoundQuery(
       plan: .setOperation(
@@ -161,18 +163,18 @@ extension Binder {
     throws(EngineError) -> SQLType
   {
     do throws(EngineError) {
-      let collation = try commonCollation([a, b])
+      let collation = try binder.coercion.commonCollation([a, b])
       if a == b { return a.id == .unknown ? .text : a.collated(collation) }
       let id = try OverloadResolution.commonType(
         [a.id, b.id], context: word, catalog: session.typeCatalog)
-      return derived(SQLType(id == .unknown ? .text : id), from: collation)
+      return binder.coercion.derived(SQLType(id == .unknown ? .text : id), from: collation)
     } catch {
-      throw positioned(error, at: span)
+      throw binder.positioned(error, at: span)
     }
   }
 
   private func bindValues(_ rows: [[Expression]]) throws(EngineError) -> BoundQuery {
-    let rows = try expandingVariables(rows)
+    let rows = try binder.expandingVariables(rows)
     let count = rows.first?.count ?? 0
     var bound: [[BoundExpression]] = []
     let before = level.clause
@@ -183,12 +185,12 @@ extension Binder {
         throw .syntax(
           "VALUES lists must all be the same length", at: row.first?.span ?? .none)
       }
-      bound.append(try bindAll(row))
+      bound.append(try binder.bindAll(row))
     }
     var columns: [PlanColumn] = []
     for index in 0..<count {
       let cells = bound.map { $0[index] }
-      let (unified, type) = try unify(cells, context: "VALUES")
+      let (unified, type) = try binder.coercion.unify(cells, context: "VALUES")
       for row in bound.indices { bound[row][index] = unified[row] }
       columns.append(PlanColumn(id: newColumn(), name: "column\(index + 1)", type: type))
     }
@@ -214,7 +216,7 @@ extension Binder {
       for key in syntax.orderBy {
         if let index = try position(of: key.expression, count: result.columns.count, "ORDER BY") {
           let column = result.columns[index]
-          terms.append(try sortTerm(.column(column.id, column.type), key))
+          terms.append(try binder.calls.sortTerm(.column(column.id, column.type), key))
           continue
         }
         if case .setOperation = syntax.body, !key.expression.isPlainName {
@@ -225,7 +227,7 @@ extension Binder {
               + "clause.",
             detail: "Only result column names can be used, not expressions or functions.")
         }
-        terms.append(try bindSortKey(key))
+        terms.append(try binder.calls.bindSortKey(key))
       }
       result.plan = .sort(result.plan, terms)
     }
@@ -241,8 +243,8 @@ extension Binder {
       guard let expression else { return nil }
       let inner = QueryLevel(parent: level.parent)
       inner.clause = Clause(name: word)
-      let value = try inLevel(inner) { () throws(EngineError) in try bind(expression) }
-      guard let count = try coerced(value, to: .int8, in: .assignment) else {
+      let value = try inLevel(inner) { () throws(EngineError) in try binder.bind(expression) }
+      guard let count = try binder.coercion.coerced(value, to: .int8, in: .assignment) else {
         throw .mismatch(
           "argument of \(word) must be type bigint, not type \(typeName(value.type))",
           at: expression.span)

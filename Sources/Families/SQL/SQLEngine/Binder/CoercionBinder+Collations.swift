@@ -7,11 +7,11 @@ import SQLSyntax
 /// A COLLATE clause is bound as a cast that changes only the collation in the type.
 ///
 /// **Source:** PostgreSQL 15, manual, "Collation Support: Concepts".
-extension Binder {
+extension CoercionBinder {
   func bindCollation(_ operand: Expression, _ name: QualifiedName) throws(EngineError)
     -> BoundExpression
   {
-    try collate(try resolvingUnknown(try bind(operand)), name)
+    try collate(try resolvingUnknown(try binder.bind(operand)), name)
   }
 
   /// `value COLLATE name`.
@@ -22,13 +22,15 @@ extension Binder {
     try session.collations.requireCollatable(value.type, at: name.span)
     // A view keeps the collation that the name resolved to when the view was created.
     let key = NameTable.collationKey(name)
-    let kept = storedNames?.types[key].flatMap { session.collations.definition($0.rawValue) }
+    let kept = binder.lookup.storedNames?.types[key].flatMap {
+      session.collations.definition($0.rawValue)
+    }
     var collation =
       if let kept { kept.collation } else {
         try session.collations.require(name).collation
       }
-    if storedNames == nil, collation.id >= Catalog.firstUserID {
-      resolvedNames.types[key] = TypeID(collation.id)
+    if binder.lookup.storedNames == nil, collation.id >= Catalog.firstUserID {
+      binder.lookup.resolvedNames.types[key] = TypeID(collation.id)
     }
     collation.derivation = .explicit
     return .cast(value, to: value.type.collated(collation), isExplicit: false)
@@ -36,7 +38,7 @@ extension Binder {
 
   /// The type of an entry in a function's column definition list.
   func type(of column: FunctionColumn) throws(EngineError) -> SQLType {
-    let value = BoundExpression.constant(.null, try type(named: column.type))
+    let value = BoundExpression.constant(.null, try binder.lookup.type(named: column.type))
     return try collate(value, column.collation).type.asColumn
   }
 

@@ -2,17 +2,17 @@ import EngineAPI
 import SQLSyntax
 
 /// Binding of scalar and row operators.
-extension Binder {
+extension CallBinder {
   func bindBinary(_ name: OperatorName, _ a: Expression, _ b: Expression)
     throws(EngineError) -> BoundExpression
   {
     if case .row(let lefts, _) = a.kind, case .row(let rights, _) = b.kind {
-      return try bindRowComparison(name, try bindAll(lefts), try bindAll(rights))
+      return try bindRowComparison(name, try binder.bindAll(lefts), try binder.bindAll(rights))
     }
     if case .row = a.kind, case .subquery(let query) = b.kind {
-      return try bindRowSubquery(a, name, query)
+      return try binder.bindRowSubquery(a, name, query)
     }
-    return try bindOperator(name, try bind(a), try bind(b))
+    return try bindOperator(name, try binder.bind(a), try binder.bind(b))
   }
 
   func bindOperator(_ name: OperatorName, _ left: BoundExpression?, _ right: BoundExpression)
@@ -41,13 +41,15 @@ extension Binder {
         types: CallTypes(arguments: arguments.map(\.type), result: SQLType(found.resultType)),
         isStrict: found.definition.isStrict, volatility: found.definition.volatility,
         isOperator: true)
-      return .call(try collated(call))
+      return .call(try binder.coercion.collated(call))
     } catch {
-      throw positioned(error, at: span)
+      throw binder.positioned(error, at: span)
     }
   }
 
-  private func isRow(_ type: SQLType) -> Bool { type.id == .record || fields(ofType: type) != nil }
+  private func isRow(_ type: SQLType) -> Bool {
+    type.id == .record || binder.fields(ofType: type) != nil
+  }
 
   /// Coerces an argument to the parameter type of the chosen overload.
   func argument(_ expression: BoundExpression, _ type: TypeID) throws(EngineError)
@@ -62,7 +64,7 @@ extension Binder {
     if typeInfo(SQLType(type))?.kind.isPseudo == true, expression.type.id != .unknown {
       return expression
     }
-    return try require(expression, SQLType(type))
+    return try binder.coercion.require(expression, SQLType(type))
   }
 
   /// Binds `(a, b) < (c, d)`. Equality compares all pairs; ordering uses the first unequal pair.
@@ -117,7 +119,7 @@ extension Binder {
     var list = array
     let wanted = call.arguments[1].type
     if wanted.id != element.id, let arrayID = typeInfo(wanted)?.arrayID, arrayID != .none {
-      list = try coerced(array, to: SQLType(arrayID), in: .explicit) ?? array
+      list = try binder.coercion.coerced(array, to: SQLType(arrayID), in: .explicit) ?? array
     }
     return .quantified(
       BoundQuantified(left: call.arguments[0], array: list, call: call, isAll: isAll))
@@ -126,13 +128,15 @@ extension Binder {
   func bindQuantifiedArray(
     _ operand: Expression, _ name: OperatorName, _ isAll: Bool, _ array: Expression
   ) throws(EngineError) -> BoundExpression {
-    let left = try bind(operand)
-    var list = try bind(array)
+    let left = try binder.bind(operand)
+    var list = try binder.bind(array)
     if list.type.id == .unknown {
       var element = session.typeCatalog.baseType(of: left.type)
-      if element.id == .unknown || element.id == .varchar && infersParameters { element = .text }
+      if element.id == .unknown || element.id == .varchar && binder.inputs.infersParameters {
+        element = .text
+      }
       let id = typeInfo(element)?.arrayID ?? .textArray
-      list = try require(list, SQLType(id))
+      list = try binder.coercion.require(list, SQLType(id))
     }
     if case let base = session.typeCatalog.baseType(of: list.type), base.id != list.type.id {
       list = .cast(list, to: base, isExplicit: true)

@@ -2,7 +2,9 @@ import EngineAPI
 import SQLSyntax
 
 /// Binding of function calls.
-extension Binder {
+struct CallBinder: BindingJob {
+  let binder: Binder
+
   func bindCall(_ call: FunctionCall, at span: SyntaxSpan) throws(EngineError)
     -> BoundExpression
   {
@@ -11,7 +13,7 @@ extension Binder {
     let isAggregate = candidates.contains(where: \.isAggregate)
     // An aggregate binds its own arguments, and only a column reference is safe to bind twice.
     if isAggregate, call.isPlainUnary, case .column(let reference) = call.arguments[0].value.kind,
-      let other = try castOrField(call.name, try bindColumn(reference), candidates)
+      let other = try castOrField(call.name, try binder.bindColumn(reference), candidates)
     {
       return other
     }
@@ -35,7 +37,7 @@ extension Binder {
       throw .sql(
         .wrongObjectType, "ORDER BY specified, but \(name) is not an aggregate function", at: span)
     }
-    let arguments = try bindAll(call.arguments.map(\.value))
+    let arguments = try binder.bindAll(call.arguments.map(\.value))
     if let special = try bindSpecial(call, arguments, at: span) { return special }
     if call.isPlainUnary, let other = try castOrField(call.name, arguments[0], candidates) {
       return other
@@ -62,7 +64,7 @@ extension Binder {
   /// Makes `pg_column_size` and `pg_column_compression` report a column's stored form.
   private func readingStoredForm(_ call: BoundCall) -> BoundCall {
     guard call.name.hasPrefix("pg_column_"), case .column(let id, _)? = call.arguments.first,
-      let origin = tableColumn(id), origin.attribute >= 0,
+      let origin = binder.planColumns.tableColumn(id), origin.attribute >= 0,
       let table = session.catalog.relation(origin.relation), table.kind != .view,
       let body = ColumnSizeFunctions.body(of: call.name, for: origin.attribute, of: table, session)
     else { return call }
@@ -77,7 +79,7 @@ extension Binder {
     _ call: FunctionCall, _ arguments: [BoundExpression], at span: SyntaxSpan
   ) throws(EngineError) -> BoundExpression? {
     if call.name.name.text == "pg_collation_for", arguments.count == 1 {
-      return try collationName(of: arguments[0])
+      return try binder.coercion.collationName(of: arguments[0])
     }
     // An untyped literal is a C string.
     if call.name.name.text == "pg_column_size", arguments.count == 1,
@@ -95,15 +97,16 @@ extension Binder {
   private func castOrField(
     _ name: QualifiedName, _ argument: BoundExpression, _ candidates: [FunctionDefinition]
   ) throws(EngineError) -> BoundExpression? {
-    let fields = name.schema == nil ? fields(of: argument) : nil
+    let fields = name.schema == nil ? binder.fields(of: argument) : nil
     let type = session.typeCatalog.typeID(named: name.name.text, schema: name.schema?.text)
     switch CallNotation(
       name.name.text, of: argument.type.id, among: candidates, fields: fields, type: type,
       session.typeCatalog)
     {
     case .function: return nil
-    case .cast(let type): return try coerced(argument, to: SQLType(type), in: .explicit)
-    case .field(let index): return fieldValues(of: argument)[index]
+    case .cast(let type):
+      return try binder.coercion.coerced(argument, to: SQLType(type), in: .explicit)
+    case .field(let index): return binder.fieldValues(of: argument)[index]
     }
   }
 
@@ -177,10 +180,11 @@ extension Binder {
         coerced.append(try argument(value, type))
       }
       let definition = found.definition
-      if storedNames == nil, let routine = definition.routineID.flatMap(session.catalog.routine),
+      if binder.lookup.storedNames == nil,
+        let routine = definition.routineID.flatMap(session.catalog.routine),
         routine.id >= Catalog.firstUserID
       {
-        resolvedNames.record(routine)
+        binder.lookup.resolvedNames.record(routine)
       }
       coerced = try arrange(coerced, names, definition, found.defaultCount)
       if let start = found.variadicStart, start <= coerced.count {
@@ -190,10 +194,11 @@ extension Binder {
         arguments: coerced.map(\.type), result: SQLType(found.resultType),
         isVariadicArray: isVariadic)
       return ResolvedCall(
-        call: try collated(BoundCall(definition, coerced, types, access: session.typeCatalog)),
+        call: try binder.coercion.collated(
+          BoundCall(definition, coerced, types, access: session.typeCatalog)),
         definition: definition)
     } catch {
-      throw positioned(error, at: span)
+      throw binder.positioned(error, at: span)
     }
   }
 

@@ -2,7 +2,7 @@ import EngineAPI
 import SQLSyntax
 
 /// Binding of SELECT.
-extension Binder {
+extension QueryBinder {
   /// A bound select list item.
   struct Item {
     var name: String
@@ -13,13 +13,15 @@ extension Binder {
   func bindSelect(_ core: SelectCore, _ query: Query) throws(EngineError) -> BoundQuery {
     if core.into != nil { throw .unsupported("SELECT INTO here", at: core.span) }
     level.locking = query.locking
-    let from = try inClause(.fromItems) { () throws(EngineError) in try bindFrom(core.from) }
+    let from = try inClause(.fromItems) { () throws(EngineError) in
+      try binder.from.bindFrom(core.from)
+    }
     level.source = from.source
     level.namedWindows = core.windows
     var plan = from.plan
     if let filter = core.filter {
       let condition = try inClause(.whereClause) { () throws(EngineError) in
-        try bindCondition(filter, of: "WHERE")
+        try binder.bindCondition(filter, of: "WHERE")
       }
       plan = .filter(plan, condition)
     }
@@ -28,7 +30,7 @@ extension Binder {
     let keys = try bindGroupBy(core.groupBy, items, core.items)
     var having = try core.having.map { (syntax) throws(EngineError) in
       try inClause(.having) { () throws(EngineError) in
-        try bindCondition(syntax, of: "HAVING")
+        try binder.bindCondition(syntax, of: "HAVING")
       }
     }
     var terms = try bindOrderBy(query.orderBy, items, core.items)
@@ -38,7 +40,7 @@ extension Binder {
         onKeys.append(try bindOrderKey(expression, items, core.items, clause: "DISTINCT ON"))
       }
     }
-    if let literals {
+    if let literals = binder.inputs.literals {
       // These keys must match the select list, which equal literals would not as two parameters.
       let groupKeys = keys?.keys ?? []
       var matched = (groupKeys + terms.map(\.expression) + onKeys).filter(\.isVolatile)
@@ -51,7 +53,7 @@ extension Binder {
     try checkWindowDefinitions(core.windows)
     if keys != nil || !level.aggregates.isEmpty || having != nil || !level.groupings.isEmpty {
       plan = expandSets(plan, in: keys)
-      let grouping = GroupingRewrite(binder: self, keys: keys ?? BoundGrouping())
+      let grouping = GroupingRewrite(binder: binder, keys: keys ?? BoundGrouping())
       try grouping.apply(to: &items, &having, &terms, &onKeys)
       let node = grouping.node(over: plan, calls: level.aggregates)
       // HAVING without keys or aggregates yields one group, so the input need not be scanned.
@@ -71,7 +73,7 @@ extension Binder {
           .windowingError, "window \"\(window.name.text)\" is already defined", at: window.name.span
         )
       }
-      _ = try bindWindowDefinition(.specification(window.specification), at: .none)
+      _ = try binder.calls.bindWindowDefinition(.specification(window.specification), at: .none)
     }
   }
 
@@ -104,20 +106,22 @@ extension Binder {
   func bindItems(_ syntax: [SelectItem]) throws(EngineError) -> [Item] {
     var items: [Item] = []
     for item in syntax {
-      if let columns = try expanded(item.expression) {
+      if let columns = try binder.expanded(item.expression) {
         for column in columns {
           items.append(Item(name: column.name, expression: column.expression, id: newColumn()))
         }
         continue
       }
-      let bound = try bind(item.expression)
+      let bound = try binder.bind(item.expression)
       items.append(
         Item(
           name: item.alias?.text ?? Self.outputName(of: item.expression), expression: bound,
           id: newColumn()))
     }
     for item in items {
-      if case .column(let source, _) = item.expression { copiedColumns.append((item.id, source)) }
+      if case .column(let source, _) = item.expression {
+        binder.planColumns.copiedColumns.append((item.id, source))
+      }
     }
     return items
   }
@@ -172,7 +176,7 @@ extension Binder {
     var terms: [SortTerm] = []
     for key in keys {
       let bound = try bindOrderKey(key.expression, items, syntax, clause: "ORDER BY")
-      terms.append(try sortTerm(bound, key))
+      terms.append(try binder.calls.sortTerm(bound, key))
     }
     return terms
   }
@@ -182,7 +186,7 @@ extension Binder {
     _ expression: Expression, _ items: [Item], _ syntax: [SelectItem], clause: String
   ) throws(EngineError) -> BoundExpression {
     if let index = try position(of: expression, count: items.count, clause) {
-      return try resolvingUnknown(items[index].expression)
+      return try binder.coercion.resolvingUnknown(items[index].expression)
     }
     if expression.isPlainName, case .column(let reference) = expression.kind {
       let named = items.filter { $0.name == reference.column.text }
@@ -192,11 +196,11 @@ extension Binder {
             .ambiguousColumn, "\(clause) \"\(reference.column.text)\" is ambiguous",
             at: expression.span)
         }
-        return try resolvingUnknown(first.expression)
+        return try binder.coercion.resolvingUnknown(first.expression)
       }
     }
     return try inClause(.orderBy) { () throws(EngineError) in
-      try resolvingUnknown(try bind(expression))
+      try binder.coercion.resolvingUnknown(try binder.bind(expression))
     }
   }
 
@@ -205,11 +209,13 @@ extension Binder {
     _ core: SelectCore, _ query: Query, _ input: LogicalPlan, _ items: [Item],
     _ orderBy: [SortTerm], _ onKeys: [BoundExpression]
   ) throws(EngineError) -> BoundQuery {
-    for item in items where item.expression.type == .unknown && literals == nil {
-      if case .parameter(let number, _) = item.expression { parameterColumns[item.id] = number }
+    for item in items where item.expression.type == .unknown && binder.inputs.literals == nil {
+      if case .parameter(let number, _) = item.expression {
+        binder.inputs.parameterColumns[item.id] = number
+      }
     }
     for item in items where item.expression.type == .record {
-      recordFields[item.id] = fields(of: item.expression)
+      binder.planColumns.recordFields[item.id] = binder.fields(of: item.expression)
     }
     var computed = items.map { LogicalPlan.Computed(id: $0.id, expression: $0.expression) }
     func outputColumn(_ expression: BoundExpression) -> BoundExpression {
@@ -231,7 +237,9 @@ extension Binder {
     }
     let locks = try bindLocking(query, core)
     computed += locks.passedColumns
-    for item in computed { columnTypes[item.id] = item.expression.type.comparedAs }
+    for item in computed {
+      binder.planColumns.columnTypes[item.id] = item.expression.type.comparedAs
+    }
     try checkDistinct(core, isExtended: computed.count > items.count, orderBy, onKeys)
     var plan = try planDistinctAndSort(input, computed, items, core.distinct, terms, by: keyColumns)
     if !locks.isEmpty { plan = .lockRows(plan, locks) }
@@ -261,7 +269,9 @@ extension Binder {
       for item in items where item.expression.type.id == .json {
         throw .sql(.undefinedFunction, "could not identify an equality operator for type json")
       }
-      for item in items { try requireCollation(of: item.expression.type, at: .none) }
+      for item in items {
+        try binder.coercion.requireCollation(of: item.expression.type, at: .none)
+      }
       plan = .distinct(plan, items.map(\.id))
     case .on:
       if !terms.isEmpty { plan = .sort(plan, terms) }
@@ -295,7 +305,9 @@ extension Binder {
     let wanted = computed.filter { late.contains($0.id) }
       .reduce(into: Set<ColumnID>()) { $0.formUnion($1.expression.columns) }
     for id in wanted.subtracting(early.map(\.id)).sorted() {
-      let type = columnTypes[id].map { SQLType($0.isCollated ? .unknown : $0) } ?? .unknown
+      let type =
+        binder.planColumns.columnTypes[id].map { SQLType($0.isCollated ? .unknown : $0) }
+        ?? .unknown
       early.append(LogicalPlan.Computed(id: id, expression: .column(id, type)))
     }
     return early

@@ -2,7 +2,7 @@ import EngineAPI
 import SQLSyntax
 
 /// Binding of WITH clauses.
-extension Binder {
+extension QueryBinder {
   func bindWith(_ with: WithClause) throws(EngineError) -> [CommonTable] {
     for (index, item) in with.items.enumerated()
     where with.items[..<index].contains(where: { $0.name.text == item.name.text }) {
@@ -41,8 +41,8 @@ extension Binder {
   private func bindCommonTable(_ item: CommonTableExpression, isRecursive: Bool)
     throws(EngineError) -> CommonTable
   {
-    let index = nextCommonTable
-    nextCommonTable += 1
+    let index = binder.nextCommonTable
+    binder.nextCommonTable += 1
     guard case .query(let query) = item.statement else {
       if isRecursive, item.statement.mentions(table: item.name.text) {
         throw .sql(
@@ -62,7 +62,8 @@ extension Binder {
     }
     let bound = try bindQuery(query, parent: level.parent)
     let columns = try renamed(bound.columns, item)
-    commonTables.append(VisibleCommonTable(name: item.name.text, index: index, columns: columns))
+    binder.commonTables.append(
+      VisibleCommonTable(name: item.name.text, index: index, columns: columns))
     return CommonTable(
       index: index, name: item.name.text, plan: bound.plan, columns: bound.columns.map(\.id))
   }
@@ -90,12 +91,12 @@ extension Binder {
         "WITH clause containing a data-modifying statement must be at the top level",
         at: item.span)
     }
-    var bound = try bindChange(item.statement)
+    var bound = try binder.writes.bindChange(item.statement)
     bound.plan = bound.plan.uncounted
     let columns = try renamed(bound.columns, item)
     var visible = VisibleCommonTable(name: item.name.text, index: index, columns: columns)
     visible.returnsNothing = bound.columns.isEmpty
-    commonTables.append(visible)
+    binder.commonTables.append(visible)
     return CommonTable(
       index: index, name: item.name.text, plan: bound.plan, columns: bound.columns.map(\.id),
       isModifying: true)

@@ -3,21 +3,24 @@ import SQLSyntax
 
 /// Records the privileges that a statement needs. Every relation that it references passes through
 /// here.
-extension Binder {
+struct AccessBinder: BindingJob {
+  let binder: Binder
+
   /// The role whose privileges are checked. Within a view, it is the view's owner.
-  var role: ObjectID { actingRole ?? session.roles.current.id }
+  var role: ObjectID { binder.needs.actingRole ?? session.roles.current.id }
 
   /// Whether privilege checks are skipped: for a superuser, a superuser's views, or when only
   /// validating a definition.
   var skipsPrivilegeChecks: Bool {
     if session.security.isValidatingOnly { return true }
-    guard let actingRole else { return session.roles.isSuperuser }
-    return actingRole == Role.superuserID || session.roles.role(actingRole)?.has(.superuser) == true
+    guard let actingRole = binder.needs.actingRole else { return session.roles.isSuperuser }
+    return actingRole == Role.superuserID
+      || session.roles.role(actingRole)?.has(.superuser) == true
   }
 
   /// Checks all recorded access requests, and throws for the first that is denied.
   func checkAccessRequests() throws(EngineError) {
-    for request in accessRequests { try session.privileges.require(request) }
+    for request in binder.needs.accessRequests { try session.privileges.require(request) }
   }
 
   // MARK: - Reading
@@ -26,15 +29,17 @@ extension Binder {
   /// precedes those of its underlying tables.
   /// - Parameter isLocked: whether its rows are locked, which also needs what an UPDATE needs.
   func withAccessChecks(
-    _ relation: Relation, isLocked: Bool, _ bind: () throws(EngineError) -> FromItem
+    _ relation: Relation, isLocked: Bool, _ bind: () throws(EngineError) -> FromBinder.FromItem
   )
-    throws(EngineError) -> FromItem
+    throws(EngineError) -> FromBinder.FromItem
   {
     guard !skipsPrivilegeChecks else { return try bind() }
-    let request = accessRequests.count
-    accessRequests.append(AccessRequest(relation: relation.id, role: role, privilege: .select))
+    let request = binder.needs.accessRequests.count
+    binder.needs.accessRequests.append(
+      AccessRequest(relation: relation.id, role: role, privilege: .select))
     if isLocked {
-      accessRequests.append(AccessRequest(relation: relation.id, role: role, privilege: .update))
+      binder.needs.accessRequests.append(
+        AccessRequest(relation: relation.id, role: role, privilege: .update))
     }
     let item = try bind()
     guard let table = item.source.tables.first else { return item }
@@ -54,7 +59,7 @@ extension Binder {
   /// Marks a table's columns so that referencing one adds it to the given request.
   private func marked(_ table: SourceTable, _ relation: Relation, _ request: Int) -> SourceTable {
     var table = table
-    for (position, column) in columns(of: relation).enumerated()
+    for (position, column) in binder.lookup.columns(of: relation).enumerated()
     where position < table.columns.count {
       table.columns[position].mark = ReadMark(request: request, attribute: column.attribute)
     }
@@ -74,7 +79,9 @@ extension Binder {
 
   /// Returns a referenced column's expression, and adds the column to its access request.
   func read(_ column: SourceColumn) -> BoundExpression {
-    if let mark = column.mark { accessRequests[mark.request].attributes.insert(mark.attribute) }
+    if let mark = column.mark {
+      binder.needs.accessRequests[mark.request].attributes.insert(mark.attribute)
+    }
     return column.expression
   }
 
@@ -102,9 +109,9 @@ extension Binder {
   /// - Returns: the request's index; nil if privilege checks are skipped.
   func requestSelect(_ named: Relation) -> Int? {
     guard !skipsPrivilegeChecks else { return nil }
-    accessRequests.append(
+    binder.needs.accessRequests.append(
       AccessRequest(relation: named.id, role: role, privilege: .select, isUnconditional: false))
-    return accessRequests.count - 1
+    return binder.needs.accessRequests.count - 1
   }
 
   /// Requests SELECT on columns that the statement references without binding them.
@@ -113,7 +120,7 @@ extension Binder {
     guard let request = target.readRequestIndex else { return }
     for attribute in attributes {
       guard let position = target.attributes.firstIndex(of: attribute) else { continue }
-      accessRequests[request].attributes.insert(position)
+      binder.needs.accessRequests[request].attributes.insert(position)
     }
   }
 
@@ -130,7 +137,7 @@ extension Binder {
         target.levels.isEmpty
         ? changed
         : Set(changed.compactMap { attribute in target.attributes.firstIndex { $0 == attribute } })
-      accessRequests.append(
+      binder.needs.accessRequests.append(
         AccessRequest(
           relation: target.namedRelation, role: role, privilege: privilege, attributes: named))
     }
@@ -141,9 +148,9 @@ extension Binder {
       guard role != Role.superuserID else { continue }
       let read = level.view.view?.columns.filter { $0.relation == below.id }.map(\.attribute) ?? []
       let all = Set(below.liveColumns.map(\.index))
-      accessRequests.append(
+      binder.needs.accessRequests.append(
         AccessRequest(relation: below.id, role: role, privilege: .select, attributes: Set(read)))
-      accessRequests.append(
+      binder.needs.accessRequests.append(
         AccessRequest(
           relation: below.id, role: role, privilege: privilege, attributes: isLast ? changed : all))
     }
@@ -155,9 +162,9 @@ extension Binder {
     -> T
   {
     guard let view = target.levels.last?.view else { return try work() }
-    let outer = actingRole
-    actingRole = session.privileges.actingRole(within: view)
-    defer { actingRole = outer }
+    let outer = binder.needs.actingRole
+    binder.needs.actingRole = session.privileges.actingRole(within: view)
+    defer { binder.needs.actingRole = outer }
     return try work()
   }
 }
