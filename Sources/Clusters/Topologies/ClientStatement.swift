@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A statement as a client sent it: text, words, or a request that a wire protocol has decoded.
+/// A `Submission` that owns its text, so that it can wait, travel between nodes and be stored.
 package struct ClientStatement: Sendable {
   private enum Content: Sendable {
     case text([UInt8], Parameters)
@@ -29,6 +29,14 @@ package struct ClientStatement: Sendable {
     label = Self.label(of: Array(request.summary.line.utf8))
   }
 
+  package init(_ submission: Submission) {
+    switch submission {
+    case .text(let text, let parameters): self.init(Array(text), parameters)
+    case .words(let words): self.init(words: words)
+    case .request(let request): self.init(request: request)
+    }
+  }
+
   private static func label(of text: [UInt8]) -> String {
     SecretWords.truncating(Excerpt.line(of: text[...], lengthMax: labelLengthMax))
   }
@@ -53,10 +61,18 @@ package struct ClientStatement: Sendable {
   }
 
   package func run(in session: any Session) throws(EngineError) -> Outcome {
+    try withSubmission { (submission) throws(EngineError) in try submission.run(in: session) }
+  }
+
+  package func withSubmission<Value, Failure>(_ body: (Submission) throws(Failure) -> Value)
+    throws(Failure) -> Value
+  {
     switch content {
-    case .text(let text, let parameters): try session.execute(text.span, parameters: parameters)
-    case .words(let words): try session.execute(words: words)
-    case .request(let request): try session.execute(request: request)
+    case .text(let text, let parameters):
+      try text.withUnsafeBufferPointer { (text) throws(Failure) in try body(.text(text, parameters))
+      }
+    case .words(let words): try body(.words(words))
+    case .request(let request): try body(.request(request))
     }
   }
 

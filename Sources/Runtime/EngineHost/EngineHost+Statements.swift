@@ -2,20 +2,25 @@ import EngineAPI
 
 /// Running statements, and recording them in the undo journal.
 extension EngineHost {
-  public func execute(
-    _ statement: Span<UInt8>, parameters: Parameters = .none, in hosted: HostedSession
-  ) throws(EngineError) -> Outcome {
+  /// Runs a statement of any client.
+  public func execute(_ submission: Submission, in hosted: HostedSession) throws(EngineError)
+    -> Outcome
+  {
     if stepAwaitingImage != nil, !hosted.client.isDriver { takeImageBeforeStep() }
-    let engine = engine
-    configuration.clock.set(clock)
-    hosted.interrupt.begin()
-    configuration.budget.statement.set(statement)
-    memoryStopCount = configuration.budget.memoryStopCount
+    let (engine, words) = (engine, submission.storedWords)
+    beginStatement(in: hosted)
+    if let words {
+      configuration.budget.statement.set(words: words)
+      hosted.hasChangedData = false
+      if let peeked = try submission.peek(in: hosted.session) { return peeked }
+    } else if case .text(let text, _) = submission {
+      configuration.budget.statement.set(text.span)
+    }
     hosted.isOverlapping = isBusy
     if !isBusy { try engine.advance() }
     let changes = changeCountExcludingOthers(of: hosted)
     do throws(EngineError) {
-      let outcome = try executeAndRecord(statement, parameters, in: hosted)
+      let outcome = try executeAndRecord(submission, storedAs: words, in: hosted)
       finish(hosted, changes, outcome)
       guard case .rows(let rows) = outcome, rows.isStreaming else { return outcome }
       return .rows(HostedRows(rows, in: hosted))
@@ -25,21 +30,40 @@ extension EngineHost {
     }
   }
 
+  /// Submits a statement as typed.
+  public func execute(
+    _ statement: Span<UInt8>, parameters: Parameters = .none, in hosted: HostedSession
+  ) throws(EngineError) -> Outcome {
+    try statement.withUnsafeBufferPointer { (text) throws(EngineError) in
+      try execute(.text(text, parameters), in: hosted)
+    }
+  }
+
+  private func beginStatement(in hosted: HostedSession) {
+    configuration.clock.set(clock)
+    hosted.interrupt.begin()
+    memoryStopCount = configuration.budget.memoryStopCount
+  }
+
   /// Runs a statement, and records it with its readings of the elapsed time.
   private func executeAndRecord(
-    _ statement: Span<UInt8>, _ parameters: Parameters, in hosted: HostedSession
+    _ submission: Submission, storedAs words: [[UInt8]]?, in hosted: HostedSession
   ) throws(EngineError) -> Outcome {
-    beginMeasuring(for: hosted)
+    if case .text = submission { beginMeasuring(for: hosted) } else { takeQueuedTime(of: hosted) }
     let start = meter
     var hasFailed = true
     defer {
       let origin = origin(hosted.journalNumber, isStep: !hosted.isBackground)
-      if let json = parameters.json { journal.record(parameters: json, by: origin) }
-      journal.record(statement: statement, by: origin)
+      if let words {
+        journal.record(words: words, by: origin)
+      } else if case .text(let text, let parameters) = submission {
+        if let json = parameters.json { journal.record(parameters: json, by: origin) }
+        journal.record(statement: text.span, by: origin)
+      }
       recordWork(since: start, hasFailed: hasFailed)
       if let elapsed = clock.endStatement() { journal.record(elapsed) }
     }
-    let outcome = try hosted.session.execute(statement, parameters: parameters)
+    let outcome = try submission.run(in: hosted.session)
     hasFailed = false
     return outcome
   }
@@ -83,9 +107,7 @@ extension EngineHost {
 
   /// Continues an unblocked statement. For `\undo`, it belongs to the step that unblocked it.
   package func continueStatement(of hosted: HostedSession) {
-    configuration.clock.set(clock)
-    hosted.interrupt.begin()
-    memoryStopCount = configuration.budget.memoryStopCount
+    beginStatement(in: hosted)
     hosted.isOverlapping = isBusy
     let changes = changeCountExcludingOthers(of: hosted)
     beginMeasuring(for: hosted)
@@ -108,11 +130,9 @@ extension EngineHost {
   package func execute(
     pipeline input: Span<UInt8>, in hosted: HostedSession, into results: inout PipelineResults
   ) {
-    configuration.clock.set(clock)
-    hosted.interrupt.begin()
+    beginStatement(in: hosted)
     defer { hosted.interrupt.end() }
     configuration.budget.statement.set(input)
-    memoryStopCount = configuration.budget.memoryStopCount
     let digest = configuration.budget.writeDigest
     // If the engine cannot advance, the first statement reports that when it runs by itself.
     try? hosted.session.execute(pipeline: input, into: &results)
@@ -126,59 +146,6 @@ extension EngineHost {
     if results.statements.contains(where: \.hasChangedData) { noteChange(by: hosted) }
     hosted.hasChangedData = results.statements.last?.hasChangedData == true
     if let error = results.error { noteFailure(error, in: hosted) } else { takeImageIfDue() }
-  }
-
-  public func execute(words: [[UInt8]], in hosted: HostedSession) throws(EngineError)
-    -> Outcome
-  {
-    try execute(nil, storedAs: words, in: hosted)
-  }
-
-  public func execute(request: any Request, in hosted: HostedSession) throws(EngineError)
-    -> Outcome
-  {
-    try execute(request, storedAs: request.storedWords, in: hosted)
-  }
-
-  private func execute(
-    _ request: (any Request)?, storedAs words: [[UInt8]], in hosted: HostedSession
-  ) throws(EngineError) -> Outcome {
-    if stepAwaitingImage != nil, !hosted.client.isDriver { takeImageBeforeStep() }
-    let (engine, session) = (engine, hosted.session)
-    configuration.clock.set(clock)
-    hosted.interrupt.begin()
-    configuration.budget.statement.set(words: words)
-    memoryStopCount = configuration.budget.memoryStopCount
-    hosted.hasChangedData = false
-    let peeked =
-      if let request { try session.peek(request: request) } else { try session.peek(words: words) }
-    if let peeked { return peeked }
-    hosted.isOverlapping = isBusy
-    if !isBusy { try engine.advance() }
-    let changes = changeCountExcludingOthers(of: hosted)
-    let outcome: Outcome
-    do throws(EngineError) {
-      takeQueuedTime(of: hosted)
-      let start = meter
-      var hasFailed = true
-      defer {
-        journal.record(words: words, by: origin(hosted.journalNumber, isStep: !hosted.isBackground))
-        recordWork(since: start, hasFailed: hasFailed)
-        if let elapsed = clock.endStatement() { journal.record(elapsed) }
-      }
-      outcome =
-        if let request {
-          try session.execute(request: request)
-        } else {
-          try session.execute(words: words)
-        }
-      hasFailed = false
-    } catch {
-      finish(hosted, changes, error)
-      throw error
-    }
-    finish(hosted, changes, outcome)
-    return outcome
   }
 
   /// Post-statement bookkeeping: records whether it blocked or changed data, and takes an image if

@@ -309,43 +309,36 @@ public final class Workbench {
 
   // Running statements.
 
-  /// Runs one statement as typed.
-  public func execute(
-    _ statement: Span<UInt8>, parameters: Parameters = .none, in hosted: HostedSession
-  ) throws(EngineError) -> Outcome {
-    lastSession = hosted
-    if case .some = lastFailure { lastFailure = nil }
-    if !flows.isEmpty { advanceFlows(before: hosted.host) }
-    defer { if options.servesClients { continueShellStatements(at: hosted.host) } }
-    do throws(EngineError) {
-      if hosted.host.isContended {
-        let text = statement.withUnsafeBufferPointer { Array($0) }
-        if let outcome = try admit(.text(text, hosted.session), in: hosted) {
-          return outcome
-        }
-      }
-      return try pausable(hosted) { () throws(EngineError) in
-        try hosted.host.execute(statement, parameters: parameters, in: hosted)
-      }
-    } catch {
-      lastFailure = FailureViewModel(statement.withUnsafeBufferPointer { Array($0) }, error)
-      throw error
-    }
-  }
-
-  /// Runs one command whose words are already split.
-  public func execute(words: [[UInt8]], in hosted: HostedSession) throws(EngineError)
+  /// Runs a statement of the prompt, a script or the pipe protocol.
+  public func execute(_ submission: Submission, in hosted: HostedSession) throws(EngineError)
     -> Outcome
   {
     lastSession = hosted
     if case .some = lastFailure { lastFailure = nil }
     if !flows.isEmpty { advanceFlows(before: hosted.host) }
-    if hosted.host.isContended,
-      let outcome = try admit(.words(words, hosted.session), in: hosted)
-    {
-      return outcome
+    defer { if options.servesClients { continueShellStatements(at: hosted.host) } }
+    do throws(EngineError) {
+      if hosted.host.isContended,
+        let outcome = try admit(submission.makePendingWork()(hosted.session), in: hosted)
+      {
+        return outcome
+      }
+      return try pausable(hosted) { () throws(EngineError) in
+        try hosted.host.execute(submission, in: hosted)
+      }
+    } catch {
+      if case .text(let text, _) = submission { lastFailure = FailureViewModel(Array(text), error) }
+      throw error
     }
-    return try hosted.host.execute(words: words, in: hosted)
+  }
+
+  /// Submits a statement as typed.
+  public func execute(
+    _ statement: Span<UInt8>, parameters: Parameters = .none, in hosted: HostedSession
+  ) throws(EngineError) -> Outcome {
+    try statement.withUnsafeBufferPointer { (text) throws(EngineError) in
+      try execute(.text(text, parameters), in: hosted)
+    }
   }
 
   /// The explanation of the last statement; nil if there was none.

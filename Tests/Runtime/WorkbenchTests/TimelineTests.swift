@@ -179,7 +179,7 @@ struct TimelineTests {
     run("kv", #"\topology raft"#, "SET k 0")
     let host = try run.workbench.clusterHost()
     let words = [Array("EXISTS".utf8), [UInt8](repeating: 0x61, count: 1 << 20)]
-    for _ in 0..<17 { _ = try host.execute(words: words, in: run.workbench.currentSession()) }
+    for _ in 0..<17 { _ = try host.execute(.words(words), in: run.workbench.currentSession()) }
     for _ in 0..<40 { run("INCR k") }
     #expect(host.journal.segments.map(\.sizeBytes).reduce(0, +) < UndoHistory.sizeBytesMax)
     #expect(run(#"\undo"#).contains("restarts from its files"))

@@ -80,7 +80,7 @@ public final class CaseRun {
       if case .blocked = outcome { result.isBlocked = true }
       result.values.append(try Self.json(outcome))
     }
-    if let words = statement.words { return try add(host.execute(words: words, in: hosted)) }
+    if let words = statement.words { return try add(host.execute(.words(words), in: hosted)) }
     let text = Array(statement.text.utf8)
     var start = 0
     while start < text.count {

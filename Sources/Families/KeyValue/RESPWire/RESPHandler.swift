@@ -80,7 +80,7 @@ final class RESPHandler: ProtocolHandler {
     guard let copy = login.copy, login.user == "default" else { return false }
     try connection.client.useCopy(named: copy)
     words[auth + 1] = Array(login.user.utf8)
-    try openSession().run(words: words, then: responseHandler)
+    try openSession().run(.words(words), then: responseHandler)
     return true
   }
 

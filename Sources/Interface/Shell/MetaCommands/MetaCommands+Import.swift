@@ -173,7 +173,7 @@ private struct ImportRun {
       let outcome =
         switch statement {
         case .text(let text): try workbench.execute(text.span, in: hostedSession)
-        case .words(let words): try workbench.execute(words: words, in: hostedSession)
+        case .words(let words): try workbench.execute(.words(words), in: hostedSession)
         }
       if case .response(let response) = outcome, response.status >= 400 {
         let cause = (try? JSON(parsing: response.body))?["error"]

@@ -101,7 +101,7 @@ public final class PipeServer {
     switch request.body {
     case .words(let words):
       do throws(EngineError) {
-        let outcome = try workbench.execute(words: words, in: hostedSession)
+        let outcome = try workbench.execute(.words(words), in: hostedSession)
         if try !add(outcome, to: &result) {
           waits.add(PipeWaits.Wait(id: request.id), of: hostedSession)
         }

@@ -1,5 +1,6 @@
 import EngineAPI
 import EngineHost
+import Topologies
 
 /// Injects the faults of `\fault` and `--shake` into a session's requests.
 extension ClientSession {
@@ -7,14 +8,11 @@ extension ClientSession {
     !client.workbench.clientFaults.isEmpty || client.workbench.requestLog != nil
   }
 
-  /// Like ``perform(_:fault:work:_:)``, with the fault that is due.
-  func intercept(
-    _ statement: [UInt8], of request: (any Request)? = nil,
-    _ take: @escaping (StatementResult) -> Void,
-    work pending: @escaping (any Session) -> PendingWork,
-    _ work: @escaping (HostedSession) throws(EngineError) -> Outcome
-  ) {
-    guard isIntercepted else { return perform(take, work: pending, work) }
+  /// Like ``perform(_:fault:_:)``, with the fault that is due.
+  func intercept(_ submission: Submission, _ take: @escaping (StatementResult) -> Void) {
+    let kept = ClientStatement(submission)
+    let request = kept.request
+    let statement: [UInt8] = kept.text ?? (request == nil ? client.lastStatement : [])
     let entry = RequestLog.Entry(statement, request, of: client)
     let words = ClientFault.words(of: request == nil ? statement : client.lastStatement)
     let fault = client.takeFault(for: words, canWait: entry.shape.kind != .protocolStep)
@@ -28,11 +26,11 @@ extension ClientSession {
       take(result)
     }
     guard case .hold(let milliseconds)? = fault else {
-      return perform(finish, fault: fault, work: pending, work)
+      return perform(submission, fault: fault, finish)
     }
     pendingCompletion = finish
     let run = { [self] in
-      if let finish = pendingCompletion.take() { perform(finish, work: pending, work) }
+      if let finish = pendingCompletion.take() { kept.withSubmission { perform($0, finish) } }
       client.resume()
     }
     client.heldRequest = (client.nowMilliseconds + Int64(milliseconds), run)

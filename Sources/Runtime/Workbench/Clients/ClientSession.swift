@@ -75,23 +75,46 @@ public final class ClientSession {
     client.workbench.fiberScheduler?.waitUninterrupted { !host.isBusy }
   }
 
-  /// Runs one statement as typed.
+  /// Runs a driver's request.
+  /// - Parameter form: evaluated only while `\record` is on.
+  public func run(
+    _ submission: Submission, recordedAs form: @autoclosure () -> RecordedForm = .words,
+    then take: @escaping (StatementResult) -> Void
+  ) {
+    note(submission)
+    if client.workbench.recordClient != nil { record(submission, as: form()) }
+    if isIntercepted { intercept(submission, take) } else { perform(submission, take) }
+  }
+
+  /// Submits a statement as typed.
   public func run(
     _ statement: Span<UInt8>, parameters: Parameters = .none,
     then take: @escaping (StatementResult) -> Void
   ) {
-    client.note(statement)
-    tracker?.begin(statement)
-    record { ClientRecording.line(of: statement.withUnsafeBufferPointer { Array($0) }) }
-    let text = mustQueue || isIntercepted ? statement.withUnsafeBufferPointer { Array($0) } : []
-    guard !isIntercepted else {
-      return intercept(text, take, work: { .text(text, $0) }) {
-        [host] (hosted) throws(EngineError) in
-        try host.execute(text.span, parameters: parameters, in: hosted)
-      }
-    }
-    perform(take, work: { .text(text, $0) }) { (hosted) throws(EngineError) in
-      try host.execute(statement, parameters: parameters, in: hosted)
+    statement.withUnsafeBufferPointer { run(.text($0, parameters), then: take) }
+  }
+
+  /// Submits a request that the protocol has decoded.
+  public func run(
+    request: any Request, recordedAs form: @autoclosure () -> RecordedForm = .words,
+    then take: @escaping (StatementResult) -> Void
+  ) {
+    run(.request(request), recordedAs: form(), then: take)
+  }
+
+  /// Shows a request to `\clients` and the request monitor.
+  private func note(_ submission: Submission) {
+    switch submission {
+    case .text(let text, _):
+      client.note(text.span)
+      tracker?.begin(text.span)
+    case .words(let words):
+      client.note(words)
+      let text = client.lastStatement
+      tracker?.begin(text.span)
+    case .request(let request):
+      client.note(request.summary)
+      tracker?.begin(request)
     }
   }
 
@@ -124,40 +147,6 @@ public final class ClientSession {
     case omitted
   }
 
-  /// Runs one command whose words are already split.
-  public func run(
-    words: [[UInt8]], recordedAs form: RecordedForm = .words,
-    then take: @escaping (StatementResult) -> Void
-  ) {
-    client.note(words)
-    let text = client.lastStatement
-    tracker?.begin(text.span)
-    record(form, words: words)
-    intercept(text, take, work: { .words(words, $0) }) { [host] (hosted) throws(EngineError) in
-      try host.execute(words: words, in: hosted)
-    }
-  }
-
-  /// Runs a request that the protocol has decoded.
-  /// - Parameter form: evaluated only while `\record` is on.
-  public func run(
-    request: any Request, recordedAs form: @autoclosure () -> RecordedForm = .words,
-    then take: @escaping (StatementResult) -> Void
-  ) {
-    client.note(request.summary)
-    tracker?.begin(request)
-    if client.workbench.recordClient != nil { record(form(), words: request.storedWords) }
-    guard !isIntercepted else {
-      return intercept([], of: request, take, work: { .request(request, $0) }) {
-        [host] (hosted) throws(EngineError) in
-        try host.execute(request: request, in: hosted)
-      }
-    }
-    perform(take, work: { .request(request, $0) }) { (hosted) throws(EngineError) in
-      try host.execute(request: request, in: hosted)
-    }
-  }
-
   /// Reports to the request monitor a statement that the protocol refused without running it.
   package func noteRefusal(of statement: [UInt8], _ error: EngineError) {
     tracker?.begin(statement.span)
@@ -170,9 +159,12 @@ public final class ClientSession {
     tracker?.take(.success(outcome), in: hosted)
   }
 
-  private func record(_ form: RecordedForm, words: [[UInt8]]) {
+  private func record(_ submission: Submission, as form: RecordedForm) {
+    if case .text(let text, _) = submission {
+      return record { ClientRecording.line(of: Array(text)) }
+    }
     switch form {
-    case .words: record { ClientRecording.line(of: words) }
+    case .words: record { ClientRecording.line(of: submission.storedWords ?? []) }
     case .text(let text): record { ClientRecording.line(of: text) }
     case .omitted: break
     }
@@ -186,7 +178,7 @@ public final class ClientSession {
     if mustQueue, let outcome = try admit({ .words(words, $0) }) { return outcome }
     let hosted = try currentSession()
     defer { hosted.interrupt.end() }
-    return try host.execute(words: words, in: hosted)
+    return try host.execute(.words(words), in: hosted)
   }
 
   private var mustQueue: Bool { host.isContended }
@@ -226,18 +218,17 @@ public final class ClientSession {
   }
 
   func perform(
-    _ take: @escaping (StatementResult) -> Void, fault: ClientFault.Action? = nil,
-    work pending: (any Session) -> PendingWork,
-    _ work: (HostedSession) throws(EngineError) -> Outcome
+    _ submission: Submission, fault: ClientFault.Action? = nil,
+    _ take: @escaping (StatementResult) -> Void
   ) {
     let workbench = client.workbench
     do throws(EngineError) {
       workbench.interrupt.clear()
-      if mustQueue, let outcome = try admit(pending) {
+      if mustQueue, let outcome = try admit(submission.makePendingWork()) {
         tracker?.take(.success(outcome), in: hosted)
         return take(.success(outcome))
       }
-      if client.isCancelRequested, case .text = pending(hosted.session) {
+      if client.isCancelRequested, case .text = submission {
         client.isCancelRequested = false
         throw .interrupted()
       }
@@ -247,7 +238,7 @@ public final class ClientSession {
       defer { hosted.interrupt.end() }
       tracker?.hasReachedEngine = true
       let outcome = try workbench.pausable(hosted, for: client) { () throws(EngineError) in
-        try work(hosted)
+        try host.execute(submission, in: hosted)
       }
       if hosted.hasChangedData { client.noteReportedChange(at: host) }
       guard case .blocked = outcome else { return deliver(.success(outcome), to: take) }

@@ -40,7 +40,7 @@ final class HostedDatabases: ShardedDatabases {
     let outcome: Outcome
     switch statement {
     case .text(let text): outcome = try host.execute(text.span, in: hosted)
-    case .words(let words): outcome = try host.execute(words: words, in: hosted)
+    case .words(let words): outcome = try host.execute(.words(words), in: hosted)
     }
     guard case .blocked(let holder) = outcome else { return outcome }
     host.cancelWait(of: hosted)

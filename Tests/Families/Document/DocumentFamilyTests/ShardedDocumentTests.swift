@@ -91,7 +91,7 @@ import Testing
     var parts: [BSONValue] = []
     while true {
       let request = DocumentRequest(command.setting("$db", "test"))
-      guard case .reply(.bulk(let bytes)) = try bench.host.execute(request: request, in: session)
+      guard case .reply(.bulk(let bytes)) = try bench.host.execute(.request(request), in: session)
       else { return "no reply" }
       let reply = try BSONDocument(checking: bytes).removing("operationTime")
       let cursor = reply["cursor"]?.document

@@ -30,7 +30,7 @@ struct RequestTests {
 
   private func run(_ request: QueueRequest) throws -> Record? {
     let session = try harness.host.hostedSession(named: "main")
-    guard case .records(let records) = try harness.host.execute(request: request, in: session)
+    guard case .records(let records) = try harness.host.execute(.request(request), in: session)
     else { return nil }
     return records.first
   }

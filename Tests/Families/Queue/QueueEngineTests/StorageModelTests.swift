@@ -71,7 +71,7 @@ import Testing
     let body = [UInt8](repeating: 0x61, count: 1 << 20)
     let session = try harness.host.hostedSession(named: "main")
     for _ in 0..<3 {
-      _ = try harness.host.execute(words: [Array("publish".utf8), [0x71], body], in: session)
+      _ = try harness.host.execute(.words([Array("publish".utf8), [0x71], body]), in: session)
     }
     #expect(!queue.levels[0].pages.isEmpty)
     for line in ["\\checkpoint", "\\restart"] { _ = harness.run(line) }
@@ -118,7 +118,7 @@ private final class ModelRun {
   private func run(_ line: String, body: [UInt8]? = nil) throws {
     history.append(state)
     let words = line.split(separator: " ").map { Array($0.utf8) } + (body.map { [$0] } ?? [])
-    _ = try host.execute(words: words, in: host.hostedSession(named: "main"))
+    _ = try host.execute(.words(words), in: host.hostedSession(named: "main"))
   }
 
   func apply(_ operation: StorageModelTests.Operation) throws {

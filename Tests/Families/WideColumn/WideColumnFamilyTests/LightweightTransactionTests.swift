@@ -26,7 +26,7 @@ struct LightweightTransactionTests {
     try RecordReader.read([0, 1] + options) { (reader) throws(RecordError) in
       try request.readOptions(&reader)
     }
-    _ = try bench.host.execute(request: request, in: try bench.host.hostedSession(named: "driver"))
+    _ = try bench.host.execute(.request(request), in: try bench.host.hostedSession(named: "driver"))
   }
 
   @Test func `parameters after a condition keep their positions on other replicas`() throws {
