@@ -5,7 +5,22 @@ extension Cluster {
   typealias EngineWait = (
     engine: ObjectIdentifier, session: String, pending: PendingStatement, done: Completion<Outcome>
   )
+  typealias QueuedStatement = (
+    pending: PendingStatement, connection: any ClusterConnection, earlier: PendingStatement
+  )
   typealias Condition = (deadline: Tick, holds: () -> Bool, done: (Bool) -> Void)
+
+  /// Starts a statement, or queues it until the one before it has finished.
+  func start(
+    _ pending: PendingStatement, on connection: any ClusterConnection,
+    after earlier: PendingStatement? = nil
+  ) {
+    if let earlier, !earlier.isFinished {
+      pending.timeout = 0
+      return queue.append((pending, connection, earlier))
+    }
+    do throws(EngineError) { try connection.execute(pending) } catch { pending.fail(error) }
+  }
 
   /// Hands a client's statement to a node. It fails if the node is stopped or stops before the
   /// statement finishes, and it waits while the node is paused.
@@ -81,6 +96,11 @@ extension Cluster {
     while let index = conditions.firstIndex(where: { $0.deadline <= network.now || $0.holds() }) {
       let condition = conditions.remove(at: index)
       condition.done(condition.holds())
+      model?.collectEvents()
+    }
+    while let index = queue.firstIndex(where: { $0.earlier.isFinished }) {
+      let next = queue.remove(at: index)
+      if !next.pending.isFinished { start(next.pending, on: next.connection) }
       model?.collectEvents()
     }
   }

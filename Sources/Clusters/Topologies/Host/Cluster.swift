@@ -56,6 +56,8 @@ package final class Cluster {
   var port = 0
   var model: (any ClusterModel)?
   var pending: [PendingStatement] = []
+  /// Statements that wait for an earlier one of their client, oldest first.
+  var queue: [QueuedStatement] = []
   /// Statements that are blocked inside an engine.
   var engineWaits: [EngineWait] = []
   var conditions: [Condition] = []
@@ -100,7 +102,7 @@ package final class Cluster {
     for node in nodes { node.detachEngines() }
     fibers.abandon()
     model?.release()
-    (pending, engineWaits, conditions, model) = ([], [], [], nil)
+    (pending, queue, engineWaits, conditions, model) = ([], [], [], [], nil)
     network.shutDown()
   }
 

@@ -172,6 +172,8 @@ package protocol ClusterConnection: AnyObject {
   var local: any Session { get }
   /// Starts a statement. It finishes in a callback, immediately, or with an error thrown here.
   func execute(_ pending: PendingStatement) throws(EngineError)
+  /// Whether the cluster queues a statement until the client's earlier ones have finished.
+  func waitsForEarlierStatements(_ statement: ClientStatement) -> Bool
   /// Serves a frequent read-only request, so that the undo journal need not record it.
   func peek(_ statement: ClientStatement) throws(EngineError) -> Outcome?
   func why() -> (any ViewModel)?
@@ -184,6 +186,7 @@ package protocol ClusterConnection: AnyObject {
 }
 
 extension ClusterConnection {
+  package func waitsForEarlierStatements(_ statement: ClientStatement) -> Bool { false }
   package func peek(_ statement: ClientStatement) throws(EngineError) -> Outcome? { nil }
   package func why() -> (any ViewModel)? { local.why() }
   package func whyRefused() -> (any ViewModel)? { local.whyRefused() }

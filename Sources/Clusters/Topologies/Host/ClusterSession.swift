@@ -14,6 +14,8 @@ final class ClusterSession: Session {
   /// The record of the last statement; nil for a driver.
   private(set) var lastTrip: StatementTrip?
   private var waitNotice: String?
+  /// The statement that the next one has to wait for, unless it has finished.
+  private var lastOrdered: PendingStatement?
 
   init(_ client: ClientIdentity, of engine: ClusterEngine) throws(EngineError) {
     (self.client, self.engine) = (client, engine)
@@ -64,8 +66,10 @@ final class ClusterSession: Session {
     prepareTiming(of: pending)
     cluster.pending.append(pending)
     if cluster.nodes.contains(where: { $0.disk.didSync != nil }) { awaitSlowSync(of: pending) }
+    let isOrdered = connection.waitsForEarlierStatements(statement)
+    let earlier = isOrdered ? exchange(&lastOrdered, with: pending) : nil
     cluster.uninterrupted {
-      do throws(EngineError) { try connection.execute(pending) } catch { pending.fail(error) }
+      cluster.start(pending, on: connection, after: earlier)
       cluster.collectEvents()
     }
     return pending

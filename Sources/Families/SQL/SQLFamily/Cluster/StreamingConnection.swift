@@ -19,9 +19,8 @@ final class StreamingConnection: ClusterConnection {
   /// The engine of ``local``. Its server may have stopped.
   private var database: ReplicatedDatabase
   private(set) var local: any Session
-  /// The running statement, and those that arrived while it waited.
+  /// The running statement.
   private var current: PendingStatement?
-  private var queue: [PendingStatement] = []
   /// Ends the current statement's wait for standbys, and returns its result with a warning.
   private var cancelCommitWait: (() -> Result<Outcome, EngineError>)?
 
@@ -53,36 +52,22 @@ final class StreamingConnection: ClusterConnection {
     if let server, cluster.isRunning(server.id) { server.didRunStatement() }
   }
 
+  /// A cancel request arrives on a connection of its own.
+  func waitsForEarlierStatements(_ statement: ClientStatement) -> Bool {
+    statement.text != nil || statement.words != DriverRequest.cancelWords
+  }
+
   func execute(_ pending: PendingStatement) throws(EngineError) {
-    if pending.statement.text == nil, pending.statement.words == DriverRequest.cancelWords {
+    guard waitsForEarlierStatements(pending.statement) else {
       guard let current, !current.isFinished, let cancel = cancelCommitWait.take() else {
         return pending.finish(try local.execute(request: DriverRequest.cancel))
       }
       pending.finish(.tag("CANCEL", notices: []))
       return current.finish(cancel())
     }
-    queue.append(pending)
-    startNext()
-    guard !queue.isEmpty else { return }
-    pending.timeout = 0
-    if queue.count == 1 { watchQueue() }
-  }
-
-  private func startNext() {
-    while current?.isFinished != false, !queue.isEmpty {
-      let pending = queue.removeFirst()
-      (current, cancelCommitWait) = (pending, nil)
-      let leaseTime = model.store?.leaseTime ?? 0
-      route(pending, deadline: cluster.network.now + leaseTime + 10 * Ticks.second)
-    }
-  }
-
-  /// Poll, because the connection is not notified when a statement fails along with its node.
-  private func watchQueue() {
-    cluster.network.after(Self.retryInterval, on: nil) { [self] in
-      startNext()
-      if !queue.isEmpty { watchQueue() }
-    }
+    (current, cancelCommitWait) = (pending, nil)
+    let leaseTime = model.store?.leaseTime ?? 0
+    route(pending, deadline: cluster.network.now + leaseTime + 10 * Ticks.second)
   }
 
   // MARK: - Finding a node
@@ -161,7 +146,6 @@ final class StreamingConnection: ClusterConnection {
         pending.finish(result)
       }
       if cluster.isRunning(server.id) { server.didRunStatement() }
-      startNext()
     }
   }
 
@@ -174,7 +158,6 @@ final class StreamingConnection: ClusterConnection {
     let done: () -> Void = { [weak self] in
       self?.cancelCommitWait = nil
       pending.finish(result)
-      self?.startNext()
     }
     server.commitWaits.append((wait, done))
     cancelCommitWait = { [unowned self, weak server] in
