@@ -38,6 +38,7 @@ package final class ClusterBench {
   }
 
   package var model: (any ClusterModel)? { (host.engine as? ClusterEngine)?.model }
+  package var capabilities: ClusterCapabilities? { model?.cluster.capabilities }
 
   /// Checks a golden script whose blocks each begin with `\topology FAMILY …`.
   package static func check(

@@ -65,7 +65,7 @@ final class FaultConsole: Session {
       words[index] = try cluster.resolvingRole(String(words[index]))[...]
     }
     if let commands = try cluster.expandingRegions(in: words) { return try run(each: commands) }
-    if let outcome = try engine.model.run(command: words) { return outcome }
+    if let outcome = try engine.capabilities.commands?.run(command: words) { return outcome }
     switch words.first {
     case "step": return try step(words.dropFirst())
     case "advance": return try advance(words.dropFirst())
@@ -103,7 +103,7 @@ final class FaultConsole: Session {
     case ServedCluster.commandName[...]: try ServedCluster.run(words, on: cluster.network)
     case "clocks" where words.count == 2:
       cluster.network.elapsed = Int(words[1]) ?? cluster.network.elapsed
-      try engine.model.save()
+      try engine.capabilities.storage?.save()
     default:
       let fault = try Fault(
         parsing: words.joined(separator: " ")[...], nodeCount: cluster.nodes.count)
@@ -157,10 +157,12 @@ final class FaultConsole: Session {
     cluster.changes += 1
     try cluster.uninterrupted { () throws(EngineError) in
       try work()
-      if network.skipped > skipped { try engine.model.didSkip(network.skipped - skipped) }
+      if network.skipped > skipped {
+        try engine.capabilities.faults.didSkip(network.skipped - skipped)
+      }
     }
     try engine.advance()
-    try engine.model.save()
+    try engine.capabilities.storage?.save()
     if let error = cluster.load?.failure.take() { throw error }
     return network.trace.lines
   }
@@ -199,7 +201,7 @@ final class FaultConsole: Session {
 
   private func align(_ words: ArraySlice<Substring>) throws(EngineError) -> Outcome {
     guard words.isEmpty else { throw .cluster("usage: \\align") }
-    guard let groups = engine.model.raftGroups else {
+    guard let groups = engine.capabilities.raft?.raftGroups else {
       throw .cluster(
         "this topology has no Raft election timers",
         hint: "`\\topology FAMILY raft` elects a leader with Raft.")

@@ -29,9 +29,9 @@ package final class LoadMeter {
 
   package init(_ engine: any Engine, _ support: MeterSupport) throws(EngineError) {
     self.support = support
-    let model = (engine as? ClusterEngine)?.model
+    let cluster = (engine as? ClusterEngine)?.cluster
     for node in Self.nodes(of: engine) {
-      guard let own = model == nil ? engine : model?.engines(of: node).first else { continue }
+      guard let own = cluster == nil ? engine : cluster?.engines(of: node).first else { continue }
       probes.append((node, own, try own.openSession(named: "meter")))
     }
     _ = try take()
@@ -53,9 +53,8 @@ package final class LoadMeter {
 
   /// A ring that is not the family's own cluster stores data without running its commands.
   package static func canMeasure(_ engine: (any Engine)?, of family: Family) -> Bool {
-    let isRing = (engine as? ClusterEngine)?.model is RingCluster
-    return family.support(MeterSupport.self) != nil
-      && (!isRing || family.support(RingSupport.self)?.isNative == true)
+    family.support(MeterSupport.self) != nil
+      && (engine as? ClusterEngine)?.capabilities.leaderless?.runsCommandsOnNodes != false
   }
 
   package static func nodes(of engine: any Engine) -> [Int] {
@@ -66,8 +65,8 @@ package final class LoadMeter {
   package static func messageCount(in engine: any Engine) -> Int {
     var (requests, others) = (0, 0)
     let cluster = engine as? ClusterEngine
-    let ring = cluster?.model as? RingCluster
-    for event in (ring?.lastRun?.activity ?? cluster?.lastStatement.activity)?.events ?? [] {
+    let coordinated = cluster?.capabilities.leaderless?.lastActivity
+    for event in (coordinated ?? cluster?.lastStatement.activity)?.events ?? [] {
       guard case .arrival(let from, let to, _) = event.kind else { continue }
       if from == to { requests += 1 } else { others += 1 }
     }

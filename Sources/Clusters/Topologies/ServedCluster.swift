@@ -43,14 +43,15 @@ package struct ServedCluster {
   package init?(_ engine: any Engine) {
     self.engine = engine
     guard let engine = engine as? ClusterEngine else { return nil }
-    let (cluster, model, network) = (engine.cluster, engine.model, engine.cluster.network)
+    let (cluster, network) = (engine.cluster, engine.cluster.network)
     timeMode = network.followsClock ? .real : network.holdsClocks ? .frozen : .virtual
     guard cluster.hasNodePorts else { return }
     (addresses, settings) = (network.addresses, cluster.topology.settings)
-    hasSinglePrimary = model.hasSinglePrimary
-    if hasSinglePrimary { primary = model.primaryNode }
+    hasSinglePrimary = cluster.capabilities.primary != nil
+    primary = cluster.capabilities.primary?.primaryNode
     nodes = cluster.nodes.map {
-      let state = model.acceptsClients(on: $0.id) ? network.state(of: $0.id) : .stopped
+      let isOpen = cluster.capabilities.leaderless?.acceptsClients(on: $0.id) ?? true
+      let state = isOpen ? network.state(of: $0.id) : .stopped
       return Node(
         state: $0.isReachable ? state : .paused, generation: $0.connectionEpoch,
         hasLeft: $0.hasLeft, isReachable: $0.isReachable)

@@ -162,7 +162,7 @@ public struct Topology: Equatable, Sendable {
   /// Returns a version of `family` that runs on this topology.
   /// - Parameters:
   ///   - families: all available families, for the hint in the error.
-  ///   - epochs: the ``ClusterModel/epochs`` of an earlier cluster, which the new one exceeds.
+  ///   - epochs: the ``LogReplicating/epochs`` of an earlier cluster, which the new one exceeds.
   /// - Throws: `unsupported` if the family does not support this topology.
   public func replicating(_ family: Family, among families: [Family] = [], after epochs: [Int] = [])
     throws(EngineError)

@@ -36,7 +36,8 @@ extension Workbench {
 
   func noteEpochs(of familyIndex: Int) {
     guard hasHadClients,
-      let epochs = (slots[familyIndex].current?.engine as? ClusterEngine)?.model.epochs,
+      let epochs = (slots[familyIndex].current?.engine as? ClusterEngine)?.capabilities.replication?
+        .epochs,
       !epochs.isEmpty
     else { return }
     clusterEpochs[familyIndex] = zip(epochs, clusterEpochs[familyIndex] ?? epochs).map {

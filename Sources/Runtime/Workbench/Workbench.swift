@@ -101,7 +101,7 @@ public final class Workbench {
   package var trial: ApplicationShake?
   /// Records the clients' requests during a run of an ``ApplicationShake``.
   var requestLog: RequestLog?
-  /// The ``ClusterModel/epochs`` of each family's earlier clusters, if there have been clients.
+  /// The ``LogReplicating/epochs`` of each family's earlier clusters, if there have been clients.
   var clusterEpochs: [Int: [Int]] = [:]
   /// Pauses long statements; nil unless clients are served.
   public internal(set) var fiberScheduler: FiberScheduler?

@@ -62,17 +62,17 @@ extension Cluster {
     // A deposed leader that is cut off still claims its role, but in an older term.
     var found = boxes.filter { _, box in
       logs.isEmpty
-        ? box.isLeader && hasNodePorts
+        ? box.isLeader && capabilities.hasReplicas
         : box.logs.contains { own in
           own.isLeader && !logs.contains { $0.id == own.id && $0.isLeader && $0.term > own.term }
         }
     }.keys.sorted()
-    if model.hasSinglePrimary, let primary = model.primaryNode, boxes[primary] != nil {
+    if let primary = capabilities.primary?.primaryNode, boxes[primary] != nil {
       found = [primary]
     }
     if word == "replica" {
       let others = model.memberNodes.filter { isRunning($0) && !found.contains($0) }
-      found = topology.kind == .sharded ? [] : Array(others.prefix(1))
+      found = capabilities.hasReplicas ? Array(others.prefix(1)) : []
     }
     guard found.count != 1 else { return nodes[found[0]].name }
     let names = found.map { nodes[$0].name }.joined(separator: ", ")
@@ -90,7 +90,8 @@ extension Cluster {
       network.unplugged.insert(node)
     }
     guard network.state(of: node) != .stopped else { return }
-    attempt(on: node) { () throws(EngineError) in try model?.prepareToStop(node, mode) }
+    attempt(on: node) { () throws(EngineError) in try capabilities.faults.prepareToStop(node, mode)
+    }
     keepsPageCache = mode != .power
     defer { keepsPageCache = false }
     try apply(.stop(node))
@@ -115,10 +116,10 @@ extension Cluster {
     guard let model else { return }
     network.unplugged.remove(node)
     try stop(node, .kill)
-    try model.failOverManually(from: node)
+    try capabilities.primary?.failOverManually(from: node)
     advance(atMost: ClusterCommand.settleLimit) {
       present.count == 1 || model.isSettled
-        || model.hasSinglePrimary && model.primaryNode ?? node != node
+        || capabilities.primary?.primaryNode ?? node != node
     }
     try apply(.start(node))
     advance(atMost: ClusterCommand.settleLimit) { model.isSettled }

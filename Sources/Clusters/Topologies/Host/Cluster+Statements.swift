@@ -92,16 +92,16 @@ extension Cluster {
 
   /// Resumes the statements whose waits have ended, and passes on pushes.
   func collectEvents() {
-    model?.collectEvents()
+    capabilities.hosting.collectEvents()
     while let index = conditions.firstIndex(where: { $0.deadline <= network.now || $0.holds() }) {
       let condition = conditions.remove(at: index)
       condition.done(condition.holds())
-      model?.collectEvents()
+      capabilities.hosting.collectEvents()
     }
     while let index = queue.firstIndex(where: { $0.earlier.isFinished }) {
       let next = queue.remove(at: index)
       if !next.pending.isFinished { start(next.pending, on: next.connection) }
-      model?.collectEvents()
+      capabilities.hosting.collectEvents()
     }
   }
 

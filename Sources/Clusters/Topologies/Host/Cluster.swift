@@ -54,14 +54,17 @@ package final class Cluster {
   var hasNodePorts = true
   /// The port that status commands show unless the nodes have real ones.
   var port = 0
-  var model: (any ClusterModel)?
+  var model: (any ClusterModel)? {
+    didSet { capabilities = ClusterCapabilities(of: model, on: self) }
+  }
+  package private(set) lazy var capabilities = ClusterCapabilities(of: nil, on: self)
   var pending: [PendingStatement] = []
   /// Statements that wait for an earlier one of their client, oldest first.
   var queue: [QueuedStatement] = []
   /// Statements that are blocked inside an engine.
   var engineWaits: [EngineWait] = []
   var conditions: [Condition] = []
-  /// The ``ClusterModel/epochs`` of the cluster that this one replaces; empty if there is none.
+  /// The ``LogReplicating/epochs`` of the cluster that this one replaces; empty if there is none.
   package internal(set) var earlierEpochs: [Int] = []
   /// The node that the running statement has told to shut down, once the statement has ended.
   package var requestedStop: (node: Int, mode: StopMode)?
@@ -189,7 +192,7 @@ package final class Cluster {
     default: network.apply(fault)
     }
     if fault == .heal { for node in nodes { node.isCutFromClients = false } }
-    model?.didApply(fault)
+    capabilities.faults.didApply(fault)
   }
 
   func start(_ node: Int) throws(EngineError) {
@@ -204,7 +207,7 @@ package final class Cluster {
   }
 
   private func stop(_ node: Int, because error: EngineError?) throws(EngineError) {
-    let engines = model?.engines(of: node) ?? []
+    let engines = engines(of: node)
     network.apply(.stop(node))
     busyUntil[node] = nil
     nodes[node].detachEngines()
@@ -235,12 +238,12 @@ package final class Cluster {
     network.note("crashes: \(error.message)", at: node)
     faultMemory.boxes[node] = nil
     try? stop(node, because: error)
-    model?.didApply(.stop(node))
+    capabilities.faults.didApply(.stop(node))
   }
 
   func advanceEngines(of node: Int) {
     guard isRunning(node) else { return }
-    do throws(EngineError) { try model?.advanceEngines(of: node) } catch {
+    do throws(EngineError) { try capabilities.hosting.advanceEngines(of: node) } catch {
       network.note("fails: \(error.message)", at: node)
     }
   }

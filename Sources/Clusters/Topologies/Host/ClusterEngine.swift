@@ -26,6 +26,8 @@ package final class ClusterEngine: Engine {
     }
   }
 
+  package var capabilities: ClusterCapabilities { cluster.capabilities }
+
   deinit { cluster.shutDown() }
 
   package func openSession(named name: String) throws(EngineError) -> any Session {
@@ -56,33 +58,36 @@ package final class ClusterEngine: Engine {
   package var nextDeadlineMilliseconds: Int64? {
     let now = cluster.environment.time.nowMilliseconds
     let deadlines = cluster.nodes.filter { cluster.isRunning($0.id) }.flatMap { node in
-      model.engines(of: node.id).compactMap(\.nextDeadlineMilliseconds).map {
+      cluster.engines(of: node.id).compactMap(\.nextDeadlineMilliseconds).map {
         $0 &- (node.nowMilliseconds - now)
       }
     }
     let event = cluster.network.nextDeadlineMilliseconds.map {
       $0 + cluster.pacing.idleMilliseconds
     }
-    return (deadlines + [event, model.ownDeadlineMilliseconds].compactMap { $0 }).min()
+    return (deadlines + [event, capabilities.hosting.ownDeadlineMilliseconds].compactMap { $0 })
+      .min()
   }
 
   package func perform(_ task: MaintenanceTask) throws(EngineError) -> Outcome {
-    try model.perform(task)
+    try capabilities.hosting.perform(task)
   }
 
-  package func flushBuffers() throws(EngineError) { try model.flushBuffers() }
-  package var unsyncedWrites: UnsyncedWrites { model.unsyncedWrites }
+  package func flushBuffers() throws(EngineError) { try capabilities.hosting.flushBuffers() }
+  package var unsyncedWrites: UnsyncedWrites { capabilities.hosting.unsyncedWrites }
   package func close() throws(EngineError) { try model.close() }
   package var recovery: any ViewModel { model.nodesView }
   /// No statements can restore the messages in flight, so a cluster has no exact image.
   package var restoreStatements: [String]? { nil }
-  package var restartFidelity: RestartFidelity { model.survivesRestart ? .complete : .data }
+  package var restartFidelity: RestartFidelity {
+    capabilities.storage?.survivesRestart == true ? .complete : .data
+  }
   package var changeCount: Int? { cluster.changes }
 }
 
 extension ClusterEngine: ReadEffects {
   package var effectsHash: UInt64 {
-    let nodes = model.allEngines.compactMap { ($0 as? any ReadEffects)?.effectsHash }
+    let nodes = cluster.allEngines.compactMap { ($0 as? any ReadEffects)?.effectsHash }
     return StableHash.hash("\(cluster.network.now) \(cluster.network.history.eventCount) \(nodes)")
   }
 }

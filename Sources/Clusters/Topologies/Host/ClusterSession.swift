@@ -208,7 +208,8 @@ final class ClusterSession: Session {
   }
   func why() -> (any ViewModel)? {
     guard let why = connection.why() else { return nil }
-    return engine.model.hasLeader ? why : ReplicatedExplanation(why, hasQuorum: false) ?? why
+    guard cluster.capabilities.replication?.hasLeader == false else { return why }
+    return ReplicatedExplanation(why, hasQuorum: false) ?? why
   }
   func takeNotices() -> [String] {
     connection.takeNotices() + (waitNotice.take().map { [$0] } ?? [])

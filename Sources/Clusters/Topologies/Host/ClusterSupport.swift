@@ -25,7 +25,9 @@ package struct ClusterSupport: Sendable {
 }
 
 /// The replication protocol of one real system. Its nodes are listed in a ``ClusterFile``.
-package protocol FamilyClusterModel: ClusterModel {
+package protocol FamilyClusterModel: ClusterModel, EngineHosting, FaultHandling, LogReplicating,
+  StateSaving
+{
   /// Fills the nodes' disks of a new cluster. No node is running yet.
   /// - Parameter standalone: the files of a single engine; possibly none.
   func load(_ standalone: DiskImage) throws(EngineError)
@@ -113,7 +115,7 @@ extension FamilyClusterModel {
   /// Lets in-flight writes reach the replicas first.
   package func close() throws(EngineError) {
     cluster.wait(atMost: 200 * Ticks.millisecond + cluster.regionAllowance) { false }
-    for engine in allEngines { try engine.close() }
+    for engine in cluster.allEngines { try engine.close() }
   }
 
   package func release() {

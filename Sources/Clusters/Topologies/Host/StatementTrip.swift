@@ -68,7 +68,7 @@ package final class StatementTrip {
   }
 
   var duration: Tick { max(0, (end ?? cluster.network.now) - start - settlingTime) }
-  var logs: [LogCopy] { cluster.model?.logs ?? [] }
+  var logs: [LogCopy] { cluster.capabilities.replication?.logs ?? [] }
 
   /// Leaves out time that the prompt gave to background work. A real client would not wait for it.
   package func exclude(_ duration: Tick, isBeforeRequest: Bool = false) {

@@ -40,7 +40,6 @@ package struct LoadSupport: Sendable {
 extension ClusterEngine {
   /// The value of `:replicas`: up to three in each data center of a ring, and otherwise one.
   package var usualReplicationFactor: Int {
-    guard model is RingCluster else { return 1 }
-    return max(1, min(3, model.memberNodes.count / cluster.topology.ring.dataCenterCount))
+    capabilities.leaderless?.usualReplicationFactor ?? 1
   }
 }

@@ -31,7 +31,7 @@ package final class WriteLedger {
     /// By ``LogTail/id``: the leader with the newest term, among the nodes that are not stopped.
     package private(set) lazy var leaders: [String: (node: Int, tail: LogTail)] = {
       var leaders: [String: (node: Int, tail: LogTail)] = [:]
-      for (node, tail) in model.logs where tail.isLeader {
+      for (node, tail) in model.cluster.capabilities.replication?.logs ?? [] where tail.isLeader {
         if tail.term > leaders[tail.id]?.tail.term ?? -1 { leaders[tail.id] = (node, tail) }
       }
       return leaders
@@ -56,7 +56,7 @@ package final class WriteLedger {
       contains: @escaping (Audit, Int) -> Bool?, syncedEnd: @escaping () -> Int? = { nil }
     ) { (self.contains, self.syncedEnd) = (contains, syncedEnd) }
 
-    /// One of the ``ClusterModel/logs``.
+    /// One of the ``LogReplicating/logs``.
     package convenience init(id: String, leaderTerm: Int, entryTerm: Int) {
       self.init(contains: { audit, position in
         guard let tail = audit.leaders[id]?.tail, tail.term >= leaderTerm else { return nil }

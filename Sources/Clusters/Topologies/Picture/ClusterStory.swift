@@ -63,8 +63,8 @@ package final class ClusterStory {
   deinit { for session in sessions.values { session.disconnect() } }
 
   package var network: ClusterNetwork { engine.cluster.network }
-  package var raft: ProtocolGroup<RaftNode>? { engine.model.raftGroups?.first }
-  package var gossip: Gossiper? { (engine.model as? RingCluster)?.gossip }
+  package var raft: ProtocolGroup<RaftNode>? { engine.capabilities.raft?.raftGroups?.first }
+  package var gossip: Gossiper? { engine.capabilities.leaderless?.failureDetector }
 
   /// Starts taking pictures.
   package func begin() {

@@ -11,7 +11,7 @@ extension LogShippingCluster {
   var sketch: ClusterSketch {
     var sketch = ClusterSketch(
       topology.summary(for: family), conclusion: nodesView.claim?.words, terms: .raft)
-    sketch.terms.acknowledgesPending = topology.kind == .replicas
+    sketch.terms.acknowledgesPending = readsOnFollowers
     for node in memberNodes where raft.state(of: node) != .stopped {
       sketch.boxes[node] = NodeBox(
         role: raft[node].role.words, isLeader: raft[node].isLeader,

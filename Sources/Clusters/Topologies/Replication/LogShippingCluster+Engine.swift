@@ -44,7 +44,7 @@ extension LogShippingCluster {
   // MARK: - Views
 
   var topics: [Topic] {
-    let (name, isRaft) = (family.name, topology.kind == .raft)
+    let (name, isRaft) = (family.name, !readsOnFollowers)
     return [
       Topic(
         "\(name).nodes", "each node's state, role and log position"),

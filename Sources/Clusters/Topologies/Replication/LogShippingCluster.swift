@@ -12,7 +12,7 @@ import Simulation
 /// 3. The environment's disk holds all committed and all acknowledged writes. It is synced, as a
 ///    Raft log is before a node responds, so it survives `\crash`.
 /// 4. A client's session is on one node at a time.
-final class LogShippingCluster: ClusterModel {
+final class LogShippingCluster: ClusterModel, EngineHosting, LogReplicating, RaftBased {
   unowned let cluster: Cluster
   let family: Family
   let replication: ReplicationSupport

@@ -25,7 +25,9 @@ import Simulation
 /// **Source:** DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store", 2007;
 /// Cassandra 4.0, `StorageProxy`. **Differs:** all nodes share one ``placement``, so they never
 /// disagree about the ring. Only their views of which nodes are up can differ.
-package final class RingCluster: ClusterModel {
+package final class RingCluster: ClusterModel, FaultHandling, ShakeConfiguring, StateSaving,
+  ViewCompleting
+{
   /// Cassandra's `write_request_timeout_in_ms` and `read_request_timeout_in_ms`.
   package static let writeTimeout = 2 * Ticks.second
   package static let readTimeout = 5 * Ticks.second

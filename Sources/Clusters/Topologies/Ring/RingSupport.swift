@@ -57,7 +57,7 @@ package protocol RingDatabase: AnyObject {
     -> any RingConnection
   /// Called each second on a running node, after its round of gossip.
   func didGossip(on member: RingMember, in cluster: RingCluster)
-  /// See ``ClusterModel/shakeSettings``.
+  /// See ``ShakeConfiguring/shakeSettings``.
   func shakeSettings(_ cluster: RingCluster) -> [String]
 }
 

@@ -40,7 +40,8 @@ package enum Shake {
     _ budget: StatementBudget
   ) -> [String] {
     func words(_ more: [String]) -> [String] {
-      let all = engine.cluster.topology.settings + engine.model.shakeSettings + more
+      let own: [String] = engine.capabilities.shake?.shakeSettings ?? []
+      let all = engine.cluster.topology.settings + own + more
       let names = all.map { $0.lowercased().prefix { $0 != "=" } + ($0.contains("=") ? "=" : "") }
       return [engine.cluster.family.name]
         + all.indices.filter { names.lastIndex(of: names[$0]) == $0 }.map { all[$0] }

@@ -14,7 +14,7 @@ import Simulation
 /// 2. All files are on the environment's disk, with one name prefix per shard. That disk is what
 ///    survives a crash of the whole cluster.
 /// 3. A prepared transaction keeps its locks until it learns the outcome.
-package final class ShardedCluster: ClusterModel {
+package final class ShardedCluster: ClusterModel, CommandHandling, EngineHosting, FaultHandling {
   /// The client timeout, in simulated time.
   static let clientTimeout = 5 * Ticks.second
   package static let shardSlotCount = 16

@@ -19,12 +19,13 @@ extension ClusterEngine {
     let raft = Topic("\(name).raft", RaftStateViewModel.summary, syntax: "[GROUP]")
     let messages = Topic(
       "\(name).messages", "the messages between the nodes for the last statement")
-    let shared = model.raftGroups == nil ? [messages] : [raft, messages]
+    let shared = capabilities.raft?.raftGroups == nil ? [messages] : [raft, messages]
     return undefined([picture, nodes]) + own + undefined(shared + NodeViews.topics(of: anyEngine))
   }
 
   package func arguments(of topic: String, after words: [String]) -> [String] {
-    model.arguments(of: topic, after: words) ?? anyEngine?.arguments(of: topic, after: words) ?? []
+    capabilities.completion?.arguments(of: topic, after: words) ?? anyEngine?.arguments(
+      of: topic, after: words) ?? []
   }
 
   /// A single-node view shows the node in its last argument, `@n2`, or else the default node.
@@ -47,7 +48,7 @@ extension ClusterEngine {
 
   /// - Parameter name: a group's name or its last words; empty for the first group.
   private func raftView(of name: String) throws(EngineError) -> any ViewModel {
-    let groups = model.raftGroups ?? []
+    let groups = capabilities.raft?.raftGroups ?? []
     if let group = groups.first(where: { name.isEmpty || " \($0.name)".hasSuffix(" " + name) }) {
       return RaftStateViewModel(group, in: cluster)
     }

@@ -26,10 +26,10 @@ struct ClusterRestartTests {
   func `a healthy cluster continues from its files`(topology: String, lines: [String]) throws {
     let disk = MemoryDisk()
     let original = try Self.bench(topology, disk, after: lines)
-    #expect(original.model?.survivesRestart == true)
+    #expect(original.capabilities?.storage?.survivesRestart == true)
     let copy = try ClusterBench(sqlFamily, topology, disk: MemoryDisk(try disk.image()))
-    #expect(copy.model?.survivesRestart == true)
-    #expect(copy.model?.primaryNode == original.model?.primaryNode)
+    #expect(copy.capabilities?.storage?.survivesRestart == true)
+    #expect(copy.capabilities?.primary?.primaryNode == original.capabilities?.primary?.primaryNode)
     for line in ["INSERT INTO t DEFAULT VALUES;", "n3: TABLE t;", "SHOW synchronous_commit;"] {
       #expect(copy.run(line) == original.run(line))
     }
@@ -43,6 +43,6 @@ struct ClusterRestartTests {
   ])
   func `state that is not in the files does not survive a restart`(lines: [String]) throws {
     let bench = try Self.bench("cluster", MemoryDisk(), after: lines)
-    #expect(bench.model?.survivesRestart == false)
+    #expect(bench.capabilities?.storage?.survivesRestart == false)
   }
 }

@@ -11,7 +11,7 @@ import Topologies
 ///
 /// The shells run in a ``ClientEngine`` outside all nodes, so a session keeps its variables across
 /// a failover. With shards, every node also runs a `mongos` router.
-final class DocumentCluster: FamilyClusterModel {
+final class DocumentCluster: FamilyClusterModel, PrimaryBased {
   unowned let cluster: Cluster
   let settings: DocumentClusterSettings
   /// The members that are running or paused, by node.

@@ -13,7 +13,7 @@ import Topologies
 ///
 /// **Source:** Neo4j 5 Operations Manual, "Clustering".
 /// **Differs:** there is no `system` database. Every server has the list of servers.
-final class GraphCluster: FamilyClusterModel {
+final class GraphCluster: FamilyClusterModel, PrimaryBased, RaftBased {
   private static let electionTime = 20 * Ticks.millisecond
 
   unowned let cluster: Cluster

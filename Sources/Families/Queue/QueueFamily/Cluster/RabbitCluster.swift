@@ -16,7 +16,7 @@ import Topologies
 /// 3. A quorum queue has at most one leader in a term.
 ///
 /// **Source:** RabbitMQ 3.10: Clustering Guide, Quorum Queues, Clustering and Network Partitions.
-final class RabbitCluster: FamilyClusterModel {
+final class RabbitCluster: FamilyClusterModel, RaftBased {
   unowned let cluster: Cluster
   let pausesMinority: Bool
   private let electionTimeout: Tick

@@ -14,7 +14,7 @@ import Topologies
 ///
 /// **Source:** PostgreSQL 15, manual, chapter 27 "High Availability, Load Balancing, and
 /// Replication".
-final class StreamingCluster: FamilyClusterModel {
+final class StreamingCluster: FamilyClusterModel, PrimaryBased, ShakeConfiguring {
   static let port = 5432
 
   /// The transactions that a node discarded when it rejoined.

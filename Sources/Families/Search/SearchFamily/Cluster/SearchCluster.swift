@@ -15,7 +15,7 @@ import Topologies
 ///
 /// **Source:** Elasticsearch 7.10, "Reading and writing documents" and "Discovery and cluster
 /// formation". Differs: the masters run Raft instead of Elasticsearch's similar protocol.
-final class SearchCluster: FamilyClusterModel {
+final class SearchCluster: FamilyClusterModel, RaftBased {
   static let initialStateName = "initial-state"
 
   unowned let cluster: Cluster

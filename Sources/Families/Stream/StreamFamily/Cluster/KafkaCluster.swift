@@ -15,7 +15,7 @@ import Topologies
 /// | `metadata-…` | the Raft log of ``MetadataRecord``s |
 /// | `incarnation` | how often the node has started, in decimal digits |
 /// | `replication-offset-checkpoint` | the high watermarks |
-final class KafkaCluster: FamilyClusterModel {
+final class KafkaCluster: FamilyClusterModel, RaftBased {
   static let seedName = "bootstrap.checkpoint"
   /// `default.api.timeout.ms` and `max.block.ms`: how long a client retries.
   static let clientTimeout = 60 * Ticks.second

@@ -7,7 +7,7 @@ import Topologies
 ///
 /// Each running node has a ``RedisServer``. The members that inspect all servers are for views and
 /// for clients that name no node. The servers themselves communicate only by messages.
-final class RedisDeployment: FamilyClusterModel {
+final class RedisDeployment: FamilyClusterModel, PrimaryBased {
   unowned let cluster: Cluster
   let network: ClusterNetwork
   let options: RedisOptions
