@@ -24,7 +24,6 @@ extension FaultConsole {
   func disk(_ words: [Substring]) throws(EngineError) -> Outcome {
     let usage = EngineError.cluster("usage: \\disk NODE full | size SIZE | slow TIME | wipe | ok")
     guard words.count > 1 else { throw usage }
-    try requireMachines(for: "\\disk")
     let node = try cluster.node(named: words[0])
     let state: String
     switch (words[1], words.count) {
@@ -58,7 +57,6 @@ extension FaultConsole {
 
   /// A partition in which `clients` is one of the endpoints.
   func partitionClients(_ words: ArraySlice<Substring>) throws(EngineError) -> Outcome {
-    try requireMachines(for: "a partition of clients")
     guard words.count(where: { $0 == "clients" }) == 1, !words.contains(">") else {
       throw .cluster("usage: \\partition clients n2 n3 | n1")
     }
@@ -78,12 +76,5 @@ extension FaultConsole {
       let sides = groups.map { $0.filter { $0 != clients } }.filter { !$0.isEmpty }
       if sides.count > 1 { try cluster.apply(.partition(sides)) }
     }
-  }
-
-  private func requireMachines(for subject: String) throws(EngineError) {
-    guard !cluster.hasNodePorts else { return }
-    throw .cluster(
-      "\(subject) is not supported in this topology",
-      hint: "Use `\\topology \(cluster.family.name) cluster`.")
   }
 }

@@ -23,6 +23,8 @@ package final class ProtocolGroup<Node: NodeLogic> {
   package var didStep: (_ node: Int, [Changes.Reply]) -> Void = { _, _ in }
   /// Stores a step's records, and returns whether it could. If nil, the group keeps them in memory.
   var store: ((_ node: Int, Changes) -> Bool)?
+  /// Called before the group keeps a step's records in memory. False discards the step.
+  package var willStore: ((_ node: Int) -> Bool)?
   var label: (Node.Message) -> String = { Node.summary(for: $0) }
   let network: ClusterNetwork
   private let makeNode: (Int) -> Node
@@ -72,6 +74,7 @@ package final class ProtocolGroup<Node: NodeLogic> {
     if let store {
       guard store(node, effects) else { return }
     } else {
+      guard effects.records.isEmpty || willStore?(node) != false else { return }
       if effects.replacesLog { member.records = [] }
       member.records += effects.records
     }

@@ -107,8 +107,8 @@ final class ClusterSession: Session {
 
   private func execute(_ statement: ClientStatement) throws(EngineError) -> Outcome {
     (lastTrip, waitNotice) = (nil, nil)
-    if !client.isDriver, cluster.hasNodePorts {
-      if let command = nodeCommand(for: statement) {
+    if !client.isDriver {
+      if cluster.hasNodePorts, let command = nodeCommand(for: statement) {
         return try FaultConsole(engine).execute(command)
       }
       try requireReachableNode()
@@ -128,14 +128,13 @@ final class ClusterSession: Session {
       .replacing("NODE", with: "n\((client.node ?? engine.model.defaultNode) + 1)")
   }
 
-  /// A driver's packets are held at the port instead, so that its own timeouts apply.
+  /// A driver's packets are held at the port instead, so that its own timeouts apply. Behind a
+  /// single port, the model checks the nodes that it chooses.
   func requireReachableNode() throws(EngineError) {
-    guard cluster.nodes.contains(where: \.isCutFromClients) else { return }
-    let node = cluster.nodes[client.node ?? engine.model.defaultNode]
-    guard node.isCutFromClients else { return }
-    throw EngineError(
-      "timeout", .conflict, "the connection to \(node.name) timed out",
-      hint: "It is cut off from the clients. Name another node, or use \\settle or \\heal.")
+    guard cluster.hasNodePorts || client.node != nil,
+      cluster.nodes.contains(where: \.isCutFromClients)
+    else { return }
+    try cluster.nodes[client.node ?? engine.model.defaultNode].requireLinkToClients()
   }
 
   private func perform(_ statement: ClientStatement) throws(EngineError) -> Outcome {

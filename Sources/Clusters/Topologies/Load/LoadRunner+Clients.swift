@@ -135,7 +135,7 @@ extension LoadRunner {
       return ledger.observe(engine, writtenFor: receipt)
     }
     do throws(EngineError) {
-      if clusterEngine.cluster.hasNodePorts { try remote.requireReachableNode() }
+      try remote.requireReachableNode()
     } catch { return finish(client, .failure(error)) }
     ledger.nextReceipt = receipt
     remote.submit(ClientStatement(text)) { [weak self, weak client] result in

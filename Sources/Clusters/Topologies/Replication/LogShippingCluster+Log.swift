@@ -33,7 +33,7 @@ extension LogShippingCluster {
     committed.discard(upTo: min(persisted.index, max(everywhere, steps.releasedIndex)))
   }
 
-  private func applyLog(_ node: Int, to index: Int) {
+  func applyLog(_ node: Int, to index: Int) {
     let machine = machines[node]
     copyDiskIfTooStale(node)
     while machine.appliedIndex < index {

@@ -48,6 +48,7 @@ final class LogShippingCluster: ClusterModel, EngineHosting, LogReplicating, Raf
       didStep(node)
       for reply in replies { requests.removeValue(forKey: reply.request)?(reply.result) }
     }
+    raft.willStore = { [unowned self] in writeLog(of: $0) }
     network.links.latency = .uniform(Ticks.millisecond, 3 * Ticks.millisecond)
     (cluster.pacing, cluster.hasNodePorts) = (.stepwise, false)
     cluster.pacing.playsSlowly = options.electionTimeout.lowerBound < Ticks.second

@@ -68,6 +68,7 @@ final class LogShippingConnection: ClusterConnection {
         guard self.raft[leader].isLeader else {
           return self.withLeader(for: pending, knownTo: node, work)
         }
+        if pending.client.node == nil { try self.cluster.nodes[leader].requireLinkToClients() }
         try work(leader)
       }
     }

@@ -99,6 +99,7 @@ extension LogShippingCluster {
     running.pendingOperations = []
     cluster.changes += 1
     submit(.step(number), at: leader)
+    guard raft.state(of: leader) != .stopped else { throw Self.diskFull }
     guard raft[leader].log.lastIndex >= index else {
       // A leader that is leaving the cluster appends nothing more.
       dropEngine(leader)

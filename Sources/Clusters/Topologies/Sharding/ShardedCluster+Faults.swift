@@ -77,6 +77,29 @@ extension ShardedCluster {
     _ = shards[node].disk.takeOperations()
   }
 
+  /// A shard has no replica, so its rows are gone for good. It keeps the definitions and the
+  /// unsharded tables, which an operator would restore.
+  package func wipe(_ node: Int) throws(EngineError) {
+    guard shards[node].status == .serving else { return }
+    guard shards[node].prepared.isEmpty else {
+      throw .cluster(
+        "n\(node + 1) is stopped but not wiped, because it has a prepared transaction",
+        hint: "Use \\start and \\settle to end the transaction first.")
+    }
+    try cluster.start(node)
+    let original = map
+    map.moveAll(of: node, to: Self.shardSlotCount)
+    let removal = Result { () throws(EngineError) in
+      try router.removeForeignRows(at: node, of: self)
+    }
+    map = original
+    try cluster.stop(node, .kill)
+    _ = try removal.get()
+  }
+
+  /// How long a shard's disk still needs for a sync, which delays the shard's responses.
+  func syncDelay(of node: Int) -> Tick { max(0, network.sync(on: node).end - network.now) }
+
   /// Adds a shard by splitting the busiest one.
   package func join() throws(EngineError) {
     let source = serving.max { (load.count(of: $0), $1) < (load.count(of: $1), $0) } ?? 0

@@ -21,6 +21,11 @@ extension ShardedCluster {
       round.delay = max(0, end - network.now)
     }
     client.rounds.append(round)
+    defer {
+      if let delay = nodes.map(syncDelay).max(), delay > 0 {
+        client.rounds.append(Round(delay: delay))
+      }
+    }
     return nodes.sorted().map { node in
       load.recordRequest(to: node)
       client.route.visits.append(.init(node: node, words: words))

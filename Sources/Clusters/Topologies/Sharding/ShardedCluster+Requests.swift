@@ -40,9 +40,11 @@ extension ShardedCluster {
         if network.state(of: node) == .paused { drive(until: network.now + Self.clientTimeout) }
         responses.append((node, .success(try work(node))))
       } catch { responses.append((node, .failure(error))) }
+      if syncDelay(of: node) > 0 { trip?.diskWait = (node, syncDelay(of: node)) }
       let back = latency(from: client.node, to: node)
       trip?.visit(node, at: start, travelTime: time - start + back)
-      end = max(end, network.now + cluster.enqueue(on: node, for: trip) + back)
+      end = max(
+        end, network.now + cluster.enqueue(on: node, for: trip) + syncDelay(of: node) + back)
     }
     drive(until: end)
     return responses.sorted { $0.node < $1.node }

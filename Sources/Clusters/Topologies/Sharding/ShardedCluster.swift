@@ -152,9 +152,9 @@ package final class ShardedCluster: ClusterModel, CommandHandling, EngineHosting
 
   /// The first running shard, which handles statements that need no sharded rows.
   package func homeShard() throws(EngineError) -> Int {
-    let home = serving.first {
-      shards[$0].running != nil && network.state(of: $0) == .running
-    }
+    func isUp(_ node: Int) -> Bool { shards[node].running != nil && cluster.isRunning(node) }
+    let home =
+      serving.first { isUp($0) && cluster.nodes[$0].isReachable } ?? serving.first(where: isUp)
     guard let home else { throw ReplicationErrors.down(0) }
     return home
   }
@@ -166,6 +166,8 @@ package final class ShardedCluster: ClusterModel, CommandHandling, EngineHosting
     guard let running = shards[node].running, network.state(of: node) == .running else {
       throw ReplicationErrors.down(node)
     }
+    // The router is on the clients' side of a partition.
+    if isExecuting { try cluster.nodes[node].requireLinkToClients() }
     set(running.clock, of: node)
     return running
   }

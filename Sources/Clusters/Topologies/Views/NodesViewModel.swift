@@ -39,11 +39,12 @@ struct NodesViewModel: ViewModel {
     electionSeconds = 2 * raft[0].options.electionTimeout.upperBound / Ticks.second + 1
     rows = present.map { number in
       let (node, state) = (raft[number], raft.state(of: number))
+      let clients: [String] = cluster.nodes[number].isCutFromClients ? ["clients"] : []
       return Row(
         name: "n\(number + 1)", state: "\(state)", role: state == .running ? node.role.words : "-",
         term: node.currentTerm, lastIndex: node.log.lastIndex, commitIndex: node.commitIndex,
         cutOff: present.filter { $0 != number && !network.areLinked(number, $0) }
-          .map { "n\($0 + 1)" },
+          .map { "n\($0 + 1)" } + clients,
         clockErrorMilliseconds: Int(network.skewMicroseconds(of: number) / 1000))
     }
     let newest = present.map { raft[$0] }.max { $0.lastApplied < $1.lastApplied }
