@@ -41,7 +41,10 @@ extension EngineHost {
     let restoreEngine = interleaving?.setAsideStatement(of: hosted.session)
     let changeCount = interleaving?.changeCount ?? 0
     let digest = configuration.budget.writeDigest
+    let scope = strictness.scope
+    endOperation()
     return { [self] in
+      beginOperation(for: scope)
       pausedSessions.removeAll { $0 === hosted }
       let othersChangeCount = (interleaving?.changeCount ?? 0) - changeCount
       hosted.othersChangeCount += othersChangeCount

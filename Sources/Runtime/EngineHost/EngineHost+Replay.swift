@@ -46,7 +46,13 @@ extension EngineHost {
   ) throws(EngineError) {
     let segment = source.segments[start.segment]
     var (position, parameters) = (start, Parameters.none)
+    beginOperation()
+    // The warnings were shown when the statements first ran.
+    defer { beginOperation() }
     while var event = source.event(at: position) {
+      let check = segment.checks[position.event]
+      strictness.isEnabled = check.isStrict
+      strictness.discardWarnings()
       let hash = skipsSlowQueries ? segment.slowQueries[position.event] : nil
       if hash != nil { event.wasInterrupted = true }
       clock.nowMilliseconds &+= event.elapsedMilliseconds
@@ -59,7 +65,6 @@ extension EngineHost {
         try replay(event, parameters, segment.elapsedTimes[position.event])
         parameters = .none
       }
-      let check = segment.checks[position.event]
       guard check.accepts(journal.digest ?? 0),
         hash == nil
           || hash
@@ -71,6 +76,8 @@ extension EngineHost {
   }
 
   private func runRestoreStatements(_ segment: UndoHistory.Segment) throws(EngineError) {
+    let scope = exchange(&strictness.scope, with: .exempt)
+    defer { strictness.scope = scope }
     if !segment.engineStatements.isEmpty {
       let session = try engine.openSession(named: "preamble")
       for statement in segment.engineStatements { _ = try session.execute(statement) }
@@ -90,6 +97,8 @@ extension EngineHost {
 
   /// Skips a session that the engine refuses, such as one on a node that has left its cluster.
   func restoreIfAccepted(_ saved: UndoHistory.RestorableSession) {
+    let scope = exchange(&strictness.scope, with: .exempt)
+    defer { strictness.scope = scope }
     if (try? restore(saved)) == nil { existingSession(named: saved.name).map(remove) }
   }
 

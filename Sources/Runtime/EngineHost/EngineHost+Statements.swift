@@ -9,6 +9,7 @@ extension EngineHost {
     if stepAwaitingImage != nil, !hosted.client.isDriver { takeImageBeforeStep() }
     let (engine, words) = (engine, submission.storedWords)
     beginStatement(in: hosted)
+    defer { endOperation() }
     if let words {
       configuration.budget.statement.set(words: words)
       hosted.hasChangedData = false
@@ -17,7 +18,11 @@ extension EngineHost {
       configuration.budget.statement.set(text.span)
     }
     hosted.isOverlapping = isBusy
-    if !isBusy { try engine.advance() }
+    if !isBusy {
+      strictness.scope = .background
+      try engine.advance()
+      strictness.scope = .session(hosted.name)
+    }
     let changes = changeCountExcludingOthers(of: hosted)
     do throws(EngineError) {
       let outcome = try executeAndRecord(submission, storedAs: words, in: hosted)
@@ -41,6 +46,7 @@ extension EngineHost {
 
   private func beginStatement(in hosted: HostedSession) {
     configuration.clock.set(clock)
+    beginOperation(for: .session(hosted.name))
     hosted.interrupt.begin()
     memoryStopCount = configuration.budget.memoryStopCount
   }
@@ -108,6 +114,7 @@ extension EngineHost {
   /// Continues an unblocked statement. For `\undo`, it belongs to the step that unblocked it.
   package func continueStatement(of hosted: HostedSession) {
     beginStatement(in: hosted)
+    defer { endOperation() }
     hosted.isOverlapping = isBusy
     let changes = changeCountExcludingOthers(of: hosted)
     beginMeasuring(for: hosted)
@@ -131,6 +138,7 @@ extension EngineHost {
     pipeline input: Span<UInt8>, in hosted: HostedSession, into results: inout PipelineResults
   ) {
     beginStatement(in: hosted)
+    defer { endOperation() }
     defer { hosted.interrupt.end() }
     configuration.budget.statement.set(input)
     let digest = configuration.budget.writeDigest
@@ -138,7 +146,8 @@ extension EngineHost {
     try? hosted.session.execute(pipeline: input, into: &results)
     guard !results.statements.isEmpty else { return }
     journal.record(
-      results.statements, of: input, session: hosted.journalNumber, configuration.steps, clock)
+      results.statements, of: input, by: origin(hosted.journalNumber, isStep: false),
+      configuration.steps)
     let written = configuration.budget.writeDigest &- digest
     // The writes of a failed statement cannot be told from those before it.
     if results.error != nil, written != 0 { journal.digest = nil }

@@ -18,6 +18,7 @@ extension Workbench {
       options: options)
     // The copied journals continue the same step numbering.
     copy.steps = steps.copied()
+    (copy.strictMode.isOn, copy.strictMode.isSilent) = (strictMode.isOn, strictMode.isSilent)
     copy.addedSamples = addedSamples
     var snapshot = try snapshot(taking: snapshotForCopy)
     snapshot.clockMovedMilliseconds = 0

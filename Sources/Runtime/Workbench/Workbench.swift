@@ -48,6 +48,7 @@ public final class Workbench {
   public let clock: WorkbenchClock
   /// The resource limits for each statement, in every family.
   public let budget: StatementBudget
+  public let strictMode = StrictMode()
   package let options: Options
   package var callDepthMax: Int { options.callDepthMax }
   let routing: RoutingTable
@@ -232,6 +233,7 @@ public final class Workbench {
       journalDisabledReason: options.keepsJournal ? nil : "this mode has no undo history",
       callDepthMax: options.callDepthMax)
     configuration.resumesWaits = options.servesClients
+    configuration.strictMode = strictMode
     configuration.makeLoad = { [budget, seed = options.seed] engine, clock, saved in
       LoadRunner(engine, clock: clock, budget: budget, seed: seed, saved: saved)
     }
@@ -308,6 +310,12 @@ public final class Workbench {
   }
 
   // Running statements.
+
+  /// Switches strict mode once no statement is paused, because a statement replays in one mode.
+  package func setStrictMode(_ isOn: Bool) throws(EngineError) {
+    try waitForStatements()
+    (strictMode.isOn, strictMode.isSilent, budget.strictness.isEnabled) = (isOn, false, isOn)
+  }
 
   /// Runs a statement of the prompt, a script or the pipe protocol.
   public func execute(_ submission: Submission, in hosted: HostedSession) throws(EngineError)

@@ -24,7 +24,10 @@ public struct Family: Sendable {
     self.system = system
     self.summary = summary
     self.manual = manual
-    self.open = open
+    self.open = { (environment) throws(EngineError) in
+      try environment.strictness.run(in: .exempt) { () throws(EngineError) in try open(environment)
+      }
+    }
   }
 
   public var name: String { names.name }

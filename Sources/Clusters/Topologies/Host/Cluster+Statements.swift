@@ -19,6 +19,8 @@ extension Cluster {
       pending.timeout = 0
       return queue.append((pending, connection, earlier))
     }
+    let scope = exchange(&strictness.scope, with: .session(pending.client.name))
+    defer { strictness.scope = scope }
     do throws(EngineError) { try connection.execute(pending) } catch { pending.fail(error) }
   }
 
@@ -31,6 +33,8 @@ extension Cluster {
   ) {
     func run() {
       guard !statement.isFinished else { return }
+      let scope = exchange(&strictness.scope, with: .session(statement.client.name))
+      defer { strictness.scope = scope }
       statement.recordWrites {
         do throws(EngineError) { try work() } catch { statement.fail(error) }
       }
@@ -55,7 +59,9 @@ extension Cluster {
     of engine: any Engine, done: @escaping Completion<Outcome>
   ) {
     let result = interruptibly { () throws(EngineError) in
-      try engine.advance()
+      try strictness.run(in: .background) { () throws(EngineError) in try engine.advance() }
+      let scope = exchange(&strictness.scope, with: .session(pending.client.name))
+      defer { strictness.scope = scope }
       return try fetched(try (statement ?? pending.statement).run(in: session)).get()
     }
     guard case .success(.blocked(let other)) = result else { return uninterrupted { done(result) } }
@@ -146,6 +152,12 @@ extension Cluster {
   /// - Returns: whether the condition holds.
   @discardableResult
   package func wait(atMost duration: Tick, until isDone: () -> Bool) -> Bool {
+    // A message does not say whose statement it serves, which matters if several are in flight.
+    let scope = strictness.scope
+    defer { strictness.scope = scope }
+    if scope != .exempt, load?.isRunning == true || pending.count(where: { !$0.isFinished }) > 1 {
+      strictness.scope = .background
+    }
     uninterrupted {
       network.wait(atMost: duration) {
         collectEvents()

@@ -137,6 +137,7 @@ package final class Cluster {
 
   /// The limits of a statement.
   package var budget: StatementBudget { environment.budget }
+  var strictness: Strictness { environment.strictness }
 
   /// An environment for an engine on a node. Each one has a different seed, so that no two engines
   /// generate the same IDs.
@@ -196,6 +197,8 @@ package final class Cluster {
   }
 
   func start(_ node: Int) throws(EngineError) {
+    let scope = exchange(&strictness.scope, with: .exempt)
+    defer { strictness.scope = scope }
     nodes[node].hasPower = true
     network.unplugged.remove(node)
     network.apply(.start(node))
@@ -226,6 +229,8 @@ package final class Cluster {
   package func attempt<Value>(on node: Int, _ work: () throws(EngineError) -> Value) -> Value? {
     let wasDeferred = environment.interrupt.setDeferred(true)
     defer { environment.interrupt.setDeferred(wasDeferred) }
+    let scope = exchange(&strictness.scope, with: .exempt)
+    defer { strictness.scope = scope }
     do throws(EngineError) { return try work() } catch {
       crash(node, because: error)
       return nil
@@ -243,6 +248,8 @@ package final class Cluster {
 
   func advanceEngines(of node: Int) {
     guard isRunning(node) else { return }
+    let scope = exchange(&strictness.scope, with: .background)
+    defer { strictness.scope = scope }
     do throws(EngineError) { try capabilities.hosting.advanceEngines(of: node) } catch {
       network.note("fails: \(error.message)", at: node)
     }

@@ -10,6 +10,8 @@ package final class ClusterEngine: Engine {
 
   init(_ cluster: Cluster, _ makeModel: Topology.ModelFactory) throws(EngineError) {
     self.cluster = cluster
+    let scope = exchange(&cluster.strictness.scope, with: .exempt)
+    defer { cluster.strictness.scope = scope }
     do throws(EngineError) {
       model = try cluster.uninterrupted { () throws(EngineError) in
         let model = try makeModel(cluster)

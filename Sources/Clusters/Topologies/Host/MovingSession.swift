@@ -7,11 +7,13 @@ package final class MovingSession {
   package private(set) var session: any Session
   package private(set) var engine: any Engine
   private let support: ReplicationSupport
+  private let strictness: Strictness
 
   package init(_ client: ClientIdentity, in engine: any Engine, of cluster: Cluster)
     throws(EngineError)
   {
     (self.engine, support) = (engine, cluster.family.replication)
+    strictness = cluster.strictness
     session = try engine.openSession(named: client.name)
   }
 
@@ -25,6 +27,8 @@ package final class MovingSession {
     }
     let (restoreStatements, state) = (session.restoreStatements, session.savedState)
     let moved = try target.openSession(named: session.name)
+    let scope = exchange(&strictness.scope, with: .exempt)
+    defer { strictness.scope = scope }
     // A replica may not yet have the object that a setting names.
     for statement in restoreStatements ?? [] { _ = try? moved.execute(statement) }
     if restoreStatements != nil, !state.isEmpty { try? moved.restore(state) }

@@ -14,6 +14,7 @@ package final class Waiter {
   private struct Context {
     var activity: Activity?
     var defersInterrupts: Bool
+    var scope = Strictness.Scope.background
   }
 
   private let cluster: Cluster
@@ -35,6 +36,7 @@ package final class Waiter {
     done: @escaping Completion<Value>
   ) {
     otherContext.activity = cluster.network.activity
+    otherContext.scope = pending.map { .session($0.client.name) } ?? cluster.strictness.scope
     pending?.waiter = self
     fiber.start { [self] in
       swapContexts()
@@ -109,6 +111,7 @@ package final class Waiter {
   }
 
   private func swapContexts() {
+    swap(&cluster.strictness.scope, &otherContext.scope)
     swap(&cluster.network.activity, &otherContext.activity)
     otherContext.defersInterrupts = cluster.budget.interrupt.setDeferred(
       otherContext.defersInterrupts)

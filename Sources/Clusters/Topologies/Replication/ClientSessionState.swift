@@ -56,6 +56,8 @@ extension LogShippingCluster {
     }
     let session = try running.engine.openSession(named: name)
     do throws(EngineError) {
+      let scope = exchange(&cluster.strictness.scope, with: .exempt)
+      defer { cluster.strictness.scope = scope }
       for statement in setup?.restoreStatements ?? inherited ?? [] {
         _ = try session.execute(statement)
       }

@@ -98,6 +98,8 @@ extension ShardedCluster {
     if let session = running.sessions[client.name] { return session }
     let session = try running.engine.openSession(named: client.name)
     running.sessions[client.name] = session
+    let scope = exchange(&cluster.strictness.scope, with: .exempt)
+    defer { cluster.strictness.scope = scope }
     for setting in client.settings { _ = try setting.statement.run(in: session) }
     return session
   }

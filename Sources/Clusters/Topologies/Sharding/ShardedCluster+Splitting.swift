@@ -233,7 +233,9 @@ extension ShardedCluster {
   private func completeMerge(_ split: ShardSplit) throws(EngineError) {
     try saveState()
     do throws(EngineError) {
-      try router.addRows(of: split.source, to: split.target, of: self)
+      try cluster.strictness.run(in: .exempt) { () throws(EngineError) in
+        try router.addRows(of: split.source, to: split.target, of: self)
+      }
       // Make the rows durable on the target before the source is removed.
       _ = try running(at: split.target).engine.perform(.checkpoint)
       try flush(split.target)

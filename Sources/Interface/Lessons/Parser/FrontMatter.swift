@@ -4,7 +4,7 @@ import EngineAPI
 struct FrontMatter {
   private static let keys = [
     "lesson", "title", "families", "topics", "part", "needs", "minutes", "seed", "kind", "replaces",
-    "values",
+    "values", "strict",
   ]
 
   private(set) var values: [(key: String, value: String, line: Int)] = []

@@ -38,6 +38,14 @@ extension Console {
     _ events: [HostEvent], beside current: HostedSession?, to output: (any TextOutput)? = nil
   ) {
     if !workbench.servers.isEmpty { showServerNotices(to: output) }
+    for host in workbench.openHosts where host.hasWarnings {
+      let warnings = host.takeWarnings(beside: current)
+      if let output {
+        printer.errorRenderer.render(noticesOf: .tag("", notices: warnings), to: output)
+      } else {
+        printer.warn(warnings)
+      }
+    }
     guard !events.isEmpty else { return }
     let output = output ?? printer.target
     for event in events {

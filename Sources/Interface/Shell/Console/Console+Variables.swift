@@ -59,6 +59,7 @@ extension Console {
 
   /// Sets or deletes a variable, and applies it if it is a setting.
   func set(variable name: String, to text: String?) throws(EngineError) {
+    if name == "STRICT" { try setStrictMode(to: text) }
     guard ["AUTOCOMMIT", "ON_ERROR_STOP", "ON_ERROR_ROLLBACK"].contains(name) else {
       return script.variables[name] = text
     }
@@ -72,6 +73,12 @@ extension Console {
       _ = try workbench.execute(statement.span, in: try workbench.currentSession())
     }
     script.variables[name] = value
+  }
+
+  /// Any other value stays an ordinary variable, which a script may have used under this name.
+  private func setStrictMode(to text: String?) throws(EngineError) {
+    if let isOn = Variables.isOn(text) { return try workbench.setStrictMode(isOn) }
+    printer.warn([.warning("strict mode is unchanged, because STRICT is neither on nor off")])
   }
 
   // ON_ERROR_ROLLBACK. **Source:** PostgreSQL 15, `SendQuery` in psql's `common.c`.

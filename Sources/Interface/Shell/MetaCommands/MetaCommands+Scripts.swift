@@ -68,6 +68,8 @@ extension MetaCommand {
           + "value. Use `:{name}` when the name is directly followed by letters. Loupe does "
           + "not substitute variables that are undefined or that appear inside quotes.",
         "In sql, strings and variables are joined without spaces, as in psql.",
+        "`\\set STRICT on` turns on strict mode, in which a request that the real system refuses "
+          + "fails instead of running with a warning. LOUPE_STRICT=1 does the same at startup.",
       ],
       examples: [.init("\\set key user:1", "GET :key now reads user:1")], argument: .variable
     ) { (call) throws(EngineError) in

@@ -34,6 +34,12 @@ public struct Variables {
     !text.isEmpty && text.utf8.allSatisfy(isInName)
   }
 
+  /// Reads the value of a switch, which is on if it is empty and off if it is not set.
+  /// - Returns: nil if it is not a Boolean.
+  public static func isOn(_ value: String?) -> Bool? {
+    Conditions.boolean(of: value == "" ? "on" : value ?? "off")
+  }
+
   private static func isInName(_ byte: UInt8) -> Bool { ASCII.isWord(byte) || byte >= 0x80 }
 
   /// A use of a variable that is set.

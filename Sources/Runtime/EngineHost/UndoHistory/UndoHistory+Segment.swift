@@ -69,7 +69,7 @@ extension UndoHistory.Segment {
     count: Int? = nil
   ) {
     offsets.append(UInt32(bytes.count))
-    checks.append(UndoHistory.Check())
+    checks.append(UndoHistory.Check(isStrict: origin.isStrict))
     bytes.append(atMost: Self.headerSizeBytesMax) { head in
       head.put(
         head: kind.rawValue | (isStep ? UndoHistory.stepFlag : 0), session: origin.session,
@@ -89,11 +89,11 @@ extension UndoHistory.Segment {
   }
 
   mutating func append(
-    _ statements: [PipelineResults.Statement], of input: Span<UInt8>, session: Int,
+    _ statements: [PipelineResults.Statement], of input: Span<UInt8>, by origin: UndoHistory.Origin,
     _ steps: StepNumbers, elapsedMilliseconds: Int64
   ) {
     let room = statements.count * Self.headerSizeBytesMax + (statements.last?.end ?? 0)
-    let base = bytes.count
+    let (base, session) = (bytes.count, origin.session)
     input.withUnsafeBytes { input in
       ByteWriter.with(capacity: room) { events in
         var start = 0
@@ -112,7 +112,7 @@ extension UndoHistory.Segment {
         bytes.append(contentsOf: events.written)
       }
     }
-    checks += repeatElement(UndoHistory.Check(), count: statements.count)
+    checks += repeatElement(UndoHistory.Check(isStrict: origin.isStrict), count: statements.count)
     newestStep = steps.last
   }
 

@@ -81,6 +81,7 @@ public struct UndoHistory {
     var step: UInt64
     var clock: StatementClock
     var isStep = true
+    var isStrict = false
   }
 
   public internal(set) var segments: [Segment] = []
@@ -211,14 +212,14 @@ public struct UndoHistory {
 
   /// Records the statements of a pipeline, each as a step.
   mutating func record(
-    _ statements: [PipelineResults.Statement], of input: Span<UInt8>, session: Int,
-    _ steps: StepNumbers, _ clock: StatementClock
+    _ statements: [PipelineResults.Statement], of input: Span<UInt8>, by origin: Origin,
+    _ steps: StepNumbers
   ) {
     let last = segments.count - 1
     guard last >= 0, !isPaused else { return statements.forEach { _ in _ = steps.next() } }
-    let passed = advanceTime(to: clock)
+    let passed = advanceTime(to: origin.clock)
     segments[last].append(
-      statements, of: input, session: session, steps, elapsedMilliseconds: passed)
+      statements, of: input, by: origin, steps, elapsedMilliseconds: passed)
   }
 
   mutating func record(words: [[UInt8]], by origin: Origin) {

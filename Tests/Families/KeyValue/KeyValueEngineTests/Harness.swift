@@ -26,11 +26,16 @@ final class Harness {
   /// Reopens the engine from its disk.
   func reopen() throws(EngineError) {
     sessions = [:]
+    let strictness = engine.environment.strictness
+    let scope = exchange(&strictness.scope, with: .exempt)
+    defer { strictness.scope = scope }
     engine = try KeyValueEngine(environment: engine.environment)
   }
 
   /// Clears the disk and reopens the engine.
   func reset() throws(EngineError) {
+    engine.environment.strictness.isOn = false
+    engine.environment.strictness.discardWarnings()
     do throws(DiskError) { try disk.restore(DiskImage()) } catch { throw .device(error) }
     try reopen()
   }
@@ -48,6 +53,7 @@ final class Harness {
   /// runs in session B, and `advance 500` advances the clock by 500 ms. `crash`, `checkpoint`,
   /// `why` (for session `main`) and `view TOPIC …` act on the engine.
   func run(_ line: String) -> String {
+    if applyStrictLine(line, to: &engine.environment.strictness.isOn) { return "" }
     do throws(EngineError) {
       return try output(for: line)
     } catch {
@@ -89,6 +95,7 @@ final class Harness {
     } catch {
       lines.append(rendered(error))
     }
+    lines += engine.environment.strictness.takeWarnings(system: "Redis").map(\.text)
     return (lines + takeEvents()).joined(separator: "\n")
   }
 

@@ -30,11 +30,16 @@ final class Harness {
   /// Reopens the engine from its disk.
   func reopen() throws(EngineError) {
     sessions = [:]
+    let strictness = engine.environment.strictness
+    let scope = exchange(&strictness.scope, with: .exempt)
+    defer { strictness.scope = scope }
     engine = try SQLEngine(environment: engine.environment)
   }
 
   /// Clears the disk and reopens the engine.
   func reset() throws(EngineError) {
+    engine.environment.strictness.isOn = false
+    engine.environment.strictness.discardWarnings()
     do throws(DiskError) { try disk.restore(DiskImage()) } catch { throw .device(error) }
     try reopen()
   }
@@ -55,6 +60,7 @@ final class Harness {
   /// `reopen`, `checkpoint`, `flushBuffers`, `recovery`, `why [SESSION]` and `view TOPIC …` act on
   /// the engine.
   func run(_ line: String) -> String {
+    if applyStrictLine(line, to: &engine.environment.strictness.isOn) { return "" }
     do throws(EngineError) {
       return try output(for: line)
     } catch {

@@ -23,11 +23,16 @@ final class Harness {
   /// Reopens the engine from its disk.
   func reopen() throws(EngineError) {
     sessions = [:]
+    let strictness = engine.environment.strictness
+    let scope = exchange(&strictness.scope, with: .exempt)
+    defer { strictness.scope = scope }
     engine = try WideColumnEngine(environment: engine.environment)
   }
 
   /// Clears the disk, then creates and selects the keyspace `ks`.
   func reset() throws(EngineError) {
+    engine.environment.strictness.isOn = false
+    engine.environment.strictness.discardWarnings()
     do throws(DiskError) { try disk.restore(DiskImage()) } catch { throw .device(error) }
     try reopen()
     try execute(
@@ -57,6 +62,7 @@ final class Harness {
   /// Runs one line and returns its terminal output. `advance 500` advances the clock by 500 ms.
   /// `flush`, `compact`, `reopen`, `crash`, `why` and `view TOPIC …` act on the engine.
   func run(_ line: String) -> String {
+    if applyStrictLine(line, to: &engine.environment.strictness.isOn) { return "" }
     do throws(EngineError) {
       return try output(for: line)
     } catch {
