@@ -51,9 +51,11 @@ extension EngineHost {
     if strictness.hasWarnings { collectWarnings() }
   }
 
-  private func collectWarnings() {
+  /// - Parameter owner: replaces the scope of every warning.
+  private func collectWarnings(for owner: Strictness.Scope? = nil) {
     let system = family.system.split(separator: " ").prefix { $0.first?.isNumber != true }
     for (notice, scope) in strictness.takeAllWarnings(system: system.joined(separator: " ")) {
+      let scope = owner ?? scope
       var hosted: HostedSession?
       if case .session(let name) = scope { hosted = existingSession(named: name) }
       if strictMode.log != nil, strictMode.logsAllSessions || hosted?.client.kind != .user {
@@ -66,11 +68,13 @@ extension EngineHost {
     }
   }
 
-  public var hasWarnings: Bool { !warnings.isEmpty }
+  public var hasWarnings: Bool { !warnings.isEmpty || strictness.hasWarnings }
 
   /// Takes the warnings for a prompt. Each names its source, unless that is `current`.
   public func takeWarnings(beside current: HostedSession?) -> [Notice] {
     let own: Strictness.Scope? = current.flatMap { $0.host === self ? .session($0.name) : nil }
+    // A result can raise warnings while it is read, after its statement has returned.
+    if own != nil, strictness.hasWarnings { collectWarnings(for: own) }
     return exchange(&warnings, with: []).map {
       $0.scope == own ? $0.notice : attributing($0.notice, to: $0.scope)
     }

@@ -148,9 +148,11 @@ package final class Cluster {
   }
 
   func environment(_ time: any TimeSource, _ disk: any Disk, seed: UInt64) -> Environment {
-    Environment(
+    var own = Environment(
       time: time, disk: disk, budget: budget, seed: seed, callDepthMax: environment.callDepthMax,
       fibers: fibers)
+    own.isClusterNode = true
+    return own
   }
 
   /// Distinguishes a reopened cluster from its earlier runs even if the clock and the seed are the

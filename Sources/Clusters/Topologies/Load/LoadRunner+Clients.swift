@@ -125,7 +125,7 @@ extension LoadRunner {
       let text = client.request?.statements.popFirst()
     else { return }
     let receipt = request.statements.startIndex < request.setupCount ? nil : request.receipt
-    guard let clusterEngine, let remote = session as? ClusterSession else {
+    guard clusterEngine != nil, let remote = session as? ClusterSession else {
       ledger.observe(engine)
       let result = Result { () throws(EngineError) in
         try session.execute(text.span, parameters: .none)

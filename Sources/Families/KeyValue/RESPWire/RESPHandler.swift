@@ -101,6 +101,7 @@ final class RESPHandler: ProtocolHandler {
     switch response {
     case .success(let outcome): write(outcome)
     case .failure(let error):
+      if error.message == "ERR max number of clients reached" { isQuitting = true }
       let isCoded = error.message.prefix { $0.isUppercase }.count > 1
       RESPWriter.write(
         .error(isCoded ? error.message : "ERR \(error.message)"), to: &connection.output)
