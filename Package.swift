@@ -191,7 +191,7 @@ let libraries: [Target] = [
   module("Libraries/Containers"),
   module("Libraries/DataFormats", uses: ["Core", "EngineAPI"]),
   module("Libraries/DateTime", uses: ["Core"]),
-  module("Libraries/Digests", uses: ["Core"]),
+  module("Libraries/Digests", uses: ["CDigests"]),
   module("Libraries/Geo", uses: ["Core"]),
   module(
     "Libraries/JavaScript",
@@ -273,6 +273,7 @@ let platform: [Target] = [
   module("Platform/TLS", uses: ["COpenSSL", "Digests", "EngineAPI"]),
   .systemLibrary(name: "CAllocator", path: "Sources/Platform/C/CAllocator"),
   .target(name: "CChecksum", path: "Sources/Platform/C/CChecksum"),
+  .systemLibrary(name: "CDigests", path: "Sources/Platform/C/CDigests"),
   .systemLibrary(name: "CEdit", path: "Sources/Platform/C/CEdit"),
   .target(name: "CFibers", path: "Sources/Platform/C/CFibers"),
   .target(

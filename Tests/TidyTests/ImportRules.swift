@@ -11,7 +11,7 @@ enum ImportRules {
   /// The system modules and C wrappers that a module may import.
   private static let outside: [String: [String]] = [
     "EngineAPI": ["CFibers", "Synchronization"], "DateTime": ["Synchronization"],
-    "Compression": ["CCompression"],
+    "Compression": ["CCompression"], "Digests": ["CDigests"],
     "RegularExpressions": ["CPCRE2"], "UnicodeText": ["CUTF8Proc"], "TextAnalysis": ["CStemmer"],
     "KeyValueEngine": ["CLongDouble", "CLua", "CPrefetch"], "SQLEngine": ["CPrefetch"],
     "SearchEngine": ["CPrefetch"], "TLS": ["COpenSSL"],

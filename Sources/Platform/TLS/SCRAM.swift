@@ -54,13 +54,13 @@ public struct SCRAM {
       let rounds = Self.attribute("i", in: text).flatMap({ Int32($0) }),
       (1...Self.roundsMax).contains(rounds)
     else { throw .malformedResponse("invalid SCRAM challenge") }
-    let salted = digest.pbkdf2(Array(password.utf8), salt: salt, rounds: Int(rounds))
+    let keys = SCRAMKeys(digest, password: password, salt: salt, rounds: Int(rounds))
     let finalWithoutProof = "c=\(Base64.text(of: Array(header.utf8) + bindingData)),r=\(both)"
     let authMessage = Array("\(firstMessageBare),\(text),\(finalWithoutProof)".utf8)
-    let key = digest.hmac(Array("Client Key".utf8), key: salted)
-    let mask = digest.hmac(authMessage, key: digest.hash(key))
-    signature = digest.hmac(authMessage, key: digest.hmac(Array("Server Key".utf8), key: salted))
-    return Array("\(finalWithoutProof),p=\(Base64.text(of: zip(key, mask).map { $0 ^ $1 }))".utf8)
+    let mask = digest.hmac(authMessage, key: keys.storedKey)
+    signature = digest.hmac(authMessage, key: keys.serverKey)
+    let proof: [UInt8] = zip(keys.clientKey, mask).map { $0 ^ $1 }
+    return Array("\(finalWithoutProof),p=\(Base64.text(of: proof))".utf8)
   }
 
   /// Verifies the server-final message.

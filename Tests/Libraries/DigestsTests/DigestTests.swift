@@ -64,6 +64,13 @@ import Testing
     #expect(Self.hex(digest.hmac(message, key: key)) == expected)
   }
 
+  /// The values are from Python's `hashlib` and `hmac`.
+  @Test func `SCRAM derives the known keys`() {
+    let keys = SCRAMKeys(.sha1, password: "pencil", salt: Array("salt".utf8), rounds: 4096)
+    #expect(Self.hex(keys.storedKey) == "c54f148cdd2ab4f4c884b1e18b8cb539927af88d")
+    #expect(Self.hex(keys.serverKey) == "302d9ccf0d45a3d9a918e6f5f13e08a5aebc37ad")
+  }
+
   /// The SHA-1 rows are from RFC 6070, the others from Python's `hashlib`.
   @Test(arguments: [
     (Digest.sha1, 1, "0c60c80f961f0e71f3a9b524af6012062fe037a6"),

@@ -46,13 +46,11 @@ package enum Credentials {
   private static func keys(of secret: String, _ digest: Digest, seed: UInt64) -> BSONValue {
     // MongoDB's C driver requires a salt that is four bytes shorter than the hash.
     let salt = Array(digest.hash(BigEndian.bytes(seed)).dropLast(4))
-    let salted = digest.pbkdf2(Array(secret.utf8), salt: salt, rounds: iterationCount)
-    let storedKey = digest.hash(digest.hmac(Array("Client Key".utf8), key: salted))
-    let serverKey = digest.hmac(Array("Server Key".utf8), key: salted)
+    let keys = SCRAMKeys(digest, password: secret, salt: salt, rounds: iterationCount)
     return [
       "iterationCount": .integer(iterationCount), "salt": .string(Base64.text(of: salt)),
-      "storedKey": .string(Base64.text(of: storedKey)),
-      "serverKey": .string(Base64.text(of: serverKey)),
+      "storedKey": .string(Base64.text(of: keys.storedKey)),
+      "serverKey": .string(Base64.text(of: keys.serverKey)),
     ]
   }
 

@@ -15,11 +15,9 @@ enum PasswordVerifier {
 
   static func scram(_ password: String, salt: [UInt8]) -> String {
     let prepared = SASLprep.prepare(password)
-    let salted = Digest.sha256.pbkdf2(Array(prepared.utf8), salt: salt, rounds: iterationCount)
-    let storedKey = Digest.sha256.hash(Digest.sha256.hmac(Array("Client Key".utf8), key: salted))
-    let serverKey = Digest.sha256.hmac(Array("Server Key".utf8), key: salted)
+    let keys = SCRAMKeys(.sha256, password: prepared, salt: salt, rounds: iterationCount)
     return "\(scramPrefix)\(iterationCount):\(Base64.text(of: salt))"
-      + "$\(Base64.text(of: storedKey)):\(Base64.text(of: serverKey))"
+      + "$\(Base64.text(of: keys.storedKey)):\(Base64.text(of: keys.serverKey))"
   }
 
   static func md5(_ password: String, role: String) -> String {
