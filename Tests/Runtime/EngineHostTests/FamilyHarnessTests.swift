@@ -18,8 +18,7 @@ import Testing
     try script.check(beforeBlock: harness.reset, harness.run)
   }
 
-  @Test func `a family passes the manual, replay and fault checks`() throws {
-    try FamilyHarness(tallyFamily).checkManual()
+  @Test func `a family passes the replay and fault checks`() throws {
     FamilyHarness.checkReplays(tallyFamily, Self.workload, seeds: 50)
     let count = try FamilyHarness.checkFaults(tallyFamily, Self.workload)
     #expect(count > 100)

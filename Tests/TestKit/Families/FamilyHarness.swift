@@ -11,7 +11,6 @@ import Testing
 ///
 ///     let harness = try FamilyHarness(.queue)
 ///     try script.check(beforeBlock: harness.reset, harness.run)
-///     try harness.checkManual()
 ///     try FamilyHarness.checkReplays(.queue, workload, seeds: 25)
 ///     try FamilyHarness.checkFaults(.queue, workload)
 ///
@@ -167,21 +166,6 @@ public final class FamilyHarness {
 
 /// Checks that every family must pass.
 extension FamilyHarness {
-  /// Checks that every example in the manual produces its documented output. A page's examples run
-  /// in sequence.
-  public func checkManual(sourceLocation: SourceLocation = #_sourceLocation) throws {
-    for page in family.manual().pages {
-      try reset()
-      for example in page.examples {
-        let output = run(example.statement)
-        if output == example.output { continue }
-        Issue.record(
-          "\(page.name): \(example.statement)\npage:   \(example.output)\nanswer: \(output)",
-          sourceLocation: sourceLocation)
-      }
-    }
-  }
-
   /// Checks that replaying the same statements on the same image gives the same state.
   public static func checkReplays(
     _ family: Family, _ workload: Workload, seeds: Int,

@@ -28,8 +28,8 @@ import Testing
     }
   }
 
-  @Test func `every page is linked from the README or the architecture map`() throws {
-    let linked = try ["README.md", "ARCHITECTURE.md"].flatMap { try DocsPage($0).links }
+  @Test func `every page is linked from the README or the manual's front page`() throws {
+    let linked = try ["README.md", "docs/README.md"].flatMap { try DocsPage($0).links }
     let paths = Set(linked.map(\.file.path))
     for page in try DocsPage.all() where page.path != "README.md" {
       #expect(paths.contains("\(DocsPage.root.path)/\(page.path)"), "\(page.path)")

@@ -20,6 +20,18 @@ extension Manual {
     }
     self.init(pages: reader.pages)
   }
+
+  /// The pages that have a summary. The others only supply examples to generated pages.
+  public var writtenPages: [ManualPage] { pages.filter { !$0.summary.isEmpty } }
+
+  /// Gives each page that is generated from a command table the examples under its name.
+  public func addingExamples(to generated: [ManualPage]) -> [ManualPage] {
+    generated.map { page in
+      var result = page
+      result.examples = pages.first { $0.name == page.name }?.examples ?? []
+      return result
+    }
+  }
 }
 
 private struct PageReader {

@@ -5,9 +5,9 @@ import EngineAPI
 /// `Manual.md` has the summaries and examples of the commands, and the examples of the tools. The
 /// rest comes from their definitions.
 enum QueueManual {
-  static let manual = Manual(pages: commandPages + toolPages)
+  static let manual = Manual(pages: commandPages + markdown.addingExamples(to: toolPages))
 
-  private static let markdownPages = Manual(markdown: EmbeddedText.files).pages
+  private static let markdown = Manual(markdown: EmbeddedText.files)
 
   /// A command's argument syntax, generated from its definition.
   static func syntax(of command: Command) -> String {
@@ -39,7 +39,7 @@ enum QueueManual {
   }
 
   private static let commandPages: [ManualPage] =
-    markdownPages.filter { $0.group != ControlTool.name }.map {
+    markdown.writtenPages.map {
       var page = $0
       page.syntax = CommandTable.command(page.name).map(syntax) ?? ""
       return page
@@ -47,10 +47,9 @@ enum QueueManual {
 
   private static let toolPages: [ManualPage] =
     ControlTool.subcommands.map { task in
-      let name = "\(ControlTool.name) \(task.name)"
-      return ManualPage(
-        name, group: ControlTool.name, syntax: task.syntax, summary: task.summary,
-        examples: markdownPages.first { $0.name == name }?.examples ?? [])
+      ManualPage(
+        "\(ControlTool.name) \(task.name)", group: ControlTool.name, syntax: task.syntax,
+        summary: task.summary)
     } + queuesToolPages + [
       ManualPage(
         AdminTool.name, group: "rabbitmqadmin",

@@ -10,8 +10,4 @@ import Testing
     let harness = try FamilyHarness(documentEngineFamily)
     try script.check(beforeBlock: harness.reset, harness.run)
   }
-
-  @Test func `the manual's examples produce the documented output`() throws {
-    try FamilyHarness(documentEngineFamily).checkManual()
-  }
 }

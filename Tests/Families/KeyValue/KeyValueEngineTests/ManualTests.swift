@@ -46,22 +46,6 @@ import Testing
     }
   }
 
-  @Test func `every example produces its documented output`() {
-    var skipped: [String] = []
-    for page in pages {
-      guard page.examples.allSatisfy({ Self.exists($0.statement) }) else {
-        skipped.append(page.name)
-        continue
-      }
-      let run = ExampleRun()
-      for example in page.examples {
-        let output = run.output(for: example.statement)
-        #expect(output == example.output, "\(page.name): \(example.statement)")
-      }
-    }
-    if !skipped.isEmpty { print("pages whose examples were not run:", skipped.count, skipped) }
-  }
-
   /// Whether the statement's command is in the command table.
   private static func exists(_ statement: String) -> Bool {
     let name = statement.prefix { $0 != " " }

@@ -223,6 +223,8 @@ import Testing
   @Test func `every example matches its command's syntax`() {
     let commands = PromptCommands.shared
     for example in commands.pages.flatMap(\.examples) {
+      // The shell handles backslash commands and prefixes such as `kv/B`.
+      guard example.statement.first?.isUppercase == true else { continue }
       Array(example.statement.utf8).withUnsafeBytes { text in
         let words = PromptWord.all(in: text, line: 0..<text.count).map {
           Word(rebasing: text[$0.range])

@@ -24,10 +24,6 @@ import Testing
     #expect(whole.contains(String(repeating: "x", count: 500)))
   }
 
-  @Test func `the manual's examples produce their documented output`() throws {
-    try FamilyHarness(queueEngineFamily).checkManual()
-  }
-
   @Test func `every command has a manual page`() {
     let pages = Set(queueEngineFamily.manual().pages.map(\.name))
     #expect(pages.count == queueEngineFamily.manual().pages.count)

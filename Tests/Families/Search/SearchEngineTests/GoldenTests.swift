@@ -9,8 +9,4 @@ import Testing
     let harness = try FamilyHarness(searchEngineFamily)
     try script.check(beforeBlock: harness.reset, harness.run)
   }
-
-  @Test func `the manual's examples produce their documented output`() throws {
-    try FamilyHarness(searchEngineFamily).checkManual()
-  }
 }

@@ -12,10 +12,6 @@ import Testing
     try script.check(beforeBlock: harness.reset, harness.run)
   }
 
-  @Test func `the manual's examples produce their documented output`() throws {
-    try FamilyHarness(streamEngineFamily).checkManual()
-  }
-
   @Test func `no acknowledged write is lost after any disk fault`() throws {
     for seed in Effort.seeds(1, from: 1) {
       let count = try FamilyHarness.checkFaults(

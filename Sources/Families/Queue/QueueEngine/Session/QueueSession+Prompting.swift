@@ -40,7 +40,7 @@ extension QueueSession: PromptSupport {
 
   private func candidates(after words: [[UInt8]], _ prefix: String) -> [CompletionList.Candidate] {
     guard let first = words.first else {
-      return QueueManual.manual.pages.filter { !$0.name.contains(" ") }
+      return QueueManual.manual.pages.filter { !$0.name.contains(" ") && !$0.name.hasPrefix("x-") }
         .map { .init($0.name, summary: $0.summary) } + [
           .init(ControlTool.name, summary: "administration")
         ]

@@ -23,7 +23,6 @@ struct Command: Sendable {
   var hasNoOptions = false
   /// The allowed number of positional arguments.
   var wordCount = 0...Int.max
-  var examples: [ManualPage.Example] = []
   /// Whether the command is omitted from the manual.
   var isHidden = false
   var run: @Sendable (Call) throws(EngineError) -> Outcome
@@ -42,8 +41,7 @@ struct Command: Sendable {
   }
 
   var page: ManualPage {
-    ManualPage(
-      displayName, group: group, syntax: syntax, summary: summary, examples: examples)
+    ManualPage(displayName, group: group, syntax: syntax, summary: summary)
   }
 }
 

@@ -7,10 +7,7 @@ enum ConsumerCommands {
       name: "subscribe", syntax: "TOPIC … group=NAME [SETTING=VALUE …]",
       summary: "Joins a consumer group. `poll` then returns the next records.",
       group: "consuming", options: ["group"], settings: ClientKeys.consumer,
-      examples: [
-        .init("topic create orders partitions=2", "Created topic orders."),
-        .init("subscribe orders group=billing", "Subscribed to orders: orders-0, orders-1."),
-      ], run: subscribe),
+      run: subscribe),
     Command(
       name: "unsubscribe", syntax: "[group=NAME]",
       summary: "Leaves the group, after committing offsets if auto-commit is on.",

@@ -19,12 +19,7 @@ enum ProduceCommands {
         + "partition.",
       group: "producing", options: ["key", "partition", "timestamp", "count", "header."],
       settings: settings, takesText: true,
-      examples: [
-        .init("topic create orders partitions=3", "Created topic orders."),
-        .init(
-          #"produce orders key=cust-7 {"item": "tea", "count": 2}"#,
-          " partition | offset\n-----------+--------\n         1 |      0\n(1 row)"),
-      ], run: produce),
+      run: produce),
     Command(
       name: "flush", summary: "Sends the records that are buffered because of `linger.ms`.",
       group: "producing", wordCount: 0...0,
@@ -35,9 +30,6 @@ enum ProduceCommands {
     Command(
       name: "murmur2", syntax: "KEY", summary: "Shows the hash that selects a key's partition.",
       group: "producing", takesText: true,
-      examples: [
-        .init("murmur2 21", "    hash\n------------\n -973932308\n(1 row)")
-      ],
       run: { (call) throws(EngineError) in
         let key = try call.word(0, "a key").bytes
         return .records([["hash": .number(Murmur2.hash(key))]])

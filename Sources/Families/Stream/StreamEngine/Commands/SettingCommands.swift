@@ -7,7 +7,7 @@ enum SettingCommands {
       name: "set", syntax: "[SETTING=VALUE | SETTING= …]",
       summary: "Shows or changes the session's producer and consumer settings.",
       group: "settings", settings: ClientKeys.all, wordCount: 0...0,
-      examples: [.init("set acks=1 compression.type=lz4", "")], run: set),
+      run: set),
     Command(
       name: "broker", syntax: "[all | SETTING=VALUE | SETTING= …]",
       summary: "Shows or changes the broker's settings. `all` includes those without an effect.",

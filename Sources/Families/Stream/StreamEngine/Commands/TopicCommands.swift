@@ -12,9 +12,7 @@ enum TopicCommands {
       summary: "Creates a topic, with settings such as `cleanup.policy` and `retention.ms`.",
       group: "topics", options: ["partitions", replicationFactor, replicaAssignment],
       settings: TopicKeys.all, flags: ["if-not-exists"], wordCount: 1...1,
-      examples: [
-        .init("topic create orders partitions=3 retention.ms=86400000", "Created topic orders.")
-      ], run: create),
+      run: create),
     Command(
       name: "topic.list", syntax: "[SUBSTRING]", summary: "Lists the topics.",
       group: "topics", wordCount: 0...1, run: list),
@@ -28,17 +26,11 @@ enum TopicCommands {
         "Adds partitions or changes settings. An empty value restores the default.",
       group: "topics", options: ["partitions", replicaAssignment], settings: TopicKeys.all,
       wordCount: 1...1,
-      examples: [
-        .init("topic create orders", "Created topic orders."),
-        .init("topic alter orders cleanup.policy=compact", "Altered topic orders."),
-      ], run: alter),
+      run: alter),
     Command(
       name: "topic.delete", syntax: "NAME", summary: "Deletes a topic and all of its records.",
       group: "topics", flags: ["if-exists"], wordCount: 1...1,
-      examples: [
-        .init("topic create orders", "Created topic orders."),
-        .init("topic delete orders", "Deleted topic orders."),
-      ], run: delete),
+      run: delete),
   ]
 
   /// Validates the settings in a statement. An empty value restores the default.

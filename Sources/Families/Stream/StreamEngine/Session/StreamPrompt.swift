@@ -9,7 +9,7 @@ final class StreamPrompt: PromptSupport {
 
   init(_ session: StreamSession) {
     self.session = session
-    manual = ManualPrompt(StreamManual.manual)
+    manual = ManualPrompt(StreamManual.statements)
   }
 
   /// The prompt suffix: the current consumer group, and `(TX)` while a transaction is open.
