@@ -24,6 +24,7 @@ import Testing
 /// | `\why`, `\view TOPIC …`, `\recovery` | shows a view |
 /// | `\items TOPIC … [/ KEY …]` | lists a view's items, with their marks since the last `\items` |
 /// | `\prove` | tests the claim of the last view |
+/// | `\set STRICT on` | turns strict mode on or off until the next reset |
 /// | `\close B` | closes a session |
 /// | `\width 40` | truncates results at 40 columns until the next reset; by default none is |
 ///
@@ -51,11 +52,13 @@ public final class FamilyHarness {
   /// Resets the host to an empty state.
   public func reset() throws {
     renderer = .unlimited()
+    host.strictMode.isOn = false
     try host.reset()
   }
 
   /// Runs a line and returns its output.
   public func run(_ line: String) -> String {
+    if applyStrictLine(line, to: &host.strictMode.isOn) { return "" }
     let output = TextBuffer()
     hadDiskError = false
     do throws(EngineError) {
@@ -71,6 +74,7 @@ public final class FamilyHarness {
       hadDiskError = error.category == .device
       renderer.render(error, in: line, to: output)
     }
+    renderer.render(noticesOf: .tag("", notices: host.takeWarnings(beside: last)), to: output)
     for event in host.takeEvents() { render(event, to: output) }
     let lines = output.text.split(separator: "\n", omittingEmptySubsequences: false)
     return lines.map { line in

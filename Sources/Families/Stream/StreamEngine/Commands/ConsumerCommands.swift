@@ -225,7 +225,7 @@ enum ConsumerCommands {
 
   private static func committed(_ call: Call) throws(EngineError) -> Outcome {
     let name = try call.topic().name
-    let offsets = call.broker.groups[try groupName(call)]?.offsets ?? [:]
+    let offsets = call.broker.replicatedOffsets(of: try groupName(call))
     let fields = offsets.filter { $0.key.topic == name }.sorted { $0.key < $1.key }.map {
       Value.Field(String($0.key.partition), .number($0.value.offset))
     }

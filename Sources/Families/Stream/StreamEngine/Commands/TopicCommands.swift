@@ -105,12 +105,14 @@ enum TopicCommands {
 
   private static func list(_ call: Call) throws(EngineError) -> Outcome {
     let part = call.arguments[0]?.text ?? ""
-    let names = call.broker.sortedTopics.map(\.name).filter { $0.containsBytes(part) }
+    let names = call.session.describedBroker.sortedTopics.map(\.name).filter {
+      $0.containsBytes(part)
+    }
     return .records(names.map { ["topic": .text($0)] })
   }
 
   private static func describe(_ call: Call) throws(EngineError) -> Outcome {
-    let topics = call.arguments.count > 0 ? [try call.topic()] : call.broker.sortedTopics
+    let topics = try call.describedTopics()
     if let gateway = call.broker.gateway {
       let metadata = gateway.metadata(for: call.session)
       return .records(
