@@ -33,6 +33,10 @@ public enum SASLprep {
     return NormalizationForm.nfkc.normalize(String(String.UnicodeScalarView(mapped)))
   }
 
+  public static func hasProhibitedCharacter(_ password: String) -> Bool {
+    password.unicodeScalars.contains { contains(prohibited, $0) }
+  }
+
   private static func contains(_ table: [ClosedRange<UInt32>], _ scalar: Unicode.Scalar) -> Bool {
     table.contains { $0.contains(scalar.value) }
   }

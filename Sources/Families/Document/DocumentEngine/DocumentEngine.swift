@@ -41,6 +41,9 @@ final class DocumentEngine {
   var cursors = CursorTable()
   /// The drivers' logical sessions, keyed by the session ID that the driver chose.
   var logicalSessions: [[UInt8]: LogicalSession] = [:]
+  var parameters = ServerParameters()
+  /// No open transaction started before this time; nil if none is open.
+  var oldestTransactionMilliseconds: Int64?
   var profiler = Profiler()
   var events = EventQueue()
   var waits: [TransactionWait] = []
@@ -80,6 +83,7 @@ final class DocumentEngine {
 
   func openClient(named name: String) -> ClientSession {
     let client = ClientSession(name: name, id: nextClientID)
+    client.lastUseMilliseconds = nowMilliseconds
     nextClientID += 1
     clients.append(client)
     return client

@@ -231,7 +231,6 @@ import Testing
     #expect(run(count, from: second) == #"{"n":0}"#)
     let distinct: BSONDocument = ["distinct": "c", "key": "_id", "$db": "t"]
     #expect(run(Self.inTransaction(distinct), from: second) == #"{"values":[1]}"#)
-    // The session stays alive while any connection that has used it is open.
     harness.connections.close(first)
     let commit = Self.inTransaction(["commitTransaction": 1, "$db": "admin"])
     #expect(run(commit, from: second) == "{}")
@@ -240,8 +239,43 @@ import Testing
     _ = run(Self.inTransaction(more, isFirst: true), from: second)
     harness.connections.close(second)
     let third = harness.connect()
-    #expect(run(commit, from: third).contains("NoSuchTransaction"))
-    #expect(run(count, from: third) == #"{"n":1}"#)
+    #expect(run(commit, from: third) == "{}")
+    #expect(run(count, from: third) == #"{"n":2}"#)
+    // The first command of this transaction was lost.
+    #expect(run(commit.setting("txnNumber", .int64(6)), from: third).contains("NoSuchTransaction"))
+  }
+
+  @Test(arguments: [false, true])
+  func `a disconnected transaction ends with its lifetime or a conflict`(hasConflict: Bool) {
+    let (first, second) = (harness.connect(), harness.connect())
+    let insert: BSONDocument = ["insert": "c", "documents": [["_id": 1]], "$db": "t"]
+    _ = run(["create": "c", "$db": "t"], from: first)
+    _ = run(Self.inTransaction(insert, isFirst: true), from: first)
+    harness.disconnect(first)
+    if hasConflict {
+      #expect(run(insert, from: second) == #"{"n":1}"#)
+    } else {
+      harness.wait(milliseconds: 60_000)
+    }
+    let commit = Self.inTransaction(["commitTransaction": 1, "$db": "admin"])
+    #expect(run(commit, from: second).contains("NoSuchTransaction"))
+  }
+
+  @Test func `error labels depend on the command`() {
+    let getMore: BSONDocument = ["getMore": 1]
+    let cases: [(ErrorCode, BSONDocument, String?)] = [
+      (.hostUnreachable, getMore, "ResumableChangeStreamError"),
+      (.staleEpoch, getMore, "ResumableChangeStreamError"),
+      (.changeStreamFatalError, getMore, "NonResumableChangeStreamError"),
+      (.hostUnreachable, ["find": "c"], nil),
+      (.preparedTransactionInProgress, Self.inTransaction(getMore), "TransientTransactionError"),
+      (
+        .readConcernMajorityNotAvailableYet, ["insert": "c", "txnNumber": 1], "RetryableWriteError"
+      ),
+    ]
+    for (code, command, label) in cases {
+      #expect(EngineError.server(code, "").label(for: command) == label)
+    }
   }
 
   @Test func `a retried write is applied once, and undo reverts it`() throws {

@@ -115,7 +115,7 @@ struct GroupArgument {
 
 /// `$push`, and the accumulators that are computed from all values of a group.
 final class ListAccumulator: Accumulator {
-  typealias Finish = (_ values: [BSONValue], _ count: Int) -> BSONValue
+  typealias Finish = (_ values: [BSONValue], _ count: Int) throws(EngineError) -> BSONValue
 
   private let expression: Expression
   private let count: GroupArgument?
@@ -148,18 +148,20 @@ final class ListAccumulator: Accumulator {
     if addedCount & 0x3FFF == 0 { try scope.context.poll() }
   }
 
-  func value(_ group: Int) throws(EngineError) -> BSONValue? { finish(lists[group], counts[group]) }
+  func value(_ group: Int) throws(EngineError) -> BSONValue? {
+    try finish(lists[group], counts[group])
+  }
 }
 
 /// Implements `$addToSet`.
 final class SetAccumulator: Accumulator {
   private let expression: Expression
+  private let context: CommandContext
   private let collation: Collation?
   private var sets: [ValueSet] = []
 
-  init(_ expression: Expression, _ collation: Collation?) {
-    self.expression = expression
-    self.collation = collation
+  init(_ expression: Expression, _ context: CommandContext) {
+    (self.expression, self.context, collation) = (expression, context, context.collation)
   }
 
   func begin(key: BSONValue?) { sets.append(ValueSet([], collation)) }
@@ -168,7 +170,10 @@ final class SetAccumulator: Accumulator {
     if let value = try expression.evaluate(scope) { sets[group].insert(value) }
   }
 
-  func value(_ group: Int) throws(EngineError) -> BSONValue? { .array(sets[group].values) }
+  func value(_ group: Int) throws(EngineError) -> BSONValue? {
+    try context.check(.addToSet, values: sets[group].values)
+    return .array(sets[group].values)
+  }
 }
 
 /// Implements `$stdDevPop` and `$stdDevSamp`.

@@ -44,11 +44,15 @@ struct AccumulatorParser {
     case "$max": PickingAccumulator(expression, .greatest)
     case "$first": PickingAccumulator(expression, .first)
     case "$last": PickingAccumulator(expression, .last)
-    case "$addToSet": SetAccumulator(expression, scope.context.collation)
+    case "$addToSet": SetAccumulator(expression, scope.context)
     case "$stdDevPop": DeviationAccumulator(expression, isSample: false)
     case "$stdDevSamp": DeviationAccumulator(expression, isSample: true)
     case "$mergeObjects": MergingAccumulator(expression)
-    default: ListAccumulator(expression) { values, _ in .array(values) }
+    default:
+      ListAccumulator(expression) { [context = scope.context] (values, _) throws(EngineError) in
+        try context.check(.push, values: values)
+        return .array(values)
+      }
     }
   }
 

@@ -45,13 +45,23 @@ final class ChangeStream: BatchSource {
     }
     try Options.read(
       value: stages[0].document?["$changeStream"] ?? .null, of: "$changeStream", read)
-    guard position >= engine.operations.truncatedThrough || position == engine.operations.last
-    else {
-      throw .server(
-        .changeStreamHistoryLost,
-        "Resume of change stream was not possible, as the resume point may"
-          + " no longer be in the oplog.")
+    if let historyError { throw historyError }
+    if scope != .all, ["admin", "config", "local"].contains(namespace.database) {
+      try engine.environment.strictness.refuse(
+        .server(
+          .invalidNamespace,
+          "$changeStream may not be opened on the internal \(namespace.database) database"))
     }
+  }
+
+  private var historyError: EngineError? {
+    guard position < engine.operations.truncatedThrough, position != engine.operations.last else {
+      return nil
+    }
+    return .server(
+      .changeStreamHistoryLost,
+      "Resume of change stream was not possible, as the resume point may no longer be in the oplog."
+    )
   }
 
   private func read(_ options: Options) throws(EngineError) {
@@ -123,6 +133,7 @@ final class ChangeStream: BatchSource {
 
   /// Returns the events of whole journal records, so a batch can exceed `countMax`.
   func next(countMax: Int) throws(EngineError) -> [BSONDocument] {
+    if let historyError { try engine.environment.strictness.refuse(historyError) }
     var events: [BSONDocument] = []
     for entry in engine.operations.entries(after: position) {
       if events.count >= countMax || isInvalidated { break }

@@ -65,7 +65,7 @@ final class GroupStage: Stage {
   }
 
   func finish() throws(EngineError) {
-    var writer = BSONWriter()
+    var (writer, sizeBytes) = (BSONWriter(), 0)
     for (group, key) in keys.enumerated() {
       writer.clear()
       writer.append("_id", key ?? .null)
@@ -75,12 +75,14 @@ final class GroupStage: Stage {
         writer.append(name, value)
         try ValueLimits.check(sizeBytes: writer.bytes.count)
       }
+      sizeBytes += writer.bytes.count
       let next = next
       let wantsMore = try writer.finish { (document) throws(EngineError) in
         try next.take(document, DocumentMetadata())
       }
       if !wantsMore { break }
     }
+    try context.check(.group, sizeBytes: sizeBytes)
     table = KeyTable()
     keys = []
     try next.finish()

@@ -194,6 +194,8 @@ final class Join {
     writer.clear()
     let following = Self.copyFields(of: document, before: target, to: &writer)
     guard shape.isUnwound else {
+      try parser.context.check(
+        .lookup, sizeBytes: matches.reduce(0) { $0 + BSONView(.document, $1).sizeBytes })
       writer.begin(target.text, .array)
       for (index, match) in matches.enumerated() {
         writer.append(index: index, BSONView(.document, match))

@@ -55,7 +55,9 @@ extension PipelineParser {
   // MARK: - $lookup
 
   /// - Parameter shape: the output form, which depends on whether an `$unwind` follows.
-  func lookup(_ value: BSONValue, _ shape: MatchShape = MatchShape()) throws(EngineError)
+  /// - Parameter isLimited: false before an `$unwind`, for which MongoDB builds no array.
+  func lookup(_ value: BSONValue, _ shape: MatchShape = MatchShape(), isLimited: Bool = true)
+    throws(EngineError)
     -> StageFactory
   {
     let (namespace, target, paths, stages, definitions) = try lookupOptions(value)
@@ -72,6 +74,13 @@ extension PipelineParser {
     }
     if let stages { try check(stages, variables: lets.map(\.name)) }
     let field = target.contains(".") ? nil : FieldName(target)
+    func attaching(_ found: [BSONDocument], to document: UnsafeRawPointer) throws(EngineError)
+      -> BSONDocument
+    {
+      if isLimited { try context.check(.lookup, sizeBytes: found.reduce(0) { $0 + $1.sizeBytes }) }
+      let matches = BSONValue.array(found.map { .document($0) })
+      return try Unwinding.set(target, matches, in: BSONDocument(copying: document))
+    }
     return { [self] (next) throws(EngineError) in
       // Caches the result of an uncorrelated pipeline, so that it runs only once.
       var fixed: [BSONDocument]?
@@ -83,9 +92,7 @@ extension PipelineParser {
               try next.take(found, metadata)
             }
           }
-          let found = try join.matches(document).map { BSONValue.document($0) }
-          return try next.take(
-            Unwinding.set(target, .array(found), in: BSONDocument(copying: document)), metadata)
+          return try next.take(attaching(join.matches(document), to: document), metadata)
         }
         let found: [BSONDocument]
         if let known = fixed {
@@ -102,10 +109,7 @@ extension PipelineParser {
             if values.isEmpty { fixed = found }
           }
         }
-        return try next.take(
-          Unwinding.set(
-            target, .array(found.map { .document($0) }), in: BSONDocument(copying: document)),
-          metadata)
+        return try next.take(attaching(found, to: document), metadata)
       }
     }
   }
@@ -262,6 +266,7 @@ extension PipelineParser {
             try build(stages, into: results)
           }
           let found = try DocumentStream(ListProducer(documents), first, results).all()
+          try context.check(.facet, sizeBytes: found.reduce(result.sizeBytes) { $0 + $1.sizeBytes })
           let value = BSONValue.array(found.map { .document($0) })
           try context.admit(value)
           result.append(name, value)

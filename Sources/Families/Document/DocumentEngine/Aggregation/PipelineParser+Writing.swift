@@ -52,11 +52,14 @@ private struct Output {
     return BSONDocument([("_id", id)] + document.removing("_id"))
   }
 
+  private func checkName() throws(EngineError) {
+    guard DDLCommands.isReserved(namespace) else { return }
+    throw .server(17385, "Can't write to special collection: \(namespace.collection)")
+  }
+
   private func collection() throws(EngineError) -> Collection {
     if context.catalog.collection(namespace) == nil {
-      guard !DDLCommands.isReserved(namespace) else {
-        throw .server(17385, "Can't write to special collection: \(namespace.collection)")
-      }
+      try checkName()
       try writer.define(
         DDLCommands.creation(of: namespace, options: [:], engine), in: namespace.database)
     }
@@ -77,13 +80,42 @@ private struct Output {
     }
   }
 
-  /// Atomically replaces all documents, keeping the collection's indexes and options.
+  /// As in MongoDB, fills a temporary collection that has the target's indexes and options, and
+  /// renames it. All steps are one journal record.
   func replaceAll(with documents: [BSONDocument]) throws(EngineError) {
-    try writer.atomically(in: namespace) { () throws(EngineError) in
-      let collection = try collection()
-      guard !collection.isCapped else {
-        throw .server(17152, "namespace '\(namespace.text)' is capped so it can't be used for $out")
+    let old = context.catalog.collection(namespace) == nil ? nil : try collection()
+    guard old?.isCapped != true else {
+      throw .server(17152, "namespace '\(namespace.text)' is capped so it can't be used for $out")
+    }
+    if let old, old.timeSeries != nil { return try replaceMeasurements(of: old, with: documents) }
+    if let old { try DDLCommands.checkNotLocked(old, engine) } else { try checkName() }
+    let (database, indexes) = (namespace.database, old?.indexes.map(\.definition) ?? [])
+    var creation = DDLCommands.creation(of: namespace, options: old?.options ?? [:], engine)
+    let name = "tmp.agg_out." + Hexadecimal.text(of: creation["uuid"]?.binary ?? [])
+    let temporary = Namespace(database: database, collection: name)
+    creation.set("create", .string(name))
+    if let id = indexes.first(where: \.isID) { creation.set("idIndex", .document(id.document)) }
+    try writer.atomically(in: temporary) { () throws(EngineError) in
+      try writer.define(creation, in: database)
+      for index in indexes where !index.isID {
+        try writer.define(
+          ["createIndexes": .string(name), "indexes": [.document(index.document)]], in: database)
       }
+      guard let collection = engine.catalog.collection(temporary) else { return }
+      for document in documents { try insert(document, into: collection) }
+      try writer.define(
+        [
+          "renameCollection": .string(name), "to": .string(namespace.collection),
+          "database": .string(database),
+        ], in: database)
+    }
+  }
+
+  /// A time series cannot be renamed.
+  private func replaceMeasurements(of collection: Collection, with documents: [BSONDocument])
+    throws(EngineError)
+  {
+    try writer.atomically(in: namespace) { () throws(EngineError) in
       var next = 0
       while let (record, _) = collection.records.next(from: next) {
         next = record + 1

@@ -75,7 +75,8 @@ struct PipelineParser {
       if name == "$out" || name == "$merge", !isLast {
         throw .server(40601, "\(name) can only be the final stage in the pipeline")
       }
-      let made = try stageFactory(name, value)
+      let isUnwound = name == "$lookup" && !isLast && stages[index].document?.firstName == "$unwind"
+      let made = try isUnwound ? lookup(value, isLimited: false) : stageFactory(name, value)
       factories.append(Self.passingNames.contains(name) ? made : admitting(made))
     }
     var next = last

@@ -6,6 +6,8 @@ final class Catalog {
   /// Incremented whenever a namespace may resolve to a different collection.
   private(set) var version = 0
   private var collectionsByID: [Int: Collection] = [:]
+  /// The number of collections in each database that has any.
+  private var collectionCounts: [String: Int] = [:]
   /// The IDs of the collections that have ever had a TTL. Some may no longer have one.
   private var expiringIDs: Set<Int> = []
   /// The ID to assign to the next collection.
@@ -35,7 +37,16 @@ final class Catalog {
       .sorted { $0.namespace < $1.namespace }
   }
 
-  var databases: [String] { Set(collections.keys.map(\.database)).sorted() }
+  var databases: [String] { collectionCounts.keys.sorted() }
+
+  /// The existing database whose name differs from a new one's only in case.
+  func database(resembling name: String) -> String? {
+    guard collectionCounts[name] == nil else { return nil }
+    func folded(_ byte: UInt8) -> UInt8 { (65...90).contains(byte) ? byte + 32 : byte }
+    return collectionCounts.keys.filter {
+      $0.utf8.elementsEqual(name.utf8) { folded($0) == folded($1) }
+    }.min()
+  }
 
   var sorted: [Collection] { collections.values.sorted { $0.id < $1.id } }
 
@@ -48,6 +59,7 @@ final class Catalog {
     if let replaced = collections[collection.namespace] { remove(replaced) }
     collections[collection.namespace] = collection
     collectionsByID[collection.id] = collection
+    collectionCounts[collection.namespace.database, default: 0] += 1
     collection.itemRecorder = itemRecorder
     itemRecorder?.noteUse(of: collection.itemCollection)
     noteDefinition(of: collection)
@@ -59,6 +71,8 @@ final class Catalog {
   func remove(_ collection: Collection) {
     guard let removed = collections.removeValue(forKey: collection.namespace) else { return }
     collectionsByID[removed.id] = nil
+    let database = removed.namespace.database
+    collectionCounts[database] = collectionCounts[database].flatMap { $0 > 1 ? $0 - 1 : nil }
     expiringIDs.remove(removed.id)
     if let recorder = removed.itemRecorder { removed.reportDrop(to: recorder) }
     removed.itemRecorder = nil
@@ -77,6 +91,7 @@ final class Catalog {
     catalog.collections = collections.mapValues { $0.copy() }
     for copy in catalog.collections.values { catalog.collectionsByID[copy.id] = copy }
     (catalog.nextID, catalog.sessions, catalog.expiringIDs) = (nextID, sessions, expiringIDs)
+    catalog.collectionCounts = collectionCounts
     return catalog
   }
 }

@@ -1,4 +1,5 @@
 import EngineAPI
+import UnicodeText
 
 /// Users and roles. As on a server without `--auth`, logging in checks the password, but no command
 /// requires a login or a privilege.
@@ -29,6 +30,8 @@ enum AccessControl {
     func add(_ name: String, _ handler: @escaping CommandTable.Handler) {
       let checked: CommandTable.Handler = { (command) throws(EngineError) in
         try command.read { (options) throws(EngineError) in try check(options, of: name) }
+        try checkRolesExist(command)
+        try checkPassword(command)
         return try handler(command)
       }
       table.updateValue(checked, forKey: name)
@@ -92,6 +95,50 @@ enum AccessControl {
     _ = try options.document("customData")
     _ = (try options.string("pwd"), try options.strings("mechanisms"))
     _ = try options.flag("digestPassword")
+  }
+
+  private static let databaseRoles: [String] = [
+    "read", "readWrite", "dbAdmin", "dbOwner", "userAdmin", "enableSharding",
+  ]
+  /// The built-in roles that exist only in `admin`.
+  private static let adminRoles: [String] = [
+    "root", "readAnyDatabase", "readWriteAnyDatabase", "dbAdminAnyDatabase", "userAdminAnyDatabase",
+    "clusterAdmin", "clusterManager", "clusterMonitor", "hostManager", "backup", "restore",
+    "directShardOperations", "__queryableBackup", "__system",
+  ]
+
+  private static func checkRolesExist(_ command: Command) throws(EngineError) {
+    let stored = command.catalog.collection(namespace(role))
+    for given in roles(of: command).compactMap(\.document) {
+      let (name, database) = (given["role"]?.text ?? "", given["db"]?.text ?? "")
+      // `shop@test` is `shop` in a copy of the data.
+      let original = String(database.prefix { $0 != "@" })
+      let builtIn = databaseRoles + (original == "admin" ? adminRoles : [])
+      let isStored = [database, original].contains { owner in
+        let filter: BSONDocument = ["_id": .string("\(owner).\(name)")]
+        guard let stored, case _?? = filter.withView({ Command.find($0, stored, nil) }) else {
+          return false
+        }
+        return true
+      }
+      if builtIn.contains(name) || isStored { continue }
+      let hint =
+        adminRoles.contains(name)
+        ? "This role exists only in admin. Use {role: '\(name)', db: 'admin'}."
+        : "Create it with createRole, or use one of \(databaseRoles.joined(separator: ", "))."
+      try command.context.budget.strictness.refuse(
+        .server(.roleNotFound, "Could not find role: \(name)@\(database)", hint: hint))
+    }
+  }
+
+  private static func checkPassword(_ command: Command) throws(EngineError) {
+    guard command["pwd"]?.text.map(SASLprep.hasProhibitedCharacter) == true,
+      command["mechanisms"]?.array?.contains("SCRAM-SHA-256") != false
+    else { return }
+    try command.context.budget.strictness.refuse(
+      .server(
+        50692, "Error preflighting normalization: U_STRINGPREP_PROHIBITED_ERROR",
+        hint: "A SCRAM-SHA-256 password cannot contain control or private-use characters."))
   }
 
   // MARK: - Documents

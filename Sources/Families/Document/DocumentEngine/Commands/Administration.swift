@@ -55,11 +55,21 @@ enum Administration {
   @Sendable
   private static func setParameter(_ command: Command) throws(EngineError) -> BSONDocument {
     try command.requireAdminDatabase()
-    let unknown = try command.readData { (options) throws(EngineError) in
+    let given = try command.readData { (options) throws(EngineError) in
       for name in ignoredParameters { try options.ignoreHint(name, .any) }
     }
-    guard let name = unknown.firstName else { return [:] }
-    throw .server(.invalidOptions, "attempted to set unrecognized parameter [\(name)]")
+    var (parameters, reply) = (command.engine.parameters, BSONDocument())
+    for (name, value) in given {
+      guard let parameter = ServerParameter(rawValue: name) else {
+        throw .server(
+          .invalidOptions, "attempted to set unrecognized parameter [\(name)]",
+          hint: NearestName.hint(name, among: ServerParameter.allCases.map(\.rawValue)))
+      }
+      if reply.isEmpty { reply.append("was", parameters.value(of: parameter)) }
+      try parameters.set(parameter, to: value)
+    }
+    command.engine.parameters = parameters
+    return reply
   }
 
   @Sendable
@@ -77,6 +87,7 @@ enum Administration {
       try options.refuse(command.name, unless: [], hint: "Sessions have no users; pass [].")
     }
     for client in command.engine.clients { client.abortTransaction() }
+    for cursor in command.engine.cursors.all { cursor.hasLostSession = true }
     return [:]
   }
 
@@ -185,9 +196,10 @@ enum Administration {
 
   @Sendable
   private static func parameter(_ command: Command) throws(EngineError) -> BSONDocument {
-    let all: [(name: String, value: BSONValue)] = [
+    var all: [(name: String, value: BSONValue)] = [
       ("enableTestCommands", false), ("featureCompatibilityVersion", ["version": "7.0"]),
     ]
+    all += ServerParameter.allCases.map { ($0.rawValue, command.engine.parameters.value(of: $0)) }
     let names = try command.readData { _ in }
     let isAll =
       command[command.name] == "*" || command[command.name]?.document?["allParameters"] == true
@@ -207,10 +219,7 @@ enum Administration {
     guard let transaction = client.transaction else {
       // A client may retry a commit that has already succeeded.
       if client.committedNumber != nil { return [:] }
-      throw .server(
-        .noSuchTransaction,
-        "Transaction with { txnNumber: \(client.abortedNumber ?? 0) } has been"
-          + " aborted.")
+      throw client.abortedError
     }
     client.transaction = nil
     let context = command.engine.context(for: command.database, command.engine.catalog)
@@ -233,10 +242,9 @@ enum Administration {
       try options.ignoreHint("recoveryToken", .document)
     }
     guard let transaction = command.client.transaction else {
+      guard let number = command.client.committedNumber else { throw command.client.abortedError }
       throw .server(
-        .noSuchTransaction,
-        "Transaction with { txnNumber: \(command.client.abortedNumber ?? 0) } has"
-          + " been aborted.")
+        .transactionCommitted, "Transaction with { txnNumber: \(number) } has been committed.")
     }
     command.client.abortedNumber = transaction.number
     command.client.transaction = nil

@@ -57,7 +57,7 @@ extension Command {
       if options.has(name), version == nil {
         throw .server(4_886_600, "Provided \(name) without passing apiVersion")
       }
-      try options.ignoreHint(name, .bool)
+      _ = try options.bool(name)
     }
   }
 

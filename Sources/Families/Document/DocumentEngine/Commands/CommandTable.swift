@@ -39,6 +39,10 @@ enum CommandTable {
       guard let handler = entries[name]?.handler else { continue }
       entries[name]?.handler = IneffectiveSettings.noting(handler)
     }
+    for name in CommandRestrictions.commandNames {
+      guard let handler = entries[name]?.handler else { continue }
+      entries[name]?.handler = CommandRestrictions.checking(handler)
+    }
     return entries
   }()
 

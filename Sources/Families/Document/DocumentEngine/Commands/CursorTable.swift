@@ -9,13 +9,19 @@ struct CursorTable {
     let stream: any BatchSource
     /// The command that opened the cursor.
     let command: BSONDocument
+    let context: CommandContext
+    let source: CursorSource?
+    var lastUseMilliseconds: Int64
+    /// Whether the cursor's session has expired or was killed.
+    var hasLostSession = false
 
     init(id: Int64, _ namespace: Namespace, _ command: Command, _ stream: any BatchSource) {
       self.id = id
       self.namespace = namespace
-      client = command.client
+      (client, context) = (command.client, command.context)
       self.command = command.document
       self.stream = stream
+      (source, lastUseMilliseconds) = (CursorSource(command), command.context.nowMilliseconds)
     }
   }
 
@@ -25,6 +31,8 @@ struct CursorTable {
   private var cursors: [Int64: Cursor] = [:]
 
   var count: Int { cursors.count }
+  /// In no particular order.
+  var all: [Cursor] { Array(cursors.values) }
 
   subscript(id: Int64) -> Cursor? { cursors[id] }
 

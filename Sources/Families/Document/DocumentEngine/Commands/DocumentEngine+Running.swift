@@ -20,6 +20,9 @@ extension DocumentEngine {
     let database = document["$db"]?.text ?? database
     try Namespace.check(database: database)
     try client.checkReadRouting(of: document, name)
+    try StableAPI.check(document, named: name, environment.strictness)
+    refresh(client)
+    if name == "refreshSessions" { refreshSessions(document[name]?.array ?? []) }
     if interceptor == nil, Self.isMonitoring(document, named: name) {
       // This command may run concurrently with a paused write, so it draws no seed and does not
       // touch the journal.
@@ -29,6 +32,7 @@ extension DocumentEngine {
       return try entry.handler(command).setting("ok", .double(1))
     }
     try recoverFromWALFailure()
+    abortOldTransactions()
     commandCounts[name, default: 0] += Self.operationCount(of: document, named: name)
     guard let interceptor, !skipsInterceptor else {
       return try execute(document, entry, named: name, in: database, session: client)
@@ -70,6 +74,7 @@ extension DocumentEngine {
     }
     defer { environment.budget.stopTimer() }
     var reply = try perform(command, isInTransaction: isInTransaction) { () throws(EngineError) in
+      if isInTransaction { try TransactionRestrictions.check(command) }
       let reply = try entry.handler(command)
       command.writer.noteReply(reply, to: document)
       return reply
@@ -169,16 +174,14 @@ extension DocumentEngine {
     let number = document["txnNumber"]?.integer ?? 0
     if document["startTransaction"] == true {
       client.transaction = Transaction(
-        number: number, catalog, startMilliseconds: environment.time.nowMilliseconds)
-      client.abortedNumber = nil
-      client.committedNumber = nil
+        startedBy: document, catalog, startMilliseconds: nowMilliseconds)
+      (client.abortedNumber, client.committedNumber, client.abortReason) = (nil, nil, nil)
+      oldestTransactionMilliseconds = min(oldestTransactionMilliseconds ?? .max, nowMilliseconds)
     }
+    if name != "abortTransaction" { client.transaction.map(warnIfTooOld) }
     let isEnd = name == "commitTransaction" || name == "abortTransaction"
     guard client.transaction != nil || isEnd else {
-      if client.abortedNumber == number {
-        throw .server(
-          .noSuchTransaction, "Transaction with { txnNumber: \(number) } has been aborted.")
-      }
+      if client.abortedNumber == number { throw client.abortedError }
       throw .server(
         .noSuchTransaction,
         "Given transaction number \(number) does not match any in-progress"

@@ -26,6 +26,7 @@ struct ExplainedPlan {
   let path: AccessPath
   /// The execution statistics, or nil if the plan did not run.
   var counts: ExecutionCounts?
+  let sortSizeBytesMax: Int
   /// Whether a trial ended before the in-memory sort had read all its input.
   var hasUnfinishedSort = false
 
@@ -94,7 +95,9 @@ struct ExplainedPlan {
   }
 
   private var sortFields: BSONDocument {
-    var fields: BSONDocument = ["sortPattern": .document(shape.sort)]
+    var fields: BSONDocument = [
+      "sortPattern": .document(shape.sort), "memLimit": .integer(sortSizeBytesMax),
+    ]
     if shape.limit > 0 {
       fields.append("limitAmount", .integer(shape.limit.saturatingAdd(shape.skip)))
     }

@@ -145,7 +145,8 @@ struct Explainer {
   ) -> BSONDocument {
     func plan(_ path: AccessPath?, _ counts: ExecutionCounts? = nil) -> ExplainedPlan {
       ExplainedPlan(
-        shape: shape, collection: query?.collection, path: path ?? .nothing, counts: counts)
+        shape: shape, collection: query?.collection, path: path ?? .nothing, counts: counts,
+        sortSizeBytesMax: command.context.parameters[.sortSizeBytes])
     }
     let planner: BSONValue = [
       "namespace": .string(namespace.text), "indexFilterSet": false,

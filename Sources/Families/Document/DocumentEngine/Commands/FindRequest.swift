@@ -12,6 +12,7 @@ struct FindRequest {
   var limit = 0
   var batchSize: Int?
   var isSingleBatch = false
+  var allowsDiskUse: Bool?
   var isTailable = false
   var showsRecordID = false
   var returnsKey = false
@@ -63,7 +64,9 @@ struct FindRequest {
     if try options.bool("awaitData") == true, !isTailable {
       throw .server(.failedToParse, "Cannot set 'awaitData' without also setting 'tailable'")
     }
-    for name in ["allowDiskUse", "noCursorTimeout", "allowPartialResults", "oplogReplay"] {
+    allowsDiskUse = try options.bool("allowDiskUse")
+    _ = try options.bool("noCursorTimeout")
+    for name in ["allowPartialResults", "oplogReplay"] {
       try options.ignoreHint(name, .bool)
     }
   }
@@ -96,7 +99,7 @@ struct AggregateRequest {
       isExplained = try options.bool("explain") ?? false
       command.hint = try options.indexHint()
       command.context.bypassesValidation = try options.flag("bypassDocumentValidation") ?? false
-      try options.ignoreHint("allowDiskUse", .bool)
+      command.context.allowsDiskUse = try options.bool("allowDiskUse")
       return try options.document("collation")
     }
     let first = stages.first?.document?.firstName ?? ""

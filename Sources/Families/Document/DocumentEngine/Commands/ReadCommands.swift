@@ -27,6 +27,7 @@ enum ReadCommands {
     throws(EngineError) -> (stream: DocumentStream, query: PreparedQuery?)
   {
     let context = command.context
+    context.allowsDiskUse = request.allowsDiskUse
     let (filter, sort, projection) = (request.filter, request.sort, request.projection)
     let (skip, limit) = (request.skip, request.limit)
     let collection = command.catalog.collection(namespace)
@@ -239,7 +240,14 @@ enum ReadCommands {
       _ = try query.producer().run(into: collecting) { false }
       query.traceCounts(command)
     }
-    return ["values": .array(ElementOrder.ascending.sorted(set.values, collation))]
+    let reply: BSONDocument = [
+      "values": .array(ElementOrder.ascending.sorted(set.values, collation))
+    ]
+    if reply.sizeBytes > BSONDocument.sizeBytesMax {
+      try command.context.budget.strictness.refuse(
+        .server(17217, "distinct too big, 16mb cap", hint: "Use $group, which returns a cursor."))
+    }
+    return reply
   }
 
   // MARK: - Cursors
@@ -256,13 +264,14 @@ enum ReadCommands {
       )
     }
     guard let cursor = command.engine.cursors[id] else {
-      throw .server(.cursorNotFound, "cursor id \(id) not found")
+      throw command.engine.cursorNotFound(id)
     }
     guard collection == cursor.namespace.collection else {
       throw .server(
         .unauthorized,
         "Requested getMore on '\(collection)', but the cursor belongs to \(cursor.namespace.text)")
     }
+    try command.engine.resume(cursor, for: command)
     return try command.reply(continuing: cursor, countMax: countMax > 0 ? countMax : .max)
   }
 

@@ -47,6 +47,13 @@ final class TailSource: BatchSource {
       isExhausted = true
       return []
     }
+    if nextRecord > 0, !isAtLimit, collection.records.document(nextRecord - 1) == nil {
+      try engine.environment.strictness.refuse(
+        .server(
+          .cappedPositionLost,
+          "CollectionScan died due to position in capped collection being deleted.",
+          hint: "Inserts overwrote the cursor's position. Read faster, or enlarge the collection."))
+    }
     while !isAtLimit, results.count < countMax, results.sizeBytes <= BSONDocument.sizeBytesMax,
       let (record, document) = collection.records.next(from: nextRecord)
     {

@@ -65,8 +65,8 @@ enum DDLCommands {
   static func checkNotLocked(_ collection: Collection, _ engine: DocumentEngine)
     throws(EngineError)
   {
-    guard let holder = engine.openTransactions.first(where: { $0.written[collection.id] != nil })
-    else { return }
+    let writers = engine.openTransactions.filter { $0.written[collection.id] != nil }
+    guard let holder = writers.first(where: engine.keepsLocks) else { return }
     engine.blockingTransaction = holder
     throw .server(
       .lockTimeout,

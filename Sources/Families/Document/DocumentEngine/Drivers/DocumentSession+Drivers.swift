@@ -70,9 +70,9 @@ extension DocumentSession {
     if engine.isClusterClient {
       return try engine.run(forDriver: command, in: database, logical?.client ?? client)
     }
-    if name == "commitTransaction" { logical?.hasSentCommit = true }
     let write = try retryableNumber(of: command, in: logical)
     if let write, let last = logical?.lastWrite, last.number == write { return last.reply }
+    try logical?.client.checkTransaction(of: command)
     var reply = try run(command, in: database, logical?.client ?? client)
     reply.append("operationTime", .timestamp(engine.operations.last))
     if let write { logical?.lastWrite = .init(number: write, reply: reply) }
@@ -218,19 +218,7 @@ extension BSONDocument {
     ]
     for (name, value) in WriteCommands.Errors.details(of: error) { reply.append(name, value) }
     if let hint = error.hint { reply.append("hint", .string(hint)) }
-    let mayRetry = error.isRetryable && command.isRetryableWrite
-    if command["autocommit"] == false, !mayRetry {
-      if error.isRetryable || Self.isTransient(ErrorCode(rawValue: code)) {
-        reply.append("errorLabels", ["TransientTransactionError"])
-      }
-    } else if mayRetry {
-      reply.append("errorLabels", ["RetryableWriteError"])
-    }
+    if let label = error.label(for: command) { reply.append("errorLabels", [.string(label)]) }
     self = reply
-  }
-
-  /// Whether the error is transient, so that retrying the whole transaction may succeed.
-  private static func isTransient(_ code: ErrorCode?) -> Bool {
-    [.writeConflict, .lockTimeout, .noSuchTransaction, .snapshotUnavailable].contains(code)
   }
 }

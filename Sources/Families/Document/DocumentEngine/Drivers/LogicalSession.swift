@@ -5,24 +5,16 @@ import EngineAPI
 ///     connection 1 ─┐
 ///     connection 2 ─┴─► lsid ─► LogicalSession ─► ClientSession: transaction, cursors
 ///
-/// It ends when the driver ends it, or when the last connection that used it closes. Its
-/// transaction is then rolled back immediately, but its cursors and the outcome of its last write
-/// or commit are kept until the idle timeout, because the driver retries on a new connection.
+/// It ends when the driver ends it, or after 30 idle minutes. A closed connection does not end it,
+/// because the driver continues its transaction and cursors, and retries, on a new one.
 ///
 /// **Source:** MongoDB specifications, "Driver Sessions", "Transactions", "Retryable Writes".
 final class LogicalSession {
-  /// MongoDB's default timeout for idle cursors, 10 minutes.
-  static let idleMillisecondsMax: Int64 = 600_000
-
   let id: [UInt8]
   let client: ClientSession
   /// The names of the open connections that have used this session.
-  var connections: [String] = []
-  /// The time at which one of its connections last closed.
-  var disconnectedMilliseconds: Int64 = 0
+  var connections: [String] = [] { didSet { client.isDisconnected = connections.isEmpty } }
   var lastWrite: RetryableWrite?
-  /// Whether the driver has sent a commit, which it may send again.
-  var hasSentCommit = false
 
   /// A write that the driver may resend if the reply was lost. The retry gets the stored reply.
   struct RetryableWrite {
@@ -52,21 +44,24 @@ extension DocumentEngine {
     close(session.client)
   }
 
-  /// Detaches a closed connection, and ends the sessions that no other connection uses.
-  func endLogicalSessions(of connection: String) {
-    let now = environment.time.nowMilliseconds
-    for session in logicalSessions.values {
-      if session.connections.contains(connection) {
-        session.connections.removeAll { $0 == connection }
-        session.disconnectedMilliseconds = now
-        if session.connections.isEmpty { session.client.abortTransaction() }
-      }
-      let isDisconnected = session.connections.isEmpty
-      let isIdle = now - session.disconnectedMilliseconds >= LogicalSession.idleMillisecondsMax
-      let mayRetry = session.lastWrite != nil || session.hasSentCommit
-      if isDisconnected, isIdle || !mayRetry && cursors.count(of: session.client) == 0 {
-        endLogicalSession(session.id)
-      }
+  /// Detaches a closed connection, and forgets the sessions that have no state to keep.
+  func detachLogicalSessions(from connection: String) {
+    for session in logicalSessions.values where session.connections.contains(connection) {
+      session.connections.removeAll { $0 == connection }
+      let client = session.client
+      // The state of a cluster's client is on the servers.
+      let hasState =
+        isClusterClient || session.lastWrite != nil || client.transaction != nil
+        || client.committedNumber != nil || client.snapshot != nil || cursors.count(of: client) > 0
+      if client.isDisconnected, !hasState { endLogicalSession(session.id) }
+    }
+    endIdleLogicalSessions()
+  }
+
+  func endIdleLogicalSessions() {
+    for session in logicalSessions.values
+    where session.client.isDisconnected && isIdle(since: session.client.lastUseMilliseconds) {
+      endLogicalSession(session.id)
     }
   }
 

@@ -97,11 +97,24 @@ package enum ErrorCode: Int, CaseIterable {
   case interruptedDueToReplStateChange = 11602
   case notPrimaryNoSecondaryOk = 13435
   case notPrimaryOrSecondary = 13436
+  case staleShardVersion = 63
+  case readConcernMajorityNotAvailableYet = 134
+  case cappedPositionLost = 136
+  case staleEpoch = 150
+  case maxSubPipelineDepthExceeded = 232
+  case retryChangeStream = 234
+  case staleChunkHistory = 250
+  case preparedTransactionInProgress = 267
+  case migrationConflict = 272
+  case apiStrictError = 323
+  case databaseDifferCase = 13297
+  case staleConfig = 13388
 
   /// The `codeName` used in replies, such as `DuplicateKey`.
   package var name: String {
     switch self {
     case .invalidIDField: return "InvalidIdField"
+    case .apiStrictError: return "APIStrictError"
     case .maxTimeMSExpired: return "MaxTimeMSExpired"
     case .bsonObjectTooLarge: return "BSONObjectTooLarge"
     default:
@@ -127,6 +140,7 @@ extension EngineError {
       .hostUnreachable, .primarySteppedDown, .notWritablePrimary, .interruptedDueToReplStateChange,
       .notPrimaryNoSecondaryOk, .notPrimaryOrSecondary, .hostNotFound, .networkTimeout,
       .shutdownInProgress, .socketException, .interruptedAtShutdown, .exceededTimeLimit,
+      .readConcernMajorityNotAvailableYet,
     ]
     return codes.contains { $0.name == code }
   }

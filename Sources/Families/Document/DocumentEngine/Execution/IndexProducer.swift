@@ -1,7 +1,7 @@
 import EngineAPI
 
 /// Reads documents through one index scan, or through several in turn for an `$or`. Each document
-/// is produced once.
+/// is produced once, unless a write between two batches moves its key ahead of the scan.
 final class IndexProducer: DocumentProducer {
   /// The number of keys whose documents are prefetched together.
   private static let prefetchCount = 16
@@ -24,6 +24,8 @@ final class IndexProducer: DocumentProducer {
   /// The keys that were read ahead. A nil entry is a key outside the bounds.
   private var ahead: [KeyEntry?] = []
   private var takenCount = 0
+  private var hasStarted = false
+  private var batchNumber = 0
   /// The records already produced, for deduplication. Nil if duplicates are impossible.
   private var seen: Set<Int>?
   private var skipCount: Int
@@ -53,6 +55,7 @@ final class IndexProducer: DocumentProducer {
   }
 
   func run(into stage: any Stage, until isEnough: () -> Bool) throws(EngineError) -> Bool {
+    if batchNumber != context.batchNumber { restorePosition() }
     var untilPoll = ScanProducer.pollInterval
     while !isEnough() {
       if takenCount == ahead.count, try !readAhead() {
@@ -73,12 +76,43 @@ final class IndexProducer: DocumentProducer {
     return true
   }
 
+  // MARK: - Yielding
+
+  /// Finds the scan's position in the current index, between two batches of a cursor.
+  private func restorePosition() {
+    batchNumber = context.batchNumber
+    waiting = waiting.map { ($0.scan, current($0.index)) }[...]
+    let new = current(index)
+    guard new.tree.root !== index.tree.root, scan.distinctPosition == nil else { return }
+    guard hasStarted else {
+      index = new
+      return open()
+    }
+    guard scan.order != .keys, takenCount > 0, let last = ahead[takenCount - 1] else { return }
+    // The entries point into the old tree, which `index` keeps alive until the end.
+    let positions: [KeyEntry?] = heads.isEmpty ? [last] : heads.map { $0?.entry }
+    let parts = scan.parts
+    for case (let reader, let entry?) in positions.enumerated() {
+      readers[reader] = IndexReader(new.tree, parts[reader])
+      readers[reader].seek(to: entry, isInclusive: reader != lastHead ?? 0)
+    }
+    (heads, lastHead, ahead, takenCount, index) = ([], nil, [], 0, new)
+  }
+
+  /// An index as it is now. One that was dropped or has become multikey no longer fits the plan,
+  /// so the scan keeps its old version.
+  private func current(_ old: Index) -> Index {
+    collection.indexes.first {
+      $0.definition === old.definition && $0.arrayDepths == old.arrayDepths
+    } ?? old
+  }
+
   // MARK: - Keys
 
   /// Refills the read-ahead buffer. Returns false if there are no more keys.
   private func readAhead() throws(EngineError) -> Bool {
     ahead.removeAll(keepingCapacity: true)
-    takenCount = 0
+    (takenCount, hasStarted) = (0, true)
     switch scan.order {
     case .keys: ahead = try sortedKeys()
     case .merge: if let entry = try mergedKey() { ahead.append(entry) }

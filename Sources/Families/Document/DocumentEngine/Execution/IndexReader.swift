@@ -123,6 +123,14 @@ struct IndexReader {
 
   // MARK: - Seeking
 
+  /// Moves a new reader to an entry within its bounds, which the tree may no longer contain.
+  mutating func seek(to entry: KeyEntry, isInclusive: Bool) {
+    let (key, record) = (entry.bytes + [0], entry.record + (isInclusive == scan.isForward ? 0 : 1))
+    cursor =
+      scan.isForward
+      ? KeyCursor(tree, from: key, record: record) : KeyCursor(tree, below: key, record: record)
+  }
+
   /// Seeks to the start of a range. If that start is an exact value, also seeks to the first range
   /// of each following field.
   private mutating func seek(after prefix: ArraySlice<UInt8>, to range: Range, at position: Int) {

@@ -69,6 +69,8 @@ final class SortStage: Stage {
 
   func finish() throws(EngineError) {
     items.sort { $0.isBefore($1) }
+    try context.check(
+      .sort, sizeBytes: items.prefix(limit).reduce(0) { $0 + $1.document.sizeBytes })
     for item in items.prefix(limit) {
       let wantsMore = try item.document.withView { (view) throws(EngineError) in
         try next.take(view.start, item.metadata)

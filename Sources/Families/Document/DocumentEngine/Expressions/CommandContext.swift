@@ -23,6 +23,11 @@ final class CommandContext {
   let catalog: Catalog
   let stack: StackMeter
   var collation: Collation?
+  let parameters: ServerParameters
+  /// The `allowDiskUse` option.
+  var allowsDiskUse: Bool?
+  /// The number of `getMore` commands that have continued the command's cursor.
+  var batchNumber = 0
   /// The `bypassDocumentValidation` option, used by `$out` and `$merge`.
   var bypassesValidation = false
   /// False for `explain` and the TTL monitor, which `$indexStats` does not count.
@@ -48,6 +53,7 @@ final class CommandContext {
     self.budget = budget
     self.scriptRunner = scriptRunner
     self.engine = engine
+    parameters = engine?.parameters ?? ServerParameters()
     self.database = database
     self.catalog = catalog
     stack = StackMeter(sizeBytes: stackSizeBytes)

@@ -162,6 +162,9 @@ extension ExpressionLibrary {
     guard step != 0 else { throw .server(34449, "$range requires a non-zero step value") }
     let count = max(0, (numbers[1] - numbers[0] + step - step.signum()) / step)
     try ValueLimits.check(sizeBytes: count * ValueLimits.elementSizeBytes)
+    if scope.context.isInterruptible {
+      try scope.context.check(.range, sizeBytes: count * ValueLimits.elementSizeBytes)
+    }
     try scope.context.spend(bytes: count * MemoryLayout<BSONValue>.stride)
     return .array((0..<count).map { .integer(numbers[0] + $0 * step) })
   }

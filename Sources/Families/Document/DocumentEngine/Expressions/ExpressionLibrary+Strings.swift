@@ -63,7 +63,7 @@ extension ExpressionLibrary {
   }
 
   @Sendable
-  private static func concatenate(_ operands: [BSONValue?], _: ExpressionScope)
+  private static func concatenate(_ operands: [BSONValue?], _ scope: ExpressionScope)
     throws(EngineError) -> BSONValue?
   {
     var result = ""
@@ -80,6 +80,10 @@ extension ExpressionLibrary {
           "BufBuilder attempted to grow() to \(size) bytes, past the 64MB limit.")
       }
       result += text
+    }
+    if result.utf8.count > BSONDocument.sizeBytesMax, scope.context.isInterruptible {
+      try scope.context.budget.strictness.refuse(
+        .server(16493, "Tried to create string longer than 16MB"))
     }
     return .string(result)
   }

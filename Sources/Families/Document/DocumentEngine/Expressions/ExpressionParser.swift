@@ -180,6 +180,12 @@ struct ExpressionParser {
     if first.name == "$toString", context.parsesStoredDefinition {
       return try parse(ExpressionLibrary.to(.string, isStored: true), first.name, first.value)
     }
+    if first.name == "$toUUID", !context.parsesStoredDefinition {
+      try context.budget.strictness.refuse(
+        .server(
+          .invalidPipelineOperator, "Unrecognized expression '$toUUID'", hint: "It needs MongoDB 8."
+        ))
+    }
     let collated = context.collation.flatMap { ExpressionLibrary.collated(first.name, $0) }
     guard let found = collated ?? ExpressionLibrary.table[first.name] else {
       throw .server(

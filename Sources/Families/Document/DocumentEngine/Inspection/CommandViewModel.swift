@@ -25,7 +25,10 @@ struct CommandViewModel: ViewModel {
         "the collection's validator rejected the document" + (failure.hint.map { ": \($0)" } ?? "")
     case ErrorCode.duplicateKey.name:
       conclusion = "a unique index already contains this key, so the write was rejected"
-    default: conclusion = "the statement failed with \(failure.code)"
+    default:
+      // The hint of a limit names its parameter and the remedy.
+      let reason = failure.hint.flatMap { $0.hasSuffix(".") ? ". " + $0.dropLast() : nil }
+      conclusion = "the statement failed with \(failure.code)" + (reason ?? "")
     }
   }
 

@@ -4,10 +4,13 @@ import Storage
 /// Background work and lifecycle hooks that the shell calls between statements.
 extension DocumentEngine {
   func advance() throws(EngineError) {
+    abortOldTransactions()
     runTimers()
     let now = environment.time.nowMilliseconds
     guard now >= nextExpiryMilliseconds else { return }
     nextExpiryMilliseconds = Self.nextMinute(now)
+    closeIdleCursors()
+    endIdleLogicalSessions()
     if let idleUntil = expiryIdleUntil, now < idleUntil { return }
     try runExpiryMonitor(now)
   }

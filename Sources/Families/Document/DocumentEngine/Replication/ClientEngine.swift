@@ -15,6 +15,11 @@ package final class ClientEngine {
     (documents.interceptor, documents.clientDidClose) = (interceptor, didClose)
   }
 
+  /// The names of the drivers' sessions that have no open connection.
+  package var disconnectedSessions: [String] {
+    documents.clients.filter(\.isDisconnected).map(\.name)
+  }
+
   /// The engine on which client sessions are opened.
   package var engine: any Engine { documents }
 }

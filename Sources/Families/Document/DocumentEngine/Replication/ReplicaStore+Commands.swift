@@ -12,6 +12,7 @@ extension ReplicaStore {
   private func client(named name: String) -> ClientSession {
     let client = clients[name] ?? documents.openClient(named: name)
     clients[name] = client
+    client.isDisconnected = false
     return client
   }
 
@@ -29,7 +30,7 @@ extension ReplicaStore {
     switch caller {
     case .session(let name):
       let client = client(named: name)
-      try checkTransaction(of: client, for: command)
+      try client.checkTransaction(of: command)
       return try documents.run(command, in: database, session: client)
     case .connection(let name):
       if let verb = command.firstName, verb == "endSessions" || verb == "killSessions" {
@@ -40,7 +41,7 @@ extension ReplicaStore {
       let session = command.sessionID.map { documents.logicalSession($0, over: name) }
       lastSessionIDs[name] = command.sessionID
       let client = session?.client ?? client(named: name)
-      try checkTransaction(of: client, for: command)
+      try client.checkTransaction(of: command)
       return try documents.run(forDriver: command, in: database, client)
     }
   }
@@ -58,33 +59,12 @@ extension ReplicaStore {
   package func takeConflict() -> Conflict? {
     guard let holder = documents.blockingTransaction.take() else { return nil }
     let engine = documents
-    let end = holder.startMilliseconds + DocumentEngine.lifetimeMillisecondsMax
+    let end = holder.startMilliseconds + engine.transactionLifetimeMilliseconds
     return Conflict(
       sessionName: engine.sessionName(of: holder),
       millisecondsLeft: Int(max(0, end - engine.environment.time.nowMilliseconds)),
-      hasEnded: { engine.client(of: holder) == nil },
-      abort: { engine.client(of: holder)?.abortTransaction() })
-  }
-
-  /// After a failover, a session can have moved on to transactions that this member never saw.
-  private func checkTransaction(of client: ClientSession, for command: BSONDocument)
-    throws(EngineError)
-  {
-    let number = command["txnNumber"]?.integer
-    if number != nil, command["lsid"] == nil {
-      throw .server(
-        .invalidOptions, "Transaction number requires a session ID to also be specified")
-    }
-    guard command["autocommit"] != nil, let number else {
-      if client.transaction != nil, command.isWriteCommand { client.transaction = nil }
-      return
-    }
-    let active = client.transaction?.number ?? client.committedNumber ?? client.abortedNumber
-    guard command["startTransaction"] != true, active != number else { return }
-    throw .server(
-      .noSuchTransaction,
-      "Given transaction number \(number) does not match any in-progress transactions. The active"
-        + " transaction number is \(active ?? -1)")
+      hasEnded: { !engine.keepsLocks(holder) },
+      abort: { engine.abortForAge(holder) })
   }
 
   /// A router's access, for commands that leave no cursor or transaction open.
@@ -98,15 +78,18 @@ extension ReplicaStore {
     guard command["autocommit"] != nil, case .session(let name) = caller else {
       return try shard.fetch(command, in: database)
     }
-    try checkTransaction(of: client(named: name), for: command)
+    try client(named: name).checkTransaction(of: command)
     return try DocumentShard(documents, client(named: name)).fetch(command, in: database)
   }
 
-  /// Aborts the transactions and closes the cursors of a session or a connection.
+  /// Records that the driver of a router's session has closed its connections.
+  package func noteDisconnect(of name: String) { clients[name]?.isDisconnected = true }
+
+  /// Closes a session or a connection. A driver's logical sessions outlive their connections.
   package func close(_ name: String) {
     lastSessionIDs[name] = nil
     if let client = clients.removeValue(forKey: name) { documents.close(client) }
-    documents.endLogicalSessions(of: name)
+    documents.detachLogicalSessions(from: name)
   }
 
   /// The explanation of a session's last command, for `\why`.

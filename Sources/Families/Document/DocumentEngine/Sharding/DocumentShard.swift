@@ -31,6 +31,9 @@ package struct DocumentShard {
   /// of a stopped shard alive.
   package var close: () -> Void { { [weak engine, client] in engine?.close(client) } }
 
+  /// A function that records whether the router's client has closed its connections.
+  package var setDisconnected: (Bool) -> Void { { [weak client] in client?.isDisconnected = $0 } }
+
   /// All collections and views, in creation order.
   package var namespaces: [Namespace] { engine.catalog.sorted.map(\.namespace) }
 

@@ -43,6 +43,7 @@ package struct InterceptedCommand {
   /// when the session does.
   package struct SessionTransaction {
     package let isOpen: () -> Bool
+    package let isDisconnected: () -> Bool
     package let abort: () -> Void
   }
 
@@ -52,7 +53,14 @@ package struct InterceptedCommand {
     try engine.enterTransaction(document, client, name, entry)
     guard let transaction = client.transaction else { return nil }
     return SessionTransaction(
-      isOpen: { [client] in client.transaction === transaction }, abort: client.abortTransaction)
+      isOpen: { [client] in client.transaction === transaction },
+      isDisconnected: { [client] in client.isDisconnected },
+      abort: { [client] in client.abortTransaction() })
+  }
+
+  /// Checks a pipeline that the router runs for a transaction.
+  package func checkStagesInTransaction() throws(EngineError) {
+    try TransactionRestrictions.checkStages(of: document, engine.environment.strictness)
   }
 
   /// Reads the whole cursor of the reply that `body` produces in the intercepting engine.

@@ -151,7 +151,7 @@ final class DocumentSession: Session {
   func close() {
     cancelWait()
     defer { engine.resumeWaits() }
-    engine.endLogicalSessions(of: name)
+    engine.detachLogicalSessions(from: name)
     shell.close()
   }
 

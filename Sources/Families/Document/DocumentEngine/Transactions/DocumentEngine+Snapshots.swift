@@ -17,14 +17,22 @@ extension DocumentEngine {
     let now = replica?.stableTimestamp ?? operations.last
     guard case .timestamp(let time)? = concern["atClusterTime"] else {
       let copy = catalog.copy()
-      client.snapshot = (now, copy)
+      client.snapshot = (now, copy, nowMilliseconds)
       return copy
     }
-    if let snapshot = client.snapshot, snapshot.time == time { return snapshot.catalog }
-    if time == now { return catalog }
-    throw .server(
+    let seconds = parameters[.snapshotWindowSeconds]
+    var error = EngineError.server(
       .snapshotTooOld,
       "Read timestamp \(time.seconds), \(time.increment) is older than the oldest available"
         + " timestamp.")
+    guard let snapshot = client.snapshot, snapshot.time == time else {
+      if time == now { return catalog }
+      throw error
+    }
+    if nowMilliseconds - snapshot.startMilliseconds > seconds * 1000 {
+      error.hint = "minSnapshotHistoryWindowInSeconds is \(seconds). Start a new snapshot session."
+      try environment.strictness.refuse(error)
+    }
+    return snapshot.catalog
   }
 }

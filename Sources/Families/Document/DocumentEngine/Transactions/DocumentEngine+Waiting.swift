@@ -18,12 +18,8 @@ struct TransactionWait {
 /// A write or DDL command that conflicts with an open transaction is rolled back, and is retried
 /// when that transaction ends, as in MongoDB. The script that sent it is suspended meanwhile.
 ///
-/// **Source:** MongoDB 7.0 manual, "In-progress Transactions and Write Conflicts". **Differs:** a
-/// transaction is aborted for its age only while a statement waits for it.
+/// **Source:** MongoDB 7.0 manual, "In-progress Transactions and Write Conflicts".
 extension DocumentEngine {
-  /// MongoDB's `transactionLifetimeLimitSeconds`.
-  static let lifetimeMillisecondsMax: Int64 = 60_000
-
   func client(of transaction: Transaction) -> ClientSession? {
     clients.first { $0.transaction === transaction }
   }
@@ -41,7 +37,7 @@ extension DocumentEngine {
   /// When the transaction that a statement waits for is aborted; nil if it cannot be now.
   private func abortMilliseconds(of wait: TransactionWait) -> Int64? {
     guard !isUnblocked(wait), pausedCommands.allSatisfy(\.isReading) else { return nil }
-    return wait.holder.startMilliseconds + Self.lifetimeMillisecondsMax
+    return wait.holder.startMilliseconds + transactionLifetimeMilliseconds
   }
 
   private func isUnblocked(_ wait: TransactionWait) -> Bool { client(of: wait.holder) == nil }
@@ -54,8 +50,9 @@ extension DocumentEngine {
   func resumeWaits() {
     guard !waits.isEmpty else { return }
     let now = environment.time.nowMilliseconds
-    for wait in waits where now >= abortMilliseconds(of: wait) ?? .max {
-      client(of: wait.holder)?.abortTransaction()
+    for wait in waits {
+      guard let end = abortMilliseconds(of: wait), keepsLocks(wait.holder) else { continue }
+      if now >= end { abortForAge(wait.holder) }
     }
     func retries(_ wait: TransactionWait) -> Bool {
       !statementQueue.resumesWaits && isUnblocked(wait)

@@ -44,7 +44,9 @@ extension DocumentWriter {
       let isTaken = try hasChangedKey(in: other.catalog.collection(id: collection.id)) {
         other.hasWritten($0, collection.id)
       }
-      guard isTaken || record.map({ other.hasWritten($0, collection.id) }) == true else { continue }
+      guard isTaken || record.map({ other.hasWritten($0, collection.id) }) == true,
+        engine.keepsLocks(other)
+      else { continue }
       if transaction == nil { engine.blockingTransaction = other }
       throw Self.conflict
     }

@@ -116,6 +116,16 @@ final class DocumentWriter {
     throws(EngineError)
   {
     let catalog = transaction?.catalog ?? engine.catalog
+    let target = command["database"]?.text ?? database
+    if ["create", "renameCollection"].contains(command.firstName),
+      let other = catalog.database(resembling: target)
+    {
+      try context.budget.strictness.refuse(
+        .server(
+          .databaseDifferCase,
+          "db already exists with different case already have: [\(other)] trying to create"
+            + " [\(target)]", hint: "Database names must differ in more than case. Use \(other)."))
+    }
     var command = command
     let name = command.firstName.flatMap { command[$0]?.text } ?? ""
     if let collection = catalog.collection(Namespace(database: database, collection: name)) {

@@ -12,6 +12,10 @@ final class Transaction {
   let number: Int
   let catalog: Catalog
   let startMilliseconds: Int64
+  /// The level of its read concern, if it has one.
+  let readLevel: String?
+  /// Whether Loupe opened it, for an import or a router's dry run. MongoDB's limits do not apply.
+  let isInternal: Bool
   /// The transaction's changes, in execution order.
   var changes: [Change] = []
   /// The record IDs that the transaction has written, by collection ID.
@@ -24,8 +28,11 @@ final class Transaction {
     case define(BSONDocument, database: String)
   }
 
-  init(number: Int, _ catalog: Catalog, startMilliseconds: Int64) {
-    self.number = number
+  init(startedBy command: BSONDocument, _ catalog: Catalog, startMilliseconds: Int64) {
+    number = command["txnNumber"]?.integer ?? 0
+    readLevel = command["readConcern"].flatMap { $0.document?["level"] ?? $0 }?.text
+    isInternal =
+      command["txnNumber"] == nil || command["comment"]?.text == WriteCommands.importComment
     self.catalog = catalog.copy()
     self.startMilliseconds = startMilliseconds
   }
@@ -47,8 +54,13 @@ final class ClientSession {
   /// The number of the last transaction if it was aborted; nil if it committed or there was none.
   var abortedNumber: Int?
   var committedNumber: Int?
+  /// Why the server aborted that transaction, if no command of the client caused it.
+  var abortReason: String?
+  /// Whether all connections that have used the session are closed.
+  var isDisconnected = false
+  var lastUseMilliseconds: Int64 = 0
   /// The catalog and cluster time pinned by the session's `snapshot` read.
-  var snapshot: (time: BSONTimestamp, catalog: Catalog)?
+  var snapshot: (time: BSONTimestamp, catalog: Catalog, startMilliseconds: Int64)?
   /// The trace of the last command, for `\why` and `doc.plan`.
   var trace: CommandTrace?
   /// The session's last command; nil before the first statement.
@@ -78,8 +90,35 @@ final class ClientSession {
     return bytes
   }
 
-  func abortTransaction() {
-    abortedNumber = transaction?.number ?? abortedNumber
-    transaction = nil
+  /// Whether this is a driver's logical session or one of `startSession()`. Those are named after
+  /// their connection, as in `a 1`.
+  var isNamedSession: Bool { name.utf8.contains(UInt8(ascii: " ")) }
+
+  var abortedError: EngineError { .aborted(abortedNumber ?? 0, hint: abortReason) }
+
+  func abortTransaction(because reason: String? = nil) {
+    guard let aborted = transaction.take() else { return }
+    (abortedNumber, abortReason) = (aborted.number, reason)
+  }
+
+  /// After a lost request or a failover, a session can have moved on to transactions that this
+  /// server never saw.
+  func checkTransaction(of command: BSONDocument) throws(EngineError) {
+    let number = command["txnNumber"]?.integer
+    if number != nil, command["lsid"] == nil {
+      throw .server(
+        .invalidOptions, "Transaction number requires a session ID to also be specified")
+    }
+    guard let number, command["autocommit"] != nil else {
+      if transaction != nil, command.isWriteCommand { abortTransaction() }
+      return
+    }
+    let active = transaction?.number ?? committedNumber ?? abortedNumber
+    guard command["startTransaction"] != true, active != number else { return }
+    if number > active ?? .max { abortTransaction() }
+    throw .server(
+      .noSuchTransaction,
+      "Given transaction number \(number) does not match any in-progress transactions. The active"
+        + " transaction number is \(active ?? -1)")
   }
 }

@@ -18,6 +18,13 @@ struct CollectionSource: ChangeSource {
   private var name: String { JSON.string(table).serialized() }
   private var positionsCollection: String { "db.flow_positions" }
 
+  /// An expression for the resume token of the present. No change stream stays open between
+  /// statements, so none can time out.
+  private var currentToken: String {
+    "(log => { const token = log.getResumeToken(); log.close(); return token; })"
+      + "(db.getCollection(\(name)).watch())"
+  }
+
   /// Runs a JavaScript function body and returns its string result.
   private func text(_ body: String, _ databases: any Databases) throws(EngineError) -> String? {
     guard case .value(.text(let text)) = try databases.run("(() => { \(body) })()", in: family)
@@ -38,7 +45,7 @@ struct CollectionSource: ChangeSource {
     _ = try text(
       """
       if (\(positionsCollection).findOne({_id: \(name)}) === null) {
-        const token = db.getCollection(\(name)).watch().getResumeToken();
+        const token = \(currentToken);
         \(positionsCollection).insertOne({_id: \(name), token, isReading: true, \
         isEmptying: \(isResnapshot)});
       }
@@ -104,6 +111,7 @@ struct CollectionSource: ChangeSource {
       if (event.documentKey === undefined) {
         // The collection was dropped or renamed: reload the collection that now has its name.
         if (changes.length > 0) break;
+        log.close();
         return truncation(event._id);
       }
       const operation = event.operationType === "replace" ? "update" : event.operationType;
@@ -113,6 +121,7 @@ struct CollectionSource: ChangeSource {
         place: last});
       if (changes.length === \(countMax)) break;
     }
+    log.close();
     return EJSON.stringify(changes);
     """
   }
@@ -171,7 +180,7 @@ extension CollectionSource: ShardSource {
 
   func skipToEnd(on shard: any Databases) throws(EngineError) -> String {
     try text(
-      "return EJSON.stringify({token: db.getCollection(\(name)).watch().getResumeToken()})", shard)
+      "return EJSON.stringify({token: \(currentToken)})", shard)
       ?? ""
   }
 

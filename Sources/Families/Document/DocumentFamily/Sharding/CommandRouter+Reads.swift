@@ -19,6 +19,7 @@ extension CommandRouter {
     let isFiltered = !isView && !others.contains(namespace)
     let filter = isFiltered ? Self.filter(of: query) : [:]
     let nodes = nodes(for: filter, collation: collation(query["collation"]), key)
+    if let reply = try indexStatistics(on: nodes, joining: others) { return reply }
     if nodes.count == 1, others.isEmpty { return try run(on: nodes[0]) }
     if !isView, let reply = try count(on: nodes) { return reply }
     // A plan over the prefiltered documents would report too few examined documents.
@@ -34,6 +35,29 @@ extension CommandRouter {
       collections.append(try gather(other, from: shards, [:]))
     }
     return try command.runLocally(over: collections.compactMap { $0 })
+  }
+
+  /// As in MongoDB, `$indexStats` returns one document for each index on each shard.
+  /// - Returns: nil for other commands.
+  private func indexStatistics(on nodes: [Int], joining others: [Namespace]) throws(EngineError)
+    -> BSONDocument?
+  {
+    guard command.name == "aggregate", command["explain"] == nil,
+      let stages = command["pipeline"]?.array, stages.first?.document?.firstName == "$indexStats"
+    else { return nil }
+    guard others.isEmpty else { throw ShardingErrors.unsupported("a join after $indexStats") }
+    let request = command.document.setting("pipeline", [stages[0]])
+    let found = try scatter(nodes) { (shard, node) throws(EngineError) -> [BSONDocument] in
+      let name =
+        transport is ShardExchange ? ReplicaSetConfiguration.name(ofShard: node) : "n\(node + 1)"
+      return try shard.fetch(request, in: namespace.database).map {
+        $0.setting("shard", .string(name))
+      }
+    }
+    var merge = command
+    merge.document = aggregation(of: found.flatMap { $0 }, Array(stages.dropFirst()))
+    let results = try merge.documents { () throws(EngineError) in try merge.runLocally() }
+    return try command.reply(withCursorOver: results)
   }
 
   /// A filter that every document read from the command's collection matches.
@@ -52,7 +76,7 @@ extension CommandRouter {
   private func selection(_ filter: BSONDocument) -> BSONDocument {
     guard !Self.isVolatile(.document(filter)) else { return [:] }
     var selection: BSONDocument = ["filter": .document(filter)]
-    for name in ["collation", "let", "maxTimeMS"] {
+    for name in ["collation", "let", "maxTimeMS", "allowDiskUse"] {
       if let value = command[name] { selection.append(name, value) }
     }
     // The first n documents of the result are among the first n of each shard.

@@ -33,6 +33,10 @@ struct CommandRouter {
     case "renameCollection": return try rename()
     case "listDatabases": return try listDatabases()
     case "dataSize": return try statistics()
+    case "setParameter":
+      // The router merges results, so the limits apply there too.
+      _ = try runEverywhere()
+      return try command.runLocally()
     case "fsync": return try runEverywhere()[0]
     default: if command.isAccessControlCommand { return try runUnsharded() }
     }
@@ -73,6 +77,7 @@ struct CommandRouter {
       throw ShardingErrors.unsupported("mapReduce into a collection")
     }
     guard command.name == "aggregate" || command.name == "explain" else { return }
+    if transport.transaction != nil { try command.checkStagesInTransaction() }
     let pipeline = (command["explain"]?.document ?? command.document)["pipeline"]
     let isRouted = OutputStage(endOf: command) != nil
     for (name, _) in (pipeline?.stages ?? []).dropLast(isRouted ? 1 : 0)

@@ -12,6 +12,7 @@ extension DocumentRouter {
     fileprivate let clientName: String
     fileprivate let session: InterceptedCommand.SessionTransaction
     fileprivate var close: (() -> Void)?
+    fileprivate var setDisconnected: ((Bool) -> Void)?
 
     fileprivate init(
       _ command: InterceptedCommand, _ session: InterceptedCommand.SessionTransaction
@@ -22,7 +23,7 @@ extension DocumentRouter {
 
     func connection(to shard: DocumentShard) -> any ShardConnection {
       let own = shard.connection(named: "(router) \(clientName)")
-      close = own.close
+      (close, setDisconnected) = (own.close, own.setDisconnected)
       return TransactionConnection(shard: own, transaction: state)
     }
   }
@@ -35,6 +36,7 @@ extension DocumentRouter {
     }
     for open in transactions where !open.session.isOpen() { open.close.take()?() }
     transactions.removeAll { !$0.session.isOpen() }
+    for open in transactions { open.setDisconnected?(open.session.isDisconnected()) }
     guard let session else { return try routeOutsideTransaction(command, to: shards) }
     let known = transactions.first { $0.clientName == command.clientName }
     let open = known ?? OpenTransaction(command, session)

@@ -116,7 +116,10 @@ final class CursorObject: HostObject {
       hasRun = true
       if !isClosed { try fetch(command, "firstBatch") }
     } else if id != 0 {
-      try fetch(["getMore": .int64(id), "collection": .string(namespace)], "nextBatch")
+      var request: BSONDocument = ["getMore": .int64(id), "collection": .string(namespace)]
+      let size = (command["batchSize"] ?? command.value(at: "cursor.batchSize"))?.integer ?? 0
+      if size > 0 { request.append("batchSize", .integer(size)) }
+      try fetch(request, "nextBatch")
     }
     return !documents.isEmpty
   }
@@ -125,10 +128,28 @@ final class CursorObject: HostObject {
     let client = database.connection.client
     client.takesBatches = true
     defer { (client.takesBatches, client.batch) = (false, nil) }
-    let reply = try database.run(command)
+    let reply: BSONDocument
+    do throws(EngineError) {
+      reply = try shell.send(command, in: database.name, database.connection)
+    } catch {
+      guard field == "nextBatch", error.isResumable, let resumption else {
+        throw shell.scriptError(error)
+      }
+      return try fetch(resumption, "firstBatch")
+    }
     guard let batch = client.batch else { return consume(reply, field) }
     (documents, id, namespace) = (batch.documents[...], batch.id, batch.collection)
     fetchedToken = batch.resumeToken
+  }
+
+  /// The command that opens a change stream again after its last batch; nil for other cursors.
+  private var resumption: BSONDocument? {
+    guard let fetchedToken, var stages = command["pipeline"]?.array,
+      let options = stages.first?.document?["$changeStream"]?.document
+    else { return nil }
+    let kept = options.removing("resumeAfter").removing("startAtOperationTime")
+    stages[0] = ["$changeStream": .document(kept.setting("startAfter", .document(fetchedToken)))]
+    return command.setting("pipeline", .array(stages))
   }
 
   /// Buffers the documents of a reply, and records its cursor ID.

@@ -59,6 +59,10 @@ final class ShellHost {
 
   /// Continues the commands that waited for a closed session. No script may be running.
   func resumeWaiters() {
+    for name in clients.disconnectedSessions {
+      guard sessions[name]?.transaction != nil else { continue }
+      for member in model.members.values { member.store.noteDisconnect(of: name) }
+    }
     for id in model.members.keys.sorted() where model.cluster.isRunning(id) {
       model.members[id]?.resumeWaiters()
     }

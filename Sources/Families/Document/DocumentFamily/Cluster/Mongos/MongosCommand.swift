@@ -78,7 +78,7 @@ final class MongosCommand {
     do throws(EngineError) { try checkTransaction(reaching: involved) } catch {
       return done(MemberResponse(.failure(error)))
     }
-    guard !involved.isEmpty else {
+    guard !involved.isEmpty || command.name == "setParameter" else {
       let document = transaction?.including(command.document) ?? command.document
       return send(request(document, in: command.database), to: 0) { [self] in
         done(addingSnapshotTime(to: $0))

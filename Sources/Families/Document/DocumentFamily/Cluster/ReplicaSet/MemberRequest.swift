@@ -73,9 +73,6 @@ struct MemberResponse {
       if concernError == nil, [.interrupted, .device].contains(error.category) { return result }
       reply = BSONDocument(refusing: command, for: error)
       if let topologyVersion, error.isRetryable { reply.append("topologyVersion", topologyVersion) }
-      if command.firstName == "getMore", error.isRetryable, reply["errorLabels"] == nil {
-        reply.append("errorLabels", ["ResumableChangeStreamError"])
-      }
     }
     if let concernError,
       error == nil || error?.code == concernError.code && !concernError.isRetryable
