@@ -74,6 +74,7 @@ final class Gateway {
       let familyIndex = try workbench.familyIndex(named: service.family)
       do throws(SocketError) {
         let bound = try server.listen(on: host, port: port)
+        workbench.budget.ports[service.family] = bound
         familyPorts.append(
           FamilyPorts(
             service, familyIndex: familyIndex, host: host, port: bound, picksAnyPort: port == 0,

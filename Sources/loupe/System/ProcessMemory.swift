@@ -46,6 +46,28 @@ final class ProcessMemory: MemoryGauge {
     return freeBytes(unusedBytes: Int(allocator_unused_bytes()))
   }
 
+  func processStatus() -> ProcessStatus? {
+    var result = ProcessStatus()
+    result.id = Int(getpid())
+    result.residentBytes = usage()?.residentBytes ?? 0
+    result.machineMemoryBytes = Int(sysconf(Int32(_SC_PHYS_PAGES))) * pageSizeBytes
+    result.processorMicroseconds = Self.processorMicroseconds(ofChildren: false)
+    result.childrenMicroseconds = Self.processorMicroseconds(ofChildren: true)
+    return result
+  }
+
+  private static func processorMicroseconds(ofChildren: Bool) -> (user: Int, system: Int) {
+    var used = rusage()
+    let target = ofChildren ? RUSAGE_CHILDREN : RUSAGE_SELF
+    #if canImport(Glibc)
+      getrusage(target.rawValue, &used)
+    #else
+      getrusage(target, &used)
+    #endif
+    func microseconds(_ time: timeval) -> Int { Int(time.tv_sec) * 1_000_000 + Int(time.tv_usec) }
+    return (microseconds(used.ru_utime), microseconds(used.ru_stime))
+  }
+
   /// - Parameter unusedBytes: memory that the allocator has mapped but not allocated.
   private func freeBytes(unusedBytes: Int) -> Int {
     guard let used = usage() else { return .max }

@@ -7,11 +7,17 @@ public struct ElapsedTimes: Sendable {
   private var nextChange = 0
   /// How long the statement was queued; see ``TimeSource/queuedMilliseconds``.
   var queuedMilliseconds: Int64 = 0
+  /// The result of ``TimeSource/recorded(_:)``, if any. An array keeps this type small.
+  var statuses: [ProcessStatus] = []
+  /// The result of ``TimeSource/recorded(isInterleaved:)``.
+  var isInterleaved = false
 
   public init() {}
 
-  public var isEmpty: Bool { changes.isEmpty && queuedMilliseconds == 0 }
-  public var sizeBytes: Int { 64 + changes.count * 16 }
+  public var isEmpty: Bool {
+    changes.isEmpty && queuedMilliseconds == 0 && statuses.isEmpty && !isInterleaved
+  }
+  public var sizeBytes: Int { 64 + changes.count * 16 + statuses.count * 96 }
 
   /// Records a clock reading.
   /// - Returns: the reading, or the previous one if the clock was set back.

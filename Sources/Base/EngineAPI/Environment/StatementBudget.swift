@@ -38,6 +38,8 @@ public final class StatementBudget {
   public private(set) var pollCount = 0
   /// The sum of the hashes of all writes. A replay must add the same amount as the original run.
   public var writeDigest: UInt64 = 0
+  /// See ``ProcessStatus/ports``.
+  public var ports: [String: Int] = [:]
 
   private let memory: (any MemoryGauge)?
   private let timer: (any StatementTimer)?
@@ -58,6 +60,13 @@ public final class StatementBudget {
     self.timer = timer
     self.secondCore = secondCore
     self.intervalBytes = intervalBytes
+  }
+
+  /// Measures the process; nil without a gauge.
+  public func processStatus() -> ProcessStatus? {
+    var status = memory?.processStatus()
+    status?.ports = ports
+    return status
   }
 
   /// Checks whether the statement may continue and allocate `sizeBytes` at once.
@@ -125,6 +134,7 @@ public protocol MemoryGauge: AnyObject {
   /// The number of bytes that the process can safely allocate now; 0 or less if none.
   /// - Parameter wanted: if less than this is free, the gauge should try to release memory first.
   func freeBytes(wanted: Int) -> Int
+  func processStatus() -> ProcessStatus?
 }
 
 /// Sets the interrupt flag when a statement times out. It times one statement at a time.

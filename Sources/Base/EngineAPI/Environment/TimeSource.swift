@@ -9,12 +9,22 @@ public protocol TimeSource: AnyObject {
   func readElapsedMilliseconds() -> Int64?
   /// How long the running statement waited in its ``StatementQueue``. It counts toward timeouts.
   var queuedMilliseconds: Int64 { get }
+  /// Measures the process once in a statement, and gives a replay the same result.
+  /// - Returns: nil if this clock keeps no readings.
+  func recorded(_ measure: () -> ProcessStatus?) -> ProcessStatus?
+  /// Whether the statement runs while another is paused. A replay, in which none is, gets the
+  /// value of the original run.
+  func recorded(isInterleaved: Bool) -> Bool
 }
 
 extension TimeSource {
   public func readElapsedMilliseconds() -> Int64? { nil }
 
   public var queuedMilliseconds: Int64 { 0 }
+
+  public func recorded(_ measure: () -> ProcessStatus?) -> ProcessStatus? { nil }
+
+  public func recorded(isInterleaved: Bool) -> Bool { isInterleaved }
 
   /// Microseconds since the Unix epoch, at the clock's resolution.
   public var nowMicroseconds: Int64 { nowMilliseconds * 1000 }
@@ -77,6 +87,16 @@ public final class StatementClock: TimeSource {
     guard let offsetMilliseconds, let stopwatch else { return elapsed.replay() }
     let passed = stopwatch.nowMilliseconds &+ offsetMilliseconds &- nowMilliseconds
     return elapsed.record(max(0, passed))
+  }
+
+  public func recorded(_ measure: () -> ProcessStatus?) -> ProcessStatus? {
+    if elapsed.statuses.isEmpty, let status = measure() { elapsed.statuses = [status] }
+    return elapsed.statuses.first
+  }
+
+  public func recorded(isInterleaved: Bool) -> Bool {
+    if isInterleaved { elapsed.isInterleaved = true }
+    return elapsed.isInterleaved
   }
 
   /// How long the statement was queued. Reset by ``endStatement()``.
