@@ -2,7 +2,7 @@ import EngineAPI
 
 /// The trace of a driver's request, as shown in `system_traces`.
 ///
-/// Steps are not timed individually, so their `source_elapsed` and `thread` are null.
+/// Steps are recorded when the request ends, so the `source_elapsed` of each is the whole duration.
 struct QueryTrace: Equatable, Sendable {
   static let countMax = 100
 
@@ -39,6 +39,7 @@ struct QueryTrace: Equatable, Sendable {
         "event_id": UUIDValue.timeUUID(ticks: start + UInt64(index), lower: 1 << 63),
         "activity": Array(step.utf8), "source": server.address,
         "source_port": BigEndian.bytes(server.port),
+        "source_elapsed": BigEndian.bytes(durationMicroseconds), "thread": Array("main".utf8),
       ]
     }
   }
