@@ -210,6 +210,10 @@ extension Broker {
   func applyReplicatedBatch(_ batch: [UInt8], in partitionID: PartitionID) throws(EngineError) {
     let result = batch.withUnsafeBytes { bytes -> Result<Void, EngineError> in
       guard let header = BatchHeader(bytes) else { return .success(()) }
+      if let log = offsetsLog, log.id == partitionID {
+        groups.unreplicated.beginBatch(at: header.baseOffset, highWatermark: log.highWatermark)
+      }
+      defer { groups.unreplicated.endBatch() }
       do throws(EngineError) {
         return .success(try applyInternalBatch(bytes, header, in: partitionID))
       } catch {

@@ -41,6 +41,15 @@ extension PartitionLog {
     try settings.check(timestamp: timestamp, now: now)
   }
 
+  func segmentSizeError(batchSizeBytes: Int) -> EngineError? {
+    guard batchSizeBytes > settings.segmentSizeBytes else { return nil }
+    return .kafka(
+      "RecordBatchTooLargeException", .limit,
+      "The batch is larger than a segment of \(name.topic) "
+        + "(segment.bytes=\(settings.segmentSizeBytes))",
+      hint: "Send smaller batches, or raise the topic's segment.bytes.")
+  }
+
   func checkBatch(sizeBytes: Int) throws(EngineError) {
     guard sizeBytes <= settings.maxMessageSizeBytes else {
       throw .recordTooLarge(sizeBytes, limit: settings.maxMessageSizeBytes)
@@ -72,6 +81,9 @@ extension Broker {
     if outgoing.isTransactional { attributes.insert(.transactional) }
     builder.compress(compression)
     try partition.checkBatch(sizeBytes: builder.sizeBytes)
+    if let error = partition.segmentSizeError(batchSizeBytes: builder.sizeBytes) {
+      try environment.strictness.refuse(error)
+    }
     builder.finish(
       BatchBuilder.Frame(
         baseOffset: partition.endOffset, attributes: attributes,

@@ -152,7 +152,7 @@ extension Broker {
     for partition in partitions where compactionDeadline(of: partition).map({ $0 < now }) == true {
       try compact(partition)
     }
-    if member == nil, offsetsLog?.isLeader == true { try removeExpiredGroups() }
+    if member == nil, offsetsLog?.isLeader == true { try removeExpiredOffsets(due: deadline) }
     updateEarliestExpiry()
   }
 
@@ -182,40 +182,6 @@ extension Broker {
     return max(
       dirty.firstTimestamp.later(by: settings.maxCompactionLagMilliseconds),
       dirty.maxTimestamp.later(by: settings.minCompactionLagMilliseconds))
-  }
-
-  /// Returns when a group's offsets expire: `offsets.retention.minutes` after its last commit. Nil
-  /// for a group that has members or belongs to a query.
-  private func expiry(of group: ConsumerGroup) -> Int64? {
-    guard group.members.isEmpty, !group.name.hasPrefix(RunningQuery.groupPrefix),
-      let last = group.offsets.values.map(\.commitMilliseconds).max()
-    else { return nil }
-    return last.later(by: configuration.number(BrokerKeys.offsetsRetention) * 60_000)
-  }
-
-  private func removeExpiredGroups() throws(EngineError) {
-    for group in groups.sorted
-    where expiry(of: group).map({ $0 < now }) == true {
-      var set = ChangeSet()
-      let offsets = group.offsets.keys.sorted().map {
-        OffsetRecord.offset(group: group.name, $0, nil).message(now: now)
-      }
-      let end = OffsetRecord.group(group.name, generation: nil, assignor: "").message(now: now)
-      try stage(offsets + [end], for: offsetsLog, in: &set)
-      try commit(set)
-    }
-  }
-
-  /// Schedules offset expiry after a group has committed offsets.
-  func scheduleOffsetExpiry() {
-    let expiry = now + configuration.number(BrokerKeys.offsetsRetention) * 60_000
-    earliestExpiry = min(earliestExpiry ?? expiry, expiry)
-  }
-
-  /// Schedules offset expiry for a group that may have lost its last member.
-  func scheduleExpiry(of group: ConsumerGroup) {
-    guard let expiry = expiry(of: group).map({ max($0, now) }) else { return }
-    earliestExpiry = min(earliestExpiry ?? expiry, expiry)
   }
 
   /// Schedules expiry for a partition that received its first records or rolled a segment.

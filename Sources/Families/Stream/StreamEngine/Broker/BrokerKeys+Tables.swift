@@ -141,7 +141,7 @@ extension BrokerKeys {
     ssl.trustmanager.algorithm:s!=PKIX ssl.truststore.certificates:p! ssl.truststore.location:s!
     ssl.truststore.password:p! ssl.truststore.type:s!=JKS
     transaction.partition.verification.enable:b!=true transaction.state.log.replication.factor:h=1
-    transactional.id.expiration.ms:i=604800000 zookeeper.clientCnxnSocket:s zookeeper.connect:s
+    zookeeper.clientCnxnSocket:s zookeeper.connect:s
     zookeeper.connection.timeout.ms:i zookeeper.max.in.flight.requests:i=10
     zookeeper.metadata.migration.enable:b=false zookeeper.session.timeout.ms:i=18000
     zookeeper.set.acl:b=false zookeeper.ssl.cipher.suites:L zookeeper.ssl.client.enable:b=false

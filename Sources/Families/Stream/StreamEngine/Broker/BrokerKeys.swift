@@ -40,6 +40,10 @@ enum BrokerKeys {
     "transaction.max.timeout.ms", 900_000, "the highest transaction.timeout.ms of a driver",
     atLeast: 1
   ).readOnly
+  static let transactionalIDExpiration = ConfigurationKey.integer(
+    "transactional.id.expiration.ms", 604_800_000, "how long an unused transactional ID is valid",
+    atLeast: 1
+  ).readOnly
   static let cleaner = ConfigurationKey.flag(
     "log.cleaner.enable", true, "compact topics automatically"
   ).readOnly
@@ -126,7 +130,8 @@ enum BrokerKeys {
     [
       partitionCount, autoCreate, offsetsRetention, steppedRebalance, replicationFactor,
       topicDeletion, fetchMaxBytes, groupMaxSize, minSessionTimeout, maxSessionTimeout,
-      offsetMetadataMaxBytes, maxTransactionTimeout, cleaner, retentionInterval, leaderRebalance,
+      offsetMetadataMaxBytes, maxTransactionTimeout, transactionalIDExpiration, cleaner,
+      retentionInterval, leaderRebalance,
       replicaLag,
     ] + topicDefaults.map(\.key) + idle + fixed
 }

@@ -10,6 +10,15 @@ extension StreamSession {
     engine.broker.gateway?.metadata ?? ClusterMetadata(engine.broker, on: replicaNodes)
   }
 
+  /// The broker whose topics and settings the session is shown. A cluster's broker knows only the
+  /// metadata that it has fetched. A driver is spared the short lag of a broker that is not fenced.
+  var describedBroker: Broker {
+    guard let gateway = engine.broker.gateway, let node, let member = gateway.member(node),
+      member.hasMetadata, !isDriver || !gateway.metadata.isLive(node)
+    else { return engine.broker }
+    return member.broker
+  }
+
   /// The brokers that clients can connect to.
   var liveNodes: [Int] {
     engine.broker.gateway?.metadata(for: self).liveBrokers ?? [replicaNodes.leader - 1]
@@ -45,6 +54,16 @@ extension StreamSession {
         + "\(Array(nodes.prefix(10)).brokerList).")
     error.hint = "\\topology stream cluster starts brokers among which you can place replicas."
     throw error
+  }
+}
+
+extension Call {
+  /// The named topic, or else all topics, as the session's broker knows them.
+  func describedTopics() throws(EngineError) -> [StreamTopic] {
+    guard let name = arguments[0]?.text else { return session.describedBroker.sortedTopics }
+    let topic = try session.describedBroker.topic(name)
+    broker.focus.use(topic: topic.number)
+    return [topic]
   }
 }
 

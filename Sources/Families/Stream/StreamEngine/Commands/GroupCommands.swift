@@ -123,7 +123,7 @@ enum GroupCommands {
 
   private static func offsets(_ call: Call) throws(EngineError) -> Outcome {
     let name = try call.word(0, "a group").text
-    let offsets = call.broker.groups[name]?.offsets ?? [:]
+    let offsets = call.broker.replicatedOffsets(of: name)
     let fields = offsets.sorted { $0.key < $1.key }.map {
       Value.Field($0.key.description, .number($0.value.offset))
     }

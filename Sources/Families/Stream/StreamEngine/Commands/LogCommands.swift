@@ -117,7 +117,8 @@ enum LogCommands {
     let log = try call.partition()
     let start = try call.arguments.number("from", as: Int64.self) ?? log.startOffset
     let countMax = try call.arguments.number("max", as: Int.self, atLeast: 1) ?? 100
-    return .records(try batches(of: log, from: start, countMax: countMax, call.engine))
+    return .records(
+      try batches(of: log, from: max(start, log.startOffset), countMax: countMax, call.engine))
   }
 
   static func batches(
@@ -125,18 +126,14 @@ enum LogCommands {
     _ engine: StreamEngine
   ) throws(EngineError) -> [Record] {
     var records: [Record] = []
-    try log.visitBatches(from: max(start, log.startOffset)) { (batch, header) throws(EngineError) in
+    try log.visitBatches(from: start) { (batch, header) throws(EngineError) in
       guard header.baseOffset < end else { return false }
       try engine.environment.budget.charge(1024)
-      let type: String =
-        header.isControl
-        ? TransactionMarker(batch: batch, header).map { $0.isCommit ? "COMMIT" : "ABORT" } ?? "-"
-        : header.isTransactional ? "transactional" : "plain"
       records.append([
         "base": .number(header.baseOffset), "last": .number(header.lastOffset),
         "count": .number(header.recordCount), "bytes": .number(header.sizeBytes),
         "producer": .number(header.producerID), "epoch": .number(header.producerEpoch),
-        "sequence": .number(header.baseSequence), "type": .text(type),
+        "sequence": .number(header.baseSequence), "type": .text(header.typeName(of: batch)),
         "compression": .text(header.attributes.compression?.name ?? "unknown"),
         "crc32c": .text(Hexadecimal.text(of: header.checksum)),
       ])

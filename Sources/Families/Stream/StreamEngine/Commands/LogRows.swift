@@ -17,14 +17,17 @@ final class LogRows: RowSource {
     self.notices = notices
     let first = try feed.peek()
     hasHeaders = showsHeaders || first.contains { !$0.message.headers.isEmpty }
+    columns = Self.columns(hasHeaders: hasHeaders)
+  }
+
+  static func columns(hasHeaders: Bool) -> [Column] {
     let headers = hasHeaders ? [Column("headers", type: "string", kind: .text)] : []
-    columns =
-      [
-        Column("partition", type: "int32", kind: .number),
-        Column("offset", type: "int64", kind: .number),
-        Column("timestamp", type: "timestamp", kind: .text),
-        Column("key", type: "bytes", kind: .text), Column("value", type: "bytes", kind: .text),
-      ] + headers
+    return [
+      Column("partition", type: "int32", kind: .number),
+      Column("offset", type: "int64", kind: .number),
+      Column("timestamp", type: "timestamp", kind: .text),
+      Column("key", type: "bytes", kind: .text), Column("value", type: "bytes", kind: .text),
+    ] + headers
   }
 
   var isStreaming: Bool { feed.isOpen }

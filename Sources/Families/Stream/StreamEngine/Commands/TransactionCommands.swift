@@ -69,8 +69,14 @@ enum TransactionCommands {
     let setting = try call.setting(ClientKeys.transactionalID)
     let id = id ?? (setting.isEmpty ? session.name : setting)
     let timeout = try call.settings([ClientKeys.transactionTimeout])
+    let requested = timeout[ClientKeys.transactionTimeout.name].flatMap { Int64($0) }
+    if let error = call.broker.transactionTimeoutError(
+      requested ?? ClientTimeout.transaction.kafkaDefaultMilliseconds)
+    {
+      try call.engine.environment.strictness.refuse(error)
+    }
     let producer = try call.broker.initTransactions(
-      id, timeoutMilliseconds: Int32(timeout.number(ClientKeys.transactionTimeout)))
+      id, timeoutMilliseconds: Int32(call.engine.timeout(.transaction, in: timeout)))
     session.producer.begin(as: producer, transactionalID: id)
     return producer
   }
@@ -108,6 +114,12 @@ enum TransactionCommands {
       throw error
     }
     session.producer.isInTransaction = false
+    if isCommit, let state, state.status == .ongoing,
+      String(state.timeoutMilliseconds) == ClientKeys.transactionTimeout.defaultValue
+    {
+      call.engine.warnIfExceeded(
+        .transaction, since: state.startMilliseconds, in: session.configuration)
+    }
     return call.done(isCommit ? "Committed." : "Aborted.")
   }
 

@@ -125,7 +125,7 @@ enum ClusterMessages {
     if call.form.version == 0, listed?.isEmpty == true { listed = nil }
     let topics: [Value] =
       listed?.map { describe($0, call) }
-      ?? call.broker.sortedTopics.compactMap { description(of: $0.name, call) }
+      ?? call.session.describedBroker.sortedTopics.compactMap { description(of: $0.name, call) }
     let operations = call.authorizedOperations(.cluster, if: "cluster_operations")
     return .message(
       .document(
@@ -139,7 +139,8 @@ enum ClusterMessages {
       name = topic.name
     }
     // A cluster may not have committed a new topic yet.
-    let error: Value = call.broker.topics[name] != nil ? 5 : StreamTopic.isName(name) ? 3 : 17
+    let error: Value =
+      call.session.describedBroker.topics[name] != nil ? 5 : StreamTopic.isName(name) ? 3 : 17
     return description(of: name, call) ?? ["name": .text(name), "error": error]
   }
 

@@ -74,7 +74,7 @@ enum ConfigurationMessages {
         let (name, wanted) = (resource.text("name"), Set(resource.texts("keys")))
         let entries =
           try scope(of: resource) == .topic
-          ? call.broker.entries(of: try call.broker.topic(name))
+          ? call.broker.entries(of: try call.session.describedBroker.topic(name))
           : call.session.brokerEntries(of: try call.session.node(named: name), address: call.server)
         let chosen = entries.filter { wanted.isEmpty || wanted.contains($0.key.name) }
         return ["settings": .array(chosen.map { value(of: $0, call) })]

@@ -37,13 +37,8 @@ enum GroupMessages {
 
   private static func join(_ call: DriverCall) throws(EngineError) -> DriverResponse {
     guard !call.request.text("group").isEmpty else { throw .invalidGroupID }
-    let least = call.broker.configuration.number(BrokerKeys.minSessionTimeout)
-    let most = call.broker.configuration.number(BrokerKeys.maxSessionTimeout)
-    let timeout = call.request.integer("session_timeout")
-    guard timeout >= least, timeout <= most else {
-      throw .kafka(
-        "InvalidSessionTimeoutException", .constraint,
-        "session.timeout.ms must be from \(least) to \(most)")
+    if let error = call.broker.sessionTimeoutError(call.request.integer("session_timeout")) {
+      throw error
     }
     let (engine, broker) = (call.engine, call.broker)
     let group = broker.groups.group(call.request.text("group"))

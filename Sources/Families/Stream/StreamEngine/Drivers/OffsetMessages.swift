@@ -89,15 +89,18 @@ enum OffsetMessages {
   /// The committed offsets of one group: those that the request lists, or else all.
   private static func offsets(_ call: DriverCall, _ isStableOnly: Bool) -> Value {
     let name = call.request.text("group")
-    let offsets = call.broker.groups[name]?.offsets ?? [:]
+    let offsets = call.broker.replicatedOffsets(of: name)
     let listed =
       call.request.optionalList("topics") != nil
       ? call : call.part(MessageFields(["topics": ConsumerProtocol.value(of: Array(offsets.keys))]))
     return listed.forEachPartition { (partition, _) throws(EngineError) in
-      if isStableOnly, call.broker.groups.isPending(partition, of: name) {
+      if isStableOnly,
+        call.broker.groups.isPending(partition, of: name)
+          || offsets[partition] != call.broker.groups[name]?.offsets[partition]
+      {
         throw .kafka(
           "UnstableOffsetCommitException", .conflict,
-          "An open transaction has a pending offset commit for \(partition)")
+          "An offset commit is pending for \(partition)")
       }
       guard let committed = offsets[partition] else { return [:] }
       return [

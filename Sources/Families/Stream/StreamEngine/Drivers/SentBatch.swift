@@ -53,11 +53,7 @@ struct SentBatch {
         "A batch has \(counted(header.recordCount, "record")) but its offset range differs")
     }
     guard header.attributes.compression != nil else { throw .unknownCompression(header) }
-    guard header.sizeBytes <= log.settings.segmentSizeBytes else {
-      throw .kafka(
-        "RecordBatchTooLargeException", .limit,
-        "A batch of \(header.sizeBytes) bytes is larger than a segment (segment.bytes)")
-    }
+    if let error = log.segmentSizeError(batchSizeBytes: header.sizeBytes) { throw error }
   }
 
   /// Validates every record in the batch.

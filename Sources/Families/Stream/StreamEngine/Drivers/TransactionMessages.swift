@@ -66,12 +66,7 @@ enum TransactionMessages {
       throw .kafka("InvalidRequestException", .usage, "The transactional id must not be empty")
     }
     let timeout = request.integer("timeout")
-    let timeoutMillisecondsMax = call.broker.configuration.number(BrokerKeys.maxTransactionTimeout)
-    guard (1...timeoutMillisecondsMax).contains(timeout) else {
-      throw .kafka(
-        "InvalidTxnTimeoutException", .constraint,
-        "The transaction timeout is larger than \(timeoutMillisecondsMax), or not larger than 0")
-    }
+    if let error = call.broker.transactionTimeoutError(timeout) { throw error }
     // A producer that sends its ID and epoch keeps the ID, unless a newer producer has fenced it.
     if call.form.version >= 3, request.integer("producer") >= 0,
       let state = call.broker.transactions[id],

@@ -94,7 +94,8 @@ extension EngineError {
   static func producerFenced(_ message: String) -> EngineError {
     kafka(
       "ProducerFencedException", .conflict, message,
-      hint: "Another producer has the same transactional.id; `transaction init` takes it back")
+      hint: "Another producer took the transactional.id, or transaction.timeout.ms passed; "
+        + "`transaction init` takes it back")
   }
 
   static func invalidTransactionState(_ message: String, hint: String? = nil) -> EngineError {

@@ -23,7 +23,8 @@ struct CommittedOffset: Equatable, Sendable {
 enum OffsetRecord: Equatable, Sendable {
   case offset(group: String, TopicPartition, CommittedOffset?)
   /// - Parameter generation: nil for a deleted group.
-  case group(String, generation: Int32?, assignor: String)
+  /// - Parameter emptyMilliseconds: of a decoded record without members, its time.
+  case group(String, generation: Int32?, assignor: String, emptyMilliseconds: Int64? = nil)
 
   /// - Parameter members: the group's encoded member list, including its count.
   func message(now: Int64, members: [UInt8] = [0, 0, 0, 0]) -> Message {
@@ -43,7 +44,7 @@ enum OffsetRecord: Equatable, Sendable {
         bytes.append(bigEndian: committed.commitMilliseconds)
         value = bytes
       }
-    case .group(let group, let generation, let assignor):
+    case .group(let group, let generation, let assignor, _):
       key.append(bigEndian: Int16(2))
       key.append(wire: group)
       if let generation {
@@ -71,7 +72,11 @@ enum OffsetRecord: Equatable, Sendable {
       guard reader.number(Int16.self) != nil, reader.text() != nil,
         let generation = reader.number(Int32.self), let assignor = reader.text()
       else { return nil }
-      self = .group(group, generation: generation, assignor: assignor)
+      _ = reader.text()
+      let (time, memberCount) = (reader.number(Int64.self), reader.number(Int32.self))
+      self = .group(
+        group, generation: generation, assignor: assignor,
+        emptyMilliseconds: memberCount == 0 ? time : nil)
       return
     }
     guard version == 1, let topic = reader.text(), let partition = reader.number(Int32.self) else {

@@ -12,6 +12,8 @@ final class Consumer {
   var positions: [TopicPartition: Int64] = [:]
   /// The initial positions that `auto.offset.reset=latest` chose. Only `\why` reads them.
   var latestStarts: [TopicPartition: Int64] = [:]
+  /// The time of the last poll. Only a warning depends on it.
+  var pollMilliseconds: Int64?
   var paused: Set<TopicPartition> = []
   /// The time of the next auto-commit.
   var nextCommit: Int64

@@ -53,7 +53,16 @@ final class ConsumerGroup {
     }
   }
 
+  /// What the group's last record in `__consumer_offsets` says about its members.
+  enum StoredMembership: Equatable {
+    /// There is no record, because the group's consumers assign their own partitions.
+    case standalone
+    case active
+    case empty(sinceMilliseconds: Int64)
+  }
+
   let name: String
+  var storedMembership = StoredMembership.standalone
   var state = State.empty
   var generation: Int32 = 0
   /// The group's protocol type: `consumer`, or another type for clients that are not consumers.

@@ -12,6 +12,7 @@ final class GroupTable {
   /// Groups whose members have changed since their timers were set.
   private var changed: NameTable<ConsumerGroup> = [:]
   private var withMembers: NameTable<ConsumerGroup> = [:]
+  var unreplicated = UnreplicatedCommits()
 
   private struct Commit: Hashable {
     var group: ExactText
@@ -35,6 +36,7 @@ final class GroupTable {
   func removeAll() {
     for name in groups.sortedNames { remove(name) }
     pending.removeAll()
+    unreplicated = UnreplicatedCommits()
   }
 
   private func remove(_ name: String) {
@@ -88,6 +90,7 @@ final class GroupTable {
       commits[partition.topic, default: []].insert(
         Commit(group: ExactText(name), partition: partition))
     }
+    unreplicated.willChange(partition, of: group)
     group.set(offset, of: partition)
   }
 
@@ -128,9 +131,10 @@ final class GroupTable {
         groups[name]?.set(nil, of: partition)
         removeCommit(of: partition, by: name)
       }
-    case .group(let name, let generation, let assignor):
+    case .group(let name, let generation, let assignor, let emptyMilliseconds):
       guard let generation else { return remove(name) }
       let group = group(name)
+      group.storedMembership = emptyMilliseconds.map { .empty(sinceMilliseconds: $0) } ?? .active
       group.generation = max(group.generation, generation)
       if !assignor.isEmpty { group.assignor = assignor }
     }

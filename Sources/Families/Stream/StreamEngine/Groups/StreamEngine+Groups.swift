@@ -70,7 +70,7 @@ extension StreamEngine {
   }
 
   private func pollDeadline(of consumer: Consumer) -> Int64? {
-    let interval = consumer.configuration.number(ClientKeys.maxPollInterval)
+    let interval = timeout(.poll, in: consumer.configuration)
     return interval >= Int64(Int32.max) ? nil : now.later(by: interval)
   }
 
@@ -109,13 +109,16 @@ extension StreamEngine {
   func recordHeartbeat(of consumer: Consumer, in group: ConsumerGroup) {
     guard let index = group.index(of: consumer.memberID) else { return }
     let deadline = pollDeadline(of: consumer)
+    if let last = consumer.pollMilliseconds, group.members[index].pollDeadline == nil {
+      warnIfExceeded(.poll, since: last, in: consumer.configuration)
+    }
+    consumer.pollMilliseconds = now
     group.change(index) { $0.pollDeadline = deadline }
   }
 
   // MARK: - Rebalancing
 
   func beginRebalance(_ group: ConsumerGroup, _ cause: String) throws(EngineError) {
-    broker.scheduleExpiry(of: group)
     broker.focus.use(group: group.name)
     group.cause = cause
     group.state = .preparingRebalance
@@ -230,6 +233,7 @@ extension StreamEngine {
     try broker.stage(
       [record.message(now: now, members: group.encodedMembers)], for: broker.offsetsLog, in: &set)
     try broker.commit(set)
+    broker.scheduleExpiry(of: group)
   }
 
   static func text(_ partitions: [TopicPartition]) -> String {

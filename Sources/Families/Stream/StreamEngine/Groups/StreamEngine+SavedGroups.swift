@@ -30,6 +30,7 @@ extension StreamEngine {
       do throws(RecordError) {
         for _ in 0..<(try reader.count()) { try restoreGroup(&reader) }
         broker.focus = try ViewFocus(&reader)
+        broker.updateEarliestExpiry()
         return .success(try reader.finish())
       } catch { return .failure(error) }
     }

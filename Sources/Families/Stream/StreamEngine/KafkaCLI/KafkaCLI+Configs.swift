@@ -28,6 +28,7 @@ extension KafkaCLI {
   }
 
   private func describeTopics(_ name: String?) throws(EngineError) -> [String] {
+    let broker = session.describedBroker
     let topics = if let name { [try broker.topic(name)] } else { broker.sortedTopics }
     return topics.flatMap { topic in
       description(of: "topic \(topic.name)", broker.entries(of: topic), dynamicSource: .topic)

@@ -12,7 +12,7 @@ extension KafkaCLI {
     let parts = path.split(separator: "/").map(String.init)
     if let whole = parts.last.flatMap({ TopicPartition($0) }) {
       let log = try broker.partition(whole)
-      return try dump(log, from: log.startOffset, to: log.endOffset)
+      return try dump(log, from: log.segments[0].summary.baseOffset, to: log.endOffset)
     }
     guard let file = parts.last,
       let partition = parts.dropLast().last.flatMap({ TopicPartition($0) })
@@ -25,7 +25,7 @@ extension KafkaCLI {
         hint: "`log producers TOPIC/PARTITION` shows the producer state of a .snapshot file.")
     }
     if stem == "*", ending == ".log" {
-      return try dump(log, from: log.startOffset, to: log.endOffset)
+      return try dump(log, from: log.segments[0].summary.baseOffset, to: log.endOffset)
     }
     guard let number = log.segments.firstIndex(where: { $0.summary.baseOffset == Int64(stem) })
     else {
@@ -38,7 +38,7 @@ extension KafkaCLI {
       return lines(["Dumping \(path)"] + (try index(number, of: log, isByTime: ending != ".index")))
     }
     let summary = log.segments[number].summary
-    return try dump(log, from: max(summary.baseOffset, log.startOffset), to: summary.endOffset)
+    return try dump(log, from: summary.baseOffset, to: summary.endOffset)
   }
 
   private func dump(_ log: PartitionLog, from start: Int64, to end: Int64) throws(EngineError)
@@ -47,10 +47,7 @@ extension KafkaCLI {
     guard options.has("--print-data-log") || options.has("--deep-iteration") else {
       return .records(try LogCommands.batches(of: log, from: start, to: end, session.engine))
     }
-    let range = RecordFeed.PartitionRange(log: log, offset: start, end: end)
-    let feed = RecordFeed(
-      [range], isCommittedOnly: false, countMax: .max, recorder: broker.itemRecorder)
-    return .rows(try LogRows(feed))
+    return .rows(try StoredRecordRows(log, from: start, to: end, broker.environment.budget))
   }
 
   /// The entries of Kafka's two index files, for the batches that the ``SegmentIndex`` lists.

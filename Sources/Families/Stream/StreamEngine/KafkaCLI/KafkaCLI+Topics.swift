@@ -73,6 +73,7 @@ extension KafkaCLI {
   func topics(matching pattern: String?, _ includesInternal: Bool, mustExist: Bool = false)
     throws(EngineError) -> [StreamTopic]
   {
+    let broker = session.describedBroker
     let all = broker.sortedTopics.filter { includesInternal || !$0.isInternal }
     guard let pattern else { return all }
     if let topic = broker.topics[pattern] {

@@ -191,7 +191,7 @@ struct KcatLine {
   // MARK: - Metadata and offset queries
 
   private func list() throws(EngineError) -> Outcome {
-    let broker = session.engine.broker
+    let broker = session.describedBroker
     let topics =
       try value("t").map { (name) throws(EngineError) in [try broker.topic(name)] }
       ?? broker.sortedTopics

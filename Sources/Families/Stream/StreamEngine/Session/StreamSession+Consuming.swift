@@ -27,6 +27,10 @@ extension StreamSession {
       }
       return consumer
     }
+    let timeout = configuration.number(ClientKeys.sessionTimeout)
+    if let error = engine.broker.sessionTimeoutError(timeout) {
+      try engine.environment.strictness.refuse(error)
+    }
     let consumer = Consumer(
       group: group, memberID: "", topics: topics.sorted(), configuration: configuration,
       nextCommit: engine.now.later(by: configuration.number(ClientKeys.autoCommitInterval)))

@@ -82,6 +82,16 @@ extension Broker {
     let new = partitions.filter { !state.partitions.contains($0) }
     guard state.status != .ongoing || !new.isEmpty else { return }
     if state.status != .ongoing {
+      let lifetime = configuration.number(BrokerKeys.transactionalIDExpiration)
+      if now >= state.updateMilliseconds.later(by: lifetime) {
+        try environment.strictness.refuse(
+          .kafka(
+            "InvalidPidMappingException", .reference,
+            "The producer attempted to use a producer id which is not currently assigned to its "
+              + "transactional id.",
+            hint: "'\(state.id)' was unused for transactional.id.expiration.ms (\(lifetime)). "
+              + "Abort, and run `transaction init` again."))
+      }
       state.partitions = []
       state.startMilliseconds = now
     }
