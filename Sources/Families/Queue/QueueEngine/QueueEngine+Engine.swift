@@ -57,7 +57,9 @@ extension QueueEngine {
     broker.names = NameGenerator(SeededRandom(seed: StableHash.hash("queue.names", seed: seed)))
   }
 
-  var restoreStatements: [String]? { TransientState.statements(for: broker) }
+  var restoreStatements: [String]? {
+    TransientState.statements(for: broker).map { broker.limits.restoreStatements + $0 }
+  }
 
   func perform(_ task: MaintenanceTask) throws(EngineError) -> Outcome {
     switch task {

@@ -19,6 +19,16 @@ extension ControlTool {
       "Node \($0) reported all vhosts as running"
     },
     Subcommand(
+      name: "eval", wordCount: 1, syntax: "'application:set_env(rabbit, NAME, VALUE).'",
+      summary: "Sets this node's consumer_timeout or max_message_size until it restarts."
+    ) { (call) throws(EngineError) in
+      let broker = call.broker
+      let timeout = broker.limits.consumerTimeoutMilliseconds
+      let result = try broker.limits.evaluate(call.words[0])
+      if broker.limits.consumerTimeoutMilliseconds < timeout { broker.rescheduleConsumerTimeouts() }
+      return .tag(result, notices: [])
+    },
+    Subcommand(
       name: "close_all_connections", wordCount: 1, syntax: "[-p VHOST] [--global] REASON",
       summary: "Closes this node's connections to a virtual host, or to all of them.",
       options: [ToolOption("--global", nil, .flag)]

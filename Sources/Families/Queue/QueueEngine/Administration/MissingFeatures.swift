@@ -7,7 +7,7 @@ enum MissingFeatures {
     alarms await_online_nodes certificates check_certificate_expiration check_port_connectivity
     check_port_listener check_protocol_listener cipher_suites clear_global_parameter clear_parameter
     clear_topic_permissions clear_user_limits clear_vhost_limits close_all_user_connections decode
-    enable_feature_flag encode environment erlang_cookie_hash erlang_version eval force_boot
+    enable_feature_flag encode environment erlang_cookie_hash erlang_version force_boot
     force_gc is_booting is_running list_ciphers list_feature_flags list_global_parameters
     list_hashes list_parameters list_topic_permissions list_unresponsive_queues list_user_limits
     list_user_topic_permissions list_vhost_limits listeners log_location log_tail maybe_stuck

@@ -111,9 +111,6 @@ extension Broker {
     channel.unacked.append(
       Delivery(tag: tag, entry: entry, queue: queue, consumer: consumer, time: clock.now))
     guard !channel.hasTimer else { return }
-    clock.scheduleTimeout(of: channel, at: clock.now + Self.consumerTimeoutMilliseconds)
+    clock.scheduleTimeout(of: channel, at: clock.now + limits.consumerTimeoutMilliseconds)
   }
-
-  /// The acknowledgment timeout: RabbitMQ's `consumer_timeout`.
-  static let consumerTimeoutMilliseconds: Int64 = 1_800_000
 }

@@ -77,16 +77,24 @@ extension Broker {
     clock.scheduleIdleCheck(of: queue, at: due)
   }
 
+  /// Sets the timers of all channels after `consumer_timeout` has changed.
+  func rescheduleConsumerTimeouts() {
+    for channel in connections.clients.flatMap(\.sortedChannels) {
+      guard let oldest = channel.unacked.oldest else { continue }
+      clock.scheduleTimeout(of: channel, at: oldest.time + limits.consumerTimeoutMilliseconds)
+    }
+  }
+
   /// Closes a channel whose oldest unacknowledged delivery has exceeded the consumer timeout.
   private func checkConsumerTimeout(_ session: String) throws(EngineError) {
     guard let channel = connections.channel(of: session) else { return }
     channel.hasTimer = false
     guard let oldest = channel.unacked.oldest else { return }
-    let due = oldest.time + Self.consumerTimeoutMilliseconds
+    let due = oldest.time + limits.consumerTimeoutMilliseconds
     guard due <= clock.now else { return clock.scheduleTimeout(of: channel, at: due) }
     let error = EngineError.precondition(
       "delivery acknowledgement on channel \(channel.number) timed out. Timeout value used: "
-        + "\(Self.consumerTimeoutMilliseconds) ms. This timeout value can be configured, see "
+        + "\(limits.consumerTimeoutMilliseconds) ms. This timeout value can be configured, see "
         + "consumers doc guide to learn more")
     try close(channel)
     outbox.close(session, .preconditionFailed, text: error.message)

@@ -18,6 +18,7 @@ import Storage
 /// neither.
 final class Broker {
   let environment: Environment
+  var limits = BrokerLimits()
   let wal: BrokerWAL
   var metadata = MetadataStore()
   var queues = QueueDirectory()

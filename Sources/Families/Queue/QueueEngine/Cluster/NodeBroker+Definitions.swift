@@ -116,6 +116,16 @@ extension NodeBroker {
     return changes.map(\.new)
   }
 
+  package var isStrict: Bool { broker.environment.strictness.isOn }
+
+  /// Whether ``adopt(_:)`` would discard a durable change that ``merge(_:)`` keeps.
+  package func hasDefinitions(missingFrom entries: [CatalogEntry]) -> Bool {
+    let others = Dictionary(entries.map { ($0.definition.key, $0) }) { first, _ in first }
+    return definitions.contains { own in
+      own.isDurable && (others[own.definition.key].map(own.supersedes) ?? !own.isDeleted)
+    }
+  }
+
   /// Replaces this node's definitions with another node's. Each change that only this node has is
   /// overwritten by a new version, so that no later merge brings it back.
   package func adopt(_ entries: [CatalogEntry]) throws(EngineError) {

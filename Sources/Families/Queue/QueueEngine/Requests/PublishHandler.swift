@@ -5,18 +5,16 @@ struct PublishHandler {
   let broker: Broker
   let channel: Channel
 
-  /// RabbitMQ's `max_message_size`.
-  static let bodySizeBytesMax = 128 << 20
-
   /// Publishes a message.
   /// - Returns: the publisher confirm in confirm mode; otherwise a description of the routing
   ///   outcome.
   func publish(_ request: QueueRequest) throws(EngineError) -> Outcome {
     if request.has(.immediate) { throw .amqp(.notImplemented, "immediate=true") }
-    guard request.body.count <= Self.bodySizeBytesMax else {
+    guard request.body.count <= broker.limits.messageSizeBytes else {
       throw .precondition(
         "message size \(request.body.count) is larger than configured max size "
-          + "\(Self.bodySizeBytesMax)")
+          + "\(broker.limits.messageSizeBytes)",
+        hint: "The limit is max_message_size. Store a large payload elsewhere, and send its key.")
     }
     let connection = channel.connection
     try connection.checkAccess(.write, "exchange", request[.exchange])

@@ -7,9 +7,10 @@ enum NodeMessage {
     var boot: Int
     /// The receiver's boot count at the previous handshake.
     var knownBoot: Int?
-    /// The sender's definitions. Empty if it has restarted after a partition and may have to
-    /// discard them.
     var definitions: [CatalogEntry]
+    /// When the sender restarted, if that was after a partition and it may have to discard its
+    /// definitions.
+    var yieldingSince: Int?
     /// The sender's side has kept running since a partition began.
     var hasOutlastedPartition: Bool
     /// The nodes that share the sender's definitions, including the sender.

@@ -106,7 +106,7 @@ extension RabbitNode {
     guard let broker else { return }
     let join = NodeMessage.Join(
       boot: boot, knownBoot: peers[node]?.boot,
-      definitions: yieldsDefinitions ? [] : broker.definitions,
+      definitions: broker.definitions, yieldingSince: yieldingSince,
       hasOutlastedPartition: hasSeenPartition && !mayBeOutdated, runningNodes: runningNodes,
       partitionedNodes: partitionedNodes)
     send(.join(join), to: node)
@@ -134,24 +134,32 @@ extension RabbitNode {
   }
 
   private func takeDefinitions(_ join: NodeMessage.Join, of node: Int) {
-    let entries = join.definitions
+    let entries = join.yieldingSince == nil ? join.definitions : []
     perform { (broker) throws(EngineError) in
-      guard yieldsDefinitions else { return share(try broker.merge(entries), except: node) }
-      yieldsDefinitions = false
-      if shouldAdopt(join) {
+      guard let since = yieldingSince.take() else {
+        return share(try broker.merge(entries), except: node)
+      }
+      if join.hasOutlastedPartition, canAdopt(join) {
         mayBeOutdated = false
         try broker.adopt(entries)
+      } else if broker.isStrict, canAdopt(join) {
+        // Both sides have restarted, and the node that started first wins.
+        if (join.yieldingSince ?? .min, node) < (since, id) { try broker.adopt(join.definitions) }
       } else {
+        if broker.hasDefinitions(missingFrom: join.definitions) {
+          network.note(
+            "merges its definitions with those of \(rabbitName(of: node)); RabbitMQ would keep "
+              + "only one side's", at: id)
+        }
         _ = try broker.merge(entries)
       }
       share(broker.definitions)
     }
   }
 
-  /// Whether a peer's definitions replace this node's. A minority's do so only if no other node is
-  /// running, because that node could still be serving the queues that would be deleted.
-  private func shouldAdopt(_ join: NodeMessage.Join) -> Bool {
-    guard join.hasOutlastedPartition else { return false }
+  /// Whether a peer's definitions can replace this node's. A minority's can only if no other node
+  /// is running, because that node could still be serving the queues that would be deleted.
+  private func canAdopt(_ join: NodeMessage.Join) -> Bool {
     let side = join.runningNodes.filter { $0 != id }
     return 2 * side.count > allNodes.count
       || otherNodes.allSatisfy {

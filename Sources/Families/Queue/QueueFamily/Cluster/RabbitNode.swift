@@ -44,8 +44,8 @@ final class RabbitNode {
   private var catalog: NodeLog?
   /// Whether the node has been in a partition that has not fully healed.
   private(set) var hasSeenPartition = false
-  /// Whether the broker has restarted after a partition and has not joined a peer since.
-  var yieldsDefinitions = false
+  /// When the broker restarted, if that was after a partition and it has not joined a peer since.
+  var yieldingSince: Int?
   /// Whether the broker has restarted after a partition and has not adopted a running side's
   /// definitions. Its own may be out of date, so they must not replace another node's.
   var mayBeOutdated = false
@@ -79,7 +79,7 @@ final class RabbitNode {
     boot = (stored ?? 0) + 1
     try machine.write(Array("\(boot)".utf8), to: Self.bootName)
     hasSeenPartition = try machine.read(Self.partitionName) == [1]
-    (yieldsDefinitions, mayBeOutdated) = (hasSeenPartition, hasSeenPartition)
+    (yieldingSince, mayBeOutdated) = (hasSeenPartition ? network.now : nil, hasSeenPartition)
     let log = try NodeLog(Self.catalogName, on: machine.disk)
     let records = log.takeRecords()
     let started = try NodeBroker(
