@@ -6,6 +6,8 @@ extension KeyValueEngine {
   func advance() throws(EngineError) {
     if restoredPause != nil { pause = restoredPause.take() }
     let now = environment.time.nowMilliseconds
+    hasAdvanced = true
+    if let due = idleCheckMilliseconds, due <= now { closeIdleClients(now: now) }
     if keyspace.waits.nextDeadline.map({ $0 <= now }) == true { endDueWaits(now: now) }
     if keyspace.hasDueKeys(now: now) { keyspace.expireDue(now: now, limit: 1000) }
     if store.needsPeriodicSync(keyspace.settings.pointee.logSync, now: now) {
@@ -16,7 +18,9 @@ extension KeyValueEngine {
   var nextDeadlineMilliseconds: Int64? {
     func earlier(_ a: Int64?, _ b: Int64?) -> Int64? { a.map { min($0, b ?? $0) } ?? b }
     let nextSync = store.nextSync(keyspace.settings.pointee.logSync)
-    return earlier(earlier(keyspace.waits.nextDeadline, keyspace.nextExpiry), nextSync)
+    return earlier(
+      earlier(keyspace.waits.nextDeadline, keyspace.nextExpiry),
+      earlier(nextSync, idleCheckMilliseconds))
   }
 
   /// The background fsync. A failure is recorded, causes the next write to be rejected, and is

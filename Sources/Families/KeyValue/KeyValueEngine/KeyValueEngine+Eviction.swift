@@ -21,6 +21,14 @@ extension KeyValueEngine {
     throw outOfMemory
   }
 
+  /// FUNCTION LOAD and FUNCTION RESTORE need memory, unlike the command's other forms.
+  func checkMemoryForLibrary() throws(EngineError) {
+    let limit = keyspace.settings.pointee.maxMemoryBytes
+    guard limit > 0, keyspace.heap.usedBytes > limit, !keyspace.isReplaying, !keyspace.isReplica
+    else { return }
+    try environment.strictness.refuse(outOfMemory)
+  }
+
   /// The OOM error, with a hint on how to make the command succeed.
   private var outOfMemory: EngineError {
     var error = EngineError.outOfMemory

@@ -49,6 +49,8 @@ extension KeyValueEngine {
   private func run(_ words: Words, _ index: Int?, for session: KeyValueSession) throws(EngineError)
     -> Reply
   {
+    if session.isExcess { try admitExcessClient(session) }
+    if keyspace.settings.pointee.idleTimeoutSeconds > 0 { restartIdleTimer(of: session) }
     let table = CommandTable.shared
     guard let index else {
       // SENTINEL is not in the table, because a standalone server does not have it.
@@ -62,6 +64,7 @@ extension KeyValueEngine {
       throw .unknownCommand(words, nearest: table.nearest(to: words[0].text))
     }
     let command = table.commands[index]
+    if session.queuedCommands != nil { try rejectIfBusy(command, for: session) }
     try check(command, index, words, for: session)
     if session.queuedCommands != nil, !command.flags.contains(.notQueued) {
       guard !command.flags.contains(.notInTransaction) else {
@@ -131,10 +134,8 @@ extension KeyValueEngine {
     if monitorCount > 0, command.flags.contains(.executionUnit) {
       feedMonitors(command, words, of: session, at: call.now)
     }
-    if keyspace.watches.tracking.isOn {
-      if !session.isScripted { keyspace.watches.tracking.changingSessionID = session.id }
-      keyspace.watches.tracking.noteRead(command, words, by: session)
-    }
+    let isTracking = keyspace.watches.tracking.isOn
+    if isTracking, !session.isScripted { keyspace.watches.tracking.changingSessionID = session.id }
     let start = time.monotonicNanoseconds
     var (reply, failure) = (Reply.null, EngineError?.none)
     do throws(EngineError) {
@@ -147,7 +148,8 @@ extension KeyValueEngine {
     let duration = time.monotonicNanoseconds &- start
     // Rolling a script back replaces the keyspace.
     if keyspace !== self.keyspace { keyspace = self.keyspace }
-    recordStatistics(index, duration: duration, call, in: keyspace)
+    if isTracking { track(command, words, for: session) }
+    if session.retriedKey == nil { recordStatistics(index, duration: duration, call, in: keyspace) }
     if monitorCount > 0, !command.flags.contains(.executionUnit) {
       feedMonitors(command, words, of: session, at: call.now)
     }
@@ -166,6 +168,17 @@ extension KeyValueEngine {
     guard let failure else { return reply }
     keyspace.statistics.pointee.commands[index].failed += 1
     throw MissingCommands.explaining(failure, of: command.name, words)
+  }
+
+  /// Updates CLIENT TRACKING after a command. A script's reads count for its caller.
+  private func track(_ command: Command, _ words: Words, for session: KeyValueSession) {
+    let client = session.isScripted ? scriptRuntime.run?.caller ?? session : session
+    keyspace.watches.tracking.noteRead(command, words, by: client)
+    guard !isInExecutionUnit else { return }
+    if command.name != "client", client.queuedCommands == nil {
+      client.tracking?.isNextMarked = false
+    }
+    keyspace.watches.tracking.endCommand(keyCountMax: keyspace.settings.pointee.trackedKeyCountMax)
   }
 
   /// Handles a clock that moved back to before the expiry time of a deleted key. Replay would

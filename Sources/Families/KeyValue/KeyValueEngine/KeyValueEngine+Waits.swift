@@ -87,8 +87,8 @@ extension Call {
   /// Parses a blocking command's timeout, given in decimal seconds. 0 means no timeout.
   func timeoutMilliseconds(at index: Int) throws(EngineError) -> Int64 {
     guard let seconds = NumberText.double(words[index]) else { throw .timeoutNotFloat }
-    // As in Redis 7.0, a timeout that overflows 64-bit milliseconds counts as negative.
-    guard seconds >= 0, seconds * 1000 < 0x1p63 else { throw .timeoutNegative }
+    guard seconds >= 0 else { throw .timeoutNegative }
+    guard seconds * 1000 < 0x1p63 else { throw .reply("ERR timeout is out of range") }
     return Int64((seconds * 1000).rounded(.up))
   }
 }

@@ -60,18 +60,28 @@ final class KeyValueEngine: Engine {
   var monitorCount = 0
   /// While a script runs, the error that prevents writing to the log, if any.
   var logWriteError: EngineError?
+  /// The size of the empty keyspace.
+  let startupMemoryBytes: Int
+  /// No session's idle deadline is earlier.
+  var idleCheckMilliseconds: Int64?
+  /// False while the sessions of a disk image are restored, which `maxclients` must not refuse.
+  var hasAdvanced = false
 
   init(environment: Environment) throws(EngineError) {
     self.environment = environment
     keyspace = Keyspace(
       environment: environment, hashSeed: Self.hashSeed(environment))
     store = CommandLog(disk: environment.disk, budget: environment.budget)
+    startupMemoryBytes = keyspace.heap.usedBytes
     try recover()
   }
 
   func openSession(named name: String) -> any Session {
     let session = KeyValueSession(name: name, id: nextSessionID, engine: self)
     nextSessionID += 1
+    // The prompt's first session can always raise the limit.
+    session.isExcess =
+      hasAdvanced && name != "main" && sessions.count >= keyspace.settings.pointee.clientCountMax
     sessions.append(session)
     keyspace.statistics.pointee.sessionsOpened += 1
     return session
@@ -80,6 +90,7 @@ final class KeyValueEngine: Engine {
   /// Completes a blocked command and queues its result for the shell.
   func finish(_ session: KeyValueSession, _ result: Result<Outcome, EngineError>) {
     if case .failure(let error) = result { keyspace.statistics.pointee.noteError(error.code) }
+    restartIdleTimer(of: session)
     events.append(FinishedWait(session: session.name, result: result))
   }
 

@@ -51,7 +51,15 @@ import Testing
     let script = "EVAL \"return redis.call('PING')\" 0"
     #expect(
       replies(during: script, after: elapsed, ["GET a", "MULTI"], in: harness)
-        == [isBusy ? Self.busy : "waits", "waits", "PONG"])
+        == [isBusy ? Self.busy : "waits", isBusy ? "OK" : "waits", "PONG"])
+  }
+
+  @Test func `a BUSY error aborts an open transaction`() throws {
+    let harness = try Harness()
+    #expect(
+      replies(during: "EVAL \"return redis.call('PING')\" 0", ["MULTI", "INCR a"], in: harness)
+        == ["OK", Self.busy, "PONG"])
+    #expect(harness.run("B: EXEC").hasPrefix("(error) EXECABORT"))
   }
 
   @Test func `a script that has not written can be killed`() throws {

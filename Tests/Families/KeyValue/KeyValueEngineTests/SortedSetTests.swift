@@ -119,7 +119,7 @@ import Testing
     #expect(withWord(Array(text.utf8), NumberText.double) == value)
   }
 
-  @Test func `scores are formatted like printf`() {
+  @Test func `a formatted score reads back as the same number`() {
     forAll(seeds: 300) { random in
       for _ in 0..<100 {
         let magnitude = Math.pow(10, Double(random.below(24)) - 6)
@@ -130,11 +130,8 @@ import Testing
             Double(random.below(100_000)) / 100, -Double(random.below(1 << 50)) / magnitude,
             (magnitude.nextDown), magnitude.nextUp, Double(random.below(1 << 30)) + 0.5,
           ])
-        guard let text = NumberText.plainText(value) else { continue }
-        let expected = Math.format(value, significantDigits: 17)
-        guard text == Array(expected.utf8) else {
-          return "\(expected), not \(String(decoding: text, as: UTF8.self))"
-        }
+        let text = NumberText.text(value)
+        guard value.isNaN || Double(text) == value else { return "\(value), not \(text)" }
       }
       return nil
     }

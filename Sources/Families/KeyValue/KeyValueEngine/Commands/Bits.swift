@@ -75,15 +75,20 @@ enum BitCommands {
   // MARK: - BITCOUNT
 
   static func count(_ call: Call) throws(EngineError) -> Reply {
-    guard let entry = try call.findString(call[1]) else { return .integer(0) }
+    guard let entry = try call.findString(call[1]) else {
+      try checkRange(call, from: 2, needsEnd: true)
+      return .integer(0)
+    }
     guard call.count == 2 || call.count == 4 || call.count == 5 else { throw .syntax }
     guard call.count > 2 else {
       return entry.withString { .integer(populationCount($0, 0..<$0.count * 8)) }
     }
     let start = try call.integer(at: 2)
     let end = try call.integer(at: 3)
-    // As in Redis, an empty range returns 0 before the unit argument is validated.
-    if start < 0, end < 0, start > end { return .integer(0) }
+    if start < 0, end < 0, start > end {
+      try checkRange(call, from: 2, needsEnd: true)
+      return .integer(0)
+    }
     let isBits = try call.count == 5 ? unitIsBits(call, 4) : false
     return entry.withString { bytes in
       let total = isBits ? bytes.count * 8 : bytes.count
@@ -92,6 +97,18 @@ enum BitCommands {
       }
       let bits = isBits ? range : range.lowerBound * 8..<range.upperBound * 8
       return .integer(populationCount(bytes, bits))
+    }
+  }
+
+  /// Validates a range on which the result does not depend, as Redis has done since 7.4.
+  private static func checkRange(_ call: Call, from start: Int, needsEnd: Bool) throws(EngineError)
+  {
+    do throws(EngineError) {
+      if call.count > start + 3 || needsEnd && call.count == start + 1 { throw .syntax }
+      for index in start..<min(call.count, start + 2) { _ = try call.integer(at: index) }
+      if call.count == start + 3 { _ = try unitIsBits(call, start + 2) }
+    } catch {
+      try call.client.engine.environment.strictness.refuse(error)
     }
   }
 
@@ -127,7 +144,10 @@ enum BitCommands {
   static func position(_ call: Call) throws(EngineError) -> Reply {
     guard let bit = call[2].integer else { throw .notInteger }
     guard bit == 0 || bit == 1 else { throw .reply("ERR The bit argument must be 1 or 0.") }
-    guard let entry = try call.findString(call[1]) else { return .integer(bit == 1 ? -1 : 0) }
+    guard let entry = try call.findString(call[1]) else {
+      try checkRange(call, from: 3, needsEnd: false)
+      return .integer(bit == 1 ? -1 : 0)
+    }
     guard call.count <= 6 else { throw .syntax }
     let start = call.count > 3 ? try call.integer(at: 3) : 0
     let isBits = try call.count == 6 ? unitIsBits(call, 5) : false

@@ -104,7 +104,11 @@ extension ClientCommand {
       throw .reply("ERR timeout is not an integer or out of range")
     }
     guard time >= 0, time < .max / 2 else { throw .timeoutNegative }
-    call.client.engine.pause = Pause(end: call.now + time, isWritesOnly: isWritesOnly)
+    // A second pause can neither shorten nor relax the first.
+    let active = call.client.engine.pause.flatMap { $0.end > call.now ? $0 : nil }
+    call.client.engine.pause = Pause(
+      end: max(call.now + time, active?.end ?? .min),
+      isWritesOnly: isWritesOnly && active?.isWritesOnly != false)
     return .ok
   }
 
@@ -180,15 +184,27 @@ extension KeyValueEngine {
     }
     if let queued = session.queuedCommands {
       guard command.name == "exec" else { return false }
-      return !pause.isWritesOnly
-        || queued.contains { withWord($0[0], writes) }
+      var splitter = WordSplitter()
+      defer { splitter.destroy() }
+      return !pause.isWritesOnly || queued.contains { mayWrite(splitter.copy($0)) }
     }
-    return !pause.isWritesOnly || writes(words[0])
+    return command.accepts(wordCount: words.count) && (!pause.isWritesOnly || mayWrite(words))
   }
 
-  private func writes(_ name: Word) -> Bool {
-    guard let command = CommandTable.shared.command(name) else { return false }
-    return !command.flags.isDisjoint(with: [.write, .executionUnit]) || command.isReplicated
+  /// - Parameter words: a command with a valid number of arguments.
+  private func mayWrite(_ words: Words) -> Bool {
+    guard let command = CommandTable.shared.command(words[0]) else { return false }
+    let flags: ScriptFlags?
+    switch command.name {
+    case "eval_ro", "evalsha_ro", "fcall_ro": return false
+    case "eval": flags = (try? Script(words[1]))?.flags
+    case "evalsha": flags = scripts[words[1].text.lowercased()]?.flags
+    case "fcall": flags = (try? function(named: words[1].text))?.flags
+    case "function":
+      return ["load", "delete", "flush", "restore"].contains(words[1].text.lowercased())
+    default: return command.flags.contains(.write) || command.isReplicated
+    }
+    return flags?.contains(.noWrites) != true
   }
 
   func postpone(_ words: Words, for session: KeyValueSession) {
@@ -227,7 +243,7 @@ extension KeyValueEngine {
     session.library = ("", "")
     renumber(session)
     // A network client must see its connection close, or it would continue without its WATCH.
-    if session.name.hasPrefix("client"), session.name.dropFirst(6).first?.isNumber == true {
+    if session.isNetworkClient {
       events.append(
         .reply(.error("ERR the connection was closed by CLIENT KILL")), to: session.name)
     }

@@ -10,7 +10,7 @@ extension ClientCommand {
       return .ok
     }
     guard call.isWord(2, "on") else { throw .syntax }
-    let options = try trackingOptions(call)
+    var options = try trackingOptions(call)
     if let present = session.tracking {
       guard present.isBroadcast == options.isBroadcast else {
         throw .reply(
@@ -23,9 +23,35 @@ extension ClientCommand {
             + "then re-enabling it with a different mode.")
       }
     }
+    if options.isBroadcast {
+      options.prefixes = try prefixes(adding: options.prefixes, call)
+    }
     session.tracking = options
     call.keyspace.watches.tracking.start(session)
     return .ok
+  }
+
+  /// Prefixes accumulate. Outside strict mode, the shorter of two overlapping ones wins.
+  private static func prefixes(adding added: [[UInt8]], _ call: Call) throws(EngineError)
+    -> [[UInt8]]
+  {
+    let present = call.client.tracking?.prefixes ?? []
+    let all: [[UInt8]] = (added.isEmpty ? [[]] : added) + present
+    var kept: [Int] = []
+    for index in all.indices.sorted(by: { all[$0].lexicographicallyPrecedes(all[$1]) }) {
+      guard let last = kept.last, all[index].starts(with: all[last]) else {
+        kept.append(index)
+        continue
+      }
+      guard !added.isEmpty else { continue }
+      let names = [last, index].sorted().map { String(decoding: all[$0], as: UTF8.self) }
+      let origin = max(last, index) < added.count ? "another provided" : "an existing"
+      try call.client.engine.environment.strictness.refuse(
+        .reply(
+          "ERR Prefix '\(names[0])' overlaps with \(origin) prefix '\(names[1])'. Prefixes for a "
+            + "single client must not overlap."))
+    }
+    return kept.map { all[$0] }
   }
 
   static func stopTracking(_ session: KeyValueSession) {
@@ -107,6 +133,7 @@ extension ClientCommand {
         flags.append(options.mode == .optIn ? "caching-yes" : "caching-no")
       }
       if options.isNoLoop { flags.append("noloop") }
+      if options.isRedirectBroken { flags.append("broken_redirect") }
     }
     let texts = flags.map(Reply.text)
     return session.fields([

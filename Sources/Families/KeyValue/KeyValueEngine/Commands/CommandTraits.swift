@@ -7,7 +7,7 @@ enum CommandTraits {
   static let flags = table([
     (
       "noscript",
-      "auth bgrewriteaof bgsave blmove blpop brpop brpoplpush bzpopmax bzpopmin debug "
+      "auth bgrewriteaof bgsave debug "
         + "discard eval eval_ro evalsha evalsha_ro exec failover fcall fcall_ro hello monitor "
         + "multi psubscribe psync punsubscribe quit replconf replicaof reset role save shutdown "
         + "slaveof ssubscribe subscribe sunsubscribe sync unsubscribe unwatch wait watch"

@@ -110,6 +110,7 @@ enum ConfigCommand {
     .number("list-max-listpack-size", \.listNodeSize, in: -5...large),
     .number("list-max-ziplist-size", \.listNodeSize, in: -5...large),
     .number("lua-time-limit", \.busyThresholdMilliseconds, in: 0...Int.max),
+    .number("maxclients", \.clientCountMax, in: 1...Int(UInt32.max)),
     .memory("maxmemory", \.maxMemoryBytes),
     .choice("maxmemory-policy", \.evictionPolicy),
     .number("maxmemory-samples", \.evictionSamples, in: 1...64),
@@ -125,10 +126,14 @@ enum ConfigCommand {
     .fixed("proto-max-bulk-len", String(Blob.sizeMax)),
     .fixed("save", ""),
     .number("set-max-intset-entries", \.setIntegersMax, in: 0...large),
+    .number("set-max-listpack-entries", \.setListpackEntriesMax, in: 0...large),
+    .number("set-max-listpack-value", \.setListpackValueMax, in: 0...large),
     .number("slowlog-log-slower-than", \.slowlogMicroseconds, in: -1...large),
     .number("slowlog-max-len", \.slowlogLengthMax, in: 0...large),
     .number("stream-node-max-bytes", \.streamNodeBytesMax, in: 0...large),
     .number("stream-node-max-entries", \.streamNodeEntriesMax, in: 0...large),
+    .number("timeout", \.idleTimeoutSeconds, in: 0...Int(Int32.max)),
+    .number("tracking-table-max-keys", \.trackedKeyCountMax, in: 0...Int.max),
     .number("zset-max-listpack-entries", \.sortedSetListpackEntriesMax, in: 0...large),
     .number("zset-max-listpack-value", \.sortedSetListpackValueMax, in: 0...large),
     .number("zset-max-ziplist-entries", \.sortedSetListpackEntriesMax, in: 0...large),
@@ -186,7 +191,9 @@ enum ConfigCommand {
 
   private static func value(of parameter: Parameter, _ call: Call) -> String {
     let settings = call.keyspace.settings.pointee
-    guard let server = call.client.engine.delegate else { return parameter.get(settings) }
+    guard let server = call.client.engine.delegate else {
+      return parameter.name == "port" ? String(InfoCommand.port(call)) : parameter.get(settings)
+    }
     return server.fixedSetting(parameter.name)
       ?? ReplicationSetting(name: parameter.name)?.text(in: settings) ?? parameter.get(settings)
   }
@@ -195,6 +202,7 @@ enum ConfigCommand {
   private static func set(
     _ parameter: Parameter, to word: Word, in settings: inout Settings, _ call: Call
   ) -> String? {
+    if parameter.name == "port", word.text == value(of: parameter, call) { return nil }
     guard call.client.engine.delegate != nil else { return parameter.set(&settings, word) }
     if let replicationSetting = ReplicationSetting(name: parameter.name) {
       return replicationSetting.set(&settings, to: word)
@@ -234,6 +242,7 @@ enum ConfigCommand {
     call.keyspace.settings.pointee = settings
     call.keyspace.slowlog.lengthMax = settings.slowlogLengthMax
     call.keyspace.slowlog.trim()
+    if names.contains("timeout") { call.client.engine.restartIdleTimers() }
     try call.client.engine.delegate?.saveConfiguration()
     try call.client.engine.evict()
     return .ok

@@ -26,7 +26,7 @@ enum HashReads {
       replies.append(.bulk(field.copied))
       if !options.omitsValues { replies.append(.bulk(value.copied)) }
     }
-    guard hash.entry.kind != .packedHash else {
+    guard hash.entry.kind != .packedHash, !hash.table.pointee.isListpackInRedis else {
       // A listpack is small, so return all of it regardless of the cursor.
       hash.visit(visit)
       return ScanOptions.reply(0, replies)

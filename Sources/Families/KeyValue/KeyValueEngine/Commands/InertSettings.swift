@@ -53,13 +53,13 @@ enum InertSettings {
       ("lazyfree-lazy-eviction", "no"), ("lazyfree-lazy-expire", "no"),
       ("lazyfree-lazy-server-del", "no"), ("lazyfree-lazy-user-del", "no"),
       ("lazyfree-lazy-user-flush", "no"), ("list-compress-depth", "0"), ("loglevel", "notice"),
-      ("maxclients", "10000"), ("maxmemory-clients", "0"),
+      ("maxmemory-clients", "0"),
       ("maxmemory-eviction-tenacity", "10"), ("no-appendfsync-on-rewrite", "no"),
       ("rdbchecksum", "yes"), ("rdbcompression", "yes"), ("stop-writes-on-bgsave-error", "yes"),
-      ("tcp-keepalive", "300"), ("timeout", "0"), ("tracking-table-max-keys", "1000000"),
+      ("tcp-keepalive", "300"),
     ].map { Setting(name: $0, value: $1) } + parse(more)
 
-  /// Settings with fixed values, because there is no port, no password and no other server.
+  /// Settings with fixed values, because there is no password and no other server.
   static let fixed = parse(
     """
     aclfile

@@ -2,8 +2,7 @@ import Containers
 import EngineAPI
 import Storage
 
-/// INFO: sections of `name:value` lines. A field that Loupe does not measure is left out, such as
-/// the process's resident memory and processor time.
+/// INFO: sections of `name:value` lines. A field that Loupe does not measure is left out.
 enum InfoCommand {
   private static let standard = [
     "server", "clients", "memory", "persistence", "stats", "replication", "cpu", "modules",
@@ -22,7 +21,7 @@ enum InfoCommand {
     }
     if wanted.isEmpty { wanted = standard }
     let sections = everything.filter(wanted.contains).map { name in
-      "# \(name.prefix(1).uppercased() + name.dropFirst())\r\n"
+      "# \(name == "cpu" ? "CPU" : name.prefix(1).uppercased() + name.dropFirst())\r\n"
         + serverLines(of: name, call).map { $0 + "\r\n" }.joined()
     }
     let text = sections.joined(separator: "\r\n")
@@ -32,7 +31,7 @@ enum InfoCommand {
 
   /// The lines of a section, with the values that depend on the server's role.
   private static func serverLines(of section: String, _ call: Call) -> [String] {
-    let standalone = lines(of: section, call)
+    let standalone = lines(of: section, call) + processLines(of: section, call)
     guard let own = call.client.engine.delegate?.infoLines(of: section) else { return standalone }
     guard section != "replication" else { return own }
     func name(_ line: String) -> Substring { line.prefix { $0 != ":" } }
@@ -49,20 +48,13 @@ enum InfoCommand {
       return [
         "redis_version:\(ServerIdentity.version)", "redis_git_sha1:00000000", "redis_git_dirty:0",
         "redis_mode:standalone", "os:Loupe", "arch_bits:64",
-        "run_id:\(runID(call.keyspace.hashSeed))", "tcp_port:0",
+        "run_id:\(runID(call.keyspace.hashSeed))", "tcp_port:\(port(call))",
         "server_time_usec:\(call.now * 1000)", "uptime_in_seconds:\(uptime)",
         "uptime_in_days:\(uptime / 86_400)", "hz:\(inert["hz"] ?? "10")",
         "configured_hz:\(inert["hz"] ?? "10")",
         "lru_clock:\(Keyspace.secondsClock(call.now))", "config_file:", "io_threads_active:0",
       ]
-    case "clients":
-      return [
-        "connected_clients:\(call.client.engine.sessions.count)", "cluster_connections:0",
-        "maxclients:\(inert["maxclients"] ?? "10000")",
-        "blocked_clients:\(call.keyspace.waits.count)",
-        "tracking_clients:\(call.keyspace.watches.tracking.sessions.count)",
-        "clients_in_timeout_table:\(call.keyspace.waits.timedCount)",
-      ]
+    case "clients": return clients(call)
     case "memory": return memory(call)
     case "persistence": return persistence(call)
     case "stats": return stats(statistics, call)
@@ -88,6 +80,26 @@ enum InfoCommand {
   /// A run ID of 40 hexadecimal digits, derived from the seed so that it is stable.
   private static func runID(_ seed: UInt64) -> String {
     withUnsafeBytes(of: seed.littleEndian, SHA1.text)
+  }
+
+  private static func clients(_ call: Call) -> [String] {
+    let (sessions, keyspace) = (call.client.engine.sessions, call.keyspace)
+    let blocking = keyspace.waits.all
+    let groupReadCount = blocking.count { item in
+      item.waits.contains { withWord($0.words[0]) { $0.isWord("xreadgroup") } }
+    }
+    let subscriberCount = sessions.count { $0.subscriptionCount + $0.shardChannels.count > 0 }
+    return [
+      "connected_clients:\(sessions.count)", "cluster_connections:0",
+      "maxclients:\(keyspace.settings.pointee.clientCountMax)",
+      "blocked_clients:\(keyspace.waits.count)",
+      "tracking_clients:\(keyspace.watches.tracking.sessions.count)",
+      "pubsub_clients:\(subscriberCount)",
+      "watching_clients:\(sessions.count { !$0.watchedKeys.isEmpty })",
+      "clients_in_timeout_table:\(keyspace.waits.timedCount)",
+      "total_watched_keys:\(keyspace.watches.all.count)", "total_blocking_keys:\(blocking.count)",
+      "total_blocking_keys_on_nokey:\(groupReadCount)",
+    ]
   }
 
   private static func scripts(_ call: Call) -> [String] {
@@ -151,7 +163,7 @@ enum InfoCommand {
       "total_connections_received:\(statistics.sessionsOpened)",
       "total_commands_processed:\(statistics.commandsProcessed)",
       "instantaneous_ops_per_sec:\(statistics.commandsPerSecond(now: call.now))",
-      "rejected_connections:0", "sync_full:0", "sync_partial_ok:0",
+      "rejected_connections:\(statistics.sessionsRejected)", "sync_full:0", "sync_partial_ok:0",
       "sync_partial_err:0",
       "expired_subkeys:\(statistics.expiredFields)",
       "expired_keys:\(statistics.expiredKeys)", "evicted_keys:\(statistics.evictedKeys)",
@@ -160,6 +172,8 @@ enum InfoCommand {
       "pubsub_patterns:\(call.keyspace.publications.patternCount)",
       "pubsubshard_channels:\(call.keyspace.publications.activeShardChannels.count)",
       "latest_fork_usec:0", "tracking_total_keys:\(call.keyspace.watches.tracking.keyCount)",
+      "tracking_total_items:\(call.keyspace.watches.tracking.itemCount)",
+      "tracking_total_prefixes:\(call.keyspace.watches.tracking.prefixCount)",
       "total_error_replies:\(statistics.errorReplies)",
     ]
   }

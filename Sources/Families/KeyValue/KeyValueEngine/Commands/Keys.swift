@@ -158,7 +158,7 @@ enum KeyCommands {
     if call.count > 2 || call.count == 2 && !call.isWord(1, "async") && !call.isWord(1, "sync") {
       throw .syntax
     }
-    for index in databases { call.keyspace.flush(index) }
+    call.keyspace.flush(databases)
     call.keyspace.waits.signalAllKeysAsReady(inDatabases: databases)
     call.keyspace.statistics.pointee.changeCount += 1
     return .ok

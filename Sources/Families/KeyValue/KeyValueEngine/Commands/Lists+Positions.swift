@@ -155,8 +155,12 @@ enum ListSearch {
     while index < call.count {
       guard index + 1 < call.count else { throw .syntax }
       if call.isWord(index, "rank") {
-        // `Int64.min` cannot be negated. Redis treats it like a rank of -1.
+        // `Int64.min` cannot be negated. Redis 7.0 treated it like a rank of -1.
         let rank = try call.integer(at: index + 1)
+        if rank == .min {
+          try call.client.engine.environment.strictness.refuse(
+            .reply("ERR value is out of range, value must between \(-Int64.max) and \(Int64.max)"))
+        }
         options.rank = rank == .min ? -1 : Int(rank)
         if options.rank == 0 { throw .rankZero }
       } else if call.isWord(index, "count") {

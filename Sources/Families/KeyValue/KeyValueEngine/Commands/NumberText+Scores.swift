@@ -36,67 +36,40 @@ extension NumberText {
     return word[0] == UInt8(ascii: "-") ? -magnitude : magnitude
   }
 
-  /// Formats a non-integer of moderate magnitude like `%.17g`; nil for other numbers.
+  /// The bytes of ``text(_:)``.
   ///
-  /// The number is m · 2^-s, so its 17 digits are m · 10^d / 2^s, rounded to even. For numbers from
-  /// 10^-4 up to 10^17, this is exact in 128 bits.
-  static func plainText(_ value: Double) -> [UInt8]? {
-    let magnitude = value.magnitude
-    guard magnitude >= 1e-4, magnitude < 1e15, magnitude != magnitude.rounded(.down) else {
-      return nil
+  /// **Source:** Redis 7.4, `d2string` and fpconv. **Differs:** fpconv's Grisu2 sometimes prints
+  /// other final digits for the same double.
+  static func bytes(_ value: Double) -> [UInt8] {
+    guard value.isFinite else { return Array(value.description.utf8) }
+    if value == 0, value.sign == .minus { return Array("-0".utf8) }
+    if value.magnitude <= 0x1p62, let whole = Int64(exactly: value) {
+      return withDigits(whole, \.copied)
     }
-    let shift = 52 - Int(magnitude.exponent)
-    let significand = UInt128(magnitude.significandBitPattern | 1 << 52)
-    var wholeDigits =
-      magnitude >= 1
-      ? 1 : magnitude >= 0.1 ? 0 : magnitude >= 1e-2 ? -1 : magnitude >= 1e-3 ? -2 : -3
-    while wholeDigits > 0, magnitude >= powersOfTen[wholeDigits] { wholeDigits += 1 }
-    while true {
-      let decimals = 17 - wholeDigits
-      let scaled = significand * (decimals > 19 ? 10 * wholePower(19) : wholePower(decimals))
-      var digits = UInt64(truncatingIfNeeded: scaled >> UInt128(shift))
-      let rest = scaled & ((1 << UInt128(shift)) - 1)
-      let half: UInt128 = 1 << UInt128(shift - 1)
-      if rest > half || rest == half && digits & 1 == 1 { digits += 1 }
-      if digits < 100_000_000_000_000_000 {
-        return plainText(digits, decimals: decimals, isNegative: value < 0)
-      }
-      wholeDigits += 1
+    let shortest = Array(value.description.utf8)
+    if (1e-3..<1e4).contains(value.magnitude) { return shortest }
+    let (zero, point) = (UInt8(ascii: "0"), UInt8(ascii: "."))
+    let mantissa = shortest.prefix { $0 != UInt8(ascii: "e") }
+    // The magnitude is digits × 10^scale.
+    var scale = Int(String(decoding: shortest.dropFirst(mantissa.count + 1), as: UTF8.self)) ?? 0
+    if let index = mantissa.firstIndex(of: point) { scale -= mantissa.count - index - 1 }
+    var digits: [UInt8] = mantissa.drop { $0 <= zero }.filter { $0 != point }
+    while digits.last == zero {
+      digits.removeLast()
+      scale += 1
     }
-  }
-
-  private static func wholePower(_ exponent: Int) -> UInt128 {
-    var power: UInt64 = 1
-    for _ in 0..<exponent { power *= 10 }
-    return UInt128(power)
-  }
-
-  /// Formats `digits` with `decimals` digits after the point, dropping trailing zeros.
-  private static func plainText(_ digits: UInt64, decimals: Int, isNegative: Bool) -> [UInt8] {
-    var rest = digits
-    var decimalsLeft = decimals
-    while decimalsLeft > 0, rest % 10 == 0 {
-      rest /= 10
-      decimalsLeft -= 1
+    let exponent = scale + digits.count - 1
+    if (0...7).contains(scale) {
+      digits += repeatElement(zero, count: scale)
+    } else if (-6..<0).contains(scale) {
+      digits.insert(contentsOf: repeatElement(zero, count: max(0, -exponent)), at: 0)
+      digits.insert(point, at: digits.count + scale)
+    } else {
+      if digits.count > 1 { digits.insert(point, at: 1) }
+      digits += "e\(exponent < 0 ? "" : "+")\(exponent)".utf8
     }
-    return withUnsafeTemporaryAllocation(byteCount: 32, alignment: 1) { buffer in
-      var position = 32
-      let pointPosition = 32 - decimalsLeft
-      while rest > 0 || position >= pointPosition {
-        if position == pointPosition, decimalsLeft > 0 {
-          position -= 1
-          buffer[position] = UInt8(ascii: ".")
-        }
-        position -= 1
-        buffer[position] = UInt8(truncatingIfNeeded: rest % 10) + UInt8(ascii: "0")
-        rest /= 10
-      }
-      if isNegative {
-        position -= 1
-        buffer[position] = UInt8(ascii: "-")
-      }
-      return Array(buffer[position...])
-    }
+    if value < 0 { digits.insert(UInt8(ascii: "-"), at: 0) }
+    return digits
   }
 
   /// Whether a decimal or hexadecimal mantissa is nonzero.
@@ -128,9 +101,6 @@ extension Call {
   @inline(__always)
   func scoreReply(_ score: Double) -> Reply {
     if client.protocolVersion == 3 { return .double(NumberText.text(score)) }
-    if score.magnitude < 1e15, let whole = Int64(exactly: score), whole != 0 {
-      return withDigits(whole) { .bulk($0.copied) }
-    }
-    return NumberText.plainText(score).map(Reply.bulk) ?? .text(NumberText.text(score))
+    return .bulk(NumberText.bytes(score))
   }
 }

@@ -19,15 +19,8 @@ enum NumberText {
     return value
   }
 
-  /// Formats a score as Redis 7.0 does, with C's `%.17g`.
-  static func text(_ value: Double) -> String {
-    if value.isInfinite { return value > 0 ? "inf" : "-inf" }
-    if value == value.rounded(.towardZero), value.magnitude < 1e17 {
-      return value == 0 && value.sign == .minus ? "-0" : String(Int64(value))
-    }
-    return plainText(value).map { String(decoding: $0, as: UTF8.self) }
-      ?? Math.format(value, significantDigits: 17)
-  }
+  /// Formats a score with the fewest digits that identify it.
+  static func text(_ value: Double) -> String { String(decoding: bytes(value), as: UTF8.self) }
 
   /// Formats a number as INCRBYFLOAT does: 17 decimals, with trailing zeros removed.
   static func fixedText(_ value: Double) -> String {

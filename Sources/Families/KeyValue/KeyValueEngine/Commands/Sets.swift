@@ -72,7 +72,11 @@ extension Call {
   func setValue(_ entry: Entry, expectedCount: Int = 0) -> SetValue {
     SetValue(
       entry: entry, heap: heap, seed: keyspace.hashSeed,
-      integersMax: keyspace.settings.pointee.setIntegersMax, expectedCount: expectedCount)
+      integersMax: keyspace.settings.pointee.setIntegersMax, expectedCount: expectedCount,
+      listpackMax: (
+        keyspace.settings.pointee.setListpackEntriesMax,
+        keyspace.settings.pointee.setListpackValueMax
+      ))
   }
 
   /// The set stored at a key; nil if the key does not exist.
@@ -139,8 +143,9 @@ enum SetCommands {
     guard let set = try call.findSet(call[1]) else { return ScanOptions.reply(0, []) }
     let options = try ScanOptions(call, from: 3)
     var replies: [Reply] = []
-    guard set.entry.kind == .tableSet else {
-      // An intset is small, so return all of it regardless of the cursor.
+    guard set.entry.kind == .tableSet, !TableValue(payload: set.entry.payload).isListpackInRedis
+    else {
+      // An intset or a listpack is small, so return all of it regardless of the cursor.
       set.visit { if options.matches($0) { replies.append(.bulk($0.copied)) } }
       return ScanOptions.reply(0, replies)
     }

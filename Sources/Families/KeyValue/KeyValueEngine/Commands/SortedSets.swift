@@ -124,7 +124,8 @@ extension CommandTable {
   fileprivate static func rank(_ name: String, isReversed: Bool) -> Command {
     Command(name, -3, [.readOnly, .fast], .one) { (call) throws(EngineError) in
       let withScore = call.count == 4 && call.isWord(3, "withscore")
-      guard call.count == 3 || withScore else { throw .wrongArgumentCount(name) }
+      guard call.count <= 4 else { throw .wrongArgumentCount(name) }
+      guard call.count == 3 || withScore else { throw .syntax }
       guard let set = try call.findSortedSet(call[1]), let found = set.rank(of: call[2]) else {
         return withScore ? .nullArray : .null
       }

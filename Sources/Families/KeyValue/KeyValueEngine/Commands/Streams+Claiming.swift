@@ -43,6 +43,7 @@ enum StreamClaimCommands {
       if present == nil { group.pointee.deliver(id, to: owner, at: time, heap: call.heap) }
       guard let entry = group.pointee.pending.find(id) else { continue }
       group.pointee.assign(id, entry, to: owner)
+      owner.pointee.activeTime = call.now
       entry.deliveryTime = time
       if request.retryCount >= 0 {
         entry.deliveryCount = request.retryCount
@@ -139,6 +140,7 @@ enum StreamClaimCommands {
       let owner = consumer ?? call.consumer(call[3], of: group, call[1])
       consumer = owner
       group.pointee.assign(found.id, found.entry, to: owner)
+      owner.pointee.activeTime = call.now
       found.entry.deliveryTime = call.now
       if !request.isOnlyIDs { found.entry.deliveryCount &+= 1 }
       if let reply = request.isOnlyIDs ? found.id.reply : stream.pointee.reply(found.id) {

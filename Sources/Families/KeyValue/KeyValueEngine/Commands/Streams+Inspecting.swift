@@ -68,6 +68,8 @@ enum StreamInfoCommand {
           .text("name"), .bulk(consumer.name.bytes.copied),
           .text("pending"), .integer(Int64(consumer.pending.count)),
           .text("idle"), .integer(max(0, call.now - consumer.seenTime)),
+          .text("inactive"),
+          .integer(consumer.activeTime < 0 ? -1 : max(0, call.now - consumer.activeTime)),
         ])
       })
   }
@@ -149,6 +151,7 @@ enum StreamInfoCommand {
     return call.mapReply([
       .text("name"), .bulk(consumer.name.bytes.copied),
       .text("seen-time"), .integer(consumer.seenTime),
+      .text("active-time"), .integer(consumer.activeTime),
       .text("pel-count"), .integer(Int64(consumer.pending.count)),
       .text("pending"), .array(pending),
     ])

@@ -57,9 +57,6 @@ enum StreamReadCommands {
     while index < call.count, request.keyIndex == 0 {
       let left = call.count - index - 1
       if left > 0, call.isWord(index, "block") {
-        if call.client.isScripted {
-          throw .reply("ERR \(call[0].text) command is not allowed with BLOCK option from scripts")
-        }
         request.timeoutMilliseconds = try timeout(call, at: index + 1)
         index += 2
       } else if left > 0, call.isWord(index, "count") {
@@ -68,8 +65,8 @@ enum StreamReadCommands {
       } else if left > 0, call.isWord(index, "streams") {
         guard left % 2 == 0 else {
           throw .reply(
-            "ERR Unbalanced XREAD list of streams: for each stream key an ID or '$' must be "
-              + "specified.")
+            "ERR Unbalanced '\(call[0].text.lowercased())' list of streams: for each stream key an "
+              + "ID or '\(isGroup ? ">" : "$")' must be specified.")
         }
         request.keyIndex = index + 1
         request.keyCount = left / 2
@@ -112,7 +109,7 @@ enum StreamReadCommands {
       let word = call[request.keyIndex + request.keyCount + streamIndex]
       let stream = try call.findStream(key)
       if let group = request.group, stream?.pointee.groups.find(group) == nil {
-        throw .noStreamGroup(key: key, group: group, suffix: " in XREADGROUP with GROUP option")
+        throw missingGroup(group, key)
       }
       if word.isWord("$") {
         guard request.group == nil else { throw meaninglessInGroup("$") }
@@ -183,6 +180,7 @@ enum StreamReadCommands {
       replies.append(element.reply)
       if !request.isNoAck {
         group.pointee.deliver(element.id, to: consumer, at: call.now, heap: call.heap)
+        consumer.pointee.activeTime = call.now
       }
       return replies.count != count
     }
@@ -269,14 +267,14 @@ enum StreamReadCommands {
       let streamIndex = keys.firstIndex(where: { $0.equals(key) })
     else { return stayBlocked() }
     guard let entry = call.findForWriting(key), entry.kind == .stream else {
-      guard request.group != nil else { return stayBlocked() }
-      throw .reply("UNBLOCKED the stream key no longer exists")
+      guard let name = request.group else { return stayBlocked() }
+      throw call.findForWriting(key) == nil ? missingGroup(name, key) : .wrongType
     }
     let stream = Stream.at(payload: entry.payload)
     let count = request.count > 0 ? request.count : blockedCountMax
     if let name = request.group, let consumerName = request.consumer {
       guard let group = stream.pointee.groups.find(name) else {
-        throw .reply("NOGROUP the consumer group this client was blocked on no longer exists")
+        throw missingGroup(name, key)
       }
       guard stream.pointee.lastID > group.pointee.lastID else { return stayBlocked() }
       let consumer = call.consumer(consumerName, of: group, key)
@@ -290,6 +288,10 @@ enum StreamReadCommands {
     else { return stayBlocked() }
     let entries = stream.pointee.replies(from: id.next ?? .zero, count: count)
     return reply(call, [.bulk(key.copied), .array(entries)])
+  }
+
+  private static func missingGroup(_ name: Word, _ key: Word) -> EngineError {
+    .noStreamGroup(key: key, group: name, suffix: " in XREADGROUP with GROUP option")
   }
 
   /// Logs a served XREADGROUP as a non-blocking read of the key that served it.

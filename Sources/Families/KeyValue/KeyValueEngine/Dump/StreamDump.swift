@@ -123,6 +123,7 @@ enum StreamDump {
     // A deleted entry can still be pending, but XCLAIM needs it to exist, so add placeholder
     // entries.
     let deleted = pendingIDs.subtracting(entries.map(\.id)).sorted()
+    let (firstID, length) = (entries.first?.id ?? lastID, entries.count)
     if !deleted.isEmpty {
       entries += deleted.map { Entry(id: $0, pairs: words("x", "y")) }
       entries.sort { $0.id < $1.id }
@@ -131,7 +132,10 @@ enum StreamDump {
     if commands.isEmpty { commands = empty(key, lastID) }
     if lastID > .zero { commands.append(end) }
     commands += groups
-    if !deleted.isEmpty { commands += [words("XDEL", key) + deleted.map(\.bytes), end] }
+    // Unlike XDEL, a trim leaves the highest deleted ID alone.
+    let inner = deleted.filter { $0 > firstID }
+    if !inner.isEmpty { commands.append(words("XDEL", key) + inner.map(\.bytes)) }
+    if !deleted.isEmpty { commands += [words("XTRIM", key, "MAXLEN", String(length)), end] }
     return commands
   }
 

@@ -22,14 +22,20 @@ extension EncodingViewModel {
     case "zset":
       return collectionClaim(
         add: "ZADD \(key) 0 \(overflowingElement)", remove: "ZREM \(key) \(overflowingElement)")
-    default: return collectionClaim(add: "SADD \(key) proof", remove: "SREM \(key) proof")
+    default:
+      let member = encoding == "intset" ? oversizedElement : overflowingElement
+      return collectionClaim(add: "SADD \(key) \(member)", remove: "SREM \(key) \(member)")
     }
   }
 
   /// An extra element that exceeds the listpack's count limit or size limit.
   private var overflowingElement: String {
     let isFull = (elementCount ?? 0) >= (elementCountMax ?? 0)
-    return isFull ? "proof" : String(repeating: "x", count: (elementSizeBytesMax ?? 0) + 1)
+    return isFull ? "proof" : oversizedElement
+  }
+
+  private var oversizedElement: String {
+    String(repeating: "x", count: min(elementSizeBytesMax ?? 0, 1 << 20) + 1)
   }
 
   private var stringClaim: Claim {
@@ -59,8 +65,7 @@ extension EncodingViewModel {
       words = "the encoding stays \(large) even if the value shrinks"
     } else {
       let count = elementCountMax ?? 0
-      let one =
-        type == "set" ? "a non-integer member" : "an element over \(elementSizeBytesMax ?? 0) bytes"
+      let one = "an element over \(elementSizeBytesMax ?? 0) bytes"
       let many =
         (elementCount ?? 0) < count ? "elements past the limit of \(count)" : "one more element"
       words = "adding \(many) or \(one) would permanently convert it to a \(large)"

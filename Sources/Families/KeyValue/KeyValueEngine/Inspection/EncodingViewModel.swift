@@ -67,7 +67,12 @@ extension EncodingViewModel {
     listpackFields = Self.listpackFields(of: entry)
     let settings = keyspace.settings.pointee
     switch entry.kind {
-    case .integerSet: elementCountMax = settings.setIntegersMax
+    case .integerSet:
+      elementCountMax = settings.setIntegersMax
+      elementSizeBytesMax = settings.setListpackValueMax
+    case .tableSet:
+      elementCountMax = settings.setListpackEntriesMax
+      elementSizeBytesMax = settings.setListpackValueMax
     case .packedHash, .tableHash, .expiringHash:
       elementCountMax = settings.hashListpackEntriesMax
       elementSizeBytesMax = settings.hashListpackValueMax
@@ -87,7 +92,7 @@ extension EncodingViewModel {
     case .quickList:
       "a chain of listpacks: each element has its length before and after its bytes"
     case .integerSet: "sorted integers of one width, found by binary search"
-    case .tableSet: "a hash table of members"
+    case .tableSet: "a hash table of members (Redis uses a listpack if small)"
     case .packedHash: "one listpack of alternating fields and values, searched from the front"
     case .tableHash:
       "a hash table; a field and its value share one allocation if the value is short"

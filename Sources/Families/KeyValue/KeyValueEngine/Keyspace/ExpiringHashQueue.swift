@@ -18,7 +18,10 @@ extension Database {
   mutating func allowFieldExpiry(in hash: HashValue) {
     let entry = hash.entry
     guard entry.kind != .expiringHash else { return }
-    if entry.kind == .packedHash { hash.convertToTable() }
+    if entry.kind == .packedHash {
+      hash.convertToTable()
+      hash.table.pointee.isListpackInRedis = true
+    }
     entry.payload =
       ExpiringHash(taking: TableValue(payload: entry.payload), heap: heap).fields.payload
     entry.kind = .expiringHash

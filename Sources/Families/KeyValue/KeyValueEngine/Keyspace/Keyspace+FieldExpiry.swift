@@ -41,7 +41,7 @@ extension Keyspace {
     }
     didExpire?([Array("HDEL".utf8), key] + names, index)
     withWord(key) { key in
-      watches.signalModifiedKey(key, databaseIndex: index)
+      watches.signalModifiedKey(key, databaseIndex: index, isExpiry: true)
       notify(key, databaseIndex: index, "hexpired", .hash)
       if isEmptied { notify(key, databaseIndex: index, "del", .generic) }
     }

@@ -154,7 +154,7 @@ final class Keyspace {
     statistics.pointee.expiredKeys += 1
     didExpire?([Array("DEL".utf8), key], index)
     withWord(key) { key in
-      watches.signalModifiedKey(key, databaseIndex: index)
+      watches.signalModifiedKey(key, databaseIndex: index, isExpiry: true)
       if isStream { waits.signalKeyAsReady(key, databaseIndex: index) }
       notify(key, databaseIndex: index, "expired", .expired)
     }
@@ -202,12 +202,17 @@ final class Keyspace {
     }
   }
 
-  /// Empties a database and notifies the watchers of its keys.
-  func flush(_ index: Int) {
+  /// Empties databases, and notifies the clients that watch or cache keys.
+  func flush(_ indexes: [Int]) {
+    for index in indexes { flush(index) }
+    if !isReplaying || isReplica { watches.tracking.invalidateAll() }
+  }
+
+  private func flush(_ index: Int) {
     if !watches.isEmpty {
       watches.marker?.noteFlush(of: index)
       for entry in databases[index].pointee.table.entries {
-        watches.signalModifiedKey(entry.key, databaseIndex: index)
+        watches.signalWatchers(of: entry.key, databaseIndex: index)
       }
     }
     databases[index].pointee.removeAll()

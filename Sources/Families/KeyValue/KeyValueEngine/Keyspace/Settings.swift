@@ -1,4 +1,4 @@
-/// The settings that CONFIG controls, with Redis 7.0's defaults.
+/// The settings that CONFIG controls, with Redis 7.4's defaults.
 struct Settings: Equatable, Sendable {
   var notifications: EventClass = []
   /// `maxmemory`; 0 for no limit.
@@ -15,6 +15,8 @@ struct Settings: Equatable, Sendable {
   var hashListpackEntriesMax = 512
   var hashListpackValueMax = 64
   var setIntegersMax = 512
+  var setListpackEntriesMax = 128
+  var setListpackValueMax = 64
   var sortedSetListpackEntriesMax = 128
   var sortedSetListpackValueMax = 64
   /// The quicklist node limit. A positive value is an element count; -1 to -5 mean 4, 8, 16, 32 or
@@ -29,6 +31,12 @@ struct Settings: Equatable, Sendable {
   var latencyThresholdMilliseconds = 0
   /// How long a script may run before other clients get BUSY; with 0 they always wait.
   var busyThresholdMilliseconds = 5000
+  /// `maxclients`
+  var clientCountMax = 10_000
+  /// `timeout`; 0 for none.
+  var idleTimeoutSeconds = 0
+  /// `tracking-table-max-keys`; 0 for no limit.
+  var trackedKeyCountMax = 1_000_000
   /// The values of ``InertSettings`` that differ from Redis's defaults, by name.
   var inert: [String: String] = [:]
 }

@@ -21,6 +21,7 @@ struct Statistics {
   var commandsProcessed = 0
   var errorReplies = 0
   var sessionsOpened = 0
+  var sessionsRejected = 0
   var peakMemoryBytes = 0
   /// Per-command statistics, indexed like the ``CommandTable``.
   var commands: UnsafeMutablePointer<CommandStatistics>
@@ -94,6 +95,7 @@ struct Statistics {
   }
 
   mutating func reset() {
+    sessionsRejected = 0
     keyspaceHits = 0
     keyspaceMisses = 0
     expiredKeys = 0

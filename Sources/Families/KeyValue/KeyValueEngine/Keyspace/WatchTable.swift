@@ -33,8 +33,12 @@ final class WatchTable {
       .sorted { $0.key.isBefore($1.key) }
   }
 
-  func signalModifiedKey(_ key: Word, databaseIndex: Int) {
-    tracking.invalidate(key)
+  func signalModifiedKey(_ key: Word, databaseIndex: Int, isExpiry: Bool = false) {
+    tracking.invalidate(key, isExpiry: isExpiry)
+    signalWatchers(of: key, databaseIndex: databaseIndex)
+  }
+
+  func signalWatchers(of key: Word, databaseIndex: Int) {
     marker?.noteModification(of: key, databaseIndex: databaseIndex)
     guard !watchers.isEmpty else { return }
     for session in watchers[DatabaseKey(databaseIndex: databaseIndex, key: key.copied)] ?? [] {

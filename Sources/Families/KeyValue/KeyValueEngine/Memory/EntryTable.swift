@@ -33,19 +33,21 @@ struct EntryTable {
   struct Slots {
     var memory: UnsafeMutablePointer<UInt64>
     var slotCount: Int
-    var shift: UInt64
+    var shift: UInt8
 
     init(slotCount: Int, heap: Heap) {
       memory = heap.allocate(slotCount * 8).bindMemory(to: UInt64.self, capacity: slotCount)
       memory.initialize(repeating: 0, count: slotCount)
       self.slotCount = slotCount
-      shift = UInt64(64 - slotCount.trailingZeroBitCount)
+      shift = UInt8(64 - slotCount.trailingZeroBitCount)
     }
 
     func free(_ heap: Heap) { heap.free(UnsafeMutableRawPointer(memory), size: slotCount * 8) }
   }
 
   private(set) var main: Slots
+  /// See ``TableValue/isListpackInRedis``. It occupies the padding after ``main``.
+  var isListpackInRedis = false
   private(set) var old: Slots?
   /// The number of leading slots of the old table that have been migrated.
   private(set) var movedCount = 0

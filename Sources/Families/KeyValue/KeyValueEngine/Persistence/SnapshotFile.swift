@@ -8,9 +8,9 @@ import Storage
 /// and would cluster in one region of a table that was still growing. The other chunks hold, for
 /// each key: database, flags (1: has an expiry), expiry (signed, if present), key, value
 /// (``ValueCodec``). A key never spans two chunks. Hash table seeds were added in format 2,
-/// libraries in format 3, and hash field TTLs in format 4.
+/// libraries in format 3, hash field TTLs in format 4, and ``ValueCodec/variantFlag`` in format 5.
 enum SnapshotFile {
-  static let format = CheckpointFormat(name: "snapshot", magic: "LOUPEKV4", readingFrom: 1)
+  static let format = CheckpointFormat(name: "snapshot", magic: "LOUPEKV5", readingFrom: 1)
   private static let expiresFlag: UInt8 = 1
 
   // MARK: - Writing

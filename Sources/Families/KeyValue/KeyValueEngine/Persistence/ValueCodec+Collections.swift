@@ -23,7 +23,6 @@ extension ValueCodec {
     case .tableHash, .expiringHash: decodeTableHash(kind, bytes, at: &offset, seed: tableSeed)
     case .packedSortedSet: decodePackedSortedSet(bytes, at: &offset)
     case .treeSortedSet: decodeTreeSortedSet(bytes, at: &offset)
-    case .stream: decodeStream(bytes, at: &offset)
     default: nil
     }
   }

@@ -11,6 +11,7 @@ import EngineAPI
 /// | group count, then groups | name, last ID, entries read + 1 (0: unknown), consumers, pending entries |
 /// | … consumer count, then each | name, time seen |
 /// | … pending count, then each | ID, delivery time, delivery count, number of its consumer |
+/// | active times | one for each consumer of each group |
 extension ValueCodec {
   func encodeStream(_ entry: Entry, into output: inout [UInt8]) {
     let stream = Stream.at(payload: entry.payload).pointee
@@ -26,6 +27,16 @@ extension ValueCodec {
     Varint.append(UInt64(stream.groups.count), to: &output)
     for index in 0..<stream.groups.count {
       Self.append(stream.groups[index].pointee, to: &output)
+    }
+    for consumer in Self.consumers(of: stream) {
+      Varint.append(signed: consumer.pointee.activeTime, to: &output)
+    }
+  }
+
+  private static func consumers(of stream: Stream) -> [UnsafeMutablePointer<StreamConsumer>] {
+    (0..<stream.groups.count).flatMap { index in
+      let consumers = stream.groups[index].pointee.consumers
+      return (0..<consumers.count).map { consumers[$0] }
     }
   }
 
@@ -53,11 +64,19 @@ extension ValueCodec {
     }
   }
 
-  func decodeStream(_ bytes: Word, at offset: inout Int) -> Decoded? {
+  func decodeStream(_ bytes: Word, at offset: inout Int, hasActiveTimes: Bool = true) -> Decoded? {
     let stream = Stream.make(heap: heap)
     guard decode(into: stream, bytes, at: &offset) else {
       Stream.free(stream)
       return nil
+    }
+    for consumer in Self.consumers(of: stream.pointee) {
+      let time = hasActiveTimes ? Varint.readSigned(bytes, at: &offset) : consumer.pointee.seenTime
+      guard let time else {
+        Stream.free(stream)
+        return nil
+      }
+      consumer.pointee.activeTime = time
     }
     return Decoded(kind: .stream, payload: UInt64(UInt(bitPattern: stream)))
   }

@@ -15,6 +15,9 @@ import EngineAPI
 /// written without a seed derive one from their first element.
 struct ValueCodec {
   static let seededFlag: UInt8 = 0x80
+  /// In the kind byte: a table that Redis would store as a listpack, or a stream that is followed
+  /// by the active time of each consumer.
+  static let variantFlag: UInt8 = 0x40
   private static let tableKinds: [Entry.Kind] = [.tableSet, .tableHash, .expiringHash]
 
   let heap: Heap
@@ -23,7 +26,10 @@ struct ValueCodec {
 
   func encode(_ entry: Entry, into output: inout [UInt8]) {
     let isTable = Self.tableKinds.contains(entry.kind)
-    output.append(entry.kind.rawValue | (isTable ? Self.seededFlag : 0))
+    let isVariant =
+      isTable ? TableValue(payload: entry.payload).isListpackInRedis : entry.kind == .stream
+    let flags: UInt8 = (isTable ? Self.seededFlag : 0) | (isVariant ? Self.variantFlag : 0)
+    output.append(entry.kind.rawValue | flags)
     if isTable {
       let seed = TableValue(payload: entry.payload).table.pointee.seed
       withUnsafeBytes(of: seed.littleEndian) { output.append(contentsOf: $0) }
@@ -45,8 +51,9 @@ struct ValueCodec {
   /// - Returns: nil, with nothing left allocated, if the bytes are not a valid value.
   func decode(_ bytes: Word, at offset: inout Int) -> Decoded? {
     guard offset < bytes.count,
-      let kind = Entry.Kind(rawValue: bytes[offset] & ~Self.seededFlag)
+      let kind = Entry.Kind(rawValue: bytes[offset] & ~(Self.seededFlag | Self.variantFlag))
     else { return nil }
+    let isVariant = bytes[offset] & Self.variantFlag != 0
     var seed: UInt64?
     if bytes[offset] & Self.seededFlag != 0 {
       guard Self.tableKinds.contains(kind), bytes.count - offset > 8 else { return nil }
@@ -68,7 +75,13 @@ struct ValueCodec {
     case .blobString:
       guard let word = Self.word(bytes, at: &offset) else { return nil }
       return Decoded(kind: kind, payload: Blob(word, heap: heap).payload)
-    default: return decodeCollection(kind, bytes, at: &offset, tableSeed: seed)
+    case .stream: return decodeStream(bytes, at: &offset, hasActiveTimes: isVariant)
+    default:
+      let value = decodeCollection(kind, bytes, at: &offset, tableSeed: seed)
+      if let value, isVariant, Self.tableKinds.contains(value.kind) {
+        TableValue(payload: value.payload).isListpackInRedis = true
+      }
+      return value
     }
   }
 

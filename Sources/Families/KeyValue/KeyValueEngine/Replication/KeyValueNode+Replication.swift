@@ -95,7 +95,7 @@ extension KeyValueNode {
     let keyspace = base.keyspace
     var libraries: [FunctionLibrary] = []
     for text in dataset.libraries { libraries.append(try FunctionLibrary(text)) }
-    for index in 0..<Keyspace.databaseCount { keyspace.flush(index) }
+    keyspace.flush(Array(0..<Keyspace.databaseCount))
     var counts = [Int](repeating: 0, count: Keyspace.databaseCount)
     for (address, _) in dataset.values { counts[address.database] += 1 }
     for (index, count) in counts.enumerated() where count > 0 {

@@ -26,6 +26,7 @@ enum FunctionCommands {
     }
     switch name {
     case "load":
+      try call.client.engine.checkMemoryForLibrary()
       try check(call.count >= 3)
       return try load(call)
     case "delete":
@@ -53,6 +54,7 @@ enum FunctionCommands {
       try check(call.count == 2)
       return .bulk(FunctionDump.payload(of: call.keyspace.libraries))
     case "restore":
+      try call.client.engine.checkMemoryForLibrary()
       try check(call.count == 3 || call.count == 4)
       return try restore(call)
     case "kill":

@@ -4,8 +4,7 @@ import EngineAPI
 /// until it has run for `busy-reply-threshold`, and then fail with `BUSY`.
 ///
 /// **Source:** Redis, script.c (`scriptInterrupt`, `scriptKill`) and server.c (`processCommand`).
-/// **Differs:** transactions wait instead of failing. A `BUSY` reply is not in the undo journal,
-/// so a replay would not know that it had aborted a transaction.
+/// **Differs:** WATCH waits for a script that has written.
 extension KeyValueEngine: InterleavingEngine {
   func admission(of work: PendingWork, alongside paused: [PausedStatement]) -> Admission {
     switch work {
@@ -43,7 +42,7 @@ extension KeyValueEngine: InterleavingEngine {
     guard threshold > 0, hasRunScripts, let caller = scriptRuntime.run?.caller,
       let script = paused.first(where: { $0.session === caller }),
       script.elapsedMilliseconds >= threshold,
-      let client = session as? KeyValueSession, client !== caller, client.queuedCommands == nil,
+      let client = session as? KeyValueSession, client !== caller,
       client.replyMode == .none
     else { return nil }
     return (client, script)
@@ -62,7 +61,10 @@ extension KeyValueEngine: InterleavingEngine {
       ("shutdown", "nosave"):
       return .run
     case ("reset", _): return session.isDetached ? .run : .wait
-    case ("multi", _), ("watch", _): return .wait
+    case ("multi", _): return .run
+    // A replay runs WATCH before the script, and would see the script's earlier writes.
+    case ("watch", _): return (transactionRecord ?? []).isEmpty ? .run : .wait
+    case _ where session.queuedCommands != nil: return .run
     case ("script", "kill"), ("function", "kill"):
       if run.hasCalledWrite { return .respond(.failure(.unkillable)) }
       guard run.isFunction == (command.name == "function") else { break }
@@ -81,11 +83,25 @@ extension KeyValueEngine: InterleavingEngine {
     }
     return .respond(.failure(.busy(isFunction: run.isFunction)))
   }
+
+  /// Rejects a command of an open transaction during a busy script. That aborts the transaction, so
+  /// unlike other BUSY errors it must be replayed.
+  func rejectIfBusy(_ command: Command, for session: KeyValueSession) throws(EngineError) {
+    guard environment.time.recorded(isInterleaved: isInExecutionUnit) else { return }
+    let error = EngineError.busy(isFunction: hasRunScripts && scriptRuntime.run?.isFunction == true)
+    if command.name == "exec" {
+      session.endTransaction()
+      throw .reply("EXECABORT Transaction discarded because of: \(error.message)", .conflict)
+    }
+    guard !command.flags.contains(.notQueued) else { return }
+    session.flagTransaction()
+    throw error
+  }
 }
 
 extension KeyValueSession {
   /// Whether a script has the same effects with and without this session.
-  fileprivate var isDetached: Bool { wait == nil && subscriptionCount + shardChannels.count == 0 }
+  var isDetached: Bool { wait == nil && subscriptionCount + shardChannels.count == 0 }
 }
 
 extension EngineError {

@@ -58,6 +58,10 @@ final class KeyValueSession: Session, PromptSupport, ImportExportSupport {
   /// The trace of the last command, for `\why`.
   var lastTrace = Trace()
   var commandMilliseconds: (first: Int64, last: Int64)?
+  /// Whether the session was opened beyond `maxclients`, and has not been admitted since.
+  var isExcess = false
+  /// When the `timeout` setting closes the connection.
+  var idleDeadline: Int64?
 
   init(name: String, id: Int64, engine: KeyValueEngine) {
     self.name = name
@@ -66,6 +70,10 @@ final class KeyValueSession: Session, PromptSupport, ImportExportSupport {
   }
 
   deinit { splitter.destroy() }
+
+  var isNetworkClient: Bool {
+    name.hasPrefix("client") && name.dropFirst(6).first?.isNumber == true
+  }
 
   var subscriptionCount: Int { channels.count + patterns.count }
 

@@ -23,16 +23,18 @@ extension Entry {
     }
   }
 
-  /// The name that OBJECT ENCODING returns in Redis 7.0. Where Loupe uses a different structure (a
+  /// The name that OBJECT ENCODING returns in Redis 7.4. Where Loupe uses a different structure (a
   /// B+tree for `skiplist`), `\view kv.encoding` says so.
   var encodingName: String {
     switch kind {
     case .none, .score, .inlineString: "embstr"
     case .blobString: "raw"
     case .integerString: "int"
-    case .quickList: "quicklist"
+    case .quickList: QuickList(payload: payload).isOneListpack ? "listpack" : "quicklist"
     case .integerSet: "intset"
-    case .tableSet, .tableHash, .expiringHash: "hashtable"
+    case .tableSet: TableValue(payload: payload).isListpackInRedis ? "listpack" : "hashtable"
+    case .tableHash, .expiringHash:
+      TableValue(payload: payload).isListpackInRedis ? "listpackex" : "hashtable"
     case .packedHash, .packedSortedSet: "listpack"
     case .treeSortedSet: "skiplist"
     case .stream: "stream"

@@ -151,6 +151,11 @@ struct HashValue {
   }
 
   private func setInTable(_ field: Word, to value: Word, keepsExpiry: Bool) -> Bool {
+    defer {
+      if table.pointee.count > packedCountMax || max(field.count, value.count) > packedSizeMax {
+        table.pointee.isListpackInRedis = false
+      }
+    }
     let hash = table.pointee.hash(field)
     guard let present = table.pointee.find(field, hash: hash) else {
       table.pointee.insert(Self.makeField(field, value, heap: heap), hash: hash)

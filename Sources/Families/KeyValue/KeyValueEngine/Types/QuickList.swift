@@ -97,6 +97,12 @@ struct QuickList: Equatable {
 
   var payload: UInt64 { UInt64(UInt(bitPattern: header)) }
 
+  /// Whether the list has a single node, other than one for an oversized element.
+  var isOneListpack: Bool {
+    guard header.pointee.nodeCount == 1, let pack = header.pointee.first?.pack else { return false }
+    return pack.count > 1 || pack.sizeBytes <= NodeLimit.standard.sizeBytesMax
+  }
+
   func free(_ heap: Heap) {
     var node = header.pointee.first
     while let present = node {

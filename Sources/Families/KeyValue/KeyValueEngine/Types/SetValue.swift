@@ -14,6 +14,8 @@ struct SetValue {
   let integersMax: Int
   /// The minimum capacity to allocate when converting to a table.
   var expectedCount = 0
+  /// `set-max-listpack-entries` and `set-max-listpack-value`.
+  var listpackMax = (count: 0, sizeBytes: 0)
 
   var count: Int {
     entry.kind == .integerSet
@@ -36,10 +38,14 @@ struct SetValue {
     if entry.kind == .integerSet {
       if let integer = member.integer { return insert(integer) }
       convertToTable()
+      table.pointee.isListpackInRedis = true
     }
     let hash = table.pointee.hash(member)
     if table.pointee.find(member, hash: hash) != nil { return false }
     table.pointee.insert(Entry.make(key: member, kind: .none, payload: 0, heap: heap), hash: hash)
+    if table.pointee.count > listpackMax.count || member.count > listpackMax.sizeBytes {
+      table.pointee.isListpackInRedis = false
+    }
     return true
   }
 

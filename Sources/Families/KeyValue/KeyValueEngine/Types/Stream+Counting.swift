@@ -1,11 +1,11 @@
 /// Consumer group progress: entries read and lag.
 ///
-/// **Source:** Redis 7.0, t_stream.c: streamEstimateDistanceFromFirstEverEntry and its callers.
+/// **Source:** Redis 7.4, t_stream.c: streamEstimateDistanceFromFirstEverEntry and its callers.
 extension Stream {
   /// Whether XDEL may have deleted an entry at or after `id`, which makes counting from there
   /// unreliable.
   func hasDeletions(from id: StreamID) -> Bool {
-    guard length > 0, maxDeletedID != .zero, firstID <= maxDeletedID else { return false }
+    guard length > 0, maxDeletedID != .zero else { return false }
     return id <= maxDeletedID
   }
 
@@ -13,6 +13,7 @@ extension Stream {
   func entryCount(upTo id: StreamID) -> Int64? {
     if entriesAdded == 0 { return 0 }
     if length == 0, id <= lastID { return entriesAdded }
+    if id != .zero, id < maxDeletedID { return nil }
     if id == lastID { return entriesAdded }
     if id > lastID { return nil }
     guard maxDeletedID == .zero || maxDeletedID < firstID else { return nil }
@@ -22,7 +23,8 @@ extension Stream {
 
   /// The number of entries that a group has not read yet, or nil if it cannot be determined.
   func lag(of group: StreamGroup) -> Int64? {
-    if entriesAdded == 0 { return 0 }
+    if entriesAdded == 0 || length == 0 { return 0 }
+    if group.lastID < firstID, maxDeletedID < firstID { return Int64(length) }
     if let read = group.entriesRead, !hasDeletions(from: group.lastID) {
       return entriesAdded &- read
     }
@@ -32,7 +34,9 @@ extension Stream {
   /// Advances a group's last delivered ID and its entries-read counter.
   func advance(_ group: UnsafeMutablePointer<StreamGroup>, to id: StreamID) {
     guard id > group.pointee.lastID else { return }
-    if let read = group.pointee.entriesRead, !hasDeletions(from: id) {
+    if let read = group.pointee.entriesRead, group.pointee.lastID >= firstID,
+      !hasDeletions(from: group.pointee.lastID)
+    {
       group.pointee.entriesRead = read &+ 1
     } else if entriesAdded > 0 {
       group.pointee.entriesRead = entryCount(upTo: id)

@@ -108,6 +108,8 @@ struct StreamConsumer: Named {
   let name: Blob
   /// The time of its last read attempt, in milliseconds since the Unix epoch.
   var seenTime: Int64
+  /// The time at which it last read or claimed an entry; -1 if it never has.
+  var activeTime: Int64 = -1
   var pending: PendingList
 
   static func make(name: Word, now: Int64, heap: Heap) -> UnsafeMutablePointer<StreamConsumer> {

@@ -18,6 +18,12 @@ struct TableValue {
 
   var payload: UInt64 { UInt64(UInt(bitPattern: table)) }
 
+  /// Whether the value has always been within the limits of Redis's compact encoding.
+  var isListpackInRedis: Bool {
+    get { table.pointee.isListpackInRedis }
+    nonmutating set { table.pointee.isListpackInRedis = newValue }
+  }
+
   /// Frees the table and its entries with their values.
   func free(_ heap: Heap) {
     for entry in table.pointee.entries {
@@ -44,6 +50,7 @@ struct TableValue {
       if let expiry = entry.expiry { newEntry.setExpiry(expiry) }
       copy.table.pointee.insert(newEntry, hash: copy.table.pointee.hash(entry.key))
     }
+    copy.isListpackInRedis = isListpackInRedis
     return copy
   }
 
