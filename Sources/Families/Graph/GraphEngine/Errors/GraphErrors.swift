@@ -99,6 +99,23 @@ extension EngineError {
       "Unable to get a routing table for database '\(name)' because this database does not exist")
   }
 
+  static func commonEndNodes() -> EngineError {
+    EngineError(
+      "ExecutionFailed", .usage,
+      "The shortest path algorithm does not work when the start and end nodes are the same.",
+      hint: "dbms.cypher.forbid_shortestpath_common_nodes forbids this search. Exclude such rows "
+        + "with WHERE a <> b, or find a cycle with SHORTEST 1 (a)-->+(a).")
+  }
+
+  static func tooLargeToIndex(_ sizeBytes: Int, in index: String) -> EngineError {
+    EngineError(
+      "ExecutionFailed", .limit,
+      "Property value is too large to index, please see index documentation for limitations. "
+        + "Index: \(index), property size: \(sizeBytes)",
+      hint: "A range index holds strings of up to \(PropertyIndex.keySizeBytesMax) bytes. Use a "
+        + "full-text index, or index a hash of the value.")
+  }
+
   static func tooDeep() -> EngineError {
     EngineError("StackOverflow", .limit, "the statement is nested too deeply")
   }

@@ -11,6 +11,9 @@ struct LastStatement {
   var error: EngineError?
   /// Whether it is waiting for another session's write transaction.
   var isBlocked = false
+  /// If it has waited, the lowest node ID that was not committed when it started.
+  var firstConcurrentNode: Int?
+  var wasInTransaction = false
 }
 
 /// `\why` after a statement that has no plan to show.
@@ -27,11 +30,23 @@ struct StatementViewModel: ViewModel {
 }
 
 extension GraphSession {
+  private func explanation(of error: EngineError) -> String {
+    var text = "the statement failed with \(error.code)"
+    if last?.wasInTransaction == true, transaction == nil {
+      text += ", which ended its transaction"
+    }
+    if RemovedSyntax(rawValue: error.message) != nil {
+      return "\(text); strict mode refuses this syntax, as Neo4j 5 does: \(error.message)"
+    }
+    guard error.code == "ExecutionFailed", let hint = error.hint else { return text }
+    return "\(text). \(hint)"
+  }
+
   func why() -> (any ViewModel)? {
     guard let last else { return nil }
     guard var plan = last.plan else {
       let conclusion =
-        last.error.map { "the statement failed with \($0.code)" }
+        last.error.map(explanation)
         ?? (last.isBlocked
           ? "the statement is waiting for another transaction, because Loupe allows one writer "
             + "at a time" : "this statement did not run a query, so it has no plan")

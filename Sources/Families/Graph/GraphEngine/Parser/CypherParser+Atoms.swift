@@ -268,6 +268,7 @@ extension CypherParser {
       arguments = try list { (parser) throws(EngineError) in try parser.inBrackets() }
     }
     try expectSymbol(")")
+    noteRemovedCall(of: name, arguments)
     if name.lowercased() == "normalize", arguments.count == 2,
       case .variable(let word) = arguments[1].kind,
       let form = NormalizationForm(rawValue: word.uppercased())

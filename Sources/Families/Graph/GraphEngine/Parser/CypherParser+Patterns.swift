@@ -35,6 +35,9 @@ extension CypherParser {
       guard pattern.hops.count == 1 else {
         throw .syntax("\(word) needs a pattern with one relationship", at: pattern.span)
       }
+      let link = pattern.hops[0].link
+      if link.length?.min ?? 1 > 1 { note(.shortestMinimum, at: link.span) }
+      if link.properties != nil { note(.shortestProperties, at: link.span) }
       return pattern
     }
     let selector = try selector()
@@ -174,8 +177,14 @@ extension CypherParser {
         link.variable = try expectName()
       }
       if takeSymbol(":") || take("IS") { link.types = try labelExpression() }
+      let colonCount = (start..<index).count { isAtSymbol(":", ahead: $0 - index) }
       if takeSymbol("*") { link.length = try length() }
       link.properties = try patternProperties()
+      if colonCount > 1, case .or? = link.types,
+        link.variable != nil || link.length != nil || link.properties != nil
+      {
+        note(.typeSeparator, at: span(from: start))
+      }
       if link.length != nil, isAt("WHERE") {
         throw .syntax(
           "Relationship pattern predicates are not supported for variable-length relationships.",

@@ -35,6 +35,7 @@ extension CypherParser {
         try checkQueryOptions()
       } else if isAt("USING", "PERIODIC") {
         // Neo4j 4's hint for saving memory during a load, which older guides still use.
+        note(.periodicCommit, at: token.span)
         index += 2
         try expect("COMMIT")
         ineffectiveSettings.append("USING PERIODIC COMMIT")

@@ -10,6 +10,7 @@ extension CypherParser {
     let word = upperCaseWord()
     var kind = IndexDefinition.Kind(rawValue: word == "BTREE" ? "range" : word.lowercased())
     if kind != nil, isWord(token(ahead: 1), "INDEX") { index += 1 } else { kind = nil }
+    if kind != nil, word == "BTREE" { note(.btree, at: span(from: start)) }
     // `CREATE index = (a)-[:R]->(b)` names a path.
     if !isAtSymbol("=", ahead: 1) {
       if take("INDEX") { return isCreation ? try createIndex(kind ?? .range) : try dropIndex() }
@@ -43,6 +44,7 @@ extension CypherParser {
 
   private mutating func dropIndex() throws(EngineError) -> SchemaCommand {
     if take("ON") || isAtSymbol(":") {
+      note(.dropIndexOn, at: token.span)
       return SchemaCommand(action: .dropIndex(like: try legacyIndex()))
     }
     return SchemaCommand(
@@ -51,6 +53,7 @@ extension CypherParser {
 
   private mutating func dropConstraint() throws(EngineError) -> SchemaCommand {
     if take("ON") {
+      note(.dropConstraintOn, at: token.span)
       return SchemaCommand(action: .dropConstraint(like: try constraintDefinition()))
     }
     return SchemaCommand(
@@ -113,7 +116,10 @@ extension CypherParser {
   private mutating func createIndex(_ kind: IndexDefinition.Kind) throws(EngineError)
     -> SchemaCommand
   {
-    if kind == .range, take("ON") { return SchemaCommand(action: .createIndex(try legacyIndex())) }
+    if kind == .range, take("ON") {
+      note(.createIndexOn, at: token.span)
+      return SchemaCommand(action: .createIndex(try legacyIndex()))
+    }
     let name = isAt("FOR") || isAt("IF") ? nil : try symbolicName()
     let isIdempotent = try takeIf(not: true)
     try expect("FOR")
@@ -148,6 +154,7 @@ extension CypherParser {
   private mutating func createConstraint() throws(EngineError) -> SchemaCommand {
     let name = isAt("FOR") || isAt("IF") || isAt("ON") ? nil : try symbolicName()
     let isIdempotent = try takeIf(not: true)
+    if isAt("ON") { note(.assertion, at: token.span) }
     guard take("FOR") || take("ON") else { throw unexpected("FOR") }
     return SchemaCommand(
       action: .createConstraint(try constraintDefinition()), name: name,
@@ -160,9 +167,13 @@ extension CypherParser {
     guard labels.count == 1 else {
       throw .syntax("A constraint needs exactly one label or type", at: span(from: start))
     }
+    if isAt("ASSERT"), removedSyntax.isEmpty { note(.assertion, at: token.span) }
     guard take("REQUIRE") || take("ASSERT") else { throw unexpected("REQUIRE") }
     let isExistence = isAt("EXISTS") && isAtSymbol("(", ahead: 1)
-    if isExistence { index += 1 }
+    if isExistence {
+      note(.propertyExists, at: token.span)
+      index += 1
+    }
     let keys = try propertyKeys(of: variable)
     let kind = isExistence ? .exists : try constraintKind(isLink: isLink)
     guard keys.count == 1 || kind.needsIndex else {

@@ -16,6 +16,8 @@ struct CypherParser {
   var barEndsExpression = false
   /// The statement's tuning options that Loupe accepts without effect.
   var ineffectiveSettings: [String] = []
+  /// The errors for the statement's ``RemovedSyntax``.
+  var removedSyntax: [EngineError] = []
 
   init(_ text: [UInt8], _ meter: StackMeter) throws(EngineError) {
     self.text = text
@@ -123,7 +125,7 @@ struct CypherParser {
     do throws(EngineError) {
       let pattern = try probe.pathPattern()
       if !pattern.hops.isEmpty, isFollowed(probe) {
-        index = probe.index
+        (index, removedSyntax) = (probe.index, probe.removedSyntax)
         return pattern
       }
     } catch {}

@@ -85,7 +85,10 @@ final class GraphSession: Session {
   }
 
   func run(_ text: [UInt8], _ parameters: GraphMap) throws(EngineError) -> Outcome {
+    let concurrent = last?.isBlocked == true ? last?.firstConcurrentNode : nil
     last = LastStatement(text: text, parameters: parameters)
+    last?.firstConcurrentNode = concurrent
+    last?.wasInTransaction = transaction != nil
     do throws(EngineError) {
       let now = database.environment.time.nowMilliseconds
       if transaction == nil { startMilliseconds = now }
@@ -99,26 +102,47 @@ final class GraphSession: Session {
       return .tag("ROLLBACK", notices: [])
     } catch {
       last?.error = error
-      throw error
+      throw failTransaction(after: error, in: text)
     }
+  }
+
+  /// In Neo4j, even a statement that fails before it runs rolls back its transaction. For a driver,
+  /// the Bolt connection does that.
+  private func failTransaction(after error: EngineError, in text: [UInt8]) -> EngineError {
+    guard transaction != nil, packedForm == nil, ShellCommand(text) == nil,
+      Self.transactionCommand(text) == nil
+    else { return error }
+    var error = error
+    if database.environment.strictness.isOn {
+      abort()
+    } else {
+      error.notices.append(
+        .warning(
+          "Neo4j rolls back the transaction after this error, but here it is still open",
+          hint: "To fail in the same way, use \\set STRICT on or LOUPE_STRICT=1."))
+    }
+    return error
   }
 
   private func dispatch(_ text: [UInt8], _ parameters: GraphMap) throws(EngineError) -> Outcome {
     if !ineffectiveSettings.used.isEmpty { ineffectiveSettings.used = [] }
     if packedForm == nil, let command = ShellCommand(text) { return try run(command) }
     if database.choices == PlannerChoices(), let plan = database.plans.plan(for: text) {
+      for error in plan.removedSyntax { try database.environment.strictness.refuse(error) }
       return try run(plan, .run, text, parameters)
     }
     var parser = try CypherParser(
       text, StackMeter(sizeBytes: database.environment.stackSizeBytes))
     let statement = try parser.statement(isVerbatim: packedForm != nil)
+    for error in parser.removedSyntax { try database.environment.strictness.refuse(error) }
     for name in parser.ineffectiveSettings { ineffectiveSettings.add(name) }
     if packedForm != nil, [.begin, .commit, .rollBack].contains(statement) {
       throw .syntax(
         "Invalid input: a query was expected", hint: "Use the driver's transaction API.")
     }
     switch statement {
-    case .query(let query, let mode): return try run(query, mode, text, parameters)
+    case .query(let query, let mode):
+      return try run(query, mode, text, parameters, removed: parser.removedSyntax)
     case .begin: return try begin()
     case .commit: return try commit()
     case .rollBack: return try rollBack()
@@ -182,7 +206,8 @@ final class GraphSession: Session {
   // Running queries.
 
   private func run(
-    _ query: Query, _ mode: GraphStatement.Mode, _ text: [UInt8], _ parameters: GraphMap
+    _ query: Query, _ mode: GraphStatement.Mode, _ text: [UInt8], _ parameters: GraphMap,
+    removed: [EngineError]
   ) throws(EngineError) -> Outcome {
     let compiler = QueryCompiler(
       database.store, source: text, StackMeter(sizeBytes: database.environment.stackSizeBytes),
@@ -197,6 +222,7 @@ final class GraphSession: Session {
     }
     let plan = PlanCache.Plan(
       compiled, compiler, viewModel, notifications: QueryNotification.all(in: query))
+    plan.removedSyntax = removed
     if mode == .run, database.choices == PlannerChoices() { database.plans.insert(plan, for: text) }
     return try run(plan, mode, text, parameters)
   }
@@ -249,6 +275,10 @@ final class GraphSession: Session {
     }
     guard let writer = database.writeLockHolder(for: self) else { return nil }
     last?.isBlocked = true
+    if last?.firstConcurrentNode == nil {
+      last?.firstConcurrentNode =
+        database.writer?.transaction?.firstNew?.node ?? database.store.nextNode
+    }
     // A cluster runs the statement again itself, because the leader can change in the meantime.
     if database.replication == nil {
       database.wait(
@@ -296,6 +326,7 @@ final class GraphSession: Session {
       let result = try GraphQueryResult(of: plan, context, packing: packedForm)
       if transaction.hasChanges {
         try transaction.checkConstraints()
+        try transaction.checkIndexKeys(database.environment.strictness)
         if isAutoCommit {
           try database.commit(transaction)
           database.checkpointIfNeeded()

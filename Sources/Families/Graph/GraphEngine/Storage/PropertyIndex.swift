@@ -3,6 +3,9 @@ import EngineAPI
 /// An index of the entities with a label or type by their property values. Entities that lack an
 /// indexed property are not included.
 struct PropertyIndex {
+  /// The longest string in a range index of Neo4j.
+  static let keySizeBytesMax = 8164
+
   var definition: IndexDefinition
   /// The token ID of the label or type. Names without an ID are interned.
   var label: UInt32

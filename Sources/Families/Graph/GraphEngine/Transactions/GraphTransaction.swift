@@ -80,9 +80,47 @@ final class GraphTransaction {
   /// Whether long strings or lists were written. Many entities may share one in memory, but the log
   /// stores a copy for each.
   private var hasLargeValues = false
+  /// Whether a very long string was written to an indexed property since the last check.
+  private var mayHaveLargeKeys = false
 
   private func noteLargeValues(_ properties: [Property]) {
-    if properties.contains(where: { $0.value.shallowSizeBytes > 256 }) { hasLargeValues = true }
+    guard properties.contains(where: { $0.value.shallowSizeBytes > 256 }) else { return }
+    hasLargeValues = true
+    for property in properties {
+      guard case .text(let text) = property.value, text.count > PropertyIndex.keySizeBytesMax else {
+        continue
+      }
+      if store.indexes.contains(where: {
+        $0.definition.kind == .range && $0.keys.contains(property.key)
+      }) {
+        mayHaveLargeKeys = true
+      }
+    }
+  }
+
+  /// Refuses strings that are too long for a range index of Neo4j.
+  func checkIndexKeys(_ strictness: Strictness) throws(EngineError) {
+    guard mayHaveLargeKeys else { return }
+    mayHaveLargeKeys = false
+    for index in store.indexes where index.definition.kind == .range {
+      let lists: [[Property]] =
+        if index.definition.isForRelationships {
+          changedRelationships.compactMap { state(of: RelationshipID(number: $0)) }
+            .filter { $0.type == index.label }.map(\.properties)
+        } else {
+          changedNodes.filter {
+            store.contains(NodeID(number: $0)) && store.hasLabel(index.label, $0)
+          }
+          .map { store.properties(of: NodeID(number: $0)) }
+        }
+      for list in lists {
+        let key = list.filter { index.keys.contains($0.key) }.map(\.value)
+        for case .text(let text) in key
+        where key.count == index.keys.count && text.count > PropertyIndex.keySizeBytesMax {
+          try strictness.refuse(.tooLargeToIndex(text.count, in: index.definition.name))
+        }
+      }
+    }
   }
 
   /// Checks that there is memory for ``record`` and for the log's copy of it.
@@ -131,6 +169,7 @@ final class GraphTransaction {
   func commitBatchIfAutoCommit() throws(EngineError) {
     guard let database else { return }
     try checkConstraints()
+    try checkIndexKeys(database.environment.strictness)
     try database.commit(self)
   }
 

@@ -51,6 +51,7 @@ extension QueryCompiler {
           }
           for row in 0..<rows.count {
             rows.load(row, into: frame)
+            frame.warnOfConcurrentMerge(of: pattern, into: newSlots)
             try onMatch(frame)
             guard try next.push(frame) else { return false }
           }

@@ -21,6 +21,9 @@ extension QueryCompiler {
         push: { (frame) throws(EngineError) in
           guard case .node(let first) = frame.slots[start], case .node(let last) = frame.slots[end]
           else { return true }
+          if first == last, edge.selector.isCall, edge.pattern.length?.min != 0 {
+            try frame.context.budget.strictness.refuse(.commonEndNodes())
+          }
           if let nearest, edge.selector.isCall || first != last {
             var isFound = false
             for path in try nearest.paths(from: first.number, to: last.number, frame) {
