@@ -47,6 +47,9 @@ public struct Environment {
       callDepthMax: callDepthMax)
   }
 
+  /// Whether the engine is one node of a simulated cluster.
+  public var isClusterNode = false
+
   public var interrupt: InterruptFlag { budget.interrupt }
   public var strictness: Strictness { budget.strictness }
 

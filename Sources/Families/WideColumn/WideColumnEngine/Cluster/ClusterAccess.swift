@@ -35,6 +35,8 @@ package struct ClusterNode {
   let dataCenter: String
   let rack: String
   let tokens: [Int64]
+  /// Nil if it is the coordinator's.
+  package var schemaVersion: [UInt8]?
   private let port: Int?
   private let listensAtAddress: Bool
 
@@ -84,6 +86,7 @@ package struct ClusterNode {
     for column in ["rpc_address", "native_address"] where port != nil && !listensAtAddress {
       cells[column] = server.address
     }
+    if let schemaVersion { cells["schema_version"] = schemaVersion }
     return cells
   }
 }
@@ -99,4 +102,9 @@ extension StorageNode {
   }
 
   package var load: String { core.store.load }
+  package var schemaVersion: [UInt8] { core.schema.version }
+
+  package func copyThresholds(from other: StorageNode) throws(EngineError) {
+    try core.settings.set(other.core.store.thresholds)
+  }
 }

@@ -46,6 +46,8 @@ package protocol CellSource: AnyObject {
   func seek(before key: [UInt8]) throws(EngineError)
   func next() throws(EngineError)
   func previous() throws(EngineError)
+  /// The tombstones that the replicas have sent so far.
+  func tombstones(in range: KeyRange) -> ArraySlice<Tombstone>
 }
 
 /// The outcome of checking the conditions of a lightweight transaction.

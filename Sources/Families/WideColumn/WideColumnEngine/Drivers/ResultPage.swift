@@ -28,7 +28,7 @@ struct ResultPage {
       }
     }
     let end = rows.state
-    guard try rows.nextRow() != nil else { return }
+    if rowCount != size || !rows.pagesWithoutLookahead, try rows.nextRow() == nil { return }
     guard size != nil else {
       throw EngineError(
         "InvalidRequestException", .limit,

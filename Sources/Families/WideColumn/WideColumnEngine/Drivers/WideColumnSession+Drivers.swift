@@ -21,7 +21,10 @@ extension WideColumnSession {
     guard let request = request as? CQLRequest else {
       return try execute(words: request.storedWords)
     }
-    (lastTrace, statementConsistency) = (nil, nil)
+    return try tracingFailure { () throws(EngineError) in try run(request) }
+  }
+
+  private func run(_ request: CQLRequest) throws(EngineError) -> Outcome {
     if request.kind == .registration {
       (isListening, engine.node.serverAddress) = (true, InetEndpoint(request.serverAddress))
       return .tag("", notices: [])
@@ -47,7 +50,17 @@ extension WideColumnSession {
       case (_, nil): try execute(batch: request, context)
       }
     trace(request, context.text, startedNanoseconds: started)
-    return outcome
+    return engine.environment.strictness.hasWarnings ? addingWarnings(to: outcome) : outcome
+  }
+
+  private func addingWarnings(to outcome: Outcome) -> Outcome {
+    let warnings = engine.environment.strictness.takeWarnings(system: "Cassandra")
+    switch outcome {
+    case .tag(let text, let notices): return .tag(text, notices: notices + warnings)
+    case .reply(.array(let parts)):
+      return .reply(.array(parts + warnings.map { .text($0.message) }))
+    default: return outcome
+    }
   }
 
   private func execute(
@@ -64,7 +77,7 @@ extension WideColumnSession {
       try checkWriteConsistency()
       return response(
         try tracingWrite { () throws(EngineError) in
-          try engine.modifications.execute(batch, context: context)
+          try engine.modifications.execute(batch, context: context, requiring: replicaRequirement)
         },
         batch.modifications.first, context, request)
     case .use(let name):
@@ -121,12 +134,13 @@ extension WideColumnSession {
     let state = try request.pagingState.map { (bytes) throws(EngineError) in
       try PagingState(bytes)
     }
-    let rows = try open(plan, context, after: state)
+    let rows = try open(plan, context, after: state, pageSize: request.pageSize ?? .max)
     let page = try ResultPage(
       rows, size: plan.nearest == nil ? request.pageSize : nil, engine.environment.budget)
     let columns = ColumnSpecifications(
       plan.selection.outputs, of: plan.table, version: request.version)
-    return Self.response(page.body(columns, for: request), warnings: warnings)
+    return Self.response(
+      page.body(columns, for: request), warnings: warnings + rows.notices.map(\.message))
   }
 
   // MARK: - Writing
@@ -153,7 +167,9 @@ extension WideColumnSession {
       } else {
         try engine.planner.plan(modification, parser, context)
       }
-    let rows = try tracingWrite { () throws(EngineError) in try engine.modifications.execute(plan) }
+    let rows = try tracingWrite { () throws(EngineError) in
+      try engine.modifications.execute(plan, requiring: replicaRequirement)
+    }
     return response(rows, modification, context, request)
   }
 
@@ -179,7 +195,8 @@ extension WideColumnSession {
       contexts.append(own)
     }
     let rows = try tracingWrite { () throws(EngineError) in
-      try engine.modifications.execute(batch, context: context, contexts: contexts)
+      try engine.modifications.execute(
+        batch, context: context, contexts: contexts, requiring: replicaRequirement)
     }
     return response(rows, batch.modifications.first, contexts.first ?? context, request)
   }

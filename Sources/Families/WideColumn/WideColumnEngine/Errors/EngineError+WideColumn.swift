@@ -67,6 +67,14 @@ extension EngineError {
       hint: "Split the write into smaller statements or batches.")
   }
 
+  static func tooManyTombstones(_ count: Int, limit: Int) -> EngineError {
+    EngineError(
+      "ReadFailure", .limit,
+      "Operation failed - received 0 responses and 1 failures: READ_TOO_MANY_TOMBSTONES",
+      hint: "The read scanned \(counted(count, "tombstone")), and tombstone_failure_threshold is "
+        + "\(limit). Start the read after the deleted rows, or use smaller partitions.")
+  }
+
   static func alreadyExists(_ message: String) -> EngineError {
     EngineError("AlreadyExistsException", .constraint, message)
   }

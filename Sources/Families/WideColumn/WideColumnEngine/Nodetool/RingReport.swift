@@ -1,3 +1,4 @@
+import DataFormats
 import EngineAPI
 
 /// A node as the coordinator sees it.
@@ -13,9 +14,14 @@ package struct NodeStatus {
   /// According to the coordinator's failure detector.
   let isUp: Bool
   let load: String
+  /// Whether it would respond to a request now, which the failure detector may not know yet.
+  let responds: Bool
 
   /// - Parameter load: nil if it is unknown.
-  package init(_ node: ClusterNode, _ state: State, isUp: Bool, load: String?) {
+  package init(
+    _ node: ClusterNode, _ state: State, isUp: Bool, load: String?, responds: Bool = true
+  ) {
+    self.responds = responds && isUp
     (self.node, self.state, self.isUp, self.load) = (node, state, isUp, load ?? "?")
   }
 }
@@ -122,8 +128,11 @@ struct RingReport {
       "  Snitch: org.apache.cassandra.locator.\(snitch)",
       "  Partitioner: org.apache.cassandra.dht.\(NodeContext.partitioner)", "  Schema versions:",
     ]
-    // All running nodes adopt a schema change at once.
-    lines += list(schemaVersion, live) + list("UNREACHABLE", unreachable)
+    let groups = Dictionary(grouping: members.filter(\.responds)) {
+      $0.node.schemaVersion.map { UUIDText.text($0) } ?? schemaVersion
+    }
+    for (version, group) in groups.sorted(by: { $0.key < $1.key }) { lines += list(version, group) }
+    lines += list("UNREACHABLE", members.filter { !$0.responds })
     lines += [
       "Stats for all nodes:", "  Live: \(live.count)",
       "  Joining: \(members.count { $0.state == .joining })",

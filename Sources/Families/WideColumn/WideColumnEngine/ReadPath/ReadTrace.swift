@@ -23,6 +23,8 @@ final class ReadTrace {
   /// The number of rows that the filter rejected.
   var filteredCount = 0
   var resultCount = 0
+  /// The error that ended the read while its rows were fetched.
+  var failure: EngineError?
   /// The WHERE clause, from which `\why` explains an empty result or an unused index.
   var restrictions: Restrictions?
   /// The storage engine's read counters.

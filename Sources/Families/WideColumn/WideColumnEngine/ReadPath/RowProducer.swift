@@ -21,6 +21,7 @@ final class RowProducer {
     /// Whether the cursor belongs to a scan that continues with other partitions.
     let isShared: Bool
     let reader: RowReader
+    let ranges: [KeyRange]
     var rowCount = 0
     /// The number of rows that passed the filter.
     var resultCount = 0
@@ -42,6 +43,10 @@ final class RowProducer {
   private var resumption: Resumption?
   /// The tree that is read, if an open view marks the reads of it.
   var watchedTree: TableTree?
+  var tombstones: TombstoneMeter?
+  /// The keys of a scan that reads all rows of its partitions; otherwise nil.
+  private var wholeScanRange: KeyRange?
+  private var isWholeScan: Bool { wholeScanRange != nil }
 
   /// - Parameter state: the paging state of the previous page; nil for the first page.
   init(
@@ -84,6 +89,10 @@ final class RowProducer {
         plan.restrictions.token == nil ? ReadTrace.fullScan : "partitions by their tokens"
       trace.isPartial = true
     }
+    if case .scan = source, limitPerPartition == .max, !plan.restrictions.hasClusteringRestrictions
+    {
+      wholeScanRange = plan.restrictions.scannedRange
+    }
     if let state {
       try resume(after: state)
       if trace.access == ReadTrace.fullScan { trace.access = "a scan that continues the last page" }
@@ -109,7 +118,8 @@ final class RowProducer {
         state.lastKey.lexicographicallyPrecedes($0.sortKey(in: plan.table))
       }
       source = .virtual(rows, next: next ?? rows.count)
-    case .scan, .done: break
+    case .scan: wholeScanRange?.lower = StorageKey.successor(of: state.lastKey)
+    case .done: break
     }
   }
 
@@ -122,6 +132,7 @@ final class RowProducer {
       guard current != nil else {
         guard try enterNextPartition() else {
           if case .scan = source { trace.isPartial = false }
+          try checkTombstones(upTo: nil)
           finish()
           return nil
         }
@@ -129,13 +140,36 @@ final class RowProducer {
       }
       if let view = try nextInPartition() {
         resultCount += 1
+        try countTowardPage(view)
         if let watchedTree {
           watchedTree.reporter?.noteRead(
             of: view, tables: current?.cursor.iterator?.tableNumbers ?? [], in: watchedTree)
         }
         return view
       }
+      if !isWholeScan, partitionResultCount < limitPerPartition { try checkTombstones(upTo: nil) }
       leavePartition()
+    }
+  }
+
+  /// Checks the tombstones if a page or a limit ends with this row.
+  private func countTowardPage(_ view: RowView) throws(EngineError) {
+    tombstones?.rowCount += 1
+    let isFull = tombstones?.rowCount == tombstones?.pageSize
+    if isFull { tombstones?.rowCount = 0 }
+    let isLast = limitsRows && resultCount >= plan.limit
+    guard isFull || isLast || partitionResultCount >= limitPerPartition else { return }
+    let partition = view.partition.prefix
+    let key =
+      view.row.map { plan.table.rowPrefix(in: partition, clustering: $0.clustering) } ?? partition
+    try checkTombstones(upTo: plan.isReversed ? key : StorageKey.successor(of: key))
+  }
+
+  private func checkTombstones(upTo end: [UInt8]?) throws(EngineError) {
+    if let range = wholeScanRange, case .scan(let scanner, _) = source {
+      try tombstones?.check(scanner, [range], upTo: end, plan, trace, now: now)
+    } else if let current {
+      try tombstones?.check(current.cursor, current.ranges, upTo: end, plan, trace, now: now)
     }
   }
 
@@ -293,7 +327,9 @@ final class RowProducer {
       plan.table, cursor, partition: prefix, ranges: rest ?? ranges, isReversed: plan.isReversed,
       now: now)
     current = CurrentPartition(
-      key: key, staticRow: staticRow, cursor: cursor, isShared: scanner != nil, reader: reader)
+      key: key, staticRow: staticRow, cursor: cursor, isShared: scanner != nil, reader: reader,
+      ranges: rest ?? ranges)
+    if !isWholeScan { tombstones?.restart(keepsCursor: scanner != nil) }
     // A resumed partition has already returned a row, so it must not return a static-only row.
     current?.rowCount = resumption == nil ? 0 : 1
     let carried = previous?.key == key.bytes ? previous?.resultCount : nil

@@ -68,7 +68,21 @@ final class SelectRows: RowSource {
       lastKey: rowKey ?? partition)
   }
 
+  var notices: [Notice] { (producer.tombstones?.warnings ?? []).map { .warning($0) } }
+
+  /// Whether a full page gets a paging state even if no row follows. Cassandra does not read ahead.
+  var pagesWithoutLookahead: Bool {
+    if case .rows = stage { producer.resultCount < plan.limit } else { false }
+  }
+
   func nextBatch() throws(EngineError) -> RowBatch? {
+    do throws(EngineError) { return try readBatch() } catch {
+      trace.failure = error
+      throw error
+    }
+  }
+
+  private func readBatch() throws(EngineError) -> RowBatch? {
     var batch = RowBatch(columnCount: columns.count)
     var sizeBytes = 0
     while batch.rowCount < Self.batchRowCount, sizeBytes < Self.batchSizeBytes,

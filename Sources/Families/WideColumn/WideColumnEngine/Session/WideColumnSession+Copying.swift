@@ -83,6 +83,7 @@ extension WideColumnSession {
       guard table.slot(of: name.text) != nil else { throw .undefinedColumn(name, in: table) }
       names.append(name)
     }
+    try replicaRequirement?.check(table)
     guard copy.isExport else { return try importRows(copy, names, table, context) }
     let items = names.map {
       SelectItem(selector: Selector(kind: .column($0), span: $0.span), alias: nil)

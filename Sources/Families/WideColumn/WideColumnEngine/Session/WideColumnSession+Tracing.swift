@@ -7,6 +7,7 @@ enum StatementTrace {
   /// A schema change or TRUNCATE, with its statement text.
   case definition(String)
   case other(String)
+  case failed(EngineError)
 }
 
 extension WideColumnSession {
@@ -50,7 +51,7 @@ final class TracedRows: RowSource {
       batches.append(batch)
     }
     columns = rows.columns
-    notices = WideColumnSession.tracingNotices(explainer.steps(of: rows.trace))
+    notices = rows.notices + WideColumnSession.tracingNotices(explainer.steps(of: rows.trace))
   }
 
   func nextBatch() throws(EngineError) -> RowBatch? { batches.popFirst() }

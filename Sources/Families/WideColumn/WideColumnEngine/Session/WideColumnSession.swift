@@ -16,7 +16,7 @@ final class WideColumnSession: Session, PromptSupport, ImportExportSupport {
   var isTracing = false
   /// Whether the driver has registered for events, such as schema changes.
   var isListening = false
-  /// The trace of the last statement; nil before the first one and after a failure.
+  /// The trace of the last statement; nil before the first one.
   var lastTrace: StatementTrace?
   /// The options without effect that this session has already been notified of.
   private var reportedOptions: Set<String> = []
@@ -35,7 +35,21 @@ final class WideColumnSession: Session, PromptSupport, ImportExportSupport {
   func execute(
     _ statement: Span<UInt8>, parameters: Parameters
   ) throws(EngineError) -> Outcome {
+    try tracingFailure { () throws(EngineError) in try run(statement, parameters) }
+  }
+
+  /// Runs a statement, and keeps its error for `\why`.
+  func tracingFailure(_ run: () throws(EngineError) -> Outcome) throws(EngineError) -> Outcome {
     (lastTrace, statementConsistency) = (nil, nil)
+    do throws(EngineError) { return try run() } catch {
+      lastTrace = .failed(error)
+      throw error
+    }
+  }
+
+  private func run(_ statement: Span<UInt8>, _ parameters: Parameters) throws(EngineError)
+    -> Outcome
+  {
     if let copy = try CopyStatement(statement) {
       let context = engine.context(for: self, text: copy.text, .parameters(parameters))
       lastTrace = .other(context.summary)
@@ -82,7 +96,7 @@ final class WideColumnSession: Session, PromptSupport, ImportExportSupport {
     case .batch(let batch):
       return outcome(
         ofWrite: try tracingWrite { () throws(EngineError) in
-          try engine.modifications.execute(batch, context: context)
+          try engine.modifications.execute(batch, context: context, requiring: replicaRequirement)
         })
     case .use(let name):
       try engine.schema.checkKeyspace(name)
@@ -107,7 +121,9 @@ final class WideColumnSession: Session, PromptSupport, ImportExportSupport {
   }
 
   private func modify(_ plan: ModificationPlan) throws(EngineError) -> Outcome {
-    let rows = try tracingWrite { () throws(EngineError) in try engine.modifications.execute(plan) }
+    let rows = try tracingWrite { () throws(EngineError) in
+      try engine.modifications.execute(plan, requiring: replicaRequirement)
+    }
     return outcome(ofWrite: rows)
   }
 
@@ -121,12 +137,15 @@ final class WideColumnSession: Session, PromptSupport, ImportExportSupport {
   /// Starts executing a SELECT.
   /// - Parameter state: the paging state of the previous page; nil for the first page.
   func open(
-    _ plan: SelectPlan, _ context: StatementContext, after state: PagingState? = nil
+    _ plan: SelectPlan, _ context: StatementContext, after state: PagingState? = nil,
+    pageSize: Int = TombstoneMeter.promptPageSize
   ) throws(EngineError) -> SelectRows {
+    try replicaRequirement?.check(plan.table)
     let trace = ReadTrace()
     let producer = try RowProducer(
       plan, engine.partitionReader, engine.systemTables, now: context.nowMilliseconds, trace: trace,
       after: state)
+    producer.tombstones = TombstoneMeter(query: context.text, pageSize: pageSize, engine.store)
     if context.evaluation.markers.isEmpty { trace.statement = context.text }
     trace.keyspace = context.evaluation.keyspace
     trace.restrictions = plan.restrictions
@@ -166,7 +185,13 @@ final class WideColumnSession: Session, PromptSupport, ImportExportSupport {
   func why() -> (any ViewModel)? {
     switch lastTrace {
     case nil: nil
-    case .read(let trace)?: engine.explainer.diagnose(trace)
+    case .failed(let error)?: FailureViewModel(error)
+    case .read(let trace)?:
+      if let error = trace.failure {
+        FailureViewModel(error)
+      } else {
+        engine.explainer.diagnose(trace)
+      }
     case .write(let trace)?: engine.explainer.explain(trace)
     case .definition(let text)?: engine.explainer.explainDefinition(text)
     case .other(let text)?:

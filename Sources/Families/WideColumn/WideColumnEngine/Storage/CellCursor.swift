@@ -25,6 +25,19 @@ final class CellCursor {
   /// Nil if the cells come from the replicas.
   var iterator: LSMIterator? { if case .local(let iterator) = source { iterator } else { nil } }
 
+  /// Nil if the cells come from the node's own tree.
+  func fetchedTombstones(in range: KeyRange) -> ArraySlice<Tombstone>? {
+    if case .remote(let cells) = source { cells.tombstones(in: range) } else { nil }
+  }
+
+  /// The number of tombstones that are known without reading cells.
+  func knownTombstoneCount(in range: KeyRange) -> Int {
+    switch source {
+    case .local(let iterator): iterator.rangeTombstoneCount(from: range.lower, to: range.upper)
+    case .remote(let cells): cells.tombstones(in: range).count
+    }
+  }
+
   var isValid: Bool {
     switch source {
     case .local(let iterator): iterator.isValid

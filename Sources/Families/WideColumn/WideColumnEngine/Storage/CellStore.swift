@@ -31,6 +31,7 @@ final class CellStore {
   static let compactionStepEntryCount = 1000
 
   let environment: Environment
+  var thresholds = Thresholds()
   let schema: SchemaStore
   let log: CommitLog
   let openedMilliseconds: Int64

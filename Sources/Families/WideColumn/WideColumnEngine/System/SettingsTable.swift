@@ -13,7 +13,7 @@ struct SettingsTable {
     [
       ("commitlog_sync", store.log.policy.rawValue),
       ("commitlog_sync_period_in_ms", String(CommitLogSync.periodMilliseconds)),
-    ]
+    ] + Thresholds.settings.map { ($0.name, String(store.thresholds[keyPath: $0.value])) }
   }
 
   /// Applies the stored settings at startup.
@@ -22,6 +22,10 @@ struct SettingsTable {
       try store.schema.setting("commitlog_sync")
     }
     store.log.policy = policy.flatMap(CommitLogSync.init) ?? .periodic
+    for (name, path) in Thresholds.settings {
+      let text = try withStorageErrors { () throws(StorageError) in try store.schema.setting(name) }
+      if let value = text.flatMap({ Int($0) }) { store.thresholds[keyPath: path] = value }
+    }
   }
 
   /// - Returns: whether the modification was an update of a setting.
@@ -32,16 +36,37 @@ struct SettingsTable {
     else { return false }
     let name = String(decoding: key.bytes, as: UTF8.self)
     let text = String(decoding: value, as: UTF8.self)
+    if let setting = Thresholds.settings.first(where: { $0.name == name }) {
+      guard let number = Int32(text), number >= 0 else {
+        throw .configuration("\(name) must be an integer from 0 to \(Int32.max), not '\(text)'")
+      }
+      var thresholds = store.thresholds
+      thresholds[keyPath: setting.value] = Int(number)
+      try set(thresholds)
+      return true
+    }
     guard name == "commitlog_sync" else {
+      let names = Thresholds.settings.map(\.name).joined(separator: ", ")
       throw .invalidRequest(
         "Setting '\(name)' cannot be changed",
-        hint: "Only commitlog_sync can be changed, to batch or periodic.")
+        hint: "Only these can be changed: commitlog_sync, \(names).")
     }
     guard let policy = CommitLogSync(rawValue: text) else {
       throw .configuration("commitlog_sync must be 'batch' or 'periodic', not '\(text)'")
     }
     try setCommitLogSync(policy)
     return true
+  }
+
+  func set(_ thresholds: Thresholds) throws(EngineError) {
+    for (name, path) in Thresholds.settings
+    where thresholds[keyPath: path] != store.thresholds[keyPath: path] {
+      try withStorageErrors { () throws(StorageError) in
+        try store.schema.set(name, to: String(thresholds[keyPath: path]))
+      }
+      store.thresholds[keyPath: path] = thresholds[keyPath: path]
+      activity.noteChange()
+    }
   }
 
   func setCommitLogSync(_ policy: CommitLogSync) throws(EngineError) {

@@ -78,6 +78,7 @@ struct SystemTableReader {
       "broadcast_address": node.serverAddress.address, "broadcast_port": number(7000),
       "cluster_name": bytes(NodeContext.clusterName), "cql_version": bytes("3.4.5"),
       "data_center": bytes(ReplicationReader.dataCenter),
+      "gossip_generation": number(Int32(clamping: store.openedMilliseconds / 1000)),
       "host_id": NodeContext.hostID, "listen_address": node.serverAddress.address,
       "listen_port": number(7000), "native_protocol_version": bytes("5"),
       "partitioner": bytes("org.apache.cassandra.dht.\(NodeContext.partitioner)"),

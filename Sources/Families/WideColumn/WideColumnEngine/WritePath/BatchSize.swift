@@ -11,7 +11,9 @@ enum BatchSize {
   /// A cell's timestamp, TTL and expiry.
   static let cellOverheadBytes = 16
 
-  static func check(_ mutation: Mutation, _ tables: [UInt32: TableSchema]) throws(EngineError) {
+  static func check(_ mutation: Mutation, _ tables: [UInt32: TableSchema], bytesMax: Int)
+    throws(EngineError)
+  {
     // Writes to one partition key of a keyspace are one mutation, even in different tables.
     var partitions: Set<[UInt8]> = []
     var sizeBytes = 0

@@ -31,10 +31,13 @@ final class ModificationExecutor {
 
   /// Runs one modification.
   /// - Returns: the `[applied]` result of a lightweight transaction; nil for any other write.
-  func execute(_ plan: ModificationPlan) throws(EngineError) -> TypedRows? {
+  func execute(_ plan: ModificationPlan, requiring replicas: ReplicaRequirement? = nil)
+    throws(EngineError) -> TypedRows?
+  {
     let context = plan.context
     if try settings.update(plan) { return nil }
     try checkWritable(plan.table)
+    try replicas?.check(plan.table, isConditional: plan.condition.isPresent)
     guard !plan.condition.isPresent else {
       return try executeConditionally([plan], isBatch: false, context)
     }
@@ -78,12 +81,14 @@ final class ModificationExecutor {
   ///   - contexts: one context per modification, if the driver sent them as separate statements.
   /// - Returns: the `[applied]` result of a lightweight transaction; nil for any other batch.
   func execute(
-    _ batch: BatchStatement, context: StatementContext, contexts: [StatementContext]? = nil
+    _ batch: BatchStatement, context: StatementContext, contexts: [StatementContext]? = nil,
+    requiring replicas: ReplicaRequirement? = nil
   ) throws(EngineError) -> TypedRows? {
     var plans: [ModificationPlan] = []
     for (index, modification) in batch.modifications.enumerated() {
       let plan = try planner.plan(modification, context: contexts?[index] ?? context)
       try checkWritable(plan.table)
+      try replicas?.check(plan.table, isConditional: plan.condition.isPresent)
       plans.append(plan)
     }
     try check(batch, plans)
@@ -96,7 +101,9 @@ final class ModificationExecutor {
     }
     var writer = RowWriter(partitionReader, clock)
     for plan in plans { try write(plan, timestamp, to: &writer) }
-    try BatchSize.check(writer.mutation, schema.tablesByID)
+    try BatchSize.check(
+      writer.mutation, schema.tablesByID,
+      bytesMax: settings.store.thresholds.batchSizeFailureKibibytes << 10)
     try mutationWriter.commit(writer.mutation, isLogged: batch.kind == .logged, context)
     return nil
   }

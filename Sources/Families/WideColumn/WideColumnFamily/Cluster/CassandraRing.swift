@@ -12,6 +12,8 @@ final class CassandraRing: RingDatabase {
   private let settings: RingSettings
   private(set) var schema: StorageNode.Schema?
   private var epoch = 0
+  /// The schema version of each node before the first change that it may have missed.
+  private(set) var earlierVersions: [Int: [UInt8]] = [:]
   /// The nodes that have the latest schema.
   private(set) var agreeing = NodeSet()
   private(set) var tables: [RingTable] = []
@@ -69,6 +71,9 @@ final class CassandraRing: RingDatabase {
     let standalone = CassandraReplica(try StorageNode(source), time: source.time)
     setSchema(standalone.node.schema, epoch: 1)
     try synchronize(cluster, isBatch: settings.syncsEveryWrite ?? standalone.syncsEveryWrite)
+    for member in cluster.present {
+      try (member.replica as? CassandraReplica)?.node.copyThresholds(from: standalone.node)
+    }
     cluster.members[0].time.observe(standalone.lastTimestamp)
     for table in tables {
       try standalone.forEachPartition(of: table.id) { (partition) throws(EngineError) in
@@ -142,6 +147,10 @@ final class CassandraRing: RingDatabase {
         hint: "Cassandra would let the schemas diverge. Use \\heal or \\start first.")
     }
     let earlier = node.schema
+    let version = node.schemaVersion
+    for other in cluster.present where agreeing.contains(other.id) {
+      earlierVersions[other.id] = version
+    }
     try node.setSchemaEpoch(epoch + 1)
     let result = Result(catching: change)
     setSchema(node.schema, epoch: epoch + 1)

@@ -10,6 +10,8 @@ final class PagedCells: CellSource {
     var cells: [ReplicaCell]
     /// The page has every live cell in this range.
     var covered: KeyRange
+    /// In ascending order.
+    var tombstones: [Tombstone] = []
   }
 
   /// Fetches the beginning of a range, or its end if the read is reversed.
@@ -22,6 +24,8 @@ final class PagedCells: CellSource {
   private var rowCount: Int
   private var page = Page(cells: [], covered: KeyRange([], []))
   private var index = 0
+  /// The tombstones of all pages so far, in ascending order.
+  private var tombstones: [Tombstone] = []
 
   init(_ read: CellRead, fetch: @escaping Fetch) {
     bounds = KeyRange(read.ranges.first?.lower ?? [], read.ranges.last?.upper ?? [])
@@ -74,8 +78,19 @@ final class PagedCells: CellSource {
     }
   }
 
+  func tombstones(in range: KeyRange) -> ArraySlice<Tombstone> {
+    let start = tombstones.partitionPoint { precedes($0.key, range.lower) }
+    return tombstones[
+      start..<max(start, tombstones.partitionPoint { precedes($0.key, range.upper) })]
+  }
+
   private func load(_ range: KeyRange, isReversed: Bool) throws(EngineError) {
     page = try fetch(range, isReversed, rowCount)
+    let (covered, known) = (page.covered, tombstones(in: page.covered).indices)
+    let new = page.tombstones.filter {
+      !precedes($0.key, covered.lower) && precedes($0.key, covered.upper)
+    }
+    tombstones.replaceSubrange(known, with: new)
     if !page.cells.isEmpty || page.covered != range {
       rowCount = min(2 * rowCount, Self.rowCounts.upperBound)
     }

@@ -186,7 +186,7 @@ final class StatementCoordinator: Coordinator {
     if let boundary = page.boundary {
       if isReversed { covered.lower = boundary } else { covered.upper = boundary }
     }
-    return PagedCells.Page(cells: liveCells(of: page, in: read.table), covered: covered)
+    return split(page, of: read.table, covering: covered)
   }
 
   /// Reads rows or index entries from the replicas of the range's first token.
@@ -216,17 +216,27 @@ final class StatementCoordinator: Coordinator {
         }, done: done)
     }
     let end = last == tokens.upperBound ? range.upper : keys(of: first...last).upper
-    return PagedCells.Page(
-      cells: liveCells(of: page, in: table), covered: KeyRange(range.lower, page.boundary ?? end))
+    return split(page, of: table, covering: KeyRange(range.lower, page.boundary ?? end))
   }
 
-  private func liveCells(of page: ReplicaPage, in table: UInt32) -> [ReplicaCell] {
+  /// Separates the live cells from the tombstones.
+  private func split(_ page: ReplicaPage, of table: UInt32, covering range: KeyRange)
+    -> PagedCells.Page
+  {
     let now = cluster.members[run.coordinator].time.nowMilliseconds
-    let live = page.partitions.flatMap(\.cells).filter {
-      StoredCell.Header($0.value)?.isDead(atMilliseconds: now) == false
+    var result = PagedCells.Page(cells: [], covered: range)
+    for cell in page.partitions.lazy.flatMap(\.cells) {
+      if StoredCell.Header(cell.value)?.isDead(atMilliseconds: now) == false {
+        result.cells.append(cell)
+      } else {
+        result.tombstones.append(Tombstone(key: cell.key, isRange: cell.end != nil))
+      }
     }
-    guard database.counterTable(table) != nil else { return live }
-    return CounterShards.summed(live, of: table, session.node)
+    result.tombstones.sort { $0.key.lexicographicallyPrecedes($1.key) }
+    if database.counterTable(table) != nil {
+      result.cells = CounterShards.summed(result.cells, of: table, session.node)
+    }
+    return result
   }
 }
 

@@ -22,12 +22,18 @@ struct Nodetool: ClusterAccess {
 
   private func describe(_ member: RingMember) -> ClusterNode {
     let addresses = cluster.network.addresses
-    return ClusterNode(
+    var node = ClusterNode(
       name: member.name, address: member.address,
       port: member.id < addresses.count ? addresses[member.id].port : nil,
       listensAtAddress: cluster.hasAddressPerNode,
       dataCenter: member.location.dataCenterName, rack: member.location.rackName,
       tokens: tokens(of: member))
+    if !database.agreeing.contains(member.id) || !database.agreeing.contains(coordinator.id) {
+      node.schemaVersion =
+        (member.replica as? CassandraReplica)?.node.schemaVersion
+        ?? database.earlierVersions[member.id]
+    }
+    return node
   }
 
   var hasPorts: Bool { !cluster.network.addresses.isEmpty }
@@ -65,7 +71,9 @@ struct Nodetool: ClusterAccess {
       return NodeStatus(
         describe(member),
         member.status == .joining ? .joining : member.status == .leaving ? .leaving : .normal,
-        isUp: isUp, load: isUp ? (member.replica as? CassandraReplica)?.node.load : nil)
+        isUp: isUp, load: isUp ? (member.replica as? CassandraReplica)?.node.load : nil,
+        responds: member === coordinator
+          || member.replica != nil && cluster.network.areLinked(coordinator.id, member.id))
     }
   }
 
