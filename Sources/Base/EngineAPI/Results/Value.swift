@@ -128,6 +128,8 @@ public struct Response: Equatable, Sendable {
   public var status: Int
   public var contentType: String
   public var body: [UInt8]
+  /// The texts of the `Warning` headers.
+  public var warnings: [String] = []
 
   public init(status: Int, contentType: String = json, body: [UInt8]) {
     self.status = status

@@ -30,10 +30,7 @@ struct RESTApplication: HTTPApplication {
       session.run(
         request: parsed,
         recordedAs: .text(Array("\(request.method) \(request.target)\n".utf8) + body)
-      ) { [warnings = parsed.ineffectiveSettingWarnings] in
-        let response = Self.response(for: $0)
-        send(Self.framed(response, for: request, warnings: response.status == 200 ? warnings : []))
-      }
+      ) { send(Self.framed(Self.response(for: $0), for: request)) }
     } catch {
       // The message may quote the body, which the monitor does not check for passwords.
       session.noteRefusal(
@@ -92,7 +89,7 @@ struct RESTApplication: HTTPApplication {
   }
 
   private static func framed(
-    _ response: Response, for request: HTTPRequest?, warnings: [String] = []
+    _ response: Response, for request: HTTPRequest?
   ) -> HTTPResponse {
     var type = response.contentType
     if response.isJSON, let accepted = request?.headers["accept"],
@@ -104,7 +101,7 @@ struct RESTApplication: HTTPApplication {
     }
     // Elastic's clients reject a server that omits the first header.
     var headers = [("X-elastic-product", "Elasticsearch"), ("content-type", type)]
-    for warning in warnings.prefix(warningCountMax) {
+    for warning in response.warnings.prefix(warningCountMax) {
       // A setting's name comes from the client, and must not end the quoted text or the header.
       let text = warning.utf8.prefix(300).filter { 0x20..<0x7F ~= $0 && !"\"\\".utf8.contains($0) }
       headers.append(

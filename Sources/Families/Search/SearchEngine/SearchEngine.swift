@@ -233,6 +233,14 @@ struct Cursor {
   var expiresMilliseconds: Int64
 }
 
+extension Cursor {
+  /// A scroll holds one context on each shard. A cluster spreads them, so it counts one per index.
+  var scrollContextCount: Int {
+    guard request.isScroll else { return 0 }
+    return indices.reduce(0) { $0 + ($1.index.access == nil ? $1.index.shardCount : 1) }
+  }
+}
+
 /// Scrolls and points in time, keyed by ID.
 struct CursorTable {
   private var cursors: [String: Cursor] = [:]
@@ -242,6 +250,9 @@ struct CursorTable {
   private var earliestExpiry = Int64.max
   /// In a cluster, the ID suffix that identifies the node holding the cursor.
   var owner = ""
+
+  /// The sum of the cursors' ``Cursor/scrollContextCount``.
+  private(set) var scrollContextCount = 0
 
   var ids: [String] { cursors.keys.sorted() }
 
@@ -259,6 +270,8 @@ struct CursorTable {
   subscript(id: String) -> Cursor? {
     get { cursors[id] }
     set {
+      scrollContextCount +=
+        (newValue?.scrollContextCount ?? 0) - (cursors[id]?.scrollContextCount ?? 0)
       cursors[id] = newValue
       earliestExpiry = min(earliestExpiry, newValue?.expiresMilliseconds ?? .max)
     }
@@ -267,6 +280,7 @@ struct CursorTable {
   mutating func removeExpired(now: Int64) {
     guard earliestExpiry <= now else { return }
     cursors = cursors.filter { $0.value.expiresMilliseconds > now }
+    scrollContextCount = cursors.values.reduce(0) { $0 + $1.scrollContextCount }
     earliestExpiry = cursors.values.map(\.expiresMilliseconds).min() ?? .max
   }
 }

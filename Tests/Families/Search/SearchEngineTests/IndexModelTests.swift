@@ -68,7 +68,8 @@ import Testing
   private static func brokenInvariant(
     of index: SearchIndex, _ model: [String: Document], _ visible: [String: Document]
   ) -> String? {
-    guard index.documents.ids == model.keys.sorted(), index.documents.count == model.count,
+    guard index.documents.sorted.map(\.id) == model.keys.sorted(),
+      index.documents.count == model.count,
       model.allSatisfy({ index.documents[$0.key]?.source == Array($0.value.source.utf8) })
     else { return "the document table" }
     var seen: [String] = []

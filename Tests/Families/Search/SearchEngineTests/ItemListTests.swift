@@ -51,7 +51,7 @@ import Testing
   private static func state(_ harness: FamilyHarness) throws -> [ItemID: String] {
     var state: [ItemID: String] = [:]
     for index in try indices(harness) {
-      for id in index.documents.ids {
+      for id in index.documents.sorted.map(\.id) {
         let document = try #require(index.documents[id])
         state[ItemID("documents/\(index.name)", id)] = "\(document.version) \(document.source)"
       }

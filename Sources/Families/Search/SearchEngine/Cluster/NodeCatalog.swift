@@ -4,7 +4,8 @@ import EngineAPI
 /// no documents. Requests run against it as ``DistributedRequest``s.
 package final class NodeCatalog {
   /// `cluster.max_shards_per_node`.
-  private static let shardCountPerNodeMax = 1000
+  /// Outside strict mode, the setting is enforced only within these bounds.
+  private static let shardCountsPerNode = 1000...100_000
 
   let engine: SearchEngine
   private let access: ShardAccess
@@ -102,7 +103,7 @@ package final class NodeCatalog {
       let (name, routing): (String, String)
       switch change {
       case .document(let index, let id, let own, _, _, _): (name, routing) = (index, own ?? id)
-      case .removed(let index, let id, _, _): (name, routing) = (index, id)
+      case .removed(let index, let id, let own, _, _): (name, routing) = (index, own ?? id)
       default: continue
       }
       guard let index = source.indices[name] else { continue }
@@ -254,7 +255,7 @@ package final class NodeCatalog {
   private static func check(_ name: String, _ value: String) throws(SearchError) {
     let unsupported = [
       "index.routing", "index.auto_expand_replicas", "cluster.routing.", "cluster.no_master_block",
-      "cluster.blocks.", "cluster.max_shards_per_node",
+      "cluster.blocks.",
     ]
     switch (name, value) {
     case ("index.write.wait_for_active_shards", _): try RequestPlan.check(activeShards: value)
@@ -277,7 +278,8 @@ package final class NodeCatalog {
   }
 
   private func checkShardCount(nodeCount: Int) throws(SearchError) {
-    let limit = Self.shardCountPerNodeMax * max(1, nodeCount)
+    let (range, wanted) = (Self.shardCountsPerNode, engine.catalog.shardCountPerNodeMax)
+    let limit = min(max(wanted, range.lowerBound), range.upperBound) * max(1, nodeCount)
     guard copyCount > limit else { return }
     throw SearchError(
       "validation_exception",

@@ -36,12 +36,7 @@ struct ShardIdentity {
 extension SearchIndex {
   func shardID(_ number: Int) -> ShardID { ShardID(index: name, uuid: uuid, number: number) }
 
-  func shardNumber(of routing: String) -> Int {
-    guard shardCount > 1 else { return 0 }
-    let routingCount = settings["index.number_of_routing_shards"]?.int
-    return min(
-      shardCount - 1, Murmur3.shard(of: routing, count: shardCount, routingCount: routingCount))
-  }
+  func shardNumber(of routing: String) -> Int { layout.shard(of: routing) }
 
   /// - Parameter isRealtime: false to read the version that is visible to searches.
   func document(_ id: String, routing: String?, isRealtime: Bool = true) throws(SearchError)
@@ -51,10 +46,22 @@ extension SearchIndex {
       let shard = shardID(shardNumber(of: routing ?? id))
       return try request.document(ShardRequest(shard, .get(id, isRealtime: isRealtime)))
     }
-    if isRealtime { return documents[id] }
+    if isRealtime { return routedDocument(id, routing: routing) }
+    return searchable(id, routing: routing).flatMap { $0.reader.segment.stored[Int($0.number)] }
+  }
+
+  /// The newest version of a document on the shard that the routing value selects.
+  func routedDocument(_ id: String, routing: String?) -> StoredDocument? {
+    documents.first(id) { shard != nil || layout.isOnShard($0, of: routing) }
+  }
+
+  /// Finds the version that searches see on the shard that the routing value selects.
+  func searchable(_ id: String, routing: String?) -> (reader: SegmentReader, number: UInt32)? {
     for reader in readers {
-      guard let number = reader.segment.numbersByID[id], reader.live[number] else { continue }
-      return reader.segment.stored[Int(number)]
+      for number in reader.segment.numbers(of: id) where reader.live[number] {
+        guard let document = reader.segment.stored[Int(number)] else { continue }
+        if shard != nil || layout.isOnShard(document, of: routing) { return (reader, number) }
+      }
     }
     return nil
   }

@@ -4,7 +4,8 @@ import UnicodeText
 /// An open-addressing hash table of documents, keyed by ID.
 ///
 /// Each slot caches the hash of its ID, so a lookup reads only the document that it finds, and
-/// resizing reads none.
+/// resizing reads none. Documents on different shards can have the same ID, so a caller passes a
+/// predicate that selects among them.
 ///
 /// Invariant: at least a third of the slots are free.
 struct DocumentTable {
@@ -18,16 +19,28 @@ struct DocumentTable {
 
   var isEmpty: Bool { count == 0 }
 
-  /// All document IDs in ascending order.
-  var ids: [String] { slots.compactMap(\.document?.id).sorted() }
+  /// All documents, ordered by ID and then by sequence number.
+  var sorted: [StoredDocument] {
+    slots.compactMap(\.document).sorted { ($0.id, $0.sequenceNumber) < ($1.id, $1.sequenceNumber) }
+  }
 
-  subscript(id: String) -> StoredDocument? { slots[slotIndex(of: id, Self.hash(id))].document }
+  subscript(id: String) -> StoredDocument? { first(id) { _ in true } }
+
+  func first(_ id: String, where isWanted: (StoredDocument) -> Bool) -> StoredDocument? {
+    slots[slotIndex(of: id, Self.hash(id), isWanted)].document
+  }
+
+  func contains(_ document: StoredDocument) -> Bool {
+    first(document.id) { $0 === document } != nil
+  }
 
   /// - Returns: the replaced document with the same ID, if any.
   @discardableResult
-  mutating func put(_ document: StoredDocument) -> StoredDocument? {
+  mutating func put(
+    _ document: StoredDocument, replacing isWanted: (StoredDocument) -> Bool = { _ in true }
+  ) -> StoredDocument? {
     let hash = Self.hash(document.id)
-    let slot = slotIndex(of: document.id, hash)
+    let slot = slotIndex(of: document.id, hash, isWanted)
     let before = slots[slot].document
     slots[slot] = Slot(hash: hash, document: document)
     if before == nil { count += 1 }
@@ -36,8 +49,10 @@ struct DocumentTable {
   }
 
   /// Removes a document, and shifts displaced entries back to close the gap.
-  mutating func remove(_ id: String) -> StoredDocument? {
-    var gap = slotIndex(of: id, Self.hash(id))
+  mutating func remove(_ id: String, where isWanted: (StoredDocument) -> Bool = { _ in true })
+    -> StoredDocument?
+  {
+    var gap = slotIndex(of: id, Self.hash(id), isWanted)
     guard let removed = slots[gap].document else { return nil }
     let mask = slots.count - 1
     var next = (gap + 1) & mask
@@ -59,10 +74,14 @@ struct DocumentTable {
   }
 
   /// The slot that holds an ID, or the free slot where it would be inserted.
-  private func slotIndex(of id: String, _ hash: Int) -> Int {
+  private func slotIndex(of id: String, _ hash: Int, _ isWanted: (StoredDocument) -> Bool) -> Int {
     let mask = slots.count - 1
     var slot = hash & mask
-    while slots[slot].document != nil, slots[slot].hash != hash || slots[slot].document?.id != id {
+    while slots[slot].document != nil {
+      if slots[slot].hash == hash, let found = slots[slot].document, found.id == id, isWanted(found)
+      {
+        break
+      }
       slot = (slot + 1) & mask
     }
     return slot

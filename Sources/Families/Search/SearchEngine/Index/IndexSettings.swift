@@ -38,6 +38,12 @@ struct IndexSettings {
 
   func int(_ name: String, _ standard: Int) -> Int { values[name]?.int ?? standard }
 
+  /// The number of primaries and replicas.
+  var shardCopyCount: Int {
+    Int(Int16(clamping: int("index.number_of_shards", 1)))
+      * (1 + Int(Int32(clamping: int("index.number_of_replicas", 1))))
+  }
+
   /// - Parameter other: the new settings. A null value removes a setting.
   mutating func merge(_ other: IndexSettings) {
     for (name, value) in other.values {

@@ -39,7 +39,7 @@ extension SearchIndex {
       (staleCount, staleSizeBytes) = (0, 0)
       var reader = SegmentReader(segment)
       for (number, document) in segment.stored.enumerated() {
-        if let document, documents[document.id] !== document { reader.delete(UInt32(number)) }
+        if let document, !documents.contains(document) { reader.delete(UInt32(number)) }
       }
       guard reader.live.count > 0 else { return }
       segment = SegmentMerger([reader]).merge(number: nextSegmentNumber)

@@ -26,13 +26,19 @@ final class SearchIndex {
   /// The time of the rollover that replaced this index as an alias's write index; nil before that.
   var rolledOverMilliseconds: Int64?
   private(set) var analysis: FieldAnalysis
+  let layout: ShardLayout
+  /// False in the log of an earlier release, where a write replaced its ID on every shard.
+  var hasIDsPerShard = true
+  /// The layout under which a write finds the document that it replaces.
+  private var writeLayout: ShardLayout { hasIDsPerShard && shard == nil ? layout : .single }
 
   /// The newest version of each document.
   private(set) var documents = DocumentTable()
   /// The versions of recently deleted documents.
-  private var deletions: [String: (version: Int64, milliseconds: Int64)] = [:]
+  private var deletions:
+    [ShardLayout.Key: (routing: String?, version: Int64, milliseconds: Int64)] = [:]
   /// Recent deletions in time order, including entries that later writes have superseded.
-  private var deletionQueue: ArraySlice<(id: String, milliseconds: Int64)> = []
+  private var deletionQueue: ArraySlice<(key: ShardLayout.Key, milliseconds: Int64)> = []
   private(set) var nextSequenceNumber: Int64 = 0
   /// The change tracker of the catalog that contains the index, if any.
   var activity: IndexActivity?
@@ -83,6 +89,7 @@ final class SearchIndex {
     self.uuid = uuid
     self.creationMilliseconds = creationMilliseconds
     self.settings = settings
+    layout = ShardLayout(settings)
     self.mapping = mapping
     self.mapping.settings = MappingSettings(settings)
     self.aliases = aliases
@@ -94,7 +101,7 @@ final class SearchIndex {
 
   /// Creates a view of the same documents under another mapping, for one search.
   init(_ other: SearchIndex, viewedWith mapping: Mapping) {
-    (name, uuid) = (other.name, other.uuid)
+    (name, uuid, layout) = (other.name, other.uuid, other.layout)
     creationMilliseconds = other.creationMilliseconds
     (settings, aliases, isClosed) = (other.settings, other.aliases, other.isClosed)
     self.mapping = mapping
@@ -111,7 +118,7 @@ final class SearchIndex {
     }
   }
 
-  var shardCount: Int { settings.int("index.number_of_shards", 1) }
+  var shardCount: Int { layout.count }
   var replicaCount: Int { settings.int("index.number_of_replicas", 1) }
   var isHidden: Bool { settings["index.hidden"]?.bool ?? false }
 
@@ -162,6 +169,7 @@ final class SearchIndex {
       "aliases": .object(aliases.sorted { $0.key < $1.key }.map { .init($0.key, $0.value) }),
       "closed": .bool(isClosed),
     ]
+    if shardCount > 1 { json.set("ids_per_shard", true) }
     if let shard { json.set("shard", shard.json) }
     if let rolledOverMilliseconds { json.set("rolled_over", .int(rolledOverMilliseconds)) }
     return json
@@ -170,13 +178,14 @@ final class SearchIndex {
   // Documents.
 
   /// The last version of a recently deleted document; 0 if there is none.
-  func lastVersion(ofDeleted id: String) -> Int64 {
-    deletions.isEmpty ? 0 : deletions[id]?.version ?? 0
+  func lastVersion(ofDeleted id: String, routing: String?) -> Int64 {
+    deletions.isEmpty ? 0 : deletions[layout.key(id, routing: routing)]?.version ?? 0
   }
 
   /// The last versions of all recently deleted documents, sorted by ID.
-  var deletedVersions: [(id: String, version: Int64)] {
-    deletions.sorted { $0.key < $1.key }.map { ($0.key, $0.value.version) }
+  var deletedVersions: [(id: String, routing: String?, version: Int64)] {
+    deletions.sorted { ($0.key.id, $0.key.shard) < ($1.key.id, $1.key.shard) }
+      .map { ($0.key.id, $0.value.routing, $0.value.version) }
   }
 
   /// Ensures that future sequence numbers are at least `sequenceNumber`.
@@ -197,10 +206,8 @@ final class SearchIndex {
     unsavedCount += 1
     operations.indexed += 1
     activity?.itemRecorder?.noteWrite(of: document.id, document, in: self)
-    retire(documents.put(document))
+    retire(adopt(document))
     lastDocument = document
-    if !deletions.isEmpty { deletions[document.id] = nil }
-    nextSequenceNumber = max(nextSequenceNumber, document.sequenceNumber + 1)
     recordChange(now)
   }
 
@@ -216,11 +223,13 @@ final class SearchIndex {
     if isFull || builder.isShortOfMemory(budget) { refresh(now: now, budget) }
   }
 
-  /// Registers a document loaded from disk. The caller must also make it searchable.
-  func adopt(_ document: StoredDocument) {
-    documents.put(document)
-    if !deletions.isEmpty { deletions[document.id] = nil }
+  /// Registers a document. The caller must also make it searchable.
+  /// - Returns: the version that it replaces.
+  @discardableResult
+  func adopt(_ document: StoredDocument) -> StoredDocument? {
+    if !deletions.isEmpty { deletions[layout.key(document.id, routing: document.routing)] = nil }
     nextSequenceNumber = max(nextSequenceNumber, document.sequenceNumber + 1)
+    return documents.put(document) { writeLayout.isOnShard($0, of: document.routing) }
   }
 
   /// Installs segments loaded from disk. Documents deleted since have no ``StoredDocument``.
@@ -243,12 +252,15 @@ final class SearchIndex {
     hasOutdatedDocuments = hasOutdatedBufferedDocuments
   }
 
-  func remove(_ id: String, version: Int64, sequenceNumber: Int64, now: Int64) {
+  func remove(_ id: String, routing: String?, version: Int64, sequenceNumber: Int64, now: Int64) {
     activity?.itemRecorder?.noteWrite(of: id, nil, in: self)
-    retire(documents.remove(id))
+    let old = documents.remove(id) { writeLayout.isOnShard($0, of: routing) }
+    retire(old)
     operations.deleted += 1
-    deletions[id] = (version, now)
-    deletionQueue.append((id, now))
+    let routing = shardCount > 1 ? routing ?? old?.routing : nil
+    let key = layout.key(id, routing: routing)
+    deletions[key] = (routing, version, now)
+    deletionQueue.append((key, now))
     nextSequenceNumber = max(nextSequenceNumber, sequenceNumber + 1)
     recordChange(now)
   }
@@ -270,9 +282,9 @@ final class SearchIndex {
   func expireDeletions(now: Int64) {
     guard !deletionQueue.isEmpty else { return }
     let kept = settings["index.gc_deletes"]?.text.flatMap { Duration.milliseconds($0) } ?? 60_000
-    while let (id, time) = deletionQueue.first, Double(now - time) >= kept {
+    while let (key, time) = deletionQueue.first, Double(now - time) >= kept {
       deletionQueue.removeFirst()
-      if deletions[id]?.milliseconds == time { deletions[id] = nil }
+      if deletions[key]?.milliseconds == time { deletions[key] = nil }
     }
     if deletionQueue.isEmpty { deletionQueue = [] }
   }
@@ -290,7 +302,7 @@ final class SearchIndex {
 
   /// The newest versions of the documents that are not yet searchable.
   var bufferedDocuments: [StoredDocument] {
-    builder.stored.compactMap { $0 }.filter { documents[$0.id] === $0 }
+    builder.stored.compactMap { $0 }.filter(documents.contains)
   }
 
   /// The number of current documents that are not yet searchable.

@@ -102,6 +102,9 @@ struct Setting {
     Setting("indices.lifecycle.poll_interval", .duration, "10m"),
     Setting("search.allow_expensive_queries", .flag, "true"),
     Setting("search.default_allow_partial_results", .flag, "true"),
+    limit("cluster.max_shards_per_node", 1000, from: 1),
+    limit("indices.query.bool.max_clause_count", 1024, from: 1),
+    limit("search.max_open_scroll_context", 500),
     limit("search.max_buckets", 65_535), Setting("search.max_keep_alive", .duration, "24h"),
     Setting(
       "cluster.routing.allocation.enable", .choice(["all", "primaries", "new_primaries", "none"]),
@@ -111,7 +114,7 @@ struct Setting {
   ]
 
   private static let clusterHintGroups = [
-    "cluster.routing.", "cluster.metadata.", "cluster.info.", "cluster.max_shards_per_node",
+    "cluster.routing.", "cluster.metadata.", "cluster.info.",
     "cluster.no_master_block", "indices.recovery.", "indices.breaker.", "logger.", "script.",
     "search.max_open_", "search.default_search_timeout", "search.low_level_cancellation",
     "indices.id_field_data.", "xpack.monitoring.", "ingest.geoip.",

@@ -51,7 +51,7 @@ extension SearchIndex {
   }
 
   /// False if a later write has replaced or deleted this version.
-  func isCurrent(_ document: StoredDocument) -> Bool { documents[document.id] === document }
+  func isCurrent(_ document: StoredDocument) -> Bool { documents.contains(document) }
 
   private func position(of document: StoredDocument) -> ChainedRanges.Position? {
     if let location = document.location {

@@ -72,6 +72,7 @@ struct SearchRecord {
       for part in plan.must { addScoring(of: part) }
       for part in plan.should { addScoring(of: part) }
     case .best(let plans, _): for part in plans { addScoring(of: part) }
+    case .sharded(let plans): addScoring(of: plans.whole)
     case .boosting, .scored, .nested, .precomputed: scoring = .custom
     }
   }

@@ -14,6 +14,10 @@ final class Catalog {
   /// would be mistaken for the old index.
   private(set) var usedUUIDs: Set<String> = []
 
+  /// The primaries and replicas of all open indices, and of each one.
+  private(set) var openShardCount = 0
+  private var openShardCounts: [String: Int] = [:]
+
   private(set) var aliasTable = AliasTable()
   /// The pattern lookup tables for the kinds `template` and `index_template`.
   private var templateTables: [String: TemplateTable] = [:]
@@ -77,8 +81,9 @@ final class Catalog {
       let parsed = try DocumentParser.parse(json, id: id, target.mapping, isStored: true)
       document.ignored = parsed.ignored
       target.put(document, try target.analyze(parsed.documents, budget), now: now)
-    case .removed(let index, let id, let version, let sequenceNumber):
-      indices[index]?.remove(id, version: version, sequenceNumber: sequenceNumber, now: now)
+    case .removed(let index, let id, let routing, let version, let sequenceNumber):
+      indices[index]?.remove(
+        id, routing: routing, version: version, sequenceNumber: sequenceNumber, now: now)
     case .entry(let kind, let name, let value):
       if kind == "template" || kind == "index_template" {
         templateTables[kind, default: TemplateTable()]
@@ -111,8 +116,10 @@ final class Catalog {
       setAliases(aliases, of: index)
     }
     indices[name]?.access = access
+    indices[name]?.hasIDsPerShard = description["ids_per_shard"] != nil
     indices[name]?.shard = description["shard"].map { ShardIdentity($0) }
     indices[name]?.isClosed = description["closed"]?.bool ?? false
+    recountShards(of: name)
     indices[name]?.rolledOverMilliseconds = description["rolled_over"]?.int.map { Int64($0) }
     indices[name]?.advanceSequenceNumber(to: Int64(description["next"]?.int ?? 0))
     recoveredDocuments?.endRun(of: name)
@@ -123,6 +130,7 @@ final class Catalog {
     aliasTable.update(index, from: index.aliases, to: [:])
     activity.itemRecorder?.noteRemoval(of: index)
     index.activity = nil
+    recountShards(of: name)
     onDemandRefreshes.set(name, due: nil)
     backgroundRefreshes.set(name, due: nil)
   }
@@ -144,6 +152,17 @@ final class Catalog {
 
   func clusterSetting(_ name: String) -> JSON? {
     entries["setting"]?["transient." + name] ?? entries["setting"]?["persistent." + name]
+  }
+
+  var shardCountPerNodeMax: Int {
+    Int(Int32(clamping: clusterSetting("cluster.max_shards_per_node")?.int ?? 1000))
+  }
+
+  /// Updates ``openShardCount`` after an index has been created, changed or deleted.
+  func recountShards(of name: String) {
+    let count = indices[name].map { $0.isClosed ? 0 : $0.settings.shardCopyCount }
+    openShardCount += (count ?? 0) - (openShardCounts[name] ?? 0)
+    openShardCounts[name] = count
   }
 
   /// Whether lifecycle policies run. `_ilm/stop` turns them off.
@@ -214,14 +233,15 @@ final class Catalog {
       var description = index.description
       description.set("next", .int(index.nextSequenceNumber))
       try body(.index(name, description))
-      for (id, version) in index.deletedVersions {
+      for (id, routing, version) in index.deletedVersions {
         try body(
           .removed(
-            index: name, id: id, version: version, sequenceNumber: index.nextSequenceNumber - 1))
+            index: name, id: id, routing: routing, version: version,
+            sequenceNumber: index.nextSequenceNumber - 1))
       }
       for reader in index.readers {
         for (number, stored) in reader.segment.stored.enumerated() {
-          guard let stored, reader.live[UInt32(number)], index.documents[stored.id] === stored
+          guard let stored, reader.live[UInt32(number)], index.documents.contains(stored)
           else { continue }
           try body(.init(stored, in: name))
         }

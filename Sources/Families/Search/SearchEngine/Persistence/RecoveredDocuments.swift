@@ -41,7 +41,7 @@ final class RecoveredDocuments {
     runs.removeAll { !existing.contains(ObjectIdentifier($0.index)) }
     for runIndex in runs.indices {
       let index = runs[runIndex].index
-      runs[runIndex].documents.removeAll { index.documents[$0.id] !== $0 }
+      runs[runIndex].documents.removeAll { !index.documents.contains($0) }
     }
     let (entries, uuids) = SegmentFile.read(for: indices, on: disk)
     let runsByName = Dictionary(grouping: runs, by: \.index.name)

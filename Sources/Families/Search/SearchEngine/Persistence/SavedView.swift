@@ -18,7 +18,7 @@ struct SavedView {
   init(_ readers: [SegmentReader], of index: SearchIndex) {
     let documents = Self.documents(in: readers)
     sequenceNumberEnd = documents.reduce(0) { max($0, $1.sequenceNumber &+ 1) }
-    retired = documents.filter { index.documents[$0.id] !== $0 }
+    retired = documents.filter { !index.documents.contains($0) }
   }
 
   init(_ reader: inout RecordReader) throws(RecordError) {

@@ -8,6 +8,7 @@ import EngineAPI
 ///     4  removed     index, id, version, sequence number
 ///     5  entry       kind, name, value (JSON)      templates, scripts, pipelines, settings
 ///     6  fields      index, mapping (JSON)         added by dynamic mapping
+///     7  removed     index, id, routing, version, sequence number
 ///
 /// Each change begins with its type number. Strings and lists are length-prefixed.
 enum SearchChange {
@@ -16,7 +17,7 @@ enum SearchChange {
   case document(
     index: String, id: String, routing: String?, version: Int64, sequenceNumber: Int64,
     source: [UInt8])
-  case removed(index: String, id: String, version: Int64, sequenceNumber: Int64)
+  case removed(index: String, id: String, routing: String?, version: Int64, sequenceNumber: Int64)
   /// Sets a catalog entry. A null value deletes it.
   case entry(kind: String, name: String, JSON)
   case fields(index: String, JSON)
@@ -44,10 +45,11 @@ enum SearchChange {
       Varint.append(signed: version, to: &bytes)
       Varint.append(signed: sequenceNumber, to: &bytes)
       bytes.append(sized: source)
-    case .removed(let index, let id, let version, let sequenceNumber):
-      bytes.append(4)
+    case .removed(let index, let id, let routing, let version, let sequenceNumber):
+      bytes.append(routing == nil ? 4 : 7)
       bytes.append(text: index)
       bytes.append(text: id)
+      if let routing { bytes.append(text: routing) }
       Varint.append(signed: version, to: &bytes)
       Varint.append(signed: sequenceNumber, to: &bytes)
     case .entry(let kind, let name, let value):
@@ -81,7 +83,8 @@ enum SearchChange {
       guard let value = try? JSON(parsing: text) else { throw reader.makeError("no JSON") }
       return value
     }
-    switch try reader.byte() {
+    let kind = try reader.byte()
+    switch kind {
     case 1: self = .index(try reader.text(), try json(&reader))
     case 2: self = .deleted(try reader.text())
     case 3:
@@ -90,9 +93,10 @@ enum SearchChange {
         routing: try reader.optional { (reader) throws(RecordError) in try reader.text() },
         version: try reader.signed(), sequenceNumber: try reader.signed(),
         source: try reader.array())
-    case 4:
+    case 4, 7:
       self = .removed(
-        index: try reader.text(), id: try reader.text(), version: try reader.signed(),
+        index: try reader.text(), id: try reader.text(),
+        routing: kind == 7 ? try reader.text() : nil, version: try reader.signed(),
         sequenceNumber: try reader.signed())
     case 5: self = .entry(kind: try reader.text(), name: try reader.text(), try json(&reader))
     case 6: self = .fields(index: try reader.text(), try json(&reader))
@@ -106,7 +110,7 @@ enum SearchChange {
     case .index(let name, _), .fields(let name, _): "index \(name)"
     case .deleted(let name): "delete index \(name)"
     case .document(let index, let id, _, let version, _, _): "\(index)/\(id) version \(version)"
-    case .removed(let index, let id, _, _): "delete \(index)/\(id)"
+    case .removed(let index, let id, _, _, _): "delete \(index)/\(id)"
     case .entry(let kind, let name, _): "\(kind) \(name)"
     }
   }

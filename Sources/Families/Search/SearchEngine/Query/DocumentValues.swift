@@ -9,9 +9,12 @@ enum DocumentValues {
     ScriptValue]
   {
     let map = ScriptMap { name in
-      guard let index = segment.fields[mapping.field(name)?.name ?? name] else {
-        return mapping.field(name) == nil ? nil : .list(ScriptList())
+      let mapped = mapping.field(name)
+      guard let index = segment.fields[mapped?.name ?? name] else {
+        return mapped == nil ? nil : .list(ScriptList())
       }
+      // Null stands for a text field without fielddata.
+      if index.field.type.isText, index.ordinals == nil { return .null }
       if let vector = index.vectors?[document] {
         return .list(ScriptList(vector.map { .double(Double($0)) }))
       }

@@ -63,7 +63,7 @@ struct LuceneQuery {
     case .scored(let inner, _, _): wrap(inner, "FunctionScoreQuery") { "function score (\($0))" }
     case .nested(_, let inner, _, _):
       wrap(inner, "ToParentBlockJoinQuery") { "ToParentBlockJoinQuery (\($0))" }
-    case .term, .phrase, .leaf, .filter, .precomputed:
+    case .term, .phrase, .leaf, .filter, .precomputed, .sharded:
       // The compiler labels these where it makes them, or else the clause that contains them.
       label = Label(type: "Query", text: "?")
     }

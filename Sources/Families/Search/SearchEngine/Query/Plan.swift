@@ -19,6 +19,7 @@ indirect enum Plan {
   case nested(path: String, Plan, NestedScore, factor: Float)
   /// Precomputed matches, keyed by segment number.
   case precomputed([Int: Matches])
+  case sharded(ShardedPlan)
   /// A plan with its text. Only the plans of a ``LuceneQuery`` have labels.
   case labeled(Plan, LuceneQuery.Label)
 

@@ -42,6 +42,7 @@ struct PlanRunner {
     case .all(let score): return Matches(Array(0..<UInt32(segment.count)), score: score)
     case .nothing: return Matches()
     case .term(let term): return run(term)
+    case .sharded(let plan): return try plan.matches(self)
     case .phrase(let phrase): return phrase.matches(in: segment)
     case .leaf(_, let find): return try find(reader)
     case .filter(let score, let find): return Matches(try find(reader), score: score)

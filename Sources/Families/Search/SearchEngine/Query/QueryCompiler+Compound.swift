@@ -18,6 +18,7 @@ extension QueryCompiler {
       try compileAll(options.json("must_not") ?? options.json("mustNot"))
     }
     traces.innerHits = innerHits
+    try check(clauseCount: plan.must.count + plan.filter.count + plan.should.count + plan.not.count)
     let minimum = try MinimumMatch(options)
     let allowsOnlyNegative = try options.flag("adjust_pure_negative") ?? true
     if plan.must.isEmpty, plan.filter.isEmpty, plan.should.isEmpty {

@@ -154,7 +154,7 @@ extension QueryCompiler {
   {
     let parts = try source.alternatives().map(wrap)
     clauseCount += parts.count - 1
-    guard clauseCount <= Self.clauseCountMax * 8 else { throw Self.tooManyClauses }
+    guard clauseCount <= context.totalClauseCountMax else { throw Self.tooManyClauses }
     return parts.count == 1 ? parts[0] : .any(parts)
   }
 

@@ -131,7 +131,7 @@ extension QueryCompiler {
       }
     }
     if parts.count <= 1, first != nil || parts.isEmpty { return first }
-    guard parts.count <= Self.clauseCountMax * 8 else { throw Self.tooManyClauses }
+    try check(clauseCount: parts.count)
     func plans(_ role: Role) -> [Plan] { parts.filter { $0.role == role }.map(\.plan) }
     return .bool(.init(must: plans(.must), should: plans(.should), not: plans(.not)))
   }

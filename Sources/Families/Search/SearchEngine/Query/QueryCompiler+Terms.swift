@@ -199,7 +199,7 @@ extension QueryCompiler {
 
   func identifiers(_ ids: [String], _ boost: Float) -> Plan {
     let plan = filter(boost) { reader in
-      ids.compactMap { reader.segment.numbersByID[$0] }.sorted().unique
+      ids.flatMap(reader.segment.numbers(of:)).sorted().unique
     }
     return described(plan, "TermInSetQuery", "_id:(\(ids.joined(separator: " ")))", boost: boost)
   }

@@ -15,6 +15,8 @@ final class QueryCompiler {
   /// The nested path being searched; nil for root documents.
   var scope: String?
   var clauseCount = 0
+  /// The shard whose term statistics determine the scores; nil for those of the whole index.
+  var scoredShard: Int?
   /// Set if the plan is compiled to be shown as a ``LuceneQuery``.
   var describedForm: LuceneQuery.Form?
   /// The cached scoring statistics of each field.
@@ -141,7 +143,7 @@ final class QueryCompiler {
     defer { depth -= 1 }
     guard depth <= 100 else { throw .illegalArgument("The query is nested deeper than 100") }
     clauseCount += 1
-    guard clauseCount <= Self.clauseCountMax * 8 else { throw Self.tooManyClauses }
+    guard clauseCount <= context.totalClauseCountMax else { throw Self.tooManyClauses }
     return try read(kind, member.value)
   }
 

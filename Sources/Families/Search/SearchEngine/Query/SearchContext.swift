@@ -23,6 +23,15 @@ final class SearchContext {
 
   func clusterSetting(_ name: String) -> JSON? { catalog.clusterSetting(name) }
 
+  /// The most clauses in one Boolean query.
+  private(set) lazy var clauseCountMax =
+    clusterSetting("indices.query.bool.max_clause_count")?.int ?? QueryCompiler.clauseCountMax
+
+  /// Loupe's own limit on the clauses of a whole query, which also applies outside strict mode.
+  var totalClauseCountMax: Int {
+    8 * min(max(clauseCountMax, QueryCompiler.clauseCountMax), 1 << 17)
+  }
+
   var allowsExpensiveQueries: Bool {
     clusterSetting("search.allow_expensive_queries")?.bool ?? true
   }

@@ -6,6 +6,12 @@ extension QueryCompiler {
         return sum
       }
       let postings = terms.postings(of: number)
+      if let scoredShard {
+        let shards = reader.segment.shards(index.layout)
+        guard shards.distinct.contains(scoredShard) else { return sum }
+        return sum
+          + terms.documents[postings].count { shards[$0] == scoredShard && reader.live[$0] }
+      }
       return sum
         + (reader.hasNoDeletions
           ? postings.count : postings.count(where: { reader.live[terms.documents[$0]] }))
@@ -17,7 +23,11 @@ extension QueryCompiler {
     var (count, total) = (0, 0)
     for reader in readers {
       guard let index = reader.segment.fields[field.name] else { continue }
-      if let lengths = reader.lengths[field.name], field.type.isText {
+      if let scoredShard {
+        let own = reader.statistics(of: field, self.index.layout)[scoredShard]
+        count += own.documentCount
+        total += own.termCount
+      } else if let lengths = reader.lengths[field.name], field.type.isText {
         count += lengths.documentCount
         total += field.hasFrequencies ? lengths.total : reader.liveCount(of: index.terms.documents)
       } else {
@@ -72,6 +82,11 @@ extension QueryCompiler {
     let frequency = readers.reduce(0) { sum, reader in
       guard let index = reader.segment.fields[field.name], let numbers = index.numbers else {
         return sum
+      }
+      if let scoredShard {
+        let shards = reader.segment.shards(self.index.layout)
+        let own = index.documents.lazy.filter { shards[$0] == scoredShard && reader.live[$0] }
+        return sum + own.count { numbers[$0].contains(value) }
       }
       if reader.hasNoDeletions, numbers.isSingleValued {
         return sum + numbers.values.count(where: { $0 == value })

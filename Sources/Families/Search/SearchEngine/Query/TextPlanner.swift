@@ -15,11 +15,12 @@ struct TextPlanner {
     let whole = AnalyzedToken(bytes: Array(text.utf8), start: 0, end: text.utf8.count, position: 0)
     let graph = try TokenGraph(try analyzer?.tokens(in: text, compiler.context.budget) ?? [whole])
     guard let first = graph.parts.first else { return nil }
-    guard graph.parts.count <= QueryCompiler.clauseCountMax * 8 else {
+    guard graph.parts.count <= compiler.context.totalClauseCountMax else {
       throw QueryCompiler.tooManyClauses
     }
     switch query.kind {
     case .words, .wordsWithPrefix:
+      try compiler.check(clauseCount: graph.parts.count)
       // A word that is followed by anything, even a space, is complete.
       let isOpen = graph.hasSidePath || graph.parts.last?.paths.last?.last?.end == text.utf8.count
       let plans = try graph.parts.indices.map { (index) throws(SearchError) in

@@ -94,6 +94,7 @@ final class Call {
   func edit(_ index: SearchIndex, _ work: () throws(SearchError) -> Void) throws(SearchError) {
     try finishReading()
     try work()
+    catalog.recountShards(of: index.name)
     changes.append(.index(index.name, index.description))
   }
 

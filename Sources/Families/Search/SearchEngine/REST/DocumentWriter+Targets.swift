@@ -13,6 +13,9 @@ extension DocumentWriter {
       options.routing = try index.routing(options.routing, through: name)
     }
     try index.checkRouting(options.routing, id: id)
+    if !index.hasIDsPerShard, index.shardCount > 1, index.shard == nil, index.access == nil {
+      try call.edit(index) { index.hasIDsPerShard = true }
+    }
     if call.distributed == nil, index.shard == nil { try checkCopies(of: index, options) }
     return index
   }
@@ -144,15 +147,5 @@ extension SearchIndex {
     throw SearchError(
       "routing_missing_exception", "routing is required for [\(name)]/[_doc]/[\(id ?? "null")]",
       index: name)
-  }
-
-  /// Returns a document only if it is on the shard that the routing value selects.
-  func routedDocument(_ id: String, routing: String?) -> StoredDocument? {
-    documents[id].flatMap { isOnShard($0, of: routing) ? $0 : nil }
-  }
-
-  func isOnShard(_ document: StoredDocument, of routing: String?) -> Bool {
-    routing == document.routing
-      || shardNumber(of: routing ?? document.id) == shardNumber(of: document.routing ?? document.id)
   }
 }

@@ -46,7 +46,7 @@ struct DocumentWriter {
           index: index.name)
       }
     }
-    let last = current?.version ?? index.lastVersion(ofDeleted: id)
+    let last = current?.version ?? index.lastVersion(ofDeleted: id, routing: options.routing)
     guard let given = options.version else {
       guard last < .max else {
         throw .illegalArgument("version [\(last)] of [\(id)] cannot be incremented")
@@ -162,7 +162,7 @@ struct DocumentWriter {
     if let shard = index.shard, index.shardNumber(of: options.routing ?? id) != shard.number {
       throw .unsupported("an update that moves a document to another shard")
     }
-    let current = index.documents[id]
+    let current = index.routedDocument(id, routing: options.routing)
     if options.operation == "create", let current {
       throw .conflict(
         id, "document already exists (current version [\(current.version)])", index: index.name)
@@ -177,6 +177,7 @@ struct DocumentWriter {
       try StoredQuery.check(json, in: index, mapping, call.context)
     }
     let analyzed = try index.analyze(parsed.documents, call.context.budget)
+    try call.context.check(immenseTerm: index.builder.immenseTerm(in: analyzed))
     if let grown {
       if index.shard != nil { throw .mappingUpdate(adding: grown.additions) }
       try index.change(mapping: grown.mapping)
@@ -192,7 +193,7 @@ struct DocumentWriter {
     call.record(SearchChange(document, in: index.name))
     return WriteOutcome(
       index: index.name, id: id, version: version, sequenceNumber: document.sequenceNumber,
-      result: current == nil ? "created" : "updated", previous: current,
+      result: current == nil ? "created" : "updated", previous: current, routing: options.routing,
       primaryTerm: index.primaryTerm(of: document))
   }
 
@@ -216,21 +217,16 @@ struct DocumentWriter {
     if let request = call.distributed {
       return try request.write(ShardWrite(.delete, id, options), in: index).outcome
     }
-    let current = index.documents[id]
-    if current != nil, index.routedDocument(id, routing: options.routing) == nil {
-      // The document is on another shard, so it is not deleted.
-      return WriteOutcome(
-        index: index.name, id: id, version: 1, sequenceNumber: index.nextSequenceNumber,
-        result: "not_found")
-    }
+    let current = index.routedDocument(id, routing: options.routing)
     let version = try version(id, current, index, options)
     let sequenceNumber = index.nextSequenceNumber
     try call.change(
       .removed(
-        index: index.name, id: id, version: version, sequenceNumber: sequenceNumber))
+        index: index.name, id: id, routing: index.shardCount > 1 ? options.routing : nil,
+        version: version, sequenceNumber: sequenceNumber))
     return WriteOutcome(
       index: index.name, id: id, version: version, sequenceNumber: sequenceNumber,
-      result: current == nil ? "not_found" : "deleted", previous: current,
+      result: current == nil ? "not_found" : "deleted", previous: current, routing: options.routing,
       primaryTerm: index.shard?.term(at: sequenceNumber) ?? 1)
   }
 }

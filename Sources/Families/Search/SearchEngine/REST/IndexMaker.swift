@@ -147,6 +147,7 @@ struct IndexMaker {
         mapping: outline.mapping, aliases: outline.aliases)
     }
     try Self.checkLayout(of: empty)
+    try call.check(addedShardCount: settings.shardCopyCount)
     for alias in outline.aliasList.members {
       let isOwn = own.aliases.contains { $0.name == alias.name }
       try Definition(isStored: !isOwn).read { () throws(SearchError) in

@@ -1,12 +1,13 @@
 import EngineAPI
 
 extension RESTRequest {
-  package var ineffectiveSettingWarnings: [String] {
-    ineffectiveSettings.map(SettingNotices.text(for:))
-  }
+  /// The settings that only the shards of a cluster honor.
+  private static let clusterOnlySettings = [
+    "index.translog.durability", "index.translog.sync_interval",
+  ]
 
   /// The tuning settings in the body that are stored but have no effect, each in brackets.
-  package var ineffectiveSettings: [String] {
+  package func ineffectiveSettings(inCluster: Bool) -> [String] {
     guard method == "PUT" || method == "POST", hasBody, let first = path.first else { return [] }
     let names: [String]
     if path == ["_cluster", "settings"] {
@@ -24,6 +25,16 @@ extension RESTRequest {
     } else {
       return []
     }
-    return names.map { "[\($0)]" }
+    return names.filter { !inCluster || !Self.clusterOnlySettings.contains($0) }.map { "[\($0)]" }
+  }
+}
+
+extension Response {
+  /// Adds the warnings for an HTTP client. A request that has failed needs none.
+  package func addingWarnings(_ notices: SettingNotices, _ strictness: Strictness) -> Response {
+    let tolerated = strictness.takeWarnings(system: "Elasticsearch").map(\.message)
+    var response = self
+    if status < 400 { response.warnings = tolerated + notices.names.map(SettingNotices.text(for:)) }
+    return response
   }
 }

@@ -46,10 +46,13 @@ extension Router {
     for alias in own.aliases {
       _ = try Options.read(alias.value, of: .object("aliases"), AliasDescription.read)
     }
+    let (documents, layout) = (source.documents.sorted, ShardLayout(definition.settings))
+    guard Set(documents.map { layout.key($0.id, routing: $0.routing) }).count == documents.count
+    else { throw .unsupported("moving documents with the same ID into one shard") }
     let name = try IndexMaker(call).make(call.arguments["target"] ?? "", definition, beneath: nil)
-    for (number, id) in source.documents.ids.enumerated() {
+    for (number, document) in documents.enumerated() {
       if number % 1024 == 0 { try PlanRunner.poll(call.context.budget) }
-      if let document = source.documents[id] { try call.change(SearchChange(document, in: name)) }
+      try call.change(SearchChange(document, in: name))
     }
     call.catalog.indices[name]?.refresh(now: call.now, call.context.budget)
     return Response(

@@ -59,7 +59,6 @@ extension Router {
       try index.checkBlocks(for: .read)
       if refreshes { index.refresh(now: call.now, call.context.budget) }
       let found = try index.document(id, routing: routing, isRealtime: isRealtime)
-        .flatMap { index.isOnShard($0, of: routing) ? $0 : nil }
       index.operations.recordGet(isFound: found != nil)
       guard let document = found else { return (index, nil) }
       call.engine.itemRecorder?.noteRead(of: document, in: index)

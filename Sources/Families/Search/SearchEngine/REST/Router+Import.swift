@@ -111,7 +111,10 @@ extension Router {
           .document(
             index: index.name, id: id, routing: $0.routing, version: $0.version,
             sequenceNumber: next, source: $0.source)
-        } ?? .removed(index: index.name, id: id, version: version, sequenceNumber: next)
+        }
+        ?? .removed(
+          index: index.name, id: id, routing: outcome.routing, version: version,
+          sequenceNumber: next)
       // Apply the change without a budget, because exceeding it may have caused the rollback.
       try call.catalog.apply(change, now: call.now)
       call.record(change)

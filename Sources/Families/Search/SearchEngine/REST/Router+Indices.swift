@@ -163,6 +163,9 @@ extension Router {
       $0.isClosed != isClosed
     }
     for index in indices { try index.checkBlocks(for: .writeMetadata) }
+    if !isClosed {
+      try call.check(addedShardCount: indices.reduce(0) { $0 + $1.settings.shardCopyCount })
+    }
     for index in indices {
       try call.edit(index) {
         index.refresh(now: call.now, call.context.budget)
@@ -255,6 +258,8 @@ extension Router {
     let updates = try indices.map { (index) throws(SearchError) in
       (index, try settings(of: index, updatedBy: given, preserves: preserves))
     }
+    let added = updates.map { $0.isClosed ? 0 : $1.shardCopyCount - $0.settings.shardCopyCount }
+    try call.check(addedShardCount: added.reduce(0, +))
     for (index, settings) in updates {
       try call.edit(index) { () throws(SearchError) in
         try Options.readingStored { () throws(SearchError) in try index.change(settings: settings) }

@@ -190,15 +190,15 @@ extension Router {
     let index = try call.singleIndex(name)
     let request = try queryRequest(call)
     let source = try call.url.sourceFilter().map { SourceFilter($0) }
-    try call.url.hint(.text, "routing", "preference")
+    let routing = try index.routing(call.url.text("routing"), through: name)
+    try call.url.hint(.text, "preference")
     try call.url.unsupported("stored_fields")
     let compiler = QueryCompiler(index, index.readers, call.context)
-    let plan = try compiler.compile(request.query)
+    let plan = try compiler.compile(ranking: request.query, request.transport)
     var members: [JSON.Member] = [
       .init("_index", .string(index.name)), .init("_type", "_doc"), .init("_id", .string(id)),
     ]
-    for reader in index.readers {
-      guard let number = reader.segment.numbersByID[id], reader.live[number] else { continue }
+    if let (reader, number) = index.searchable(id, routing: routing) {
       let runner = PlanRunner(reader: reader, budget: call.context.budget)
       let isFound = try runner.contains(plan, number)
       members.append(.init("matched", .bool(isFound)))

@@ -170,6 +170,7 @@ struct WriteOutcome {
   var result: String
   /// The document that the write replaced or deleted.
   var previous: StoredDocument?
+  var routing: String?
   var primaryTerm = 1
   /// How many shard copies have the write, and how many failed to store it.
   var copies = (successful: 1, failed: 0)

@@ -4,7 +4,14 @@ import EngineAPI
 final class Script {
   static let lengthMax = 65_535
 
+  /// The variables that at least one kind of script receives.
+  private static let contextNames: Set<String> = [
+    "params", "doc", "ctx", "_score", "_value", "_source", "state", "states", "values", "token",
+    "interval", "result", "explanation",
+  ]
+
   let source: String
+  private let isPainless: Bool
   private let budget: StatementBudget?
   private let stepCountMax: Int
   private let parameters: ScriptValue
@@ -57,6 +64,11 @@ final class Script {
     var parser = try ScriptParser(source)
     node = try parser.script()
     functions = parser.functions
+    isPainless = language == "painless"
+    for name in parser.usedNames
+    where isPainless && !parser.declaredNames.contains(name) && !Self.contextNames.contains(name) {
+      try budget?.strictness.refuse(request: parser.compileError("cannot resolve symbol [\(name)]"))
+    }
   }
 
   /// - Parameters:
@@ -79,6 +91,7 @@ final class Script {
       source: source, variables: variables, patterns: patterns, functions: functions,
       emitted: emitted, budget: budget,
       stepCountMax: stepCountMax)
+    runner.isPainless = isPainless
     let result = try runner.run(node)
     return result.plainNumber
   }

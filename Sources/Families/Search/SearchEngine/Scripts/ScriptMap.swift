@@ -43,10 +43,8 @@ final class ScriptMap {
     release.run()
   }
 
-  /// The value of a key, or `null`. In `doc`, a field without values is an empty list.
-  func value(_ name: String) -> ScriptValue {
-    self[name] ?? (loader == nil ? .null : .list(ScriptList()))
-  }
+  /// Whether the map is `doc`, whose keys are the mapped fields.
+  var isDocValues: Bool { loader != nil }
 
   subscript(name: String) -> ScriptValue? {
     get {

@@ -17,6 +17,8 @@ indirect enum ScriptNode {
   /// type.
   case assign(ScriptNode, String, ScriptNode, type: String?)
   case cast(String, ScriptNode)
+  /// A value that must fit the declared type of a variable without a cast.
+  case typeCheck(String, ScriptNode)
   /// `i++` or `i--`, which evaluates to the old value.
   case postIncrement(ScriptNode, String)
   case construct(String, ScriptNode?)

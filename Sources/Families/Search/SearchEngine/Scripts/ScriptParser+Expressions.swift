@@ -24,7 +24,10 @@ extension ScriptParser {
     guard case .symbol(let sign) = peek, Self.assignments.contains(sign) else { return left }
     position += 1
     var type: String?
-    if case .variable(let name) = left { type = numericTypes[name] }
+    if case .variable(let name) = left {
+      type = numericTypes[name]
+      if sign == "=" { return .assign(left, "", try value(for: name), type: type) }
+    }
     return .assign(left, String(sign.dropLast()), try expression(), type: type)
   }
 
@@ -37,8 +40,8 @@ extension ScriptParser {
       guard token(at: end) == .symbol(")") else { return nil }
     }
     guard token(at: end + 1) == .symbol("->") else { return nil }
-    let outer = numericTypes
-    defer { numericTypes = outer }
+    let outer = (numericTypes, checkedTypes)
+    defer { (numericTypes, checkedTypes) = outer }
     let parameters = skip("(") ? try parameters() : [(try declare(nil), nil)]
     try expect("->")
     return ScriptFunction(
@@ -207,6 +210,7 @@ extension ScriptParser {
         position += 2
       }
       if skip("::") { return .value(.object(.reference(type: name, name: try self.name()))) }
+      if name.first?.isUppercase == false { usedNames.append(name) }
       return .variable(name)
     case .end: throw compileError("unexpected end of script.")
     case .symbol(let sign): throw compileError("unexpected token ['\(sign)'].")

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Parses Painless. Types are not checked: a numeric variable's type only converts its values.
+/// Parses Painless. Declared types are checked when the script runs.
 struct ScriptParser {
   enum Token: Equatable {
     case name(String), number(String), text(String), symbol(String), end
@@ -16,6 +16,11 @@ struct ScriptParser {
   private var operatorCount = 0
   /// The declared types of numeric variables.
   var numericTypes: [String: String] = [:]
+  /// The declared types of the variables whose assignments are checked.
+  var checkedTypes: [String: String] = [:]
+  /// The variables that the script uses, and those that it declares in any scope.
+  var usedNames: [String] = []
+  private(set) var declaredNames: Set<String> = []
   /// The declared functions, keyed by name and arity: `twice/1`.
   private(set) var functions: [String: ScriptFunction] = [:]
   private let source: String
@@ -116,7 +121,15 @@ struct ScriptParser {
   mutating func declare(_ type: String?) throws(SearchError) -> String {
     let name = try name()
     numericTypes[name] = type.flatMap(Self.numeric)
+    checkedTypes[name] = type.flatMap { ScriptValue.checkedTypes.contains($0) ? $0 : nil }
+    declaredNames.insert(name)
     return name
+  }
+
+  /// Parses the value that is assigned to a variable.
+  mutating func value(for name: String) throws(SearchError) -> ScriptNode {
+    let value = try expression()
+    return checkedTypes[name].map { .typeCheck($0, value) } ?? value
   }
 
   private static func numeric(_ type: String) -> String? {
@@ -151,7 +164,7 @@ struct ScriptParser {
       let parameters = try parameters()
       functions["\(name)/\(parameters.count)"] = ScriptFunction(
         parameters: parameters, body: try statement(), resultType: Self.numeric(type))
-      numericTypes = [:]
+      (numericTypes, checkedTypes) = ([:], [:])
     }
     var statements: [ScriptNode] = []
     while peek != .end {
@@ -228,7 +241,7 @@ struct ScriptParser {
     var declarations: [ScriptNode] = []
     repeat {
       let name = try declare(type)
-      let value = skip("=") ? try expression() : .value(Self.initialValue(type))
+      let value = skip("=") ? try value(for: name) : .value(Self.initialValue(type))
       declarations.append(.declare(name, numericTypes[name].map { .cast($0, value) } ?? value))
     } while skip(",")
     return .block(declarations)

@@ -75,7 +75,7 @@ extension ScriptRunner {
     }
     let hidden = function.parameters.map { variables[$0.name] }
     for ((name, type), value) in zip(function.parameters, arguments) {
-      variables[name] = type.map(value.cast) ?? value
+      variables[name] = try converted(value, to: type)
     }
     defer {
       for (parameter, value) in zip(function.parameters, hidden) {
@@ -84,7 +84,7 @@ extension ScriptRunner {
       controlFlow = .none
     }
     let result = try run(function.body)
-    return function.resultType.map(result.cast) ?? result
+    return try converted(result, to: function.resultType)
   }
 
   /// Calls a lambda, a method reference or a comparator.
@@ -227,7 +227,7 @@ extension ScriptRunner {
   /// Reads a field, or calls the getter that the field name abbreviates.
   mutating func member(_ name: String, of owner: ScriptValue) throws(SearchError) -> ScriptValue {
     switch (owner, name) {
-    case (.map(let map), _): return map.value(name)
+    case (.map(let map), _): return try value(of: name, in: map)
     case (.list, "length"): return try callMethod("size", on: owner, [])
     case (_, "empty"), (_, "present"):
       return try callMethod(name == "empty" ? "isEmpty" : "isPresent", on: owner, [])

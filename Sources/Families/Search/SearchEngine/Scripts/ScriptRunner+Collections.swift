@@ -181,7 +181,7 @@ extension ScriptRunner {
     case ("isEmpty", 0): return .bool(map.entries.isEmpty)
     case ("containsKey", 1): return .bool(map[key] != nil)
     case ("containsValue", 1): return .bool(map.entries.contains { $0.value == arguments[0] })
-    case ("get", 1): return map.value(key)
+    case ("get", 1): return try self.value(of: key, in: map)
     case ("putIfAbsent", 2):
       let old = map[key] ?? .null
       if old.isNull { map[key] = arguments[1] }

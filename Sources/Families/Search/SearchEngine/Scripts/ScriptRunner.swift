@@ -11,6 +11,8 @@ struct ScriptRunner {
   let emitted: ScriptList?
   let budget: StatementBudget?
   private let stepCountMax: Int
+  /// False for the `expression` language, which has only numbers.
+  var isPainless = true
   var controlFlow = ControlFlow.none
   private var steps = 0
   private var depth = 0
@@ -61,6 +63,7 @@ struct ScriptRunner {
 
   /// Without a `return`, the result is the value of the last statement.
   mutating func run(_ node: ScriptNode) throws(SearchError) -> ScriptValue {
+    if case .typeCheck(let type, let operand) = node { return try checked(run(operand), as: type) }
     try charge()
     depth += 1
     defer { depth -= 1 }
@@ -233,7 +236,7 @@ struct ScriptRunner {
     -> ScriptValue
   {
     switch owner {
-    case .map(let map): return map.value(try key(index, in: map))
+    case .map(let map): return try value(of: key(index, in: map), in: map)
     case .list(let list):
       list.update()
       return list.values[try position(index, in: list)]

@@ -142,13 +142,14 @@ extension ScriptRunner {
     }
   }
 
-  /// The `expression` language has only numbers, so a number is accepted as a condition.
   func truth(_ value: ScriptValue) throws(SearchError) -> Bool {
+    if case .bool(let flag) = value { return flag }
     guard let number = value.number else {
       throw runtimeError(
         "cannot cast [\(value.text.prefix(200))] to boolean",
         value.isNull ? .nullPointer : .classCast)
     }
+    if isPainless { _ = try checked(value, as: "boolean") }
     return number != 0
   }
 

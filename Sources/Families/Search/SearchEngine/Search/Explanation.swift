@@ -19,6 +19,8 @@ struct Explanation: Equatable {
     let score = try runner.run(plan).score(of: document)
     guard let score else { return Explanation(value: 0, description: "no matching clause") }
     switch plan {
+    case .sharded(let plans):
+      return try of(plans.plan(for: document, in: reader.segment), document, reader, runner)
     case .all: return Explanation(value: score, description: "*:*")
     case .term(let term): return explain(term, score, document, reader)
     case .phrase(let phrase):

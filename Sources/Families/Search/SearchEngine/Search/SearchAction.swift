@@ -37,6 +37,8 @@ struct SearchAction {
     let length = try keepAlive(request.transport.scroll)
     var cursor = Cursor(
       request: request, indices: indices, readers: views, expiresMilliseconds: call.now + length)
+    try call.context.check(
+      scrollContextCount: call.engine.cursors.scrollContextCount + cursor.scrollContextCount)
     let (json, page) = try execute(request, indices, views, isRecorded: true)
     (cursor.offset, cursor.lastHit) = (page.count, page.last)
     let id = call.engine.cursors.add(cursor)

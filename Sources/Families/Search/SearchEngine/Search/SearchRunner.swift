@@ -41,7 +41,7 @@ final class SearchRunner {
     if indices.isEmpty { try Self.validateWithoutIndex(request, context) }
     func compile(_ json: JSON, _ target: SearchTarget) throws(SearchError) -> Plan {
       try target.compiler.withoutHighlights { () throws(SearchError) in
-        try target.compiler.compile(json)
+        try target.compiler.compile(ranking: json, request.transport)
       }
     }
     postFilters = try targets.map { (target) throws(SearchError) in
@@ -82,7 +82,7 @@ final class SearchRunner {
       ([index.name] + index.aliases.keys).contains(where: Glob(rule.pattern).matches)
     }?.boost
     let compiler = QueryCompiler(index, readers, context)
-    var plan = try compiler.compile(request.query, boost: boost ?? 1)
+    var plan = try compiler.compile(ranking: request.query, boost: boost ?? 1, request.transport)
     if let filter = resolved.filter {
       let own = try QueryCompiler(index, readers, context).compile(stored: filter)
       plan = .bool(.init(must: [plan], filter: [own]))

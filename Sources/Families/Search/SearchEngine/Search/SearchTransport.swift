@@ -9,6 +9,8 @@ struct SearchTransport {
   var showsTotalAsNumber = false
   private(set) var showsNamedScores = false
   private(set) var usesCache = false
+  /// Set by `search_type=dfs_query_then_fetch`.
+  private(set) var usesGlobalStatistics = false
   private(set) var routings: [String] = []
   /// From `preference=_shards:0,1`; nil for all.
   private(set) var shards: [Int]?
@@ -52,7 +54,8 @@ struct SearchTransport {
 
   init(scrollOptions reader: inout RecordReader) throws(RecordError) {
     scroll = try reader.optional { (reader) throws(RecordError) in try reader.text() }
-    showsNamedScores = try reader.flag()
+    let flags = try reader.byte()
+    (showsNamedScores, usesGlobalStatistics) = (flags & 1 != 0, flags & 2 != 0)
     routings = try reader.list { (reader) throws(RecordError) in try reader.text() }
     shards = try reader.optional { (reader) throws(RecordError) in
       try reader.list { (reader) throws(RecordError) in try reader.number(Int.self) }
@@ -62,7 +65,7 @@ struct SearchTransport {
   /// Encodes the options that affect the later pages of a scroll.
   func appendScrollOptions(to bytes: inout [UInt8]) {
     bytes.append(optional: scroll) { $0.append(text: $1) }
-    bytes.append(flag: showsNamedScores)
+    bytes.append((showsNamedScores ? 1 : 0) | (usesGlobalStatistics ? 2 : 0))
     bytes.append(list: routings) { $0.append(text: $1) }
     bytes.append(optional: shards) { $0.append(list: $1) { $0.append(number: $1) } }
   }
@@ -97,10 +100,9 @@ struct SearchTransport {
     routings = try options.names("routing") ?? routings
     if let text = try options.text("preference") { shards = try ReadPreference(text).shards }
     usesCache = try options.flag("request_cache") ?? false
-    // Term statistics always cover the whole index.
-    if let type = try options.text("search_type"),
-      !["query_then_fetch", "dfs_query_then_fetch"].contains(type)
-    {
+    let type = try options.text("search_type")
+    if let type { usesGlobalStatistics = type == "dfs_query_then_fetch" }
+    if let type, type != "query_then_fetch", !usesGlobalStatistics {
       throw .illegalArgument(
         (type.hasSuffix("query_and_fetch") ? "Unsupported search type" : "No search type for")
           + " [\(type)]")

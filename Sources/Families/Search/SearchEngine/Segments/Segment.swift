@@ -78,14 +78,28 @@ final class Segment {
 
   var count: Int { stored.count }
 
-  /// Maps document IDs to document numbers. Built on first use.
-  private(set) lazy var numbersByID: [String: UInt32] = {
-    var numbers: [String: UInt32] = [:]
-    for (number, document) in stored.enumerated() {
-      if let document { numbers[document.id] = UInt32(number) }
+  /// The last document with each ID, and links to earlier ones with that ID. Built on first use.
+  private lazy var numbersByID: (last: [String: UInt32], earlier: [UInt32: UInt32]) = {
+    var (last, earlier) = ([String: UInt32](), [UInt32: UInt32]())
+    for case (let number, let document?) in zip(UInt32(0)..., stored) {
+      if let old = last.updateValue(number, forKey: document.id) { earlier[number] = old }
     }
-    return numbers
+    return (last, earlier)
   }()
+
+  /// The documents with an ID: its versions, and the documents of different shards.
+  func numbers(of id: String) -> [UInt32] {
+    guard let last = numbersByID.last[id] else { return [] }
+    return Array(sequence(first: last) { self.numbersByID.earlier[$0] })
+  }
+
+  private var shardColumn: ShardColumn?
+
+  func shards(_ layout: ShardLayout) -> ShardColumn {
+    let column = shardColumn ?? ShardColumn(self, layout)
+    shardColumn = column
+    return column
+  }
 
   private(set) lazy var orders =
     SegmentCache<[SegmentOrder.Key], SegmentOrder>(documentCount: count)
@@ -120,6 +134,7 @@ struct SegmentReader {
 
   private final class Cache {
     var liveRoots: [UInt32]?
+    var shardStatistics: [String: [(documentCount: Int, termCount: Int)]] = [:]
   }
 
   init(_ segment: Segment) {
@@ -135,6 +150,7 @@ struct SegmentReader {
 
   /// Replaces the named fields with columns computed by a search.
   mutating func replace(_ names: [String], with columns: [String: FieldIndex]) {
+    cache = Cache()
     var fields = segment.fields
     for name in names { fields[name] = columns[name] }
     segment = Segment(
@@ -159,6 +175,27 @@ struct SegmentReader {
     let found = (0..<UInt32(segment.count)).filter { live[$0] && segment.roots[Int($0)] == $0 }
     cache.liveRoots = found
     return found
+  }
+
+  /// For each shard, the live documents with terms in a field, and their total number of terms.
+  func statistics(of field: Field, _ layout: ShardLayout) -> [(documentCount: Int, termCount: Int)]
+  {
+    if let known = cache.shardStatistics[field.name] { return known }
+    var totals = Array(repeating: (documentCount: 0, termCount: 0), count: layout.count)
+    guard let index = segment.fields[field.name] else { return totals }
+    let shards = segment.shards(layout)
+    let hasLengths = field.type.isText && !index.lengths.isEmpty
+    let countsPostings = hasLengths ? !field.hasFrequencies : index.terms.count > 0
+    for document in index.documents where live[document] {
+      let length = hasLengths ? Int(index.lengths[Int(document)]) : 1
+      if length > 0 { totals[shards[document]].documentCount += 1 }
+      if !countsPostings { totals[shards[document]].termCount += length }
+    }
+    for document in countsPostings ? index.terms.documents : [] where live[document] {
+      totals[shards[document]].termCount += 1
+    }
+    cache.shardStatistics[field.name] = totals
+    return totals
   }
 
   /// Marks a document and its nested objects as deleted.

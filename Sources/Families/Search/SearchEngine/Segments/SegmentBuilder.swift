@@ -27,6 +27,8 @@ struct SegmentBuilder {
     /// For each value: its field, its words in the builder's run, and the positions that they span.
     fileprivate var values: [(target: FieldBuilder, words: Range<Int>, length: Int)] = []
     fileprivate var newFields: [String: FieldBuilder] = [:]
+    /// Whether the terms are together so long that one of them may be too long for Lucene.
+    fileprivate var isLarge = false
   }
 
   /// Accumulates one field's terms and values for the segment.
@@ -125,6 +127,7 @@ struct SegmentBuilder {
         if case .term(let term) = value { sizeBytes += 3 * term.count }
       }
     }
+    analyzed.isLarge = sizeBytes + run.bytes.count > SearchContext.termSizeBytesMax
     sizeBytes += 96 * (run.ends.count + analyzed.values.count) + 3 * run.bytes.count
     let isDue = buildSizeBytes > admittedSizeBytes
     _ = meter.reserve(sizeBytes + (isDue || sizeBytes > 1 << 20 ? 3 * buildSizeBytes : 0))
@@ -132,6 +135,23 @@ struct SegmentBuilder {
     if isDue, budget != nil { admittedSizeBytes = buildSizeBytes + buildSizeBytes / 4 }
     swap(&run, &words)
     return analyzed
+  }
+
+  /// The first term that is too long for Lucene in the document that was analyzed last.
+  func immenseTerm(in analyzed: Analyzed) -> (field: String, sizeBytes: Int)? {
+    guard analyzed.isLarge else { return nil }
+    for (source, result) in zip(analyzed.parts.flatMap(\.values), analyzed.values) {
+      let field = source.field
+      guard field.isIndexed || field.hasDocValues, field.type != .wildcard, field.type != .binary
+      else { continue }
+      var sizeBytes = 0
+      if case .term(let term) = source.value, result.words.isEmpty { sizeBytes = term.count }
+      for word in result.words {
+        sizeBytes = max(sizeBytes, words.ends[word].0 - (word == 0 ? 0 : words.ends[word - 1].0))
+      }
+      if sizeBytes > SearchContext.termSizeBytesMax { return (field.name, sizeBytes) }
+    }
+    return nil
   }
 
   /// Appends the words of a text, or the normalized form of a keyword.

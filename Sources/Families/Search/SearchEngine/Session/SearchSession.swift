@@ -29,7 +29,7 @@ final class SearchSession: Session {
       try TransientState(engine: engine).restore(from: text)
       return .tag("", notices: [])
     }
-    do throws(EngineError) { return try run(try request(in: statement)) } catch {
+    do throws(EngineError) { return try run(try request(in: statement), isAtPrompt: true) } catch {
       last = .failed(error)
       throw error
     }
@@ -58,15 +58,18 @@ final class SearchSession: Session {
     return request
   }
 
-  private func run(_ request: RESTRequest) throws(EngineError) -> Outcome {
+  private func run(_ request: RESTRequest, isAtPrompt: Bool = false) throws(EngineError) -> Outcome
+  {
     engine.requestSearch = nil
     let response = try engine.respond(request)
     remember(request, response, engine.requestSearch)
-    return .response(response)
+    // At the prompt, the host shows the warnings.
+    if isAtPrompt, response.status < 400 { return .response(response) }
+    return .response(response.addingWarnings(notices, engine.environment.strictness))
   }
 
   func remember(_ request: RESTRequest, _ response: Response, _ search: SearchRecord?) {
-    notices.names = response.status == 200 ? request.ineffectiveSettings : []
+    notices.names = response.status == 200 ? request.ineffectiveSettings(inCluster: false) : []
     var head = request
     head.body = []
     let kept = response.status >= 400 ? response : Response(status: response.status, body: [])

@@ -35,9 +35,15 @@ final class SearchConnection: ClusterConnection {
     model.cluster.deliver(pending, to: node, isRouter: true) { [weak self, model] in
       guard let process = model.nodes[node] else { return }
       let coordination = Coordination(request, on: process) { result in
-        if case .success(let response) = result {
-          self?.last = (node, request, response)
-          self?.notices.names = response.status == 200 ? parsed.ineffectiveSettings : []
+        var result = result
+        if let self, case .success(let response) = result {
+          self.last = (node, request, response)
+          self.notices.names =
+            response.status == 200 ? parsed.ineffectiveSettings(inCluster: true) : []
+          if pending.statement.request != nil || response.status >= 400 {
+            result = .success(
+              response.addingWarnings(self.notices, model.cluster.budget.strictness))
+          }
         }
         pending.finish(result.map { Outcome.response($0) })
       }
