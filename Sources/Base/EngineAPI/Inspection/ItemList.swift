@@ -33,13 +33,29 @@ public struct ItemID: Hashable, Sendable {
 /// 4. A backward scan visits the rows of a forward scan in reverse.
 public struct ItemList {
   /// One item.
-  public struct Row: Equatable, Sendable {
+  public struct Row: Equatable {
     public var key: String
     public var content: FigureTable.Row
+    /// Nil if the cells show everything.
+    public var whole: WholeValue?
+    public var summary: CellSummary?
 
-    public init(_ key: String, _ content: FigureTable.Row) {
+    public init(_ key: String, _ content: FigureTable.Row, whole: WholeValue? = nil) {
       self.key = key
       self.content = content
+      self.whole = whole
+    }
+
+    /// The cells, with the summary instead of its cell.
+    public var summarized: FigureTable.Row {
+      guard let summary, summary.column < content.texts.count else { return content }
+      var row: FigureTable.Row = content
+      row.texts[summary.column] = summary.text
+      return row
+    }
+
+    public static func == (a: Row, b: Row) -> Bool {
+      a.key == b.key && a.content == b.content && a.summary == b.summary
     }
   }
 

@@ -23,8 +23,12 @@ public final class ItemRecorder {
 
   private static let writeCountMax = 100_000
   private static let readCountMax = 1000
+  private static let comparedCountMax = 64
+  /// The size up to which an engine reports the old fields of an item.
+  public static let comparedSizeBytesMax: Int = 64 << 10
 
   private var writes: [ItemID: Write] = [:]
+  private var oldFields: [ItemID: [ItemField]] = [:]
   private var reads: Set<ItemID> = []
   /// The keys of each collection, in the order of their first report.
   private var writtenKeys: [String: [String]] = [:]
@@ -69,6 +73,18 @@ public final class ItemRecorder {
     if after == nil, before != nil { writes[id]?.removedCells = removedCells() }
   }
 
+  /// False once the old fields of further items are ignored.
+  public var acceptsOldFields: Bool { isStale || writes.count <= Self.comparedCountMax }
+
+  /// Keeps an item's fields from before the write just reported, so that a view can show which of
+  /// them changed.
+  public func noteOldFields(of id: ItemID, _ fields: @autoclosure () -> [ItemField]) {
+    if acceptsOldFields, oldFields[id] == nil { oldFields[id] = fields() }
+  }
+
+  /// An item's fields before its first write; nil if they were not kept.
+  public func oldFields(of id: ItemID) -> [ItemField]? { oldFields[id] }
+
   /// Reports writes that are too many to list, once ``acceptsWrites`` is false.
   public func noteUnrecordedWrites() { isIncomplete = true }
 
@@ -84,7 +100,7 @@ public final class ItemRecorder {
 
   /// Clears the marks, before the next statement.
   public func removeAll() {
-    isStale = false
+    (isStale, oldFields) = (false, [:])
     (writes, reads, writtenKeys, readKeys, isIncomplete) = ([:], [], [:], [:], false)
   }
 

@@ -91,7 +91,11 @@ private struct LogItems {
     let cells = [WriteAheadLog.text(ofLSN: frame.lsn)] + (try cells(of: frame))
     let record = (cells + ["\(frame.sizeBytes)"], frame.lsn < log.durableLSN)
     let file = LogFormat.fileName(prefix: log.prefix, base: frame.segmentBase)
-    return ItemList.Row("\(frame.lsn)", Figure.logRow(record, in: file))
+    let whole = WholeValue(column: cells.count - 1) {
+      let payload: [UInt8] = (try? browser.payload(of: frame)) ?? []
+      return [ItemField("", String(decoding: payload.map { max($0, 0x20) }, as: UTF8.self))]
+    }
+    return ItemList.Row("\(frame.lsn)", Figure.logRow(record, in: file), whole: whole)
   }
 
   private func cells(of frame: LogFrame) throws(StorageError) -> [String] {

@@ -67,7 +67,7 @@ struct RequestReport {
         let found = start.flatMap { id in entries.firstIndex { $0.id == id } }
         var index = found ?? (isBackward ? entries.count - 1 : 0)
         while entries.indices.contains(index),
-          visit(ItemList.Row(entries[index].id, row(entries[index]).tableRow))
+          visit(row(entries[index]).listRow)
         {
           index += isBackward ? -1 : 1
         }

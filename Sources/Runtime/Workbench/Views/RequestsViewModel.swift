@@ -51,7 +51,7 @@ struct RequestsViewModel: ViewModel {
   func figure() -> Figure {
     var panel = summary(columns: nil)
     guard !requests.isEmpty else { return .panel(panel) }
-    var rows = requests.map(\.tableRow)
+    var rows = requests.map(\.listRow.summarized)
     if let index = requests.firstIndex(where: \.isBackground) {
       rows.insert(.divider("handshakes, heartbeats and empty polls"), at: index)
     }
@@ -130,7 +130,13 @@ extension RequestsViewModel.Row {
     }
   }
 
-  var tableRow: FigureTable.Row {
+  var listRow: ItemList.Row {
+    var row = ItemList.Row(id, tableRow)
+    row.summary = CellSummary(column: 4, FigureText(StatementGist.text(of: statement)))
+    return row
+  }
+
+  private var tableRow: FigureTable.Row {
     func role(_ role: Figure.Role) -> Figure.Role { isBackground ? .dim : role }
     // A driver reports its version and platform after its name.
     let name = program.prefix { !" /(".contains($0) }

@@ -111,6 +111,10 @@ extension Collection {
     recorder.noteWrite(
       ItemID(itemCollection, "\(record)"), before: Self.fingerprint(old),
       after: Self.fingerprint(new), removedCells: old.map { Self.row(record, $0).cells } ?? [])
+    guard new != nil, let view = old.map({ BSONView(.document, $0) }),
+      view.sizeBytes <= ItemRecorder.comparedSizeBytesMax
+    else { return }
+    recorder.noteOldFields(of: ItemID(itemCollection, "\(record)"), ShellText.fields(view))
   }
 
   private func report(

@@ -50,7 +50,10 @@ extension DocumentEngine: BrowsableEngine {
               view.field("ns")?.string ?? "", view.field("o").map { ShellText.line($0) } ?? "",
             ]
           }
-          return visit(ItemList.Row("\(time.word)", .init(cells)))
+          let whole = WholeValue(column: 3) {
+            operation.withView { view in view.field("o").map { ShellText.fields($0) } ?? [] }
+          }
+          return visit(ItemList.Row("\(time.word)", .init(cells), whole: whole))
         }
       },
       open: { [self] key in
@@ -98,6 +101,10 @@ extension Collection {
     return FigureTable.Row(styled: [FigureText("\(record)", .dim), FigureText(text)])
   }
 
+  private static func whole(_ document: UnsafeRawPointer) -> WholeValue {
+    WholeValue(column: 1) { ShellText.fields(BSONView(.document, document)) }
+  }
+
   /// An empty collection has a list too, so that its view can show the documents just removed.
   fileprivate var documentList: ItemList? {
     let body: [Figure] = records.count == 0 ? [.text("The collection is empty.")] : []
@@ -109,7 +116,7 @@ extension Collection {
         var next = start.flatMap { Int($0) } ?? (isBackward ? .max : 0)
         while let (record, document) =
           isBackward ? records.previous(from: next) : records.next(from: next),
-          visit(ItemList.Row("\(record)", Self.row(record, document)))
+          visit(ItemList.Row("\(record)", Self.row(record, document), whole: Self.whole(document)))
         {
           next = record + (isBackward ? -1 : 1)
         }

@@ -21,6 +21,22 @@ enum ShellText {
     }
   }
 
+  /// The whole values of a document, with nested fields under dotted names.
+  static func fields(_ view: BSONView, path: String = "") -> [ItemField] {
+    var fields: [ItemField] = []
+    if view.type == .document {
+      var elements = view.elements
+      while let element = elements.next() {
+        let name = String(decoding: element.nameBytes, as: UTF8.self)
+        fields += self.fields(element.view, path: path.isEmpty ? name : "\(path).\(name)")
+      }
+    }
+    guard fields.isEmpty else { return fields }
+    var text: String = ""
+    append(view, to: &text, sizeBytesMax: 1 << 30)
+    return [ItemField(path, text)]
+  }
+
   /// A whole document, indented. A long string continues on the next lines.
   static func lines(_ view: BSONView) -> [String] {
     var lines: [String] = []

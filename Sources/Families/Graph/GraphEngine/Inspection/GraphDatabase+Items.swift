@@ -77,7 +77,9 @@ extension GraphDatabase: BrowsableEngine {
   }
 
   private func row(of item: GraphItem) -> ItemList.Row? {
-    store.state(of: item).map { ItemList.Row(item.id.key, store.row(of: item, $0)) }
+    guard let state = store.state(of: item) else { return nil }
+    let whole = WholeValue(column: 1) { [store] in store.fields(of: state) }
+    return ItemList.Row(item.id.key, store.row(of: item, state), whole: whole)
   }
 
   /// A panel with the conclusion and the keys of a node's neighborhood.

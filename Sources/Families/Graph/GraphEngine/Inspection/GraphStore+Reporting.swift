@@ -44,7 +44,15 @@ extension GraphStore {
       recorder.noteWrite(
         item.id, before: old?.fingerprint, after: state(of: item)?.fingerprint,
         removedCells: old.map { row(of: item, $0).cells } ?? [])
+      if let old { recorder.noteOldFields(of: item.id, fields(of: old)) }
     }
+  }
+
+  /// The labels and the whole properties.
+  func fields(of state: GraphItemState) -> [ItemField] {
+    let labels: [ItemField] = state.names.map { ItemField("", ":" + $0) }
+    return labels
+      + state.properties.map { ItemField(keys.names[Int($0.key)], ValueText.text(of: $0.value)) }
   }
 
   /// Reports the nodes and relationships in a value that a MATCH has bound.

@@ -24,6 +24,8 @@ final class KeyMarker {
     var expiry: (fingerprint: UInt64, cells: [String])?
     /// Nil unless a view has opened the value.
     var members: [ValueContents.Member]?
+    /// Nil for a large value, or after many writes.
+    var fields: [ItemField]?
   }
 
   let recorder: ItemRecorder
@@ -190,6 +192,9 @@ final class KeyMarker {
     var state = State(
       fingerprint: StableHash.hash(content, seed: expiryHash), isHashed: isHashed,
       cells: isBrief ? brief + ["", "", "", "", ""] : rows.keyspaceRow(entry).content.cells)
+    if !isBrief, recorder.acceptsOldFields, entry.usageBytes <= ItemRecorder.comparedSizeBytesMax {
+      state.fields = rows.contents(of: entry).fields
+    }
     if let time = entry.nextExpiry {
       let fields = StableHash.hash(UInt64(entry.expiringFields?.count ?? 0), seed: expiryHash)
       state.expiry = (
@@ -253,6 +258,8 @@ final class KeyMarker {
     recorder.noteWrite(
       ItemID(KeyList.keyspace.collection(key.databaseIndex), name), before: before?.fingerprint,
       after: after?.fingerprint, removedCells: before?.cells ?? [])
+    guard let fields = before?.fields else { return }
+    recorder.noteOldFields(of: ItemID(KeyList.keyspace.collection(key.databaseIndex), name), fields)
   }
 
   private func note(

@@ -72,7 +72,8 @@ struct KeyRows {
       FigureText(entry.encodingName, .dim), "\(database.table.homeSlot(of: entry))",
       "\(entry.usageBytes)",
     ]
-    return ItemList.Row(key, .init(styled: texts, item: key))
+    let whole = WholeValue(column: 3) { contents(of: entry).fields }
+    return ItemList.Row(key, .init(styled: texts, item: key), whole: whole)
   }
 
   // MARK: - kv.expiry
@@ -168,7 +169,8 @@ struct KeyRows {
       headings: contents.headings, count: contents.rowCount,
       scan: { start, isBackward, visit in
         contents.scan(from: start, isBackward: isBackward) {
-          visit(ItemList.Row($0.key, .init($0.cells, item: $0.key)))
+          visit(
+            ItemList.Row($0.key, .init($0.cells, item: $0.key), whole: contents.wholeValue(of: $0)))
         }
       })
   }

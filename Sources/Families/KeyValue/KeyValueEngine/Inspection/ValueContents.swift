@@ -26,6 +26,8 @@ struct ValueContents {
   let entry: Entry
   let keyspace: Keyspace
   let now: Int64
+  /// Whether cells hold whole values, without quotes or escapes.
+  var isWhole: Bool = false
 
   private var table: EntryTable { TableValue(payload: entry.payload).table.pointee }
 
@@ -68,6 +70,43 @@ struct ValueContents {
     }
     if count == 0 { return "(\(sizeText))" }
     return KeyspaceViewModel.label(text) + (count < rowCount ? ", … (\(sizeText))" : "")
+  }
+
+  /// The whole value.
+  var fields: [ItemField] {
+    guard entry.isString else { return members(from: nil, countMax: .max) }
+    return [ItemField("", entry.withString { String(decoding: $0, as: UTF8.self) })]
+  }
+
+  /// The whole text of a row; nil if its cells neither cut nor escape anything.
+  func wholeValue(of member: Member) -> WholeValue? {
+    guard !entry.isString,
+      let column = member.cells.lastIndex(where: { $0.contains("…") || $0.contains("\\") })
+    else { return nil }
+    return WholeValue(column: column) { members(from: member.key, countMax: 1) }
+  }
+
+  private func members(from start: String?, countMax: Int) -> [ItemField] {
+    var (whole, fields): (ValueContents, [ItemField]) = (self, [])
+    whole.isWhole = true
+    // An index or a rank does not identify a member.
+    let first: Int = entry.kind == .quickList || entry.isSortedSet ? 1 : 0
+    whole.scan(from: start, isBackward: false) { member in
+      let cells: [String] = member.cells
+      fields.append(
+        cells.count > first + 1
+          ? ItemField(cells[first], cells[first + 1]) : ItemField("", cells[first]))
+      return fields.count < countMax
+    }
+    return fields
+  }
+
+  private func label(_ word: Word) -> String {
+    isWhole ? String(decoding: word, as: UTF8.self) : QuotedBytes.label(word)
+  }
+
+  private func quoted(_ word: Word) -> String {
+    isWhole ? String(decoding: word, as: UTF8.self) : QuotedBytes.quotedLabel(word)
   }
 
   /// Visits rows as `ItemList.Scan` specifies.
@@ -115,7 +154,7 @@ struct ValueContents {
     var index = start.map { min(max($0, 0), list.count - 1) } ?? (isBackward ? list.count - 1 : 0)
     var next = list.position(ofIndex: index)
     while let position = next {
-      let text = QuotedBytes.quotedLabel(list.element(at: position))
+      let text = quoted(list.element(at: position))
       guard visit(Member(key: "\(index)", cells: ["\(index)", text], summary: text)) else { return }
       next = list.position(from: position, isBackward ? .backwards : .forwards)
       index += isBackward ? -1 : 1
@@ -130,12 +169,12 @@ struct ValueContents {
   }
 
   private func setRow(_ member: Word) -> Member {
-    let text = QuotedBytes.quotedLabel(member)
+    let text = quoted(member)
     return Member(key: QuotedBytes.plain(member.copied), cells: [text], summary: text)
   }
 
   private func hashRow(_ field: Word, _ value: Word, expiry: Int64?) -> Member {
-    let (name, text) = (QuotedBytes.label(field), QuotedBytes.quotedLabel(value))
+    let (name, text) = (label(field), quoted(value))
     let ttl = entry.kind == .expiringHash ? [KeyRows.ttl(expiry, now: now).plain] : []
     let seed = UInt64(bitPattern: expiry ?? -1) &+ UInt64(value.count) << 44
     return Member(
@@ -145,7 +184,7 @@ struct ValueContents {
 
   private func sortedSetRow(_ set: SortedSet, rank: Int) -> Member {
     let (member, score) = set.member(atRank: rank)
-    let (text, scoreText) = (withWord(member, QuotedBytes.quotedLabel), NumberText.text(score))
+    let (text, scoreText) = (withWord(member, quoted), NumberText.text(score))
     return Member(
       key: QuotedBytes.plain(member), cells: ["\(rank)", text, scoreText],
       summary: "\(text) \(scoreText)", fingerprint: score.bitPattern)
@@ -154,12 +193,14 @@ struct ValueContents {
   private func streamRow(_ element: StreamNode.Element) -> Member {
     var text = ""
     element.forEachPair { field, value in
-      guard text.utf8.count <= 200 else { return }
-      text += (text.isEmpty ? "" : " ") + QuotedBytes.label(field)
-      text += " " + QuotedBytes.quotedLabel(value)
+      guard isWhole || text.utf8.count <= 200 else { return }
+      text += (text.isEmpty ? "" : " ") + label(field)
+      text += " " + quoted(value)
     }
     let id = String(decoding: element.id.bytes, as: UTF8.self)
-    return Member(key: id, cells: [id, KeyspaceViewModel.label(text)], summary: "\(id) \(text)")
+    return Member(
+      key: id, cells: [id, isWhole ? text : KeyspaceViewModel.label(text)], summary: "\(id) \(text)"
+    )
   }
 }
 

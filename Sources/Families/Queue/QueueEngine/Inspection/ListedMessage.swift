@@ -24,14 +24,17 @@ struct ListedMessage {
 
   func row(in queue: Queue) -> ItemList.Row {
     let key = "\(entry.sequence)"
-    if queue.kind == .stream { return .init(key, FigureTable.Row([key, entry.message.excerpt])) }
+    let whole = WholeValue(column: queue.kind == .stream ? 1 : 2, bytes: entry.message.body)
+    if queue.kind == .stream {
+      return .init(key, FigureTable.Row([key, entry.message.excerpt]), whole: whole)
+    }
     var row = QueueViewModel.row(
       of: .init(entry, of: queue, tag: holder?.tag), heldBy: holder?.channel.clientSession)
     if let channel = holder?.channel, !isRemote { row.item = channel.clientSession }
     if queue.levels.count > 1 {
       row.texts.insert(FigureText("\(queue.level(of: entry.message))"), at: 3)
     }
-    return ItemList.Row(key, row)
+    return ItemList.Row(key, row, whole: whole)
   }
 
   /// Lists the message's body, state and properties. A long field continues in further rows.

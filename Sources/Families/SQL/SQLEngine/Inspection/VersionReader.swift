@@ -74,7 +74,7 @@ struct VersionReader {
 
   /// Returns the newest versions of the same row, oldest first. Uses the primary key index if there
   /// is one, and otherwise follows the update links among `candidates`.
-  private func chain(of index: Int, among candidates: [Int]) -> [Int] {
+  func chain(of index: Int, among candidates: [Int]) -> [Int] {
     var found = [index]
     if let definition = relation.primaryKeyIndex.flatMap(engine.database.catalog.index),
       let tree = engine.database.indexes[definition.storage]

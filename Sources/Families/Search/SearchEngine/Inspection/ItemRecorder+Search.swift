@@ -84,6 +84,8 @@ extension ItemRecorder {
       ItemID(index.documentCollection, id), before: old.map(fingerprint),
       after: new.map(fingerprint),
       removedCells: old.map { DocumentsViewModel.Row($0, index.mapping).content.cells } ?? [])
+    guard new != nil, let old, old.source.count <= Self.comparedSizeBytesMax else { return }
+    noteOldFields(of: ItemID(index.documentCollection, id), index.itemFields(of: old))
   }
 
   @inline(never)

@@ -22,9 +22,19 @@ extension SearchIndex {
       collection: documentCollection, headings: DocumentsViewModel.headings, count: documents.count,
       scan: { [self] start, isBackward, visit in
         scanDocuments(from: start, isBackward: isBackward) {
-          visit(ItemList.Row($0.id, DocumentsViewModel.Row($0, mapping).content))
+          visit(
+            ItemList.Row(
+              $0.id, DocumentsViewModel.Row($0, mapping).content, whole: whole($0, column: 1)))
         }
       }, open: { [self] in fieldList(of: documents[$0]) })
+  }
+
+  func itemFields(of document: StoredDocument?) -> [ItemField] {
+    document.flatMap(mapping.visibleSource).map { ItemField.fields(of: $0) } ?? []
+  }
+
+  private func whole(_ document: StoredDocument?, column: Int) -> WholeValue {
+    WholeValue(column: column) { [self] in itemFields(of: document) }
   }
 
   private func fieldList(of document: StoredDocument?) -> ItemList? {
@@ -55,7 +65,10 @@ extension SearchIndex {
       scan: { start, isBackward, visit in
         let first = start.flatMap { Int($0) }.map { (part: 0, offset: $0) }
         ChainedRanges([members.indices]).scan(from: first, isBackward: isBackward) { _, offset in
-          visit(.init("\(offset)", .init([members[offset].name, members[offset].value.excerpt])))
+          let member: JSON.Member = members[offset]
+          let whole = WholeValue(column: 1) { ItemField.fields(of: member.value) }
+          return visit(
+            .init("\(offset)", .init([member.name, member.value.excerpt]), whole: whole))
         }
       },
       open: { key in
@@ -135,7 +148,9 @@ extension SearchIndex {
       let key = "\(reader.segment.name):\(terms.documents[posting])"
       let quote = id.plain.contains("'") ? "\"" : "'"
       let texts = [id, "\(terms.frequency(of: posting))", .init(text), source, .init(key)]
-      return .init(key, .init(styled: texts, item: quote + id.plain + quote))
+      return .init(
+        key, .init(styled: texts, item: quote + id.plain + quote),
+        whole: whole(reader.segment.root(of: terms.documents[posting]), column: 3))
     }
     let headings: [FigureTable.Heading] = [
       Self.idHeading, .init("tf", alignsRight: true, meaning: "how often the term occurs there"),
@@ -188,7 +203,10 @@ extension SearchIndex {
         let first = start.flatMap { Int($0) }.map { (part: 0, offset: $0) }
         ChainedRanges([0..<segment.count]).scan(from: first, isBackward: isBackward) { _, offset in
           let (id, source) = cells(of: UInt32(offset), in: reader)
-          return visit(.init("\(offset)", .init(styled: ["\(offset)", id, source])))
+          return visit(
+            .init(
+              "\(offset)", .init(styled: ["\(offset)", id, source]),
+              whole: whole(segment.root(of: UInt32(offset)), column: 2)))
         }
       },
       open: { [self] key in
@@ -230,7 +248,10 @@ extension SearchIndex {
           guard let document = document($0, $1) else { return true }
           let (index, change) = parts[$0]
           let cells = [index.name, change, document.id, document.excerpt(index.mapping)]
-          return visit(.init("\(index.name)/\(change)/\($1)", .init(cells, item: index.name)))
+          return visit(
+            .init(
+              "\(index.name)/\(change)/\($1)", .init(cells, item: index.name),
+              whole: index.whole(document, column: 3)))
         }
       },
       open: { key in position(of: key).flatMap { parts[$0].index.fieldList(of: document($0, $1)) } }

@@ -13,8 +13,8 @@ struct ListedRecord {
 
   init(_ record: RecordCursor.View, _ header: BatchHeader, partition: Int) {
     (self.partition, offset) = (partition, record.offset)
-    key = record.key.map { Array($0.prefix(Self.cellSizeBytesMax + 1)) }
-    value = record.value.map { Array($0.prefix(Self.cellSizeBytesMax + 1)) }
+    key = record.key.map { Array($0) }
+    value = record.value.map { Array($0) }
     marker = header.isControl ? TransactionMarker(record) : nil
   }
 
@@ -26,7 +26,10 @@ struct ListedRecord {
       ?? [Self.cell(key), Self.cell(value)]
     return ItemList.Row(
       RecordKey.text(partition: partition, offset: offset),
-      FigureTable.Row(styled: [FigureText("\(partition)"), FigureText("\(offset)")] + contents))
+      FigureTable.Row(styled: [FigureText("\(partition)"), FigureText("\(offset)")] + contents),
+      whole: WholeValue(column: 3) {
+        [value, key].compactMap { $0 }.map { ItemField("", String(decoding: $0, as: UTF8.self)) }
+      })
   }
 
   private static func cell(_ bytes: [UInt8]?) -> FigureText {

@@ -145,7 +145,9 @@ extension PartitionViewModel {
     if milliseconds == nextExpiryMilliseconds { nextExpiryCount += 1 }
   }
 
-  static func text(_ location: CellLocation, _ stored: [UInt8], _ table: TableSchema) -> String {
+  static func text(
+    _ location: CellLocation, _ stored: [UInt8], _ table: TableSchema, lengthMax: Int = 120
+  ) -> String {
     guard let slot = table.slot(ofID: location.columnID) else { return "" }
     let value = Cell(stored: stored, at: .min, in: table)?.value ?? []
     let text =
@@ -157,6 +159,6 @@ extension PartitionViewModel {
           ? type.fields[CellPath.fieldIndex(of: location.path)].type.literal(value) : ""
       case let type: type.literal(value)
       }
-    return text.count > 120 ? text.prefix(119) + "…" : text
+    return text.count > lengthMax ? text.prefix(lengthMax - 1) + "…" : text
   }
 }

@@ -72,7 +72,23 @@ struct TableItems {
       FigureText(rowText(of: entry.key)), FigureText(column),
       FigureText(value, isDeletion ? .bad : .plain), FigureText("\(timestamp)", .dim),
     ]
-    return ItemList.Row(Self.key(of: entry), .init(styled: texts, explanation: explanation))
+    return ItemList.Row(
+      Self.key(of: entry), .init(styled: texts, explanation: explanation),
+      whole: WholeValue(column: 2) { fields(of: entry, isDeletion: isDeletion) })
+  }
+
+  /// An entry's whole partition key and value.
+  private func fields(of entry: MemtableEntryState, isDeletion: Bool) -> [ItemField] {
+    var texts: [String] = zip(partition(of: entry.key)?.values ?? [], table.partitionColumns).map {
+      $1.type.literal($0)
+    }
+    if !isDeletion, case .value(let cell) = entry.content,
+      let location = CellLocation(entry.key, table),
+      location.columnID != StorageKey.markerID
+    {
+      texts.append(PartitionViewModel.text(location, cell, table, lengthMax: .max))
+    }
+    return texts.map { ItemField("", $0) }
   }
 
   private func partition(of key: [UInt8]) -> PartitionKey? {

@@ -39,13 +39,16 @@ struct VersionList {
       scan: keyOrderScan(count: count) ?? heapOrderScan(0..<heap.versionCount), open: open)
   }
 
-  private func row(_ index: Int) -> FigureTable.Row {
+  private func row(_ index: Int) -> ItemList.Row {
     let viewers = shown.map { viewer, session in
       var viewer = viewer
       viewer.sees = reader.sees(session, heap.version(index)) ? [index + 1] : []
       return viewer
     }
-    return VersionsViewModel.row(reader.listed(index), viewers, hasRemovable: true)
+    return ItemList.Row(
+      Heap.key(ofVersion: index),
+      VersionsViewModel.row(reader.listed(index), viewers, hasRemovable: true),
+      whole: reader.wholeValue(index, column: 3))
   }
 
   private func heapOrderScan(_ indexes: Range<Int>) -> ItemList.Scan {
@@ -59,7 +62,7 @@ struct VersionList {
         if page.removedCount == page.count {
           index += isBackward ? -slot : page.count - 1 - slot
         } else if !page.versions[slot].isRemoved {
-          guard visit(ItemList.Row(Heap.key(ofVersion: index), row(index))) else { return }
+          guard visit(row(index)) else { return }
         }
         index += step
       }
@@ -92,7 +95,7 @@ struct VersionList {
           : tree.collect(from: from, to: highest, limit: .max, into: &found)
         tree.lastAccess = access
         for index in found {
-          guard visit(ItemList.Row(Heap.key(ofVersion: index), row(index))) else { return }
+          guard visit(row(index)) else { return }
         }
       }
     }

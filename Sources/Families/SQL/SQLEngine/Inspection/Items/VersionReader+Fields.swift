@@ -16,6 +16,31 @@ extension VersionReader {
     return version
   }
 
+  func wholeValue(_ index: Int, column: Int) -> WholeValue {
+    var whole = WholeValue(column: column) { values(index) }
+    whole.searchesNames = false
+    whole.otherVersion = { otherVersion(index).map(values) }
+    return whole
+  }
+
+  private func values(_ index: Int) -> [ItemField] {
+    relation.liveColumns.map { attribute, column in
+      ItemField(column.name, text.fullText(heap.value(index, attribute), attribute: attribute))
+    }
+  }
+
+  /// The version that replaced this one, or else the one that it replaced.
+  private func otherVersion(_ index: Int) -> Int? {
+    let next: Int = heap.version(index).next
+    if next != index, exists(next) { return next }
+    let changed: [Int] =
+      engine.itemRecorder?.keys(in: heap.collection, marked: [.added, .changed], countMax: 128)
+      .compactMap(heap.index(ofKey:)) ?? []
+    return (changed + chain(of: index, among: [])).first {
+      $0 != index && exists($0) && heap.version($0).next == index
+    }
+  }
+
   /// A version's header and columns; nil if it has been removed. A long value can be opened.
   func fields(_ index: Int) -> ItemList? {
     guard exists(index) else { return nil }
@@ -36,7 +61,11 @@ extension VersionReader {
       Figure.Panel(
         title: "mvcc", subject: subject, body: .stack([]), claim: Claim(words, .observation),
         participants: sessions), headings: [.init("field"), .init("value")],
-      rows: header + columns.map { ItemList.Row($0.key, .init([$0.name, Self.bounded($0.value)])) }
+      rows: header
+        + columns.map { key, name, value in
+          let whole = WholeValue(column: 1) { [ItemField("", value)] }
+          return ItemList.Row(key, .init([name, Self.bounded(value)]), whole: whole)
+        }
     ) { key in
       guard let column = columns.first(where: { $0.key == key }),
         Self.bounded(column.value) != column.value
