@@ -30,8 +30,9 @@ import Testing
     _ browser: inout ItemBrowser, _ list: ItemList, _ request: ItemBrowser.Request,
     _ recorder: ItemRecorder? = nil
   ) throws -> String {
+    while browser.isSearching { try browser.search(in: list) }
     let window = try browser.window(
-      of: list, request, marks: recorder, pageCount: 10, visibleCount: 6, searchesAll: true)
+      of: list, request, marks: recorder, pageCount: 10, visibleCount: 6)
     return window.visiblePart(rowCount: 4).rows.prefix(4).map { row in
       (row.content.mark.map { "\($0.rawValue)" } ?? "") + row.content.cells[0]
     }.joined(separator: " ")
@@ -75,6 +76,14 @@ import Testing
     #expect(try browser.open("3", in: list))
     #expect(try rows(&browser, list, .start) == "n0 n1 n2")
     #expect(browser.close() == "3" && browser.filter == "N777" && browser.close() == nil)
+  }
+
+  @Test func `a filter that matches nothing examines one slice for each window`() throws {
+    var browser = ItemBrowser()
+    browser.filter = "absent"
+    let list = numbers.list(below: 1_000_000)
+    _ = try browser.window(of: list, .same, marks: nil, pageCount: 10, visibleCount: 6)
+    #expect(browser.isSearching && numbers.visitCount < 500)
   }
 
   @Test func `a log shows its end, and marks the records of the last statement`() throws {

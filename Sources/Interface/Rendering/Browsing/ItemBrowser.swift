@@ -2,7 +2,7 @@ import EngineAPI
 
 /// A reader's position in the items of a view: the items that are open, and the filter and the
 /// top row of each list. It reads one ``ItemWindow`` at a time, so its cost does not depend on the
-/// size of a list, except while a filter searches.
+/// size of a list. A filter searches in slices (``search(in:)``).
 public struct ItemBrowser {
   /// The rows to read.
   public enum Request: Equatable {
@@ -21,10 +21,9 @@ public struct ItemBrowser {
     var collection: String?
     var topKey: String?
     var filter = ""
+    var search: ItemSearch?
   }
 
-  /// The rows that a filter examines in each direction, unless the user asked it to search.
-  private static let examinedCountMax = 5000
   /// The number of written rows up to which they are shown unabridged.
   private static let expandedCountMax = 2
 
@@ -46,7 +45,25 @@ public struct ItemBrowser {
   /// Only rows that contain this text are listed.
   public var filter: String {
     get { level.filter }
-    set { (level.filter, level.topKey, isAtLogEnd) = (newValue, nil, true) }
+    set {
+      (level.filter, level.topKey, isAtLogEnd) = (newValue, nil, true)
+      level.search = newValue.isEmpty ? nil : ItemSearch(newValue)
+    }
+  }
+
+  /// Whether the filter has rows left to examine.
+  public var isSearching: Bool { level.search?.isRunning == true }
+
+  /// Applies the filter to the next slice of rows.
+  public mutating func search(in root: ItemList) throws(EngineError) {
+    guard isSearching else { return }
+    let list: ItemList = try list(in: root)
+    try level.search?.advance(in: list)
+  }
+
+  /// Makes the filters search again, because the items may have changed.
+  public func noteChange() {
+    for level in levels { level.search?.noteChange() }
   }
 
   /// Notes that the user has scrolled to a row.
@@ -56,7 +73,10 @@ public struct ItemBrowser {
   }
 
   /// Makes the log's present end the baseline for marks, before a statement's changes are read.
-  public mutating func beginStep() { oldLogEnd = logEnd }
+  public mutating func beginStep() {
+    oldLogEnd = logEnd
+    noteChange()
+  }
 
   /// Stops marking a log's records, because its engine has been replaced.
   public mutating func forgetLogEnd() { (logEnd, oldLogEnd, isAtLogEnd) = (nil, nil, true) }
@@ -77,7 +97,11 @@ public struct ItemBrowser {
   private mutating func list(in root: ItemList) throws(EngineError) -> ItemList {
     if levels[0].collection != root.collection {
       let isFirst = levels[0].collection == nil
-      if !isFirst { levels = [Level(filter: levels[0].filter)] }
+      if !isFirst {
+        let text: String = levels[0].filter
+        levels = [Level()]
+        filter = text
+      }
       levels[0].collection = root.collection
     }
     var list = root
@@ -95,14 +119,13 @@ public struct ItemBrowser {
   /// - Parameters:
   ///   - pageCount: the most rows that can be visible at once.
   ///   - visibleCount: the rows that are visible now.
-  ///   - searchesAll: whether a filter may examine the whole list.
   public mutating func window(
     of root: ItemList, _ request: Request, marks recorder: ItemRecorder?, pageCount: Int,
-    visibleCount: Int, searchesAll: Bool = false
+    visibleCount: Int
   ) throws(EngineError) -> ItemWindow {
     let list = try list(in: root)
-    let reader = Reader(
-      list: list, filter: filter, examinedCountMax: searchesAll ? .max : Self.examinedCountMax)
+    try level.search?.advance(in: list)
+    let reader = Reader(list: level.search?.narrowing(list) ?? list)
     if root.isLog { try noteEnd(of: root) }
     let isLog = list.isLog && !isNested
     if isLog, request == .end || request == .touched && logEnd != oldLogEnd { isAtLogEnd = true }
@@ -122,6 +145,7 @@ public struct ItemBrowser {
     let count = isNested || list.headings.isEmpty ? nil : list.count
     window.note = [
       filter.isEmpty ? count.map { counted($0, "item") } : "filter: \(filter)",
+      level.search?.note,
       recorder?.isIncomplete == true ? "too many changes to mark all" : nil,
     ].compactMap { $0 }.joined(separator: " · ")
     return window
@@ -147,12 +171,12 @@ public struct ItemBrowser {
     let removed = recorder.keys(in: collection, marked: [.removed], countMax: pageCount).map {
       let cells = recorder.removedCells(of: ItemID(collection, $0))
       return ItemList.Row($0, .init(cells.isEmpty ? [$0] : cells, role: .dim))
-    }.filter { $0.matches(filter) }
+    }.filter { $0.content.matches(filter) }
     if keys.isEmpty, removed.isEmpty {
       keys = recorder.keys(in: collection, marked: [.read], countMax: pageCount)
     }
     var touched: [ItemList.Row] = []
-    for key in keys { touched += try reader.row(key).map { [$0] } ?? [] }
+    for key in keys { touched += try reader.list.row(key).map { [$0] } ?? [] }
     guard !touched.isEmpty || !removed.isEmpty else { return }
     let wanted = Set((touched + removed).map(\.key))
     if removed.isEmpty, let first = touched.first {
@@ -194,38 +218,32 @@ public struct ItemBrowser {
     for index in window.rows.indices {
       window.rows[index].content.mark = marks[index]
       window.rows[index].content.lineCountMax = expands && isWritten[index] ? 3 : 1
+      if isWritten[index], !isLog {
+        let id = ItemID(list.collection, window.rows[index].key)
+        window.rows[index].showChanges(
+          from: marks[index] == .changed ? recorder?.oldFields(of: id) : nil)
+      }
+      // A window outlives its list.
+      window.rows[index].whole = nil
     }
   }
 }
 
-/// Reads the rows of a list that match a filter.
+/// Reads the rows of a window.
 private struct Reader {
   let list: ItemList
-  let filter: String
-  let examinedCountMax: Int
 
   /// - Returns: the rows in the order of the scan, and whether more may follow.
   private func rows(from key: String?, isBackward: Bool, count: Int) throws(EngineError)
     -> (rows: [ItemList.Row], hasMore: Bool)
   {
-    var (rows, hasMore, examinedCount) = ([ItemList.Row](), false, 0)
+    var (rows, hasMore) = ([ItemList.Row](), false)
     try list.scan(key, isBackward) { row in
-      examinedCount += 1
-      let matches = row.matches(filter)
-      hasMore = matches ? rows.count == count : examinedCount > examinedCountMax
-      if matches, !hasMore { rows.append(row) }
+      hasMore = rows.count == count
+      if !hasMore { rows.append(row) }
       return !hasMore
     }
     return (rows, hasMore)
-  }
-
-  func row(_ key: String) throws(EngineError) -> ItemList.Row? {
-    var found: ItemList.Row?
-    try list.scan(key, false) { row in
-      if row.key == key, row.matches(filter) { found = row }
-      return false
-    }
-    return found
   }
 
   func read(around key: String?, before: Int, after: Int, into window: inout ItemWindow)

@@ -1,7 +1,7 @@
 import EngineAPI
 
 /// Some consecutive rows of an `ItemList`, copied out of the engine, with their marks.
-public struct ItemWindow: Equatable, Sendable {
+public struct ItemWindow: Equatable {
   /// The part of the window that should be visible.
   public enum Anchor: Equatable, Sendable {
     /// The row with this index at the top, or the rows before it if the window ends early.
@@ -22,7 +22,7 @@ public struct ItemWindow: Equatable, Sendable {
   /// The view's panel with these rows as a table.
   public var figure: Figure {
     var panel = panel
-    panel.body = .stack([panel.body, table])
+    panel.body = .stack([panel.body, table(rows.map(\.content))])
     return .panel(panel)
   }
 
@@ -38,27 +38,15 @@ public struct ItemWindow: Equatable, Sendable {
     return part
   }
 
-  var table: Figure {
+  func table(_ rows: [FigureTable.Row]) -> Figure {
     guard !headings.isEmpty else { return .stack([]) }
-    return .table(FigureTable(headings, rows: rows.map(\.content)))
+    return .table(FigureTable(headings, rows: rows))
   }
-}
-
-extension ItemList.Row {
-  func matches(_ filter: String) -> Bool { content.matches(filter) }
 }
 
 extension FigureTable.Row {
   /// Whether a cell contains a text, ignoring the case of ASCII letters.
   public func matches(_ filter: String) -> Bool {
-    func folded(_ text: String) -> [UInt8] {
-      text.utf8.map { (0x41...0x5A).contains($0) ? $0 | 0x20 : $0 }
-    }
-    let wanted = folded(filter)
-    guard let first = wanted.first else { return true }
-    return texts.contains { text in
-      let bytes = folded(text.plain)
-      return bytes.indices.contains { bytes[$0] == first && bytes[$0...].starts(with: wanted) }
-    }
+    filter.isEmpty || cells.contains(where: TextFilter(filter).matches)
   }
 }

@@ -18,14 +18,18 @@ extension FigureRenderer {
     let count = max(table.headings.count, rows.map(\.texts.count).max() ?? 0)
     let headings = (0..<count).map { $0 < table.headings.count ? table.headings[$0] : .init("") }
     let titles = headings.map { StyledLine(VisibleText.line($0.title), .dim) }
-    let grid = table.rows.map { row in
+    var grid = table.rows.map { row in
       (0..<count).map {
         $0 < row.texts.count && !row.isDivider ? StyledLine(row.texts[$0], row.role) : StyledLine()
       }
     }
-    let natural = (0..<count).map { column in
-      grid.reduce(titles[column].columns) { max($0, $1[column].columns) }
+    // In a pane, a list's rows can be opened, so their identifiers are the first to give up width.
+    if height != nil, rows.first?.lineCountMax != nil,
+      naturalWidths(titles, grid).reduce(0, +) + Self.gapColumns * (count - 1) > width
+    {
+      grid = grid.map { $0.map(\.shorteningIdentifiers) }
     }
+    let natural: [Int] = naturalWidths(titles, grid)
     let shown = shownColumns(headings, natural: natural)
     let widths = TableLayout(
       natural: shown.map { natural[$0] }, isShortenable: shown.map { !headings[$0].alignsRight },
@@ -56,12 +60,18 @@ extension FigureRenderer {
       if height != nil || row.mark != nil {
         rowLines[0].row = StyledLine.Row(
           headings: headings.map(\.title), cells: row.cells, item: row.item,
-          explanation: row.explanation ?? explanation(of: cells, headings),
+          explanation: row.explanation ?? explanation(of: row, headings),
           columns: 0..<max(1, tableWidth), mark: row.mark)
       }
       lines += rowLines
     }
     return lines + omission(of: table)
+  }
+
+  private func naturalWidths(_ titles: [StyledLine], _ grid: [[StyledLine]]) -> [Int] {
+    titles.indices.map { column in
+      grid.reduce(titles[column].columns) { max($0, $1[column].columns) }
+    }
   }
 
   private func shownColumns(_ headings: [FigureTable.Heading], natural: [Int]) -> [Int] {
@@ -121,8 +131,9 @@ extension FigureRenderer {
   }
 
   /// Every cell after its heading, including the columns that were dropped.
-  private func explanation(of cells: [StyledLine], _ headings: [FigureTable.Heading]) -> String {
-    zip(cells, headings).filter { $0.0.columns > 0 }.map { cell, heading in
+  private func explanation(of row: FigureTable.Row, _ headings: [FigureTable.Heading]) -> String {
+    zip(row.texts.map { StyledLine($0) }, headings).filter { $0.0.columns > 0 }.map {
+      cell, heading in
       (heading.title.isEmpty ? "" : "\(heading.title): ") + cell.plain
         + (heading.meaning.isEmpty ? "" : " (\(heading.meaning))")
     }.joined(separator: "\n")

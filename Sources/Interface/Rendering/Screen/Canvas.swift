@@ -12,6 +12,8 @@ public struct Canvas {
   private(set) var rows: [[Cell]]
   /// Where the terminal's cursor is shown; nil hides it.
   public var cursor: (row: Int, column: Int)?
+  /// Text for the terminal to copy with this frame (OSC 52).
+  public var clipboard: [UInt8]?
   private let styles: [Figure.Role: Cell.Style]
 
   public init(rows: Int, columns: Int, like presentation: Presentation) {
@@ -100,7 +102,7 @@ public struct Canvas {
   /// - Returns: an empty string if nothing has changed.
   public func controls(replacing old: Canvas?) -> String {
     let old = old?.area == area ? old : nil
-    var text = ""
+    var text: String = clipboard.map { "\u{1B}]52;c;\(Base64.text(of: $0))\u{7}" } ?? ""
     var style = Cell.Style()
     for (index, row) in rows.enumerated() {
       var changed = row.indices

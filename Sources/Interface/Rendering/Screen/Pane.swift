@@ -147,7 +147,7 @@ public final class Pane {
 
   private func drawing(of window: ItemWindow, _ renderer: FigureRenderer, _ room: Area) -> Drawing {
     var table = panel
-    table.body = window.table
+    table.body = window.table(window.rows.map(\.summarized))
     let summary = renderer.body(of: panel)
     let isFixed = summary.count <= Self.headerLineCountMax && !window.headings.isEmpty
     let before = isFixed || window.hasEarlier ? [] : summary

@@ -4,6 +4,8 @@ import EngineAPI
 public enum PaneStack {
   /// The minimum useful height of a pane, including its border.
   private static let rowsMin = 7
+  /// The height of a pane that has only a sentence.
+  private static let emptyRows = 4
   public static let columnsMin = 52
   /// The height at which a cluster's picture is complete, and the least at which it is useful.
   private static let pictureRows = (full: 30, least: 19)
@@ -27,6 +29,29 @@ public enum PaneStack {
       isShort || count == 1
       ? row(shown, in: area, usesASCII: usesASCII) : column(shown, in: area, usesASCII: usesASCII)
     return panes.indices.map { boxes.indices.contains($0 - first) ? boxes[$0 - first] : nil }
+  }
+
+  /// Like ``stacked(_:in:preferred:usesASCII:)``, but a pane's height does not follow its number of
+  /// rows. It changes only when a pane stops or starts being empty.
+  public static func steady(_ panes: [Pane], in area: Area, preferred: Int, usesASCII: Bool)
+    -> [Area?]
+  {
+    guard panes.count > 1, panes.count * rowsMin <= area.rows,
+      !panes.contains(where: \.panel.body.fillsHeight)
+    else { return stacked(panes, in: area, preferred: preferred, usesASCII: usesASCII) }
+    let room: Area = area.split(rows: area.rows * 3 / 5).0
+    var weights: [Int] = panes.indices.map { index in
+      let need: Int = panes[index].layOut(in: room, usesASCII: usesASCII)
+      return need <= emptyRows && !panes[index].hasRows ? 0 : index == 0 ? 3 : 2
+    }
+    if weights.allSatisfy({ $0 == 0 }) { weights = panes.map { _ in 1 } }
+    var (rest, spare, total) = (area, area.rows - panes.count * emptyRows, weights.reduce(0, +))
+    return weights.map { weight -> Area? in
+      let share: Int = spare * weight / max(1, total)
+      let (box, below) = rest.split(rows: emptyRows + share)
+      (rest, spare, total) = (below, spare - share, total - weight)
+      return box
+    }
   }
 
   /// A picture that is preferred or first goes on top, and the other panes share what is left.

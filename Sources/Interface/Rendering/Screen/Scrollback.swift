@@ -115,12 +115,11 @@ public final class Scrollback: TextOutput {
     return count
   }
 
-  /// The width of the widest table of the last statement or the lines just before it. Other text
-  /// can wrap.
+  /// The width of the widest table of the last statement. Other text can wrap.
   public var tableColumns: Int {
     if let knownTableColumns { return knownTableColumns }
     let entryCount = droppedCount + lines.count - entryStart
-    let columns = lines.suffix(min(200, max(entryCount, 6))).lazy.map(\.text).filter { text in
+    let columns = lines.suffix(min(200, entryCount)).lazy.map(\.text).filter { text in
       text.contains("│") || text.contains("-+-")
     }.map { Cell.cells(of: $0).count }.max()
     knownTableColumns = columns ?? 0

@@ -16,6 +16,8 @@ final class LastResult {
   }
 
   private var content = Content.none
+  /// The newest result of any kind, until the grid takes it.
+  private var newest: Outcome?
 
   /// Retains a result that is about to be shown. A status reply does not replace the previous
   /// result.
@@ -25,12 +27,21 @@ final class LastResult {
     switch outcome {
     case .rows(let source):
       let rows = RetainedRows(source, sizeBytesMax: Self.sizeBytesMax, meter)
-      content = .rows(rows)
+      (content, newest) = (.rows(rows), .rows(rows))
       return .rows(rows)
     case .reply(let reply):
       guard let sizeBytes = reply.listSizeBytes else { return outcome }
       content = sizeBytes <= Self.sizeBytesMax ? .reply(reply) : .tooLong
+      newest = sizeBytes <= Self.sizeBytesMax ? outcome : nil
       return outcome
+    case .documents(let source):
+      let documents: Outcome = .documents(RetainedDocuments(source))
+      newest = documents
+      return documents
+    case .value(.array), .records, .response:
+      newest = outcome
+      return outcome
+    case .printed(let text, let next?): return .printed(text, then: retaining(next, meter))
     default: return outcome
     }
   }
@@ -38,6 +49,19 @@ final class LastResult {
   /// Releases the engine's resources after the result has been shown.
   func end() {
     if case .rows(let rows) = content { rows.end() }
+    if case .documents(let documents as RetainedDocuments)? = newest { documents.end() }
+  }
+
+  /// Returns each complete table or list once, for the grid.
+  func takeTable() -> ResultTable? {
+    switch newest.take() {
+    case .rows?: return (try? replay()).flatMap { ResultTable($0) }
+    case .documents(let cursor as RetainedDocuments)? where cursor.isComplete:
+      var table = ResultTable(.value(.array(cursor.documents)))
+      table?.note = cursor.continuation ?? ""
+      return table
+    case let outcome: return outcome.flatMap { ResultTable($0) }
+    }
   }
 
   /// - Throws: `usage` if there is no retained result, or it is incomplete.

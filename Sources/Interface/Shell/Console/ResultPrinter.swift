@@ -74,7 +74,9 @@ public final class ResultPrinter {
       try quietRun?.drain(outcome, interrupt: interrupt)
       return
     }
-    guard presentation.hasPrompt else { return try renderCheckingFormulas(outcome, to: output) }
+    guard presentation.hasPrompt || presentation.tableWidthMax != nil else {
+      return try renderCheckingFormulas(outcome, to: output)
+    }
     defer { last.end() }
     try renderCheckingFormulas(last.retaining(outcome, runMeter), to: output)
   }

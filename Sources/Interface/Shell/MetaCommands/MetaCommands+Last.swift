@@ -12,6 +12,7 @@ extension MetaCommand {
         + "wide for a table.",
       "`--pager` shows the result in `$PAGER`, or in `less` if that is not set. Press q to quit "
         + "`less`.",
+      "`\\panes data` shows the result in a grid, where you can scroll, sort, filter and copy it.",
     ],
     examples: [
       .init("\\last", "shows all rows"), .init("\\last as json", "shows the same result as JSON"),

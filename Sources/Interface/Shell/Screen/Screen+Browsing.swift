@@ -3,9 +3,9 @@ import EngineHost
 import Rendering
 import Workbench
 
-/// Scrolling, filtering and opening the items of a pane, and the view picker.
+/// Scrolling and opening the items of a pane, and the view picker.
 extension Screen {
-  private func source(inPane index: Int) -> ItemSource? {
+  func source(inPane index: Int) -> ItemSource? {
     guard index < slots.count, let view = slots[index].view, !slots[index].showsFigure,
       view.shared != nil || !showsBusyFamily
     else { return nil }
@@ -19,15 +19,14 @@ extension Screen {
   /// - Returns: false if its view lists none.
   @discardableResult
   func loadItems(
-    _ request: ItemBrowser.Request, inPane index: Int, searchesAll: Bool = false,
+    _ request: ItemBrowser.Request, inPane index: Int,
     selecting key: String? = nil
   ) -> Bool {
     guard let source = source(inPane: index) else { return false }
     let pane = slots[index].pane
     guard
       var window = try? slots[index].browser.window(
-        of: source, request, pageCount: size.rows, visibleCount: pane.pageLines,
-        searchesAll: searchesAll)
+        of: source, request, pageCount: size.rows, visibleCount: pane.pageLines)
     else { return false }
     window.panel = slots[index].titled(window.panel)
     pane.show(window, selecting: key)
@@ -39,7 +38,7 @@ extension Screen {
     let pane = panes[index]
     if pane.needsRows(toScrollBy: count) {
       slots[index].browser.browser.scroll(to: pane.topKey)
-      loadItems(.surrounding, inPane: index, searchesAll: true)
+      loadItems(.surrounding, inPane: index)
       drawn = layOut()
     }
     move(pane)
@@ -54,7 +53,7 @@ extension Screen {
     guard panes[index].window != nil else {
       return panes[index].scroll(by: toEnd ? 1_000_000 : -1_000_000)
     }
-    loadItems(toEnd ? .end : .start, inPane: index, searchesAll: true)
+    loadItems(toEnd ? .end : .start, inPane: index)
     drawn = layOut()
     guard toEnd, panes[index].window?.rows.isEmpty == false else { return }
     panes[index].scroll(by: 0)
@@ -79,7 +78,7 @@ extension Screen {
   func goBack(inPane index: Int) -> Bool {
     guard filter(ofPane: index).isEmpty else {
       let key = panes[index].selectedKey
-      setFilter("", inPane: index, searchesAll: false)
+      setFilter("", inPane: index)
       guard let key else { return true }
       slots[index].browser.browser.scroll(to: key)
       loadItems(.surrounding, inPane: index, selecting: key)
@@ -87,7 +86,7 @@ extension Screen {
     }
     guard index < slots.count, let key = slots[index].browser.browser.close() else { return false }
     if isZoomedForItem, !isNested(index) { (isZoomed, isZoomedForItem) = (false, false) }
-    loadItems(.same, inPane: index, searchesAll: true, selecting: key)
+    loadItems(.same, inPane: index, selecting: key)
     return true
   }
 
@@ -114,33 +113,6 @@ extension Screen {
     if let first = marked.first, marked.allSatisfy({ $0 < boxes.count && boxes[$0] == nil }) {
       lastFocus = first
     }
-  }
-
-  // Filters.
-
-  func filter(ofPane index: Int) -> String {
-    panes[index].window == nil ? panes[index].filter : slots[index].browser.browser.filter
-  }
-
-  private func setFilter(_ text: String, inPane index: Int, searchesAll: Bool) {
-    guard panes[index].window != nil else { return panes[index].filter = text }
-    slots[index].browser.browser.filter = text
-    loadItems(.same, inPane: index, searchesAll: searchesAll)
-  }
-
-  /// Each key filters the first rows, and Enter searches all of them.
-  func editFilter(_ draft: String, with key: ScreenKey, inPane index: Int) {
-    var text = draft
-    switch key {
-    case .character(let character): text.append(character)
-    case .paste(let pasted): text += pasted.prefix(200).filter { !$0.isNewline }
-    case .backspace: text = String(text.dropLast())
-    case .escape: text = ""
-    default: break
-    }
-    let isDone = text == draft && key != .backspace || key == .escape
-    filterDraft = isDone ? nil : text
-    setFilter(text, inPane: index, searchesAll: isDone)
   }
 
   // The view picker.

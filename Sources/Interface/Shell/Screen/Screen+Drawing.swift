@@ -10,8 +10,10 @@ extension Screen {
     promptRowCount = max(1, prompt?.rows.count ?? 1)
     isTyping = prompt?.isEmpty == false
     drawn = layOut()
+    canvas.clipboard = clipboard.take()
     let lastRow = size.split(rows: size.rows - 1).1
     guard drawn.panes != nil else {
+      (data.focus, data.isTypingFilter) = (nil, false)
       drawTranscript(prompt, on: &canvas)
       drawCard(prompt, footer: scrollNote, on: &canvas)
       let note = FigureText("Panes need a window of 40 by 16.", .dim)
@@ -22,6 +24,8 @@ extension Screen {
     if let overlay = showsKeys ? Pane(keysFigure, title: "keys") : picker {
       overlay.layOut(in: drawn.body, usesASCII: console.printer.presentation.usesASCII)
       overlay.draw(in: drawn.body, on: &canvas, isFocused: true)
+    } else if data.focus != nil {
+      data.draw(in: drawn.body, on: &canvas)
     } else {
       if !isZoomed || focus == nil { drawTranscript(prompt, on: &canvas) }
       drawPanes(on: &canvas)
@@ -46,12 +50,12 @@ extension Screen {
     func width(_ text: FigureText) -> Int { TextWidth.columns(of: text.plain) }
     func labels(namingAll: Bool) -> [(key: Character, text: FigureText)] {
       zip("123456789", panes.indices).map { key, index in
-        let isShown = index < drawn.boxes.count && drawn.boxes[index] != nil
+        let isShown = data.focus == nil && index < drawn.boxes.count && drawn.boxes[index] != nil
         let topic = index < slots.count ? slots[index].view?.topic : nil
         let name = topic?.split(separator: ".").last.map(String.init) ?? panes[index].panel.title
         let label = namingAll || isShown ? "\(key) \(name)" : "\(key)"
         return (key, isShown ? FigureText("[\(label)]", .accent) : FigureText(" \(label) ", .dim))
-      } + [("V", FigureText(" V views", .dim))]
+      } + dataTabs + [("V", FigureText(" V views", .dim))]
     }
     let room = size.columns - width(clock.text) - 2
     var shown = mode == .playback || mode == .comparison ? [] : labels(namingAll: true)
@@ -65,6 +69,20 @@ extension Screen {
     }
     canvas.write(line, in: clock.isPresent ? Area(rows: 1, columns: max(1, room)) : size)
     canvas.write("\(clock.text) ", in: size, alignsRight: true)
+  }
+
+  private var dataTabs: [(key: Character, text: FigureText)] {
+    guard mode == .panes else { return [] }
+    func tab(_ key: Character, _ name: String, isShown: Bool) -> (key: Character, text: FigureText)
+    {
+      (
+        key,
+        isShown ? FigureText("[\(key) \(name)]", .accent) : FigureText(" \(key) \(name) ", .dim)
+      )
+    }
+    let showsResult: Bool = data.focus == nil ? drawn.result != nil : data.focus == .result
+    return (data.grid == nil ? [] : [tab("R", "result", isShown: showsResult)])
+      + [tab("T", "catalog", isShown: data.focus == .catalog)]
   }
 
   func layOut() -> ScreenLayout {
@@ -83,11 +101,18 @@ extension Screen {
         size, mode: mode, cardRows: cardRowCount, paneRows: needs.max() ?? 0,
         verdictRows: verdict.layOut(in: verdictRoom, usesASCII: usesASCII))
       layout.boxes = (layout.panes?.divided(into: states.count) ?? []) + [layout.verdict]
+    } else if previewsResult, room.rows >= 5 {
+      let (upper, lower) = splitForResult(room)
+      layout.result = lower
+      layout.boxes = PaneStack.steady(states, in: upper, preferred: lastFocus, usesASCII: usesASCII)
     } else if leadsWithLoad {
       layout.boxes = boxesUnderLoad(in: room, usesASCII: usesASCII)
     } else if let index = lessonPanes?.enlarged, index < states.count, focus == nil {
       let box = PaneStack.stacked([states[index]], in: room, preferred: 0, usesASCII: usesASCII)[0]
       layout.boxes = states.indices.map { $0 == index ? box : nil }
+    } else if mode == .panes {
+      layout.boxes = PaneStack.steady(
+        states, in: room, preferred: focus ?? lastFocus, usesASCII: usesASCII)
     } else {
       // A preferred cluster picture would leave no room for a lesson's second pane.
       let showsBoth =
@@ -104,6 +129,7 @@ extension Screen {
       guard let box else { continue }
       panes[index].draw(in: box, on: &canvas, isFocused: focus == index)
     }
+    if let box = drawn.result { data.grid?.draw(in: box, on: &canvas, as: .preview) }
   }
 
   /// The column that the prompt is in.

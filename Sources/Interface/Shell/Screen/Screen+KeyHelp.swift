@@ -9,11 +9,12 @@ extension Screen {
   /// two.
   var keyLine: FigureText {
     if let notice { return " \(notice, .warning)" }
-    if let filterDraft {
+    if let filterDraft = data.isTypingFilter ? data.filter : filterDraft {
       return
-        " \("filter:", .accent) \(filterDraft)▏  \("Enter searches all rows, Esc clears", .dim)"
+        " \("filter:", .accent) \(filterDraft)▏  \("Enter keeps it, Esc clears it", .dim)"
     }
     var hints = showsKeys ? [("any key", "close")] : focus == nil ? promptHints : paneHints
+    if data.focus != nil, !showsKeys { hints = dataHints }
     if picker != nil { hints = [("↑↓", "select"), ("Enter", "add pane"), ("Esc", "close")] }
     func line() -> FigureText {
       let texts = hints.map { "\($0.keys, .accent) \($0.effect, .dim)" as FigureText }
@@ -45,15 +46,48 @@ extension Screen {
       hints += [playHint, ("←→", "back, forward"), ("+-", "speed")]
     }
     if columns.count > 1 { hints.append(("Tab", "next session")) }
-    if mode != .text { hints.append(("Ctrl-O", isZoomed ? "show panes" : "focus panes")) }
+    let effect: String =
+      drawn.result != nil ? "browse result" : isZoomed ? "show panes" : "focus panes"
+    if mode != .text { hints.append(("Ctrl-O", effect)) }
     if mode == .comparison { hints.append(("\\compare off", "end")) }
     if timedConsoles.contains(where: \.player.hadLoad) {
       hints.append(clock.isPlaying ? ("\\play off", "pause") : ("\\play", "resume"))
     }
     hints += [("PgUp", "scroll"), ("\\pane VIEW", "add")]
+    if mode == .panes { hints.append(("\\panes data", "catalog")) }
     let leave = console.player.playback == nil ? ("\\panes off", "leave") : ("Esc", "close")
     return hints + [leave, ("Ctrl-D", "quit")]
   }
+
+  private var dataHints: [Hint] {
+    let last: [Hint] = [("?", "keys"), ("Esc", data.filter.isEmpty ? "prompt" : "back")]
+    if data.focus == .catalog {
+      return [
+        ("Enter", "show data"), ("←→", "fold"), ("/", "filter"), ("Tab", "result"),
+        ("e", "edit query"),
+      ] + last
+    }
+    if data.grid?.isRowOpen == true {
+      return [("↑↓", "scroll"), ("←→", "previous, next row"), ("Y", "copy row"), ("Esc", "back")]
+    }
+    return [
+      ("Enter", "whole row"), ("/", "filter"), ("s", "sort"), ("y", "copy"), ("Tab", "catalog"),
+      ("←↑↓→", "move"), ("1", "panes"),
+    ] + last
+  }
+
+  private static let dataKeys: [Hint] = [
+    ("arrows, PgUp, PgDn", "move; in the catalog, Left and Right collapse and expand"),
+    ("Home, End, <, >", "go to the first or last row; to the first or last column"),
+    ("Enter", "show the whole row, or the data of a catalog entry"),
+    ("e", "put a catalog entry's query at the prompt"),
+    ("/", "show only the rows that contain a text"),
+    ("s", "sort by this column: ascending, descending, then not at all"),
+    ("y, Y, A", "copy the value, the row, or all listed rows"),
+    ("Tab, 1 to 9", "switch between the catalog and the result; go to a pane"),
+    ("Esc", "close the row, clear the filter, or return to the prompt"),
+    ("mouse", "click a cell, or a heading to sort; the wheel scrolls"),
+  ]
 
   private var viewHints: [Hint] {
     focus.map { panes[$0].panel.keys.map { (String($0.character), $0.label) } } ?? []
@@ -79,6 +113,7 @@ extension Screen {
     ("Ctrl-O, Esc", "move the focus to a pane, or back to the prompt"),
     ("Tab, Shift-Tab", "switch panes, or sessions at an empty prompt"),
     ("1 to 9, V", "go to a pane by its tab; choose another view"),
+    ("R, T", "browse the last result in a grid, or the catalog of all data"),
     ("Up, Down, Enter", "select a row; Enter opens or explains it, and Esc goes back"),
     ("D", "switch between a view's items and its drawing"),
     ("/", "show only the rows that contain a text"),
@@ -99,7 +134,7 @@ extension Screen {
           String(key.character),
           "\(key.label): \(command)\(key.isDraft || Self.isDestructive(key.command) ? " …" : "")"
         )
-      } + Self.keys
+      } + (data.focus == nil ? Self.keys : Self.dataKeys)
     return .table(
       FigureTable(
         [], rows: rows.map { .init(styled: [FigureText($0.keys, .accent), FigureText($0.effect)]) })

@@ -6,16 +6,21 @@ import Workbench
 extension Screen {
   /// Handles a key, or returns the command that it is bound to.
   public func respond(to key: ScreenKey, isLineEmpty: Bool) -> KeyResponse {
-    if case .paste = key, filterDraft == nil { return .ignored }
+    if case .paste = key, filterDraft == nil, !data.isTypingFilter { return .ignored }
     notice = nil
-    if let response = scriptResponse(to: key, isLineEmpty: isLineEmpty) { return response }
+    if data.focus == nil, let response = scriptResponse(to: key, isLineEmpty: isLineEmpty) {
+      return response
+    }
     guard !showsKeys else {
       showsKeys = false
       return .handled
     }
     if let picker { return respond(to: key, inPicker: picker) }
+    if let part = data.focus { return respond(to: key, in: part) }
     if let filterDraft, let focus {
-      editFilter(filterDraft, with: key, inPane: focus)
+      let (text, isDone) = Self.editing(filterDraft, with: key)
+      self.filterDraft = isDone ? nil : text
+      setFilter(text, inPane: focus)
       return .handled
     }
     switch key {
@@ -23,6 +28,8 @@ extension Screen {
     case .wheel(let row, let column, let count):
       if let index = pane(atRow: row, column: column) {
         move(inPane: index, by: count) { $0.scroll(by: count) }
+      } else if drawn.result?.contains(row: row, column: column) == true {
+        _ = data.grid?.respond(to: key)
       } else {
         scrollback.scroll(by: count)
       }
@@ -30,6 +37,7 @@ extension Screen {
     default: break
     }
     if let focus { return respond(to: key, inPane: focus) }
+    if key == .focus, previewsResult { return selectTab("R") }
     if key == .focus { return moveFocus(to: min(lastFocus, panes.count - 1)) }
     return isLineEmpty ? respondAtEmptyPrompt(to: key) : .ignored
   }
@@ -76,7 +84,7 @@ extension Screen {
     case .enter: if !openSelection(inPane: index) { explainSelection(of: pane) }
     case .character("D"): toggleFigure(inPane: index)
     case .character("/"): filterDraft = filter(ofPane: index)
-    case .character(let character) where character == "V" || ("0"..."9").contains(character):
+    case .character(let character) where Self.tabKeys.contains(character):
       return selectTab(character)
     case .character("z"): (isZoomed, isZoomedForItem) = (!isZoomed, false)
     case .character("?"): showsKeys = true
@@ -116,12 +124,7 @@ extension Screen {
       }
       command = command.replacing(Figure.Key.selection, with: item)
     }
-    // A name in the data must not be able to start a second statement.
-    guard !command.unicodeScalars.contains(where: { $0.properties.generalCategory == .control })
-    else {
-      notice = "The name has a control character, so this key cannot type it."
-      return .handled
-    }
+    guard canType(command) else { return .handled }
     let workbench = console.workbench
     if index < slots.count, slots[index].side == nil, let family = slots[index].view?.familyIndex,
       family != workbench.currentFamilyIndex,
@@ -136,6 +139,15 @@ extension Screen {
     return .draft(command)
   }
 
+  /// A name in the data must not be able to start a second statement.
+  func canType(_ command: String) -> Bool {
+    if command.unicodeScalars.allSatisfy({ $0.properties.generalCategory != .control }) {
+      return true
+    }
+    notice = "The name has a control character, so this key cannot type it."
+    return false
+  }
+
   /// Whether a key's command crashes, stops or cuts something off, and so must wait for Enter.
   static func isDestructive(_ command: String) -> Bool {
     guard command.hasPrefix("\\") else { return false }
@@ -143,8 +155,16 @@ extension Screen {
     return ["crash", "stop", "pause", "partition", "close", "reset", "remove"].contains(name)
   }
 
-  /// Selects a pane by its number, maximizes the prompt with 0, or opens the picker with V.
-  private func selectTab(_ key: Character) -> KeyResponse {
+  static let tabKeys: String = "0123456789RTV"
+
+  /// Selects a pane by its number, the catalog or the result, maximizes the prompt with 0, or opens
+  /// the picker with V.
+  func selectTab(_ key: Character) -> KeyResponse {
+    if key == "T" || key == "R" {
+      if mode != .comparison { browse(key == "T" ? .catalog : .result) }
+      return .handled
+    }
+    (data.focus, data.isCurrent) = (nil, false)
     guard let number = key.wholeNumberValue else {
       openPicker()
       return .handled
@@ -196,6 +216,7 @@ extension Screen {
       panes[index].select(row: row, column: column - (drawn.boxes[index]?.inner.left ?? 0))
       return moveFocus(to: index)
     }
+    if drawn.result?.contains(row: row, column: column) == true { return selectTab("R") }
     if row == 0, let tab = tabs.first(where: { $0.columns.contains(column) }) {
       return selectTab(tab.key)
     }

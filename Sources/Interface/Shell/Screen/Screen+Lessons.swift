@@ -41,7 +41,7 @@ extension Screen {
     let rows =
       scrollback.entryRowCount(columns: columns) + promptRowCount
       + Canvas.rowCount(ofColored: lessonLines ?? [], columns: columns)
-    return ScreenLayout.Need(columns: columns, rows: rows, narrowRows: rows)
+    return ScreenLayout.Need(columns: columns, rows: rows)
   }
 
   /// Replaces the panes, including those that the learner has added.

@@ -32,6 +32,7 @@ extension Screen {
     if let player = script?.player { script?.card = ScriptCard(player, in: console) }
     if mode != currentMode { (mode, focus, isZoomed) = (currentMode, nil, false) }
     fitPresentation()
+    refreshResult()
     if !showsBusyFamily { refreshSlots() }
     refreshRequests()
     if mode == .comparison, let figure = console.comparison?.verdictPanel {
@@ -109,8 +110,8 @@ extension Screen {
   }
 
   private func isBusy(_ familyIndex: Int?) -> Bool {
-    let name = familyIndex.map { console.workbench.families[$0].name }
-    return console.workbench.openHosts.contains { $0.isBusy && $0.family.name == name }
+    familyIndex.map { console.workbench.isBusy(family: console.workbench.families[$0].name) }
+      == true
   }
 
   /// All panes that can have the focus.

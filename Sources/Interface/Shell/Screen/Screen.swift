@@ -85,6 +85,9 @@ public final class Screen {
   var isZoomedForItem = false
   /// The filter that is being typed for the focused pane.
   var filterDraft: String?
+  var data = DataBrowser()
+  /// Text to copy with the next frame.
+  var clipboard: [UInt8]?
   /// The list of views, while it is open.
   var picker: Pane?
   /// The columns of each tab in the last frame, with the key that selects it.
@@ -105,6 +108,8 @@ public final class Screen {
   var startsStep = false
   /// Whether the typed command changes a cluster or its time, which the default panes show.
   private var runsClusterCommand = false
+  /// Whether the last entry is a statement that has succeeded, and not a command.
+  private var showsStatement = false
   /// The layout of the last frame, for mouse handling.
   var drawn = ScreenLayout()
   var timelineBar = TimelineBar()
@@ -129,7 +134,7 @@ public final class Screen {
     other.player.stopwatch = console.player.stopwatch
     (console, other.screen) = (other, self)
     (slots, sessions, focus, isZoomed, lessonPanes) = ([], nil, nil, false, nil)
-    (pacer, history) = (nil, StorageHistory())
+    (pacer, history, data) = (nil, StorageHistory(), DataBrowser())
     fitPresentation()
   }
 
@@ -138,6 +143,9 @@ public final class Screen {
     script?.hidesPanes = false
     if !isOpen {
       isOpen = true
+      // An earlier result can be browsed, but must not cover the panes.
+      refreshResult()
+      data.isCurrent = false
       didToggle()
     }
     fitPresentation()
@@ -165,6 +173,7 @@ public final class Screen {
 
   func removePanes() {
     (slots, sessions, focus) = ([], nil, nil)
+    (data.focus, data.isCurrent, data.statement) = (nil, false, "")
     (isZoomed, showsKeys, closesWithFocus, filterDraft, picker) = (false, false, false, nil, nil)
     console.itemRecorders.detachAll()
     console.player.unloadPlayback()
@@ -183,8 +192,8 @@ public final class Screen {
     isOpen ? layout(currentMode, need: transcriptNeed).textArea : size
   }
 
-  /// Makes text as wide as the transcript usually is. Results may fill the window, because the
-  /// panes make room for them.
+  /// Makes text as wide as the transcript usually is. Tables are laid out for the whole window,
+  /// where the maximized prompt shows them.
   func fitPresentation() {
     guard isOpen else { return }
     let isMaximized = isZoomed && focus == nil
@@ -201,22 +210,17 @@ public final class Screen {
     console.printer.presentation.tableWidthMax = whole.columns
   }
 
-  /// The room that the last statement and its result ask for. A pane that has the focus comes
-  /// first.
+  /// The room that the prompt asks for when it is under the panes. A statement's result asks for
+  /// none, because the grid shows it. A pane that has the focus comes first.
   var transcriptNeed: ScreenLayout.Need? {
     guard focus == nil else { return nil }
     if isZoomed { return .everything }
     if mode == .lesson { return lessonNeed }
     // The picture shows the events that these commands list.
     if runsClusterCommand, clusterPane != nil, !showsRequests { return nil }
-    let rows = scrollback.entryRowCount(columns: size.columns - 4)
-    let usual = layout(mode, need: nil).textArea.columns
-    let columns = max(usual, scrollback.tableColumns)
-    // A statement that wraps beside the panes may still fit under them.
-    let narrowRows = scrollback.entryRowCount(columns: columns)
-    let promptRows = script == nil ? promptRowCount : 0
-    return ScreenLayout.Need(
-      columns: columns, rows: rows + promptRows, narrowRows: narrowRows + promptRows)
+    let columns: Int = size.inner.columns
+    let rows: Int = showsStatement ? 1 : scrollback.entryRowCount(columns: columns)
+    return ScreenLayout.Need(columns: columns, rows: rows + (script == nil ? promptRowCount : 0))
   }
 
   private func fit(to area: Area) {
@@ -243,6 +247,10 @@ public final class Screen {
     runsClusterCommand =
       Self.timeCommands.contains(command) || command == "topology" && typed.contains(" ")
       || MetaCommand.named(command)?.group == .faults
+    (data.isCurrent, showsStatement) = (typed == "\\last", false)
+    data.statement =
+      hidesTypedLine || !name.isEmpty
+      ? "" : typed.prefix(200).split(whereSeparator: \.isWhitespace).joined(separator: " ")
     guard !typed.isEmpty, !Self.screenCommands.contains(command) else { return }
     beginStep(keepsPlayback: Self.timeCommands.contains(command))
   }
@@ -267,6 +275,19 @@ public final class Screen {
   func intercepts(_ outcome: Outcome) -> Bool {
     guard isOpen else { return false }
     if case .blocked(let holder) = outcome { blockers[scrollback.session] = holder }
+    showsStatement = !data.statement.isEmpty && script == nil
+    switch outcome {
+    case .plan, .view: showsStatement = false
+    case .value(.array), .response:
+      // A thousand indented documents would push everything else out of the transcript.
+      guard data.awaitsResult, console.recorder == nil, let table = ResultTable(outcome) else {
+        break
+      }
+      _ = console.printer.last.retaining(outcome, nil)
+      console.printer.output.write("(\(counted(table.rowCount, "row")) in the result grid)\n")
+      return true
+    default: break
+    }
     guard case .view(let name, let viewModel) = outcome, console.printer.redirection == nil,
       ![.json, .jsonl].contains(console.printer.presentation.format)
     else { return false }
@@ -302,14 +323,18 @@ public final class Screen {
   }
 
   /// The real time until ``tick()`` is due; nil while paused.
-  public var millisecondsToTick: Int? {
+  public var millisecondsToTick: Int? { isSearching ? 0 : millisecondsToPlay }
+
+  private var millisecondsToPlay: Int? {
     isPlayingLoad
       ? millisecondsToSlice : timedConsoles.compactMap(\.player.millisecondsToTick).min()
   }
 
-  /// Advances cluster time or a playback, if that is due.
+  /// Continues a filter, and advances cluster time or a playback if that is due.
   public func tick() {
-    guard millisecondsToTick == 0 else { return }
+    if isSearching { continueSearch() }
+    guard millisecondsToPlay == 0 else { return }
+    for slot in slots { slot.browser.browser.noteChange() }
     if isPlayingLoad {
       runLoadSlice()
     } else {

@@ -11,9 +11,9 @@ import Rendering
 ///                                                   │ verdict        │
 ///                                                   └────────────────┘
 ///
-/// The result comes first: the prompt grows to fit it, and the panes move on top or shrink, down to
-/// their tabs. A heading is above them, and the timeline and the key line are below. A played
-/// script moves the prompt to a card at the bottom.
+/// Results never move the prompt. Under the panes, it grows for a command's text or a long error.
+/// A heading is above them, and the timeline and the key line are below. A played script moves the
+/// prompt to a card at the bottom.
 struct ScreenLayout {
   enum Mode: Equatable {
     case panes, lesson, playback, comparison
@@ -24,12 +24,10 @@ struct ScreenLayout {
 
   /// The room that the transcript needs for its last result and the prompt.
   struct Need {
-    static let everything = Need(columns: 10_000, rows: 10_000, narrowRows: 10_000)
+    static let everything = Need(columns: 10_000, rows: 10_000)
 
     var columns: Int
-    /// The rows at the window's full width, and at ``columns``.
     var rows: Int
-    var narrowRows: Int
   }
 
   private static let wideColumnsMin = 120
@@ -47,6 +45,8 @@ struct ScreenLayout {
   private(set) var framesTranscript = false
   /// The box assigned to each pane, in focus order; nil for a hidden one.
   var boxes: [Area?] = []
+  /// The box of a result that does not fit the prompt.
+  var result: Area?
 
   init() {}
 
@@ -106,12 +106,7 @@ struct ScreenLayout {
     guard body.columns >= wideColumnsMin, need?.columns != Need.everything.columns else {
       return nil
     }
-    let usual = textColumns(of: body.columns, mode)
-    guard mode == .panes, let need else { return usual }
-    let isTooTall = need.narrowRows + 2 > body.rows && need.rows + 2 <= body.rows
-    let columns = max(usual, need.columns + 4)
-    return isTooTall || columns > usual && body.columns - columns < PaneStack.columnsMin
-      ? nil : columns
+    return textColumns(of: body.columns, mode)
   }
 
   private static func textColumns(of columns: Int, _ mode: Mode) -> Int {

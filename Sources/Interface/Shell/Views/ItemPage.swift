@@ -36,9 +36,16 @@ struct ItemPage: ViewModel, CustomReflectable {
     }
   }
 
+  private struct Row: Equatable {
+    var key: String
+    var cells: [String]
+    /// The cells, led by the matching text if they do not contain it.
+    var shown: FigureTable.Row
+  }
+
   private var panel: Figure.Panel
   private var headings: [FigureTable.Heading]
-  private var rows: [ItemList.Row] = []
+  private var rows: [Row] = []
   /// The ID of the row after these.
   private var next: String?
 
@@ -53,11 +60,22 @@ struct ItemPage: ViewModel, CustomReflectable {
       list = opened
     }
     (panel, headings) = (list.panel, list.headings)
-    var (rows, next, first) = ([ItemList.Row](), String?.none, String?.none)
+    var (rows, next, first) = ([Row](), String?.none, String?.none)
     try list.scan(options.start, false) { row in
       first = first ?? row.key
-      guard row.content.matches(options.filter) else { return !workbench.interrupt.isSet }
-      if rows.count < options.rowCount { rows.append(row) } else { next = row.key }
+      var row: ItemList.Row = row
+      row.summary = nil
+      if !row.content.matches(options.filter) {
+        guard let excerpt = TextFilter(options.filter).excerpt(ofWhole: row) else {
+          return !workbench.interrupt.isSet
+        }
+        row.lead(with: excerpt)
+      }
+      if rows.count < options.rowCount {
+        rows.append(Row(key: row.key, cells: row.content.cells, shown: row.summarized))
+      } else {
+        next = row.key
+      }
       return next == nil
     }
     if workbench.interrupt.isSet { throw .interrupted() }
@@ -70,8 +88,8 @@ struct ItemPage: ViewModel, CustomReflectable {
 
   func figure() -> Figure {
     guard !headings.isEmpty else { return .panel(panel) }
-    var table = FigureTable(headings, rows: rows.map(\.content))
-    if rows.contains(where: { $0.key != $0.content.cells.first }) {
+    var table = FigureTable(headings, rows: rows.map(\.shown))
+    if rows.contains(where: { $0.key != $0.cells.first }) {
       table.headings.insert(.init("ID"), at: 0)
       for index in rows.indices {
         table.rows[index].texts.insert(FigureText(rows[index].key, .dim), at: 0)
@@ -88,7 +106,7 @@ struct ItemPage: ViewModel, CustomReflectable {
     let members: KeyValuePairs<String, Any> = [
       "title": panel.title, "subject": panel.subject, "facts": panel.facts, "body": panel.body,
       "headings": headings.map(\.title),
-      "rows": rows.map { (id: $0.key, cells: $0.content.cells) }, "next": next as Any,
+      "rows": rows.map { (id: $0.key, cells: $0.cells) }, "next": next as Any,
     ]
     return Mirror(self, children: members, displayStyle: .struct)
   }

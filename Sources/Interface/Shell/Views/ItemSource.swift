@@ -67,13 +67,11 @@ struct ViewBrowser {
   private var recorder: ItemRecorder?
 
   mutating func window(
-    of source: ItemSource, _ request: ItemBrowser.Request, pageCount: Int, visibleCount: Int,
-    searchesAll: Bool = false
+    of source: ItemSource, _ request: ItemBrowser.Request, pageCount: Int, visibleCount: Int
   ) throws(EngineError) -> ItemWindow {
     if source.recorder !== recorder { browser.forgetLogEnd() }
     recorder = source.recorder
     return try browser.window(
-      of: source.list, request, marks: recorder, pageCount: pageCount, visibleCount: visibleCount,
-      searchesAll: searchesAll)
+      of: source.list, request, marks: recorder, pageCount: pageCount, visibleCount: visibleCount)
   }
 }

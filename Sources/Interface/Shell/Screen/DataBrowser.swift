@@ -1,0 +1,108 @@
+import EngineAPI
+import EngineHost
+import Rendering
+import Topologies
+import Workbench
+
+/// The state of the catalog and the result grid.
+///
+///     a result that does not fit the prompt        with the focus
+///     ┌────────┬─────────┐                         ┌─────────┬──────────┐
+///     │ prompt │ pane    │                         │ catalog │ result   │
+///     │        ├─────────┤                         │         │          │
+///     │        │ result  │                         │         │          │
+///     └────────┴─────────┘                         └─────────┴──────────┘
+struct DataBrowser {
+  enum Part {
+    case catalog, result
+  }
+
+  /// In a narrower window, the two parts are tabs.
+  private static let wideColumnsMin: Int = 100
+
+  let tree = CatalogTree()
+  var grid: ResultGrid?
+  /// Nil while the prompt or a pane has the focus.
+  var focus: Part?
+  var isTypingFilter: Bool = false
+  /// Whether the grid has the last statement's result, so that it may cover panes.
+  var isCurrent: Bool = false
+  /// The last typed text, for the grid's title.
+  var statement: String = ""
+  /// Whether a query from the catalog is running.
+  var awaitsResult: Bool = false
+
+  var filter: String {
+    get { focus == .catalog ? tree.filter : grid?.filter ?? "" }
+    nonmutating set {
+      if focus == .catalog { tree.filter = newValue } else { grid?.filter = newValue }
+    }
+  }
+
+  /// Nil for a part that is hidden.
+  func box(of part: Part, in body: Area) -> Area? {
+    guard focus != nil else { return nil }
+    guard body.columns >= Self.wideColumnsMin else { return focus == part ? body : nil }
+    let (left, right) = body.split(columns: min(40, body.columns / 4))
+    return part == .catalog ? left : right
+  }
+
+  func draw(in body: Area, on canvas: inout Canvas) {
+    if let box = box(of: .catalog, in: body) {
+      tree.draw(in: box, on: &canvas, isFocused: focus == .catalog)
+    }
+    guard let box = box(of: .result, in: body) else { return }
+    if let grid {
+      return grid.draw(in: box, on: &canvas, as: focus == .result ? .focused : .unfocused)
+    }
+    canvas.box(box, title: "result", isFocused: false)
+    canvas.write(FigureText("Select an entry of the catalog and press Enter.", .dim), in: box.inner)
+  }
+
+  /// Reads the open engines. Another one is opened only once the user expands its family.
+  func readCatalog(of workbench: Workbench) {
+    let isFirst: Bool = tree.roots.isEmpty
+    tree.roots = workbench.families.indices.map { index in
+      let name: String = workbench.families[index].name
+      if workbench.chosenServer(of: index) != nil {
+        return DataEntry(name, detail: "remote server")
+      }
+      if workbench.isBusy(family: name) { return DataEntry(name, detail: "busy") }
+      guard
+        workbench.isOpen(index) || index == workbench.currentFamilyIndex || tree.isExpanded(name)
+      else {
+        return DataEntry(name)
+      }
+      guard let entries = try? Self.entries(of: index, in: workbench) else {
+        return DataEntry(name, detail: "unavailable")
+      }
+      return DataEntry(
+        name, detail: entries.isEmpty ? "empty" : "", children: entries.sorted { $0.name < $1.name }
+      )
+    }
+    if isFirst { tree.select(family: workbench.currentFamily?.name ?? "") }
+  }
+
+  private static func entries(of family: Int, in workbench: Workbench) throws(EngineError)
+    -> [DataEntry]?
+  {
+    let engine: any Engine = try workbench.host(family).engine
+    var arguments: [String] = []
+    guard let node = try NodeViews.engine(in: engine, arguments: &arguments) else {
+      return (engine as? any DataListing)?.dataEntries
+    }
+    // One node may lag, or hold only a part of the data.
+    return (node as? any DataListing)?.dataEntries.map { entry in
+      var entry: DataEntry = entry
+      entry.count = nil
+      return entry
+    }
+  }
+}
+
+extension Workbench {
+  /// Whether a family's engine has a paused statement.
+  func isBusy(family name: String) -> Bool {
+    openHosts.contains { $0.isBusy && $0.family.name == name }
+  }
+}

@@ -1,0 +1,158 @@
+import EngineAPI
+import Rendering
+import Workbench
+
+/// The catalog and the result grid.
+extension Screen {
+  /// Whether the last result does not fit the prompt, and so is shown instead of some panes.
+  var previewsResult: Bool {
+    guard data.isCurrent, let grid = data.grid, mode == .panes, focus == nil, !isZoomed else {
+      return false
+    }
+    let area: Area = textArea
+    let rows: Int = scrollback.entryRowCount(columns: area.columns)
+    // The statement and a table's top rule may scroll away.
+    let rowsMax: Int = area.rows + (scrollback.tableColumns > 0 ? 1 : 0)
+    // A table that fills its width has probably been shortened.
+    return grid.table.rowCount > 0
+      && (scrollback.tableColumns > min(area.columns, size.inner.columns - 1) || rows > rowsMax
+        || grid.table.rowCount > rows)
+  }
+
+  /// Divides the panes' area between one pane and the result. There are only two heights, so that
+  /// the border between them rarely moves.
+  func splitForResult(_ room: Area) -> (pane: Area, result: Area) {
+    let shortRows: Int = 7
+    if (data.grid?.table.rowCount ?? 0) + 3 <= shortRows, room.rows - shortRows >= 5 {
+      return room.split(rows: room.rows - shortRows)
+    }
+    return room.split(rows: room.rows < 20 ? 0 : room.rows * 2 / 5)
+  }
+
+  /// Puts a new result in the grid.
+  func refreshResult() {
+    let table: ResultTable? = console.printer.last.takeTable()
+    if let table {
+      (data.grid, data.isCurrent) = (ResultGrid(table, subject: data.statement), true)
+    }
+    // A query that failed or waits has its message in the transcript.
+    if data.awaitsResult, startsStep {
+      (data.focus, data.awaitsResult) = (table == nil ? nil : .result, false)
+    }
+  }
+
+  /// Gives the focus to the grid, or to the catalog if there is no result.
+  func browse(_ part: DataBrowser.Part) {
+    if data.focus == nil { data.readCatalog(of: console.workbench) }
+    (focus, isZoomed, isZoomedForItem) = (nil, false, false)
+    data.focus = data.grid == nil ? .catalog : part
+    fitPresentation()
+  }
+
+  func respond(to key: ScreenKey, in part: DataBrowser.Part) -> KeyResponse {
+    if data.isTypingFilter {
+      let (text, isDone) = Self.editing(data.filter, with: key)
+      data.filter = text
+      data.isTypingFilter = !isDone
+      return .handled
+    }
+    switch key {
+    case .click(0, let column):
+      return tabs.first { $0.columns.contains(column) }.map { selectTab($0.key) } ?? .handled
+    case .click(let row, let column), .wheel(let row, let column, _):
+      let parts: [DataBrowser.Part] = data.grid == nil ? [.catalog] : [.catalog, .result]
+      let target = parts.first {
+        data.box(of: $0, in: drawn.body)?.contains(row: row, column: column) == true
+      }
+      guard let target else { return .handled }
+      data.focus = target
+    case .enter, .character("e"):
+      if part == .catalog, let response = openEntry(isDraft: key != .enter) { return response }
+    default: break
+    }
+    if data.focus == .catalog, data.tree.respond(to: key) {
+      if data.tree.selection?.path.count == 1, [.right, .enter, .character(" ")].contains(key) {
+        data.readCatalog(of: console.workbench)
+      }
+      return .handled
+    }
+    if data.focus == .result, data.grid?.respond(to: key) == true { return .handled }
+    return respond(toCommand: key, in: part)
+  }
+
+  private func respond(toCommand key: ScreenKey, in part: DataBrowser.Part) -> KeyResponse {
+    switch key {
+    case .escape, .focus, .character("q"), .character("\\"):
+      data.focus = nil
+      script?.followsEscape = key == .escape
+      return key == .character("\\") ? .ignored : .handled
+    case .tab, .backTab: browse(part == .result ? .catalog : .result)
+    case .character("/"): data.isTypingFilter = true
+    case .character("?"): showsKeys = true
+    case .character("y") where part == .catalog:
+      copy(data.tree.selection.map { Array($0.entry.name.utf8) })
+    case .character("y"): copy(data.grid?.copy(.cell))
+    case .character("Y"): copy(data.grid?.copy(.row))
+    case .character("A"): copy(data.grid?.copy(.all))
+    case .character(let character) where Self.tabKeys.contains(character):
+      return selectTab(character)
+    case .character(let character):
+      notice = "There is no key '\(character)' here. Press Esc to type, or ? to list the keys."
+    default: break
+    }
+    return .handled
+  }
+
+  private func copy(_ bytes: [UInt8]?) {
+    guard let bytes else { return notice = "There is nothing to copy." }
+    guard bytes.count <= ResultGrid.copySizeBytesMax else {
+      return notice =
+        "You can copy up to \(ResultGrid.copySizeBytesMax >> 10) KiB. \\export writes a file."
+    }
+    clipboard = bytes
+    notice = "Sent \(counted(bytes.count, "byte")) to the terminal's clipboard."
+  }
+
+  /// Shows the data of the catalog's selected entry, or puts its query at the prompt.
+  /// - Returns: nil if the entry has no data of its own.
+  private func openEntry(isDraft: Bool) -> KeyResponse? {
+    let workbench: Workbench = console.workbench
+    guard let line = data.tree.selection, let contents = line.entry.contents,
+      let family = workbench.families.firstIndex(where: { $0.name == line.path[0] })
+    else { return nil }
+    switch contents {
+    case .query(let query):
+      guard canType(query) else { return .handled }
+      let command: String =
+        family == workbench.currentFamilyIndex ? query : "\(line.path[0]) \(query)"
+      if isDraft { data.focus = nil } else { data.awaitsResult = true }
+      return isDraft ? .draft(command) : .run(command, isSilent: false)
+    case .items where workbench.isBusy(family: line.path[0]):
+      notice = "\(line.path[0]) is running a statement. Try again when it has finished."
+    case .items(let topic, let arguments):
+      do throws(EngineError) {
+        let view = Watch.View(familyIndex: family, topic: topic, arguments: arguments)
+        guard let list = try ItemSource(view, in: workbench, recorders: nil)?.list else {
+          notice = "\(line.entry.name) is empty."
+          return .handled
+        }
+        let scope: String = workbench.isReplicated(family) ? " on one node" : ""
+        data.grid = ResultGrid(try ResultTable(items: list), subject: line.entry.name + scope)
+        (data.focus, data.isCurrent) = (.result, false)
+      } catch { notice = error.message }
+    }
+    return .handled
+  }
+}
+
+extension Console {
+  /// `\panes data`.
+  func browseData() throws(EngineError) {
+    guard let screen, comparison == nil else {
+      throw .usage("\\panes data needs a terminal, outside of a comparison")
+    }
+    screen.open()
+    screen.refresh()
+    screen.browse(.result)
+  }
+}

@@ -1,0 +1,62 @@
+import Foundation
+import TestKit
+import Testing
+
+/// The screen with long values and wide results.
+@Suite struct OwnDataTests {
+  private static let long = String(repeating: "filler ", count: 40)
+
+  private let home: ScratchHome
+
+  init() throws { home = try ScratchHome() }
+
+  private func start(_ family: String, columns: Int = 120, rows: Int = 35) throws -> PseudoTerminal
+  {
+    let terminal = try home.start(
+      "exec \"$LOUPE\" --seed 1 --clock virtual --no-history --panes --family \(family)",
+      screen: VirtualScreen(columns: columns, rows: rows))
+    try terminal.type("", until: ">")
+    return terminal
+  }
+
+  @Test(arguments: [(80, 24), (120, 35)])
+  func `a large result goes to the grid, and the prompt stays still`(size: (Int, Int)) throws {
+    let terminal = try start("sql", columns: size.0, rows: size.1)
+    func promptRow() -> Int? { terminal.screen.text.firstIndex { $0.hasPrefix("╭ ▸ prompt") } }
+    try terminal.type("BEGIN;\r", until: "step 1 of 1")
+    let before: Int = try #require(promptRow())
+    let query: String = "SELECT g, md5(g::text), now() FROM generate_series(1, 9000) g;\r"
+    try terminal.type(query, until: "browse result")
+    #expect(promptRow() == before)
+    try terminal.type("\u{F}", until: "c4ca4238a0b923820dcc509a6f75849b")
+    try terminal.type("ss/c4ca4238\r", until: "row 1 of 1 ")
+    try terminal.type("<y", until: "Sent 1 byte")
+    #expect(String(decoding: terminal.output, as: UTF8.self).contains("]52;c;MQ=="))
+  }
+
+  @Test(arguments: ["sql", "doc", "kv", "cql", "cypher", "search", "stream"])
+  func `the catalog shows the data of an entry`(family: String) throws {
+    let terminal = try start(family)
+    try terminal.type("\\sample shop\r\\panes data\rT", until: "show data")
+    try terminal.type("\r", until: "whole row")
+    #expect(terminal.screen.contains("row 1 of"))
+  }
+
+  private static let updates: [[String]] = [
+    ["sql", "CREATE TABLE t AS SELECT 'LONG needle' a, 1 n;", "UPDATE t SET n = 2;", "n: 2"],
+    ["kv", "HSET h a 'LONG needle' n 1", "HINCRBY h n 1", "n: 1 → 2"],
+    [
+      "doc", "db.t.insertOne({a: 'LONG needle', m: {n: 1}})",
+      "db.t.updateOne({}, {$inc: {'m.n': 1}})", "m.n: 1 → 2",
+    ],
+    ["cypher", "CREATE ({a: 'LONG needle', n: 1});", "MATCH (t) SET t.n = 2;", "n: 1 → 2"],
+  ]
+
+  @Test(arguments: updates)
+  func `a row starts with its matching text or its changed field`(row: [String]) throws {
+    let terminal = try start(row[0], columns: 140)
+    try terminal.type(row[1].replacing("LONG", with: Self.long) + "\r", until: "step 1 of 1")
+    try terminal.type("\u{F}1/NEEDLE\r", until: "1 match")
+    try terminal.type("\u{7F}q" + row[2] + "\r", until: row[3])
+  }
+}
