@@ -28,7 +28,10 @@ struct Program {
       return reportUsageError(error.message, hint: error.hint ?? "loupe --help lists the options")
     }
     switch options.command {
-    case .help: return printText(Usage.text)
+    case .help:
+      let presentation: Presentation = TerminalState.presentation(of: STDOUT_FILENO)
+      let page = HelpPage(Usage.page(on: options.helpTopic), for: presentation)
+      return printText(Renderer(presentation).lines(of: page.figure()).map { $0 + "\n" }.joined())
     case .version: return printText("loupe \(Usage.version)\n" + Usage.missingLibraries)
     case .unimplemented(let name):
       return reportUsageError("loupe \(name) is not supported yet", hint: nil)
@@ -194,6 +197,7 @@ struct Program {
       }
       return try wireProtocols.family(at: address, among: families, over: SystemNetwork())
     }
+    configureStrictMode(of: workbench, options)
     return workbench
   }
 
@@ -214,6 +218,12 @@ struct Program {
     console.script.keepsGoing = options.keepsGoing
     for variable in options.variables { console.script.variables[variable.name] = variable.value }
     console.hooks.glossary = { Glossary(markdown: BundledLessons.glossary) }
+    console.hooks.library.articles = { Usage.articles }
+    console.hooks.library.lessons = {
+      BundledLessons.files.filter {
+        $0.path.hasSuffix(".lesson.md") && $0.path.split(separator: "/").count == 2
+      }.map(\.text.description)
+    }
     console.hooks.finalizeDraft = { [unowned console, output, errors] (path) throws(EngineError) in
       try LessonRunner(with: SandboxConfiguration(of: console), output: output, errors: errors)
         .finalizeDraft(path)

@@ -40,6 +40,8 @@ struct Arguments: Equatable {
   }
 
   var command = Command.shell
+  /// The command whose help is wanted; nil for the overview.
+  var helpTopic: String?
   var directory: String?
   /// Set if `directory` is an existing folder whose name could also have meant a family.
   var folderNamedLikeFamily: String?
@@ -177,6 +179,7 @@ struct Arguments: Equatable {
   private mutating func parsePositionals(_ positionals: [String], _ kind: (String) -> PathKind)
     throws(UsageError)
   {
+    if command == .help { helpTopic = positionals.first }
     guard command == .shell, let first = positionals.first else { return }
     let others = Array(positionals.dropFirst())
     switch first {
@@ -212,7 +215,7 @@ struct Arguments: Equatable {
       guard workload != nil else {
         throw UsageError(message: "maelstrom needs --workload NAME", hint: Self.workloadHint)
       }
-    case "help": command = .help
+    case "help": parseHelp(others)
     case _ where first.drop { $0 != ":" }.hasPrefix("://"):
       serverAddress = first
       try rejectExtraArguments(others)
@@ -225,6 +228,17 @@ struct Arguments: Equatable {
         directory = first
       }
       try rejectExtraArguments(others)
+    }
+  }
+
+  /// `loupe help WORDS` shows a command's page, or else runs `\help`.
+  private mutating func parseHelp(_ words: [String]) {
+    let topic: String = words.flatMap { $0.split { $0.isWhitespace || $0 == "'" } }.joined(
+      separator: " ")
+    if topic.isEmpty || Usage.article(on: topic) != nil {
+      (command, helpTopic) = (.help, words.first)
+    } else {
+      inputs = [.text("\\help \(topic)")]
     }
   }
 

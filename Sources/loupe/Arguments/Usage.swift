@@ -1,4 +1,4 @@
-/// The text of `loupe --help`, and the option table that it shares with the parser.
+/// The option table, which the parser and the help pages share.
 enum Usage {
   /// The packages take their version from `loupe --version`.
   static let version = "0.2.0"
@@ -109,49 +109,4 @@ enum Usage {
     Option(["-h", "--help"], .help, "show this help"),
     Option(["--version"], .version, "show the version"),
   ]
-
-  static var text: String {
-    var text = """
-      Eight kinds of databases in one terminal.
-
-      usage: loupe [DIR] [OPTION]…          open a prompt; store data in DIR
-             loupe FAMILY [OPTION]…         open a prompt in a family, such as sql
-             loupe ADDRESS [OPTION]…        connect to a server, such as redis://host
-             loupe run FILE… [OPTION]…      run scripts and lessons
-             loupe serve [DIR]              accept connections from standard drivers
-             loupe serve [DIR] -- PROGRAM…  serve on free ports until PROGRAM exits
-             loupe control COMMAND…         run commands in a running loupe serve
-             loupe learn [FOLDER] [TOPIC]   start a lesson, or choose a path
-             loupe test LESSON…             check lesson output and exercises
-             loupe test FILE.js [SETTING…]  test your own node under faults
-             loupe histories FILE…          check histories for consistency anomalies
-             loupe demo [NAME] [KEY=VALUE]… run or list distributed-systems demos
-             loupe maelstrom --workload …   run as a node in a Maelstrom test
-             loupe pipe [OPTION]…           read requests and write results as JSON
-
-      options
-
-      """
-    let heads = options.map { option in
-      "  " + option.names.joined(separator: ", ") + (option.value.map { " \($0)" } ?? "")
-    }
-    let width = heads.map(\.count).max() ?? 0
-    for (head, option) in zip(heads, options) {
-      text += head + String(repeating: " ", count: width - head.count + 2) + option.summary + "\n"
-    }
-    return text + """
-
-      With serve, -c and -f run before the first client is served.
-
-      The families are kv, sql, doc, cql, cypher, search, stream and queue. Names
-      such as postgres, redis, mongo and kafka work too. Without --family, a script's
-      extension selects its family: .sql, .cql, .cypher, .js, .redis, .http.
-
-      exit status: 0 success, 1 statement failed, 2 usage error, 3 could not open,
-                   4 check failed, 5 timed out, 130 interrupted
-
-      For more help, type \\help at the prompt.
-
-      """
-  }
 }

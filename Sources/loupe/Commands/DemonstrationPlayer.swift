@@ -31,6 +31,10 @@ struct DemonstrationPlayer {
       }
       let figure = DemonstrationViewModel(report, of: demonstration).figure()
       for line in renderer.lines(of: figure) { output.write(line + "\n") }
+      if TerminalState.isInteractive, !isAll {
+        output.write(
+          "To watch it step by step, start loupe and type \\demo \(demonstration.name)\n")
+      }
       if isAll { output.write("\n") }
       output.flush()
       if isChecking, !report.isAsExpected { status = .checkFailed }

@@ -1,46 +1,67 @@
+import Demos
 import EngineAPI
 import Shell
 import Workbench
 
-/// The startup banner: the available databases, the main commands, and where data is stored.
+/// The startup banner: the start menu or a first statement for each database, the main commands,
+/// and where data is stored.
 struct Greeting {
   let families: [Family]
   /// The data folder; nil if data is kept in memory.
   let folder: String?
   /// Whether the prompt shares the window with the panes, which leaves it few rows and columns.
   var isBesidePanes = false
+  var menu: StartMenu?
 
-  var lines: [String] { isBesidePanes ? shortLines : fullLines }
+  var blocks: [HelpBlock] {
+    guard !isBesidePanes else {
+      return [
+        .paragraph("Type a statement, or try \\sample shop."),
+        .paragraph("Ctrl-O browses the panes; Esc returns."),
+        .paragraph((folder == nil ? "Data is lost on exit." : "Data is saved.") + " See \\help."),
+      ]
+    }
+    let storage: HelpBlock =
+      folder.map { .verbatim("Your data is stored in \($0).") }
+      ?? .paragraph("Data is in memory and is lost on exit, unless you run \\save DIR.")
+    return (menu.map(choices) ?? examples) + [storage] + Self.buildNotice
+  }
 
-  private var shortLines: [String] {
-    [
-      "Type a statement, or try \\sample shop.", "Ctrl-O browses the panes; Esc returns.",
-      (folder == nil ? "Data is lost on exit." : "Data is saved.") + " See \\help.",
+  private func title(_ text: String) -> HelpBlock {
+    .verbatim("\("loupe " + Usage.version, .good): \(text)")
+  }
+
+  private func choices(of menu: StartMenu) -> [HelpBlock] {
+    let names = FigureText(joining: families.map { FigureText($0.name, .accent) }, separator: "  ")
+    return [
+      title("several kinds of database in one program, with live internals."), .blank,
+      .rows(menu.entries.enumerated().map { (String($0 + 1), $1.title) }), .blank,
+      .verbatim(
+        "Type a number, a statement, or \("?", .accent) and a few words to search the help."),
+      .verbatim("A name switches databases:  \(names)"),
+      .paragraph("\\panes shows the internals, \\help lists the main commands, and \\q quits."),
     ]
   }
 
-  private var fullLines: [String] {
-    let statements = families.map { "\($0.name) \($0.shellSupport.example)" }
-    let width = statements.map(\.count).max() ?? 0
-    let examples = zip(families, statements).map { family, statement in
-      "  \(statement)" + String(repeating: " ", count: width - statement.count + 3) + family.system
+  private var examples: [HelpBlock] {
+    let statements: [String] = families.map { "\($0.name) \($0.shellSupport.example)" }
+    let width: Int = statements.map(\.count).max() ?? 0
+    let rows = zip(families, statements).map { family, statement -> HelpBlock in
+      let gap = String(repeating: " ", count: width - statement.count + 3)
+      return .verbatim("  \(statement, .accent)\(gap)\(family.system)")
     }
-    let advice = [
-      "\\panes shows the internals live, \\sample shop loads sample data, and",
-      "\\topology cluster runs a database on several simulated nodes.",
-      "Type \\help for help, \\learn for lessons, or \\q to quit.",
-      folder.map { "Your data is stored in \($0)." }
-        ?? "Data is in memory and is lost on exit, unless you run \\save DIR.",
+    return [title("several kinds of database in one program. Try one:")] + rows + [
+      .paragraph("\\panes shows the internals live, and \\sample shop loads sample data."),
+      .paragraph(
+        "Type \\help for help, `? WORDS` to search it, \\learn for lessons, or \\q to quit."),
     ]
-    return ["loupe \(Usage.version): several kinds of database in one program. Try one:"]
-      + examples + advice + Self.buildNotice
   }
 
   #if DEBUG
-    private static let buildNotice = [
-      "This build is unoptimized and slow on large data; `make build` optimizes it."
+    private static let buildNotice: [HelpBlock] = [
+      .paragraph("This build is unoptimized and slow on large data; `make build` optimizes it.")
     ]
   #else
-    private static let buildNotice: [String] = []
+    private static let buildNotice: [HelpBlock] = []
   #endif
 }

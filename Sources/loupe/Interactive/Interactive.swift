@@ -1,3 +1,4 @@
+import Demos
 import EngineAPI
 #if canImport(Glibc)
   import Glibc
@@ -93,7 +94,7 @@ struct Interactive {
       options.seed = nil
       try LessonLoop(console, source, terminal).run(arguments, options)
     }
-    let assistant = AssistantBridge(rewriter)
+    let assistant = AssistantBridge(rewriter) { menuEntry(for: $0) != nil }
     var idle = IdleWork(
       delayMilliseconds: {
         gateway?.millisecondsToDeadline ?? console.workbench.millisecondsToDeadline
@@ -218,7 +219,9 @@ struct Interactive {
     // A command from a pane's key binding is not appended to a partial statement or added to the
     // history.
     let isFromKey = (source as? LineEditor)?.isEntryFromKey ?? false
-    guard let text = isFromKey ? text : rewriter.take(text) else { return }
+    guard let text = isFromKey ? text : rewriter.take(menuCommand(for: text) ?? text) else {
+      return
+    }
     if !isFromKey { source.addHistory(text, isSensitive: rewriter.isSensitive(text)) }
     let size = TerminalState.size(of: STDOUT_FILENO)
     if terminal?.isOpen != true,
@@ -245,12 +248,40 @@ struct Interactive {
     run(edited, isEdited: true)
   }
 
+  /// Nil if the command line has already chosen what to do, or if the terminal cannot show panes.
+  private var menu: StartMenu? {
+    guard options.command == .shell, options.directory == nil, options.family == nil,
+      options.serverAddress == nil, !options.opensPanes, terminal != nil
+    else { return nil }
+    return StartMenu(families: builtFamilies.map(\.name))
+  }
+
+  /// The command for a number of the start menu. A number can be a statement too, so the menu
+  /// yields once the user works in another family.
+  private func menuCommand(for text: String) -> String? {
+    guard let entry = menuEntry(for: text) else { return nil }
+    guard let family = entry.draftFamily else { return entry.command }
+    console.printer.output.write("Type the file's name. Tab completes it.\n")
+    (source as? LineEditor)?.setDraft(entry.command + " ")
+    return family
+  }
+
+  private func menuEntry(for text: String) -> StartMenu.Entry? {
+    guard text.utf8.count <= 3, !rewriter.hasDraft,
+      !rewriter.hasTakenStatement || console.workbench.currentFamilyIndex == 0
+    else { return nil }
+    return menu?.entry(numbered: text.trimmed)
+  }
+
   private func greet() {
     let workbench = console.workbench
     let greeting = Greeting(
-      families: builtFamilies, folder: workbench.folderPath, isBesidePanes: terminal?.isOpen == true
-    )
-    for line in greeting.lines { console.printer.output.write(line + "\n") }
+      families: builtFamilies, folder: workbench.folderPath,
+      isBesidePanes: terminal?.isOpen == true,
+      menu: menu)
+    let presentation: Presentation = console.printer.presentation
+    let page = HelpPage(greeting.blocks, for: presentation)
+    Renderer(presentation).render(page.figure(), to: console.printer.output)
     if let problem = history.problem {
       console.printer.errors.write("history: \(problem)\n")
       console.printer.errors.flush()
@@ -261,10 +292,17 @@ struct Interactive {
 /// Adapts the shell to the line editor, so that neither module depends on the other.
 private final class AssistantBridge: LineAssistant {
   private let rewriter: InputRewriter
+  private let isMenuNumber: (String) -> Bool
 
-  init(_ rewriter: InputRewriter) { self.rewriter = rewriter }
+  init(_ rewriter: InputRewriter, isMenuNumber: @escaping (String) -> Bool) {
+    (self.rewriter, self.isMenuNumber) = (rewriter, isMenuNumber)
+  }
 
-  func isComplete(_ text: String) -> Bool { rewriter.isComplete(text) }
+  func isComplete(_ text: String) -> Bool { isMenuNumber(text) || rewriter.isComplete(text) }
+
+  func suggestions(for text: String) -> [CompletionList.Candidate] {
+    rewriter.suggestions(for: text)
+  }
 
   func tokens(in text: String) -> [Token] { rewriter.tokens(in: text) }
 

@@ -21,20 +21,37 @@ import Testing
     #expect(lines.count <= 23 && lines.allSatisfy { $0.count <= 78 }, "\(text)")
     let named = commands(in: text)
     #expect(named.allSatisfy { MetaCommand.named($0) != nil }, "\(named)")
-    #expect(named.isSuperset(of: ["undo", "advance", "view", "panes", "stop", "partition"]))
-    for name in ["rewind", "back", "forward", "clock", "step", "play", "watch", "pane"] {
+    #expect(named.isSuperset(of: ["undo", "advance", "compare", "panes", "stop", "partition"]))
+    for name in ["rewind", "back", "forward", "clock", "step", "watch", "pane", "fork", "vs"] {
       #expect(!named.contains(name) && harness.run("\\help \(name)").contains("Prefer"), "\(name)")
     }
   }
 
   @Test func `the reference lists every command, and the cluster page lists the faults`() {
-    #expect(commands(in: harness.run("\\help commands")) == Set(MetaCommand.names))
+    #expect(
+      commands(in: harness.run("\\help commands"))
+        == Set(MetaCommand.all.filter(\.isListed).map(\.name)))
     let faults = MetaCommand.Group.faults.commands.map(\.name)
     #expect(commands(in: harness.run("\\help cluster")).isSuperset(of: faults))
   }
 
   @Test func `the list of views names the other families without opening them`() {
     #expect(harness.run("\\view").contains("lists the views of other"))
+    #expect(!harness.workbench.isOpen(1))
+  }
+
+  @Test func `help reflows to a narrow pane without losing a word`() {
+    for block in MetaCommand.named("undo")?.page ?? [] {
+      let lines: [String] = HelpLayout(width: 40).lines(of: block).map(\.plain)
+      #expect(lines.allSatisfy { $0.count <= 40 }, "\(lines)")
+      #expect(lines.flatMap { $0.split(separator: " ") } == block.text.split(separator: " "))
+    }
+  }
+
+  @Test func `the index is built by the first search, which opens no family`() {
+    _ = harness.run("\\help")
+    #expect(harness.console.hooks.library.index == nil)
+    #expect(harness.run("\\help spreadsheets").contains("\\import"))
     #expect(!harness.workbench.isOpen(1))
   }
 

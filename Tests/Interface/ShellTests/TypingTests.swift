@@ -11,6 +11,7 @@ import Testing
     (["help"], "\\help"), (["HELP get;"], "\\help get"), (["?"], "\\help"),
     (["exit"], "\\quit"), (["quit;"], "\\quit"), (["sql help"], "\\help sql"),
     (["sql help get"], "\\help sql get"), (["set help 1"], "set help 1"),
+    (["?why is my query slow"], "\\help why is my query slow"),
     (["exit now"], "exit now"),
     // Commands inside quotes are not recognized.
     (["set a \"x\n\\q"], nil), (["set a \"x\n\\q", "exit\""], "set a \"x\n\\q\nexit\""),

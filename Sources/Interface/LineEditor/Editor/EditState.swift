@@ -22,6 +22,8 @@ struct EditState {
   var fold: Fold?
   /// The completions that are listed below the statement until the next key.
   var completions: CompletionList?
+  /// The suggestion that Down and Up have selected.
+  var suggestionIndex: Int?
   /// The column that Up and Down try to preserve.
   var goalColumn: Int?
   var command: EditorCommand?

@@ -19,6 +19,9 @@ extension LineEditor {
       view.panel = CompletionPanel.rows(for: list, width: size.columns, rowCountMax: rowCountMax)
     } else if editing.isLiteralNext {
       view.panel = [[Layout.Span("the next key is inserted literally", .remark)]]
+    } else if case let choices = suggestions, !choices.isEmpty {
+      view.panel = CompletionPanel.rows(
+        suggesting: choices, selected: editing.suggestionIndex, width: size.columns)
     } else {
       view.hint = ghost(after: buffer)?.shown ?? ""
     }

@@ -103,6 +103,7 @@ extension LineEditor {
     if editing.search == nil, let taken = offer(event) { return taken }
     if editing.search != nil { return continueSearch(event) }
     editing.beginKey()
+    if let taken = chooseSuggestion(with: event) { return taken }
     switch event {
     case .screen: return nil
     case .scalar(let scalar): return scalar

@@ -41,7 +41,7 @@ extension LineEditor {
     Layout(view, width: .max / 2).rows.map(painter.text(of:))
   }
 
-  private func screenKey(for event: InputDecoder.Event) -> ScreenKey? {
+  func screenKey(for event: InputDecoder.Event) -> ScreenKey? {
     switch event {
     case .screen(let key): key
     case .paste(let text): .paste(text)

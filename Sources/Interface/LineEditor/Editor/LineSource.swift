@@ -11,6 +11,13 @@ public protocol LineAssistant: AnyObject {
   /// The completions at the cursor.
   /// - Parameter offset: the cursor's UTF-8 offset in `text`.
   func completions(in text: String, at offset: Int) -> CompletionList
+  /// Replacements for the whole text, which are listed under it while the user types.
+  func suggestions(for text: String) -> [CompletionList.Candidate]
+}
+
+extension LineAssistant {
+  /// By default, there are no suggestions.
+  public func suggestions(for text: String) -> [CompletionList.Candidate] { [] }
 }
 
 /// The result of reading one statement from a user or a file.

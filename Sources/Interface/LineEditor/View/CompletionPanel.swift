@@ -18,6 +18,25 @@ enum CompletionPanel {
     return shown.rows + [[Layout.Span(remark, .remark)]]
   }
 
+  /// Lays out suggestions, with a mark at the selected one and a last row that names the keys.
+  static func rows(suggesting choices: [CompletionList.Candidate], selected: Int?, width: Int)
+    -> [[Layout.Span]]
+  {
+    let marked = choices.enumerated().map { index, choice in
+      let text: String = (index == selected ? "> " : "  ") + choice.text
+      return CompletionList.Candidate(
+        truncated(text, to: min(30, width - 3)), summary: choice.summary)
+    }
+    var rows: [[Layout.Span]] = describedRows(marked, width: width - 1).rows
+    if let selected, selected < rows.count {
+      rows[selected][0] = Layout.Span(rows[selected][0].text, .match)
+    }
+    let keys: String =
+      selected == nil
+      ? "  Down choose   Enter show in full" : "  Up, Down choose   Enter put it on the prompt"
+    return rows + [[Layout.Span(truncated(keys, to: width), .hint)]]
+  }
+
   /// Lays out one candidate per row, with its summary.
   private static func describedRows(
     _ candidates: [CompletionList.Candidate], width: Int

@@ -46,6 +46,7 @@ extension Comparison {
     case "help", "quit", "families", "compare", "demo", "shake", "replay", "guide", "pane", "panes",
       "screenshot", "session":
       return .console
+    case "play" where !["on", "off", "last"].contains(call.arguments.first ?? "on"): return .console
     case "set" where ["AUTOCOMMIT", "ON_ERROR_ROLLBACK"].contains(call.arguments.first):
       return .refused
     case "record", "learn", "last", "baseline": return .refused

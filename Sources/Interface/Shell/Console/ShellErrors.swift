@@ -13,7 +13,7 @@ extension EngineError {
     EngineError(
       "usage", .usage, "there is no command '\\\(name)'",
       hint: NearestName.hint(name, among: NearestName.nonDestructive(known), prefix: "\\")
-        ?? "\\help lists the commands")
+        ?? "`\\help \(name)` searches the help.")
   }
 
   static func notSupportedYet(_ what: String) -> EngineError {

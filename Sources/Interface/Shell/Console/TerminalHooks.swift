@@ -9,6 +9,8 @@ public struct TerminalHooks {
   public var history: (_ countMax: Int) -> [String] = { _ in [] }
   /// The terms that `\help` defines. They are parsed on first use.
   public var glossary: () -> Glossary = { Glossary(markdown: "") }
+  /// The lessons and command-line pages that `\help` searches.
+  public let library = HelpLibrary()
   /// Asks the user a yes-or-no question.
   public var confirm: ((_ question: String) -> Bool)?
   /// Reads a reply from the user, completing from `choices`. It returns nil after Ctrl-C.

@@ -145,7 +145,7 @@ extension MetaCommand {
   /// `\vs`: the same query, family by family.
   static let versusCommand = MetaCommand(
     name: "vs", group: .session, syntax: "[QUERY]",
-    summary: "run the same query in every family that supports it",
+    summary: "run a predefined query in every family that supports it",
     details: [
       "QUERY is the name of a predefined query. With no argument, `\\vs` lists the "
         + "queries.",
@@ -161,16 +161,14 @@ extension MetaCommand {
     ], argument: .words(ExampleQuery.all.map(\.name))
   ) { (call) throws(EngineError) in
     guard !call.arguments.isEmpty else {
-      return .view(
-        name: "help",
-        HelpPage(lines: HelpColumns.lines(ExampleQuery.all.map { ("\\vs \($0.name)", $0.summary) }))
-      )
+      return call.page([.rows(ExampleQuery.all.map { ("\\vs \($0.name)", $0.summary) })])
     }
     let text = call.arguments.joined(separator: " ")
     guard let intention = ExampleQuery.named(text) else {
       throw .usage(
         "no predefined query matches '\(text)'",
-        hint: "The queries are: \(ExampleQuery.all.map(\.name).joined(separator: ", ")).")
+        hint: "The queries are: \(ExampleQuery.all.map(\.name).joined(separator: ", ")). "
+          + "\\compare runs your own statements side by side.")
     }
     let budget = call.workbench.budget
     return .view(

@@ -55,29 +55,20 @@ public struct Glossary: Sendable {
   }
 
   /// The page of `\help glossary`.
-  var index: [String] {
-    ["glossary", ""]
-      + HelpColumns.wrap(entries.map(\.term).joined(separator: ", "), to: HelpColumns.width)
-      + ["", "\\help TERM defines a term."]
-  }
-
-  /// The entries whose term contains the given words, such as `isolation` or `log`.
-  func page(related words: String) -> [String]? {
-    let key = Self.key(words)
-    let related = entries.filter { entry in
-      ([entry.term] + entry.synonyms).contains { " \(Self.key($0)) ".contains(" \(key) ") }
-    }
-    guard related.count > 1 else { return related.first?.page }
-    return ["terms that contain '\(words)'", ""] + related.map { "  \\help \($0.term)" }
+  var index: [HelpBlock] {
+    [
+      .heading("glossary"), .blank, .paragraph(entries.map(\.term).joined(separator: ", ")), .blank,
+      .paragraph("\\help TERM defines a term."),
+    ]
   }
 }
 
 extension Glossary.Entry {
-  var page: [String] {
+  /// The term's page, without its title.
+  var body: [HelpBlock] {
     var rows = synonyms.isEmpty ? [] : [("Also", synonyms.joined(separator: ", "))]
     if let lesson { rows.append(("Lesson", "\\learn \(lesson)")) }
     if let view { rows.append(("View", view)) }
-    return [term, ""] + HelpColumns.wrap(definition, to: HelpColumns.width) + [""]
-      + HelpColumns.lines(rows)
+    return [.blank, .paragraph(definition), .blank, .rows(rows)]
   }
 }

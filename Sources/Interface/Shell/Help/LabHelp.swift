@@ -31,7 +31,7 @@ enum LabHelp {
     ("messages=3", "limits a cost that a pass reports"),
   ]
 
-  static var page: [String] {
+  static var page: [HelpBlock] {
     let introduction =
       "A node is a JavaScript file whose first line names a workload, as in `// workload: ids`. "
       + "A crash resets its variables. print(…) adds a line to the report of a failure. "
@@ -40,7 +40,7 @@ enum LabHelp {
       ("Handlers, all optional", handlers), ("Members of node", members),
       ("Settings of \\shake FILE.js and loupe test FILE.js", settings),
     ]
-    return HelpColumns.wrap(introduction, to: HelpColumns.width)
-      + sections.flatMap { ["", $0] + HelpColumns.lines($1) }
+    return [.paragraph(introduction)]
+      + sections.flatMap { title, rows -> [HelpBlock] in [.blank, .heading(title), .rows(rows)] }
   }
 }

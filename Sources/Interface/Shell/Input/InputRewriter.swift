@@ -81,6 +81,12 @@ public final class InputRewriter {
     return whole
   }
 
+  /// Whether a statement has been begun and not finished.
+  public var hasDraft: Bool { !draft.isEmpty }
+
+  /// Whether anything other than commands has been typed.
+  public var hasTakenStatement: Bool { !lastStatement.isEmpty }
+
   /// Handles Ctrl-C by discarding the unfinished statement.
   public func discardDraft() { draft = "" }
 
@@ -88,7 +94,7 @@ public final class InputRewriter {
 
   /// Also applies after a family name: `sql help` means `\help sql`.
   private func plainWord(_ text: String) -> PlainWord? {
-    if let word = PlainWord(text) { return word }
+    if let word = PlainWord(search: text) ?? PlainWord(text) { return word }
     let words = text.split(whereSeparator: \.isWhitespace)
     guard words.count > 1,
       let family = console.workbench.families.canonicalName(of: String(words[0])),
@@ -160,6 +166,16 @@ extension InputRewriter {
     list.replaced =
       max(0, list.replaced.lowerBound - size)..<max(0, list.replaced.upperBound - size)
     return list
+  }
+
+  /// The matches of `? WORDS`, while it is being typed.
+  public func suggestions(for text: String) -> [CompletionList.Candidate] {
+    guard text.hasPrefix("?"), draft.isEmpty, case .help(let words)? = PlainWord(search: text),
+      words.count > 1
+    else { return [] }
+    return HelpSystem(console.workbench, console).search(words, isTyping: true).map {
+      CompletionList.Candidate($0.input, summary: $0.brief)
+    }
   }
 
   /// Whether text contains a secret that must not be written to a file.

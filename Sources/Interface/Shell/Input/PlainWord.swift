@@ -17,6 +17,16 @@ enum PlainWord: Equatable {
     }
   }
 
+  /// A search of any length, such as `? why is my query slow`. It is recognized only at the start
+  /// of a statement, because `?` is also an operator.
+  init?(search text: String) {
+    let line: Substring = text.drop { $0 == " " }
+    let isHelp: Bool = line.prefix(5).lowercased() == "help " && !line.contains("=")
+    guard isHelp || line.first == "?", !line.contains("\n") else { return nil }
+    let words = line.dropFirst(isHelp ? 5 : 1).split { $0.isWhitespace || ";'\"`".contains($0) }
+    self = .help(topic: words.joined(separator: " "))
+  }
+
   /// The equivalent backslash command.
   var command: String {
     switch self {

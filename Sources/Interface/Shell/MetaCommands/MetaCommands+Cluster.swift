@@ -124,8 +124,8 @@ extension MetaCommand {
           + "results accordingly. Each reported number is labeled with its source: a "
           + "protocol simulation, a real "
           + "engine or a model.",
-        "In the full-screen workbench (`\\panes`), use Left, Right and Space to step "
-          + "through or play a demo.",
+        "At a terminal, a demo plays its story in the panes, and ends with the table. Space "
+          + "pauses or plays it, and Left and Right step through it. A script prints the table.",
         "The same SEED always produces the same output. A demo does not affect your data.",
       ],
       examples: [
@@ -136,7 +136,8 @@ extension MetaCommand {
       argument: .words(Demonstration.all.map(\.name))
     ) { (call) throws(EngineError) in
       guard let name = call.arguments.first else { return demonstrationList(call) }
-      return try playDemonstration(name, Array(call.arguments.dropFirst()), call)
+      let demo: Outcome = try playDemonstration(name, Array(call.arguments.dropFirst()), call)
+      return try call.console?.playStory(of: demo) == true ? nil : demo
     },
     MetaCommand(
       name: "shake", group: .cluster,
@@ -241,7 +242,7 @@ extension MetaCommand {
       let rows = Demonstration.all.map { ($0.name, $0.summary) }
       // The list is taller than most windows, so it ends with all names.
       let names = "\\demo NAME runs one of: " + rows.map(\.0).joined(separator: ", ")
-      return .page(HelpColumns.lines(rows) + [""] + HelpColumns.wrap(names, to: HelpColumns.width))
+      return call.page([.rows(rows), .blank, .paragraph(names)])
     }
     var batch = RowBatch(columnCount: 2)
     for demonstration in Demonstration.all {

@@ -20,9 +20,7 @@ extension MetaCommand {
   ) { (call) throws(EngineError) in
     try call.expect(0...2)
     guard let name = call.arguments.first else {
-      return .view(
-        name: "help",
-        HelpPage(lines: HelpColumns.lines(Sample.allCases.map { ("\\sample \($0)", $0.summary) })))
+      return call.page([.rows(Sample.allCases.map { ("\\sample \($0)", $0.summary) })])
     }
     guard let sample = Sample(rawValue: name) else {
       let names = Sample.allCases.map(\.rawValue)

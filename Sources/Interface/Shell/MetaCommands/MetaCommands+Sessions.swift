@@ -5,19 +5,22 @@ import Workbench
 extension MetaCommand {
   static let sessionCommands: [MetaCommand] = [
     MetaCommand(
-      name: "help", aliases: ["?", "h"], group: .session, syntax: "[TOPIC]",
-      summary: "show help for a command, family or statement",
+      name: "help", aliases: ["?", "h"], group: .session, syntax: "[TOPIC | WORDS]",
+      summary: "show a help page, or search all help",
       details: [
-        "TOPIC can be a backslash command, a family, `keys`, or a statement or group of "
-          + "statements in the current family. With no argument, \\help shows the main commands "
-          + "by task. `\\help commands` lists all of them."
+        "TOPIC can be a backslash command, a family, a statement, a group of statements, or a term "
+          + "of `\\help glossary`. With no argument, \\help shows the main commands by task. "
+          + "`\\help commands` lists the others.",
+        "Other words search the commands, views, demos, lessons, terms and statements of all "
+          + "families. At the prompt, `? WORDS` shows the matches as you type. Down selects one, "
+          + "and Enter puts it on the prompt.",
       ],
       examples: [
         .init("\\help undo", "explains \\undo"),
         .init("\\help keys", "lists the keyboard shortcuts"),
       ], argument: .help
     ) { (call) throws(EngineError) in
-      try HelpSystem(call.workbench, call.console).page(call.arguments)
+      call.page(try HelpSystem(call.workbench, call.console).page(call.arguments))
     },
     MetaCommand(
       name: "families", group: .session,
@@ -25,7 +28,7 @@ extension MetaCommand {
     ) { (call) throws(EngineError) in
       try call.expect(0...0)
       return call.showsListsAsPages
-        ? FamilyList.page(call.workbench) : FamilyList.outcome(call.workbench)
+        ? call.page(FamilyList.page(call.workbench)) : FamilyList.outcome(call.workbench)
     },
     MetaCommand(
       name: "sessions", group: .session, summary: "list the open sessions"
@@ -70,12 +73,12 @@ extension MetaCommand {
 
 /// Implements `\families`.
 private enum FamilyList {
-  static func page(_ workbench: Workbench) -> Outcome {
+  static func page(_ workbench: Workbench) -> [HelpBlock] {
     let rows = workbench.families.enumerated().map { index, family in
       let state = workbench.isOpen(index) ? " (open)" : ""
       return (family.name, "\(family.system)\(state): \(family.summary)")
     }
-    return .page(HelpColumns.lines(rows))
+    return [.rows(rows)]
   }
 
   static func outcome(_ workbench: Workbench) -> Outcome {

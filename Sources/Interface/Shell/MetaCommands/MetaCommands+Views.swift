@@ -10,8 +10,8 @@ extension MetaCommand {
       syntax: "[NAME [ARGUMENT …] [@NODE]] [--json | --live | OPTION …]",
       summary: "show an engine's internal state; with no argument, list the views",
       details: [
-        "NAME is a view in the current family, such as `keyspace`. For a view in another "
-          + "family, add a prefix, as in `kv.keyspace`.",
+        "NAME is a view such as `keyspace`. If the current family lacks it, the other families "
+          + "are searched. A prefix chooses the family, as in `kv.keyspace`.",
         "`\\view FAMILY` lists that family's views.",
         "Two views span the families: `requests` lists the requests of `loupe serve`'s clients, "
           + "and `flow` shows the progress of each \\flow.",
@@ -84,11 +84,12 @@ private enum ViewCommand {
     guard pageOptions == nil || !words.isEmpty && !isLive else { throw call.usageError() }
     guard let name = words.first else { return try ViewList(call).listOpenFamilies() }
     if words.count == 1, let family = call.workbench.families.index(named: name),
-      (try? call.workbench.findTopic(name)) == nil
+      // A view with a family's name is meant only if it needs no argument.
+      (try? call.workbench.findTopic(name)).map({ $0.topic.syntax.first?.isLetter == true }) ?? true
     {
       return try ViewList(call).list(family: family)
     }
-    let found = try call.workbench.findTopic(name)
+    let found = try call.workbench.findTopicInAnyFamily(name)
     let arguments = try call.workbench.arguments(Array(words.dropFirst()), of: found)
     let workbench = call.workbench
     let view = Watch.View(
@@ -131,9 +132,12 @@ private enum ViewCommand {
     var typed: [(found: Workbench.FoundTopic, words: [String])] = []
     for word in call.arguments {
       // A word that is not a topic is an argument of the preceding topic.
-      do throws(EngineError) { typed.append((try call.workbench.findTopic(word), [])) } catch {
-        guard let last = typed.indices.last else { throw error }
-        typed[last].words.append(word)
+      if typed.isEmpty {
+        typed.append((try call.workbench.findTopicInAnyFamily(word), []))
+      } else if let found = try? call.workbench.findTopic(word) {
+        typed.append((found, []))
+      } else {
+        typed[typed.count - 1].words.append(word)
       }
     }
     var views: [Watch.View] = []

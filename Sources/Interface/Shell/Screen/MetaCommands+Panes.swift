@@ -5,21 +5,27 @@ import Workbench
 extension MetaCommand {
   static let paneCommands: [MetaCommand] = [
     MetaCommand(
-      name: "panes", group: .views, syntax: "[sessions NAME NAME … | off]",
+      name: "panes", group: .views, syntax: "[data | sessions NAME NAME … | off]",
       summary: "open the full-screen workbench, with live views beside the prompt",
       details: [
         "The default panes depend on the current family and its topology. `+` marks a row "
           + "that the last statement added, `~` one that it changed, `-` one that it removed, and "
           + "`›` one that it read. If the workbench is already open, `\\panes` restores "
           + "the default panes.",
+        "`\\panes data` opens a catalog tree of the tables, collections and other data of all "
+          + "families, and a grid in which you can browse the last result: scroll, sort, filter, "
+          + "open a row, and copy values to the clipboard.",
         "`\\panes sessions A B` shows up to four sessions side by side, each with its own "
           + "prompt. `\\panes off` returns to the scrolling prompt. If Loupe is not running "
           + "in a terminal, it prints the views after each statement, as `\\watch` does.",
         "Keys: " + Screen.keys.map { "`\($0.keys)`: \($0.effect)." }.joined(separator: " ")
           + " In a pane, `?` also lists the view's own keys.",
       ],
-      examples: [.init("\\panes sessions A B", "shows two prompts, plus locks and row versions")],
-      argument: .words(["sessions", "off"])
+      examples: [
+        .init("\\panes data", "browses tables in a grid: scroll, sort, filter and copy"),
+        .init("\\panes sessions A B", "shows two prompts, plus locks and row versions"),
+      ],
+      argument: .words(["data", "sessions", "off"])
     ) { (call) throws(EngineError) in try PaneCommand.panes(call) },
     MetaCommand(
       name: "pane", group: .views, syntax: "VIEW [ARGUMENT …] [@NODE] | close VIEW",
@@ -57,6 +63,9 @@ private enum PaneCommand {
       console.screen?.closePanes()
       console.watch = Watch()
       return nil
+    case "data" where call.arguments.count == 1:
+      try console.browseData()
+      return nil
     case "sessions":
       (defaults, names) = (.sessions, Array(call.arguments.dropFirst()))
       guard (2...4).contains(names.count), Set(names).count == names.count,
@@ -92,7 +101,7 @@ private enum PaneCommand {
     let words = call.arguments.dropFirst(isClosing ? 1 : 0)
     guard let name = words.first else { throw call.usageError() }
     let workbench = console.comparison?.sides.first?.console.workbench ?? call.workbench
-    let found = try workbench.findTopic(name)
+    let found = try workbench.findTopicInAnyFamily(name)
     let view = Watch.View(
       familyIndex: found.familyIndex, topic: found.topic.name,
       arguments: try workbench.arguments(Array(words.dropFirst()), of: found))

@@ -1,3 +1,4 @@
+import Demos
 import EngineAPI
 import Rendering
 import Workbench
@@ -123,6 +124,9 @@ extension Console {
         hint: "`\\run \(path)` runs the whole file.")
     }
     guard !workbench.families.isEmpty else { throw .noFamilies() }
+    if let tour = Tour.all.first(where: { $0.name == path }), (try? files.open(path)) == nil {
+      return try play(tour, on: screen)
+    }
     try screen.play(try openScript(path), named: path)
   }
 }

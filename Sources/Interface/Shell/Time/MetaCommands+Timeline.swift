@@ -57,6 +57,7 @@ extension MetaCommand {
       details: [
         "`\\play FILE` shows a script one line at a time, with its comments as captions. Enter "
           + "runs the next line, Left goes back, and Esc leaves. You can type anything in between.",
+        "FILE can also name a built-in tour. `\\help menu` lists them.",
         "With no argument, the cluster's simulated clock runs: timers expire and messages arrive "
           + "while you type. Use `\\panes` to watch the messages travel between nodes.",
         "A load starts the clock by itself, also on one node. `\\play off` pauses it.",

@@ -23,24 +23,24 @@ struct ViewList {
     guard call.showsListsAsPages else { return rows(all, notices: pointer) }
     let own =
       try workbench.localHost(workbench.currentFamilyIndex).engine.topics + workbench.sharedTopics
-    var lines = self.lines(own)
-    let advice = ["", "\\view NAME draws a view, and \\panes keeps views on the screen."] + pointer
+    let advice: [HelpBlock] =
+      [.blank, .paragraph("\\view NAME draws a view, and \\panes keeps views on the screen.")]
+      + pointer.map { .paragraph($0) }
     let others = all.dropFirst(own.count).map(\.name).joined(separator: ", ")
-    if !others.isEmpty {
-      let more = [""] + HelpColumns.wrap("Other open families: \(others)", to: HelpColumns.width)
-      let linesMax = call.console?.printer.presentation.linesShownMax ?? .max
-      if lines.count + more.count + advice.count <= linesMax { lines += more }
-    }
-    return .page(lines + advice)
+    let long: [HelpBlock] =
+      [block(own), .blank, .paragraph("Other open families: \(others)")] + advice
+    let presentation: Presentation? = call.console?.printer.presentation
+    let fits = HelpPage(long, for: presentation).lines.count <= presentation?.linesShownMax ?? .max
+    return call.page(fits && !others.isEmpty ? long : [block(own)] + advice)
   }
 
   func list(family familyIndex: Int) throws(EngineError) -> Outcome {
     let topics = try workbench.localHost(familyIndex).engine.topics
-    return call.showsListsAsPages ? .page(lines(topics)) : rows(topics)
+    return call.showsListsAsPages ? call.page([block(topics)]) : rows(topics)
   }
 
-  private func lines(_ topics: [Topic]) -> [String] {
-    HelpColumns.lines(
+  private func block(_ topics: [Topic]) -> HelpBlock {
+    .rows(
       topics.map { ($0.syntax.isEmpty ? $0.name : "\($0.name) \($0.syntax)", $0.summary) })
   }
 

@@ -1,10 +1,10 @@
 import EngineAPI
 
 /// A view that spans the families. It can be read while a statement is paused.
-package enum WorkbenchView: String {
+package enum WorkbenchView: String, CaseIterable {
   case requests, flow, capacity, load
 
-  var topic: Topic {
+  package var topic: Topic {
     switch self {
     case .requests: Topic(rawValue, "the clients' recent requests, with rates and latencies")
     case .load: Topic(rawValue, "the throughput, errors, latency and lost writes of \\load")

@@ -31,15 +31,13 @@ package struct ExampleQuery: Sendable {
   package var sample: String
   package var variants: [Variant]
 
-  /// The query with this name, or else the one whose summary shares the most words with `text`.
+  /// The query with this name, or else the only one whose description has every word of `text`.
   package static func named(_ text: String) -> ExampleQuery? {
     if let found = all.first(where: { $0.name == text.lowercased() }) { return found }
-    let words = Set(text.lowercased().split { !$0.isLetter }.filter { $0.count > 3 })
-    let ranked = all.map { query in
-      (query, Set(query.summary.lowercased().split { !$0.isLetter }).intersection(words).count)
-    }
-    guard let best = ranked.max(by: { $0.1 < $1.1 }), best.1 > 0 else { return nil }
-    return best.0
+    func words(_ text: String) -> Set<Substring> { Set(text.lowercased().split { !$0.isLetter }) }
+    let wanted: Set<Substring> = words(text).filter { $0.count > 3 }
+    let found = all.filter { words("\($0.name) \($0.summary)").isSuperset(of: wanted) }
+    return found.count == 1 ? found[0] : nil
   }
 
   package static let all = [orders, top, friends, words, latest, job]
