@@ -263,8 +263,7 @@ let interface: [Target] = [
     uses: [
       "ChangeCapture", "Compression", "DataFormats", "DateTime", "Demos", "EngineAPI",
       "EngineHost", "ImportExport", "Labs", "RegularExpressions", "Rendering", "Samples",
-      "Simulation",
-      "Topologies", "Workbench",
+      "Simulation", "TextAnalysis", "Topologies", "Workbench",
     ]),
 ]
 
