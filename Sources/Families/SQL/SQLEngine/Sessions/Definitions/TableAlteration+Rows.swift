@@ -22,15 +22,16 @@ extension TableAlteration {
     guard let relation = session.catalog.relation(before.id) else { return }
     builder.relation = relation
     guard [.table, .materializedView].contains(relation.kind) else { return }
-    let keepsValues = try keepsValues()
-    let isRewritten = needsNewVersions || !keepsValues || compositeChange != nil
+    let isRewritten = needsNewVersions || !keepsStoredValues || compositeChange != nil
     if needsNewVersions {
       try rewrite()
     } else {
+      if !isRewritten { try fillNewColumns() }
       try validateRows()
       if isRewritten { try convertVersions() }
     }
-    for id in builder.relation.indexes where isRewritten || !oldIndexes.contains(id) {
+    for id in builder.relation.indexes
+    where isRewritten || !oldIndexes.contains(id) || changesEntries(of: id) {
       guard var index = session.catalog.index(id) else { continue }
       let old = oldIndexes.contains(id) ? session.database.indexes[index.storage]?.pages : nil
       session.database.makeIndex(&index)
@@ -42,17 +43,6 @@ extension TableAlteration {
       session.catalogEditor.put(.index(index))
     }
     try validateForeignKeys()
-  }
-
-  /// Whether the stored rows are right as they are, because a column that they lack reads as NULL.
-  private func keepsValues() throws(EngineError) -> Bool {
-    let stores = [session] + (try session.shardSessions(of: before))
-    let pages = stores.flatMap { $0.database.heaps[before.heap]?.pages ?? [] }
-    return newValues.allSatisfy { index, value in
-      guard isNew(index), case .constant(.null, _) = value else { return false }
-      // A column that was rolled back may have left values of another type in dead rows.
-      return pages.allSatisfy { $0.width <= index }
-    }
   }
 
   /// Whether PostgreSQL would change only its catalog.
@@ -146,7 +136,9 @@ extension TableAlteration {
       guard case .check = constraint.kind else { return false }
       return unvalidated.contains(constraint.id)
     }
-    if hasChecks || !notNullColumns.isEmpty { try validateConstraints(try readRows()) }
+    if hasChecks || !notNullColumns.allSatisfy(isCheckedNotNull) {
+      try validateConstraints(try readRows())
+    }
   }
 
   private func validateConstraints(_ rows: Batch) throws(EngineError) {

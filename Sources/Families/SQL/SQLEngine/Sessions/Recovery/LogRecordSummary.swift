@@ -193,6 +193,12 @@ struct TableText {
     let missing = max(0, (relation?.columns.count ?? 0) - row.count)
     let parts = (row + repeatElement(.null, count: missing)).enumerated().compactMap {
       attribute, value -> String? in
+      // A column that was rolled back leaves its values behind.
+      if let relation, attribute >= relation.columns.count,
+        attribute >= session.engine.loggedCatalog.relation(relation.id)?.columns.count ?? 0
+      {
+        return nil
+      }
       if let relation,
         attribute < relation.columns.count ? relation.columns[attribute].isDropped : value.isNull
       {

@@ -190,6 +190,7 @@ final class Recovery {
       if new >= heap.versionCount {
         var row = heap.row(old)
         while row.count < columnCount { row.append(.null) }
+        row.removeLast(row.count - columnCount)
         for change in changes { row[change.attribute] = change.after.value }
         try put(row, at: new, of: heap, by: writer.part)
       }

@@ -182,6 +182,8 @@ extension SQLEngine {
 extension Relation {
   func hasLayout(of other: Relation) -> Bool {
     heap == other.heap && name == other.name
-      && columns.elementsEqual(other.columns) { $0.name == $1.name && $0.isDropped == $1.isDropped }
+      && columns.elementsEqual(other.columns) {
+        $0.name == $1.name && $0.isDropped == $1.isDropped && $0.type == $1.type
+      }
   }
 }

@@ -171,7 +171,9 @@ final class StandbyRedo {
     case .note(.dropped(let name)): database.slots[name] = nil
     case .note: break
     case .layout(let id, let change): database.heaps[id]?.layout.apply(change)
-    case .rewrite, .fill, .empty: throw RecordError(offset: 0, reason: "it changes rows in place")
+    case .fill(let id, let attribute, let value):
+      database.heaps[id]?.fill(attribute, with: try Recovery.values(value, 1)[0])
+    case .rewrite, .empty: throw RecordError(offset: 0, reason: "it changes rows in place")
     }
     counters.nextObject = max(counters.nextObject, recovery.counters.nextObject)
   }

@@ -35,7 +35,7 @@ final class Heap {
   /// that a restart does not change the planner's size estimate.
   var liveCount: Int { versionCount - vacuumMark.removedCount }
   /// Writes changes to the WAL; nil for temporary tables and during WAL replay.
-  var changes: HeapLog?
+  var changes: HeapLog? { didSet { layout.walModel = changes?.log.model } }
   /// The database's row locks, which PostgreSQL stores in `xmax`.
   var rowLocks: RowLocks?
   /// Receives the versions that statements read and write; nil unless a view is open.
@@ -202,11 +202,11 @@ final class Heap {
     page(of: index).rewrite(index % HeapPage.rowCountMax, row)
   }
 
-  /// Sets a column in all versions: to the constant default for ADD COLUMN, or to NULL for DROP
-  /// COLUMN.
+  /// Sets a column in all versions: to the constant default for ADD COLUMN.
   func fill(_ attribute: Int, with value: SQLValue) {
     changes?.log.fill(heap: id, attribute: attribute, value: value)
-    for page in pages { page.fill(attribute, with: value) }
+    var shared: ColumnVector?
+    for page in pages { page.fill(attribute, with: value, sharing: &shared) }
   }
 
   /// Physically removes a version. It must not be visible to any snapshot or referenced by any
@@ -233,5 +233,6 @@ final class Heap {
     deletedCount = 0
     vacuumMark = VacuumMark()
     layout = HeapLayout(self)
+    layout.walModel = changes?.log.model
   }
 }

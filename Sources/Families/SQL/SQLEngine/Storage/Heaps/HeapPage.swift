@@ -44,9 +44,6 @@ final class HeapPage {
     return page
   }
 
-  /// The number of columns that the page stores.
-  var width: Int { columns.count }
-
   func append(_ row: [SQLValue], _ version: RowVersion) {
     let slot = count
     while columns.count < row.count { columns.append(nil) }
@@ -242,15 +239,18 @@ final class HeapPage {
   }
 
   /// Sets a column to the same value in every version.
-  func fill(_ attribute: Int, with value: SQLValue) {
+  /// - Parameter shared: the vector that the previous page got.
+  func fill(_ attribute: Int, with value: SQLValue, sharing shared: inout ColumnVector?) {
     // Removed versions are never read, and the vacant page is shared.
-    guard removedCount < count else { return }
+    guard removedCount < count, attribute < columns.count || !value.isNull else { return }
     while columns.count <= attribute { columns.append(nil) }
     clear(attribute)
     guard !value.isNull, count > 0 else { return }
-    var column = ColumnVector(after: 0, nullsThen: value)
-    for _ in 1..<count { column.append(value) }
-    columns[attribute] = column
+    if shared?.count != count {
+      shared = ColumnVector(after: 0, nullsThen: value)
+      for _ in 1..<count { shared?.append(value) }
+    }
+    columns[attribute] = shared
   }
 
   /// Physically removes a version.

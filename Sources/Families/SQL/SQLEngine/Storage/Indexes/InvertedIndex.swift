@@ -47,6 +47,10 @@ final class InvertedIndex: LossyIndex {
   private var removed: Set<Int> = []
   /// The size of ``removed`` at which a pass over all lists is worthwhile.
   private var removedCountMax = 64
+  /// The versions that HOT updates have made of a listed version. They share its entries until the
+  /// next pass over all lists. `chainRoots` is the inverse.
+  private var chains: [Int: [Int]] = [:]
+  private var chainRoots: [Int: Int] = [:]
 
   init(classes: [InvertedClass]) {
     self.classes = classes
@@ -60,6 +64,7 @@ final class InvertedIndex: LossyIndex {
     lists = other.lists
     removed = other.removed
     removedCountMax = other.removedCountMax
+    (chains, chainRoots) = (other.chains, other.chainRoots)
     entryTree = BTreeIndex(copying: other.entryTree, heaps: [:])
   }
 
@@ -67,7 +72,7 @@ final class InvertedIndex: LossyIndex {
 
   /// All posting lists, in the order in which their keys first occurred.
   var postingLists: [PostingList] {
-    if !removed.isEmpty { removeEntries { _ in false } }
+    if !removed.isEmpty || !chains.isEmpty { removeEntries { _ in false } }
     return lists
   }
 
@@ -94,6 +99,21 @@ final class InvertedIndex: LossyIndex {
     }
   }
 
+  /// Indexes a version that has the same keys as the one that it replaces.
+  func insert(_ version: Int, sharingEntriesOf old: Int) {
+    let root = chainRoots[old] ?? old
+    chainRoots[version] = root
+    chains[root, default: []].append(version)
+  }
+
+  /// Adds the members of their HOT chains to ascending versions.
+  private func addChains(to versions: inout [Int]) {
+    guard !chains.isEmpty else { return }
+    let count = versions.count
+    for index in 0..<count { if let chain = chains[versions[index]] { versions += chain } }
+    if versions.count > count { versions.sort() }
+  }
+
   func remove(version: Int) {
     removed.insert(version)
     if removed.count > removedCountMax { removeEntries { _ in false } }
@@ -103,8 +123,10 @@ final class InvertedIndex: LossyIndex {
     let removed = removed
     self.removed = []
     for number in lists.indices {
+      addChains(to: &lists[number].versions)
       lists[number].versions.removeAll { isDead($0) || removed.contains($0) }
     }
+    (chains, chainRoots) = ([:], [:])
     removedCountMax = 64 + lists.reduce(lists.count) { $0 + $1.versions.count } / 64
   }
 
@@ -112,7 +134,9 @@ final class InvertedIndex: LossyIndex {
     !removed.contains(version)
       && values.indices.allSatisfy { position in
         classes[position].storedKeys(of: values[position]).allSatisfy { key in
-          list(of: key, atKey: position).map { lists[$0].versions.containsSorted(version) } == true
+          list(of: key, atKey: position).map {
+            lists[$0].versions.containsSorted(chainRoots[version] ?? version)
+          } == true
         }
       }
   }
@@ -135,6 +159,7 @@ final class InvertedIndex: LossyIndex {
     var found =
       Self.intersection(parts)
       ?? (0..<heap.versionCount).filter { !heap.version($0).isRemoved }
+    if !parts.isEmpty { addChains(to: &found) }
     if !removed.isEmpty { found.removeAll(where: removed.contains) }
     lastSearch?.candidateCount = found.count
     return found

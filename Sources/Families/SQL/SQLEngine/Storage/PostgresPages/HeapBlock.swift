@@ -57,8 +57,8 @@ struct LinePointer: Equatable, Sendable {
     set { self[bit: 15] = newValue }
   }
 
-  /// False if the tuple is certainly not dead.
-  var mayBeDead: Bool { state == .normal && (isEnded || !isCommitted) }
+  /// False if the tuple is certainly not dead: it is not normal, or is committed and not ended.
+  var mayBeDead: Bool { bits & 0x600 == 0x200 && bits & 0x6000 != 0x4000 }
 
   private subscript(bit bit: UInt16) -> Bool {
     @inline(__always) get { bits >> bit & 1 == 1 }
@@ -118,6 +118,16 @@ struct HeapBlock: Equatable, Sendable {
     return max(0, upper &- lower &- Self.linePointerSizeBytes)
   }
 
+  /// The index of the next line pointer whose tuple may be dead.
+  @inline(__always)
+  func nextCandidate(from start: Int) -> Int? {
+    lines.withUnsafeBufferPointer { lines in
+      var index = start
+      while index < lines.count, !lines[index].mayBeDead { index &+= 1 }
+      return index < lines.count ? index : nil
+    }
+  }
+
   /// Adds a tuple at the lowest unused line pointer.
   /// - Precondition: the tuple fits, and the page is not a run.
   /// - Returns: the offset number.
@@ -147,36 +157,56 @@ struct HeapBlock: Equatable, Sendable {
   ///     after    1: redirect to 3    2: unused    3: v3    4: dead
   ///
   /// - Parameter freed: receives the version of each freed tuple.
+  @inline(__always)
   mutating func prune(isDead: (LinePointer) -> Bool, freed: (Int) -> Void) {
-    var reached = SIMD8<UInt64>.zero
-    var hasHeapOnly = false
-    for root in lines.indices {
-      let line = lines[root]
-      hasHeapOnly = hasHeapOnly || line.isHeapOnly
-      guard line.state == .redirect || line.mayBeDead && !line.isHeapOnly else { continue }
-      let first = line.state == .redirect ? line.link : root + 1
-      var next = first
-      while next != 0, lines[next - 1].mayBeDead, isDead(lines[next - 1]) {
-        let index = next - 1
-        next = lines[index].link
-        free(index, freed)
+    var freedBytes = 0
+    lines.withUnsafeMutableBufferPointer { buffer in
+      let lines = buffer
+      func free(_ index: Int) {
+        freedBytes &+= lines[index].sizeBytes.aligned(to: 8)
+        freed(lines[index].version)
+        lines[index] = .unused
       }
-      if next != first {
+      for root in lines.indices {
+        let line = lines[root]
+        guard line.state == .redirect || line.mayBeDead && !line.isHeapOnly else { continue }
+        let first = line.state == .redirect ? line.link : root + 1
+        var next = first
+        while next != 0, next <= lines.count, lines[next - 1].mayBeDead, isDead(lines[next - 1]) {
+          let index = next - 1
+          next = lines[index].link
+          free(index)
+        }
+        guard next != first else { continue }
         lines[root].storedVersion = next == 0 ? line.storedVersion : LinePointer.noVersion
         lines[root].state = next == 0 ? .dead : .redirect
         (lines[root].link, lines[root].isKilled) = (next, line.isKilled)
       }
-      while next != 0, reached[next >> 6] >> UInt64(next & 63) & 1 == 0 {
-        reached[next >> 6] |= 1 << UInt64(next & 63)
+      // An aborted update leaves a heap-only tuple outside any chain.
+      func isDeadHeapOnly(_ line: LinePointer) -> Bool {
+        line.mayBeDead && line.isHeapOnly && isDead(line)
+      }
+      guard lines.contains(where: isDeadHeapOnly) else { return }
+      let chained = Self.chainMembers(of: UnsafeBufferPointer(lines))
+      for index in lines.indices where !chained[index] && isDeadHeapOnly(lines[index]) {
+        free(index)
+      }
+    }
+    usedSizeBytes &-= UInt16(truncatingIfNeeded: freedBytes)
+    trimUnused()
+  }
+
+  /// For each line pointer, whether a HOT chain leads to it.
+  private static func chainMembers(of lines: UnsafeBufferPointer<LinePointer>) -> [Bool] {
+    var isReached = [Bool](repeating: false, count: lines.count)
+    for root in lines where root.state == .redirect || root.mayBeDead && !root.isHeapOnly {
+      var next = root.link
+      while next != 0, !isReached[next - 1] {
+        isReached[next - 1] = true
         next = lines[next - 1].link
       }
     }
-    // An aborted update leaves a heap-only tuple outside any chain.
-    for index in hasHeapOnly ? lines.indices : 0..<0 where lines[index].isHeapOnly {
-      let isReached = reached[(index + 1) >> 6] >> UInt64((index + 1) & 63) & 1 == 1
-      if !isReached, lines[index].mayBeDead, isDead(lines[index]) { free(index, freed) }
-    }
-    trimUnused()
+    return isReached
   }
 
   /// Makes the dead line pointers reusable, once no index points to them.
@@ -185,15 +215,11 @@ struct HeapBlock: Equatable, Sendable {
     trimUnused()
   }
 
-  private mutating func free(_ index: Int, _ freed: (Int) -> Void) {
-    usedSizeBytes &-= UInt16(truncatingIfNeeded: lines[index].sizeBytes.aligned(to: 8))
-    freed(lines[index].version)
-    lines[index] = .unused
-  }
-
   mutating func trimUnused() {
     while lines.last?.state == .unused { lines.removeLast() }
-    unusedCount = UInt16(lines.count { $0.state == .unused })
+    unusedCount = lines.withUnsafeBufferPointer {
+      $0.reduce(0) { $0 &+ ($1.state == .unused ? 1 : 0) }
+    }
   }
 
   /// - Returns: the first violated invariant; nil if there is none.

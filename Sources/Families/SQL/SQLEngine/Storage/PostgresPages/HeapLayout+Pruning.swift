@@ -65,7 +65,9 @@ extension HeapLayout {
       for version in blocks[number].run where dead.contains(header(of: version)) {
         found.append(version)
       }
-      for index in blocks[number].lines.indices where blocks[number].lines[index].mayBeDead {
+      var start = 0
+      while let index = blocks[number].nextCandidate(from: start) {
+        start = index + 1
         let line = blocks[number].lines[index]
         let header = header(of: line.version)
         if dead.contains(header) {
@@ -82,8 +84,9 @@ extension HeapLayout {
       }
     }
     guard needsRecord || !found.isEmpty else { return 0 }
-    commit(.prune(blocks: range, dead: IndexRanges(found), revived: IndexRanges(revived)))
-    return found.count
+    let count = found.count
+    commit(.prune(blocks: range, dead: IndexRanges(consume found), revived: IndexRanges(revived)))
+    return count
   }
 
   /// - Parameter revived: the versions whose deletion was rolled back.

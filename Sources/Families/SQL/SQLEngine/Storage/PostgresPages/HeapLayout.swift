@@ -40,7 +40,8 @@ final class HeapLayout {
   /// A page with this much free space takes any tuple, whatever the fill factor.
   private static let nearlyEmptySizeBytes = 8016
 
-  unowned let heap: Heap
+  /// The owner. A checked reference would cost two atomic operations for each tuple.
+  unowned(unsafe) let heap: Heap
   /// Nil until the table is first written, and during recovery until it is known.
   var shape: HeapShape?
   /// Whether the WAL has ``shape``. Until then it is the shape that the catalog gives.
@@ -63,6 +64,7 @@ final class HeapLayout {
   var hasVisibilityMap = false
   /// Whether the table is UNLOGGED, so that the ``WALModel`` ignores it.
   var isUnlogged = false
+  var walModel: WALModel?
   let file = BufferFile()
   /// For each new version of an update that recovery has replayed, the old one.
   var pendingUpdates: [Int: Int] = [:]

@@ -174,9 +174,14 @@ final class IndexPages {
     let capacity = IndexTupleLayout.capacityBytes - (position == fills.count - 1 ? 0 : size)
     guard fills[position].sizeBytes > capacity else { return }
     var dead = DeadVersions(engine)
-    let entries = self.entries(ofLeaf: position, &dead)
+    var entries = self.entries(ofLeaf: position, &dead)
     let deletes = isUpdate || fills[position].wasScanned
-    let deadCount = deletes ? 0 : max(0, fills[position].entryCount - entries.count)
+    var deadCount = deletes ? 0 : max(0, fills[position].entryCount - entries.count)
+    if deadCount > entries.count {
+      // After many rollbacks, a split among the few live entries would leave the leaf full.
+      let all = self.entries(ofLeaf: position, &dead, includesDead: true)
+      (entries, deadCount) = (all.suffix(fills[position].entryCount), 0)
+    }
     makeRoom(inLeaf: position, entries, deadCount: deadCount, capacity: capacity)
   }
 

@@ -87,7 +87,7 @@ final class WALModel {
 extension HeapLayout {
   /// Nil for an unlogged or temporary table, during recovery and on a standby.
   @inline(__always)
-  var wal: WALModel? { isUnlogged ? nil : heap.changes?.log.model }
+  var wal: WALModel? { isUnlogged ? nil : walModel }
 
   /// Counts a full-page image if one is due. Call before the page changes.
   func touch(_ number: Int) {
@@ -109,6 +109,9 @@ extension HeapLayout {
   func logCleanup(_ record: LayoutRecord) {
     guard let wal else { return }
     switch record {
+    case .prune(let range, let dead, _) where range.count == 1 && !dead.isEmpty:
+      touch(range.lowerBound)
+      wal.add(WALModel.RecordSize.prune + 2 * dead.count)
     case .prune(_, let dead, _):
       var counts: [Int: Int] = [:]
       for version in dead.ranges.joined() {

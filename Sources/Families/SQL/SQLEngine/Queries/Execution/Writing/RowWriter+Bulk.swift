@@ -48,7 +48,7 @@ extension RowWriter {
       }
     }
     for (version, keys) in zip(versions, others) {
-      for (tree, values) in keys { add(values, to: tree, for: version, isHot: false) }
+      for (tree, values) in keys { add(values, to: tree, for: version, hotUpdateOf: nil) }
     }
     transaction.hasWritten = true
     assert(versions.suffix(1).allSatisfy(isIndexed), "each index has the rows")

@@ -206,7 +206,9 @@ final class RowWriter {
     let isUpdate = old != nil
     if let (index, key) = first { add(key.bytes, to: index.tree, for: version, isUpdate, isHot) }
     for (index, key) in entries { add(key.bytes, to: index.tree, for: version, isUpdate, isHot) }
-    for (tree, values) in others { add(values, to: tree, for: version, isHot: isHot) }
+    for (tree, values) in others {
+      add(values, to: tree, for: version, hotUpdateOf: isHot ? old?.index : nil)
+    }
     if let old, !database.rowLocks.isEmpty {
       database.rowLocks.copy(
         from: RowLocks.Row(heap: heap.id, version: old.index),
@@ -265,9 +267,12 @@ final class RowWriter {
   }
 
   /// Adds a row to a GIN or BRIN index.
-  func add(_ values: [SQLValue], to tree: BTreeIndex, for version: Int, isHot: Bool) {
-    tree.insert(values, version: version, in: heap)
-    guard !isHot, let inverted = tree.lossy as? InvertedIndex else { return }
+  func add(_ values: [SQLValue], to tree: BTreeIndex, for version: Int, hotUpdateOf old: Int?) {
+    guard let inverted = tree.lossy as? InvertedIndex else {
+      return tree.insert(values, version: version, in: heap)
+    }
+    if let old { return inverted.insert(version, sharingEntriesOf: old) }
+    inverted.insert(values, version: version, in: heap)
     heap.layout.wal?.add(WALModel.RecordSize.invertedInsert + inverted.lastInsertSizeBytes)
   }
 
