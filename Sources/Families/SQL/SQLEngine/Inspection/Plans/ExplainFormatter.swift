@@ -70,7 +70,7 @@ struct ExplainFormatter {
     }
     addKeys(to: &details)
     add("One-Time Filter", detail.oneTimeFilter)
-    add("Index Cond", detail.indexConditions)
+    add(name.hasPrefix("Tid") ? "TID Cond" : "Index Cond", detail.indexConditions)
     add("Order By", detail.indexOrder)
     add("Recheck Cond", detail.recheckConditions)
     addRemoved(

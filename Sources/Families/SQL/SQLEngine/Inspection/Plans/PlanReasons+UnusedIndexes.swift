@@ -32,8 +32,18 @@ extension PlanReasons {
       return "a vector index serves only ORDER BY with \(distance.symbol) and a LIMIT"
     }
     if index.isLossy { return reason(lossy: index, node, table) }
+    if !session.rangeKeys(of: index).isEmpty {
+      guard table.conditions(implying: index, among: conditions) != nil else {
+        return missingPredicate(of: index, node, table)
+      }
+      guard let path = RangePath.all(table, conditions).first(where: { $0.index.id == index.id })
+      else { return "it serves equality and range operators, such as && and @>" }
+      return cause(
+        share: planner.selectivity(path.served.map { conditions[$0] }),
+        planner.tableSize(table.relation))
+    }
     guard index.isSearchable else {
-      return "unlike PostgreSQL, Loupe does not use \(index.method) indexes in queries"
+      return "unlike PostgreSQL, Loupe does not use this kind of \(index.method) index in queries"
     }
     guard let path = IndexPath.path(index, table, conditions) else {
       if index.method == "hash", index.predicate == nil {
@@ -53,7 +63,7 @@ extension PlanReasons {
     -> String
   {
     let predicate = index.predicate.flatMap { table.byColumn($0.bound) }
-    return "it is a partial index, and the query does not include its predicate"
+    return "it is a partial index, and the query does not imply its predicate"
       + (predicate.map { " " + last.text(of: [$0], at: node, session) } ?? "")
   }
 
@@ -109,7 +119,7 @@ extension PlanReasons {
         ? "the table is small" : "the planner estimated that it would not be faster"
     }
     let other =
-      "Loupe uses a B+tree only if \(name) is compared using =, <, <=, >, >=, IN or a prefix"
+      "a B+tree is used only if \(name) is tested with =, <, <=, >, >=, IN, IS NULL or a prefix"
     guard case .call(let call) = condition, call.isOperator, call.arguments.count == 2 else {
       return other
     }

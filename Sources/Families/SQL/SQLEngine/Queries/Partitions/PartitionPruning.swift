@@ -2,11 +2,10 @@ import EngineAPI
 
 /// Partition pruning: skips partitions that cannot contain rows matching the scan's conditions.
 ///
-/// Only comparisons of a partition key column with constants are used, also under AND and OR.
-/// Other conditions prune nothing.
+/// Comparisons of a partition key column with constants prune while planning. Those with
+/// parameters, stable functions, subqueries and outer columns prune when a scan starts.
 ///
-/// **Source:** PostgreSQL 15, partitioning/partprune.c. **Differs from the source:** partitions are
-/// pruned only at plan time, never during execution.
+/// **Source:** PostgreSQL 15, partitioning/partprune.c.
 struct PartitionPruning {
   private let scan: TableScan
   private let conditions: [BoundExpression]
@@ -14,7 +13,7 @@ struct PartitionPruning {
 
   init(_ scan: TableScan, _ conditions: [BoundExpression], _ session: any PlanningContext) {
     self.scan = scan
-    self.conditions = conditions
+    self.conditions = session.setting("enable_partition_pruning") == "off" ? [] : conditions
     self.session = session
   }
 
@@ -23,50 +22,70 @@ struct PartitionPruning {
     guard !conditions.isEmpty, relation.isPartitioned else {
       return session.catalog.hierarchy(of: relation.id)
     }
-    var members = [relation]
-    var next = 0
+    return members(of: relation) { key in
+      let steps = PruningSteps(conditions, on: [key], of: scan)
+      return (steps.root, steps.values.map(session.immutableValue))
+    }
+  }
+
+  /// - Parameter steps: gives the tests of a key, and their values where they are known.
+  private func members(of root: Relation, steps: (ColumnID) -> (PruningSteps.Step, [SQLValue?]))
+    -> [Relation]
+  {
+    var (members, next) = ([root], 0)
     while next < members.count {
-      members += partitions(of: members[next], in: relation)
+      let table = members[next]
       next += 1
+      guard let partitioning = table.partitioning else { continue }
+      let found: Set<ObjectID>? = column(partitioning: table, in: root).flatMap { key in
+        let (step, values) = steps(key)
+        return partitions(matching: step, values, on: key, table, partitioning)
+      }
+      members += (found?.sorted() ?? session.catalog.children(of: table.id)).compactMap(
+        session.catalog.relation)
     }
     return members
   }
 
-  /// The direct partitions that may contain matching rows, oldest first.
-  private func partitions(of table: Relation, in root: Relation) -> [Relation] {
-    guard let partitioning = table.partitioning else { return [] }
-    var found: Set<ObjectID>?
-    if let key = partitioning.keys.first, let attribute = key.attribute,
-      key.bound.type.hasCollation(of: table.columns[attribute].type, forEquality: false),
-      case let scanned = root.attribute(named: table.columns[attribute].name),
-      let column = scan.outputs.first(where: { $0.attribute == scanned })?.id
-    {
-      found = partitions(matching: .and(conditions), on: column, table, partitioning)
-    }
-    return (found?.sorted() ?? session.catalog.children(of: table.id)).compactMap(
-      session.catalog.relation)
+  /// The scan's column that is a table's first partition key.
+  private func column(partitioning table: Relation, in root: Relation) -> ColumnID? {
+    guard let key = table.partitioning?.keys.first, let attribute = key.attribute,
+      key.bound.type.hasCollation(of: table.columns[attribute].type, forEquality: false)
+    else { return nil }
+    let scanned = root.attribute(named: table.columns[attribute].name)
+    return scan.outputs.first { $0.attribute == scanned }?.id
   }
 
-  /// - Returns: nil if the condition rules out no partition.
+  /// - Returns: nil if the step rules out no partition.
   private func partitions(
-    matching condition: BoundExpression, on key: ColumnID, _ table: Relation,
+    matching step: PruningSteps.Step, _ values: [SQLValue?], on key: ColumnID, _ table: Relation,
     _ partitioning: Partitioning
   ) -> Set<ObjectID>? {
-    func each(_ parts: [BoundExpression]) -> [Set<ObjectID>?] {
-      parts.map { partitions(matching: $0, on: key, table, partitioning) }
+    func each(_ parts: [PruningSteps.Step]) -> [Set<ObjectID>?] {
+      parts.map { partitions(matching: $0, values, on: key, table, partitioning) }
     }
-    switch condition {
-    case .and(let parts):
+    switch step {
+    case .all(let parts):
       return each(parts).compactMap { $0 }.reduce(nil) { $0?.intersection($1) ?? $1 }
-    case .or(let parts):
+    case .any(let parts):
       return each(parts).reduce([]) { all, next in next.flatMap { all?.union($0) } }
-    case .call(let call) where call.isStrict && call.arguments.contains(where: \.isNullConstant):
-      return []
-    default: break
+    case .isNull(key)
+    where partitioning.keys.count == 1
+      && !session.typeCatalog.isRow(partitioning.keys[0].bound.type.id):
+      let index = session.writePlans.partitionIndex(of: table, partitioning, session)
+      return (index.partition(of: [.null]) ?? index.defaultID).map { [$0] } ?? []
+    case .comparison(key, let symbol, let position, let isList):
+      guard let value = values[position] else { return nil }
+      guard !value.isNull else { return [] }
+      return partitions(
+        where: symbol, anyOf: isList ? value.array.elements : [value], table, partitioning)
+    default: return nil
     }
-    guard let (column, symbol, values) = condition.columnComparison, column == key else {
-      return nil
-    }
+  }
+
+  private func partitions(
+    where symbol: String, anyOf values: [SQLValue], _ table: Relation, _ partitioning: Partitioning
+  ) -> Set<ObjectID> {
     if symbol == "=", partitioning.keys.count == 1 {
       let index = session.writePlans.partitionIndex(of: table, partitioning, session)
       return Set(
@@ -89,14 +108,7 @@ struct PartitionPruning {
     _ value: SQLValue, _ symbol: String, _ constant: SQLValue, _ type: TypeID
   ) -> Bool {
     if value.isNull || constant.isNull { return false }
-    let order = ValueOrder.compare(value, constant, as: type)
-    return switch symbol {
-    case "=": order == 0
-    case "<": order < 0
-    case "<=": order <= 0
-    case ">": order > 0
-    default: order >= 0
-    }
+    return KeyComparison.holds(symbol, for: ValueOrder.compare(value, constant, as: type))
   }
 
   /// Whether a range contains any value that satisfies the comparison with a constant.
@@ -116,6 +128,7 @@ struct PartitionPruning {
     let isBelowEnd = isSingleColumn ? order(to) > 0 : order(to) >= 0
     return switch symbol {
     case "=": order(from) <= 0 && isBelowEnd
+    case "<>": true
     case "<": order(from) < 0
     case "<=": order(from) <= 0
     default: isBelowEnd
@@ -123,37 +136,33 @@ struct PartitionPruning {
   }
 }
 
-extension BoundExpression {
-  fileprivate var isNullConstant: Bool {
-    if case .constant(.null, _) = self { true } else { false }
-  }
-
-  /// Matches `column op constant`, in either operand order, and `column = ANY (constants)`.
-  fileprivate var columnComparison: (ColumnID, String, [SQLValue])? {
-    switch self {
-    case .call(let call) where call.isOperator && call.arguments.count == 2:
-      let symbols = ["=": "=", "<": ">", ">": "<", "<=": ">=", ">=": "<="]
-      guard let flipped = symbols[call.name] else { return nil }
-      switch (call.arguments[0], call.arguments[1]) {
-      case (.column(let id, let type), .constant(let value, let other))
-      where KeyEncoding.areKeyCompatible(type.id, other.id):
-        return (id, call.name, [value])
-      case (.constant(let value, let other), .column(let id, let type))
-      where KeyEncoding.areKeyCompatible(type.id, other.id):
-        return (id, flipped, [value])
-      default: return nil
+/// Pruning during execution.
+extension PartitionPruning {
+  /// Lets the partitions' scans skip their work if the values of an execution rule them out.
+  func attach(to node: PlanNode, scanning root: Relation, _ planner: Planner) throws(EngineError) {
+    guard root.isPartitioned, node.inputs.count > 1, planner.session.shardMap == nil else { return }
+    let keys = Set(members(of: root).compactMap { column(partitioning: $0, in: root) })
+    let (scan, steps) = (scan, PruningSteps(conditions, on: keys, of: scan))
+    guard steps.values.contains(where: { session.immutableValue(of: $0) == nil }) else { return }
+    let evaluators = try ExpressionCompiler([], planner).compile(steps.values)
+    var last: (values: [SQLValue], kept: Set<ObjectID>)?
+    for member in node.subtree {
+      guard let id = member.detail.target?.relation else { continue }
+      member.isPruned = { (context) throws(EngineError) in
+        let values: [SQLValue]
+        do throws(EngineError) { values = try evaluators.values([], context) } catch {
+          // Another condition may guard the value, so the scan decides whether it fails.
+          guard error.code.hasPrefix("22") else { throw error }
+          return false
+        }
+        if last?.values.elementsEqual(values, by: { $0.isIdentical(to: $1) }) != true {
+          let kept = PartitionPruning(scan, [], context.session).members(of: root) { _ in
+            (steps.root, values)
+          }
+          last = (values, Set(kept.map(\.id)))
+        }
+        return last?.kept.contains(id) == false
       }
-    case .quantified(let quantified) where !quantified.isAll && quantified.call.name == "=":
-      guard case .column(let id, let type) = quantified.left else { return nil }
-      if case .constant(.array(let array), _) = quantified.array, array.elementType == type.id {
-        return (id, "=", array.elements)
-      }
-      guard case .array(let parts, _, isNested: false) = quantified.array else { return nil }
-      let values = parts.compactMap { part -> SQLValue? in
-        if case .constant(let value, let other) = part, other.id == type.id { value } else { nil }
-      }
-      return values.count == parts.count ? (id, "=", values) : nil
-    default: return nil
     }
   }
 }

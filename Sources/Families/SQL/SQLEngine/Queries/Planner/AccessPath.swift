@@ -15,6 +15,8 @@ struct AccessPath {
     case indexOnly(IndexPath)
     case bitmap(BitmapPath)
     case nearest(NearestPath)
+    case tuples(TuplePath)
+    case ranges(RangePath)
   }
 
   var method: ScanMethod
@@ -128,6 +130,8 @@ struct AccessPathSearch {
       for way in indexAccessPaths(path) { consider(way) }
     }
     if let path = bitmap(found) { consider(path) }
+    if let path = tuplePath() { consider(path) }
+    for path in RangePath.all(table, conditions) { consider(accessPath(path)) }
     for path in NearestPath.all(table, conditions, wanted, planner.session) {
       consider(nearest(path))
     }
@@ -166,7 +170,7 @@ struct AccessPathSearch {
 
   /// Index paths that are useful only for their order: unconditional scans and backward scans.
   private func ordered(_ found: [IndexPath]) -> [IndexPath] {
-    guard let wanted else { return [] }
+    guard let wanted, !wanted.terms.isEmpty else { return [] }
     var result: [IndexPath] = []
     let all = table.indexes.compactMap { IndexPath.path($0, table, conditions) }
     for path in all {
@@ -185,9 +189,13 @@ struct AccessPathSearch {
   }
 
   /// The fraction of the table's rows that an index path selects.
-  private func selectivity(of path: IndexPath) -> Double {
+  private func selectivity(of path: IndexPath, _ conditions: [BoundExpression]) -> Double {
     if path.isUnique { return 1 / max(size.rows, 1) }
-    return path.selectivity(conditions, planner)
+    let share = path.selectivity(conditions, planner)
+    guard let predicate = path.index.predicate.flatMap({ table.byColumn($0.bound) }) else {
+      return share
+    }
+    return min(share, planner.selectivity(predicate))
   }
 
   private func indexAccessPaths(_ path: IndexPath) -> [AccessPath] {
@@ -196,7 +204,7 @@ struct AccessPathSearch {
     let rest = conditions.count - path.covered.count
     func way(isIndexOnly: Bool) -> AccessPath {
       let price = settings.indexScan(
-        size, share: selectivity(of: path), correlation: correlation(path),
+        size, share: selectivity(of: path, conditions), correlation: correlation(path),
         conditionCount: path.keyTestCount,
         filterCount: rest + parsingCost, isIndexOnly: isIndexOnly,
         loops: loops)
@@ -255,7 +263,7 @@ struct AccessPathSearch {
   }
 
   private func leaf(_ path: IndexPath, _ conditions: [BoundExpression]) -> BitmapPath {
-    let share = path.isUnique ? 1 / max(size.rows, 1) : path.selectivity(conditions, planner)
+    let share = selectivity(of: path, conditions)
     let price = settings.indexScan(
       size, share: share, correlation: 0,
       conditionCount: path.keyTestCount, filterCount: 0,
@@ -270,7 +278,7 @@ struct AccessPathSearch {
     for branch in branches {
       let own = branch.conjuncts
       let paths =
-        IndexPath.all(table, own).map { leaf($0, own) }
+        IndexPath.all(table, own, outer: conditions).map { leaf($0, own) }
         + LossyPath.all(table, own).map { leaf($0, own) }
       guard let path = paths.min(by: { $0.rows < $1.rows }) else { return nil }
       parts.append(BitmapPath.Branch(path: path, conditions: own))

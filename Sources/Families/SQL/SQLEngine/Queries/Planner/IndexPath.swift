@@ -14,10 +14,13 @@ struct IndexPath {
     case value(BoundExpression)
     /// The key must equal one of an array's elements.
     case anyOf(BoundExpression)
+    /// `key IS NULL`, which many rows can satisfy even in a unique index.
+    case null
 
     var expression: BoundExpression {
       switch self {
       case .value(let value), .anyOf(let value): value
+      case .null: .constant(.null, .unknown)
       }
     }
   }
@@ -48,7 +51,7 @@ struct IndexPath {
 
   /// The conditions that EXPLAIN shows as `Index Cond`.
   func searched(of conditions: [BoundExpression]) -> [BoundExpression] {
-    used(of: conditions) + prefixes.flatMap(\.conditions)
+    used(of: conditions).map(\.asIndexCondition) + prefixes.flatMap(\.conditions)
   }
 
   /// The positions of the conditions that limit the scan.
@@ -77,13 +80,17 @@ struct IndexPath {
 
   /// Whether rows come in index order, which requires a single contiguous range (no `= ANY`).
   var isOrdered: Bool {
-    equal.allSatisfy { if case .value = $0 { true } else { false } }
+    equal.allSatisfy { if case .anyOf = $0 { false } else { true } }
   }
 
   /// A path for each index that can apply at least one condition.
-  static func all(_ table: ScannedTable, _ conditions: [BoundExpression]) -> [IndexPath] {
+  static func all(
+    _ table: ScannedTable, _ conditions: [BoundExpression], outer: [BoundExpression] = []
+  ) -> [IndexPath] {
     table.indexes.compactMap { index in
-      guard let path = path(index, table, conditions), path.hasConditions else { return nil }
+      guard let path = path(index, table, conditions, outer: outer), path.hasConditions else {
+        return nil
+      }
       return path
     }
   }
@@ -91,9 +98,12 @@ struct IndexPath {
   /// Matches conditions to an index, possibly none of them. Returns nil for a partial index whose
   /// predicate is not implied.
   static func path(
-    _ index: IndexDefinition, _ table: ScannedTable, _ conditions: [BoundExpression]
+    _ index: IndexDefinition, _ table: ScannedTable, _ conditions: [BoundExpression],
+    outer: [BoundExpression] = []
   ) -> IndexPath? {
-    guard let implied = table.conditions(implying: index, among: conditions) else { return nil }
+    guard let implied = table.conditions(implying: index, among: conditions, outer: outer) else {
+      return nil
+    }
     var path = IndexPath(index: index, implied: implied)
     for key in index.keys {
       guard let term = path.matchEquality(key, table, conditions) else {
@@ -119,6 +129,10 @@ struct IndexPath {
         covered.insert(position)
         return .value(term.value)
       }
+      if index.method != "hash", table.isNullTest(condition, key, isNegated: false) {
+        covered.insert(position)
+        return .null
+      }
       if array == nil, let value = table.membership(condition, key) { array = (position, value) }
     }
     guard let array else { return nil }
@@ -129,7 +143,7 @@ struct IndexPath {
   private mutating func matchRange(_ table: ScannedTable, _ conditions: [BoundExpression]) {
     let key = index.keys[equal.count]
     for (position, condition) in conditions.enumerated() {
-      if table.excludesNulls(condition, key) {
+      if table.isNullTest(condition, key, isNegated: true) {
         excludesNulls = true
       } else if let term = table.comparison(condition, key), term.symbol != "=" {
         bounds.append(
@@ -139,6 +153,11 @@ struct IndexPath {
       } else if let row = table.rowComparison(condition, index.keys[equal.count...]) {
         bounds.append(
           Bound(values: row.values, isStart: row.isGreater != key.isDescending, isInclusive: true))
+        rechecked.insert(position)
+      } else if case let loose = table.looseBounds(condition, key), !loose.isEmpty {
+        bounds += loose.map {
+          Bound(values: [$0.value], isStart: $0.isLower != key.isDescending, isInclusive: true)
+        }
         rechecked.insert(position)
       } else {
         if let range = PrefixRange(condition, at: position, key, table) { add(range, of: key) }
@@ -178,6 +197,11 @@ struct IndexPath {
 }
 
 extension IndexDefinition {
+  /// Whether it has every row whose first key is not NULL, so that any equality can use it.
+  var hasEveryKey: Bool {
+    predicate?.bound.matches(.isNull(keys[0].bound, isNegated: true)) ?? true
+  }
+
   /// Whether the planner can look up keys in this index as in a B+tree.
   var isSearchable: Bool { method == "btree" || method == "hash" && exclusion.isEmpty }
 }

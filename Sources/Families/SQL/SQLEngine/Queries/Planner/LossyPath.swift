@@ -44,6 +44,10 @@ struct LossyPath {
     else { return nil }
     self.index = index
     for (position, condition) in conditions.enumerated() {
+      if index.method == "brin", addLooseBounds(of: condition, lossy, table) {
+        searched.append(position)
+        continue
+      }
       let found = index.keys.indices.lazy.compactMap { Self.term(condition, index, $0, table) }
         .first { lossy.supports($0.symbol, $0.value?.type, atKey: $0.keyPosition) }
       guard let term = found else { continue }
@@ -57,6 +61,19 @@ struct LossyPath {
       keyCount += query?.keyCount ?? 1
     }
     self.implied = implied.subtracting(searched).sorted()
+  }
+
+  private mutating func addLooseBounds(
+    of condition: BoundExpression, _ lossy: any LossyIndex, _ table: ScannedTable
+  ) -> Bool {
+    let count = terms.count
+    for (position, key) in index.keys.enumerated()
+    where lossy.supports("<", key.bound.type, atKey: position) {
+      terms += table.looseBounds(condition, key).map {
+        Term(keyPosition: position, symbol: $0.isLower ? ">=" : "<=", value: $0.value)
+      }
+    }
+    return terms.count > count
   }
 
   /// The keys that a term looks up, if its value is known already.

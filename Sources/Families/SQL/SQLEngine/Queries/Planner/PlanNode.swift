@@ -16,6 +16,8 @@ final class PlanNode {
   var facts = NodeFacts()
   /// For an index scan, the components that a join needs for batched lookups.
   var reading: IndexReading?
+  /// For a partition's scan, a test of whether this execution can skip it.
+  var isPruned: ((ExecutionContext) throws(EngineError) -> Bool)?
   #if DEBUG
     /// Debug checks of the row properties that parent nodes rely on.
     var checks: [RowCheck] = []
@@ -77,6 +79,7 @@ final class PlanNode {
   }
 
   private func start(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
+    if try isPruned?(context) == true { return .empty }
     guard let meter = context.meter else { return try operation.open(context) }
     return try meter.measuring(self, context) { () throws(EngineError) in
       try operation.open(context)

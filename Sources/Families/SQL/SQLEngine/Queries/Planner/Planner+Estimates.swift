@@ -22,8 +22,43 @@ extension Planner {
       guard let origin = origins[id] else { return nil }
       return tableStatistics(origin.relation)?.columns[origin.attribute]
     case .cast(let operand, _, _): return statistics(of: operand)
+    case .call, .coalesce, .subscripts: return statistics(ofIndexed: expression)
     default: return nil
     }
+  }
+
+  /// The statistics of an expression that is an index key of an analyzed table, as in PostgreSQL.
+  private func statistics(ofIndexed expression: BoundExpression) -> ColumnStatistics? {
+    let ids = expression.columns.sorted()
+    guard let table = ids.first.flatMap({ origins[$0]?.relation }),
+      ids.allSatisfy({ origins[$0]?.relation == table }), session.shardMap == nil,
+      let relation = session.catalog.relation(table),
+      let heap = session.database.heaps[relation.heap],
+      session.database.statistics.requested(heap.id) != nil
+    else { return nil }
+    func stored(_ part: BoundExpression) -> BoundExpression {
+      guard case .column(let id, let type) = part else { return part.mapChildren { stored($0) } }
+      return .column(origins[id]?.attribute ?? -1, type)
+    }
+    for index in relation.indexes.compactMap(session.catalog.index)
+    where index.predicate == nil && index.isSearchable {
+      guard
+        let position = index.keys.firstIndex(where: {
+          $0.attribute == nil && $0.bound.matches(stored(expression))
+        }),
+        !expression.callsUserFunction, let base = tableStatistics(table)
+      else { continue }
+      return session.database.statistics.key(position, of: index.storage, beside: base) {
+        let compiler = ExpressionCompiler(relation.liveColumns.map(\.index), self)
+        return TableSampler(
+          relation: relation, heap: heap, visibility: session.visibility(), now: 0
+        )
+        .statistics(as: expression.type.id.base) {
+          try? compiler.compile(index.keys[position].bound).evaluate($0, session.plainContext())
+        }
+      }
+    }
+    return nil
   }
 
   func tableStatistics(_ id: ObjectID) -> TableStatistics? {
@@ -102,13 +137,20 @@ extension Planner {
       guard !quantified.isAll, let count = length(of: quantified.array) else { return 0.5 }
       let each = statistics(of: quantified.left)?.equalitySelectivity ?? DefaultEstimate.equality
       return min(1, each * Double(count))
+    case .column: return statistics(of: condition)?.selectivity(equalTo: .bool(true)) ?? 0.5
+    case .isTruth(let operand, let flag?, let isNegated):
+      guard case .column = operand, let found = statistics(of: operand) else {
+        return DefaultEstimate.other
+      }
+      let share = found.selectivity(equalTo: .bool(flag))
+      return isNegated ? 1 - share : share
     case .subquery: return 0.5
     default: return DefaultEstimate.other
     }
   }
 
   /// - Returns: nil if the array varies from row to row.
-  private func length(of array: BoundExpression) -> Int? {
+  func length(of array: BoundExpression) -> Int? {
     if case .array(let elements, _, _) = array { return elements.count }
     if case .array(let value)? = constant(array) { return value.elements.count }
     return array.isFixed || array.hasSubquery ? DefaultEstimate.arrayLength : nil
@@ -126,19 +168,15 @@ extension Planner {
     switch name {
     case "=", "<>":
       var share = found?.equalitySelectivity ?? DefaultEstimate.equality
-      if let found, let value = constant(right) {
+      if let found, let value = constant(right, comparedWith: found) {
         share = found.selectivity(equalTo: value)
       } else if let other = statistics(of: right), let found {
         share = 1 / max(found.distinctCount, other.distinctCount, 1)
       }
       return name == "=" ? share : max(0, 1 - share)
     case "<", "<=", ">", ">=":
-      guard let found, var value = constant(right), !value.isNull else {
+      guard let found, let value = constant(right, comparedWith: found), !value.isNull else {
         return DefaultEstimate.inequality
-      }
-      // The column's statistics hold dates, so truncate the timestamp to a date.
-      if found.type == .date, right.type.id == .timestamp, case .int(let timestamp) = value {
-        value = .int(Calendar.floorDivide(timestamp, Calendar.microsecondsPerDay).quotient)
       }
       let below = found.selectivity(below: value)
       let equal = found.selectivity(equalTo: value)
@@ -160,6 +198,21 @@ extension Planner {
     case "~": return DefaultEstimate.pattern
     case "!~": return 1 - DefaultEstimate.pattern
     default: return DefaultEstimate.other
+    }
+  }
+
+  /// A constant in the unit of a column's statistics, which differs between dates and timestamps.
+  private func constant(_ expression: BoundExpression, comparedWith column: ColumnStatistics)
+    -> SQLValue?
+  {
+    let value = constant(expression)
+    guard case .int(let number)? = value else { return value }
+    switch (expression.type.id, column.type) {
+    case (.timestamp, .date), (.timestamptz, .date):
+      return .int(Calendar.floorDivide(number, Calendar.microsecondsPerDay).quotient)
+    case (.date, .timestamp), (.date, .timestamptz):
+      return .int(Int64(clamping: Int128(number) * Int128(Calendar.microsecondsPerDay)))
+    default: return value
     }
   }
 

@@ -44,11 +44,12 @@ extension Planner {
     guard call.isOperator else { return nil }
     switch call.name {
     case "%", "<%", "%>", "<<%", "%>>": return DefaultEstimate.match
-    case "@>", "<@", "&&", "?", "?|", "?&", "@@":
+    case "@>", "<@", "&&", "?", "?|", "?&", "@@", "-|-", "<<", ">>", "&<", "&>":
       let type = call.arguments[0].type.id
       let isSearched =
         [.jsonb, .hstore, .tsvector, .tsquery].contains(type)
         || session.typeCatalog.typeInfo(type)?.isArray == true
+        || call.arguments.contains { session.rangeSubtype(of: $0.type) != nil }
       guard isSearched else { return nil }
       let condition = BoundExpression.call(call)
       if let known = sampledSelectivities.first(where: { $0.condition.matches(condition) }) {

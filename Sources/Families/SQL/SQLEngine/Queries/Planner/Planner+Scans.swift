@@ -6,7 +6,7 @@ extension Planner {
   func planScan(_ scan: TableScan, _ conditions: [BoundExpression]) throws(EngineError)
     -> PlanNode
   {
-    let wanted = takeWantedOrder()
+    let (wanted, conditions) = (takeWantedOrder(), session.withoutDecidedArms(conditions))
     guard let relation = session.catalog.relation(scan.relation) else {
       throw .sql(.undefinedTable, "relation with OID \(scan.relation) does not exist")
     }
@@ -14,7 +14,9 @@ extension Planner {
       origins[output.id] = (scan.relation, output.attribute)
     }
     if scan.includesChildren, session.catalog.hasChildren(relation.id) {
-      return try planHierarchyScan(relation, scan, conditions, wanted)
+      let node = try planHierarchyScan(relation, scan, conditions, wanted)
+      try PartitionPruning(scan, conditions, session).attach(to: node, scanning: relation, self)
+      return node
     }
     var named: Set<ColumnID> = []
     for condition in conditions { condition.collectDeep(into: &named) }
@@ -51,6 +53,7 @@ extension Planner {
     noteParameters(in: conditions, of: table, best)
     let node = try pinned(try makeNode(best, reading), reading)
     node.facts.rows = rows
+    if case .tuples(let path) = best.method { node.facts.rows = path.rowCount(size, self) }
     node.facts.startCost = best.startupCost
     node.facts.cost = best.totalCost
     node.facts.order = best.order
@@ -104,6 +107,8 @@ extension Planner {
     case .index(let index): try indexScan(index, reading)
     case .indexOnly(let index): try indexOnlyScan(index, reading)
     case .nearest(let nearest): try nearestScan(nearest, reading)
+    case .tuples(let tuples): try tupleScan(tuples, reading)
+    case .ranges(let ranges): try rangeScan(ranges, reading)
     case .bitmap(let bitmap): try bitmapScan(bitmap, reading)
     }
   }
@@ -127,7 +132,11 @@ extension Planner {
       width += Double(
         known?.columns[attribute]?.averageWidth ?? TableSampler.defaultWidth(of: column.type))
     }
-    let pages = (rows * width / PlannerSettings.pageByteCount).rounded(.up)
+    // `relpages`, and an estimate for the rows that were added since it was counted.
+    let counted = heap.layout.statistics
+    let added: Double =
+      max(0, rows - Double(max(0, counted.rowCount))) * width / PlannerSettings.pageByteCount
+    let pages = Double(counted.pageCount) + added.rounded(counted.pageCount > 0 ? .down : .up)
     let least = known?.isRequested == true ? 1 : PlannerSettings.unknownPageCount
     return TableSize(rows: rows, pages: max(pages, least))
   }

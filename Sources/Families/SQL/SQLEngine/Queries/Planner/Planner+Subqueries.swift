@@ -206,9 +206,10 @@ extension LogicalPlan {
         let relation = catalog.relation(scan.relation)
       else { return false }
       if SystemKey(relation, attribute: output.attribute) != nil { return true }
+      if output.attribute == TableScan.System.ctid { return true }
       return relation.indexes.contains { index in
         catalog.index(index).map {
-          $0.predicate == nil && $0.keys.first?.attribute == output.attribute
+          $0.hasEveryKey && $0.keys.first?.attribute == output.attribute
         } ?? false
       }
     case .project(let input, let items):

@@ -7,6 +7,8 @@ struct ScannedTable {
   let indexes: [IndexDefinition]
   /// The GIN and BRIN indexes.
   let lossyIndexes: [IndexDefinition]
+  /// The GiST and SP-GiST indexes.
+  let rangeIndexes: [IndexDefinition]
   /// For use during planning only. A session owns its cached plans.
   unowned let session: any PlanningContext
   /// The column IDs of this scan.
@@ -21,6 +23,7 @@ struct ScannedTable {
     let stored = session.searchableIndexes(of: relation)
     indexes = stored.filter(\.isSearchable)
     lossyIndexes = stored.filter(\.isLossy)
+    rangeIndexes = stored.filter { $0.method == "gist" || $0.method == "spgist" }
     columnIDs = Set(scan.outputs.map(\.id))
     var attributes: [ColumnID: Int] = [:]
     for output in scan.outputs { attributes[output.id] = output.attribute }
@@ -58,7 +61,9 @@ struct ScannedTable {
       guard case .column(let id, _) = plain else { return false }
       return attributes[id] == attribute
     }
-    guard !plain.columns.isDisjoint(with: columnIDs) else { return false }
+    // The ID of an outer column could be mistaken for an attribute.
+    guard case let columns = plain.columns, !columns.isEmpty, columns.isSubset(of: columnIDs)
+    else { return false }
     return byAttribute(plain).matches(key.bound.withoutRelabeling)
   }
 
@@ -80,38 +85,52 @@ struct ScannedTable {
 
   /// Whether a value can be computed once, before the scan starts.
   func isKnownAtStart(_ value: BoundExpression) -> Bool {
-    value.columns.isDisjoint(with: columnIDs) && !value.isVolatile
-      && !value.contains { if case .subquery(let query) = $0 { !query.isInitPlan } else { false } }
+    value.isKnown(beforeScanning: columnIDs)
   }
 
-  /// The positions of the conditions that repeat a partial index's predicate; nil if a part of it
-  /// is missing.
-  func conditions(implying index: IndexDefinition, among conditions: [BoundExpression]) -> Set<Int>?
-  {
+  /// The positions of the conditions that repeat a partial index's predicate, and so need no test;
+  /// nil unless the conditions imply all of it.
+  /// - Parameter outer: further conditions that every row of the result satisfies.
+  func conditions(
+    implying index: IndexDefinition, among conditions: [BoundExpression],
+    outer: [BoundExpression] = []
+  ) -> Set<Int>? {
     var positions: Set<Int> = []
-    for part in index.predicate?.bound.conjuncts ?? [] {
-      guard let position = conditions.firstIndex(where: { byAttribute($0).matches(part) }) else {
+    for stored in index.predicate?.bound.conjuncts ?? [] {
+      guard let part = byColumn(stored) else { return nil }
+      var implication = Implication(session)
+      if let position = conditions.firstIndex(where: part.matches) {
+        positions.insert(position)
+      } else if !implication.proves(part, from: .and(conditions + outer)) {
         return nil
       }
-      positions.insert(position)
     }
     return positions
   }
 
-  /// Matches `key op value`, in either operand order.
+  /// Matches `key op value`, in either operand order, and returns the value in the key's type.
   func comparison(_ condition: BoundExpression, _ key: IndexDefinition.Key)
     -> (symbol: String, value: BoundExpression)?
   {
-    guard case .call(let call) = condition, call.isOperator, call.arguments.count == 2 else {
-      return nil
-    }
-    let mirrored = ["=": "=", "<": ">", ">": "<", "<=": ">=", ">=": "<="]
-    guard let other = mirrored[call.name] else { return nil }
-    let (a, b) = (call.arguments[0], call.arguments[1])
-    guard key.storedType.hasCollation(of: a.type, forEquality: call.name == "=") else { return nil }
-    if isKey(a, key), isUsable(b, b.type.id, key) { return (call.name, b) }
-    if isKey(b, key), isUsable(a, a.type.id, key) { return (other, a) }
-    return nil
+    guard let test = test(of: key, in: condition) else { return nil }
+    return test.exactValue(as: key.searchedType(session).id).map { (test.symbol, $0) }
+  }
+
+  /// See ``KeyComparison/looseBounds(as:)``.
+  func looseBounds(_ condition: BoundExpression, _ key: IndexDefinition.Key)
+    -> [(isLower: Bool, value: BoundExpression)]
+  {
+    test(of: key, in: condition)?.looseBounds(as: key.searchedType(session).id) ?? []
+  }
+
+  private func test(of key: IndexDefinition.Key, in condition: BoundExpression) -> KeyComparison? {
+    guard let test = KeyComparison(condition, where: { isKey($0, key) }), test.symbol != "<>",
+      isKnownAtStart(test.value)
+    else { return nil }
+    guard test.operand.type.id != .bool, case .call(let call) = condition,
+      let type = call.arguments.first?.type
+    else { return test }
+    return key.storedType.hasCollation(of: type, forEquality: test.symbol == "=") ? test : nil
   }
 
   /// Matches `(a, b) > (x, y)`, which the binder rewrites to `a > x OR (a = x AND b > y)`.
@@ -137,9 +156,11 @@ struct ScannedTable {
     return (isGreater, values)
   }
 
-  /// Whether the condition is `key IS NOT NULL`.
-  func excludesNulls(_ condition: BoundExpression, _ key: IndexDefinition.Key) -> Bool {
-    guard case .isNull(let operand, isNegated: true) = condition else { return false }
+  /// Whether the condition is `key IS NULL` or, if negated, `key IS NOT NULL`.
+  func isNullTest(_ condition: BoundExpression, _ key: IndexDefinition.Key, isNegated: Bool) -> Bool
+  {
+    if case .not(let inner) = condition { return isNullTest(inner, key, isNegated: !isNegated) }
+    guard case .isNull(let operand, isNegated: isNegated) = condition else { return false }
     // For a row value, the condition also tests each field.
     return !session.typeCatalog.isRow(operand.type.id) && isKey(operand, key)
   }
@@ -157,6 +178,12 @@ struct ScannedTable {
 }
 
 extension BoundExpression {
+  /// Whether the value is the same for all rows of a scan with these columns.
+  func isKnown(beforeScanning columnIDs: Set<ColumnID>) -> Bool {
+    columns.isDisjoint(with: columnIDs) && !isVolatile
+      && !contains { if case .subquery(let query) = $0 { !query.isInitPlan } else { false } }
+  }
+
   /// The expression without relabeling casts, which change only the type and not the value.
   var withoutRelabeling: BoundExpression {
     if case .cast(let operand, let type, isExplicit: false) = self, operand.type == type {

@@ -58,6 +58,8 @@ final class BTreeIndex {
   var lastPosition = 0
   /// Nil unless this is a vector index that has been searched.
   var vectorCache: VectorIndexCache?
+  /// Empty unless this is a GiST index on ranges that has been searched.
+  var intervalSets: [IntervalSet] = []
   /// The contents of a GIN or BRIN index. Its tree stays empty, and passes removals on.
   var lossy: (any LossyIndex)?
 
@@ -344,6 +346,7 @@ final class BTreeIndex {
   }
 
   func removeAll() {
+    intervalSets = []
     root = Node([])
     height = 1
     entryCount = 0
@@ -352,7 +355,7 @@ final class BTreeIndex {
 
   /// Bulk-loads the tree from sorted entries, replacing its contents.
   func build(sorted: [TreeKey]) {
-    deadRange = nil
+    (deadRange, intervalSets) = (nil, [])
     assert(Self.isSorted(sorted), "a bulk load gets its entries in order")
     (entryCount, lastLeaf, lastSplit, vectorCache) = (sorted.count, nil, nil, nil)
     // Use a fill factor of 90%, so that the first inserts do not split every node.

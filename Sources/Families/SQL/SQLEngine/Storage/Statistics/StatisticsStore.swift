@@ -4,12 +4,22 @@
 /// a lot since, the planner takes a small sample, which in memory costs less than a bad plan. These
 /// samples stand in for auto-analyze, and are not persisted.
 final class StatisticsStore {
+  private struct KeySample {
+    var key: (index: ObjectID, position: Int)
+    var base: TableStatistics
+    var statistics: ColumnStatistics?
+  }
+
   private var requested: [ObjectID: TableStatistics] = [:]
   private var samples: [ObjectID: TableStatistics] = [:]
+  /// By heap: samples of index expressions, each valid as long as the table's statistics.
+  private var keySamples: [ObjectID: [KeySample]] = [:]
   /// Set during inspection, which must not change the statistics that later plans use.
   private var isInspecting = false
 
-  func copy(from other: StatisticsStore) { (requested, samples) = (other.requested, other.samples) }
+  func copy(from other: StatisticsStore) {
+    (requested, samples, keySamples) = (other.requested, other.samples, other.keySamples)
+  }
 
   /// Runs an inspection without caching the samples that it takes.
   func inspecting<Result, Failure>(_ body: () throws(Failure) -> Result) throws(Failure) -> Result {
@@ -31,11 +41,24 @@ final class StatisticsStore {
   }
 
   func forget(_ heap: ObjectID) {
+    keySamples[heap] = nil
     requested[heap] = nil
     samples[heap] = nil
   }
 
-  func forgetSamples() { samples = [:] }
+  func forgetSamples() { (samples, keySamples) = ([:], [:]) }
+
+  /// The statistics of an index's expression, which is sampled on first use.
+  func key(
+    _ position: Int, of index: ObjectID, beside base: TableStatistics,
+    sample: () -> ColumnStatistics?
+  ) -> ColumnStatistics? {
+    let valid: [KeySample] = keySamples[base.heap]?.filter { $0.base === base } ?? []
+    if let known = valid.first(where: { $0.key == (index, position) }) { return known.statistics }
+    let fresh = KeySample(key: (index, position), base: base, statistics: sample())
+    if !isInspecting { keySamples[base.heap] = valid + [fresh] }
+    return fresh.statistics
+  }
 
   /// The statistics of a table, which is sampled first if they are missing or stale.
   func current(

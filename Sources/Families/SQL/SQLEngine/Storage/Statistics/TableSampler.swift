@@ -28,6 +28,13 @@ struct TableSampler {
       isRequested: isRequested, sampledMicroseconds: now, sampledRowCount: batch.count)
   }
 
+  /// The statistics of values that are computed from the live columns of a small sample.
+  func statistics(as type: TypeID, of compute: (Batch) -> ColumnVector?) -> ColumnStatistics? {
+    let (batch, rowCount) = sample(Self.quickRowCountMax)
+    guard batch.count > 0, let values = compute(batch) else { return nil }
+    return Self.statistics(of: values, type: type, rowCount: rowCount)
+  }
+
   private func sample(_ wanted: Int) -> (Batch, rowCount: Double) {
     let attributes = relation.liveColumns.map(\.index)
     var batch = Batch.empty(columnCount: attributes.count)

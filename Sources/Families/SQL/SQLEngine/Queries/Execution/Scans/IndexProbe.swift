@@ -32,6 +32,8 @@ final class IndexProbe {
   let isUnique: Bool
   private let equal: [(value: any Evaluator, isArray: Bool)]
   private let bounds: [(values: [any Evaluator], isStart: Bool, isInclusive: Bool)]
+  /// The positions of the keys that must be NULL.
+  private let nullPositions: [Int]
   private let excludesNulls: Bool
   private let order: KeyOrder
 
@@ -45,8 +47,9 @@ final class IndexProbe {
       if case .anyOf = term { equal.append((value, true)) } else { equal.append((value, false)) }
     }
     self.equal = equal
-    isSingleLookup =
-      !(path.excludesNulls || !path.bounds.isEmpty || equal.contains(where: \.isArray))
+    let nulls = path.equal.indices.filter { if case .null = path.equal[$0] { true } else { false } }
+    let isRange = path.excludesNulls || !path.bounds.isEmpty || equal.contains(where: \.isArray)
+    (nullPositions, isSingleLookup) = (nulls, !isRange && nulls.isEmpty)
     bounds = try path.bounds.map { (bound) throws(EngineError) in
       (try compiler.compile(bound.values), bound.isStart, bound.isInclusive)
     }
@@ -78,7 +81,7 @@ final class IndexProbe {
     var prefixes: [[SQLValue]] = [[]]
     for (keyPosition, term) in equal.enumerated() {
       let value = try term.value.value([], context)
-      if value.isNull { return [] }
+      if value.isNull, !nullPositions.contains(keyPosition) { return [] }
       guard term.isArray, case .array(let array) = value else {
         for index in prefixes.indices { prefixes[index].append(value) }
         continue

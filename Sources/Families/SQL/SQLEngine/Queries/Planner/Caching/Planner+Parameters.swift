@@ -23,7 +23,7 @@ extension Planner {
   {
     guard isTentative, path.totalCost > Self.replanningCost else { return }
     let compared = Self.attributes(comparedWithParametersIn: conditions, table.scan)
-    for index in table.indexes + table.lossyIndexes {
+    for index in table.indexes + table.lossyIndexes + table.rangeIndexes {
       var deciding = index.predicate?.bound.columns ?? []
       if case .sequential = path.method { deciding.formUnion(index.keys[0].bound.columns) }
       if !deciding.isDisjoint(with: compared) { dependsOnValues = true }
