@@ -23,6 +23,8 @@ final class Binder: BindingJob {
   /// The parameters and variables of the enclosing routine.
   var variables: (any VariableScope)?
   var nextCommonTable = 0
+  /// Whether a function name may have resolved to a user-defined function.
+  var callsRoutines = false
 
   init(session: any BindingContext, parameterTypes: [SQLType?] = [], firstColumn: ColumnID = 1) {
     self.session = session

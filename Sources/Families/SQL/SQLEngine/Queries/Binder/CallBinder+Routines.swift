@@ -12,6 +12,7 @@ extension CallBinder {
     let library = session.catalog.system.functions(named: text)
     if isSystem { return library }
     let routines = session.catalog.routines(named: text)
+    if library.isEmpty || !routines.isEmpty { binder.callsRoutines = true }
     // In a stored definition, a name resolves as it did at creation, regardless of the current
     // session.
     if let known = binder.lookup.storedNames?.routines(named: text, in: session.catalog) {

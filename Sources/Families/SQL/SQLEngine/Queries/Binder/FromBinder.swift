@@ -245,7 +245,10 @@ struct FromBinder: BindingJob {
     table.relation = view.id
     table.rowType = session.names.rowType(of: view)
     if reference.alias == nil { table.schema = session.catalog.schemaName(view.schema) }
-    return FromItem(plan: .project(query.plan, conversions), source: Source(table))
+    let rows: LogicalPlan =
+      view.hasFlag("security_barrier") && view.view?.query.locking.isEmpty == true
+      ? .limit(LimitNode(input: query.plan, isSecurityBarrier: true)) : query.plan
+    return FromItem(plan: .project(rows, conversions), source: Source(table))
   }
 
   /// Binds a view's query, using the name resolutions stored when the view was created.
@@ -278,6 +281,17 @@ struct FromBinder: BindingJob {
         at: reference.name.span)
     }
     let table = try named(columns, reference.alias, fallback: common.name, kind: "table")
+    // A plan that doubles with each CTE falls back to materializing.
+    if let syntax = common.unmaterialized, binder.planColumns.columnCount < 5000 {
+      let visible = binder.commonTables
+      binder.commonTables = Array(visible.prefix { $0.index != common.index })
+      defer { binder.commonTables = visible }
+      let query = try binder.queries.bindQuery(syntax, parent: nil)
+      let items = zip(columns, query.columns).map {
+        LogicalPlan.Computed(id: $0.id, expression: .column($1.id, $1.type))
+      }
+      return FromItem(plan: .project(query.plan, items), source: Source(table))
+    }
     let hidden = common.hidden.map { _ in newColumn() }
     if !hidden.isEmpty { binder.planColumns.hiddenColumns[common.index] = hidden }
     return FromItem(

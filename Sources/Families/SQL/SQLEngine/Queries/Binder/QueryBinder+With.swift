@@ -62,10 +62,15 @@ extension QueryBinder {
     }
     let bound = try bindQuery(query, parent: level.parent)
     let columns = try renamed(bound.columns, item)
-    binder.commonTables.append(
-      VisibleCommonTable(name: item.name.text, index: index, columns: columns))
+    let mayInline = item.isMaterialized != true && bound.plan.isRepeatable
+    var visible = VisibleCommonTable(name: item.name.text, index: index, columns: columns)
+    if mayInline, item.isMaterialized == false, level.parent == nil, !isRecursive {
+      visible.unmaterialized = query
+    }
+    binder.commonTables.append(visible)
     return CommonTable(
-      index: index, name: item.name.text, plan: bound.plan, columns: bound.columns.map(\.id))
+      index: index, name: item.name.text, plan: bound.plan, columns: bound.columns.map(\.id),
+      inlinedTypes: mayInline ? bound.columns.map(\.type) : nil)
   }
 
   func renamed(_ columns: [PlanColumn], _ item: CommonTableExpression)

@@ -139,6 +139,8 @@ struct VisibleCommonTable {
   var hidden: [PlanColumn] = []
   /// Whether this is a data-modifying CTE without RETURNING.
   var returnsNothing = false
+  /// For NOT MATERIALIZED: the query, which each reference binds again.
+  var unmaterialized: Query?
 }
 
 /// A bound query: its plan and its output columns.

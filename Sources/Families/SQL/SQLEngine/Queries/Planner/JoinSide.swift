@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// One input of a join. It is already planned, but may be replanned for a sort order or index
 /// lookups.
@@ -42,13 +43,31 @@ struct JoinConditions {
         above.append(condition)
       }
     }
+    if join.kind == .right, !join.isLateral {
+      left += on.filter { $0.columns.isDisjoint(with: rightIDs) && !$0.isVolatile }
+      on.removeAll { $0.columns.isDisjoint(with: rightIDs) && !$0.isVolatile }
+    }
     guard preservesLeft, !join.isLateral else { return }
     right += on.filter { $0.columns.isDisjoint(with: leftIDs) && !$0.isVolatile }
     on.removeAll { $0.columns.isDisjoint(with: leftIDs) && !$0.isVolatile }
   }
+
+  /// Restricts the side whose unmatched rows are dropped to the values known of the other side.
+  mutating func addImplied(of join: JoinNode, _ session: any PlanningContext) {
+    guard !join.isLateral, join.kind != .full else { return }
+    if join.kind == .right {
+      left += KnownValues([join.right], right).restrictions(of: join.left, joinedOn: on, session)
+    } else {
+      right += KnownValues([join.left], left).restrictions(of: join.right, joinedOn: on, session)
+    }
+  }
 }
 
 extension Planner {
+  /// Without an equality on an index's first key, lookups are planned only if reading the whole
+  /// inner side costs this much for each outer row.
+  private static let probeCostMin = 40.0
+
   /// Returns a join input in the given order: unchanged, with another access path, or with a sort.
   func ordered(_ side: JoinSide, by terms: [SortTerm]) throws(EngineError) -> PlanNode {
     if isSorted(side.node, by: terms) { return side.node }
@@ -71,6 +90,9 @@ extension Planner {
   ) throws(EngineError) -> PlanNode? {
     guard var source = side.source,
       allowsScan && source.plan.isTable || mayLookUp(source.plan, side.columns, on, outer)
+        || loops * Self.probeCostMin < side.node.facts.cost && source.plan.canBeProbed
+          && !on.isEmpty
+          && on.allSatisfy({ $0.isLeakproof(for: side.columns) || source.plan.isTable })
     else { return nil }
     let usable = on.filter { !$0.isVolatile && !$0.hasSubquery }
     guard usable.count == on.count else { return nil }
@@ -85,6 +107,14 @@ extension Planner {
     defer { self.loops = before }
     let node = try requiring(source.required) { () throws(EngineError) in
       try plan(source.plan, conditions: source.conditions)
+    }
+    // A recheck supplies a pinned row without running its plan, which has the join's conditions.
+    let isPinned = !isSemiOrAnti && !pinnedColumns.isDisjoint(with: side.columns)
+    if isPinned {
+      let hasColumns = usable.allSatisfy {
+        $0.columns.intersection(side.columns).isSubset(of: node.outputs)
+      }
+      return hasColumns && node.referencesOuter(outer) ? try filtered(node, usable) : nil
     }
     if node.referencesOuter(outer) { return node }
     let gates = usable.filter { $0.columns.isSubset(of: outer) && !$0.mayFail }
@@ -117,6 +147,20 @@ extension PlanNode {
 }
 
 extension LogicalPlan {
+  /// Whether a join's conditions can reach the plan's scans, and planning it again is cheap.
+  var canBeProbed: Bool { passesJoinConditions && scans.count <= 6 }
+
+  private var passesJoinConditions: Bool {
+    switch self {
+    case .scan, .filter, .project: break
+    case .join(let join) where !join.isLateral: break
+    case .setOperation(let node) where node.kind == .union && node.isAll: break
+    default: return false
+    }
+    return inputs.allSatisfy(\.passesJoinConditions)
+      && !expressions.contains { $0.isVolatile || $0.hasSubquery }
+  }
+
   /// Whether the plan is a table scan with optional filters and projections, so it has a choice of
   /// access paths.
   var isTable: Bool {

@@ -73,7 +73,7 @@ extension Planner {
       methods += [hashJoin(swapped), loopJoin(swapped)].compactMap { $0 }
     }
     if let method = try indexLoop(task) { methods.append(method) }
-    if let swapped = task.swapped, kind == .inner, let method = try indexLoop(swapped) {
+    if let swapped = task.swapped, let method = try indexLoop(swapped) {
       methods.append(method)
     }
     if let inner = try withDistinctKeys(task), let method = try indexLoop(inner) {

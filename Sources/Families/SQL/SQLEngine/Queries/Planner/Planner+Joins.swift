@@ -15,7 +15,8 @@ extension Planner {
     if join.isLateral, join.kind == .inner, let items = join.right.singleRowItems {
       return try planComputed(join, items, conditions)
     }
-    let parts = JoinConditions(join, conditions)
+    var parts = JoinConditions(join, conditions)
+    parts.addImplied(of: join, session)
     // Each side must output the columns that this join and the nodes above it need.
     var wanted = join.isLateral ? needed : required
     for condition in parts.on + parts.above { condition.collectDeep(into: &wanted) }
@@ -90,9 +91,9 @@ extension Planner {
     _ plan: LogicalPlan, _ conditions: [BoundExpression], defersSemiJoins: Bool,
     _ ordering: RequiredOrdering? = nil
   ) throws(EngineError) -> (node: PlanNode, hasDeferrable: Bool) {
-    var leaves: [LogicalPlan] = []
-    var pending = conditions
+    var (leaves, pending, implied) = ([LogicalPlan](), conditions, [BoundExpression]())
     plan.flattenInnerJoins(into: &leaves, &pending)
+    (pending, implied) = KnownValues(leaves, pending).replacingEqualities(in: pending, session)
     let tables = leaves.map { Set($0.outputs) }
     let all = tables.reduce(into: Set<ColumnID>()) { $0.formUnion($1) }
     let volatile = pending.filter(\.isVolatile)
@@ -131,10 +132,10 @@ extension Planner {
           try self.plan(input, conditions: own.filter { !$0.hasSubquery })
         })
       sources.append(
-        JoinSide.Source(
-          plan: input, conditions: own.filter { !$0.hasSubquery }, required: wanted))
+        .init(plan: input, conditions: own.filter { !$0.hasSubquery }, required: wanted))
     }
-    let parts = JoinInputs(nodes: nodes, sources: sources, tables: tables, all: all)
+    let parts = JoinInputs(
+      nodes: nodes, sources: sources, tables: tables, all: all, implied: implied)
     let later = volatile + halves.compactMap(\.condition)
     let first = tables.firstIndex { ordering?.restricted(to: $0) != nil }
     let tree = first.map { chain(from: $0, of: parts, pending) } ?? order(of: parts, pending)
@@ -176,6 +177,8 @@ extension Planner {
     let sources: [JoinSide.Source]
     let tables: [Set<ColumnID>]
     let all: Set<ColumnID>
+    /// Equalities that connect tables, and that the tables' own conditions already guarantee.
+    var implied: [BoundExpression] = []
   }
 
   private func order(of parts: JoinInputs, _ conditions: [BoundExpression]) -> JoinOrder.Tree {
@@ -203,6 +206,11 @@ extension Planner {
         isEquality: condition.isEquality)
     }
     correctForCompositeKeys(&links, of: conditions, parts)
+    for columns in parts.implied.map(\.columns) {
+      let linked = parts.tables.indices.filter { !parts.tables[$0].isDisjoint(with: columns) }
+      let set = linked.reduce(UInt64(0)) { $0 | 1 << UInt64($1) }
+      links.append(JoinOrder.Link(tables: set, selectivity: 1, isEquality: true))
+    }
     return JoinOrder(tables: tables, links: links, settings: settings).best()
   }
 
@@ -239,7 +247,7 @@ extension Planner {
   {
     let source = parts.sources[number]
     let own = parts.tables[number]
-    guard source.plan.isTable || source.plan.isSystemView,
+    guard source.plan.isTable || source.plan.canBeProbed || source.plan.isSystemView,
       let (_, inner) = condition.equalitySides(parts.all.subtracting(own), own),
       case .column(let id, _) = inner.withoutRelabeling,
       source.plan.isIndexed(id, session.catalog), let origin = origins[id],

@@ -10,14 +10,19 @@ extension Planner {
     let wanted = takeWantedOrder()
     let pulls = takePullsRows()
     for condition in conditions {
-      if condition.isVolatile || condition.hasSubquery
-        || items.contains(where: \.expression.isVolatile)
-      {
+      if !condition.isMovable || items.contains(where: \.expression.isVolatile) {
         above.append(condition)
         continue
       }
       below.append(condition.substituting(items))
     }
+    // A condition on a constant column, such as a UNION's label, decides whether to read at all.
+    func isGate(_ condition: BoundExpression) -> Bool {
+      condition.columns.isEmpty && !condition.hasSubquery
+        && condition.children.allSatisfy { !$0.hasCall }
+    }
+    let gates = below.filter(isGate)
+    below.removeAll(where: isGate)
     var named: Set<ColumnID> = []
     for item in items where isKept(item) { item.expression.collectDeep(into: &named) }
     for condition in below { condition.collectDeep(into: &named) }
@@ -25,7 +30,7 @@ extension Planner {
       wantedOrder = wanted?.substituting(items)
       // If both this node and its input have side effects, interleave them row by row.
       pullsRows = pulls || input.hasEffects && items.contains { $0.expression.effectCount > 0 }
-      return try plan(input, conditions: below)
+      return try gated(plan(input, conditions: below), by: gates)
     }
     for item in items {
       if case .column(let id, _) = item.expression { origins[item.id] = origins[id] }
@@ -74,8 +79,8 @@ extension Planner {
 extension BoundExpression {
   /// Replaces each column reference with the expression that defines the column.
   func substituting(_ items: [LogicalPlan.Computed]) -> BoundExpression {
-    if case .column(let id, _) = self {
-      return items.first { $0.id == id }?.expression ?? self
+    if case .column(let id, let type) = self {
+      return items.first { $0.id == id }?.expression.collated(type.collation) ?? self
     }
     return mapChildren { $0.substituting(items) }
   }

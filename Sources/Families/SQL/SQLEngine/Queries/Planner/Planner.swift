@@ -133,6 +133,7 @@ final class Planner {
   {
     try session.checkStack()
     if let pinned = try planPinnedSource(logical, conditions) { return pinned }
+    if let pushed = try planPushingDown(conditions, into: logical) { return pushed }
     if let remote = try planOnShards(logical, conditions) { return remote }
     let pulls = takePullsRows()
     switch logical {

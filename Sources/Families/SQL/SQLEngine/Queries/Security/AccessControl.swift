@@ -179,10 +179,7 @@ struct AccessControl {
 
   /// The role that reads a view's tables: its owner, or the caller with `security_invoker`.
   func actingRole(within view: Relation) -> ObjectID? {
-    let isInvoker = view.options.contains { option in
-      ["true", "on", "yes", "1", "t", "y"].contains { option == "security_invoker=" + $0 }
-    }
-    return isInvoker ? nil : owner(of: view.id)
+    view.hasFlag("security_invoker") ? nil : owner(of: view.id)
   }
 
   /// An object's ACL items, such as `ann=arwdDxt/ann`, `bob=r*/ann` or `=r/ann`: grantee,
@@ -246,6 +243,15 @@ struct AccessControl {
     case .type, .extension: [.usage]
     case .entry(let entry) where entry.kind == .largeObject: [.select, .update]
     case .entry: [.create, .connect, .temporary]
+    }
+  }
+}
+
+extension Relation {
+  /// Whether a Boolean option, such as `security_barrier`, is on.
+  func hasFlag(_ name: String) -> Bool {
+    options.contains { option in
+      ["true", "on", "yes", "1", "t", "y"].contains { option == name + "=" + $0 }
     }
   }
 }

@@ -5,10 +5,18 @@ extension LogicalPlan {
   func mapExpressions<E: Error>(_ change: (BoundExpression) throws(E) -> BoundExpression)
     throws(E) -> LogicalPlan
   {
+    try mapNode(expressions: change) { (input) throws(E) in try input.mapExpressions(change) }
+  }
+
+  /// A copy in which this node's own expressions and its direct inputs are changed.
+  func mapNode<E: Error>(
+    expressions change: (BoundExpression) throws(E) -> BoundExpression,
+    inputs changeInput: (LogicalPlan) throws(E) -> LogicalPlan
+  ) throws(E) -> LogicalPlan {
     switch self {
     case .single, .nothing, .scan, .commonTable: return self
     case .modify(var node):
-      node.input = try node.input.mapExpressions(change)
+      node.input = try changeInput(node.input)
       return .modify(node)
     case .values(let ids, let rows):
       var changed: [[BoundExpression]] = []
@@ -24,55 +32,56 @@ extension LogicalPlan {
       }
       return .functions(scan)
     case .filter(let input, let condition):
-      return .filter(try input.mapExpressions(change), try change(condition))
+      return .filter(try changeInput(input), try change(condition))
     case .project(let input, let items):
-      return .project(try input.mapExpressions(change), try Self.mapped(items, change))
+      return .project(try changeInput(input), try Self.mapped(items, change))
     case .projectSet(let input, let items):
-      return .projectSet(try input.mapExpressions(change), try Self.mapped(items, change))
+      return .projectSet(try changeInput(input), try Self.mapped(items, change))
     case .sort(let input, let terms):
-      return .sort(try input.mapExpressions(change), try Self.mapped(terms, change))
-    case .distinct(let input, let ids): return .distinct(try input.mapExpressions(change), ids)
+      return .sort(try changeInput(input), try Self.mapped(terms, change))
+    case .distinct(let input, let ids): return .distinct(try changeInput(input), ids)
     case .lockRows(let input, let locks):
-      return .lockRows(try input.mapExpressions(change), locks)
-    default: return try mapNodeExpressions(change)
+      return .lockRows(try changeInput(input), locks)
+    default: return try mapNodeExpressions(change, changeInput)
     }
   }
 
-  /// The cases of ``mapExpressions(_:)`` for nodes that have their own struct.
+  /// The cases of ``mapNode(expressions:inputs:)`` for nodes that have their own struct.
   private func mapNodeExpressions<E: Error>(
-    _ change: (BoundExpression) throws(E) -> BoundExpression
+    _ change: (BoundExpression) throws(E) -> BoundExpression,
+    _ changeInput: (LogicalPlan) throws(E) -> LogicalPlan
   ) throws(E) -> LogicalPlan {
     switch self {
     case .join(var join):
-      join.left = try join.left.mapExpressions(change)
-      join.right = try join.right.mapExpressions(change)
+      join.left = try changeInput(join.left)
+      join.right = try changeInput(join.right)
       if let condition = join.condition { join.condition = try change(condition) }
       return .join(join)
     case .limit(var node):
-      node.input = try node.input.mapExpressions(change)
+      node.input = try changeInput(node.input)
       if let count = node.count { node.count = try change(count) }
       if let offset = node.offset { node.offset = try change(offset) }
       return .limit(node)
     case .setOperation(var node):
-      node.left = try node.left.mapExpressions(change)
-      node.right = try node.right.mapExpressions(change)
+      node.left = try changeInput(node.left)
+      node.right = try changeInput(node.right)
       return .setOperation(node)
     case .aggregate(var node):
-      node.input = try node.input.mapExpressions(change)
+      node.input = try changeInput(node.input)
       node.keys = try Self.mapped(node.keys, change)
       for index in node.calls.indices { try node.calls[index].map(change) }
       return .aggregate(node)
     case .window(let input, var calls):
       for index in calls.indices { try calls[index].map(change) }
-      return .window(try input.mapExpressions(change), calls)
+      return .window(try changeInput(input), calls)
     case .with(var tables, let body):
       for index in tables.indices {
-        tables[index].plan = try tables[index].plan.mapExpressions(change)
+        tables[index].plan = try changeInput(tables[index].plan)
         if let step = tables[index].recursion?.step {
-          tables[index].recursion?.step = try step.mapExpressions(change)
+          tables[index].recursion?.step = try changeInput(step)
         }
       }
-      return .with(tables, try body.mapExpressions(change))
+      return .with(tables, try changeInput(body))
     default: return self
     }
   }
@@ -112,6 +121,12 @@ extension AggregateCall {
 extension WindowCall {
   mutating func map<E: Error>(_ change: (BoundExpression) throws(E) -> BoundExpression) throws(E) {
     for index in arguments.indices { arguments[index] = try change(arguments[index]) }
+    func mapped(_ bound: Frame.Bound) throws(E) -> Frame.Bound {
+      guard case .offset(let offset, let isPreceding, let range) = bound else { return bound }
+      return .offset(try change(offset), isPreceding: isPreceding, inRange: range)
+    }
+    frame.start = try mapped(frame.start)
+    frame.end = try mapped(frame.end)
     for index in partitionBy.indices { partitionBy[index] = try change(partitionBy[index]) }
     for index in orderBy.indices {
       orderBy[index].expression = try change(orderBy[index].expression)

@@ -129,6 +129,8 @@ struct LimitNode: Sendable {
   var offset: BoundExpression?
   /// The sort keys that define ties, for FETCH … WITH TIES.
   var ties: [SortTerm]?
+  /// Whether the node limits nothing, and only encloses a view with `security_barrier`.
+  var isSecurityBarrier = false
 }
 
 /// UNION, INTERSECT, EXCEPT.
@@ -152,6 +154,8 @@ struct CommonTable: Sendable {
   var recursion: Recursion?
   /// Whether this is a data-modifying CTE, which runs to completion even if it is never read.
   var isModifying = false
+  /// The types of ``columns``, if the plan may replace its only reference.
+  var inlinedTypes: [SQLType]?
 
   /// The recursive term of WITH RECURSIVE.
   struct Recursion: Sendable {

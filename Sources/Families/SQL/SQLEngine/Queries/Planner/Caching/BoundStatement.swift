@@ -32,6 +32,7 @@ struct BoundStatement {
     self.statement = statement
     query = try binder.bindStatement(statement)
     if let shaping { query = try shaping(query, binder) }
+    query.plan = try QueryRewriter(binder: binder).rewritten(query)
     bindings = try Planner.Bindings(binder)
     (parameterTypes, literalTime) = (binder.inputs.parameterTypes, binder.inputs.literalTime)
     write = PlannedWrite(statement, binder)
