@@ -1,0 +1,31 @@
+-- The tables of Benchmarks/sql-shapes.
+CREATE TABLE customers (id serial PRIMARY KEY, token uuid UNIQUE, email varchar(200) NOT NULL, country text, active boolean, prefs jsonb, visits int DEFAULT 0);
+CREATE TABLE products (id serial PRIMARY KEY, sku text UNIQUE, category int, price numeric(10,2), stock int);
+CREATE TABLE orders (id bigserial PRIMARY KEY, customer int NOT NULL REFERENCES customers, status text, placed timestamptz, total numeric(10,2), shipped timestamptz);
+CREATE TABLE items (order_id bigint REFERENCES orders ON DELETE CASCADE, line int, product int REFERENCES products, quantity int, PRIMARY KEY (order_id, line));
+CREATE TABLE events (id bigint, day int, customer int, PRIMARY KEY (day, id)) PARTITION BY RANGE (day);
+CREATE TABLE bookings (id serial PRIMARY KEY, during int4range, EXCLUDE USING gist (during WITH &&));
+DO $$ BEGIN FOR i IN 0..19 LOOP EXECUTE format('CREATE TABLE events%s PARTITION OF events FOR VALUES FROM (%s) TO (%s)', i, i * 100, i * 100 + 100); END LOOP; END $$;
+INSERT INTO customers (token, email, country, active, prefs) SELECT md5(n::text)::uuid, 'User' || n || '@example.org', 'c' || n % 40, n % 9 > 0, jsonb_build_object('ref', 'r' || n) FROM generate_series(1, 20000) n;
+INSERT INTO products (sku, category, price, stock) SELECT 's' || n, n % 100, n % 500 + 0.99, 100000 FROM generate_series(1, 5000) n;
+INSERT INTO orders (customer, status, placed, total, shipped) SELECT 1 + n * 7 % 20000, CASE WHEN n % 200 = 0 THEN 'open' ELSE 'done' END, timestamptz '2026-01-01 00:00+00' + n * interval '1 minute', n % 900,
+  CASE WHEN n % 5000 > 0 THEN timestamptz '2026-01-03 00:00+00' + n * interval '1 minute' END FROM generate_series(1, 100000) n;
+INSERT INTO items SELECT o, l, 1 + (o * 13 + l) % 5000, l FROM generate_series(1, 100000) o, generate_series(1, 2) l;
+INSERT INTO events SELECT n, n % 2000, n % 20000 FROM generate_series(1, 100000) n;
+INSERT INTO bookings (during) SELECT int4range(n * 10, n * 10 + 5) FROM generate_series(1, 3000) n;
+CREATE INDEX ON customers (lower(email));
+CREATE INDEX ON customers ((prefs->>'ref'));
+CREATE INDEX ON orders (customer, placed);
+CREATE INDEX ON orders (placed);
+CREATE INDEX ON orders (shipped);
+CREATE INDEX ON orders (status);
+CREATE INDEX ON items (product);
+CREATE INDEX ON products (category);
+CREATE VIEW spending AS SELECT customer, count(*) AS orders, sum(total) AS total FROM orders GROUP BY customer;
+CREATE VIEW ranked AS SELECT id, customer, row_number() OVER (PARTITION BY customer ORDER BY placed) AS position FROM orders;
+CREATE VIEW everything AS SELECT id::bigint, email::text AS name FROM customers UNION ALL SELECT id, status FROM orders;
+CREATE FUNCTION orders_of(int) RETURNS SETOF orders LANGUAGE sql STABLE AS 'SELECT * FROM orders WHERE customer = $1';
+CREATE FUNCTION done_orders() RETURNS SETOF orders LANGUAGE sql STABLE AS $$SELECT * FROM orders WHERE status = 'done'$$;
+CREATE FUNCTION tenant(int) RETURNS int LANGUAGE plpgsql STABLE AS 'BEGIN RETURN $1; END';
+CREATE VIEW guarded WITH (security_barrier) AS SELECT * FROM orders WHERE total > 10;
+CREATE FUNCTION same(int, int) RETURNS boolean LANGUAGE sql IMMUTABLE AS 'SELECT $1 = $2';
