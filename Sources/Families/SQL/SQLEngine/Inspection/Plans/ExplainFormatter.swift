@@ -27,6 +27,7 @@ struct ExplainFormatter {
     case "HashAggregate"
     where detail.groupKeys.count > 1 && detail.groupKeys.contains(where: \.isEmpty):
       "MixedAggregate"
+    case "Filter": "Subquery Scan"
     default: detail.name
     }
   }
@@ -69,6 +70,7 @@ struct ExplainFormatter {
       details.append(.init(name: name, value: .number(each, decimals: 0)))
     }
     addKeys(to: &details)
+    add("Run Condition", detail.runConditions)
     add("One-Time Filter", detail.oneTimeFilter)
     add(name.hasPrefix("Tid") ? "TID Cond" : "Index Cond", detail.indexConditions)
     add("Order By", detail.indexOrder)

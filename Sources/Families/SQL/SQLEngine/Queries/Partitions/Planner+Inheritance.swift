@@ -30,10 +30,11 @@ extension Planner {
     let (outputs, keys) = (scans[0].outputs, terms.map(\.expression))
     guard keys.allSatisfy({ $0.columns.isSubset(of: outputs) }) else { return nil }
     let areSorted = scans.map { isSorted($0, by: terms) }
-    guard areSorted.contains(true) else { return nil }
+    guard !terms.isEmpty, areSorted.contains(true) else { return nil }
     let nodes = try zip(scans, areSorted).map { (scan, isInOrder) throws(EngineError) in
       isInOrder ? scan : try planSort(scan, terms)
     }
+    if let append = orderedAppend(nodes, by: terms) { return append }
     let merge = MergeAppend(
       inputs: nodes, columnIndexes: Self.positions(of: outputs, in: nodes),
       keys: try ExpressionCompiler(outputs, self).compile(keys),

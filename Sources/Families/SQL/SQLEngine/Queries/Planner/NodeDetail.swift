@@ -33,6 +33,8 @@ struct NodeDetail: Sendable {
   var joinFilter: [BoundExpression] = []
   /// The conditions shown as `One-Time Filter`.
   var oneTimeFilter: [BoundExpression] = []
+  /// The `Run Condition` of a window, which ends its input.
+  var runConditions: [BoundExpression] = []
   /// The `Sort Key` of a sort or merge.
   var sortKeys: [SortTerm] = []
   /// For an incremental sort's `Presorted Key`, the number of ``sortKeys`` that the input is sorted

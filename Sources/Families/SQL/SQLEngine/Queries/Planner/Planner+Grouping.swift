@@ -3,7 +3,7 @@ import EngineAPI
 /// Plans GROUP BY and aggregation.
 extension Planner {
   func planAggregate(_ node: AggregateNode) throws(EngineError) -> PlanNode {
-    let wanted = takeWantedOrder()
+    let (wanted, first) = (takeWantedOrder(), subplans.count)
     var named: Set<ColumnID> = []
     for expression in LogicalPlan.aggregate(node).expressions {
       expression.collectDeep(into: &named)
@@ -20,7 +20,12 @@ extension Planner {
     if let extremes = try planMinMax(node, below: input.facts.cost + work) { return extremes }
     var sorted: [SortTerm]?
     if !node.keys.isEmpty, node.sets == nil {
-      let choice = try groupedOrder(node, input, groups, wanted, named)
+      let early = try requiring(named) { () throws(EngineError) in
+        try firstGroups(node, input, groups, wanted, subplansFrom: first)
+      }
+      let order = wanted?.terms.isEmpty == true ? nil : wanted
+      let choice =
+        if let early { early } else { try groupedOrder(node, input, groups, order, named) }
       sorted = choice.order
       input = choice.input
     }
@@ -40,6 +45,21 @@ extension Planner {
       expectUnique(node.keys.map { .column($0.id, $0.expression.type) }, of: result)
     }
     return result
+  }
+
+  /// An input in the order of the keys, if a LIMIT needs only the first groups.
+  private func firstGroups(
+    _ node: AggregateNode, _ input: PlanNode, _ groups: Double, _ wanted: RequiredOrdering?,
+    subplansFrom first: Int
+  ) throws(EngineError) -> (order: [SortTerm]?, input: PlanNode)? {
+    guard let wanted, wanted.stopsEarly, wanted.rowLimit ?? 1 < groups else { return nil }
+    let terms = Self.sortTerms(node.keys, wanted)
+    guard wanted.terms.isSatisfied(by: terms.renamed(node.keys), fixed: []) else { return nil }
+    let own = wanted.ofGroups(groups, among: input.facts.rows, sortedBy: terms)
+    let cost = input.facts.cost + input.facts.rows * settings.operation * Double(terms.count)
+    return try replannedInOrder(node.input, own, below: cost, subplansFrom: first).map {
+      (terms, $0)
+    }
   }
 
   /// Chooses between sorted and hashed aggregation.

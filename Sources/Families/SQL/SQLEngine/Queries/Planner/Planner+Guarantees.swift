@@ -53,7 +53,7 @@ extension SortTerm {
 
 extension BoundExpression {
   /// Whether reevaluating the expression has no side effects and gives the same value.
-  fileprivate var isRepeatable: Bool {
+  var isRepeatable: Bool {
     !isVolatile && !hasSubquery
       && !contains { if case .call(let call) = $0 { call.routineID != nil } else { false } }
   }

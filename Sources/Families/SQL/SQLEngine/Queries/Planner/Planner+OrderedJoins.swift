@@ -10,7 +10,7 @@ extension Planner {
   func planJoin(_ join: JoinNode, _ conditions: [BoundExpression]) throws(EngineError) -> PlanNode {
     let (wanted, first) = (takeWantedOrder(), subplans.count)
     let whole = try planJoin(join, conditions, keeping: nil)
-    guard let wanted, wanted.isLimited || wanted.rowLimit != nil, join.kind != .right,
+    guard let wanted, wanted.stopsEarly, join.kind != .right,
       join.kind != .full,
       case let rows = whole.facts.rows, wanted.rowLimit ?? 1 < rows
     else { return whole }

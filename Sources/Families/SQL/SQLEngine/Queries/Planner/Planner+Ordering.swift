@@ -18,11 +18,9 @@ extension Planner {
     throws(EngineError)
     -> PlanNode
   {
-    wantedOrder = RequiredOrdering(terms: terms, rowLimit: rowLimit)
-    let input = try plan(source)
-    wantedOrder = nil
-    if isSorted(input, by: terms) { return input }
-    return try planSort(input, terms)
+    let (input, isSorted) = try planPresorted(
+      source, RequiredOrdering(terms: terms, rowLimit: rowLimit))
+    return isSorted ? input : try planSort(input, terms)
   }
 
   /// Plans ORDER BY with LIMIT as a top-N sort, which keeps only the first rows.
@@ -30,10 +28,9 @@ extension Planner {
     throws(EngineError) -> PlanNode
   {
     let limit = rowLimit(node)
-    wantedOrder = RequiredOrdering(terms: terms, rowLimit: limit, isLimited: true)
-    let input = try plan(source)
-    wantedOrder = nil
-    if isSorted(input, by: terms) { return input }
+    let (input, isSorted) = try planPresorted(
+      source, RequiredOrdering(terms: terms, rowLimit: limit, isLimited: true))
+    if isSorted { return input }
     let operation = TopSort(
       input: input, order: try CompiledOrder(terms, ExpressionCompiler(input.outputs, self)),
       limit: try CompiledLimit(node, self))
@@ -66,6 +63,24 @@ extension Planner {
     node.facts.fixed = input.facts.fixed
   }
 
+  /// Plans the input of a LIMIT that needs no top-N sort, and avoids a high startup cost.
+  private func planPulledInput(of node: LimitNode) throws(EngineError) -> PlanNode {
+    let wanted = RequiredOrdering(terms: [], rowLimit: rowLimit(node), isLimited: node.count != nil)
+    let first = subplans.count
+    (pullsRows, pulledRowLimit) = (wanted.isLimited, wanted.rowLimit)
+    defer { pulledRowLimit = nil }
+    let input = try plan(node.input)
+    guard input.facts.startCost > Self.replannedCostMin, wanted.rowLimit ?? 1 < input.facts.rows
+    else { return input }
+    return try replanned(
+      node.input, for: wanted, below: wanted.cost(of: input.facts), subplansFrom: first
+    ) {
+      () throws(EngineError) in
+      (pullsRows, pulledRowLimit) = (true, wanted.rowLimit)
+      return try plan(node.input, preferring: wanted)
+    } ?? input
+  }
+
   func planLimit(_ node: LimitNode) throws(EngineError) -> PlanNode {
     let input: PlanNode
     // A top-N sort evaluates LIMIT and OFFSET too, so both evaluations must give the same values.
@@ -83,9 +98,7 @@ extension Planner {
       }
       input = try projected(top, items, isPulled: true)
     } else {
-      (pullsRows, pulledRowLimit) = (node.count != nil, rowLimit(node))
-      defer { pulledRowLimit = nil }
-      input = try plan(node.input)
+      input = try planPulledInput(of: node)
     }
     let compiled = try CompiledLimit(node, self)
     let ties = try node.ties.map { (terms) throws(EngineError) in

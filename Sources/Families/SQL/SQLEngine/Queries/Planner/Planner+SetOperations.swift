@@ -61,7 +61,7 @@ extension Planner {
 
   /// The inputs of a set operation. Nested UNIONs are flattened if the outer one removes duplicates
   /// or both are UNION ALL.
-  private func members(of node: SetOperationNode) -> [(plan: LogicalPlan, columns: [ColumnID])] {
+  func members(of node: SetOperationNode) -> [(plan: LogicalPlan, columns: [ColumnID])] {
     [(node.left, node.leftColumns), (node.right, node.rightColumns)].flatMap { plan, columns in
       guard node.kind == .union, case .setOperation(let inner) = plan, inner.kind == .union,
         inner.isAll || !node.isAll

@@ -172,7 +172,7 @@ final class Planner {
         planLocks(rows, locks), conditions.filter { !isLocal($0) }, isPulled: pulls)
     case .setOperation, .window, .projectSet, .distinct, .limit, .sort,
       .with, .commonTable, .values, .single, .nothing, .functions, .modify:
-      wantedOrder = nil
+      if let node = try planKeepingOrder(logical, conditions, isPulled: pulls) { return node }
       pullsRows = pulls
       return try filtered(
         try requiring(needed) { () throws(EngineError) in try planOther(logical) }, conditions,

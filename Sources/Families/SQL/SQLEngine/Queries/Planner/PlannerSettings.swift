@@ -29,6 +29,7 @@ struct PlannerSettings {
   var allowsHashJoin = true
   var allowsMergeJoin = true
   var allowsSort = true
+  var allowsIncrementalSort = true
   var allowsHashAggregate = true
   var allowsMaterialize = true
 
@@ -54,6 +55,7 @@ struct PlannerSettings {
     allowsHashJoin = isOn("enable_hashjoin")
     allowsMergeJoin = isOn("enable_mergejoin")
     allowsSort = isOn("enable_sort")
+    allowsIncrementalSort = isOn("enable_incremental_sort")
     allowsHashAggregate = isOn("enable_hashagg")
     allowsMaterialize = isOn("enable_material")
   }

@@ -10,7 +10,7 @@ struct TuningNotices {
     "jit": "off", "geqo": "off", "synchronize_seqscans": "off", "escape_string_warning": "off",
     "max_parallel_workers": "0", "max_parallel_workers_per_gather": "0",
     "max_parallel_maintenance_workers": "0", "enable_async_append": "off",
-    "enable_gathermerge": "off", "enable_incremental_sort": "off", "enable_memoize": "off",
+    "enable_gathermerge": "off", "enable_memoize": "off",
     "enable_parallel_append": "off", "enable_parallel_hash": "off", "enable_tidscan": "off",
     "stats_fetch_consistency": "none", "temp_tablespaces": "",
   ]
