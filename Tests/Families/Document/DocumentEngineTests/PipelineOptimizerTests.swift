@@ -27,6 +27,7 @@ import Testing
       ["$project": .document(Gen.oneOf(&source.random, projections))],
       ["$unset": .string(path)], ["$sort": ["_id": -1]], ["$unwind": .string("$" + path)],
       ["$unwind": .document(unwinding)], ["$match": .document(source.query())],
+      ["$unionWith": "c"], ["$redact": "$$DESCEND"],
       [
         "$lookup": [
           "from": "c", "localField": .string(y), "foreignField": "_id", "as": .string(path),

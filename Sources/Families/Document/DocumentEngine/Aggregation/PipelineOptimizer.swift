@@ -6,12 +6,11 @@
 /// **Invariant:** the pipeline returns the same documents, and raises no error that it would not
 /// raise as written. Without a `$sort`, an index may change their order.
 ///
-/// **Source:** MongoDB 7.0 manual, "Aggregation Pipeline Optimization". **Differs:** stages are
-/// compared by top-level field, a condition does not pass `$group`, and an `$expr` moves only if it
-/// cannot fail.
+/// **Source:** MongoDB 7.0 manual, "Aggregation Pipeline Optimization". **Differs:** an `$expr`
+/// moves only if it cannot fail.
 enum PipelineOptimizer {
   /// One conjunct of a filter, such as `b: 5` or `$or: […]`.
-  private typealias Condition = (name: String, value: BSONValue)
+  typealias Condition = (name: String, value: BSONValue)
 
   /// What a stage does to a top-level field.
   private enum Effect {
@@ -19,6 +18,8 @@ enum PipelineOptimizer {
     case copies(from: String)
   }
 
+  /// The most stages that get a prefilter for one condition.
+  private static let prefilterCountMax = 8
   private static let logicalNames = ["$and", "$or", "$nor"]
   /// Operators that accept any operands.
   private static let infallibleNames = [
@@ -27,12 +28,12 @@ enum PipelineOptimizer {
 
   static func optimized(_ stages: [BSONValue]) -> [BSONValue] {
     guard stages.count <= PipelineParser.stageCountMax,
-      stages.dropFirst().contains(where: { filter(of: $0) != nil })
+      stages.dropFirst().contains(where: { ["$match", "$sort"].contains($0.document?.firstName) })
     else { return stages }
     var result: [BSONValue] = []
     for stage in stages {
       guard let filter = filter(of: stage), !result.isEmpty else {
-        result.append(stage)
+        result.insert(stage, at: position(for: stage, in: result))
         continue
       }
       var remaining: [Condition] = []
@@ -45,6 +46,26 @@ enum PipelineOptimizer {
       }
     }
     return result.count <= PipelineParser.stageCountMax ? result : stages
+  }
+
+  /// A `$sort` moves ahead of the lookups that keep its fields, and takes its page with it.
+  private static func position(for stage: BSONValue, in stages: [BSONValue]) -> Int {
+    guard let (name, value) = try? PipelineParser.stage(stage),
+      ["$sort", "$skip", "$limit"].contains(name)
+    else { return stages.count }
+    let keys = value.document ?? .empty
+    let previous = stages.lastIndex { earlier in
+      guard
+        let target = (earlier.document?["$lookup"] ?? earlier.document?["$graphLookup"])?.document?[
+          "as"]?.text
+      else { return true }
+      return keys.contains { !$0.value.isNumber || root($0.name) == root(target) }
+    }
+    if name == "$sort" { return (previous ?? -1) + 1 }
+    guard let previous, ["$sort", "$skip"].contains(stages[previous].document?.firstName) else {
+      return stages.count
+    }
+    return previous + 1
   }
 
   private static func filter(of stage: BSONValue) -> BSONDocument? {
@@ -68,7 +89,7 @@ enum PipelineOptimizer {
     }
   }
 
-  private static func match(_ conditions: [Condition]) -> BSONValue {
+  static func match(_ conditions: [Condition]) -> BSONValue {
     if Set(conditions.map(\.name)).count == conditions.count {
       return ["$match": .document(BSONDocument(conditions))]
     }
@@ -77,13 +98,23 @@ enum PipelineOptimizer {
 
   /// Adds a condition at the earliest position that it can reach from the end of `stages`.
   /// - Returns: false if it must stay at the end, in a stage of its own.
-  private static func move(_ condition: Condition, into stages: inout [BSONValue]) -> Bool {
+  private static func move(_ condition: Condition, into stages: inout [BSONValue], depth: Int = 0)
+    -> Bool
+  {
     guard var moved = rewritten(condition, { _ in .keeps }) else { return false }
     var position = stages.count
     while position > 0, let effect = effect(of: stages[position - 1]),
       let earlier = rewritten(moved, effect)
     {
       (moved, position) = (earlier, position - 1)
+    }
+    if position > 0, depth < prefilterCountMax,
+      let implied = prefilter(for: moved, before: &stages[position - 1])
+    {
+      var head = Array(stages[..<(position - 1)])
+      if !move(implied, into: &head, depth: depth + 1) { head.append(match([implied])) }
+      stages.replaceSubrange(..<(position - 1), with: head)
+      position = head.count + 1
     }
     guard position < stages.count else { return false }
     if let filter = filter(of: stages[position]) {

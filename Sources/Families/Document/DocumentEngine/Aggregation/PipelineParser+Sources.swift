@@ -14,7 +14,8 @@ extension PipelineParser {
   func prepare(_ stages: [BSONValue], _ command: Command?, into end: (any Stage)? = nil)
     throws(EngineError) -> (stream: DocumentStream, query: PreparedQuery?)
   {
-    let (stages, report) = (PipelineOptimizer.optimized(stages), command?.pipelineReport)
+    var stages = PipelineOptimizer.optimized(stages)
+    let report = command?.pipelineReport
     let results = ResultList()
     let last = end ?? results
     if let first = stages.first {
@@ -46,12 +47,22 @@ extension PipelineParser {
     }
     let rest = sort.isEmpty ? used : used + 1
     let limit = stages.dropFirst(rest).first?.document?["$limit"]?.integer
+    var options = PlanOptions(limit: max(1, limit ?? .max))
+    if rest < stages.count, let group = DistinctGroup(stages[rest], after: sort),
+      try isUsable(group, on: collection, filter, hint: command?.hint)
+    {
+      options.groupPath = group.path
+      if let reversed = group.reversed {
+        (sort, stages[rest]) = reversed
+        stages[used] = ["$sort": .document(sort)]
+      }
+    }
     // The later stages are parsed before any document is read, so their errors do not depend on the
     // collection's contents.
     let query = try PreparedQuery(
       collection, filter, sort: sort, hint: command?.hint,
       neededPaths: neededPaths(stages, from: rest), context, (expressions, scope),
-      options: PlanOptions(limit: max(1, limit ?? .max)))
+      options: options)
     if !context.parsesStoredDefinition { try query.filter.checkIsPlain(allowsText: true) }
     if !sort.isEmpty, !query.plan.needsSort { used += 1 }
     if let report { (report.filter, report.sort) = (filter, sort) }
@@ -59,6 +70,21 @@ extension PipelineParser {
       sort, try build(Array(stages[used...]), into: last, report: report))
     if let command { query.trace(command, filter) }
     return (DocumentStream(try query.producer(), first, results), query)
+  }
+
+  /// A sort is reversed only if that gives a `DISTINCT_SCAN`, whose field holds no arrays.
+  private func isUsable(
+    _ group: DistinctGroup, on collection: Collection?, _ filter: BSONDocument, hint: BSONValue?
+  )
+    throws(EngineError) -> Bool
+  {
+    guard let collection else { return false }
+    guard let sort = group.reversed?.sort else { return true }
+    let planner = Planner(
+      collection: collection, context: context,
+      filter: try FilterParser(context, expressions, scope: scope).parse(filter), sort: sort,
+      hint: hint, options: PlanOptions(groupPath: group.path))
+    return try planner.plan().path.scans.first?.distinctPosition != nil
   }
 
   /// Returns the paths that the pipeline reads, if the stage at `index` determines them.

@@ -42,7 +42,7 @@ struct ExplainedPlan {
       if scan.order == .keys { names.append("SORT") }
       if case .merge = scan.order { names.append("SORT_MERGE") }
       access = names + [scan.stageName]
-    case .union: access = ["FETCH", "OR", "IXSCAN"]
+    case .union: access = ["FETCH", plan.path.isMergedUnion ? "SORT_MERGE" : "OR", "IXSCAN"]
     case .area: access = ["FETCH", "IXSCAN"]
     case .text: access = ["TEXT_MATCH", "FETCH", "IXSCAN"]
     case .near(let near, _): access = [near.isSphere ? "GEO_NEAR_2DSPHERE" : "GEO_NEAR_2D"]
@@ -59,7 +59,7 @@ struct ExplainedPlan {
     func wrap(_ name: String, _ fields: BSONDocument = [:]) {
       tree = stage(name, fields, returned: returned, input: tree)
     }
-    let order = scan?.order ?? .none
+    let order = path.scans.first?.order ?? .none
     var isOrdered = shape.sort.isEmpty || shape.sort["$natural"] != nil || order != .none
     if case .identity = path { isOrdered = true }
     // Without a limit, sorting projected documents is cheaper, if they keep the sort's fields.
@@ -143,7 +143,7 @@ struct ExplainedPlan {
       return stage("IDHACK", fields, returned: returned)
     case .index(let scan): return access(scan)
     case .union(let scans):
-      let either = combining("OR", scans)
+      let either = combining(path.isMergedUnion ? "SORT_MERGE" : "OR", scans)
       let needsFilter = scans.contains(where: \.filtersDocuments) || shape.filter.count > 1
       return stage(
         "FETCH", reading(needsFilter ? shape.filter : [:]), returned: returned, input: either)

@@ -63,7 +63,8 @@ struct PreparedQuery {
     self.context = context
     isHinted = hint != nil
     isNaturalOrder = !sort.isEmpty && sort["$natural"] != nil
-    filter = try FilterParser(context, scope.parser, scope: scope.scope).parse(document)
+    filter = try FilterParser(context, scope.parser, scope: scope.scope).parse(
+      ExpressionBound.splittingAlternatives(in: document))
     if let collection {
       plan = try Planner(
         collection: collection, context: context, filter: filter, sort: sort, hint: hint,

@@ -16,6 +16,8 @@ final class IndexProducer: DocumentProducer {
   private var index: Index
   /// One reader, or one for each part of a merge.
   private var readers: [IndexReader] = []
+  /// The scan and the index of each reader.
+  private var parts: [(scan: IndexScan, index: Index)] = []
   /// For a merge, each reader's current key, or nil once that reader is exhausted.
   private var heads: [(entry: KeyEntry, sortKey: [UInt8])?] = []
   /// The reader whose key a merge produced last. It advances only when another key is needed.
@@ -44,13 +46,21 @@ final class IndexProducer: DocumentProducer {
     waiting = scans.dropFirst().map { ($0, collection.indexes[$0.index]) }[...]
     skipCount = scan.skip
     if scans.count > 1 || index.isMultikey || !index.definition.hasOrderedKeys { seen = [] }
-    open()
+    guard scans.count > 1, scan.order == .index else {
+      open()
+      return
+    }
+    // Ordered branches are merged. Only the document's test applies to all of them.
+    (parts, waiting) = ([(scan, index)] + waiting, [])
+    scan.order = .merge(prefixCount: 0)
+    readers = parts.map { IndexReader($0.index.tree, $0.scan) }
   }
 
   var examinesLastKey: Bool { scan.isCountScan || readers[0].examinesLastKey }
 
   private func open() {
-    readers = scan.parts.map { IndexReader(index.tree, $0) }
+    parts = scan.parts.map { ($0, index) }
+    readers = parts.map { IndexReader(index.tree, $0.scan) }
     keyTest = scan.keyFilter.map { FilterCompiler(context).compile($0) }
   }
 
@@ -82,21 +92,23 @@ final class IndexProducer: DocumentProducer {
   private func restorePosition() {
     batchNumber = context.batchNumber
     waiting = waiting.map { ($0.scan, current($0.index)) }[...]
-    let new = current(index)
-    guard new.tree.root !== index.tree.root, scan.distinctPosition == nil else { return }
-    guard hasStarted else {
-      index = new
-      return open()
+    let new = parts.map { (scan: $0.scan, index: current($0.index)) }
+    guard zip(new, parts).contains(where: { $0.index.tree.root !== $1.index.tree.root }),
+      scan.distinctPosition == nil
+    else { return }
+    if hasStarted {
+      guard scan.order != .keys, takenCount > 0, let last = ahead[takenCount - 1] else { return }
+      // The entries point into the old trees, which `parts` keeps alive until the end.
+      let positions: [KeyEntry?] = heads.isEmpty ? [last] : heads.map { $0?.entry }
+      for case (let reader, let entry?) in positions.enumerated() {
+        readers[reader] = IndexReader(new[reader].index.tree, new[reader].scan)
+        readers[reader].seek(to: entry, isInclusive: reader != lastHead ?? 0)
+      }
+    } else {
+      readers = new.map { IndexReader($0.index.tree, $0.scan) }
     }
-    guard scan.order != .keys, takenCount > 0, let last = ahead[takenCount - 1] else { return }
-    // The entries point into the old tree, which `index` keeps alive until the end.
-    let positions: [KeyEntry?] = heads.isEmpty ? [last] : heads.map { $0?.entry }
-    let parts = scan.parts
-    for case (let reader, let entry?) in positions.enumerated() {
-      readers[reader] = IndexReader(new.tree, parts[reader])
-      readers[reader].seek(to: entry, isInclusive: reader != lastHead ?? 0)
-    }
-    (heads, lastHead, ahead, takenCount, index) = ([], nil, [], 0, new)
+    (heads, lastHead, ahead, takenCount) = ([], nil, [], 0)
+    (parts, index) = (new, new[0].index)
   }
 
   /// An index as it is now. One that was dropped or has become multikey no longer fits the plan,
@@ -142,7 +154,7 @@ final class IndexProducer: DocumentProducer {
     while let step = readers[reader].next() {
       counts.keysExamined += 1
       try context.spend(bytes: 100)
-      if case .inside(let entry) = step { return (entry, scan.sortKey(of: entry)) }
+      if case .inside(let entry) = step { return (entry, parts[reader].scan.sortKey(of: entry)) }
     }
     return nil
   }

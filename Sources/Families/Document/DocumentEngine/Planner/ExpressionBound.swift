@@ -61,6 +61,21 @@ struct ExpressionBound {
     return bounds
   }
 
+  /// Turns `{$expr: {$or: [a, b]}}` into `{$or: [{$expr: a}, {$expr: b}]}`, so that each branch has
+  /// its own bounds.
+  static func splittingAlternatives(in filter: BSONDocument) -> BSONDocument {
+    guard let expression = filter["$expr"]?.document, expression.count == 1, filter["$or"] == nil,
+      let branches = expression["$or"]?.array, branches.count > 1,
+      !branches.contains(where: FieldUsage.isIndependent)
+    else { return filter }
+    let alternatives = BSONValue.array(branches.map { ["$expr": $0] })
+    return BSONDocument(
+      filter.map {
+        $0.name == "$expr" && $0.value == .document(expression)
+          ? ("$or", alternatives) : ($0.name, $0.value)
+      })
+  }
+
   /// The relation for each operator, with the key as its first operand and as its second.
   private static let relations: [String: [Relation]] = [
     "$eq": [.compares(.equal), .compares(.equal)],

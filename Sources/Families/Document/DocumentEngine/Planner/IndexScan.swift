@@ -99,7 +99,7 @@ enum AccessPath {
   indirect case index(IndexScan)
   /// A point lookup by `_id`; `record` is nil if no document has that `_id`.
   case identity(record: Int?)
-  /// One scan for each branch of an `$or`.
+  /// One scan for each branch of an `$or`. Scans that have the query's order are merged.
   case union([IndexScan])
   /// A search of a text index.
   case text(TextQuery)
@@ -109,6 +109,10 @@ enum AccessPath {
   case area(records: [Int], keysExamined: Int, indexName: String)
   /// The collection does not exist, so there are no results.
   case nothing
+
+  var isMergedUnion: Bool {
+    if case .union(let scans) = self { scans.first?.order == .index } else { false }
+  }
 
   var scans: [IndexScan] {
     switch self {
@@ -142,4 +146,6 @@ struct PlanOptions {
   var max: BSONDocument?
   /// The query needs only one document for each value at this path.
   var distinctPath: String?
+  /// Like ``distinctPath``, but the query needs the whole first document in its order.
+  var groupPath: String?
 }

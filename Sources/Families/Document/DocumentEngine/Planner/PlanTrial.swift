@@ -70,7 +70,7 @@ struct PlanTrial {
   func run(_ candidates: [AccessPath]) throws(EngineError) -> (winner: Int, results: [Result]) {
     guard candidates.count > 1 else { return (0, []) }
     let test = FilterCompiler(planner.context).compile(
-      .and(planner.conjuncts.filter(\.hasOnlyPaths)))
+      .and(planner.conjuncts.map(\.trialFilter)))
     let runs = candidates.map { Run($0, planner, test) }
     let options = planner.options
     let goal = min(options.limit, Self.resultCountMax).saturatingAdd(options.skip)

@@ -5,7 +5,7 @@ import EngineAPI
 /// **Source:** MongoDB 7.0, db/query/planner_analysis.cpp.
 extension Planner {
   /// The most scans that a merge combines, as in MongoDB.
-  private static let mergedScanCountMax = 200
+  static let mergedScanCountMax = 200
 
   func order(_ scan: inout IndexScan, _ index: Index) {
     guard !sort.isEmpty else { return }
@@ -52,6 +52,16 @@ extension Planner {
     return !scan.fields.indices.contains {
       (hasRange || scan.fields[$0].isBounded) && index.sharedArrayDepth(position, $0) != nil
     }
+  }
+
+  /// Reads one key for each group, if every key within the bounds is a result.
+  func skipDuplicates(_ scan: inout IndexScan, _ index: Index) {
+    guard let path = options.groupPath, !scan.filtersDocuments, scan.keyFilter == nil,
+      sort.isEmpty || scan.order == .index, !index.isMultikey, index.definition.collation == nil,
+      context.collation == nil, let position = scan.fields.firstIndex(where: { $0.path == path }),
+      index.storesValue(of: position)
+    else { return }
+    scan.distinctPosition = position
   }
 
   func cover(_ scan: inout IndexScan, _ index: Index) {

@@ -46,7 +46,9 @@ extension Planner {
 
   /// A full index scan, if the index is hinted or provides the sort order or the distinct values.
   func wholeScan(of position: Int, isHinted: Bool) -> IndexScan? {
-    guard isHinted || !sort.isEmpty || options.distinctPath != nil else { return nil }
+    guard isHinted || !sort.isEmpty || options.distinctPath ?? options.groupPath != nil else {
+      return nil
+    }
     let index = collection.indexes[position]
     let definition = index.definition
     guard !definition.isText, !definition.fields.contains(where: { $0.kind == .wildcard })
@@ -165,6 +167,7 @@ extension Planner {
     if definition.hasOrderedKeys {
       order(&scan, index)
       cover(&scan, index)
+      skipDuplicates(&scan, index)
     }
     return scan
   }

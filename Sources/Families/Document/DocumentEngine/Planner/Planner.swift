@@ -66,7 +66,8 @@ struct Planner {
 
   func plan(_ path: AccessPath, rejected: [AccessPath] = []) -> QueryPlan {
     guard case .index(var scan) = path else {
-      return QueryPlan(path: path, needsSort: !sort.isEmpty, rejected: rejected)
+      return QueryPlan(
+        path: path, needsSort: !sort.isEmpty && !path.isMergedUnion, rejected: rejected)
     }
     let needsSort = !sort.isEmpty && scan.order == .none
     if !needsSort, !scan.filtersDocuments, scan.keyFilter == nil { scan.skip = options.skip }
@@ -127,29 +128,68 @@ struct Planner {
       let others = terms.filter { $0.conjunct != position && $0.element == nil }.map(\.filter)
       if let scans = try scans(ofBranches: branches, and: others, positions) {
         found.append(.union(scans))
+        if let merged = try mergedUnion(of: branches, and: others, positions) {
+          found.append(merged)
+        }
       }
     }
     return found
   }
 
+  /// A `SORT_MERGE` of the branches, if their indexes encode the sort fields in the same way.
+  private func mergedUnion(of branches: [Filter], and others: [Filter], _ positions: [Int])
+    throws(EngineError) -> AccessPath?
+  {
+    guard !sort.isEmpty,
+      let scans = try scans(ofBranches: branches, and: others, positions, order: sort)?.flatMap(
+        \.parts),
+      scans.count > 1, scans.count <= Self.mergedScanCountMax,
+      scans.allSatisfy({ $0.isForward == scans[0].isForward })
+    else { return nil }
+    return .union(scans)
+  }
+
+  private func isMergeable(_ scan: IndexScan) -> Bool {
+    let index = collection.indexes[scan.index]
+    return scan.order != .none && scan.order != .keys && scan.sortFields.count == sort.count
+      && index.definition.collation == context.collation
+      && !scan.sortFields.contains { index.isMultikey($0.position) }
+  }
+
   /// The best scan for each branch of an `$or`; nil if a branch has none.
-  /// - Parameter others: the conditions outside of the `$or`, which narrow each scan.
-  func scans(ofBranches branches: [Filter], and others: [Filter], _ positions: [Int])
+  /// - Parameters:
+  ///   - others: the conditions outside of the `$or`, which narrow each scan.
+  ///   - order: a sort that every scan must provide.
+  func scans(
+    ofBranches branches: [Filter], and others: [Filter], _ positions: [Int],
+    order: BSONDocument = .empty
+  )
     throws(EngineError) -> [IndexScan]?
   {
-    var scans: [IndexScan] = []
+    try context.checkDepth()
+    var found: [IndexScan] = []
     for branch in branches {
       try context.spend()
       let planner = Planner(
-        collection: collection, context: context, filter: .and([branch] + others))
-      let paths = QueryTerm.all(in: branch.conjuncts).map(\.path)
+        collection: collection, context: context, filter: .and([branch] + others), sort: order)
+      let paths =
+        QueryTerm.all(in: branch.conjuncts).map(\.path) + branch.expressionBounds.compactMap(\.path)
       let usable = positions.flatMap { planner.scans(of: $0, isHinted: false) }.filter { scan in
         scan.fields.contains { paths.contains($0.path) }
+          && (order.isEmpty || planner.isMergeable(scan))
       }
-      guard !usable.isEmpty else { return nil }
-      scans.append(usable[try PlanTrial(planner: planner).run(usable.map { .index($0) }).winner])
+      guard usable.isEmpty else {
+        found.append(usable[try PlanTrial(planner: planner).run(usable.map { .index($0) }).winner])
+        continue
+      }
+      var nested: [IndexScan]?
+      for case .or(let inner) in branch.conjuncts where nested == nil {
+        nested = try scans(ofBranches: inner, and: others, positions, order: order)
+      }
+      guard let nested else { return nil }
+      found += nested
     }
-    return scans
+    return found
   }
 
   var visibleIndexes: [Int] {

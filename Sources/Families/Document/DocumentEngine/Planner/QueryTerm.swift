@@ -56,6 +56,21 @@ extension Filter {
     }
   }
 
+  /// An approximation for counting a trial's results, which cannot fail or have side effects.
+  var trialFilter: Filter {
+    if hasOnlyPaths { return self }
+    switch self {
+    case .and(let parts): return .and(parts.map(\.trialFilter))
+    case .or(let parts): return .or(parts.map(\.trialFilter))
+    default:
+      return .and(
+        expressionBounds.compactMap { bound -> Filter? in
+          guard let path = bound.path, let comparison = bound.indexComparison else { return nil }
+          return .path(path, .compare(comparison, bound.value))
+        })
+    }
+  }
+
   /// Whether the filter has only path conditions, so that it runs no script and uses no random
   /// number.
   var hasOnlyPaths: Bool {
