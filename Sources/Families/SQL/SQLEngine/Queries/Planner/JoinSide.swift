@@ -128,6 +128,7 @@ extension Planner {
     if plan.isSystemView {
       return on.contains { $0.columns.contains { plan.isIndexed($0, session.catalog) } }
     }
+    if plan.isTable, hasComputedLookup(in: plan, for: on) { return true }
     return plan.isTable
       && on.contains { condition in
         guard let (_, inner) = condition.equalitySides(outer, columns),

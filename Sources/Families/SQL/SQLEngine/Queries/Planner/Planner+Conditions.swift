@@ -126,6 +126,8 @@ extension Planner {
     let table = ScannedTable(relation, scan, session)
     var positions = Set(LossyPath.all(table, conditions).flatMap(\.covered))
     for path in IndexPath.all(table, conditions) { positions.formUnion(path.served) }
+    for path in RangePath.all(table, conditions) { positions.formUnion(path.served) }
+    positions.formUnion(TuplePath(table, conditions)?.served ?? [])
     return positions
   }
 }
