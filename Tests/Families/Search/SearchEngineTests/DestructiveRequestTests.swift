@@ -107,7 +107,7 @@ import Testing
   private static func sources(of index: String, _ client: SearchTestClient) -> [String: String] {
     guard let table = client.engine.catalog.indices[index]?.documents else { return [:] }
     return Dictionary(
-      uniqueKeysWithValues: table.ids.map {
+      uniqueKeysWithValues: table.sorted.map(\.id).map {
         ($0, (try? JSON(parsing: table[$0]?.source ?? []))?.serialized() ?? "")
       })
   }

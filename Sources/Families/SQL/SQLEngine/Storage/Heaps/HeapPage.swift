@@ -44,6 +44,9 @@ final class HeapPage {
     return page
   }
 
+  /// The number of columns that the page stores.
+  var width: Int { columns.count }
+
   func append(_ row: [SQLValue], _ version: RowVersion) {
     let slot = count
     while columns.count < row.count { columns.append(nil) }
