@@ -42,6 +42,7 @@ import Testing
           try SQLEngine(
             environment: Environment(
               time: VirtualClock(), disk: MemoryDisk(image), budget: Self.budget(cache), seed: 1),
+            inspector: ViewInspector(),
             replication: isStandby.map { Replication(node: 0, isStandby: $0) }))
       }
       #expect(graphs[0].difference(from: graphs[1]) == nil)
