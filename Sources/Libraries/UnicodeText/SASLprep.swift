@@ -33,6 +33,7 @@ public enum SASLprep {
     return NormalizationForm.nfkc.normalize(String(String.UnicodeScalarView(mapped)))
   }
 
+  /// Whether the password has a character that RFC 4013 forbids.
   public static func hasProhibitedCharacter(_ password: String) -> Bool {
     password.unicodeScalars.contains { contains(prohibited, $0) }
   }

@@ -5,7 +5,7 @@ final class Database {
   let environment: Environment
   /// The time at which the database was opened, in microseconds since 1970.
   let openedMicroseconds: Int64
-  /// The committed catalog. See ``SQLSession/catalog`` for a transaction's own version.
+  /// The committed catalog. See ``StorageContext/catalog`` for a transaction's own version.
   var catalog: Catalog
   var heaps: [ObjectID: Heap] = [:]
   var indexes: [ObjectID: BTreeIndex] = [:]

@@ -3,7 +3,7 @@ import RegularExpressions
 
 /// citext: the case-insensitive text type.
 ///
-/// Ordering, equality, and keys use the lowercased text (``CaseMapping.folded(_:)``).
+/// Ordering, equality, and keys use the lowercased text (``CaseMapping/folded(_:)``).
 ///
 /// **Source:** PostgreSQL 15, manual, "citext".
 enum CaseInsensitiveText {

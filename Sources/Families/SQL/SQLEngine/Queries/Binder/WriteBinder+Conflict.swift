@@ -99,13 +99,12 @@ extension WriteBinder {
   ) throws(EngineError) -> [ObjectID] {
     let relation = target.relation
 
+    let keys = IndexKeyBinder(session: session, relation: relation)
     var columns: Set<Int> = []
     var expressions: [BoundExpression] = []
     var collated: [BoundExpression] = []
     for element in elements.map(\.hoistingCollation) {
-      if element.collation != nil {
-        collated.append(try IndexKeyBinder(session: session, relation: relation).bindKey(element))
-      }
+      if element.collation != nil { collated.append(try keys.bindKey(element)) }
       if element.direction != .unspecified || element.nulls != .unspecified {
         throw .sql(
           .invalidColumnReference,
@@ -135,8 +134,7 @@ extension WriteBinder {
         Set(index.keys.compactMap(\.attribute)) == columns
       else { return false }
       guard collated.allSatisfy(index.hasKey) else { return false }
-      let others = index.keys.filter { $0.attribute == nil }.map(
-        IndexKeyBinder(session: session, relation: relation).comparable)
+      let others = index.keys.filter { $0.attribute == nil }.map(keys.comparable)
       guard others.allSatisfy({ key in expressions.contains { $0.matches(key) } }),
         expressions.allSatisfy({ key in others.contains { $0.matches(key) } })
       else { return false }

@@ -45,15 +45,10 @@ extension BindingContext {
   var oids: OIDMap { catalog.hasCopies ? catalog.oids(ofDatabase: databaseID) : OIDMap() }
 
   var installedExtensions: InstalledExtensions { InstalledExtensions(session: self) }
-
   var names: NameResolver { NameResolver(session: self) }
-
   var columnDescriber: ColumnDescriber { ColumnDescriber(session: self) }
-
   var describer: ObjectDescriber { ObjectDescriber(session: self) }
-
   var roles: SessionRoles { SessionRoles(session: self) }
-
   var privileges: AccessControl { AccessControl(session: self) }
 
   /// The database that the session is connected to; 0 for the first one.

@@ -40,10 +40,9 @@ struct CommentCommand {
       routine.comment = text
       session.catalogEditor.put(.routine(routine))
     case (.extension, .name(let name)):
-      guard case .extension(var found)? = session.installedExtensions.findExtension(name.name.text)
-      else {
-        throw .sql(
-          .undefinedObject, "extension \"\(name.name.text)\" does not exist", at: name.span)
+      let word = name.name.text
+      guard case .extension(var found)? = session.installedExtensions.findExtension(word) else {
+        throw .sql(.undefinedObject, "extension \"\(word)\" does not exist", at: name.span)
       }
       found.comment = text
       session.catalogEditor.put(.extension(found))

@@ -9,6 +9,7 @@ extension SessionAccess {
 
   var logEndLSN: UInt64 { database.log.log?.endLSN ?? 0 }
 
+  /// - Returns: the result rows, with values in the order of the function's columns.
   func use(_ request: SlotRequest, _ context: inout EvaluationContext) throws(EngineError)
     -> [[SQLValue]]
   {

@@ -2,8 +2,8 @@ import EngineAPI
 import SQLSyntax
 
 /// The body of a function that inspects or changes the calling session, or its engine.
-typealias SystemBody<Answer> =
-  @Sendable ([SQLValue], SQLSession, inout EvaluationContext) throws(EngineError) -> Answer
+typealias SystemBody<Output> =
+  @Sendable ([SQLValue], SQLSession, inout EvaluationContext) throws(EngineError) -> Output
 
 /// Like `function`, for a body that receives the session.
 func systemFunction(
@@ -36,28 +36,28 @@ func sessionFunction(
 }
 
 /// Turns a body into one that the executor can call without knowing of sessions.
-func inSession<Answer>(_ body: @escaping SystemBody<Answer>)
-  -> @Sendable ([SQLValue], inout EvaluationContext) throws(EngineError) -> Answer
+func inSession<Output>(_ body: @escaping SystemBody<Output>)
+  -> @Sendable ([SQLValue], inout EvaluationContext) throws(EngineError) -> Output
 {
   { arguments, context throws(EngineError) in
     try context.catalog.run(BodyCall(body, arguments), &context)
   }
 }
 
-private final class BodyCall<Answer>: SystemCall<Answer> {
-  let body: SystemBody<Answer>
+private final class BodyCall<Output>: SystemCall<Output> {
+  let body: SystemBody<Output>
   let arguments: [SQLValue]
 
-  init(_ body: @escaping SystemBody<Answer>, _ arguments: [SQLValue]) {
+  init(_ body: @escaping SystemBody<Output>, _ arguments: [SQLValue]) {
     (self.body, self.arguments) = (body, arguments)
   }
 }
 
 extension SessionAccess {
-  func run<Answer>(_ call: SystemCall<Answer>, _ context: inout EvaluationContext)
-    throws(EngineError) -> Answer
+  func run<Output>(_ call: SystemCall<Output>, _ context: inout EvaluationContext)
+    throws(EngineError) -> Output
   {
-    guard let call = call as? BodyCall<Answer> else { throw .internalError("an unknown call") }
+    guard let call = call as? BodyCall<Output> else { throw .internalError("an unknown call") }
     return try call.body(call.arguments, session, &context)
   }
 }

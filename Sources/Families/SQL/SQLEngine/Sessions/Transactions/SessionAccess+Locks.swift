@@ -2,6 +2,7 @@ import EngineAPI
 
 /// Backs the advisory lock functions, and those that return the session and transaction IDs.
 extension SessionAccess {
+  /// - Returns: whether the lock was acquired; always true if `waits` is set.
   func takeLock(_ lock: AdvisoryLock, waits: Bool) throws(EngineError) -> Bool {
     let mode: LockMode = lock.isShared ? .share : .exclusive
     let part = lock.isTransactionLevel ? session.lockSubtransaction : TransactionManager.none
@@ -11,6 +12,7 @@ extension SessionAccess {
     return waits
   }
 
+  /// Releases one acquisition of a session-level lock, and returns false if it was not held.
   func releaseLock(_ lock: AdvisoryLock) -> Bool {
     session.database.locks.release(
       lock.target(in: session.databaseID), lock.isShared ? .share : .exclusive,

@@ -13,7 +13,7 @@ import Storage
 /// | 5 version | heap, index, xmin, xmax (0 for none), offset to the next version's index, values |
 /// | 6 heap | ID, total versions written and ended, VACUUM's ``VacuumMark`` |
 /// | 7 statistics | heap, size, bytes encoded by ``StatisticsCodec`` |
-/// | 8 prepared transaction | ID, prepare time, ``PreparedTransaction/State``; its changes are in kind 4 |
+/// | 8 prepared transaction | ID, prepare time, ``PreparedState``; its changes are in kind 4 |
 /// | 9 slot | a ``LogicalDecodingRecord`` |
 /// | 10 heap pages | heap, size, ``HeapLayout/encoded`` |
 /// | 11 index pages | index storage, ``IndexStructure`` |

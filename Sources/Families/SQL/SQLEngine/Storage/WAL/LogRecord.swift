@@ -19,7 +19,7 @@ import EngineAPI
 /// | empty | 0x1B | heap |
 /// | vacuum | 0x1C | heap, ranges of removed versions, optional mark (counts of ended, total and removed versions) |
 /// | statistics | 0x1D | heap, bytes encoded by ``StatisticsCodec`` |
-/// | prepare | 0x1E | end, ``PreparedTransaction/State`` |
+/// | prepare | 0x1E | end, ``PreparedState`` |
 /// | note | 0x1F | ``LogicalDecodingRecord`` |
 /// | layout | 0x22 | heap or index storage, ``LayoutRecord`` |
 ///

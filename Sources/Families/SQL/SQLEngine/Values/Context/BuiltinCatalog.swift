@@ -49,8 +49,8 @@ final class BuiltinCatalog: CatalogAccess {
   func normalized(accessItem text: String) -> String { text }
   func accessItems(_ items: [String], include wanted: String) -> Bool { items.contains(wanted) }
   func readClock(isUnique: Bool) -> Int64? { nil }
-  func run<Answer>(_ call: SystemCall<Answer>, _ context: inout EvaluationContext)
-    throws(EngineError) -> Answer
+  func run<Output>(_ call: SystemCall<Output>, _ context: inout EvaluationContext)
+    throws(EngineError) -> Output
   {
     throw .unsupported("a system function outside of a session")
   }

@@ -59,8 +59,8 @@ protocol CatalogAccess: AnyObject {
   /// A new value for `clock_timestamp()`; nil outside a statement.
   func readClock(isUnique: Bool) -> Int64?
   /// Runs the body of a function that the sessions layer has defined.
-  func run<Answer>(_ call: SystemCall<Answer>, _ context: inout EvaluationContext)
-    throws(EngineError) -> Answer
+  func run<Output>(_ call: SystemCall<Output>, _ context: inout EvaluationContext)
+    throws(EngineError) -> Output
 
   /// The value of `current_user`, `session_user`, `current_database` or `current_schema`.
   func sessionInfo(_ name: String) -> String?
@@ -73,4 +73,4 @@ protocol CatalogAccess: AnyObject {
 
 /// A call of a function that works on a session, such as `pg_cancel_backend`. Lower layers only
 /// pass it on. Its one subclass is private to the sessions layer.
-class SystemCall<Answer> {}
+class SystemCall<Output> {}

@@ -35,7 +35,8 @@ struct UnusedParts {
       }
       (node, used) = (.project(input, kept.isEmpty ? filler : kept), [])
     case .window(let input, let calls)
-    where above.isDisjoint(with: calls.map(\.id)) && LogicalPlan.window(.single, calls).isRepeatable:
+    where above.isDisjoint(with: calls.map(\.id))
+      && LogicalPlan.window(.single, calls).isRepeatable:
       return try removed(from: input, used: above)
     case .join(let join):
       if isUseless(join, above) { return try removed(from: join.left, used: above) }

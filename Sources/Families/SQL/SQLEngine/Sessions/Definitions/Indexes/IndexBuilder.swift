@@ -60,17 +60,26 @@ struct IndexBuilder {
     session.buildPages(of: index, tree, relation, heap, entries)
     if isNew, !isRecovery, heap.versionCount > 0 {
       tree.pages?.logBuild()
-      for entry in entries where tree.pages?.mayOverflow(entry) == true {
-        guard
-          context.visibility.state(of: heap.version(entry.version), index: entry.version) == .live,
-          let values = try keys.key(of: heap.row(entry.version), context)
-        else { continue }
-        try session.access.refuse(tree.pages?.overflow(values, entry.version, index, of: relation))
-      }
+      try refuseOversized(entries, keys, index, relation, context)
       let own = session.transaction?.id
       heap.layout.storeStatistics(heap.layout.census(session.database.transactions, own: own))
     }
     if !index.exclusion.isEmpty, !isRecovery { try requireExclusion(index, relation, heap) }
+  }
+
+  private func refuseOversized(
+    _ entries: [TreeKey], _ keys: IndexKeys, _ index: IndexDefinition, _ relation: Relation,
+    _ context: ExecutionContext
+  ) throws(EngineError) {
+    guard let pages = session.database.indexes[index.storage]?.pages else { return }
+    let heap = try session.database.heap(relation.heap)
+    for entry in entries where pages.mayOverflow(entry) {
+      guard
+        context.visibility.state(of: heap.version(entry.version), index: entry.version) == .live,
+        let values = try keys.key(of: heap.row(entry.version), context)
+      else { continue }
+      try session.access.refuse(pages.overflow(values, entry.version, index, of: relation))
+    }
   }
 
   /// Builds an index in new storage, which makes it valid. The caller stores the definition.
