@@ -3,7 +3,7 @@ import EngineAPI
 extension ResultGrid {
   /// How a grid is shown.
   public enum Appearance {
-    /// Beside the prompt, where identifiers are shortened so that more columns fit.
+    /// Beside the prompt, where identifiers are shortened unless all columns fit.
     case preview
     case unfocused, focused
   }
@@ -59,7 +59,14 @@ extension ResultGrid {
       0, cursor.row - rowCount + 1, min(origin.row, cursor.row, rows.count - rowCount))
     var (left, isCut): (Int, Bool) = (area.left, false)
     drawn.spans = []
-    for column in visibleColumns(in: area, appearance) {
+    let first: Int = origin.column
+    var columns: [DrawnColumn] = visibleColumns(in: area, .unfocused)
+    let needed: Int = columns.reduce(-Self.gapColumns) { $0 + $1.width + Self.gapColumns }
+    if appearance == .preview, columns.count < table.columns.count || needed > area.columns {
+      origin.column = first
+      columns = visibleColumns(in: area, .preview)
+    }
+    for column in columns {
       let width: Int = min(column.width, area.right - left)
       isCut = width < column.width || column.index < table.columns.count - 1
       for (offset, whole) in column.lines.prefix(area.rows).enumerated() {

@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension StyledLine {
-  private static let identifierLengthMin: Int = 20
+  private static let identifierLengthMin: Int = 18
 
   /// The line with UUIDs, object IDs and hashes cut to their ends: `5ce7…ec4c`. Highlighted text
   /// stays whole.

@@ -205,7 +205,8 @@ public final class Screen {
       return
     }
     let whole = ScreenLayout(size, mode: .panes, need: .everything, cardRows: cardRowCount).textArea
-    area.rows = whole.rows
+    // Beside the panes, the notes under a shortened table wrap.
+    area.rows = whole.rows - (area.columns < whole.columns ? 2 : 0)
     fit(to: area)
     console.printer.presentation.tableWidthMax = whole.columns
   }

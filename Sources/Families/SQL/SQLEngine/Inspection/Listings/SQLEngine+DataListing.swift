@@ -8,6 +8,7 @@ extension SQLEngine: DataListing {
     let prompt: SQLSession = sessions.first { !$0.isDriver } ?? session
     return catalog.relations.compactMap { relation -> DataEntry? in
       guard relation.kind != .sequence, relation.kind != .composite, !relation.isTemporary,
+        relation.schema != Catalog.systemSchema, relation.schema != Catalog.informationSchema,
         prompt.names.isInCurrentDatabase(relation.id)
       else { return nil }
       let schema: String = catalog.schemaName(relation.schema)
