@@ -40,6 +40,7 @@ import Testing
     try terminal.type("\\sample shop\r\\panes data\rT", until: "show data")
     try terminal.type("\r", until: "whole row")
     #expect(terminal.screen.contains("row 1 of"))
+    #expect(!terminal.screen.contains("information_schema"))
   }
 
   private static let updates: [[String]] = [
