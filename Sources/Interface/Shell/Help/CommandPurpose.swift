@@ -30,7 +30,7 @@ struct CommandPurpose: Sendable {
         ("watch", "print views again in a script, or to repeat a statement"),
       ]),
     CommandPurpose(
-      goal: "compare", command: "compare",
+      goal: "see differences", command: "compare",
       others: [
         ("vs", "see a predefined query in each family's language"),
         ("guide", "read how the real systems differ"),

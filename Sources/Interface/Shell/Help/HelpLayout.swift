@@ -33,7 +33,9 @@ struct HelpLayout {
   static let widthMax = 110
   private static let nameWidthMax = 34
   /// With less room beside their names, descriptions go under them.
-  private static let descriptionWidthMin = 30
+  private static let descriptionWidthMin = 24
+  /// A narrower pane has no room for labels.
+  private static let labeledWidthMin = 60
 
   var width = standardWidth
 
@@ -44,6 +46,8 @@ struct HelpLayout {
     case .paragraph(let text, let indent): return paragraph(text, indent: indent)
     case .rows(let rows, let indent):
       return table(rows.map { (label: "", name: $0, text: $1) }, indent: indent)
+    case .labeledRows(let rows) where width < Self.labeledWidthMin:
+      return lines(of: .rows(rows.map { ($0.name, $0.text) }, indent: 0))
     case .labeledRows(let rows):
       return table(rows, indent: (rows.map(\.label.count).max() ?? 0) + 2)
     case .verbatim(let text): return [text]

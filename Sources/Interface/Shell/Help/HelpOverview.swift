@@ -8,7 +8,7 @@ enum HelpOverview {
     ("", "\\sample shop", "load sample data into the current family"),
     ("", "\\import FILE", "load a CSV, JSON or Excel file"),
     ("", "\\save DIR", "keep your data in a folder"),
-    ("Inspect", "\\panes", "show live views of the internals"),
+    ("Inspect", "\\panes", "show the internals live; \\view lists the views"),
     ("", "\\why", "explain the last statement; \\prove tests that"),
     ("Try out", "\\undo", "revert the last change"),
     ("", "\\advance 10s", "move time forward, so that keys and timers expire"),

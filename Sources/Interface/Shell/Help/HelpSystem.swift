@@ -4,7 +4,6 @@ import Workbench
 
 /// Implements `\help WORDS`: the page of that name, or else the results of a search.
 struct HelpSystem {
-  private static let resultCountMax = 8
   private static let relatedCountMax = 3
 
   let workbench: Workbench
@@ -24,13 +23,16 @@ struct HelpSystem {
       return command.page
     }
     let named = namedPages(words)
-    let found: [HelpEntry] = search(text).filter { !named.keys.contains($0.pageKey) }
+    // `\help FAMILY STATEMENT` is unambiguous.
+    if named.keys == ["\\help \(text)"], family(selectedBy: words) != nil { return named.blocks }
     guard named.blocks.isEmpty else {
       // A word such as `join` or `slow` may name something other than what the user wants.
-      let related = found.prefix(Self.relatedCountMax).map(\.row)
+      let related = search(text, shareMin: 0.6).filter { !named.keys.contains($0.pageKey) }
+        .prefix(Self.relatedCountMax).map(\.row)
       return named.blocks
         + (related.isEmpty ? [] : [.blank, .heading("Other matches"), .labeledRows(related)])
     }
+    let found: [HelpEntry] = search(text)
     guard !found.isEmpty else { throw unknown(text) }
     return [
       .labeledRows(found.map(\.row)), .blank,
@@ -40,12 +42,12 @@ struct HelpSystem {
 
   /// The best matches first.
   /// - Parameter isTyping: whether the last word may be unfinished.
-  func search(_ text: String, isTyping: Bool = false) -> [HelpEntry] {
+  func search(_ text: String, isTyping: Bool = false, shareMin: Double = 0.18) -> [HelpEntry] {
     let index: HelpIndex = hooks.library.index ?? HelpIndex(entries, families: workbench.families)
     hooks.library.index = index
     let isInUse = !workbench.families.isEmpty && workbench.isOpen(workbench.currentFamilyIndex)
     let family = isInUse || workbench.currentFamilyIndex > 0 ? workbench.currentFamily?.name : nil
-    return index.search(text, in: family, isTyping: isTyping, countMax: Self.resultCountMax)
+    return index.search(text, in: family, isTyping: isTyping, shareMin: shareMin)
   }
 
   /// All `\help` topics available in the current family, for completion.

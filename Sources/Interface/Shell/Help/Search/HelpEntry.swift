@@ -8,8 +8,8 @@ struct HelpEntry {
       switch self {
       case .command: 1.25
       case .view, .page, .statement, .family: 1
-      case .demo, .tour, .term, .lesson: 0.92
-      case .example, .option: 0.85
+      case .demo, .tour, .term: 0.92
+      case .example, .option, .lesson: 0.85
       }
     }
   }

@@ -15,6 +15,7 @@ struct HelpIndex {
   /// BM25's k1 and b.
   private static let (saturation, lengthEffect): (Double, Double) = (1.2, 0.5)
   private static let synonymWeight = 0.6
+  private static let resultCountMax = 8
   private static let wordCountMax = 32
 
   private let entries: [HelpEntry]
@@ -54,7 +55,8 @@ struct HelpIndex {
   /// - Parameters:
   ///   - family: the family that is preferred if the text names none.
   ///   - isTyping: whether the last word may be unfinished.
-  func search(_ text: String, in family: String?, isTyping: Bool, countMax: Int) -> [HelpEntry] {
+  ///   - shareMin: the least score of a result, as a share of the best one.
+  func search(_ text: String, in family: String?, isTyping: Bool, shareMin: Double) -> [HelpEntry] {
     let words = Array(HelpVocabulary.contentWords(in: text).prefix(Self.wordCountMax))
     var scores = [Double](repeating: 0, count: entries.count)
     var matchCounts: [Double] = scores
@@ -78,7 +80,7 @@ struct HelpIndex {
         scores[number] *= entry.families.contains(where: named.contains) ? 1.15 : 0.65
       }
     }
-    return best(of: scores, countMax: countMax)
+    return best(of: scores, shareMin: shareMin)
   }
 
   /// The terms that can match one word of a query, starting with its own.
@@ -123,11 +125,13 @@ struct HelpIndex {
   }
 
   /// Each result lowers the scores of its own kind, so that no kind or family fills the list.
-  private func best(of scores: [Double], countMax: Int) -> [HelpEntry] {
-    let scoreMin: Double = 0.3 * (scores.max() ?? 0)
+  private func best(of scores: [Double], shareMin: Double) -> [HelpEntry] {
+    let scoreMin: Double = shareMin * (scores.max() ?? 0)
     var candidates = zip(entries, scores).filter { $1 > scoreMin }.map { (entry: $0, score: $1) }
     var found: [HelpEntry] = []
-    while found.count < countMax, let best = candidates.max(by: { $0.score < $1.score })?.entry {
+    while found.count < Self.resultCountMax,
+      let best = candidates.max(by: { $0.score < $1.score })?.entry
+    {
       found.append(best)
       candidates.removeAll {
         $0.entry.pageKey == best.pageKey || $0.entry.summary == best.summary && best.kind == .option

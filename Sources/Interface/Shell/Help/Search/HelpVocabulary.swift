@@ -9,13 +9,13 @@ struct HelpVocabulary {
         a about am an and any are as at be been by can could did do does for from had has have how \
         i if in into is it its just let like me my need of on or our please s should so some \
         something t than that the their them then there these they this those to use want was way \
-        we were what when whether which while will wish with would you your
+        we were what when whether who while will wish with would you your
         """))
 
   /// Everyday words that users and manuals exchange for each other.
   private static let thesaurus = """
     delete remove drop erase wipe clear purge, create make add new define, insert add put store, \
-    show see list display print view inspect, watch monitor observe visualize animate, \
+    show see list display print view draw, watch monitor observe visualize animate, \
     change modify update alter edit, find search query lookup, read get fetch retrieve, \
     send publish produce, receive consume subscribe read, run execute, quit exit leave, \
     undo revert rollback, crash kill die fail outage, stop cancel abort interrupt, \
@@ -33,7 +33,8 @@ struct HelpVocabulary {
     deterministic reproducible repeatable, completion autocomplete, color colour, two second, \
     sum total, average avg, increment counter increase, shortcut hotkey, repair fix heal, \
     write written wrote, recover recovery, memory ram, begin start, truncate cut, \
-    unique distinct, acknowledge ack, near nearby nearest distance
+    message record event, change set, list return, top limit first, continue resume, \
+    duplicate distinct, unique distinct, acknowledge ack, near nearby nearest distance
     """
 
   private var numbersByWord: [String: Int] = [:]
