@@ -37,9 +37,9 @@ struct Greeting {
       title("several kinds of database in one program, with live internals."), .blank,
       .rows(menu.entries.enumerated().map { (String($0 + 1), $1.title) }), .blank,
       .verbatim(
-        "Type a number, a statement, or \("?", .accent) and a few words to search the help."),
+        "Enter a number, a statement, or \("?", .accent) and a few words to search the help."),
       .verbatim("A name switches databases:  \(names)"),
-      .paragraph("\\panes shows the internals, \\help lists the main commands, and \\q quits."),
+      .paragraph("Type \\panes to see the internals, \\help for help, or \\q to quit."),
     ]
   }
 
