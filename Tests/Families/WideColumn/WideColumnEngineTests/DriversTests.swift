@@ -72,6 +72,33 @@ import Testing
     "SELECT position FROM system_schema.columns", "SELECT count(*) FROM t",
   ]
 
+  @Test func `the prompt has a tombstone warning before it fetches rows`() throws {
+    let harness = try Harness()
+    for statement in [
+      "CREATE TABLE t (p int PRIMARY KEY, v int)", "DELETE v FROM t WHERE p = 1",
+      "UPDATE system_views.settings SET value = '0' WHERE name = 'tombstone_warn_threshold'",
+    ] { try harness.execute(statement) }
+    guard case .rows(let rows) = try harness.execute("SELECT * FROM t") else {
+      throw EngineError.interrupted()
+    }
+    #expect(rows.notices.first?.message.hasPrefix("Read 0 live rows and 1 tombstone") == true)
+  }
+
+  @Test func `in strict mode, one node is not a quorum of three replicas`() throws {
+    let harness = try Harness()
+    for line in [
+      "CREATE KEYSPACE s WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3}",
+      "CREATE TABLE s.t (k int PRIMARY KEY)", "\\set STRICT on",
+    ] { _ = harness.run(line) }
+    let insert = "INSERT INTO s.t (k) VALUES (1)"
+    #expect(harness.run(insert) == "ok")
+    #expect(harness.run(insert + " IF NOT EXISTS").hasPrefix("Unavailable"))
+    try harness.execute("CONSISTENCY LOCAL_QUORUM")
+    for line in [insert, "SELECT k FROM s.t"] {
+      #expect(harness.run(line) == "Unavailable: Cannot achieve consistency level LOCAL_QUORUM")
+    }
+  }
+
   @Test(arguments: queries)
   func `the pages of a result add up to the whole result`(query: String) throws {
     let harness = try Harness()

@@ -78,6 +78,11 @@ extension ScriptParser {
   private mutating func unary() throws(SearchError) -> ScriptNode {
     for sign in ["!", "-", "+", "~"] where skip(sign) {
       try countOperator()
+      // The smallest `int` has no positive counterpart.
+      if sign == "-", peek == .number("2147483648") {
+        position += 1
+        return .value(.int(Int64(Int32.min)))
+      }
       return .unary(sign, try unary())
     }
     for sign in ["++", "--"] where skip(sign) {

@@ -8,17 +8,21 @@ struct FailureViewModel: ViewModel {
 
   init(_ failure: EngineError) {
     (error, hint) = (failure.message, failure.hint)
-    conclusion =
-      switch failure.code {
-      case "ReadFailure":
-        "the read was aborted, because a replica must keep every tombstone that it scans in "
-          + "memory; tombstones stop counting after gc_grace_seconds"
-      case "Unavailable":
-        "the statement did not run, because its consistency level needs more replicas than are up"
-      case _ where failure.message == "Batch too large":
-        "the batch exceeds batch_size_fail_threshold_in_kb, so nothing was written"
-      default: "the statement failed with \(failure.code)"
-      }
+    conclusion = Self.cause(of: failure) ?? "the statement failed with \(failure.code)"
+  }
+
+  /// Nil if there is nothing to add to the error.
+  static func cause(of failure: EngineError) -> String? {
+    switch failure.code {
+    case "ReadFailure":
+      "the read was aborted, because a replica must keep every tombstone that it scans in "
+        + "memory; tombstones stop counting after gc_grace_seconds"
+    case "Unavailable":
+      "the statement did not run, because its consistency level needs more replicas than are up"
+    case _ where failure.message == "Batch too large":
+      "the batch exceeds batch_size_fail_threshold_in_kb, so nothing was written"
+    default: nil
+    }
   }
 
   var claim: Claim? { Claim(conclusion, .observation) }

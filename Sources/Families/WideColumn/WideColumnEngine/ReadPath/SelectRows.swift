@@ -16,6 +16,7 @@ final class SelectRows: RowSource {
   private let context: EvaluationContext
   let trace: ReadTrace
   private var stage: Stage
+  private var prefetched: Result<RowBatch?, EngineError>?
   /// A lookahead row that belongs to the next group.
   private var pending: RowView?
   private var groupCount = 0
@@ -75,8 +76,14 @@ final class SelectRows: RowSource {
     if case .rows = stage { producer.resultCount < plan.limit } else { false }
   }
 
+  /// Reads the first batch now, because the prompt shows ``notices`` before it fetches any rows.
+  func prefetch() { prefetched = Result { () throws(EngineError) in try readBatch() } }
+
   func nextBatch() throws(EngineError) -> RowBatch? {
-    do throws(EngineError) { return try readBatch() } catch {
+    do throws(EngineError) {
+      if let first = prefetched.take() { return try first.get() }
+      return try readBatch()
+    } catch {
       trace.failure = error
       throw error
     }

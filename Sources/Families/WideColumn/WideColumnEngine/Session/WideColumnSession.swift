@@ -130,6 +130,7 @@ final class WideColumnSession: Session, PromptSupport, ImportExportSupport {
   private func read(_ plan: SelectPlan, _ context: StatementContext) throws(EngineError) -> Outcome
   {
     let rows = try open(plan, context)
+    if engine.node.coordinator == nil { rows.prefetch() }
     guard isTracing, engine.node.coordinator == nil else { return .rows(rows) }
     return .rows(try TracedRows(rows, engine.explainer, engine.environment.budget))
   }
@@ -181,6 +182,13 @@ final class WideColumnSession: Session, PromptSupport, ImportExportSupport {
   var savedState: [UInt8] { isListening ? [1] : [] }
 
   func restore(_ savedState: [UInt8]) { isListening = savedState == [1] }
+
+  func whyRefused() -> (any ViewModel)? {
+    guard case .failed(let error)? = lastTrace, FailureViewModel.cause(of: error) != nil else {
+      return nil
+    }
+    return FailureViewModel(error)
+  }
 
   func why() -> (any ViewModel)? {
     switch lastTrace {
