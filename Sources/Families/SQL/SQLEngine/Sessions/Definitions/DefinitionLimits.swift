@@ -46,6 +46,9 @@ struct DefinitionLimits {
     case .routine(let routine):
       return CountLimit.parameters.error(for: routine.parameters.count(where: \.isInput))
     case .type(let type):
+      if case .composite(let fields) = type.info.kind {
+        return CountLimit.columns.error(for: fields.count)
+      }
       return type.labels.first { $0.name.utf8.count > Catalog.nameByteCountMax }.map {
         .sql(
           .invalidName, "invalid enum label \"\($0.name)\"",
