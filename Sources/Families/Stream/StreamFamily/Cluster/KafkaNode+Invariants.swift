@@ -9,7 +9,10 @@ extension KafkaNode {
         let (state, watermark) = (report.state, report.highWatermark ?? 0)
         return state.isr.contains(id)
           && state.isr.allSatisfy {
-            state.replicas.contains($0) && report.endOffsets[$0] ?? watermark >= watermark
+            // A restarted broker may have lost records. Registering takes it out of the ISR.
+            let isCurrent = model.nodes[$0]?.isRegistered == true
+            let end = isCurrent ? report.endOffsets[$0] ?? watermark : watermark
+            return state.replicas.contains($0) && end >= watermark
           }
       }, "the ISR has the leader, and only replicas that have reached the high watermark")
   }
