@@ -23,7 +23,7 @@ extension SettingDefinition {
   private static let plannerSwitches = [
     "enable_seqscan", "enable_indexscan", "enable_indexonlyscan", "enable_bitmapscan",
     "enable_nestloop", "enable_hashjoin", "enable_mergejoin", "enable_sort", "enable_hashagg",
-    "enable_material",
+    "enable_material", "enable_tidscan", "enable_partition_pruning",
   ]
 
   private static let summaries: [String: String] = [

@@ -11,7 +11,7 @@ struct TuningNotices {
     "max_parallel_workers": "0", "max_parallel_workers_per_gather": "0",
     "max_parallel_maintenance_workers": "0", "enable_async_append": "off",
     "enable_gathermerge": "off", "enable_memoize": "off",
-    "enable_parallel_append": "off", "enable_parallel_hash": "off", "enable_tidscan": "off",
+    "enable_parallel_append": "off", "enable_parallel_hash": "off",
     "stats_fetch_consistency": "none", "temp_tablespaces": "",
   ]
 
@@ -39,9 +39,9 @@ struct TuningNotices {
       session.noteOnce(
         "PostgreSQL empties unlogged tables after a crash; Loupe does so only in a cluster")
     }
-    let subjects = Self.ignoredParts(of: after)
+    let subjects = ignoredParts(of: after)
     guard !subjects.isEmpty else { return }
-    let earlier = change.before.map(Self.ignoredParts) ?? []
+    let earlier = change.before.map(ignoredParts) ?? []
     for part in subjects where !earlier.contains(part) { note(part.subject, part.reason) }
   }
 
@@ -57,14 +57,16 @@ struct TuningNotices {
     var value = ""
   }
 
-  private static func ignoredParts(of object: CatalogObject) -> [Part] {
+  private func ignoredParts(of object: CatalogObject) -> [Part] {
     switch object {
     case .relation(let relation):
-      return ignored(relation.options) + relation.columns.flatMap(ignoredParts)
+      return Self.ignored(relation.options) + relation.columns.flatMap(Self.ignoredParts)
     case .index(let index):
-      guard ["gist", "spgist", "bloom"].contains(index.method), index.exclusion.isEmpty else {
-        let targets = index.statisticsTargets.isEmpty ? [] : [statisticsTarget]
-        return ignored(index.options) + targets
+      guard ["gist", "spgist", "bloom"].contains(index.method), index.exclusion.isEmpty,
+        session.rangeKeys(of: index).isEmpty
+      else {
+        let targets = index.statisticsTargets.isEmpty ? [] : [Self.statisticsTarget]
+        return Self.ignored(index.options) + targets
       }
       return [Part(subject: "a \(index.method) index", reason: "the planner never uses it")]
     case .routine(let routine):
