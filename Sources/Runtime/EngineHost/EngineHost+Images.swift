@@ -60,7 +60,9 @@ extension EngineHost {
       !journal.isPaused
     else { return }
     guard !isBusy else { return isImageDue = true }
-    let isExact = unmovableSession == nil && engine.restoreStatements != nil && load?.isBusy != true
+    let isExact =
+      unmovableSession == nil && engine.restoreStatements != nil && load?.isBusy != true
+      && family.support(DetachedTransactionSupport.self)?.isOpen(engine) != true
     guard isExact || needsRestartImage(after: cause) else {
       guard journal.isOverfull || cause != nil else { return }
       guard engine.restartFidelity != .unneeded else {

@@ -1,6 +1,7 @@
 import ChangeCapture
 import DocumentEngine
 import EngineAPI
+import EngineHost
 import MongoWire
 import Samples
 import Topologies
@@ -22,6 +23,7 @@ public var documentFamily: Family {
     .adding {
       ChangeCaptureSupport(sources: { [CollectionSource(table: $0)] }, target: DocumentTarget())
     }
+    .adding { DetachedTransactionSupport(isOpen: hasDisconnectedTransaction) }
     .adding { shellSupport }
     .adding { faultSupport }
 }

@@ -36,6 +36,7 @@ enum PipelineOptimizer {
         result.insert(stage, at: position(for: stage, in: result))
         continue
       }
+      if filter.isEmpty, result.last.flatMap(effect) != nil { continue }
       var remaining: [Condition] = []
       let all = conditions(in: filter)
       for condition in all where !move(condition, into: &result) { remaining.append(condition) }

@@ -102,7 +102,14 @@ private struct Output {
           ["createIndexes": .string(name), "indexes": [.document(index.document)]], in: database)
       }
       guard let collection = engine.catalog.collection(temporary) else { return }
-      for document in documents { try insert(document, into: collection) }
+      do throws(EngineError) {
+        for document in documents { try insert(document, into: collection) }
+      } catch {
+        // The user knows only the target's name.
+        var error = error
+        error.message = error.message.split(separator: name).joined(separator: namespace.collection)
+        throw error
+      }
       try writer.define(
         [
           "renameCollection": .string(name), "to": .string(namespace.collection),

@@ -52,6 +52,8 @@ extension DocumentEngine {
 
   var recovery: any ViewModel { recoveryReport }
 
+  var restoreStatements: [String]? { parameters.restoreStatements }
+
   var changeCount: Int? { changeCounter }
 
   func close() throws(EngineError) {

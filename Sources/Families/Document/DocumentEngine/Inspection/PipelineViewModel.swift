@@ -25,7 +25,7 @@ struct PipelineViewModel: ViewModel {
   var skippedStages: [String] = []
   /// Whether the input was cut off at ``inputCountMax``.
   var isPartial = false
-  /// Whether conditions of a `$match` were moved or merged.
+  /// Whether ``PipelineOptimizer`` changed the stages.
   var isOptimized = false
   var error: String?
 
@@ -44,7 +44,7 @@ struct PipelineViewModel: ViewModel {
     notes += skippedStages.map { FigureNote($0, FigureText("not run again", .warning)) }
     if let error { notes.append(FigureNote("error", FigureText(error, .bad))) }
     if isOptimized {
-      let text = "The optimizer moved $match conditions as far toward the source as it could."
+      let text = "The optimizer moved conditions and sorts as far toward the source as it could."
       notes.append(FigureNote("order", FigureText(text, .dim)))
     }
     let method =

@@ -58,12 +58,12 @@ extension DocumentEngine {
           + " so this write would wait or fail"))
     return false
   }
+}
 
-  /// An image cannot hold an open transaction, and no session reports a disconnected one.
-  var restoreStatements: [String]? {
-    clients.contains { $0.isDisconnected && $0.transaction != nil }
-      ? nil : parameters.restoreStatements
-  }
+/// Whether a client has closed its connections without ending its transaction.
+package func hasDisconnectedTransaction(in engine: any Engine) -> Bool {
+  (engine as? DocumentEngine)?.clients.contains { $0.isDisconnected && $0.transaction != nil }
+    == true
 }
 
 extension EngineError {
