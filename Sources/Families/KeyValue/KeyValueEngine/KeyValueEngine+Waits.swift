@@ -24,8 +24,15 @@ extension KeyValueEngine {
     defer { session.databaseIndex = previousDatabase }
     session.retriedKey = key.key
     defer { session.retriedKey = nil }
+    // A client gets its reply before the invalidations that its own command causes.
+    var pushes: [EngineEvent] = []
+    defer { for case .pushed(let push, let name) in pushes { events.append(push, to: name) } }
     let result: Result<Outcome, EngineError>
     do throws(EngineError) {
+      let earlier = session.tracking == nil ? nil : exchange(&events, with: EventQueue())
+      defer {
+        if let earlier { (pushes, events) = (events.take(), earlier) }
+      }
       let reply = try perform(CommandTable.shared.commands[index], index, words, for: session)
       if session.isStillBlocked {
         session.isStillBlocked = false

@@ -17,7 +17,7 @@ extension ClientCommand {
           "ERR You can't switch BCAST mode on/off before disabling tracking for this client, and "
             + "then re-enabling it with a different mode.")
       }
-      guard present.mode == options.mode else {
+      guard present.mode == options.mode || present.mode == .all || options.mode == .all else {
         throw .reply(
           "ERR You can't switch OPTIN/OPTOUT mode before disabling tracking for this client, and "
             + "then re-enabling it with a different mode.")

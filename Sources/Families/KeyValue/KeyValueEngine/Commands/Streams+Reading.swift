@@ -40,8 +40,25 @@ enum StreamReadCommands {
       }
     }
     if !replies.isEmpty { return reply(call, replies) }
+    noteEmptyRead(call, request)
     guard let timeout = request.timeoutMilliseconds else { return .nullArray }
     return block(call, request, starts, timeout)
+  }
+
+  /// A read that finds nothing still creates its consumer and resets its idle time. In a cluster
+  /// it does neither, because a blocked command replicates nothing.
+  private static func noteEmptyRead(_ call: Call, _ request: Request) {
+    guard let name = request.group, let consumer = request.consumer,
+      call.client.engine.isStandalone
+    else { return }
+    let changeCount = call.keyspace.changeCount
+    for key in keys(call, request) {
+      guard let entry = call.findForWriting(key), entry.kind == .stream,
+        let group = Stream.at(payload: entry.payload).pointee.groups.find(name)
+      else { continue }
+      _ = call.consumer(consumer, of: group, key)
+    }
+    if call.keyspace.changeCount == changeCount { call.client.engine.logCacheUpdate(call) }
   }
 
   private static func reply(_ call: Call, _ pairs: [Reply]) -> Reply {

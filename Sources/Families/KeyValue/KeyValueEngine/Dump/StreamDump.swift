@@ -132,6 +132,7 @@ enum StreamDump {
     if commands.isEmpty { commands = empty(key, lastID) }
     if lastID > .zero { commands.append(end) }
     commands += groups
+    if type < 19 { end += words("ENTRIESADDED", String(length)) }
     // Unlike XDEL, a trim leaves the highest deleted ID alone.
     let inner = deleted.filter { $0 > firstID }
     if !inner.isEmpty { commands.append(words("XDEL", key) + inner.map(\.bytes)) }

@@ -116,7 +116,8 @@ extension NodeBroker {
     return changes.map(\.new)
   }
 
-  package var isStrict: Bool { broker.environment.strictness.isOn }
+  /// The user's setting, which also holds for messages between nodes.
+  package var isStrict: Bool { broker.environment.strictness.isEnabled }
 
   /// Whether ``adopt(_:)`` would discard a durable change that ``merge(_:)`` keeps.
   package func hasDefinitions(missingFrom entries: [CatalogEntry]) -> Bool {

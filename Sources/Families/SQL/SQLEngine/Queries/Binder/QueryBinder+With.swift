@@ -64,7 +64,7 @@ extension QueryBinder {
     let columns = try renamed(bound.columns, item)
     let mayInline = item.isMaterialized != true && bound.plan.isRepeatable
     var visible = VisibleCommonTable(name: item.name.text, index: index, columns: columns)
-    if mayInline, item.isMaterialized == false, level.parent == nil, !isRecursive {
+    if mayInline, item.isMaterialized == false, bound.plan.freeColumns.isEmpty, !isRecursive {
       visible.unmaterialized = query
     }
     binder.commonTables.append(visible)
