@@ -15,7 +15,7 @@ import Testing
     "CREATE VIEW ranked AS SELECT id, c, rank() OVER (PARTITION BY c ORDER BY id) r FROM o",
     "CREATE VIEW sums AS SELECT c, sum(n) FROM o GROUP BY c",
     "CREATE VIEW twice AS SELECT 'o' kind, c FROM o UNION ALL SELECT 'c', id FROM c",
-    "CREATE VIEW named AS SELECT o.*, name FROM o LEFT JOIN c ON c.id = o.c",
+    "CREATE VIEW named AS SELECT o.*, p.n m FROM o LEFT JOIN o p ON p.id = o.c",
     "CREATE VIEW guarded WITH (security_barrier) AS SELECT o.* FROM o JOIN c ON c.id = o.n",
     "CREATE FUNCTION above(x int) RETURNS SETOF o STABLE LANGUAGE sql AS 'SELECT * FROM o"
       + " WHERE n > x'",

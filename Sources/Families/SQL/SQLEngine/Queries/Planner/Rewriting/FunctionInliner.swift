@@ -34,11 +34,16 @@ struct FunctionInliner: BindingJob {
   }
 
   private func rows(of scan: FunctionScan) throws(EngineError) -> LogicalPlan? {
+    let commonTableCount = binder.nextCommonTable
     guard scan.items.count == 1, scan.ordinality == nil, let item = scan.items.first,
       case .call(let call) = item.call, call.returnsSet, !call.isStrict,
       call.volatility != .volatile, let (routine, syntax) = definition(of: call),
       let query = try bind(syntax, of: routine), query.plan.isRepeatable
     else { return nil }
+    // A subquery that reads a CTE counts as uncorrelated, even if that CTE uses an outer column.
+    guard binder.nextCommonTable == commonTableCount || item.call.columns.isEmpty else {
+      return nil
+    }
     let types =
       item.isComposite ? binder.fields(of: item.call)?.map(\.type) ?? [] : [call.types.result]
     guard call.types.fields.isEmpty, types.count == item.outputs.count,
