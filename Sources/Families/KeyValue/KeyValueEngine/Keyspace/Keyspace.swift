@@ -43,7 +43,11 @@ final class Keyspace {
   var slowlog: Slowlog
   var latency: LatencyMonitor
   /// The loaded function libraries, ordered by name.
-  var libraries: [FunctionLibrary] = []
+  var libraries: [FunctionLibrary] = [] {
+    didSet { cachedFunctionNames = nil }
+  }
+  /// The lowercase names of the libraries' functions, if they are known.
+  var cachedFunctionNames: Set<String>?
   /// The most recently expired or evicted keys, for `\why`.
   var recentRemovals: EventLog<KeyRemoval>
   private static let recentRemovalsMax = 64

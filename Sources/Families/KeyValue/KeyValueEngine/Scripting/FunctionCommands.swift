@@ -82,29 +82,38 @@ enum FunctionCommands {
   private static func add(
     _ libraries: [FunctionLibrary], replaces: Bool, _ call: Call
   ) throws(EngineError) {
-    let names = Set(libraries.map(\.name))
-    let present = call.keyspace.libraries
-    if !replaces, let other = present.first(where: { names.contains($0.name) }) {
+    let (keyspace, engine) = (call.keyspace, call.client.engine)
+    func position(of library: FunctionLibrary) -> (index: Int, old: FunctionLibrary?) {
+      let present = keyspace.libraries
+      let index = present.partitionPoint { $0.name < library.name }
+      let exists = index < present.count && present[index].name == library.name
+      return (index, exists ? present[index] : nil)
+    }
+    let replaced = libraries.compactMap { position(of: $0).old }
+    if !replaces, let other = replaced.first {
       throw .reply("ERR Library '\(other.name)' already exists", .conflict)
     }
+    var taken: Set<String>?
     // Skip validation during replay: recovery runs no Lua, and logged libraries were already
     // validated.
-    if !call.keyspace.isReplaying {
-      let engine = call.client.engine
-      var taken = try engine.loadedLibraries(present.filter { !names.contains($0.name) })
-        .flatMap(\.functions)
-      for library in libraries {
-        try engine.load(library)
-        for function in library.functions {
-          guard !taken.contains(where: { $0.isNamed(function.name) }) else {
-            throw .reply("ERR Function \(function.name) already exists", .conflict)
-          }
-        }
-        taken += library.functions
+    if !keyspace.isReplaying {
+      taken = replaced.isEmpty ? keyspace.cachedFunctionNames.take() : nil
+      if taken == nil {
+        let names = Set(replaced.map(\.name))
+        let kept = try engine.loadedLibraries(
+          keyspace.libraries.filter { !names.contains($0.name) })
+        taken = Set(kept.flatMap(\.functions).map { $0.name.lowercased() })
+      }
+      for function in try engine.loadedLibraries(libraries).flatMap(\.functions)
+      where taken?.insert(function.name.lowercased()).inserted == false {
+        throw .reply("ERR Function \(function.name) already exists", .conflict)
       }
     }
-    call.keyspace.libraries = (present.filter { !names.contains($0.name) } + libraries)
-      .sorted { $0.name < $1.name }
+    for library in libraries {
+      let (index, old) = position(of: library)
+      keyspace.libraries.replaceSubrange(index..<index + (old == nil ? 0 : 1), with: [library])
+    }
+    keyspace.cachedFunctionNames = taken
     call.changedQuietly()
   }
 
