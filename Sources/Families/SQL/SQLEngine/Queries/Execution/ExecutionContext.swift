@@ -59,7 +59,7 @@ final class ExecutionContext {
     var constants: [ObjectIdentifier: ColumnVector] = [:]
     /// The lookup tables of IN lists, by evaluator.
     var lists: [ObjectIdentifier: InListEvaluator.List] = [:]
-    /// Cached results of uncorrelated subqueries, by evaluator.
+    /// Cached results of uncorrelated subqueries, by plan.
     var subqueryResults: [ObjectIdentifier: SubqueryEvaluator.CachedResult] = [:]
     /// Group key filters that joins push down to aggregates, by the aggregate's first key.
     var groupKeyFilters: [ColumnID: GroupKeyFilter] = [:]

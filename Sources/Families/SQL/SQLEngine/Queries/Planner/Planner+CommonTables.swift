@@ -5,6 +5,7 @@ extension Planner {
   func planWith(_ tables: [CommonTable], _ body: LogicalPlan, isPulled: Bool) throws(EngineError)
     -> PlanNode
   {
+    let first = subplans.count
     var definitions: [CommonTableDefinitions.Definition] = []
     for table in tables {
       commonTableNames[table.index] = table.name
@@ -19,12 +20,32 @@ extension Planner {
     let result = PlanNode(
       "CTE", main.outputs, inputs: inputs,
       running: CommonTableDefinitions(
-        definitions: definitions, body: main, types: columnTypes, hasRules: hasRules))
+        definitions: definitions, body: main, types: columnTypes, hasRules: hasRules,
+        dependentSubqueries: cacheKeys(of: subplans[first...], dependingOn: tables)))
     result.facts = main.facts
     result.detail.commonTables = tables.map {
       NodeDetail.CommonTableName(name: $0.name, isRecursive: $0.recursion != nil)
     }
     return result
+  }
+
+  /// The cache keys of the subqueries that read a CTE whose rows can differ between runs of its
+  /// WITH clause, because it uses an outer column or an outer CTE, such as a work table.
+  private func cacheKeys(of subqueries: ArraySlice<SubplanNode>, dependingOn tables: [CommonTable])
+    -> [ObjectIdentifier]
+  {
+    guard !subqueries.isEmpty else { return [] }
+    var (fixed, varying) = (Set<Int>(), Set<Int>())
+    for table in tables {
+      let definition = LogicalPlan.with([table], .single)
+      if definition.freeColumns.isEmpty, definition.freeCommonTables.isSubset(of: fixed) {
+        fixed.insert(table.index)
+      } else {
+        varying.insert(table.index)
+      }
+    }
+    return subqueries.filter { !$0.query.plan.freeCommonTables.isDisjoint(with: varying) }
+      .flatMap { [ObjectIdentifier($0.query), ObjectIdentifier($0.node)] }
   }
 
   private func definition(of table: CommonTable) throws(EngineError)
@@ -59,5 +80,15 @@ extension Planner {
     }
     result.detail.target = target(named: commonTableNames[index], columns)
     return result
+  }
+}
+
+extension LogicalPlan {
+  /// The CTEs that the plan reads and does not define.
+  fileprivate var freeCommonTables: Set<Int> {
+    if case .commonTable(let index, _) = self { return [index] }
+    var found = Set<Int>(subplans.flatMap(\.freeCommonTables))
+    if case .with(let tables, _) = self { found.subtract(tables.map(\.index)) }
+    return found
   }
 }

@@ -19,6 +19,8 @@ struct CommonTableDefinitions: RowOperator {
   let types: [ColumnID: TypeID]
   /// A rule's action checks its constraints at once, so it needs the writes of WITH before it.
   let hasRules: Bool
+  /// The keys of the cached subquery results that are valid for only one run.
+  let dependentSubqueries: [ObjectIdentifier]
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     define(context)
@@ -47,6 +49,7 @@ struct CommonTableDefinitions: RowOperator {
   }
 
   private func define(_ context: ExecutionContext) {
+    for key in dependentSubqueries { context.operatorState.subqueryResults[key] = nil }
     // The row-at-a-time path bypasses the plan nodes, so EXPLAIN ANALYZE disables it.
     let isCounted = context.meter?.isExact == true
     for definition in definitions {

@@ -155,7 +155,7 @@ final class HashedSubqueryEvaluator: Evaluator {
   }
 
   private func set(_ context: ExecutionContext) throws(EngineError) -> (KeyTable, Bool) {
-    let key = ObjectIdentifier(self)
+    let key = ObjectIdentifier(plan)
     if case .set(let table, let hasNull)? = context.operatorState.subqueryResults[key] {
       return (table, hasNull)
     }
