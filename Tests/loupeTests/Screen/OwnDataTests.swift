@@ -43,6 +43,25 @@ import Testing
     #expect(!terminal.screen.contains("information_schema"))
   }
 
+  @Test func `the grid marks a result from before an undo`() throws {
+    let terminal = try start("sql")
+    try terminal.type("CREATE TABLE t AS SELECT 1 a;\rTABLE t;\r", until: "step 2 of 2")
+    try terminal.type("\\panes data\r", until: "whole row")
+    #expect(!terminal.screen.contains("earlier result"))
+    try terminal.type("q\\undo\r\\panes data\r", until: "earlier result")
+  }
+
+  @Test func `a tour does not play on the user's tables`() throws {
+    let terminal = try start("sql")
+    try terminal.type("CREATE TABLE products (id int);\r\\play shop\r", until: "did not start")
+  }
+
+  @Test func `a long example has a hanging indent`() throws {
+    let lines = try home.run(["-c", "\\help sql dates"]).output.split(separator: "\n")
+    let first: Int = try #require(lines.firstIndex { $0.hasPrefix("  > INSERT INTO orders") })
+    #expect(lines.dropFirst(first + 1).first?.hasPrefix("      ") == true)
+  }
+
   private static let updates: [[String]] = [
     ["sql", "CREATE TABLE t AS SELECT 'LONG needle' a, 1 n;", "UPDATE t SET n = 2;", "n: 2"],
     ["kv", "HSET h a 'LONG needle' n 1", "HINCRBY h n 1", "n: 1 → 2"],

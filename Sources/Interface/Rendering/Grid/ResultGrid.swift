@@ -20,7 +20,7 @@ public final class ResultGrid {
   public static let copySizeBytesMax: Int = 512 << 10
   private static let sliceSizeBytes: Int = 512 << 10
 
-  public let table: ResultTable
+  public private(set) var table: ResultTable
   let subject: String
   /// All rows in the sort order, and the first of them that the filter has not examined.
   private var order: [Int]
@@ -36,6 +36,7 @@ public final class ResultGrid {
   /// The rows and the columns of the last frame.
   var drawn: (area: Area, spans: [Range<Int>]) = (Area(rows: 1, columns: 1), [])
   var opened: OpenedRow?
+  private var isOutdated: Bool = false
 
   /// Only rows with a value that contains this text are listed.
   public var filter: String = "" { didSet { if filter != oldValue { restart() } } }
@@ -51,6 +52,13 @@ public final class ResultGrid {
   public var isSearching: Bool { examinedCount < order.count }
 
   public var isRowOpen: Bool { opened != nil }
+
+  /// Notes in the border that the data may have changed since the rows were read.
+  public func markOutdated() {
+    guard !isOutdated else { return }
+    isOutdated = true
+    table.note = "earlier result" + (table.note.isEmpty ? "" : " · " + table.note)
+  }
 
   private func restart() {
     (cursor.row, origin.row, opened) = (0, 0, nil)

@@ -3,13 +3,18 @@ import Rendering
 
 /// A help page, as colored lines. Its JSON has only their text.
 public struct HelpPage: ViewModel, CustomReflectable {
+  /// The extra indent of the rest of a line that does not fit, such as a long example.
+  private static let hangingColumns: Int = 4
+
   let lines: [FigureText]
+  private var width: Int = HelpLayout.standardWidth
 
   init(lines: [String]) { self.lines = lines.map { FigureText($0) } }
 
   /// Lays out a page for a window or a pane, or in the standard width if there is neither.
   public init(_ blocks: [HelpBlock], for presentation: Presentation?) {
     let width: Int = presentation?.figureWidth ?? HelpLayout.standardWidth
+    self.width = width
     lines = blocks.flatMap(HelpLayout(width: min(width, HelpLayout.widthMax)).lines)
   }
 
@@ -20,8 +25,9 @@ public struct HelpPage: ViewModel, CustomReflectable {
   public func figure() -> Figure {
     .stack(
       lines.map { line -> Figure in
-        line.pieces.allSatisfy { $0.role == .plain }
-          ? .text(line.plain) : .notes([FigureNote("", line)])
+        if line.pieces.allSatisfy({ $0.role == .plain }) { return .text(line.plain) }
+        let indent: Int = line.plain.prefix { $0 == " " }.count + Self.hangingColumns
+        return .notes(line.wrapped(to: width, hanging: indent).map { FigureNote("", $0) })
       })
   }
 }

@@ -19,7 +19,12 @@ extension Console {
     _ = runText("\\panes")
     for line in tour.setup {
       screen.begin(line, shownAs: [prompt + line])
-      _ = runText(line)
+      // The script would otherwise change the user's own tables of the same names.
+      guard runText(line) == .ok else {
+        throw .usage(
+          "the tour did not start, because its setup failed",
+          hint: "Play it in a new `loupe`, or delete this family's data with \\reset.")
+      }
     }
     try screen.play(MemoryInput(tour.script), named: tour.name)
   }

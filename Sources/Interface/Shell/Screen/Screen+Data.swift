@@ -34,6 +34,8 @@ extension Screen {
     let table: ResultTable? = console.printer.last.takeTable()
     if let table {
       (data.grid, data.isCurrent) = (ResultGrid(table, subject: data.statement), true)
+    } else if startsStep, !data.isCurrent {
+      data.grid?.markOutdated()
     }
     // A query that failed or waits has its message in the transcript.
     if data.awaitsResult, startsStep {

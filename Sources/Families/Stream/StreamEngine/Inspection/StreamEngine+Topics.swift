@@ -9,7 +9,8 @@ extension StreamEngine {
         "stream.topic", "partitions, segments, and each group's committed offsets",
         syntax: "[TOPIC]", pane: 1),
       Topic(
-        "stream.group", "a consumer group's assignment, lag and rebalances", syntax: "[GROUP]",
+        "stream.group", "a consumer group's assignment, rebalances and lag (how far behind it is)",
+        syntax: "[GROUP]",
         pane: 2),
       Topic("stream.segment", "the bytes of a record batch", syntax: "FILE [OFFSET]"),
       Topic("stream.compaction", "what compaction would keep", syntax: "TOPIC/PARTITION"),

@@ -32,7 +32,7 @@ extension SQLEngine {
       Topic(
         "sql.locks", "the locks that sessions hold, and those they wait for", syntax: "[TABLE]",
         sessionPane: 2),
-      Topic("sql.waits", "the wait-for graph of blocked sessions, and the last deadlock"),
+      Topic("sql.waits", "which session blocks which (the wait-for graph), and the last deadlock"),
       Topic("sql.transactions", "open transactions: isolation level, snapshot, reads and writes"),
       Topic("sql.wal", "the write-ahead log: its records, and which are durable", pane: 3),
       Topic("sql.recovery", "the WAL records that the last recovery replayed and rolled back"),
