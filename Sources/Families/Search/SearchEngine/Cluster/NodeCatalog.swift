@@ -222,6 +222,7 @@ package final class NodeCatalog {
   private func edit(_ view: ClusterView, _ work: (Call) throws(SearchError) -> Void)
     -> ClusterFailure?
   {
+    access.nodeCount = view.state.members.count
     let call = Call(engine, RESTRequest(method: "PUT", address: "/", body: []), [:])
     do throws(SearchError) {
       try work(call)

@@ -3,6 +3,8 @@ final class ShardAccess {
   let node: Int
   /// The request whose handler is running.
   var request: DistributedRequest?
+  /// The size of the cluster during an edit that has no request, such as an automatic creation.
+  var nodeCount = 1
   /// The metadata changes of the requests so far.
   var changes: [SearchChange] = []
   /// The primary terms that shards reported last. Scrolls need them after their first page.

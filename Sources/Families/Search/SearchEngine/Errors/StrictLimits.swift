@@ -39,7 +39,8 @@ extension SearchContext {
 extension Call {
   /// - Parameter count: the primaries and replicas that the request opens.
   func check(addedShardCount count: Int) throws(SearchError) {
-    let limit = catalog.shardCountPerNodeMax * max(1, distributed?.view.state.members.count ?? 1)
+    let nodeCount: Int? = distributed?.view.state.members.count ?? catalog.access?.nodeCount
+    let limit = catalog.shardCountPerNodeMax * max(1, nodeCount ?? 1)
     guard count > 0, catalog.openShardCount + count > limit else { return }
     try context.budget.strictness.refuse(
       request: SearchError(

@@ -6,6 +6,7 @@ import Topologies
 /// Carries one client request through the cluster, on the node that received it.
 final class Coordination {
   private let request: DistributedRequest
+  private let scope: Strictness.Scope
   private let node: SearchNode
   private let done: (Result<Response, EngineError>) -> Void
   private let startedAt: Tick
@@ -16,7 +17,10 @@ final class Coordination {
   init(
     _ request: DistributedRequest, on node: SearchNode,
     done: @escaping (Result<Response, EngineError>) -> Void
-  ) { (self.request, self.node, self.done, startedAt) = (request, node, done, node.network.now) }
+  ) {
+    (self.request, self.node, self.done, startedAt) = (request, node, done, node.network.now)
+    scope = node.cluster.budget.strictness.scope
+  }
 
   private func finish(_ response: Response) { done(.success(response)) }
 
@@ -267,9 +271,9 @@ final class Coordination {
       let (version, count) = (node.state.version, requiredCopies(of: index, plan).count)
       node.call(
         "bulk[s] \(batch.shard)", to: primary.node,
-        handle: { (primary, respond: @escaping (ShardBatch?) -> Void) in
+        handle: { [scope] (primary, respond: @escaping (ShardBatch?) -> Void) in
           primary.wait(forVersion: version, atMost: SearchNode.faultTimeout) { _ in
-            primary.write(batch, requiredCopies: count, respond: respond)
+            primary.write(batch, requiredCopies: count, scope: scope, respond: respond)
           }
         }, done: receive)
     }

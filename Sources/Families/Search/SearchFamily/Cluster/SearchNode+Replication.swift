@@ -12,16 +12,19 @@ import Topologies
 extension SearchNode {
   /// Runs a batch on the primary.
   /// - Parameter respond: called with nil if the coordinator must retry.
-  func write(_ batch: ShardBatch, requiredCopies: Int, respond: @escaping (ShardBatch?) -> Void) {
+  func write(
+    _ batch: ShardBatch, requiredCopies: Int, scope: Strictness.Scope,
+    respond: @escaping (ShardBatch?) -> Void
+  ) {
     guard let copy = copies[batch.shard], let group = copy.group, let shard = state[batch.shard],
       shard.primary?.isStarted == true, shard.activeCount >= requiredCopies, master != nil
     else { return respond(nil) }
-    perform(batch, on: copy, group, after: nil, respond)
+    perform(batch, on: copy, group, scope, after: nil, respond)
   }
 
   /// - Parameter update: the mapping update that the next write has already waited for.
   private func perform(
-    _ batch: ShardBatch, on copy: ShardCopy, _ group: ReplicationGroup,
+    _ batch: ShardBatch, on copy: ShardCopy, _ group: ReplicationGroup, _ scope: Strictness.Scope,
     after update: (position: Int, fields: JSON, failure: ClusterFailure?)?,
     _ respond: @escaping (ShardBatch?) -> Void
   ) {
@@ -30,7 +33,10 @@ extension SearchNode {
     var batch = batch
     let before = copy.store.nextSequenceNumber
     let result = cluster.attempt(on: id) { () throws(EngineError) -> JSON? in
-      try copy.store.perform(&batch, term: group.term, with: catalog)
+      // Unlike a replica, the primary validates the client's writes.
+      try cluster.budget.strictness.run(in: scope) { () throws(EngineError) in
+        try copy.store.perform(&batch, term: group.term, with: catalog)
+      }
     }
     guard let additions = result else { return }
     if copy.store.nextSequenceNumber != before { cluster.changes += 1 }
@@ -44,14 +50,15 @@ extension SearchNode {
     }
     if let update, update.position == batch.doneCount, update.fields == fields {
       batch.failNext(update.failure ?? .mappingNotUpdated(batch.shard))
-      return perform(batch, on: copy, group, after: nil, respond)
+      return perform(batch, on: copy, group, scope, after: nil, respond)
     }
     editMetadata(
       "mapping/auto_put", deadline: network.now + Self.faultTimeout,
       edit: { draft, view in draft.addFields(fields, to: shard.id, view) },
       done: { [self] (reply: ClusterFailure??) in
         if case .none = reply { batch.fail(.masterNotDiscovered) }
-        perform(batch, on: copy, group, after: (batch.doneCount, fields, reply ?? nil), respond)
+        perform(
+          batch, on: copy, group, scope, after: (batch.doneCount, fields, reply ?? nil), respond)
       })
   }
 
