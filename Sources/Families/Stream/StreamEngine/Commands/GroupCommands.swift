@@ -184,7 +184,7 @@ enum GroupCommands {
   private static func resetOffsets(_ call: Call) throws(EngineError) -> Outcome {
     let name = try call.word(0, "a group").text
     let group = call.broker.groups[name]
-    guard group?.members.isEmpty ?? true else { throw .groupNotEmpty(name) }
+    guard group?.members.isEmpty ?? true else { throw .groupNotEmpty(name, isReset: true) }
     let choice = try resetTarget(call)
     var offsets: [(TopicPartition, Int64)] = []
     for log in try logs(call, group) {

@@ -122,10 +122,12 @@ extension EngineError {
       hint: NearestName.hint(name, among: names) ?? "`group list` shows all")
   }
 
-  static func groupNotEmpty(_ name: String) -> EngineError {
+  static func groupNotEmpty(_ name: String, isReset: Bool = false) -> EngineError {
     kafka(
       "GroupNotEmptyException", .conflict,
-      "Assignments can only be reset if the group '\(name)' is inactive, but it has members",
+      isReset
+        ? "Assignments can only be reset if the group '\(name)' is inactive, but it has members"
+        : "Group '\(name)' could not be deleted: The group is not empty.",
       hint: "`\\close SESSION` or `unsubscribe` ends a consumer")
   }
 

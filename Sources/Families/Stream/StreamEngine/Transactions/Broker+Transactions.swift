@@ -85,10 +85,7 @@ extension Broker {
       let lifetime = configuration.number(BrokerKeys.transactionalIDExpiration)
       if now >= state.updateMilliseconds.later(by: lifetime) {
         try environment.strictness.refuse(
-          .kafka(
-            "InvalidPidMappingException", .reference,
-            "The producer attempted to use a producer id which is not currently assigned to its "
-              + "transactional id.",
+          .unassignedProducer(
             hint: "'\(state.id)' was unused for transactional.id.expiration.ms (\(lifetime)). "
               + "Abort, and run `transaction init` again."))
       }
@@ -120,7 +117,14 @@ extension Broker {
       // The producer has no transactional ID: its batches were entered manually with an explicit
       // producer ID.
       let marker = TransactionMarker(isCommit: isCommit)
-      for partition in partitions(openFor: producer.id) {
+      let open = partitions(openFor: producer.id)
+      if open.isEmpty {
+        try environment.strictness.refuse(
+          .unassignedProducer(
+            hint:
+              "Producer \(producer.id) has no open transaction. `transaction list` shows the IDs."))
+      }
+      for partition in open {
         try stage(marker, of: producer, for: partition, in: &set)
       }
     }
@@ -187,5 +191,14 @@ extension Broker {
     }
     try stage(messages, for: partition, in: &set, producer: producer)
     try commit(set)
+  }
+}
+
+extension EngineError {
+  fileprivate static func unassignedProducer(hint: String) -> EngineError {
+    kafka(
+      "InvalidPidMappingException", .reference,
+      "The producer attempted to use a producer id which is not currently assigned to its "
+        + "transactional id.", hint: hint)
   }
 }
