@@ -84,6 +84,33 @@ import Testing
     #expect(rows.notices.first?.message.hasPrefix("Read 0 live rows and 1 tombstone") == true)
   }
 
+  @Test func `each distinct value of IN deletes with its own tombstone`() throws {
+    let harness = try Harness()
+    for statement in [
+      "CREATE TABLE t (p int, c int, PRIMARY KEY (p, c))",
+      "DELETE FROM t WHERE p = 1 AND c IN (3, 1, 2, 2)",
+      "UPDATE system_views.settings SET value = '0' WHERE name = 'tombstone_warn_threshold'",
+    ] { try harness.execute(statement) }
+    guard case .rows(let rows) = try harness.execute("SELECT * FROM t WHERE p = 1") else {
+      throw EngineError.interrupted()
+    }
+    #expect(rows.notices.first?.message.hasPrefix("Read 0 live rows and 3 tombstone") == true)
+  }
+
+  @Test(arguments: [(3000, 2, 1), (3000, 1, 0), (2000, 2, 0)])
+  func `a batch above 5 KiB warns if it spans partitions`(size: Int, key: Int, count: Int) throws {
+    let harness = try Harness()
+    try harness.execute("CREATE TABLE t (p int PRIMARY KEY, v text)")
+    let update = "UPDATE t SET v = '\(String(repeating: "x", count: size))' WHERE p ="
+    let batch = "BEGIN BATCH \(update) 1; \(update) \(key); APPLY BATCH"
+    guard case .tag(_, let notices) = try harness.execute(batch) else {
+      throw EngineError.interrupted()
+    }
+    #expect(
+      notices.filter { $0.message.hasPrefix("Batch for [ks.t] is of size 5.9") }.count == count)
+    #expect(notices.count == count)
+  }
+
   @Test func `in strict mode, one node is not a quorum of three replicas`() throws {
     let harness = try Harness()
     for line in [

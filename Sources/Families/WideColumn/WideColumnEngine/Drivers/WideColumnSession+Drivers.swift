@@ -75,11 +75,10 @@ extension WideColumnSession {
     case .delete(let delete): return try write(.delete(delete), parser, context, request)
     case .batch(let batch):
       try checkWriteConsistency()
-      return response(
-        try tracingWrite { () throws(EngineError) in
-          try engine.modifications.execute(batch, context: context, requiring: replicaRequirement)
-        },
-        batch.modifications.first, context, request)
+      let (rows, warnings) = try tracingWrite { () throws(EngineError) in
+        try engine.modifications.execute(batch, context: context, requiring: replicaRequirement)
+      }
+      return response(rows, batch.modifications.first, context, request, warnings: warnings)
     case .use(let name):
       try engine.schema.checkKeyspace(name)
       keyspace = name.text
@@ -194,21 +193,22 @@ extension WideColumnSession {
       own.evaluation.markers = .bound(part.values)
       contexts.append(own)
     }
-    let rows = try tracingWrite { () throws(EngineError) in
+    let (rows, warnings) = try tracingWrite { () throws(EngineError) in
       try engine.modifications.execute(
         batch, context: context, contexts: contexts, requiring: replicaRequirement)
     }
-    return response(rows, batch.modifications.first, contexts.first ?? context, request)
+    return response(
+      rows, batch.modifications.first, contexts.first ?? context, request, warnings: warnings)
   }
 
   /// - Parameter rows: the `[applied]` result of a lightweight transaction.
   private func response(
     _ rows: TypedRows?, _ modification: Modification?, _ context: StatementContext,
-    _ request: CQLRequest
+    _ request: CQLRequest, warnings: [Notice] = []
   ) -> Outcome {
     guard let rows, let modification,
       let table = try? engine.schema.table(modification.table, context)
-    else { return .tag("", notices: []) }
+    else { return .tag("", notices: warnings) }
     return response(rows, of: table, request, isFixed: true)
   }
 

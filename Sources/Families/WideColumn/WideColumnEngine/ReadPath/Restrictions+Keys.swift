@@ -66,7 +66,10 @@ extension Restrictions {
   }
 
   /// The sorted key ranges of the rows to read in a partition.
-  func rowRanges(in partition: [UInt8]) throws(EngineError) -> [KeyRange] {
+  /// - Parameter joinsNeighbors: false for a deletion, which writes a tombstone per `IN` value.
+  func rowRanges(in partition: [UInt8], joinsNeighbors: Bool = true) throws(EngineError)
+    -> [KeyRange]
+  {
     var prefixes = [StorageKey.rows(in: partition)]
     var position = table.partitionCount
     search: for restriction in clustering.all {
@@ -90,6 +93,9 @@ extension Restrictions {
       case .contains, .isNotNull: break search
       }
       position = restriction.lastSlot + 1
+    }
+    if !joinsNeighbors, prefixes.count > 1 {
+      return Set(prefixes).sorted { $0.lexicographicallyPrecedes($1) }.map { KeyRange(prefix: $0) }
     }
     return KeyRange.merged(prefixes.map { KeyRange(prefix: $0) })
   }

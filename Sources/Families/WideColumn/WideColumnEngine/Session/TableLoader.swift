@@ -20,6 +20,7 @@ final class TableLoader: BulkLoader {
   private let removals: [String]
   private let numberColumn: String?
   private let keyIndex: Int?
+  private let batchBytesMax: Int
   private var rowCount = 0
 
   init(_ table: TableShape, in session: WideColumnSession) throws(EngineError) {
@@ -50,6 +51,9 @@ final class TableLoader: BulkLoader {
     }
     target = "table \(name)"
     keyIndex = table.keyIndex
+    // In a cluster, the coordinator may be a node that still has the default.
+    let limit = session.engine.store.thresholds.batchSizeFailureKibibytes
+    batchBytesMax = min(limit, Thresholds().batchSizeFailureKibibytes) << 10
     var creations = ["CREATE TABLE \(name) (\(types.joined(separator: ", ")))"]
     var removals = ["DROP TABLE IF EXISTS \(name)"]
     if session.engine.schema.catalog.keyspaces[keyspace] == nil, parts.count < 2 {
@@ -97,7 +101,7 @@ final class TableLoader: BulkLoader {
       var sizeBytes = 0
       while row < min(start + Self.rowsPerBatch, batch.rowCount) {
         sizeBytes += sizeBound(batch, row)
-        if row > start, sizeBytes > BatchSize.bytesMax { break }
+        if row > start, sizeBytes > batchBytesMax { break }
         appendInsert(batch, row, to: &text)
         row += 1
       }

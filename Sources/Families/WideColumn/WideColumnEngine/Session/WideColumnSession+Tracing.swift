@@ -24,10 +24,10 @@ extension WideColumnSession {
 
   /// The outcome of a write at the prompt.
   /// - Parameter rows: the `[applied]` result of a lightweight transaction.
-  func outcome(ofWrite rows: TypedRows?) -> Outcome {
-    var notices: [Notice] = []
+  func outcome(ofWrite rows: TypedRows?, warnings: [Notice] = []) -> Outcome {
+    var notices = warnings
     if isTracing, engine.node.coordinator == nil, case .write(let trace)? = lastTrace {
-      notices = Self.tracingNotices(engine.explainer.steps(of: trace))
+      notices += Self.tracingNotices(engine.explainer.steps(of: trace))
     }
     guard let list = rows?.list else { return .tag("", notices: notices) }
     list.notices = notices

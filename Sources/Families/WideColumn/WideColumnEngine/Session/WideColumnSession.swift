@@ -94,10 +94,10 @@ final class WideColumnSession: Session, PromptSupport, ImportExportSupport {
     case .delete(let delete):
       return try modify(try engine.planner.plan(.delete(delete), parser, context))
     case .batch(let batch):
-      return outcome(
-        ofWrite: try tracingWrite { () throws(EngineError) in
-          try engine.modifications.execute(batch, context: context, requiring: replicaRequirement)
-        })
+      let (rows, warnings) = try tracingWrite { () throws(EngineError) in
+        try engine.modifications.execute(batch, context: context, requiring: replicaRequirement)
+      }
+      return outcome(ofWrite: rows, warnings: warnings)
     case .use(let name):
       try engine.schema.checkKeyspace(name)
       keyspace = name.text

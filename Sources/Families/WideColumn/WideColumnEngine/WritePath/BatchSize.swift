@@ -5,14 +5,14 @@ import EngineAPI
 /// **Source:** Cassandra 4.0, `BatchStatement.verifyBatchSize` and `dataSize` of rows and cells.
 /// **Differs:** the sizes of deletions and of collection keys are approximate.
 enum BatchSize {
-  static let bytesMax = 50 << 10
   /// A row's timestamp and deletion time.
   static let rowOverheadBytes = 21
   /// A cell's timestamp, TTL and expiry.
   static let cellOverheadBytes = 16
 
-  static func check(_ mutation: Mutation, _ tables: [UInt32: TableSchema], bytesMax: Int)
-    throws(EngineError)
+  /// - Returns: the warning for a batch above `batch_size_warn_threshold_in_kb`.
+  static func check(_ mutation: Mutation, _ tables: [UInt32: TableSchema], _ limits: Thresholds)
+    throws(EngineError) -> Notice?
   {
     // Writes to one partition key of a keyspace are one mutation, even in different tables.
     var partitions: Set<[UInt8]> = []
@@ -39,10 +39,24 @@ enum BatchSize {
         }
       }
     }
-    guard partitions.count > 1, sizeBytes > bytesMax else { return }
+    guard partitions.count > 1 else { return nil }
+    let bytesMax = limits.batchSizeFailureKibibytes << 10
+    guard sizeBytes > bytesMax else {
+      let threshold = limits.batchSizeWarningKibibytes << 10
+      guard sizeBytes > threshold else { return nil }
+      let names = Set(mutation.parts.compactMap { tables[$0.table]?.qualifiedName }).sorted()
+      return .warning(
+        "Batch for [\(names.joined(separator: ", "))] is of size \(text(sizeBytes)), exceeding "
+          + "specified threshold of \(text(threshold)) by \(text(sizeBytes - threshold)).")
+    }
     throw EngineError(
       "InvalidRequestException", .limit, "Batch too large",
       hint: "It writes \(sizeBytes) bytes to \(partitions.count) partitions, and the limit is"
         + " \(bytesMax >> 10) KiB. Send the statements separately, or one batch per partition.")
+  }
+
+  private static func text(_ sizeBytes: Int) -> String {
+    let thousandths = (sizeBytes * 1000 + 512) / 1024
+    return "\(thousandths / 1000).\(String(1000 + thousandths % 1000).dropFirst())KiB"
   }
 }

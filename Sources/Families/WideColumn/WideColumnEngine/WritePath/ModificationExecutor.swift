@@ -79,11 +79,11 @@ final class ModificationExecutor {
   /// Executes a batch.
   /// - Parameters:
   ///   - contexts: one context per modification, if the driver sent them as separate statements.
-  /// - Returns: the `[applied]` result of a lightweight transaction; nil for any other batch.
+  /// - Returns: the `[applied]` result of a lightweight transaction, or another batch's warnings.
   func execute(
     _ batch: BatchStatement, context: StatementContext, contexts: [StatementContext]? = nil,
     requiring replicas: ReplicaRequirement? = nil
-  ) throws(EngineError) -> TypedRows? {
+  ) throws(EngineError) -> (rows: TypedRows?, warnings: [Notice]) {
     var plans: [ModificationPlan] = []
     for (index, modification) in batch.modifications.enumerated() {
       let plan = try planner.plan(modification, context: contexts?[index] ?? context)
@@ -93,7 +93,7 @@ final class ModificationExecutor {
     }
     try check(batch, plans)
     if plans.contains(where: \.condition.isPresent) {
-      return try executeConditionally(plans, isBatch: true, context)
+      return (try executeConditionally(plans, isBatch: true, context), [])
     }
     var timestamp = timestamp(for: context)
     if let term = batch.attributes.timestamp {
@@ -101,11 +101,9 @@ final class ModificationExecutor {
     }
     var writer = RowWriter(partitionReader, clock)
     for plan in plans { try write(plan, timestamp, to: &writer) }
-    try BatchSize.check(
-      writer.mutation, schema.tablesByID,
-      bytesMax: settings.store.thresholds.batchSizeFailureKibibytes << 10)
+    let warning = try BatchSize.check(writer.mutation, schema.tablesByID, settings.store.thresholds)
     try mutationWriter.commit(writer.mutation, isLogged: batch.kind == .logged, context)
-    return nil
+    return (nil, warning.map { [$0] } ?? [])
   }
 
   private func check(

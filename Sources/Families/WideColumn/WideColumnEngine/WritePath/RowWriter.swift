@@ -104,7 +104,7 @@ struct RowWriter {
       delete(KeyRange(prefix: prefix), in: plan.table, at: time)
       return
     }
-    for range in try plan.restrictions.rowRanges(in: prefix) {
+    for range in try plan.restrictions.rowRanges(in: prefix, joinsNeighbors: false) {
       try poll()
       delete(range, in: plan.table, at: time)
     }
