@@ -30,6 +30,8 @@ struct LogRecordSummary: Equatable, Sendable {
       target = Self.name(images)
       let sizes = [images.before, images.after].map { $0.map { "\($0.count) B" } ?? "—" }
       change = sizes.joined(separator: " → ")
+    case .sequence(WALPositions.shiftID, let state):
+      (operation, target, change) = ("OFFSET", "pg_current_wal_lsn", "→ \(state.last) B ahead")
     case .sequence(let id, let state):
       operation = "SEQUENCE"
       target =

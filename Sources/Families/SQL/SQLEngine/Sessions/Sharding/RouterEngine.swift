@@ -141,6 +141,8 @@ package final class RouterEngine {
   }
 
   func copySequence(_ id: ObjectID, to shard: SQLEngine) {
+    // Each log has its own shift, on which the positions of its slots depend.
+    guard id != WALPositions.shiftID else { return }
     guard let state = sql.database.sequences[id], shard.database.sequences[id] != state else {
       return
     }
