@@ -53,7 +53,8 @@ enum ComparisonOperators {
         leftID == .timestamptz || rightID == .timestamptz ? .timestamptz : .timestamp
       for (name, test) in tests {
         table.append(
-          operation("\(left) \(name) \(right) = bool", .stable) {
+          operation("\(left) \(name) \(right) = bool", common == .timestamp ? .immutable : .stable)
+          {
             a, context throws(EngineError) in
             let x = try timestamp(a[0], leftID, common, &context)
             let y = try timestamp(a[1], rightID, common, &context)

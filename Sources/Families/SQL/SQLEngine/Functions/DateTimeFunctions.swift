@@ -271,7 +271,7 @@ enum DateTimeFunctions {
     function("age(timestamp, timestamp) interval") { a, _ throws(EngineError) in
       .interval(try DateTimeTruncation.age(a[0].integer, a[1].integer))
     },
-    function("age(timestamptz, timestamptz) interval", .stable) { a, context throws(EngineError) in
+    function("age(timestamptz, timestamptz) interval") { a, context throws(EngineError) in
       let zone = context.settings.timeZone
       return .interval(
         try DateTimeTruncation.age(zone.local(of: a[0].integer), zone.local(of: a[1].integer)))

@@ -13,6 +13,12 @@ enum TypeFunctions {
     return byName[name].map { [$0] } ?? []
   }
 
+  /// Types whose conversions an index may call.
+  private static let immutableTypes: Set<String> = [
+    "bool", "int2", "int4", "int8", "numeric", "oid", "uuid", "inet", "cidr", "bit", "varbit",
+    "jsonb",
+  ]
+
   static var names: [String] { Array(byName.keys) }
 
   private static let byName: [String: FunctionDefinition] = {
@@ -57,21 +63,23 @@ enum TypeFunctions {
   private static func conversion(
     _ name: String, _ stage: TypeLayout.Conversion, _ type: String, extra: String
   ) -> FunctionDefinition {
-    switch stage {
+    let volatility: Volatility = immutableTypes.contains(type) ? .immutable : .stable
+    return switch stage {
     case .input:
-      typedFunction("\(name)(cstring\(extra)) \(type)", .stable) {
+      typedFunction("\(name)(cstring\(extra)) \(type)", volatility) {
         a, types, context throws(EngineError) in
         let modifier = a.count > 2 ? Int32(truncatingIfNeeded: a[2].integer) : SQLType.noModifier
         let result = SQLType(types.result.id, modifier: try checked(modifier, of: types.result.id))
         return try TextForm.parse(a[0].bytes, as: result, &context)
       }
     case .output:
-      typedFunction("\(name)(\(type)) cstring", .stable) { a, types, context throws(EngineError) in
+      typedFunction("\(name)(\(type)) cstring", volatility) {
+        a, types, context throws(EngineError) in
         .text(try TextForm.printed(a[0], as: types.arguments[0], &context))
       }
     case .receive: internalOnly("\(name)(internal\(extra)) \(type)")
     case .send:
-      typedFunction("\(name)(\(type)) bytea", .stable) { a, types, context throws(EngineError) in
+      typedFunction("\(name)(\(type)) bytea", volatility) { a, types, context throws(EngineError) in
         .text(try BinaryForm.printed(a[0], as: types.arguments[0], &context))
       }
     }

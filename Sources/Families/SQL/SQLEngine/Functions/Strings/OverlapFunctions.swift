@@ -12,7 +12,7 @@ enum OverlapFunctions {
         let ends = [first, second].map { $0 ? "interval" : type }
         return typedFunction(
           "overlaps(\(type), \(ends[0]), \(type), \(ends[1])) bool", strict: false,
-          type == "timestamptz" ? .stable : .immutable
+          type == "timestamptz" && (first || second) ? .stable : .immutable
         ) { a, types, context throws(EngineError) in
           let kind = types.arguments[0].id
           let ends = [

@@ -24,8 +24,7 @@ extension Planner {
     let left = try side(join.left, parts.left, wanted)
     wantedOrder = nil
     let right = try side(join.right, parts.right, wanted)
-    if join.kind == .full, parts.on.contains(where: { !$0.columns.isEmpty }),
-      parts.on.allSatisfy({ $0.equalitySides(left.columns, right.columns) == nil })
+    if join.kind == .full, !FullJoinRule(left: left.columns, right: right.columns).accepts(parts.on)
     {
       try session.typeCatalog.refuse(
         .sql(
