@@ -45,4 +45,13 @@ struct FaultMatrixTests {
       #expect(results.filter { $0.hasPrefix("error") } == [], "\(family.name): \(fault)")
     }
   }
+
+  @Test(arguments: ["n1", "n2", "n3"])
+  func `a commit reaches every shard despite a slow disk`(_ node: String) throws {
+    let bench = try ClusterBench(sqlFamily, "sharded")
+    _ = bench.run("CREATE TABLE t (id int PRIMARY KEY)")
+    _ = bench.run("\\disk \(node) slow 100ms")
+    _ = bench.run("INSERT INTO t SELECT generate_series(1, 20)")
+    #expect(bench.run("SELECT 'count=' || count(*) FROM t").contains("count=20"))
+  }
 }

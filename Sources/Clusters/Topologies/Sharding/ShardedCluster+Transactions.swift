@@ -85,7 +85,10 @@ extension ShardedCluster {
     func waiting() -> [Int] {
       nodes.filter { node in shards[node].prepared.contains(number) }
     }
-    drive(until: network.now + Self.decisionDeliveryTimeout) { waiting().isEmpty }
+    // A slow disk delays the decision's departure, and then each shard's commit.
+    let departure: Tick = network.now + syncDelay(of: coordinator)
+    drive(until: departure + Self.decisionDeliveryTimeout) { waiting().isEmpty }
+    if let delay = nodes.map(syncDelay).max(), delay > 0 { drive(until: network.now + delay) }
     try throwCommitFailure()
     let names = waiting().map { "n\($0 + 1)" }
     if names.isEmpty { return [] }
