@@ -35,7 +35,8 @@ struct HelpEntry {
   /// The first sentence of the summary.
   var brief: String {
     let words: [Substring] = summary.split(separator: " ")
-    let end: Int = words.firstIndex { $0.hasSuffix(".") }.map { $0 + 1 } ?? words.count
+    let last: Int? = words.firstIndex { $0.hasSuffix(".") && !["vs.", "e.g."].contains($0) }
+    let end: Int = last.map { $0 + 1 } ?? words.count
     return words.prefix(end > 16 ? 13 : end).joined(separator: " ") + (end > 16 ? " …" : "")
   }
 }

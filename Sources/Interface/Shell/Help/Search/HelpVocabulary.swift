@@ -9,7 +9,7 @@ struct HelpVocabulary {
         a about am an and any are as at be been by can could did do does for from had has have how \
         i if in into is it its just let like me my need of on or our please s should so some \
         something t than that the their them then there these they this those to use want was way \
-        we were what when whether who while will wish with would you your
+        we were what when whether who whom while will wish with would you your
         """))
 
   /// Everyday words that users and manuals exchange for each other.
@@ -26,7 +26,7 @@ struct HelpVocabulary {
     delay latency lag, lose lost loss, save persist keep, duplicate twice, \
     lesson tutorial course teach learn, exercise practice drill quiz, sample example dummy fake, \
     application app program driver code, folder directory, picture image diagram, \
-    choose pick recommend decide, compare difference versus vs, concurrent simultaneous parallel, \
+    choose pick recommend suggest decide, compare difference versus vs, concurrent simultaneous parallel, \
     sort order rank, count number many, size big large space, last previous recent latest, \
     user role account, privilege permission access, block wait stuck hang, index indices, \
     internal inside hood, schema structure, fuzzy typo misspell, repeat rerun again, \
