@@ -155,7 +155,14 @@ final class StreamRouter: ShardRouter {
     }
     var (batch, notices) = (RowBatch(columnCount: columns.count), [Notice]())
     for source in rows {
-      while let next = try source.nextBatch() { batch.append(next) }
+      while let next = try source.nextBatch() {
+        for row in 0..<next.rowCount {
+          for column in columns.indices {
+            let cell = column < next.columnCount ? next.cell(row: row, column: column) : nil
+            batch.append(cell.map { [UInt8]($0) })
+          }
+        }
+      }
       notices += source.notices.filter { !notices.contains($0) }
     }
     return Outcome.rows(RowList(columns: columns, batch: batch)).addingNotices(notices)
