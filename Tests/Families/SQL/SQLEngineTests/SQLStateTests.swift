@@ -61,10 +61,12 @@ import Testing
     42P13:invalid_function_definition 42P16:invalid_table_definition 42P17:invalid_object_definition
     42P18:indeterminate_datatype 42P19:invalid_recursion 42P20:windowing_error
     42P21:collation_mismatch 42P22:indeterminate_collation 44000:with_check_option_violation
-    53100:disk_full 53200:out_of_memory 53300:too_many_connections 54000:program_limit_exceeded
+    53100:disk_full 53200:out_of_memory 53300:too_many_connections
+    53400:configuration_limit_exceeded 54000:program_limit_exceeded
     54001:statement_too_complex 54011:too_many_columns 54023:too_many_arguments
     55000:object_not_in_prerequisite_state 55006:object_in_use 55P02:cant_change_runtime_param
-    55P03:lock_not_available 57014:query_canceled 57P01:admin_shutdown 57P03:cannot_connect_now
+    55P03:lock_not_available 55P04:unsafe_new_enum_value_usage
+    57014:query_canceled 57P01:admin_shutdown 57P03:cannot_connect_now
     57P05:idle_session_timeout 58030:io_error 58P01:undefined_file P0001:raise_exception
     P0002:no_data_found P0003:too_many_rows P0004:assert_failure XX000:internal_error
     XX001:data_corrupted

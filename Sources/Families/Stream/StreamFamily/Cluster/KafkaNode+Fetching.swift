@@ -50,6 +50,8 @@ extension KafkaNode {
 
   private func completeFetch(of follower: Int) {
     guard let fetch = receivedFetches[follower], let request = fetch.request else { return }
+    // A restarted broker may have lost the records that its earlier fetch claims (KIP-903).
+    guard fetch.id.incarnation >= metadata.brokers[follower]?.incarnation ?? 0 else { return }
     let result = model.cluster.attempt(on: id) { () throws(EngineError) in
       try broker.respond(to: request, arrival: fetch.arrivalMilliseconds)
     }
