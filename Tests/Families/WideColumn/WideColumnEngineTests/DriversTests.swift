@@ -72,8 +72,16 @@ import Testing
     "SELECT position FROM system_schema.columns", "SELECT count(*) FROM t",
   ]
 
-  @Test func `the prompt has a tombstone warning before it fetches rows`() throws {
+  private static func harnessInKeyspace() throws -> Harness {
     let harness = try Harness()
+    try harness.execute(
+      "CREATE KEYSPACE ks WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}")
+    try harness.execute("USE ks")
+    return harness
+  }
+
+  @Test func `the prompt has a tombstone warning before it fetches rows`() throws {
+    let harness = try Self.harnessInKeyspace()
     for statement in [
       "CREATE TABLE t (p int PRIMARY KEY, v int)", "DELETE v FROM t WHERE p = 1",
       "UPDATE system_views.settings SET value = '0' WHERE name = 'tombstone_warn_threshold'",
@@ -85,7 +93,7 @@ import Testing
   }
 
   @Test func `each distinct value of IN deletes with its own tombstone`() throws {
-    let harness = try Harness()
+    let harness = try Self.harnessInKeyspace()
     for statement in [
       "CREATE TABLE t (p int, c int, PRIMARY KEY (p, c))",
       "DELETE FROM t WHERE p = 1 AND c IN (3, 1, 2, 2)",
@@ -99,7 +107,7 @@ import Testing
 
   @Test(arguments: [(3000, 2, 1), (3000, 1, 0), (2000, 2, 0)])
   func `a batch above 5 KiB warns if it spans partitions`(size: Int, key: Int, count: Int) throws {
-    let harness = try Harness()
+    let harness = try Self.harnessInKeyspace()
     try harness.execute("CREATE TABLE t (p int PRIMARY KEY, v text)")
     let update = "UPDATE t SET v = '\(String(repeating: "x", count: size))' WHERE p ="
     let batch = "BEGIN BATCH \(update) 1; \(update) \(key); APPLY BATCH"
