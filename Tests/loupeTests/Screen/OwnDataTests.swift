@@ -56,6 +56,20 @@ import Testing
     try terminal.type("CREATE TABLE products (id int);\r\\play shop\r", until: "did not start")
   }
 
+  @Test func `a tour uses a sample that is already loaded`() throws {
+    try start("sql").type("\\sample shop\r\\play shop\r", until: "small shop")
+  }
+
+  @Test func `a result in the grid is printed only on request`() throws {
+    let terminal = try start("sql", columns: 80, rows: 24)
+    try terminal.type("SELECT generate_series(1, 3);\r", until: "3 rows in the grid")
+    try terminal.type("\u{1B}[5~", until: "(3 rows)")
+  }
+
+  @Test func `a question mark searches the help in a pipe`() throws {
+    #expect(try home.run(lines: ["? split the network"], []).contains("\\partition"))
+  }
+
   @Test func `a long example has a hanging indent`() throws {
     let lines = try home.run(["-c", "\\help sql dates"]).output.split(separator: "\n")
     let first: Int = try #require(lines.firstIndex { $0.hasPrefix("  > INSERT INTO orders") })

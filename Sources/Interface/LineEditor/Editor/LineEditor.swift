@@ -106,7 +106,16 @@ public final class LineEditor: LineSource {
   public func readStatement(
     prompt: String, continuationPrompt: String, assistant: any LineAssistant, idle: IdleWork?
   ) -> LineEntry {
-    guard size.columns >= Self.sizeMin.columns, size.rows >= Self.sizeMin.rows else {
+    // Plain input cannot repaint a surface, so it starts only once a line has been typed.
+    while !hasRoomToEdit, openSurface != nil {
+      let delay: Int? = idle?.delayMilliseconds().map { max(0, $0) }
+      if TerminalDevice.wait(for: input, milliseconds: delay) == .input { break }
+      TerminalSignals.acknowledge()
+      if isInterrupted() { return .interrupted }
+      // An open surface takes the lines itself.
+      _ = idle?.lines()
+    }
+    guard hasRoomToEdit else {
       return PlainLineReader(input: input, output: output, isInterrupted: isInterrupted)
         .readStatement(
           prompt: prompt, continuationPrompt: continuationPrompt, assistant: assistant, idle: idle)
@@ -133,6 +142,10 @@ public final class LineEditor: LineSource {
   public func addHistory(_ statement: String, isSensitive: Bool) {
     history.add(statement, isSensitive: isSensitive)
     enterLibeditHistory(statement)
+  }
+
+  private var hasRoomToEdit: Bool {
+    size.columns >= Self.sizeMin.columns && size.rows >= Self.sizeMin.rows
   }
 
   /// The size of the terminal; 80 by 24 if it is unknown.

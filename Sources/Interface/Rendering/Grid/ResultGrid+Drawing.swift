@@ -114,8 +114,10 @@ extension ResultGrid {
   }
 
   private func column(_ index: Int, in area: Area, _ appearance: Appearance) -> DrawnColumn {
+    // In a preview, one long value must not push all other columns out.
+    let share: Int = appearance == .preview ? area.columns * 3 / 5 : area.columns
     let limit: Int =
-      index == table.columns.count - 1 ? area.columns : min(area.columns, Self.cellColumnsMax)
+      index == table.columns.count - 1 ? area.columns : min(share, Self.cellColumnsMax)
     var heading = StyledLine(VisibleText.line(table.columns[index].name), .accent)
     if let sort, sort.column == index { heading.append(sort.isDescending ? " ▼" : " ▲", .warning) }
     let wanted = TextFilter(filter)

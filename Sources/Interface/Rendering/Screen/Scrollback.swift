@@ -10,6 +10,15 @@ public final class Scrollback: TextOutput {
     var session: String
   }
 
+  /// Lines of the last statement that are drawn as one note, because they are shown elsewhere.
+  public struct Fold: Equatable {
+    let lines: Range<Int>
+    let note: String
+
+    /// - Parameter lines: positions as in ``Mark/lineCount``.
+    public init(lines: Range<Int>, note: String) { (self.lines, self.note) = (lines, note) }
+  }
+
   /// Beyond either limit, the older half is dropped.
   private static let lineCountMax = 20_000
   private static let sizeBytesMax = 32 << 20
@@ -28,6 +37,8 @@ public final class Scrollback: TextOutput {
   public var sessions: [String] = [] { didSet { if sessions != oldValue { cache = nil } } }
   /// The label of the session that new lines belong to.
   public var session = ""
+  /// Affects only the drawing; the lines are kept.
+  public var fold: Fold? { didSet { if fold != oldValue { cache = nil } } }
   /// Rows wrapped to the width `columns`, newest first.
   private var cache: (columns: Int, lineCount: Int, rows: [(cells: [Cell], column: Int)])?
 
@@ -91,7 +102,7 @@ public final class Scrollback: TextOutput {
   @discardableResult
   public func take() -> [String] {
     if !unfinished.isEmpty { write("\n") }
-    (entryRowCounts, knownTableColumns) = ([:], nil)
+    (entryRowCounts, knownTableColumns, fold) = ([:], nil, nil)
     defer { (lines, sizeBytes, droppedCount, entryStart, cache, offset) = ([], 0, 0, 0, nil, 0) }
     let note = droppedCount > 0 ? ["(\(counted(droppedCount, "earlier line")) not kept)"] : []
     return note + lines.map(\.text)
@@ -133,7 +144,7 @@ public final class Scrollback: TextOutput {
     guard let first = areas.first, first.rows > 0, first.columns > 1 else { return 0 }
     let rows = rows(count: offset + first.rows, columns: areas.map(\.columns).min() ?? 2)
     offset = max(0, min(offset, rows.count - first.rows))
-    hidesEntryStart = entryRowCount(columns: first.columns) > first.rows
+    hidesEntryStart = fold == nil && entryRowCount(columns: first.columns) > first.rows
     let shown = rows.dropFirst(offset).prefix(first.rows).reversed()
     for (index, row) in shown.enumerated() {
       let area = areas[min(row.column, areas.count - 1)]
@@ -150,7 +161,11 @@ public final class Scrollback: TextOutput {
       )
     while known.rows.count < count, known.lineCount < lines.count {
       known.lineCount += 1
-      let line = lines[lines.count - known.lineCount]
+      var line = lines[lines.count - known.lineCount]
+      if let fold, fold.lines.contains(droppedCount + lines.count - known.lineCount) {
+        line.text = fold.note
+        known.lineCount = lines.count - max(0, fold.lines.lowerBound - droppedCount)
+      }
       let column = sessions.firstIndex(of: line.session) ?? 0
       known.rows += Cell.rows(of: line.text, columns: columns).reversed().map { ($0, column) }
     }

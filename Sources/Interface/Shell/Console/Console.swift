@@ -128,7 +128,8 @@ public final class Console {
   /// Prints a result, unless the screen shows it in a pane.
   func render(_ outcome: Outcome, to output: any TextOutput) throws(EngineError) {
     if printer.quietRun == nil, screen?.intercepts(outcome) == true { return }
-    try printer.render(outcome, to: output)
+    guard let screen, screen.isOpen else { return try printer.render(outcome, to: output) }
+    try screen.renderFoldable(outcome, to: output)
   }
 
   /// Whether statements need any processing besides execution.

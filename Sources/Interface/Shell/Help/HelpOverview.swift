@@ -31,7 +31,7 @@ enum HelpOverview {
       .paragraph(
         "Type a statement. `\(other)` switches to \(other); \\families lists the databases."),
       .blank, .labeledRows(commandsByTask), .blank,
-      .paragraph("\\help WORDS searches all help; in a terminal, so does `? WORDS`. \\q quits."),
+      .paragraph("\\help WORDS searches all help, and so does `? WORDS`. \\q quits."),
       .paragraph(
         "Try \\help \(own), \\help commands, \\help faults, \\help prompt or \\help keys."),
     ]

@@ -1,6 +1,7 @@
 import EngineAPI
 import EngineHost
 import Samples
+import Topologies
 import Workbench
 
 extension MetaCommand {
@@ -66,6 +67,15 @@ extension Workbench {
     }
     if let index = Sample.allCases.firstIndex(of: sample) { noteSample(at: index) }
     return script
+  }
+
+  /// Whether a line is a `\sample` command that has run before, and whose data is still there.
+  func holdsSample(loadedBy line: String) -> Bool {
+    guard let sample = Sample.allCases.first(where: { line == "\\sample \($0)" }) else {
+      return false
+    }
+    // A load is named after its sample, and is never found for the user's own tables.
+    return sampleLoad()?.name.contains(sample.rawValue) == true
   }
 
   private func isLoaded(_ probe: String, in session: HostedSession) -> Bool {

@@ -17,7 +17,7 @@ extension Console {
     player.pause()
     switchTo(family: family, session: Workbench.mainSession)
     _ = runText("\\panes")
-    for line in tour.setup {
+    for line in tour.setup where !workbench.holdsSample(loadedBy: line) {
       screen.begin(line, shownAs: [prompt + line])
       // The script would otherwise change the user's own tables of the same names.
       guard runText(line) == .ok else {

@@ -11,22 +11,48 @@ extension Screen {
     }
     let area: Area = textArea
     let rows: Int = scrollback.entryRowCount(columns: area.columns)
-    // The statement and a table's top rule may scroll away.
-    let rowsMax: Int = area.rows + (scrollback.tableColumns > 0 ? 1 : 0)
+    // In a short prompt, the statement and a table's top rule may scroll away.
+    let rowsMax: Int = area.rows + (area.rows >= 10 ? -1 : scrollback.tableColumns > 0 ? 1 : 0)
     // A table that fills its width has probably been shortened.
     return grid.table.rowCount > 0
       && (scrollback.tableColumns > min(area.columns, size.inner.columns - 1) || rows > rowsMax
         || grid.table.rowCount > rows)
   }
 
-  /// Divides the panes' area between one pane and the result. There are only two heights, so that
-  /// the border between them rarely moves.
+  /// Divides the panes' area between one pane and the result. There are few heights, so that the
+  /// border between them rarely moves.
   func splitForResult(_ room: Area) -> (pane: Area, result: Area) {
-    let shortRows: Int = 7
-    if (data.grid?.table.rowCount ?? 0) + 3 <= shortRows, room.rows - shortRows >= 5 {
+    let shortRows: Int = max(7, (data.grid?.table.rowCount ?? 0) + 3)
+    if shortRows <= 9, room.rows - shortRows >= 4 {
       return room.split(rows: room.rows - shortRows)
     }
     return room.split(rows: room.rows < 20 ? 0 : room.rows * 2 / 5)
+  }
+
+  /// Prints a result, and records its lines if the grid can replace them. Notices stay visible, and
+  /// so does a format that the user has chosen.
+  func renderFoldable(_ outcome: Outcome, to output: any TextOutput) throws(EngineError) {
+    resultLines = nil
+    console.printer.output.flush()
+    let start: Int = scrollback.mark.lineCount
+    try console.printer.render(outcome, to: output)
+    console.printer.output.flush()
+    guard [.aligned, .box].contains(console.printer.presentation.format), outcome.notices.isEmpty
+    else { return }
+    switch outcome {
+    case .rows, .documents, .records, .response, .value(.array), .reply(.array), .reply(.set),
+      .reply(.map):
+      resultLines = start..<max(start, scrollback.mark.lineCount)
+    default: break
+    }
+  }
+
+  /// Replaces the printed result with one line while the grid shows it.
+  var resultFold: Scrollback.Fold? {
+    guard drawn.result != nil, let resultLines, let grid = data.grid else { return nil }
+    let note: String = "(\(counted(grid.table.rowCount, "row")) in the grid; PgUp shows the text)"
+    return Scrollback.Fold(
+      lines: resultLines, note: console.printer.presentation.palette.painted(note, as: .dim))
   }
 
   /// Puts a new result in the grid.

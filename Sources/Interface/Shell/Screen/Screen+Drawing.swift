@@ -10,6 +10,7 @@ extension Screen {
     promptRowCount = max(1, prompt?.rows.count ?? 1)
     isTyping = prompt?.isEmpty == false
     drawn = layOut()
+    scrollback.fold = resultFold
     canvas.clipboard = clipboard.take()
     let lastRow = size.split(rows: size.rows - 1).1
     guard drawn.panes != nil else {

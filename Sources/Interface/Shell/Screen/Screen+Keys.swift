@@ -44,6 +44,9 @@ extension Screen {
 
   private func respondAtEmptyPrompt(to key: ScreenKey) -> KeyResponse {
     switch key {
+    case .pageUp where scrollback.fold != nil:
+      resultLines = nil
+      return .handled
     case .pageUp, .pageDown:
       scrollback.scroll(by: (key == .pageUp ? -1 : 1) * max(1, textArea.rows - 2))
       return .handled

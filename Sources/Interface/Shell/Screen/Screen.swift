@@ -86,6 +86,8 @@ public final class Screen {
   /// The filter that is being typed for the focused pane.
   var filterDraft: String?
   var data = DataBrowser()
+  /// The transcript's lines that have the same result as the grid.
+  var resultLines: Range<Int>?
   /// Text to copy with the next frame.
   var clipboard: [UInt8]?
   /// The list of views, while it is open.
@@ -196,6 +198,8 @@ public final class Screen {
   /// where the maximized prompt shows them.
   func fitPresentation() {
     guard isOpen else { return }
+    // Output stays in the transcript, so it keeps the last legible layout for a larger window.
+    guard size.columns >= Self.legibleColumnsMin else { return }
     let isMaximized = isZoomed && focus == nil
     var area = layout(currentMode, need: isMaximized ? .everything : nil).textArea
     guard currentMode == .panes else {
@@ -224,6 +228,9 @@ public final class Screen {
     return ScreenLayout.Need(columns: columns, rows: rows + (script == nil ? promptRowCount : 0))
   }
 
+  /// Nothing is legible in a narrower window.
+  private static let legibleColumnsMin: Int = 20
+
   private func fit(to area: Area) {
     console.printer.presentation.fit(width: max(1, area.columns), height: area.rows)
     console.printer.errorRenderer = Renderer(console.printer.presentation)
@@ -238,7 +245,7 @@ public final class Screen {
     scrollback.session =
       scrollback.sessions.first { typed.hasPrefix($0 + " ") } ?? console.workbench.currentLabel
     scrollback.beginEntry()
-    showsGreeting = false
+    (showsGreeting, resultLines) = (false, nil)
     // A lesson's passwords are examples. A picture's lines arrive hidden, with their own prompt.
     hidesTypedLine = lessonLines == nil && console.workbench.hasPassword(in: typed)
     let shown = hidesTypedLine && !isPicture ? [console.prompt + PasswordText.placeholder] : lines

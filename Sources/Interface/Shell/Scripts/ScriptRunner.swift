@@ -79,6 +79,11 @@ public struct ScriptRunner {
       return true
     }
     if pending != nil { return resumePending(to: lineEnd) }
+    if byte == UInt8(ascii: "?"), let search = PlainWord(search: text(first..<lineEnd).trimmed) {
+      let status: ExitStatus = console.runCommand(search.command, at: location)
+      consume(to: lineEnd)
+      return status == .ok || recordFailure(status)
+    }
     do throws(EngineError) {
       let hostedSession: HostedSession
       if let route = route(first..<lineEnd) {
