@@ -9,7 +9,9 @@ extension KeyValueEngine {
     hasAdvanced = true
     if let due = idleCheckMilliseconds, due <= now { closeIdleClients(now: now) }
     if keyspace.waits.nextDeadline.map({ $0 <= now }) == true { endDueWaits(now: now) }
-    if keyspace.hasDueKeys(now: now) { keyspace.expireDue(now: now, limit: 1000) }
+    if keyspace.hasDueKeys(now: now), now >= (pause?.end ?? .min) {
+      keyspace.expireDue(now: now, limit: 1000)
+    }
     if store.needsPeriodicSync(keyspace.settings.pointee.logSync, now: now) {
       syncPeriodically(now)
     }
@@ -18,8 +20,9 @@ extension KeyValueEngine {
   var nextDeadlineMilliseconds: Int64? {
     func earlier(_ a: Int64?, _ b: Int64?) -> Int64? { a.map { min($0, b ?? $0) } ?? b }
     let nextSync = store.nextSync(keyspace.settings.pointee.logSync)
+    let nextExpiry: Int64? = keyspace.nextExpiry.map { max($0, pause?.end ?? $0) }
     return earlier(
-      earlier(keyspace.waits.nextDeadline, keyspace.nextExpiry),
+      earlier(keyspace.waits.nextDeadline, nextExpiry),
       earlier(nextSync, idleCheckMilliseconds))
   }
 

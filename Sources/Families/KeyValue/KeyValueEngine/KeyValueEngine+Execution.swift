@@ -129,6 +129,9 @@ extension KeyValueEngine {
       keyspace = self.keyspace
     }
     let call = Call(keyspace: keyspace, client: session, words: words, now: now)
+    let isPausedRead = command.flags.contains(.readOnly) && now < (pause?.end ?? .min)
+    if isPausedRead { call.keyspace.keepsExpiredKeys = true }
+    defer { if isPausedRead { call.keyspace.keepsExpiredKeys = false } }
     let changesBefore = keyspace.changeCount
     let databaseBefore = session.databaseIndex
     if monitorCount > 0, command.flags.contains(.executionUnit) {

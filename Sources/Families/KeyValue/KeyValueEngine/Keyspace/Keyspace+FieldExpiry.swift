@@ -20,7 +20,9 @@ extension Keyspace {
     -> Bool
   {
     let expiring = ExpiringHash(payload: entry.payload)
-    guard expiring.nextExpiry <= now, !isReplica || isReplaying else { return true }
+    guard expiring.nextExpiry <= now, !isReplica || isReplaying, !keepsExpiredKeys else {
+      return true
+    }
     let (hash, key, index) = (hash(of: entry, now: now), entry.key.copied, index(of: database))
     let noteChange = watches.marker?.beginWrite(to: [DatabaseKey(databaseIndex: index, key: key)])
     defer { noteChange?() }

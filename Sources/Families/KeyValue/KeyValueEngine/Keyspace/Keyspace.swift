@@ -25,6 +25,8 @@ final class Keyspace {
   var notifiesWhileReplaying = false
   /// A replica hides expired keys from its clients, but only the primary's DEL removes them.
   var isReplica = false
+  /// Set while a read runs during CLIENT PAUSE. It hides expired keys without removing them.
+  var keepsExpiredKeys = false
   /// Called with the DEL or HDEL that represents each expiration, and its database index.
   var didExpire: (([[UInt8]], Int) -> Void)?
   /// The latest expiration time of the keys and fields that have been removed.
@@ -147,7 +149,7 @@ final class Keyspace {
   /// Removes an expired key. This is not logged, because replay at the recorded times expires the
   /// same keys.
   func expire(_ entry: Entry, in database: UnsafeMutablePointer<Database>) {
-    guard !isReplica || isReplaying else { return }
+    guard !isReplica || isReplaying, !keepsExpiredKeys else { return }
     let key = entry.key.copied
     let isStream = entry.kind == .stream
     recentRemovals.append(KeyRemoval(key: key, reason: "expired", time: entry.expiry ?? 0))
