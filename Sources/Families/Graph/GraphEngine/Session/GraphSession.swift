@@ -371,7 +371,8 @@ final class GraphSession: Session {
     }
     if let options { ineffectiveSettings.add(indexOptions: options) }
     let (changes, effect) = try SchemaChange(
-      store: database.store, schema: schema, command: command, name: name, options: options
+      store: database.store, schema: schema, command: command, name: name, options: options,
+      strictness: database.environment.strictness
     ).result()
     if !changes.isEmpty, transaction == nil {
       try database.commit(changes)

@@ -8,6 +8,7 @@ struct SchemaChange {
   /// The values of the command's expressions.
   let name: String?
   let options: GraphValue?
+  let strictness: Strictness
 
   /// The effect of a schema command.
   enum Effect: CaseIterable {
@@ -116,6 +117,7 @@ struct SchemaChange {
         "ConstraintWithNameAlreadyExists", .conflict,
         "There already exists a constraint called '\(index.name)'.")
     }
+    try checkKeySizes(of: index)
     return ([.index(index)], .indexAdded)
   }
 
@@ -142,6 +144,7 @@ struct SchemaChange {
     }
     try checkConflicts(of: constraint, index)
     try checkData(constraint, index)
+    if constraint.kind.needsIndex { try checkKeySizes(of: index) }
     let indexes: [GraphChange] = constraint.kind.needsIndex ? [.index(index)] : []
     return (indexes + [.constraint(constraint)], .constraintAdded)
   }
@@ -171,6 +174,35 @@ struct SchemaChange {
         "There already exists an index \(index.schemaText). A constraint cannot be created until "
           + "the index has been dropped.", hint: "DROP INDEX \(ValueText.name(other.name));")
     }
+  }
+
+  /// Refuses a range index if an existing string is too long for Neo4j to index.
+  private func checkKeySizes(of index: IndexDefinition) throws(EngineError) {
+    let keys: [UInt32] = index.keys.compactMap { store.keys.number(of: $0) }
+    guard index.kind == .range, keys.count == index.keys.count, let label = index.labels.first
+    else { return }
+    var longest = 0
+    func measure(_ properties: PropertyList) {
+      var sizeBytes = longest
+      for key in keys {
+        guard let stored = properties.find(key) else { return }
+        guard stored.pointee.kind == .boxed, case .text(let text) = stored.pointee.value else {
+          continue
+        }
+        sizeBytes = max(sizeBytes, text.count)
+      }
+      longest = sizeBytes
+    }
+    if index.isForRelationships {
+      for number in store.relationshipNumbers
+      where store.type(of: RelationshipID(number: UInt32(number))) == label {
+        measure(store.relationshipProperties[number])
+      }
+    } else {
+      for node in store.scan(of: label) ?? NumberList() { measure(store.nodeProperties[Int(node)]) }
+    }
+    guard longest > PropertyIndex.keySizeBytesMax else { return }
+    try strictness.refuse(.tooLargeToIndex(longest, in: index.name))
   }
 
   /// The existing data must satisfy the constraint, too.
