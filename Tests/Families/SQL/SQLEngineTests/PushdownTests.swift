@@ -53,6 +53,19 @@ import Testing
     "SELECT count(*) FROM guarded WHERE 6 / n = 1",
   ]
 
+  @Test func `a stored query does not compute the unused columns of a CTE`() throws {
+    let harness = try Harness()
+    let query = "WITH a AS (SELECT n, 1 / n AS r FROM t) SELECT n FROM a"
+    let statements: [String] = [
+      "CREATE TABLE t AS SELECT 0 AS n", "CREATE TABLE u AS \(query)",
+      "CREATE MATERIALIZED VIEW m AS \(query)", "INSERT INTO t VALUES (1)",
+      "REFRESH MATERIALIZED VIEW m",
+    ]
+    for statement in statements { _ = harness.run(statement) }
+    #expect(harness.rows("TABLE u") == harness.rows("SELECT 0 AS n"))
+    #expect(harness.rows("TABLE m") == harness.rows("TABLE t"))
+  }
+
   @Test func `rewritten queries read few rows and keep their results`() throws {
     let (harness, reference) = (try Harness(), try Harness())
     reference.engine.environment.budget.forcedPath = .noIndexes

@@ -173,9 +173,9 @@ struct TableCommands {
     throws(EngineError)
     -> Batch
   {
-    let planner = try Planner(
-      session, .init(binder), for: bound.plan, outputs: bound.columns.map(\.id))
-    let node = try planner.plan(bound.plan)
+    let plan = try QueryRewriter(binder: binder).rewritten(bound)
+    let planner = try Planner(session, .init(binder), for: plan, outputs: bound.columns.map(\.id))
+    let node = try planner.plan(plan)
     let context = ExecutionContext(
       session: session, visibility: session.visibility(), parameters: values)
     let rows = try node.open(context).collect(columnCount: node.outputs.count, context.budget)
