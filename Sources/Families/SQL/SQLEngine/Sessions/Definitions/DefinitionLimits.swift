@@ -31,11 +31,14 @@ struct DefinitionLimits {
   private func violation(by object: CatalogObject) -> EngineError? {
     switch object {
     case .index(let index):
-      guard !session.isImmutable(index) else {
+      guard !session.isImmutable(index) || index.expressions.contains(where: isMarkedStable) else {
         return CountLimit.indexColumns.error(for: index.keys.count + index.included.count)
       }
       let isMutable = InlinedVolatility(session: session).isMutable
-      let part = index.predicate.map { isMutable($0.bound) } == true ? "predicate" : "expression"
+      let isPredicate: Bool? = index.predicate.map {
+        isMutable($0.bound) || isMarkedStable($0.bound)
+      }
+      let part = isPredicate == true ? "predicate" : "expression"
       return .sql(.invalidObjectDefinition, "functions in index \(part) must be marked IMMUTABLE")
     case .relation(let relation):
       if relation.kind == .materializedView, relation.isUnlogged {
@@ -55,6 +58,22 @@ struct DefinitionLimits {
           detail: "Labels must be \(Catalog.nameByteCountMax) bytes or less.")
       }
     default: return nil
+    }
+  }
+
+  /// Whether an expression has a conversion that PostgreSQL marks STABLE. Loupe's planner treats
+  /// these as immutable, so it still uses such an index.
+  private func isMarkedStable(_ expression: BoundExpression) -> Bool {
+    expression.contains { part in
+      switch part {
+      case .call(let call):
+        return call.routineID == nil
+          && ["convert", "convert_from", "convert_to"].contains(call.name)
+      case .cast(let operand, let type, _):
+        if type.id == .interval { return operand.type.isText && operand.type.id != .unknown }
+        return type.isText && session.access.typeInfo(operand.type.id)?.isArray == true
+      default: return false
+      }
     }
   }
 
