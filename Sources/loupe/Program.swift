@@ -25,7 +25,7 @@ struct Program {
   func run() -> Int32 {
     let options: Arguments
     do throws(Arguments.UsageError) { options = try Arguments(parsing: arguments) } catch {
-      return reportUsageError(error.message, hint: error.hint ?? "loupe --help lists the options")
+      return reportUsageError(error.message, hint: error.hint ?? "see loupe help options")
     }
     switch options.command {
     case .help:

@@ -20,7 +20,7 @@ package struct Tour: Sendable {
       # An update writes a new row version, and a record in the write-ahead log (WAL).
       UPDATE products SET price = 14.50 WHERE id = 2;
       # An insert also adds a key to each of the table's B-tree indexes.
-      INSERT INTO products VALUES (11, 'Almanac', 'books', 30, 5);
+      INSERT INTO products VALUES (11, 'Almanac', 'books', 30, 5) ON CONFLICT DO NOTHING;
       # Simulate a power failure. Recovery replays the WAL.
       \crash
       # Both changes were committed, so both have survived.
