@@ -38,7 +38,7 @@ final class KafkaNode: RaftStateMachine {
   /// The last fetch that this leader received from each follower.
   var receivedFetches: [Int: ReceivedFetch] = [:]
   private unowned let quorum: RaftGroup
-  private var metadata: ClusterMetadata
+  private(set) var metadata: ClusterMetadata
   private var lastError: EngineError?
   /// The time at which the active controller last renewed each broker's session.
   private(set) var heartbeats: [Int: Tick] = [:]
