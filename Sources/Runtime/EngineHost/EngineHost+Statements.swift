@@ -2,20 +2,26 @@ import EngineAPI
 
 /// Running statements, and recording them in the undo journal.
 extension EngineHost {
+  private typealias Text = (UnsafeBufferPointer<UInt8>, Parameters)
+
   /// Runs a statement of any client.
   public func execute(_ submission: Submission, in hosted: HostedSession) throws(EngineError)
     -> Outcome
   {
     if stepAwaitingImage != nil, !hosted.client.isDriver { takeImageBeforeStep() }
-    let (engine, words) = (engine, submission.storedWords)
+    let engine = engine
     beginStatement(in: hosted)
     defer { endOperation() }
-    if let words {
+    // Each match copies the submission, so it is matched once.
+    var (text, words) = (Text?.none, [[UInt8]]())
+    if case .text(let bytes, let parameters) = submission {
+      text = (bytes, parameters)
+      configuration.budget.statement.set(bytes.span)
+    } else {
+      words = submission.storedWords ?? []
       configuration.budget.statement.set(words: words)
       hosted.hasChangedData = false
       if let peeked = try submission.peek(in: hosted.session) { return peeked }
-    } else if case .text(let text, _) = submission {
-      configuration.budget.statement.set(text.span)
     }
     hosted.isOverlapping = isBusy
     if !isBusy {
@@ -25,7 +31,7 @@ extension EngineHost {
     }
     let changes = changeCountExcludingOthers(of: hosted)
     do throws(EngineError) {
-      let outcome = try executeAndRecord(submission, storedAs: words, in: hosted)
+      let outcome = try executeAndRecord(submission, storedAs: text, or: words, in: hosted)
       finish(hosted, changes, outcome)
       guard case .rows(let rows) = outcome, rows.isStreaming else { return outcome }
       return .rows(HostedRows(rows, in: hosted))
@@ -53,18 +59,18 @@ extension EngineHost {
 
   /// Runs a statement, and records it with its readings of the elapsed time.
   private func executeAndRecord(
-    _ submission: Submission, storedAs words: [[UInt8]]?, in hosted: HostedSession
+    _ submission: Submission, storedAs text: Text?, or words: [[UInt8]], in hosted: HostedSession
   ) throws(EngineError) -> Outcome {
-    if case .text = submission { beginMeasuring(for: hosted) } else { takeQueuedTime(of: hosted) }
+    if text != nil { beginMeasuring(for: hosted) } else { takeQueuedTime(of: hosted) }
     let start = meter
     var hasFailed = true
     defer {
       let origin = origin(hosted.journalNumber, isStep: !hosted.isBackground)
-      if let words {
-        journal.record(words: words, by: origin)
-      } else if case .text(let text, let parameters) = submission {
+      if let (bytes, parameters) = text {
         if let json = parameters.json { journal.record(parameters: json, by: origin) }
-        journal.record(statement: text.span, by: origin)
+        journal.record(statement: bytes.span, by: origin)
+      } else {
+        journal.record(words: words, by: origin)
       }
       recordWork(since: start, hasFailed: hasFailed)
       if let elapsed = clock.endStatement() { journal.record(elapsed) }
