@@ -48,4 +48,13 @@ import Testing
       #expect(counts.max() ?? .max < 1000, "\(plan)")
     }
   }
+
+  @Test func `a plan that is cached for one LIMIT does not serve another`() throws {
+    let harness = try Harness()
+    for statement in Self.definitions { _ = harness.rows(statement) }
+    for (start, count) in (Array(repeating: 20, count: 9) + [3, 20, 50]).enumerated() {
+      let rows = harness.rows("SELECT id FROM p WHERE id + 0 > \(start) ORDER BY id LIMIT \(count)")
+      #expect(rows.count == count && rows.first?.hasPrefix("\(start + 1)") == true)
+    }
+  }
 }

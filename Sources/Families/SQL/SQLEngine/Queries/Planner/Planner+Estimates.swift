@@ -62,6 +62,13 @@ extension Planner {
   }
 
   func tableStatistics(_ id: ObjectID) -> TableStatistics? {
+    if let known = knownStatistics[id] { return known }
+    let found = currentStatistics(id)
+    knownStatistics[id] = found
+    return found
+  }
+
+  private func currentStatistics(_ id: ObjectID) -> TableStatistics? {
     guard let relation = session.catalog.relation(id),
       case let database = session.estimatedDatabase(of: relation.heap),
       let heap = database.heaps[relation.heap]

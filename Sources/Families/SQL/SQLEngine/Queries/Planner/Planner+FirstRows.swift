@@ -22,7 +22,7 @@ extension Planner {
     _ make: () throws(EngineError) -> PlanNode?
   ) throws(EngineError) -> PlanNode? {
     guard wanted.stopsEarly, cost > Self.replannedCostMin, session.shardMap == nil,
-      source.canBeReplanned(depth: 3)
+      source.canBeReplanned(depth: 3), source.scans.count < 3 || mayBeIndexed(wanted.terms.first)
     else { return nil }
     let middle = subplans.count
     var node = try make().flatMap { wanted.cost(of: $0.facts) < cost ? $0 : nil }
@@ -30,6 +30,16 @@ extension Planner {
     if node?.subtree.contains(where: { !$0.detail.indexOrder.isEmpty }) == true { node = nil }
     subplans.removeSubrange(node == nil ? middle..<subplans.count : first..<middle)
     return node
+  }
+
+  /// False for a table's column that no index has. A large join is too costly to plan on a chance.
+  private func mayBeIndexed(_ term: SortTerm?) -> Bool {
+    guard case .column(let id, _)? = term?.expression, let origin = origins[id],
+      let table = session.catalog.relation(origin.relation), !session.catalog.hasChildren(table.id)
+    else { return true }
+    return table.indexes.compactMap(session.catalog.index).contains { index in
+      index.keys.contains { $0.attribute == origin.attribute }
+    }
   }
 
   func plan(_ source: LogicalPlan, preferring wanted: RequiredOrdering) throws(EngineError)

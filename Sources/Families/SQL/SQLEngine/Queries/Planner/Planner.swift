@@ -42,6 +42,8 @@ final class Planner {
   private(set) var isReadOnly = false
   /// The selectivities that took an evaluation of the condition on a column's statistics.
   var sampledSelectivities: [(condition: BoundExpression, share: Double)] = []
+  /// The statistics of the tables that have been estimated so far.
+  var knownStatistics: [ObjectID: TableStatistics] = [:]
   /// Whether the plan may never run, so that it must not lock partitions yet.
   var isTentative = false
   /// Whether some values of the parameters would let a scan read far less than this plan does.

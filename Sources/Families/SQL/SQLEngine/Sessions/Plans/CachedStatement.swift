@@ -1,13 +1,14 @@
 import EngineAPI
 
-
-
 /// A bound statement that runs repeatedly, and the choice between its generic and custom plans.
 /// Repeated texts, prepared statements and routines all get their plans here.
 ///
 /// The first five runs get custom plans. From then on, one generic plan serves all values if it is
 /// about as cheap as each of those was, and if no other value could do much better. The choice is
 /// made again when a table has grown substantially or has been analyzed.
+///
+/// A plan that stops early needs to know its LIMIT. If the generic plan fails the comparison, one
+/// is tried that has the LIMIT and OFFSET values of all five runs. It serves only those values.
 ///
 /// **Source:** PostgreSQL 15, plancache.c (`choose_custom_plan`). **Differs:** PostgreSQL compares
 /// with the average cost, and does not consider values that it has not seen.
@@ -21,6 +22,10 @@ final class CachedStatement<Plan: ReusablePlan> {
   /// The generic plan's locks on partitions and inheritance children.
   private var memberLocks: [BoundStatement.Lock] = []
   private var trials: [Estimate] = []
+  /// The parameters of LIMIT and OFFSET that had the same value in every trial.
+  private var steadyLimits: [LimitValue] = []
+  /// Whether ``generic`` has ``steadyLimits`` built in.
+  private var hasFixedLimits = false
   /// The state of the scanned tables when the choice was made; nil until then.
   private var tables: [(heap: ObjectID, versionCount: Int, analyzeCount: Int)]?
 
@@ -45,7 +50,7 @@ final class CachedStatement<Plan: ReusablePlan> {
 
   func isCurrent(for session: SQLSession) -> Bool { bound.context == session.planContext }
 
-  func isGeneric(_ plan: Plan) -> Bool { plan === generic }
+  func isGeneric(_ plan: Plan) -> Bool { plan === generic && !hasFixedLimits }
 
   /// Takes the statement's locks. Call it before taking the snapshot, because it may wait.
   /// - Returns: nil if the statement must be bound again.
@@ -58,14 +63,17 @@ final class CachedStatement<Plan: ReusablePlan> {
   func plan(for values: [SQLValue], _ session: SQLSession) throws(EngineError) -> Plan {
     if haveTablesChanged(session) { (generic, trials, tables) = (nil, [], nil) }
     if tables == nil { try chooseIfDue(session) }
-    if let generic {
+    if let generic, !hasFixedLimits || steadyLimits.allSatisfy({ $0.isAmong(values) }) {
       if memberLocks.isEmpty { return generic }
       if try lock(memberLocks, session) { return generic }
     }
     let custom = bound.inlining(values, session)
     let planner = custom.planner(session)
     let plan = try Plan(custom, planner)
-    if tables == nil { trials.append(Estimate(plan.node, planner)) }
+    guard tables == nil else { return plan }
+    steadyLimits =
+      trials.isEmpty ? bound.limitValues(in: values) : steadyLimits.filter { $0.isAmong(values) }
+    trials.append(Estimate(plan.node, planner))
     return plan
   }
 
@@ -93,6 +101,16 @@ final class CachedStatement<Plan: ReusablePlan> {
       mode == "force_generic_plan" || trials.isEmpty && !bound.hasParameters
       || session.engine.environment.budget.forces(.cachedPlans)
     guard isForced || trials.count >= Self.trialCount else { return }
+    hasFixedLimits = false
+    try adoptIfGood(bound, isForced: isForced, session)
+    guard generic == nil, !steadyLimits.isEmpty else { return }
+    hasFixedLimits = true
+    try adoptIfGood(bound.fixing(steadyLimits, session), isForced: false, session)
+  }
+
+  private func adoptIfGood(_ bound: BoundStatement, isForced: Bool, _ session: SQLSession)
+    throws(EngineError)
+  {
     let planner = bound.planner(session)
     planner.isTentative = true
     let plan = try Plan(bound, planner)
@@ -103,7 +121,7 @@ final class CachedStatement<Plan: ReusablePlan> {
       }
     }
     let isGood =
-      mode != "force_custom_plan" && !planner.dependsOnValues
+      session.settings.values["plan_cache_mode"] != "force_custom_plan" && !planner.dependsOnValues
       && estimate.cost <= Self.genericCostMax && trials.allSatisfy(estimate.isAboutAsCheap)
     guard isForced || isGood else { return }
     (generic, memberLocks) = (plan, Array(planner.locks.dropFirst(bound.bindings.locks.count)))

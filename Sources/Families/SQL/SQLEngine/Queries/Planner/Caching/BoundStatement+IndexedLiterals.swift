@@ -47,7 +47,7 @@ extension BoundExpression {
     }
   }
 
-  fileprivate var parameterNumbers: [Int] {
+  var parameterNumbers: [Int] {
     if case .parameter(let number, _) = self { return [number] }
     return children.flatMap(\.parameterNumbers)
   }

@@ -117,3 +117,44 @@ extension ReusablePlan {
     try self.init(custom, custom.planner(session))
   }
 }
+
+/// The value of a parameter in LIMIT or OFFSET.
+struct LimitValue {
+  var number: Int
+  var count: Int64
+
+  func isAmong(_ values: [SQLValue]) -> Bool {
+    if number <= values.count, case .int(count) = values[number - 1] { true } else { false }
+  }
+}
+
+extension BoundStatement {
+  func limitValues(in values: [SQLValue]) -> [LimitValue] {
+    var (pending, found) = ([query.plan], [LimitValue]())
+    while let plan = pending.popLast() {
+      pending += plan.subplans
+      guard case .limit(let node) = plan else { continue }
+      for number in [node.count, node.offset].flatMap({ $0?.parameterNumbers ?? [] }) {
+        guard values.indices.contains(number - 1), case .int(let count) = values[number - 1] else {
+          continue
+        }
+        found.append(LimitValue(number: number, count: count))
+      }
+    }
+    return found
+  }
+
+  /// The statement with only these parameters replaced by their values.
+  func fixing(_ limits: [LimitValue], _ session: any PlanningContext) -> BoundStatement {
+    func fixed(_ expression: BoundExpression) -> BoundExpression {
+      guard case .parameter(let number, let type) = expression else {
+        return expression.mapChildren(fixed).foldingCast(session)
+      }
+      return limits.first { $0.number == number }.map { .constant(.int($0.count), type) }
+        ?? expression
+    }
+    var result = self
+    result.query.plan = query.plan.mapExpressions(fixed)
+    return result
+  }
+}
