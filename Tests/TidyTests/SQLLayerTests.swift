@@ -64,7 +64,9 @@ import Testing
   }
 
   @Test func `no reference points upward`() {
-    let used = [Self.root, "Sources/Base/", "Sources/Libraries/", "Sources/Families/SQL/SQLSyntax/"]
+    let used = [
+      Self.root, "Sources/Base/", "Sources/Libraries/", "Sources/Families/SQL/SQLSyntax/",
+    ]
     let files = SourceTree.shared.swiftFiles.filter { used.contains(where: $0.path.hasPrefix) }
     for reference in Self.upwardReferences(in: files) { Issue.record("\(reference)") }
   }

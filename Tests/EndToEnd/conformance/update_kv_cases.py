@@ -9,9 +9,10 @@ from pathlib import Path
 
 lines = Path(__file__).with_name("kv-7.4.jsonl").read_text().splitlines()
 changes = [json.loads(line) for line in lines]
-for line in fileinput.input():
-    case = json.loads(line)
-    for change in changes:
-        if change["id"] == case["id"] and case["replies"][change["index"]] == change["7.0"]:
-            case["replies"][change["index"]] = change["7.4"]
-    print(json.dumps(case))
+with fileinput.input() as cases:
+    for line in cases:
+        case = json.loads(line)
+        for change in changes:
+            if change["id"] == case["id"] and case["replies"][change["index"]] == change["7.0"]:
+                case["replies"][change["index"]] = change["7.4"]
+        print(json.dumps(case))

@@ -1,6 +1,5 @@
 import EngineAPI
 
-
 /// Converts a value to a target type and applies its type modifier.
 /// - Parameter isExplicit: an explicit cast truncates an overlong value; an implicit cast rejects
 ///   it.

@@ -221,4 +221,3 @@ extension DateTimeScanner {
     offset = comma + 1 + restLength
   }
 }
-

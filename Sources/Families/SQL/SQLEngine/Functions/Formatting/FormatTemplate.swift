@@ -149,4 +149,3 @@ enum FormatText {
     return value < 0 ? [UInt8(ascii: "-")] + digits : digits
   }
 }
-

@@ -113,4 +113,3 @@ enum JSONPathFunctions {
     return result.found.map(\.node)
   }
 }
-

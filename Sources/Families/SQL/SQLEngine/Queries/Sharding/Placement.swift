@@ -14,4 +14,3 @@ enum Placement: Equatable {
 
   var key: Key? { if case .sharded(let key) = self { key } else { nil } }
 }
-

@@ -62,4 +62,3 @@ struct DefinitionResolver {
     return session.withPortableText { LayoutRenderer.text(of: layout, session, .oneLine) }
   }
 }
-

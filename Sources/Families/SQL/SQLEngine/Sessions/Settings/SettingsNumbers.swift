@@ -1,4 +1,3 @@
-
 /// Numbers a session's combinations of settings, so that comparing two costs nothing.
 struct SettingsNumbers {
   private static let countMax = 256

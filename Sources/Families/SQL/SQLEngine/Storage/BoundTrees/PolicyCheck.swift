@@ -18,4 +18,3 @@ struct PolicyCheck: Sendable {
   var event: Event
   var condition: BoundExpression
 }
-

@@ -86,4 +86,3 @@ extension ItemRecorder {
     noteReads(visible.map { first + $0 }, at: rows, in: heap)
   }
 }
-

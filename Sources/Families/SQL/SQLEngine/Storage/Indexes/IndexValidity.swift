@@ -21,7 +21,6 @@ extension Database {
   }
 }
 
-
 extension EngineError {
   /// Refuses a write that a unique or exclusion constraint could not check.
   static func unusableConstraint(_ index: IndexDefinition, _ failure: String) -> EngineError {

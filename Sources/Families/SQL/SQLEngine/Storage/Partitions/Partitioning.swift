@@ -100,7 +100,6 @@ struct Partitioning {
   }
 }
 
-
 extension Catalog {
   /// A table and all its descendants, breadth-first, with siblings in creation order.
   func hierarchy(of id: ObjectID) -> [Relation] {

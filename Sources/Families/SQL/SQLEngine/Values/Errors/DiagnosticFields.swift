@@ -59,8 +59,6 @@ extension EngineError {
     return error
   }
 
-
-
   /// Turns the error's position into a position in a query that a routine runs.
   /// - Parameter prefixSizeBytes: the length of the text that was prepended to parse the query.
   func inInternalQuery(_ query: String, prefixSizeBytes: Int = 0) -> EngineError {
@@ -78,4 +76,3 @@ extension Notice {
     return fields
   }
 }
-

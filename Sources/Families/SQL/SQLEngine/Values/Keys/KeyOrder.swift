@@ -29,4 +29,3 @@ struct KeyOrder: Sendable {
     }
   }
 }
-

@@ -7,8 +7,6 @@ import SQLSyntax
 enum TupleID {
   static let offsetBitCount: Int64 = 16
 
-
-
   static func printed(_ value: Int64) -> [UInt8] {
     let offset = value & (1 << offsetBitCount - 1)
     return Array("(\(value >> offsetBitCount),\(offset))".utf8)

@@ -25,11 +25,9 @@ struct UserCast {
     self.method = method
   }
 
-
   static func name(_ source: TypeID, _ target: TypeID) -> String {
     "\(source.rawValue) \(target.rawValue)"
   }
-
 
   /// The coercion context as a `pg_cast.castcontext` code.
   var contextCode: String {

@@ -20,7 +20,6 @@ struct VectorDistance: Sendable {
       metric: .taxicab, symbol: "<+>", function: "l1_distance", operatorClass: "vector_l1_ops"),
   ]
 
-
   /// The cosine distance from a zero vector is NaN.
   func between(_ a: ArraySlice<Float>, _ b: [Float]) -> Double {
     switch metric {

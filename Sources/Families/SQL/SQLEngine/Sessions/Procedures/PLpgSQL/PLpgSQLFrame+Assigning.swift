@@ -97,4 +97,3 @@ extension PLpgSQLFrame {
 extension SQLValue {
   var isRecord: Bool { if case .record = self { true } else { false } }
 }
-

@@ -86,7 +86,6 @@ extension CollationDefinition {
       characterLocale: entry["ctype"], isDeterministic: !entry[flag: "nondeterministic"])
   }
 
-
   var entry: CatalogEntry {
     var entry = CatalogEntry(id: id, kind: .collation, container: schema, name: name)
     entry["provider"] = provider.rawValue

@@ -81,7 +81,6 @@ extension CatalogEntry {
     }
   }
 
-
   /// The attribute indices of a statistics object's or a published table's column list.
   var listedColumns: [Int] {
     get { self[all: "columns"].compactMap { Int($0) } }

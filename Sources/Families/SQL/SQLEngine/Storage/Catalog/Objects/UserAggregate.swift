@@ -27,4 +27,3 @@ struct UserAggregate {
   ]
   static let helperNames = ["combinefunc", "msfunc", "minvfunc", "mfinalfunc"]
 }
-
