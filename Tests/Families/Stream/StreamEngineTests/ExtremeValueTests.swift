@@ -68,6 +68,9 @@ import Testing
     #expect(client.engine.broker.groups["g"]?.offsets.isEmpty == false)
     try client.run("consumer kill")
     for _ in 0..<2 { try client.advance(Configuration().number(BrokerKeys.retentionInterval)) }
+    // Retention counts from the moment when the group became empty.
+    #expect(client.engine.broker.groups["g"]?.offsets.isEmpty == false)
+    try client.advance(8 * 86_400_000)
     #expect(client.engine.broker.groups["g"]?.offsets.isEmpty != false)
   }
 

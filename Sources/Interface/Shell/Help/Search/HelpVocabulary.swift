@@ -26,11 +26,14 @@ struct HelpVocabulary {
     delay latency lag, lose lost loss, save persist keep, duplicate twice, \
     lesson tutorial course teach learn, exercise practice drill quiz, sample example dummy fake, \
     application app program driver code, folder directory, picture image diagram, \
-    choose pick recommend suggest decide, compare diff difference versus vs, concurrent simultaneous parallel, \
+    choose pick recommend suggest decide, compare diff difference versus vs, \
+    concurrent simultaneous parallel, \
     sort order rank, count number many, size big large space, last previous recent latest, \
-    user role account, privilege permission access, block wait stuck hang, block lock, index indices, \
+    user role account, privilege permission access, block wait stuck hang, block lock, \
+    index indices, \
     internal inside hood, schema structure, fuzzy typo misspell, repeat rerun again, \
-    deterministic reproducible repeatable, completion autocomplete, color colour theme, two second, \
+    deterministic reproducible repeatable, completion autocomplete, color colour theme, \
+    two second, \
     sum total, average avg, increment counter increase, shortcut hotkey, repair fix heal, \
     write written wrote, recover recovery, memory ram, begin start, truncate cut, \
     message record event, change set, list return, top limit first, continue resume, \

@@ -34,8 +34,7 @@ struct LogRecordSummary: Equatable, Sendable {
       (operation, target, change) = ("OFFSET", "pg_current_wal_lsn", "→ \(state.last) B ahead")
     case .sequence(let id, let state):
       operation = "SEQUENCE"
-      target =
-        database.catalog.relations.first { $0.heap == id }?.name ?? "a dropped sequence"
+      target = database.catalog.relations.first { $0.heap == id }?.name ?? "a dropped sequence"
       change = "→ \(state.last)\(state.isCalled ? "" : " (next)")"
     case .commit(let end): describe(end, "COMMIT")
     case .prepare(let end, let state):

@@ -15,8 +15,8 @@ struct ModifyNode: Sendable {
   /// The column IDs of the new row (the old row, for DELETE), used by ``returning`` and view
   /// checks.
   var rowColumns: [ColumnID]
-  /// The IDs of the row's system columns for RETURNING, in the order of ``FromBinder/systemColumns``.
-  /// Empty for a view.
+  /// The IDs of the row's system columns for RETURNING, in the order of
+  /// ``FromBinder/systemColumns``. Empty for a view.
   var systemColumns: [ColumnID] = []
   /// The rows of FROM or USING.
   var joined = JoinedRows()
