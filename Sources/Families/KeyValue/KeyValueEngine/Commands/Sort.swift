@@ -38,8 +38,10 @@ enum SortCommand {
     var options = try parse(call, mayStore: mayStore)
     let entry = call.find(call[1])
     if let entry, !entry.isSortable { throw .wrongType }
-    if options.isUnsorted, entry?.isSet == true, options.destination != nil {
-      // A set's order is arbitrary, but a stored result must be deterministic.
+    if options.isUnsorted, entry?.isSet == true,
+      options.destination != nil || call.client.isScripted
+    {
+      // A set's order is arbitrary, but stored results and scripts must be deterministic.
       options.isUnsorted = false
       options.isAlphabetic = true
       options.pattern = nil
