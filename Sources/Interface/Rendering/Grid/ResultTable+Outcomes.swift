@@ -8,13 +8,15 @@ extension ResultTable {
   private static let itemsSizeBytesMax: Int = 64 << 20
 
   /// Reads a result that is in memory.
-  /// - Returns: nil if it is no table or list.
+  /// - Returns: nil if it is no table or list, or cannot be read whole.
   public init?(_ outcome: Outcome) {
     switch outcome {
     case .rows(let cells) where !cells.columns.isEmpty:
       let source: any RowSource = UnquotedRows.wrapping(cells)
       var batches: [RowBatch] = []
-      while let batch = try? source.nextBatch() { batches.append(batch) }
+      do {
+        while let batch = try source.nextBatch() { batches.append(batch) }
+      } catch { return nil }
       self.init(columns: source.columns, batches: batches)
     case .value(.array(let values)): self.init(documents: values.map(ExtendedJSON.canonical))
     case .records(let records): self.init(documents: records.map(\.json))
