@@ -21,14 +21,14 @@ _loupe() {
     -f | --file | --junit | --report | --cast | --svg | --certificate | --key | --control)
       mapfile -t COMPREPLY < <(compgen -f -- "$word") && return ;;
     --workspace) mapfile -t COMPREPLY < <(compgen -d -- "$word") && return ;;
-    -c | --command | --seed | --timeout | --memory | --set | --connect | --port | --listen | --advertise | --shake | --faults | --replay) return ;;
+    -c | --command | --seed | --timeout | --memory | --set | --connect | --port | --listen | --advertise | --shake | --faults | --replay | --race | --worker | --setup) return ;;
   esac
   case $word in
     -*)
       mapfile -t COMPREPLY < <(compgen -W '--command --file --family --format --seed --clock
         --keep-going --timeout --memory --set --no-history --workspace --connect --port --listen
         --panes --svg --animate --size --explain --report --strict --verbose --advertise --control --wait --addresses
-        --no-panes --publish --hand-in
+        --no-panes --publish --hand-in --race --worker --setup
         --certificate --key --update --junit --pace --cast --check --shake --faults --replay --workload --help --version' -- "$word") ;;
     *)
       if [ "$COMP_CWORD" = 1 ]; then

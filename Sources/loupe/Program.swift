@@ -87,7 +87,7 @@ struct Program {
     }
     let opensPrompt =
       options.command == .serve
-      ? options.program.isEmpty : options.command == .shell && options.inputs.isEmpty
+      ? !options.runsProgram : options.command == .shell && options.inputs.isEmpty
     let isInteractive = opensPrompt && TerminalState.isInteractive
     if let message = options.screenConflict(isInteractive: isInteractive) {
       return reportUsageError(message, hint: nil)
@@ -324,8 +324,9 @@ struct Program {
       return runner.publish(options.lessons[0], to: target, testing)
     }
     guard let path = options.handInPath else { return runner.test(options.lessons, testing) }
+    let seconds = options.timeoutSeconds ?? runner.gradingSeconds(for: options.lessons[0])
     return runner.grade(path, against: options.lessons[0], testing) { work in
-      Signals.startTimer(seconds: options.timeoutSeconds ?? 10)
+      Signals.startTimer(seconds: seconds)
       work()
       return Signals.stopTimer()
     }

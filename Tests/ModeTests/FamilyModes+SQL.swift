@@ -8,7 +8,7 @@ extension FamilyModes {
     func disabling(_ methods: String...) -> [String] { methods.map { "SET enable_\($0) = off" } }
     let queries: TextPattern =
       #"^\s*(select|with|table)\b(?!.*(pg_|information_schema|set_config|lo_|nextval))"#
-    return FamilyModes(
+    var sql = FamilyModes(
       family: sqlFamily, folder: "SQL", suites: ["sql", "isolation"], sampleCount: 5,
       ordering: #"order\s+by[^)]*(\([^()]*\)[^()]*)*$"#,
       internals: .any(
@@ -42,6 +42,21 @@ extension FamilyModes {
           lock: ["BEGIN", lockRows(after: 2), "SAVEPOINT first", lockRows(after: 0)],
           releases: ["ROLLBACK TO first", "ROLLBACK"]),
       ])
+    sql.ownModes.append(spanner(sql.mode(on: "spanner")))
+    return sql
+  }
+
+  /// Spanner has its own locks and only one isolation level, so only a single session is compared.
+  private static func spanner(_ cluster: Mode) -> Mode {
+    cluster.with { mode in
+      mode.rules.append(.init("every transaction is serializable", "transaction.isolation"))
+      mode.obstacle = { step, plain in
+        guard case .statement(let statement) = step, statement.session != "main" else {
+          return cluster.obstacle(step, plain)
+        }
+        return "several sessions see another system's locks and isolation"
+      }
+    }
   }
 
   private static let manyRows: TextPattern = #"generate_series\(\d+, ?\d{5}"#

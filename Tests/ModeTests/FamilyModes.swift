@@ -42,7 +42,7 @@ struct FamilyModes {
   }
 
   /// A topology with settings is named after the first, as in `sharded-by`.
-  private func mode(on topology: String) -> Mode {
+  func mode(on topology: String) -> Mode {
     Mode(String(topology.prefix { $0 != "=" }).replacing(" ", with: "-")).with {
       $0.family = { try Topology(parsing: topology.components(separatedBy: " ")).replicating($0) }
       ($0.reorders, $0.refusal) = (true, "^unsupported|\(refusal)")

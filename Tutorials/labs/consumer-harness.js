@@ -5,10 +5,10 @@ function setup() {
   for (const body of ['d1:30', 'd2:12']) queue(`basic.publish ${body} routing_key=deposits persistent`)
 }
 
-function main() {
+async function main() {
   for (let attempt = 1; ; attempt++) {
     try {
-      return consume()
+      return await consume()
     } catch (error) {
       if (attempt == 10) throw error
       queue('basic.recover requeue')

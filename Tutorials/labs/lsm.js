@@ -1,4 +1,4 @@
-// workload: store
+// workload: ordered
 // A key-value store with a write-ahead log. Type \help labs for the interface.
 
 const memtable = new Map() // A deleted key has the value null.
@@ -30,6 +30,17 @@ function get(disk, key) {
   return null
 }
 
+function sorted(entries) {
+  return [...entries].sort((a, b) => (a[0] < b[0] ? -1 : 1))
+}
+
+// The [key, value] pairs with from <= key < to, in key order.
+function scan(disk, from, to) {
+  const entries = [...memtable]
+  const inRange = entries.filter(([key]) => from <= key && key < to)
+  return sorted(new Map(inRange)).filter(([key, value]) => value !== null)
+}
+
 function put(disk, key, value) {
   disk.append("wal", JSON.stringify([key, value]) + "\n")
   disk.sync("wal")
@@ -38,6 +49,7 @@ function put(disk, key, value) {
 
 function request(node, id, op) {
   if (op.f === "get") return node.reply(id, get(node.disk, op.key))
+  if (op.f === "scan") return node.reply(id, scan(node.disk, op.from, op.to))
   put(node.disk, op.key, op.f === "put" ? op.value : null)
   node.reply(id, true)
 }

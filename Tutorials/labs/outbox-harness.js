@@ -4,12 +4,12 @@ function setup() {
   queue('queue.declare shipping durable')
 }
 
-function main() {
+async function main() {
   for (const id of [7, 8]) {
     try {
-      placeOrder(id)
+      await placeOrder(id)
     } catch (error) {
-      if (!/connection|serialize/i.test(error.message)) throw error
+      if (!/connection|serialize|deadlock/i.test(error.message)) throw error
       continue
     }
     if (sql(`SELECT id FROM orders WHERE id = ${id}`).length == 0) {
@@ -18,7 +18,7 @@ function main() {
   }
   for (let attempt = 1; ; attempt++) {
     try {
-      return relay()
+      return await relay()
     } catch (error) {
       if (attempt == 10) throw error
     }

@@ -2,9 +2,9 @@ function setup() {
   sql('CREATE TABLE payments (key text UNIQUE, amount int)')
 }
 
-function main() {
-  pay('order-7', 30)
-  pay('order-8', 30)
+async function main() {
+  await pay('order-7', 30)
+  await pay('order-8', 30)
 }
 
 function check() {

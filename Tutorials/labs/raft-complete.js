@@ -160,6 +160,7 @@ function commit(node, index) {
   while (commitIndex < index) {
     const { id, op } = log[++commitIndex]
     const result = apply(op)
+    node.applied(commitIndex, { id, value })
     if (role === "leader") node.reply(id, result)
   }
 }

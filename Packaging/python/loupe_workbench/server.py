@@ -2,20 +2,25 @@
 
 from __future__ import annotations
 
+import asyncio
 import importlib.metadata
 import json
 import os
 import shlex
 import socket
+import struct
 import subprocess
 import sys
 import tempfile
-import traceback
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 from unittest import mock
+
+from loupe_workbench._calls import BackgroundLoop
+from loupe_workbench._trial import ShakeError as ShakeError  # noqa: PLC0414 - a released import path
+from loupe_workbench._trial import Trial
 
 # The server ends with this program, which ends when its input closes. The server therefore cannot
 # outlive the process that started it, even if that is killed.
@@ -34,15 +39,6 @@ class CommandError(Exception):
         super().__init__(message)
         self.status = status
         self.output = output
-
-
-class ShakeError(AssertionError):
-    """The code failed under faults. Pass `schedule` as `replay` to repeat that run."""
-
-    def __init__(self, report: str) -> None:
-        self.schedule = report.splitlines()[0].partition(": ")[2]
-        advice = f"\nTo repeat it: shake(..., replay={self.schedule!r})" if self.schedule else ""
-        super().__init__(report + advice)
 
 
 @dataclass(frozen=True)
@@ -67,21 +63,6 @@ def find_program() -> Path:
     raise ServerError("the loupe program is missing; reinstall the loupe-workbench package")
 
 
-def _failure(function: Callable[[], object]) -> BaseException | None:
-    try:
-        if function() is False:
-            return AssertionError(f"{function} returned False")
-    except KeyboardInterrupt:
-        raise
-    except SystemExit as error:
-        return error if error.code else None
-    except BaseException as error:  # noqa: BLE001 - `pytest.fail` raises no Exception
-        # Its frames would keep connections open, and with them their locks.
-        traceback.clear_frames(error.__traceback__)
-        return error
-    return None
-
-
 class Server:
     """Runs `loupe serve` on free ports until `close` is called or this process exits.
 
@@ -91,6 +72,7 @@ class Server:
     def __init__(self, *arguments: str, program: str | os.PathLike[str] | None = None) -> None:
         command = [os.fspath(program or find_program()), "serve", *arguments]
         environment = {name: value for name, value in os.environ.items() if name != "LOUPE_CONTROL"}
+        self._loop = BackgroundLoop()
         self._log = tempfile.TemporaryFile()  # noqa: SIM115 - close() closes it
         self._process = subprocess.Popen(
             [*command, "--", sys.executable, "-I", "-S", "-c", _KEEPER],
@@ -138,13 +120,14 @@ class Server:
         absolute = os.path.abspath(path)
         if "\n" in absolute:
             raise ValueError("the path of a script cannot contain a line break")
-        return self.run(f"\\run {shlex.quote(absolute)}")
+        # As in psql, a backslash is an escape character inside single quotes.
+        return self.run("\\run " + shlex.quote(absolute.replace("\\", "\\\\")))
 
     def shake(
         self,
         program: Callable[[], object],
         *,
-        check: Callable[[], object] | None = None,
+        check: Callable[..., object] | None = None,
         runs: int = 50,
         faults: str | None = None,
         seed: int = 1,
@@ -152,32 +135,68 @@ class Server:
     ) -> str:
         """Calls `program` under faults like `loupe serve --shake`, and returns the report.
 
-        Each run starts from the current data, with all connections closed. It fails if `check`
-        raises or returns False. Without `check`, that holds for `program`.
+        Each run starts from the current data. It fails if `check` raises, or returns a false value
+        other than None. `check` may take the program's `Result`. Without `check`, a run fails if
+        `program` raises or returns False. Coroutines are awaited on a background event loop.
         """
-        settings = {"faults": faults, "seed": seed, "replay": replay}
-        words = [f"{name}={value}" for name, value in settings.items() if value is not None]
-        reply = self.run(f"\\trial start {runs} {shlex.join(words)}")
-        cause, has_faults = None, replay is not None
-        with mock.patch.dict(os.environ, self.variables):
-            while reply.startswith("again"):
-                try:
-                    error = _failure(program)
-                finally:
-                    self.run(r"\trial end")
-                if check is not None and (has_faults or error is None):
-                    error = _failure(check)
-                cause, has_faults = error or cause, True
-                reply = self.run(r"\trial passed" if error is None else r"\trial failed")
-        verdict, _, report = reply.partition("\n")
-        if verdict == "failed":
-            raise ShakeError(report) from cause
-        return report
+        __tracebackhide__ = True
+        trial = Trial(self.run, self._loop.get, [program], check)
+        return self._search(trial, runs, faults=faults, seed=seed, replay=replay)
+
+    def race(
+        self,
+        first: Callable[[], object],
+        second: Callable[[], object],
+        *others: Callable[[], object],
+        check: Callable[..., object] | None = None,
+        runs: int = 200,
+        replay: str | None = None,
+    ) -> str:
+        """Calls the functions concurrently, with their requests in another order in each run.
+
+        Each gets a thread, or a task if it is async. `check` may take one `Result` per function.
+        Runs are judged as in `shake`.
+        """
+        __tracebackhide__ = True
+        trial = Trial(self.run, self._loop.get, [first, second, *others], check)
+        return self._search(trial, runs, replay=replay)
+
+    async def shake_async(
+        self,
+        program: Callable[[], object],
+        *,
+        check: Callable[..., object] | None = None,
+        runs: int = 50,
+        faults: str | None = None,
+        seed: int = 1,
+        replay: str | None = None,
+    ) -> str:
+        """Like `shake`, but coroutines run on the caller's event loop, and can use its pools."""
+        loop = asyncio.get_running_loop()
+        trial = Trial(self.run, lambda: loop, [program], check)
+        return await asyncio.to_thread(
+            self._search, trial, runs, faults=faults, seed=seed, replay=replay
+        )
+
+    async def race_async(
+        self,
+        first: Callable[[], object],
+        second: Callable[[], object],
+        *others: Callable[[], object],
+        check: Callable[..., object] | None = None,
+        runs: int = 200,
+        replay: str | None = None,
+    ) -> str:
+        """Like `race`, but coroutines run on the caller's event loop, and can use its pools."""
+        loop = asyncio.get_running_loop()
+        trial = Trial(self.run, lambda: loop, [first, second, *others], check)
+        return await asyncio.to_thread(self._search, trial, runs, replay=replay)
 
     def close(self) -> None:
         """Stops the server, and waits for it to end."""
         if self._log.closed:
             return
+        self._loop.close()
         self._process.terminate()
         try:
             self._process.communicate(timeout=_STOP_SECONDS)
@@ -191,6 +210,11 @@ class Server:
 
     def __exit__(self, *_: object) -> None:
         self.close()
+
+    def _search(self, trial: Trial, runs: int, **settings: object) -> str:
+        __tracebackhide__ = True
+        with mock.patch.dict(os.environ, self.variables):
+            return trial.search(runs, **settings)
 
     def _addresses(self) -> Any:
         return json.loads(self._request({"commands": [], "addresses": True}))
@@ -220,3 +244,32 @@ class Server:
         self._log.seek(0)
         log = self._log.read().decode(errors="replace").strip()
         return ServerError(f"loupe serve {problem}:\n{log}")
+
+
+class JoinedServer(Server):
+    """The `loupe serve` at the path of a control socket. Closing it leaves the server running."""
+
+    def __init__(self, control: str) -> None:
+        self._control = control
+        self._loop = BackgroundLoop()
+
+    @property
+    def pid(self) -> int:
+        with socket.socket(socket.AF_UNIX) as connection:
+            connection.connect(self._control)
+            peer = connection.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, 12)
+        return int(struct.unpack("3i", peer)[0])
+
+    @property
+    def is_running(self) -> bool:
+        try:
+            self.run()
+        except ServerError:
+            return False
+        return True
+
+    def close(self) -> None:
+        self._loop.close()
+
+    def _error(self, problem: str) -> ServerError:
+        return ServerError(f"the loupe serve at LOUPE_CONTROL={self._control} {problem}")

@@ -3,7 +3,7 @@ import Core
 extension JSON {
   /// A canonical form in which equal values are identical: members are sorted and numbers are
   /// normalized.
-  var canonical: JSON {
+  package var canonical: JSON {
     switch self {
     case .array(let elements): return .array(elements.map(\.canonical))
     case .object(let members):

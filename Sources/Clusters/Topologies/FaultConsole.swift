@@ -34,9 +34,10 @@ public enum ClusterCommand {
       ("join", "", "add a node and copy data to it"),
       ("leave", "NODE", "remove a node from the cluster permanently"),
       (
-        "split", "NODE [at KEY]",
-        "move half of a shard's rows to a new shard, without downtime"
+        "split", "NODE [at KEY] | TABLE at KEY",
+        "split a shard or a range in two, without downtime"
       ),
+      ("lead", "TABLE [at KEY] on NODE", "move the leader of a range, and keep it there"),
       (
         "merge", "NODE NODE",
         "merge two shards into one, without downtime"
@@ -61,7 +62,9 @@ final class FaultConsole: Session {
   func execute(_ statement: Span<UInt8>, parameters: Parameters) throws(EngineError) -> Outcome {
     let text = statement.withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
     var words = text.drop { $0 == "\\" }.split(whereSeparator: \.isWhitespace)
-    for index in words.indices.dropFirst() where words[index - 1] != "at" {
+    // A table or a key can have the name of a role.
+    let namesTable = cluster.topology.kind == .spanner && ["split", "lead"].contains(words.first)
+    for index in words.indices.dropFirst() where words[index - 1] != "at" && !namesTable {
       words[index] = try cluster.resolvingRole(String(words[index]))[...]
     }
     if let commands = try cluster.expandingRegions(in: words) { return try run(each: commands) }
@@ -95,6 +98,10 @@ final class FaultConsole: Session {
         try engine.model.leave(node)
         if !wasRunning { cluster.ledger.noteUntracked("writes that only a removed node held") }
       }
+    case "lead":
+      throw .cluster(
+        "this command needs the spanner topology",
+        hint: "`\\topology FAMILY spanner` divides tables into replicated ranges.")
     case "split", "merge",
       "stop" where words.count == 4 && words[2] == "when":
       throw .cluster(

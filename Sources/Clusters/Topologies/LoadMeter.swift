@@ -57,6 +57,19 @@ package final class LoadMeter {
       && (engine as? ClusterEngine)?.capabilities.leaderless?.runsCommandsOnNodes != false
   }
 
+  /// Why `\judge` cannot give a verdict on a topology; nil if it can.
+  package static func unsupportedSetup(of engine: any Engine) -> String? {
+    guard let topology = (engine as? ClusterEngine)?.cluster.topology else { return nil }
+    switch topology.kind {
+    case .spanner: return "the spanner topology, whose rows it cannot count"
+    case .multileader: return "the multileader topology, because its clients would share a leader"
+    case .cluster, .replicas, .quorum, .raft, .sharded:
+      return topology.deployment.capacity.map { _ in
+        "a cluster's capacity=, because the workload sets the capacity"
+      }
+    }
+  }
+
   package static func nodes(of engine: any Engine) -> [Int] {
     (engine as? ClusterEngine)?.model.memberNodes ?? [0]
   }

@@ -4,7 +4,7 @@ import Simulation
 /// The settings of `\topology FAMILY`: how a family runs on several nodes.
 public struct Topology: Equatable, Sendable {
   enum Kind: String, CaseIterable, Sendable {
-    case cluster, replicas, quorum, raft, sharded
+    case cluster, replicas, quorum, raft, sharded, spanner, multileader
   }
 
   typealias ModelFactory = @Sendable (Cluster) throws(EngineError) -> any ClusterModel
@@ -34,7 +34,7 @@ public struct Topology: Equatable, Sendable {
       "racks=3", "n=3", "r=1", "w=1", "hints=off", "hint_window=60s", "read_repair=off",
       "commitlog_sync=batch", "sloppy=off", "merge=siblings", "merge=crdt",
       "regions=east,west,europe", "rtt=66ms", "capacity=500/s",
-    ]
+    ] + RangeSettings.examples
   private static let nodeCounts = 1...9
 
   var kind: Kind
@@ -108,6 +108,7 @@ public struct Topology: Equatable, Sendable {
               ? "; async, semi, majority or sync sets when a write is acknowledged" : ""))
       }
     }
+    if kind == .spanner { familySettings.removeAll(where: RangeSettings.defaults.contains) }
     if let count = sharding.shardCount, count != nodeCount || !Self.nodeCounts.contains(count) {
       throw .cluster("these ranges or lists need \(counted(count, "shard")), not \(nodeCount)")
     }
@@ -130,7 +131,7 @@ public struct Topology: Equatable, Sendable {
     case .replicas:
       let replication = family.replication
       return "replicas, " + (replication.modeSummary ?? mode(for: replication).rawValue)
-    case .quorum, .cluster: return settings.joined(separator: " ")
+    case .quorum, .cluster, .spanner, .multileader: return settings.joined(separator: " ")
     }
   }
 
@@ -180,8 +181,21 @@ public struct Topology: Equatable, Sendable {
 
   /// The family's own cluster, if this topology names it.
   func clusterSupport(of family: Family) -> ClusterSupport? {
-    family.support(ClusterSupport.self).flatMap {
-      kind == .cluster || kind == .replicas && $0.servesReplicas ? $0 : nil
+    switch kind {
+    case .spanner: family.support(RangeSupport.self)?.cluster
+    case .multileader: family.support(MultiLeaderSupport.self)?.cluster
+    default:
+      family.support(ClusterSupport.self).flatMap {
+        kind == .cluster || kind == .replicas && $0.servesReplicas ? $0 : nil
+      }
+    }
+  }
+
+  func shakeSupport(of family: Family) -> ShakeSupport? {
+    switch kind {
+    case .spanner: family.support(RangeSupport.self)?.shake
+    case .multileader: nil
+    default: family.support(ShakeSupport.self)
     }
   }
 
@@ -199,6 +213,7 @@ public struct Topology: Equatable, Sendable {
     if let support = clusterSupport(of: family) {
       let own = try ClusterSettings(self, of: family, examples: support.settings)
       try deployment.check(self, nodeCount: try support.nodeCount(own))
+      if kind == .spanner { _ = try RangeSettings(own, deployment) }
       return (own, support.model)
     }
     try deployment.check(self, nodeCount: nodeCount)
@@ -221,7 +236,17 @@ public struct Topology: Equatable, Sendable {
       let support = try ringSupport(of: family, among: families)
       _ = try RingSettings(parsing: modelSettings.dropFirst(), of: name)
       return (ClusterSettings(), { RingCluster($0, support) })
+    case .spanner, .multileader:
+      throw unsupported(by: family, unlike: families.filter { clusterSupport(of: $0) != nil })
     }
+  }
+
+  private func unsupported(by family: Family, unlike others: [Family]) -> EngineError {
+    let names = others.map(\.name).sorted().joined(separator: " and ")
+    return EngineError(
+      "unsupported", .unsupported, "\(family.name) does not support the \(name) topology",
+      hint: (others.isEmpty ? "" : "It is available for \(names). ")
+        + "Try `\\topology \(family.name) cluster`.")
   }
 
   private func ringSupport(of family: Family, among families: [Family]) throws(EngineError)
@@ -231,11 +256,7 @@ public struct Topology: Equatable, Sendable {
       family.support(RingSupport.self).flatMap { kind == .quorum || $0.isNative ? $0 : nil }
     }
     guard let support = support(of: family) else {
-      let others = families.filter { support(of: $0) != nil }.map(\.name).sorted()
-      throw EngineError(
-        "unsupported", .unsupported, "\(family.name) does not support the \(name) topology",
-        hint: (others.isEmpty ? "" : "It is available for \(others.joined(separator: " and ")). ")
-          + "Try `\\topology \(family.name) cluster`.")
+      throw unsupported(by: family, unlike: families.filter { support(of: $0) != nil })
     }
     let known = RingSettings.commonNames + support.settingNames
     if let name = ring.givenNames.first(where: { !known.contains($0) }) {

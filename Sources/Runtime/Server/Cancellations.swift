@@ -39,6 +39,11 @@ public final class Cancellations: Sendable {
     Digest.sha256.hash(Array("\(nonceSecret) \(client)".utf8))
   }
 
+  /// Points a client's key to its new session.
+  package func replace(_ holder: InterruptFlag.Holder, forKey key: [UInt8]) {
+    state.withLock { $0.holders[key]?.0 = holder }
+  }
+
   package func remove(key: [UInt8]) { state.withLock { $0.holders[key] = nil } }
 
   /// Clients that requested a cancellation while their statement was not running.

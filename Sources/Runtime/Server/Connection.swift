@@ -173,7 +173,7 @@ public final class Connection {
 
   /// Whether a paused node, a paused statement or `\fault` is delaying the client's output.
   func isHeld() -> Bool {
-    guard !isFrozen else { return true }
+    guard !isFrozen, !client.isResponseHeld else { return true }
     if client.losesResponse, !isInCall { output = [] }
     if client.workbench.hasPausedStatements, client.holdsResponses { return true }
     if let milliseconds = client.delayMilliseconds {
@@ -196,6 +196,7 @@ public final class Connection {
   func drop() {
     if isHeld() { output = [] }
     (isClosing, isFrozen, heldUntilNanoseconds) = (true, false, nil)
+    client.isResponseHeld = false
   }
 
   /// Discards the output and closes the connection, after a failed log write or for `\fault`.

@@ -8,8 +8,16 @@ final class Baseline {
   let recoveryCache = RecoveryCache()
   /// How the last restore left each lineage. One that has not been used since needs no other.
   var restored: [Int: (engineNumber: Int, end: UndoHistory.Position)] = [:]
+  /// The system time at which it was taken.
+  let takenMilliseconds: Int64
+  /// Whether each run of a search begins at that time; nil before the first run. The data then
+  /// keeps its TTLs, but the server's clock falls behind the program's.
+  var rewindsClock: Bool?
+  var rewoundMilliseconds: Int64 = 0
 
-  init(_ snapshot: Snapshot) { self.snapshot = snapshot }
+  init(_ snapshot: Snapshot, takenMilliseconds: Int64) {
+    (self.snapshot, self.takenMilliseconds) = (snapshot, takenMilliseconds)
+  }
 }
 
 extension Workbench {
@@ -21,7 +29,8 @@ extension Workbench {
   func makeBaseline() throws(EngineError) -> Baseline {
     try expectMemoryForBaselines()
     try waitForStatements()
-    return Baseline(try snapshot(taking: snapshotForBaseline))
+    return Baseline(
+      try snapshot(taking: snapshotForBaseline), takenMilliseconds: clock.stopwatch.nowMilliseconds)
   }
 
   private func snapshotForBaseline(of host: EngineHost) throws(EngineError) -> EngineHost.Snapshot {
@@ -49,12 +58,33 @@ extension Workbench {
     return true
   }
 
+  /// Restores a baseline for one run of a search. Call ``endRuns(from:)`` after the last one.
+  func restoreForRun(_ baseline: Baseline) throws(EngineError) {
+    try waitForStatements()
+    let age = clock.stopwatch.nowMilliseconds - baseline.takenMilliseconds
+    baseline.rewoundMilliseconds = baseline.rewindsClock == true && !clock.isVirtual ? age : 0
+    // An engine discards expired data as it starts, so the clock has to be set first.
+    setClock(moved: baseline.snapshot.clockMovedMilliseconds - baseline.rewoundMilliseconds)
+    try restore(baseline)
+    guard baseline.rewindsClock == nil else { return }
+    baseline.rewindsClock = openHosts.contains {
+      $0.family.support(FaultSupport.self)?.hasExpiryTimer == true && !($0.engine is ClusterEngine)
+        && $0.nextDeadlineMilliseconds != nil
+    }
+  }
+
+  /// Brings the clock back to the present.
+  func endRuns(from baseline: Baseline) {
+    setClock(moved: clock.movedMilliseconds + exchange(&baseline.rewoundMilliseconds, with: 0))
+  }
+
   func restore(_ baseline: Baseline) throws(EngineError) {
     try waitForStatements()
     budget.recoveryCache = baseline.recoveryCache
     defer { budget.recoveryCache = nil }
     for index in families.indices { noteEpochs(of: index) }
     var snapshot = baseline.snapshot
+    snapshot.clockMovedMilliseconds -= baseline.rewoundMilliseconds
     for (index, layout) in snapshot.layouts.enumerated() where clusterEpochs[index] != nil {
       guard let cluster = layout.selection.cluster else { continue }
       // Drivers reject lower terms than they have seen, and terms are part of what is written.
@@ -66,7 +96,7 @@ extension Workbench {
       (host.journal.barrier, host.redoStack) = ((steps.last, nil), [])
       baseline.restored[host.lineage] = (host.engineNumber, host.journal.end)
     }
-    (failovers, requestLog, clientFaults) = ([], nil, [])
+    (failovers, lags, requestLog, clientFaults) = ([], [], nil, [])
     clearCachedState()
     switchTo(family: currentFamilyIndex)
     for client in clients {

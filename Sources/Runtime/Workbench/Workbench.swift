@@ -98,8 +98,9 @@ public final class Workbench {
   package var clientFaults: [ClientFault] = []
   /// The clients whose nodes a fault is about to crash.
   var failovers: [(client: Client, waitsForResult: Bool)] = []
+  var lags: [ReplicaLag] = []
   /// The search for a failing schedule that `\trial` has started.
-  package var trial: ApplicationShake?
+  package var trial: ApplicationTrial?
   /// Records the clients' requests during a run of an ``ApplicationShake``.
   var requestLog: RequestLog?
   /// The ``LogReplicating/epochs`` of each family's earlier clusters, if there have been clients.

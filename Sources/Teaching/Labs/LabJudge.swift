@@ -6,7 +6,11 @@ import Simulation
 /// else measures the program's cost.
 package final class LabJudge {
   /// The ``LabRun/work`` after which shrinking stops.
-  private static let shrinkingWorkMax = 12_000_000
+  private static let shrinkingWorkMax = 6_000_000
+  /// The work that the default number of schedules may take, so that no file holds up a class.
+  private static let totalWorkMax = 300_000_000
+  /// A program that is over budget after this many schedules does not wait for the others.
+  private static let scheduleCountBeforeCosts = 40
   /// If a shrunk failure has more events, the judge looks for a simpler one.
   private static let simpleEventCount = 20
 
@@ -16,6 +20,8 @@ package final class LabJudge {
   /// The compiled program for each node, which successive runs reuse.
   private var processes: [Int: ScriptProcess] = [:]
   private var shrinkingWork = 0
+  /// See ``RoundDetector``.
+  private(set) var interimKinds: Set<UInt64> = []
 
   /// - Throws: if the workload or a setting is invalid.
   package convenience init(
@@ -42,65 +48,111 @@ package final class LabJudge {
   package func report(shrinks: Bool = true) throws(EngineError) -> LabReport {
     var report = LabReport(file: program.path, workload: settings.workload.name)
     var simplest: LabReport?
+    var measured: (costs: [LabCost], violation: LabViolation?)?
     shrinkingWork = shrinks ? 0 : Self.shrinkingWorkMax
+    var workLeft =
+      Self.totalWorkMax * (1 + (settings.scheduleCount - 1) / settings.workload.scheduleCount)
+    if settings.workload.design == .log {
+      report.untested =
+        "whether the nodes' logs agree, because the program never calls node.applied"
+    }
+    observeElection()
     for seed in settings.firstSeed..<settings.firstSeed + UInt64(settings.scheduleCount) {
-      let run = LabRun(ScheduleGenerator.schedule(seed: seed, settings), for: self)
+      let run = LabRun(settings.workload.schedule(seed: seed, settings), for: self)
       let violation = run.play()
       report.runCount += 1
       report.operationCount += run.operations.count
       if let violation {
+        // Each attempt to shrink an endless loop would run it to the limit again.
+        if violation.name == "endless loop" { shrinkingWork = Self.shrinkingWorkMax }
         let failure = explain(shrink(run.schedule, keeping: violation), violation, in: report)
         if failure.essentialEventCount < simplest?.essentialEventCount ?? .max {
           simplest = failure
         }
       }
       guard !budget.interrupt.isSet else { throw .interrupted() }
+      workLeft -= run.work
+      guard simplest != nil || workLeft > 0 else {
+        report.violation = LabViolation(
+          "too slow",
+          "The handlers reached the limit on work after \(counted(report.runCount, "schedule")). "
+            + "Look for a short timer, or for code that copies all data at each step.")
+        return report
+      }
+      if run.applied.highestIndex != nil { report.untested = nil }
+      if simplest == nil, report.runCount == Self.scheduleCountBeforeCosts {
+        measured = measureCosts()
+        if measured?.costs.contains(where: \.isOverBudget) == true { break }
+      }
       guard let simplest else { continue }
       shrinkingWork += run.work
       if simplest.essentialEventCount <= Self.simpleEventCount { break }
-      if shrinkingWork >= Self.shrinkingWorkMax { break }
+      if shrinkingWork >= Self.shrinkingWorkMax / 2 { break }
     }
-    if simplest == nil { addCosts(to: &report) }
+    if simplest == nil { add(measured ?? measureCosts(), to: &report) }
     guard !budget.interrupt.isSet else { throw .interrupted() }
     return simplest ?? report
   }
 
-  private func addCosts(to report: inout LabReport) {
-    let nodeCount = settings.workload.hasDisk ? 1 : settings.nodeCount ?? 5
-    // A failure in this run is repeated with a log, to find the call stack.
-    for keepsLog in [false, true] where report.costs.isEmpty {
-      let run = LabRun(LabSchedule(seed: 0, nodeCount: nodeCount), for: self, keepsLog: keepsLog)
-      do throws(LabViolation) {
-        for node in run.nodes.indices { try run.start(node) }
-        report.costs = try settings.workload.costs(in: run)
-      } catch {
-        report.violation = error
-        report.violation?.explanation += " This happened in the run that measures the cost."
-      }
+  /// Watches one election without faults or requests, to learn how many rounds it has.
+  private func observeElection() {
+    guard [.election, .log].contains(settings.workload.design) else { return }
+    let run = LabRun(ReactiveSchedule(seed: 0, nodeCount: 3), for: self)
+    do throws(LabViolation) {
+      for node in run.nodes.indices { try run.start(node) }
+      try run.advance(by: 5 * Ticks.second, until: .nextPhase)
+      try run.advance(by: 12 * Ticks.millisecond, until: .nextPhase)
+      // A round that follows a commit only announces it.
+      if run.applied.highestIndex == nil { interimKinds.formUnion(run.rounds.chainedKinds) }
+    } catch {
+      // The schedules begin in the same way, and will report the error.
     }
-    for index in report.costs.indices {
-      report.costs[index].limit = settings.limits[report.costs[index].name]
+  }
+
+  private func measureCosts() -> (costs: [LabCost], violation: LabViolation?) {
+    let run = LabRun(nil, for: self)
+    let violation = run.play()
+    var costs = run.costs
+    for index in costs.indices { costs[index].limit = settings.limits[costs[index].name] }
+    return (costs, violation)
+  }
+
+  private func add(
+    _ measured: (costs: [LabCost], violation: LabViolation?), to report: inout LabReport
+  ) {
+    if let violation = measured.violation {
+      report = explain(nil, violation, in: report)
+      report.violation?.explanation += " This happened in the run that measures the cost."
+      return
     }
+    report.costs = measured.costs
     guard let cost = report.costs.first(where: \.isOverBudget) else { return }
     report.violation = LabViolation(
       "over budget",
-      "Every schedule passed, but the cost is \(LabCost.text(cost.value)) \(cost.unit). "
+      "The cost is \(LabCost.text(cost.value)) \(cost.unit). "
         + "The limit is \(LabCost.text(cost.limit)).")
   }
 
   // MARK: - Shrinking
 
-  private func shrink(_ schedule: LabSchedule, keeping violation: LabViolation) -> LabSchedule {
+  private func shrink(_ schedule: ReactiveSchedule, keeping violation: LabViolation)
+    -> ReactiveSchedule
+  {
     var (shortest, disturbed) = (schedule, [UInt64]())
+    var passing: [ReactiveSchedule] = []
     /// Keeps a change if the schedule still fails in the same way.
     @discardableResult
-    func attempt(_ change: (inout LabSchedule) -> Void) -> Bool {
+    func attempt(_ change: (inout ReactiveSchedule) -> Void) -> Bool {
       guard shrinkingWork < Self.shrinkingWorkMax, !budget.interrupt.isSet else { return false }
       var candidate = shortest
       change(&candidate)
+      guard !passing.contains(candidate) else { return false }
       let run = LabRun(candidate, for: self)
       defer { shrinkingWork += run.work }
-      guard run.play()?.name == violation.name else { return false }
+      guard run.play()?.name == violation.name else {
+        passing = passing.suffix(200) + [candidate]
+        return false
+      }
       (shortest, disturbed) = (candidate, run.disturbedMessages)
       return true
     }
@@ -108,9 +160,17 @@ package final class LabJudge {
       _ = Shrinking.subsequence(of: shortest.steps) { steps in attempt { $0.steps = steps } }
     }
     if !attempt({ $0.waitsInFull = false }) { attempt { _ in } }
+    // Cutting off the end changes nothing before it, and makes all further attempts cheaper.
+    _ = Array(schedule.steps.indices).partitionPoint { count in
+      !attempt { $0.steps = Array(schedule.steps.prefix(count)) }
+    }
     if settings.nodeCount == nil, schedule.nodeCount > 3 { attempt { $0.nodeCount = 3 } }
+    for fault in LabSettings.FaultKind.allCases
+    where shortest.steps.contains(where: { $0.fault == fault }) {
+      attempt { $0.steps.removeAll { $0.fault == fault } }
+    }
     // A wait selects the node for the steps after it, so they are first removed together.
-    let moves = shortest.steps.reduce(into: [[LabSchedule.Step]()]) { moves, step in
+    let moves = shortest.steps.reduce(into: [[ReactiveSchedule.Step]()]) { moves, step in
       if step.isWait { moves.append([step]) } else { moves[moves.count - 1].append(step) }
     }
     _ = Shrinking.subsequence(of: moves) { moves in attempt { $0.steps = moves.flatMap(\.self) } }
@@ -128,7 +188,8 @@ package final class LabJudge {
 
   // MARK: - Explaining
 
-  private func explain(_ schedule: LabSchedule, _ found: LabViolation, in report: LabReport)
+  /// - Parameter schedule: nil for the run that measures the costs.
+  private func explain(_ schedule: ReactiveSchedule?, _ found: LabViolation, in report: LabReport)
     -> LabReport
   {
     var report = report
@@ -138,14 +199,17 @@ package final class LabJudge {
       violation.explanation += " A node had input for `\(name)`, but the file has no such function."
     }
     (report.violation, report.seed, report.nodeCount) = (
-      violation, schedule.seed, schedule.nodeCount
+      violation, schedule?.seed, run.nodes.count
     )
+    report.untested = nil
     report.essentialEventCount = run.story(of: violation).count
     report.events = events(of: run, violation)
     guard !report.events.isEmpty else { return report }
-    report.frames = DeferredFrames { [program, settings, interrupt = budget.interrupt] in
+    report.frames = DeferredFrames {
+      [program, settings, interimKinds, interrupt = budget.interrupt] in
       let judge = LabJudge(program, settings, StatementBudget(interrupt: interrupt))
-      return LabRun(schedule, for: judge, keepsLog: true).playForFrames()
+      judge.interimKinds = interimKinds
+      return LabRun(schedule, for: judge, keepsLog: true).playForFrames(judge)
     }
     return report
   }
@@ -156,8 +220,17 @@ package final class LabJudge {
       return run.story(of: violation, with: [.output, .detail, .routine, .probe])
     }
     let hasRoom = run.story(of: violation, with: [.detail]).count <= EventLog.shownCountMax
-    let events = run.story(of: violation, with: hasRoom ? [.output, .detail] : [.output])
+    let events = run.story(of: violation, with: hasRoom ? [.output, .detail] : [.output, .disk])
     let omitted = Set(events.indices.filter { events[$0].kind == .output }.dropLast(20))
-    return events.indices.filter { !omitted.contains($0) }.suffix(100).map { events[$0] }
+    let kept = events.indices.filter { !omitted.contains($0) }.map { events[$0] }
+    let count = run.measuresCosts || run.workload.hasDisk ? EventLog.shownCountMax : 100
+    let cited = kept.dropLast(count).filter {
+      $0.operation.map(violation.operations.contains) == true
+    }
+    guard kept.count > count + cited.count else { return kept }
+    let gap = LabEvent(
+      nanoseconds: kept[kept.count - count].nanoseconds, kind: .routine,
+      text: "(only a trace lists the other events up to here)")
+    return cited + [gap] + kept.suffix(count)
   }
 }

@@ -3,15 +3,12 @@ import Simulation
 
 /// The settings of `\shake FILE.js`, `loupe test FILE.js` and a lab's stage.
 struct LabSettings: Sendable {
-  enum FaultKind: String, CaseIterable {
-    case partitions, loss, duplication, reordering, crashes, pauses, skew, corruption
-
-    static let standard = Set(allCases).subtracting([.skew, .corruption])
-  }
+  typealias FaultKind = ScheduleGenerator.FaultKind
 
   private static let workloads: [any LabWorkload] = [
     IDWorkload(), BroadcastWorkload(), CounterWorkload(), RegisterWorkload(hasCAS: false),
-    RegisterWorkload(hasCAS: true), ElectionWorkload(), CommitWorkload(), StoreWorkload(),
+    RegisterWorkload(hasCAS: true), ElectionWorkload(), CommitWorkload(),
+    StoreWorkload(isOrdered: false), StoreWorkload(isOrdered: true),
   ]
 
   let workload: any LabWorkload
@@ -25,6 +22,8 @@ struct LabSettings: Sendable {
   private(set) var stopsOneNode = false
   private(set) var hasNegativeDeltas = true
   private(set) var isLinearizable = true
+  private(set) var hasRetries = false
+  private(set) var requiresAppliedEntries = false
   private(set) var listsAllEvents = false
   private(set) var limits: [String: Double] = [:]
 
@@ -72,6 +71,8 @@ struct LabSettings: Sendable {
     case "down": stopsOneNode = try number(0...1) == 1
     case "deltas": hasNegativeDeltas = try isFirst(of: "any", "positive")
     case "reads": isLinearizable = try isFirst(of: "linearizable", "regular")
+    case "retries": hasRetries = try isFirst(of: "on", "off")
+    case "applied": requiresAppliedEntries = try isFirst(of: "required", "optional")
     case "trace": listsAllEvents = try isFirst(of: "on", "off")
     default:
       guard let limit = Double(value), (0...1e12).contains(limit) else {

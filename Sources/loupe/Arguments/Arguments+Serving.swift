@@ -7,6 +7,9 @@ extension Arguments {
   /// The name for `--port` and `--advertise` of the port that follows a cluster's primary.
   static func primaryPortName(of service: Service) -> String { service.family + "-primary" }
 
+  /// Whether `serve` ends with child processes, instead of serving until it is stopped.
+  var runsProgram: Bool { !program.isEmpty || !raceCommands.isEmpty }
+
   mutating func setServerOption(_ kind: Usage.Option.Kind, _ name: String, _ value: String)
     throws(UsageError)
   {
@@ -27,6 +30,9 @@ extension Arguments {
     case .certificate: certificatePath = value
     case .key: keyPath = value
     case .checkCommand: checkCommand = value
+    case .setup: setupCommands.append(value)
+    case .worker: workerCommands.append(value)
+    case .race: raceCommands.append(value)
     case .shake, .faults, .replay:
       shake = shake ?? ApplicationShake.Settings(runCount: 1)
       if kind == .faults { shake?.faults = value }
@@ -53,10 +59,11 @@ extension Arguments {
             + "--control, --wait and --addresses.")
       }
       switch option.kind {
-      case .shake, .replay:
-        guard !program.isEmpty else {
-          throw UsageError(message: "\(name) works only with `serve -- PROGRAM`")
+      case .shake, .replay, .setup:
+        guard command == .serve, runsProgram else {
+          throw UsageError(message: "\(name) works only with `serve -- PROGRAM` or `serve --race`")
         }
+        guard option.kind != .setup else { break }
         guard directory == nil else {
           throw UsageError(
             message: "\(name) resets the data, so it cannot use a data folder",
@@ -69,6 +76,14 @@ extension Arguments {
         throw UsageError(message: "\(name) works only with --shake")
       case .checkCommand where shake == nil:
         throw UsageError(message: "with serve, \(name) needs --shake or --replay")
+      case .race where shake == nil, .worker where shake == nil:
+        throw UsageError(message: "\(name) needs --shake or --replay")
+      case .race where !program.isEmpty:
+        throw UsageError(
+          message: "use either --race or `-- PROGRAM`",
+          hint: "Give each command its own --race. `--faults race` races one program's threads.")
+      case .worker where !ProcessTable.isAvailable:
+        throw UsageError(message: "\(name) needs Linux's /proc to find a worker's connections")
       case .advertise where command != .serve:
         throw UsageError(message: "\(name) works only with serve")
       case .controlPath where command != .serve && command != .control:

@@ -80,6 +80,10 @@ struct Arguments: Equatable {
   var shake: ApplicationShake.Settings?
   /// The shell command that judges each run.
   var checkCommand: String?
+  /// The shell commands of `--setup`, `--worker` and `--race`.
+  var setupCommands: [String] = []
+  var workerCommands: [String] = []
+  var raceCommands: [String] = []
   /// The commands that `control` sends.
   var controlCommands: [String] = []
   /// The lessons to run, for `learn` and `test`.
@@ -331,7 +335,7 @@ struct Arguments: Equatable {
     case .format: format = value
     case .workspace: directory = value
     case .port, .listen, .advertise, .controlPath, .wait, .addresses, .certificate, .key, .shake,
-      .faults, .replay, .checkCommand:
+      .faults, .replay, .checkCommand, .setup, .worker, .race:
       try setServerOption(kind, name, value)
     case .connect: serverAddress = value
     case .keepGoing: keepsGoing = true

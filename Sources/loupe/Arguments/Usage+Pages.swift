@@ -34,7 +34,7 @@ extension Usage {
       ],
       options: [
         .port, .listen, .advertise, .certificate, .key, .controlPath, .shake, .faults, .replay,
-        .checkCommand, .panes, .memory,
+        .race, .worker, .setup, .checkCommand, .panes, .memory,
       ],
       note: "Connect with psql, redis-cli, mongosh, an ORM, or a driver for Python, Java, Node.js "
         + "or Go. -c and -f run before the first client is served. LOUPE_STRICT=1 enforces the "

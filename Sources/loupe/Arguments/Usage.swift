@@ -25,7 +25,7 @@ enum Usage {
 
   struct Option: Sendable {
     enum Kind: Sendable {
-      case shake, faults, replay, checkCommand
+      case shake, faults, replay, checkCommand, setup, worker, race
       case text, file, family, format, seed, clock, keepGoing, timeout, set, noHistory, workspace,
         memory, port, listen, advertise, controlPath, wait, addresses, certificate, key, connect,
         update, strict, verbose, junit, report, publish, handIn, noPanes,
@@ -79,8 +79,11 @@ enum Usage {
       "with serve: outside host, or FAMILY=N for a port"),
     Option(["--shake"], value: "N", .shake, "with serve: run PROGRAM N times under faults"),
     Option(
-      ["--faults"], value: "LIST", .faults, "with --shake: drop, drop-after, error, failover, …"),
-    Option(["--replay"], value: "FAULTS", .replay, "with serve: run PROGRAM under these faults"),
+      ["--faults"], value: "LIST", .faults, "with --shake: drop, error, crash, race, all, …"),
+    Option(["--replay"], value: "STEPS", .replay, "with serve: repeat these faults or this order"),
+    Option(["--race"], value: "COMMAND", .race, "with --shake: one of the commands that race"),
+    Option(["--worker"], value: "COMMAND", .worker, "with --shake: run a job worker in each run"),
+    Option(["--setup"], value: "COMMAND", .setup, "with serve: run once before PROGRAM"),
     Option(["--control"], value: "PATH", .controlPath, "with serve or control: the control socket"),
     Option(["--wait"], .wait, "with control: wait until the server is ready"),
     Option(["--addresses"], .addresses, "with control: print the addresses as JSON"),

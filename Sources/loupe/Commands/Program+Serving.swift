@@ -32,7 +32,7 @@ extension Program {
       workbench, host: address, advertisement: Advertisement(options), tls: tls, control: control,
       fibers: Fibers(callDepthMax: StackLimit.callDepthMax(), timer: statementTimer), errors: errors
     )
-    try gateway.open(options.ports, isAnyFree: !options.program.isEmpty)
+    try gateway.open(options.ports, isAnyFree: options.runsProgram)
     errors.write("loupe: \(Gateway.passwordNotice)\n")
     errors.flush()
     gateway.openSavedClusters()
@@ -69,7 +69,7 @@ extension Program {
       console.endRecording()
       _ = console.endRedirection()
     }
-    guard !options.program.isEmpty else {
+    guard options.runsProgram else {
       for line in gateway.otherAddresses { errors.write("loupe: \(line)\n") }
       errors.flush()
       for line in gateway.summary { output.write(line + "\n") }
@@ -81,10 +81,10 @@ extension Program {
     // If this server has no control socket, the child program must not inherit the path of a parent
     // server's socket.
     unsetenv(ControlSocket.variableName)
-    if let settings = options.shake {
-      let status = ShakeRunner(
-        gateway: gateway, options: options, words: arguments, output: output, errors: errors
-      ).run(settings)
+    Signals.wakeWhenChildEnds()
+    let runner = ShakeRunner(
+      gateway: gateway, options: options, words: arguments, output: output, errors: errors)
+    if let status = runner.run() {
       close()
       end(workbench, status)
     }
@@ -93,7 +93,6 @@ extension Program {
       close()
       end(workbench, .cannotOpen)
     }
-    Signals.wakeWhenChildEnds()
     var status: Int32?
     gateway.run(until: {
       guard status == nil, Signals.childChanged.isSet else { return status != nil }

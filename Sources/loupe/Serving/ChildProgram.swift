@@ -6,7 +6,7 @@
 
 /// A child process whose environment variables point it to the served databases.
 struct ChildProgram {
-  private let identifier: pid_t
+  let identifier: pid_t
 
   /// - Parameter output: a file for all of its output. It then has no input, and leads a process
   ///   group.

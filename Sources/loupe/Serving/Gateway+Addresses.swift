@@ -1,4 +1,5 @@
 import EngineAPI
+import LineEditor
 import Server
 import Topologies
 
@@ -54,6 +55,10 @@ extension Gateway {
       : service.variables(of: cluster)
     if let port = family.primaryPort, let url = service.primaryURL {
       let address = Service.address(advertisedHost, family.advertised(port))
+      if TerminalState.variable("LOUPE_PRIMARY_ONLY") == "1", !cluster.ports.isEmpty {
+        let single = service.variables(advertisedHost, family.advertised(port))
+        variables = single + variables.filter { own in !single.contains { $0.name == own.name } }
+      }
       variables.append(("LOUPE_\(service.family.uppercased())_PRIMARY_URL", url(address)))
     }
     return variables

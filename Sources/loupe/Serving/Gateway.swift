@@ -145,7 +145,7 @@ final class Gateway {
         return controlSocket = try ControlSocket(on: server, at: path)
       } catch {
         // A server started by another server inherits its parent's socket path.
-        if options.program.isEmpty { warn("\(name) is not used: \(error.message)") }
+        if !options.runsProgram { warn("\(name) is not used: \(error.message)") }
       }
     }
     do throws(EngineError) { controlSocket = try ControlSocket(on: server) } catch {
@@ -178,6 +178,7 @@ final class Gateway {
         if size > Connection.outputSizeMax { server.disconnect(delivery.id) }
       }
       if control.runPendingCommands() { hasChanged = true }
+      if workbench.trial?.advance() == true { hasChanged = true }
     }
     for (id, bytes) in control.takeResponses() { _ = server.send(bytes, to: id, isLast: true) }
   }

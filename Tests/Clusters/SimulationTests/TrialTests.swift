@@ -41,7 +41,18 @@ import Testing
     clients 4
     duration 3s
     at 501ms duplicate 49%
+    """,
+    // Two writes get the same timestamp from one coordinator.
     """
+    loupe schedule 1
+    protocol quorum
+    seed 159
+    clients 0
+    duration 1305ms
+    at 1103600us pause n1
+    at 1103700us write n1
+    at 1103800us write n1
+    """,
   ])
   func `bugs found by schedules stay fixed`(text: String) throws {
     if let broken = try Schedule(parsing: text).run().broken {
@@ -49,19 +60,26 @@ import Testing
     }
   }
 
-  /// The first seed that reveals each injected defect.
-  static let defects: [(subject: String, firstSeed: UInt64)] = [
-    ("raft skip-fsync", 0), ("raft ack-before-replicate", 10), ("raft vote-for-anybody", 0),
-    ("raft stale-reads", 248), ("raft forget-vote", 25), ("async", 1), ("quorum small-quorum", 0),
-    ("quorum no-repair", 30), ("quorum skip-fsync", 1),
-  ]
+  static let defects = SimulationSubject.Replication.allCases.flatMap { replication in
+    SimulationSubject.defects(of: replication).map { "\(replication.rawValue) \($0)" }
+  }
 
   @Test(arguments: defects)
-  func `checkers detect each injected defect`(subject: String, firstSeed: UInt64) throws {
-    let subject = try SimulationSubject(parsing: subject[...])
-    let broken = (firstSeed..<firstSeed + 400).lazy
-      .map { Schedule.random(subject, seed: $0) }.first { $0.run().broken != nil }
-    if broken == nil { Issue.record("\(subject) was not noticed") }
+  func `the default schedules expose each defect that is not refused`(name: String) throws {
+    let subject = try SimulationSubject(parsing: name[...])
+    guard subject.reasonForNoEffect == nil else {
+      #expect(throws: EngineError.self) { try Nemesis.shake([name], seed: 0, InterruptFlag()) }
+      return
+    }
+    let found = (1..<200).lazy.map { Schedule.generated(subject, seed: $0, duration: Ticks.second) }
+      .first { $0.run().broken != nil && Nemesis.isDueToDefect($0) }
+    let schedule = try #require(found)
+    #expect(try Schedule(parsing: schedule.text) == schedule)
+  }
+
+  @Test func `asynchronous replication loses acknowledged writes`() throws {
+    let report = try Nemesis.shake(["5", "async"], seed: 0, InterruptFlag())
+    #expect(report.witness?.hasPrefix("durability") == true)
   }
 
   @Test func `a failing schedule is minimized`() {

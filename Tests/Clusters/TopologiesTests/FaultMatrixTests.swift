@@ -24,7 +24,9 @@ struct FaultMatrixTests {
     "disk n2 wipe",
   ]
 
-  @Test(arguments: 0..<8, ["cluster", "replicas", "quorum", "raft", "sharded"])
+  @Test(
+    arguments: 0..<8,
+    ["cluster", "replicas", "quorum", "raft", "sharded", "spanner", "multileader"])
   func `a cluster takes each fault and then recovers`(_ index: Int, _ topology: String) throws {
     let family = Self.families[index]
     guard (try? Topology(parsing: [topology]).replicating(family)) != nil else { return }

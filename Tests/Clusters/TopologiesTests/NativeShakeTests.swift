@@ -39,7 +39,8 @@ import Testing
     "sql patroni majority failover_after=3s workload=bank", "doc failover_after=1s workload=append",
     "cypher failover_after=1s workload=bank", "kv sentinel failover_after=1s workload=append",
     "kv raft membership=on", "cql replicas semi", "queue raft", "doc sharded", "kv sharded",
-    "stream sharded", "kv merge=siblings nodes=3",
+    "stream sharded", "kv merge=siblings nodes=3", "sql spanner", "sql spanner workload=bank",
+    "doc multileader membership=on",
   ])
   func `every kind of topology and workload keeps its guarantees`(subject: String) throws {
     let (report, _) = try Shake.test(try target(subject), seeds: Effort.seeds(1), budget.interrupt)

@@ -89,6 +89,22 @@ import Testing
     }
   }
 
+  @Test func `a snapshot that directly follows another one is stored`() throws {
+    let bench = try Bench(voterCount: 3)
+    for round: UInt8 in 0..<2 {
+      bench.network.apply(.partition([[0, 1], [2]]))
+      for entry in round * 10..<round * 10 + 10 { bench.propose(entry, at: 0) }
+      bench.pass(10)
+      let state = try #require(bench.machines[0]).entries
+      bench.group.nodes.step(0) { $0.takeSnapshot(of: state, &$1) }
+      let snapshot = try #require(bench.group[0]?.snapshot)
+      bench.group.nodes.step(2) { $0.handleInstallSnapshot(snapshot, from: 0, &$1) }
+    }
+    try bench.stop(2)
+    try bench.start(2)
+    #expect(bench.machines[2]?.entries == Array(0..<20))
+  }
+
   @Test func `all members apply the same entries, and each verdict is correct`() {
     forAll(seeds: 4) { random in
       let bench = try Bench(voterCount: 3, seed: random.next())

@@ -25,7 +25,7 @@ import WideColumnFamily
   /// Scripts that span several families. Single-family scripts are in that family's test target.
   @Test(arguments: try GoldenScript.all())
   func `cluster output matches the golden scripts`(script: GoldenScript) throws {
-    try ClusterBench.check(script, among: Self.families)
+    try ClusterBench.check(script, among: [RangeClusterTests.family] + Self.families)
   }
 
   @Test func `a node that was down for long catches up from a snapshot`() throws {

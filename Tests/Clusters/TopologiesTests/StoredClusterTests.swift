@@ -58,6 +58,14 @@ import Testing
     #expect(results == ["12 1 2 3 4 5 6 7 8 9 10 11 12"])
   }
 
+  @Test func `a commit and a split of ranges are atomic`() throws {
+    let results = try resultsAfterKills(
+      RangeClusterTests.family, "spanner", setup: ["put 9 1, commit", "\\split accounts at 5"],
+      work: ["put 1 2, append 9 2, commit", "\\split accounts at 8"],
+      queries: ["get 1, get 9, commit"], step: Effort.size(short: 9, long: 1))
+    #expect(results == ["ok [] [1]", "ok [2] [1,2]"])
+  }
+
   @Test func `a clean shutdown finishes a split`() throws {
     let bench = try ClusterBench(keyValueFamily, "sharded nodes=2")
     for line in Self.keys + ["\\split n1"] { _ = bench.run(line) }

@@ -2,7 +2,7 @@
 
     python Tests/EndToEnd/drivers/fault_checks.py PROGRAM [NAME…]
 
-SHAKE_RUNS sets the runs of each correct program. The default tries each single fault once.
+SHAKE_RUNS sets the runs of each correct program. The default fails each write.
 """
 
 import os
@@ -59,9 +59,9 @@ import sys, correct_programs as c, loupe_workbench as w
 with w.Server(program={PROGRAM!r}) as server:
     family, runs = sys.argv[1], {os.environ.get("SHAKE_RUNS", "0")}
     server.run(*c.SETUPS[family])
-    runs = runs or dict(sql=21, queue=16).get(family, 11)
+    runs = runs or dict(sql=21, cypher=21, queue=16).get(family, 11)
     report = server.shake(lambda: c.run(family), check=lambda: c.check(family), runs=runs)
-    assert report.count(" 0 not tried") == 2, report
+    assert " 0 not tried. Reads" in report, report
 """
     folders = ("Tests/EndToEnd/drivers", "Packaging/python")
     path = os.pathsep.join(str(ROOT / name) for name in folders)
@@ -123,6 +123,43 @@ def check_failed_commit_rolls_back():
         with pytest.raises(psycopg.errors.SerializationFailure):
             db.execute("/* a comment of several words */ COMMIT")
         db.execute("CREATE TABLE t ()")
+
+
+def check_rejected_bulk_item_and_nack():
+    with serve(r"\fault search _bulk reject-item", r"\fault queue basic.publish nack") as server:
+        search = elasticsearch.Elasticsearch(server.variables["ELASTICSEARCH_URL"])
+        reply = search.bulk(index="t", operations=[{"index": {}}, {"n": 1}] * 2, refresh=True)
+        assert reply["errors"]
+        assert [item["index"]["status"] for item in reply["items"]] == [201, 429]
+        assert search.count(index="t")["count"] == 1
+        broker = pika.BlockingConnection(pika.URLParameters(server.variables["AMQP_URL"]))
+        channel = broker.channel()
+        channel.queue_declare("q")
+        channel.confirm_delivery()
+        with pytest.raises(pika.exceptions.NackError):
+            channel.basic_publish("", "q", "lost")
+        assert channel.queue_declare("q").method.message_count == 0
+
+
+def check_lagging_replica_serves_stale_data():
+    setup = ["sql CREATE TABLE t (n int);", r"\topology sql cluster", r"\fault sql insert lag 20s"]
+    with serve(*setup) as server:
+        url = server.variables["DATABASE_URL"]
+        standby = psycopg.connect(url, target_session_attrs="standby", autocommit=True)
+        psycopg.connect(url, autocommit=True).execute("INSERT INTO t VALUES (1)")
+        server.control(r"\advance 1s")
+        assert standby.execute("TABLE t").fetchall() == []
+        server.control(r"\advance 21s")
+        assert standby.execute("TABLE t").fetchall() == [(1,)]
+
+
+def check_preparing_a_query_takes_the_snapshot():
+    with serve("sql CREATE TABLE t (n int);") as server:
+        db = psycopg.connect(server.variables["DATABASE_URL"], autocommit=True)
+        db.execute("BEGIN ISOLATION LEVEL REPEATABLE READ")
+        db.pgconn.prepare(b"query", b"SELECT n FROM t")
+        server.control("sql INSERT INTO t VALUES (1);")
+        assert db.execute("TABLE t").fetchall() == []
 
 
 def check_lost_packets_leave_connections_open():

@@ -58,6 +58,11 @@ import Workbench
     + "+get sql SELECT v FROM t WHERE k = $k"
   private static let doc =
     "+put doc db.t.insertOne({k: $k, v: $v}) / +get doc db.t.find({k: $k}, {_id: 0, v: 1})"
+  private static let guardedInsert =
+    "\(sql) / +put sql INSERT INTO t SELECT $k, $v WHERE NOT EXISTS (SELECT FROM t WHERE k = $k)"
+  private static let upsert =
+    "\(doc) / +put doc db.t.updateOne({k: $k}, {$setOnInsert: {v: $v}}, {upsert: true})"
+    + ".upsertedCount"
   private static func cql(key: String) -> String {
     "cql CREATE KEYSPACE s WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1};"
       + " / cql USE s; / cql CREATE TABLE t (k int, v int, PRIMARY KEY (\(key))); / "
@@ -81,6 +86,23 @@ import Workbench
     [
       "retry put SELECT 9 AS k, 1 AS v / \(read)", "+put SET $k $v", "+put INCRBY $k $v",
       "returned 2 instead of 1",
+    ],
+    [
+      "race put SELECT 9 AS k, generate_series(1, 2) AS v",
+      "\(guardedInsert) / sql SET default_transaction_isolation = serializable;", guardedInsert,
+      "paused inside statement 1",
+    ],
+    [
+      "race put SELECT 9 AS k, 1 AS v / with put SELECT 9 AS k, 2 AS v / \(read)",
+      "\(upsert) / doc db.t.createIndex({k: 1}, {unique: true})", upsert,
+      "paused inside statement 1",
+    ],
+    ["fault crash / \(read)", sql, "\(sql) / sql ALTER TABLE t SET UNLOGGED;", "returned nothing"],
+    ["wait 900 days / \(read)", "", "+put SET $k $v EX 31536000", "returned nothing"],
+    ["rowsize 9", "", "+put then APPEND all $v", "all has 12 bytes"],
+    [
+      "run put SELECT 7 AS k, 1 AS v / remeasure get SELECT 1 AS k / limit get read 6", "", sql,
+      "With more data",
     ],
     ["fault crash / \(read)", "CONFIG SET appendfsync always", "", "returned nothing"],
     ["wait 9 / \(read)", "", "+put SET $k $v EX 5", "returned nothing"],
@@ -110,12 +132,24 @@ import Workbench
 
   @Test(arguments: [
     ("", "at least one test"), ("capacity 0", "file:10"), ("par get nan 1 1 1", "file:10"),
+    ("with wait 1", "file:10"), ("wait 2 weeks", "file:10"),
     ("run other SELECT 1", "file:10"), ("run get SELECT 1 WHERE false", "must return rows"),
     ("run get SELECT 1 AS other", "reference failed"), ("nodes 1 / set all TABLE t", "not defined"),
   ])
   func `an invalid workload is an error`(tests: String, message: String) {
     let result = judge("", tests)
     #expect(result.status == .statementFailed && result.text.contains(message), "\(result.text)")
+  }
+
+  @Test func `a pass lists what was not tested`() {
+    let text = judge("", "race put SELECT 9 AS k, generate_series(1, 2) AS v").text
+    #expect(text.contains("not tested races of get; client crashes in put; power"), "\(text)")
+  }
+
+  @Test(arguments: ["\(sharded) capacity=9/s", "\(sql) / \\topology sql spanner"])
+  func `a topology that cannot be judged is refused`(design: String) {
+    let result = judge(design, "nodes 3")
+    #expect(result.status == .statementFailed && result.text.contains("judge does not support"))
   }
 
   @Test func `a run leaves only the capacity view behind`() {

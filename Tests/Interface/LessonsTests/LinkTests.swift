@@ -113,7 +113,10 @@ import Workbench
 
   @Test func `every glossary term links to its entry, its lesson and its view`() throws {
     let (sandbox, glossary) = (Self.sandbox(), LessonFixture.glossary)
-    let clusters = ["cql cluster", "kv raft", "sql sharded", "sql replicas"].map { topology in
+    let topologies = [
+      "cql cluster", "kv raft", "sql sharded", "sql replicas", "sql spanner", "doc multileader",
+    ]
+    let clusters = topologies.map { topology in
       let cluster = Self.sandbox()
       #expect(!cluster.run("\\topology \(topology)").hasFailed)
       return cluster

@@ -7,9 +7,14 @@ import Testing
 @Suite struct LanguageTests {
   /// Each block runs in its own realm. A command's output is its printed text and its result.
   @Test(arguments: try GoldenScript.all()) func `scripts`(script: GoldenScript) throws {
-    var realm = makeRealm()
-    script.check(beforeBlock: { realm = makeRealm() }) { command in
-      output(for: command, in: realm)
+    // In a debug build, the stack of a test's thread is too small to parse nested functions.
+    let sizeBytes = 2 << 20
+    let fiber = FiberGroup(callDepthMax: 2 * sizeBytes / Environment.callSizeBytes).makeFiber()
+    var realm = makeRealm(stackSizeBytes: sizeBytes)
+    script.check(beforeBlock: { realm = makeRealm(stackSizeBytes: sizeBytes) }) { command in
+      var text = ""
+      fiber.start { [realm] in text = output(for: command, in: realm) }
+      return text
     }
   }
 
@@ -50,10 +55,10 @@ import Testing
     #expect(holds, Comment(rawValue: message))
   }
 
-  private func makeRealm() -> Realm {
+  private func makeRealm(stackSizeBytes: Int = 384 << 10) -> Realm {
     let realm = Realm(
       budget: StatementBudget(interrupt: InterruptFlag()), time: VirtualClock(),
-      stackSizeBytes: 384 << 10, makeSeed: { 1 })
+      stackSizeBytes: stackSizeBytes, makeSeed: { 1 })
     realm.makeGlobal = { [unowned realm] name in
       name == "print"
         ? .object(

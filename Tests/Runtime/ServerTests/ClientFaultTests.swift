@@ -30,7 +30,10 @@ import Workbench
     #expect(replies.contains("-OOM") && replies.hasSuffix(":0\r\n"))
   }
 
-  @Test(arguments: ["explode", "0 drop", "999", "Nope", "hold", "hold 2s after", "failover"])
+  @Test(arguments: [
+    "explode", "0 drop", "999", "Nope", "hold", "hold 2s after", "failover", "lag 1s", "outage",
+    "crash",
+  ])
   func `an action that cannot be honored is refused`(action: String) {
     let words = ["search", "any"] + action.split(separator: " ").map(String.init)
     #expect((try? ClientFault(parsing: words, in: Harness([searchFamily]).workbench)) == nil)

@@ -45,7 +45,7 @@ struct FamilyScript: Sendable {
     delete: "db.t.deleteOne({_id: $K});",
     reads: ["db.t.find().sort({_id: 1}).toArray();", "db.r.find().sort({_id: 1}).toArray();"],
     generate: ["db.r.insertOne({a: Math.random(), at: new Date(), u: UUID()});"],
-    topologies: ["cluster", "cluster shards=2", "raft", "sharded"])
+    topologies: ["cluster", "cluster shards=2", "raft", "sharded", "multileader"])
 
   static let kv = FamilyScript(
     family: keyValueFamily, setup: ["CONFIG SET appendfsync always"], put: "SET k$K $V",

@@ -139,6 +139,14 @@ extension RandomSession {
     }
   }
 
+  func race() throws {
+    try expectNoChange(by: "a race") {
+      guard try type("\\race") else { return }
+      for name in ["A", "B"] { try type("\(script.name)/\(name) \(nextWrite().line)") }
+      try type(random.choice(["\\race end", "\\race end", "\\race off"]))
+    }
+  }
+
   func saveAndOpen() throws {
     try put()
     if !isInFolder { try expect(try !type("\\open other"), "\\open discarded unsaved data") }

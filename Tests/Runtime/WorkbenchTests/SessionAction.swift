@@ -28,6 +28,7 @@ struct SessionAction: Sendable {
     .init("fork", 2, "fork") { try $0.fork() },
     .init("baseline", 2, "baseline") { try $0.baseline() },
     .init("compare", 1, "compare") { try $0.compare() },
+    .init("race", 1, "race") { try $0.race() },
     .init("restart", 3, "restart crash") { try $0.restart() },
     .init("reset", 1, "reset") { try $0.reset() },
     .init("topology", 2, "topology nodes") { try $0.changeTopology() },

@@ -28,7 +28,7 @@ import WideColumnFamily
     let workload = try #require(Workload.all.first { $0.name == words[0] })
     let needs = try Decision.Requirements(words.dropFirst(), for: workload)
     let ranked = Candidate.Fit.allCases.flatMap { fit in
-      workload.candidates.filter {
+      workload.candidates(for: needs).filter {
         fit == ($0.handicap(for: needs) == nil ? $0.fit : .poor)
       }
     }
@@ -95,6 +95,14 @@ import WideColumnFamily
 
   private func unmeasured(_ line: String) throws -> Decision {
     try Decision(line.split(separator: " ").map(String.init), families: [])
+  }
+
+  @Test(arguments: [
+    ("ledger", "sql"), ("ledger machines=many", "sql spanner"), ("offline", "doc multileader"),
+    ("offline reads=latest", nil),
+  ])
+  func `advice can be a topology`(line: String, design: String?) throws {
+    #expect(try unmeasured(line).recommended?.design == design)
   }
 
   /// The first three rows are the services of the lesson `estimates`.

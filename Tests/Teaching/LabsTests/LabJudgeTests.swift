@@ -39,7 +39,11 @@ import Testing
     ("ids", "for (;;) node.send(node.id, 1)", "flood: a.js:2"),
     ("ids", "try { for (;;) {} } catch {}", "endless loop: a.js:2"),
     ("ids", "request(node)", "Maximum call stack"), ("ids", "let = = 1", "SyntaxError: a.js:2"),
-    ("ids", "setTimeout(request, 1)", "use node.setTimer"),
+    ("ids", "node.send(node.id, new Uint8Array(1))", "not a JSON value"),
+    ("ids", "node.rewrite({})", "takes an array"), ("cas", "node.applied(1.5, 0)", "integer index"),
+    ("cas", "node.applied(1, id)", "logs diverge"),
+    ("cas", "node.applied(1, {a: 1, b: 2}); node.applied(1, {b: 2, a: 1})", "out of order"),
+    ("ordered", "node.disk.readAt('a', -1, 1)", "not negative"),
     ("ids", "require('fs')", "not supported"),
     ("ids", "load('a.js')", "load is not defined"), ("ids", "db.c.drop()", "db is not defined"),
   ])
@@ -85,6 +89,76 @@ import Testing
     #expect(try judge("ids", code, "faults=none", "schedules=3").summary == "passed")
   }
 
+  @Test func `a handler can await a timeout, and rewrite replaces the saved values`() throws {
+    let code = """
+      let n
+      function start(node, saved) { n = saved[0] ?? 0 }
+      async function request(node, id) {
+        clearTimeout(setTimeout(() => node.reply(id, 0), 1))
+        await new Promise(resolve => setTimeout(resolve, 5))
+        node.rewrite([++n])
+        node.reply(id, node.id + n)
+      }
+      """
+    #expect(try judge("ids", code, "schedules=20").summary == "passed")
+    #expect(try !judge("ids", code.replacing("rewrite([++n])", with: "save(++n)")).hasPassed)
+  }
+
+  private static func labFile(_ name: String) throws -> String {
+    let file = URL(filePath: #filePath + "/../../../../Tutorials/labs/\(name)").standardized
+    return try String(contentsOf: file, encoding: .utf8)
+  }
+
+  @Test(arguments: [
+    ("key < to)", "key <= to)", "excludes the second"),
+    ("from <= key &", "from < key &", "omitted"),
+    ("? -1 : 1", "? 1 : -1", "ascending"), ("value !== null", "true", "wrong result type"),
+  ])
+  func `a wrong scan fails with its reason`(old: String, new: String, reason: String) throws {
+    let code = try Self.labFile("lsm.js").replacing(old, with: new)
+    #expect(try judge("ordered", code).summary.contains(reason))
+  }
+
+  @Test func `a partial read counts characters as slice does`() throws {
+    let code = """
+      function start({disk}) {
+        disk.append('a', 'xé😀'); disk.sync('a'); disk.append('a', 'yz')
+        throw new Error([disk.size('a'), disk.readAt('a', 1, 4), disk.readAt('a', 5, 9),
+          disk.readAt('a', 9, 1), disk.size('b')].join('|'))
+      }
+      """
+    #expect(try judge("ordered", code).summary.contains("6|é😀y|z||0"))
+  }
+
+  @Test func `a long report lists the disk changes before a power failure`() throws {
+    let flush = """
+      if (memtable.size > 11) {
+        const text = disk.read("wal")
+        disk.remove("wal")
+        writeFile(disk, "wal", text)
+      }
+      """
+    let line = "memtable.set(key, value)\n"
+    let events = try judge("store", Self.labFile("lsm.js").replacing(line, with: line + flush))
+      .events
+    #expect(events.contains { $0.kind == .disk && $0.text.contains(#"remove("wal")"#) })
+  }
+
+  @Test func `a violation in the cost run has events and a replay`() throws {
+    let code = "function request(node, id) { node.reply(id, id % 90) }"
+    var report = try judge("ids", code, "schedules=1")
+    #expect(report.summary.contains("measures the cost") && report.events.first?.operation == 0)
+    report.isReplay = true
+    #expect(report.playback?.frames.last?.label == "violation")
+  }
+
+  @Test func `a log that is never reported is untested, or fails if it is required`() throws {
+    let code = try Self.labFile("raft-complete.js").replacing("node.applied", with: "void ")
+    #expect(try judge("cas", code, "schedules=1").untested != nil)
+    let report = try judge("cas", code, "schedules=1", "applied=required")
+    #expect(report.violation?.name == "entries not applied")
+  }
+
   @Test func `a failure is shrunk, repeats after adding print, and plays`() throws {
     var report = try judge("ids", Self.forgetful)
     #expect(report.events.map(\.kind) == [.response, .fault, .response])
@@ -126,10 +200,9 @@ import Testing
 
   @Test(arguments: raftBugs.prefix(Effort.size(short: 1, long: 6)))
   func `each classic Raft bug is found and shrunk`(old: String, new: String) throws {
-    let file = URL(filePath: #filePath + "/../../../../Tutorials/labs/raft-complete.js")
-      .standardized
-    let report = try judge(
-      "cas", String(contentsOf: file, encoding: .utf8).replacing(old, with: new))
+    // Without the applied entries, the clients' results have to show the bug.
+    let code = try Self.labFile("raft-complete.js").replacing("node.applied", with: "void ")
+    let report = try judge("cas", code.replacing(old, with: new))
     #expect(report.violation?.name == "not linearizable" && report.events.count <= 30)
   }
 }

@@ -9,6 +9,7 @@ import EngineAPI
 ///     clients 4
 ///     duration 3s
 ///     at 120ms partition n1 n2 | n3 n4 n5
+///     at 130ms write n1
 ///     at 900ms heal
 package struct Schedule: Shrinkable, Equatable, Sendable {
   /// A fault and the time at which it is injected.
@@ -22,6 +23,15 @@ package struct Schedule: Shrinkable, Equatable, Sendable {
     package var text: String { "at \(Ticks.exactText(time)) \(fault)" }
   }
 
+  /// One more client's read or write of the first key.
+  struct Request: Equatable, Sendable {
+    var time: Tick
+    var node: Int
+    var isWrite: Bool
+
+    var text: String { "at \(Ticks.exactText(time)) \(isWrite ? "write" : "read") n\(node + 1)" }
+  }
+
   package static let heading = "loupe schedule 1"
   static let nodeCounts = 1...NodeSet.nodeCountMax
   static let clientCountMax = 100
@@ -33,13 +43,15 @@ package struct Schedule: Shrinkable, Equatable, Sendable {
   package var clientCount: Int
   package var duration: Tick
   package var steps: [Step]
+  var requests: [Request] = []
 
   var text: String {
     let head = [
       Self.heading, "protocol \(subject)", "seed \(seed)", "nodes \(nodeCount)",
       "clients \(clientCount)", "duration \(Ticks.exactText(duration))",
     ]
-    return (head + steps.map(\.text)).joined(separator: "\n") + "\n"
+    let timed = steps.map { ($0.time, $0.text) } + requests.map { ($0.time, $0.text) }
+    return (head + timed.sorted { $0.0 < $1.0 }.map(\.1)).joined(separator: "\n") + "\n"
   }
 
   /// - Throws: `usage`, with the line number, if the text is invalid.
@@ -54,6 +66,9 @@ package struct Schedule: Shrinkable, Equatable, Sendable {
       do throws(EngineError) { try read(line) } catch {
         throw .cluster("line \(number + 1): \(error.message)", hint: error.hint)
       }
+    }
+    guard requests.isEmpty || lines.contains(where: { $0.hasPrefix("protocol") }) else {
+      throw .cluster("only a schedule with a 'protocol' line can have reads and writes")
     }
   }
 
@@ -72,13 +87,22 @@ package struct Schedule: Shrinkable, Equatable, Sendable {
     case "protocol": subject = try SimulationSubject(parsing: rest)
     case "seed": seed = try Self.number(rest, in: 0...UInt64.max)
     case "nodes":
-      guard steps.isEmpty else { throw .cluster("'nodes' must come before the first 'at'") }
+      guard steps.isEmpty, requests.isEmpty else {
+        throw .cluster("'nodes' must come before the first 'at'")
+      }
       nodeCount = try Self.number(rest, in: Self.nodeCounts)
     case "clients": clientCount = try Self.number(rest, in: 0...Self.clientCountMax)
     case "duration": duration = try Self.time(rest)
     case "at":
       let parts = rest.split(separator: " ", maxSplits: 1)
       guard parts.count == 2 else { throw .cluster("'at' must be followed by a time and a fault") }
+      let action = parts[1].split(separator: " ")
+      if action.count == 2, ["read", "write"].contains(action[0]) {
+        let (time, node) = (
+          try Self.time(parts[0]), try Fault.node(action[1], nodeCount: nodeCount)
+        )
+        return requests.append(Request(time: time, node: node, isWrite: action[0] == "write"))
+      }
       let fault = try Fault(parsing: parts[1], nodeCount: nodeCount)
       steps.append(Step(try Self.time(parts[0]), fault))
     default: throw .cluster("unknown schedule keyword '\(name)'")

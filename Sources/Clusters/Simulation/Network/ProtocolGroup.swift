@@ -64,6 +64,9 @@ package final class ProtocolGroup<Node: NodeLogic> {
     members[node]?.timers = [:]
   }
 
+  /// Removes a stopped member from ``nodes``.
+  package func forget(_ node: Int) { members[node] = nil }
+
   /// Runs work on a member, and carries out its effects.
   package func step(_ node: Int, _ work: (inout Node, inout Changes) -> Void) {
     guard let member = members[node], member.isStarted else { return }

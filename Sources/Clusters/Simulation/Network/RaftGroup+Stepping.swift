@@ -20,6 +20,10 @@ extension RaftGroup {
     let record = StoredRaftState.encode(effects.records, commitIndex: nodes[node].commitIndex)
     do throws(EngineError) {
       if effects.replacesLog {
+        // A WAL skips a checkpoint if nothing was appended since the last one.
+        if member.loggedSizeBytes == 0 {
+          try member.storage.append(StoredRaftState.encode([], commitIndex: 0))
+        }
         try member.storage.replace(with: [record])
         member.loggedSizeBytes = 0
       } else {
@@ -69,7 +73,12 @@ extension RaftGroup {
 
   private func compactIfDue(_ node: Int, _ member: Member) {
     let sizeBytes = max(logSizeBytesMin, nodes[node].snapshot?.state.count ?? 0)
-    guard member.loggedSizeBytes > sizeBytes, member.appliedIndex > nodes[node].log.snapshotIndex
+    if member.loggedSizeBytes > sizeBytes { compact(node) }
+  }
+
+  /// Replaces a member's applied entries with a snapshot.
+  package func compact(_ node: Int) {
+    guard let member = members[node], member.appliedIndex > nodes[node].log.snapshotIndex
     else { return }
     let state = member.machine.snapshot()
     nodes.step(node) { raft, effects in raft.takeSnapshot(of: state, &effects) }

@@ -47,13 +47,14 @@ package final class RaftGroup {
   /// - Parameter learners: members that receive the log and have no vote.
   package init(
     _ name: String, on network: ClusterNetwork, voters: NodeSet, learners: NodeSet = NodeSet(),
-    electionTimeout: ClosedRange<Tick>, heartbeatInterval: Tick
+    electionTimeout: ClosedRange<Tick>, heartbeatInterval: Tick, usesLeases: Bool = false
   ) {
     self.network = network
     var options = RaftOptions()
     let membership = Membership(voters: voters, learners: learners)
     (options.electionTimeout, options.heartbeatInterval) = (electionTimeout, heartbeatInterval)
     (options.announcesCommits, options.entryCountPerSnapshot) = (true, .max)
+    if usesLeases { options.reads = .lease }
     nodes = ProtocolGroup(name, on: network) { [options] in
       RaftNode(id: $0, options: options, membership: membership)
     }

@@ -6,7 +6,7 @@ import EngineAPI
 /// converge.
 package enum Cell: Equatable, Sendable {
   /// A last-write-wins register, ordered by the coordinators' clocks. On a tie, the higher node ID
-  /// wins.
+  /// wins, and then the higher value.
   case newest(value: Int, time: Tick, writer: Int)
   /// The concurrent versions: every write that no other write descends from.
   case siblings([Sibling])
@@ -31,8 +31,10 @@ package enum Cell: Equatable, Sendable {
   /// Merges two versions. Commutative: the result equals `other.merged(with: self)`.
   func merged(with other: Cell) -> Cell {
     switch (self, other) {
-    case (.newest(_, let time, let writer), .newest(_, let otherTime, let otherWriter)):
-      return (time, writer) >= (otherTime, otherWriter) ? self : other
+    case (
+      .newest(let value, let time, let writer), .newest(let rival, let otherTime, let otherWriter)
+    ):
+      return (time, writer, value) >= (otherTime, otherWriter, rival) ? self : other
     case (.siblings(let mine), .siblings(let theirs)):
       return .siblings(Self.merged(mine, theirs))
     case (.counter(let added, let taken), .counter(let otherAdded, let otherTaken)):

@@ -141,7 +141,7 @@ extension RaftNode {
   /// Commits the highest entry that a majority stores (§5.3), provided that it is from the current
   /// term. An entry from an earlier term can still be overwritten (§5.4.2, Figure 8).
   @discardableResult
-  private mutating func commitReplicatedEntries(_ effects: inout Changes) -> Bool {
+  mutating func commitReplicatedEntries(_ effects: inout Changes) -> Bool {
     assert(isLeader, "only a leader commits by counting replicas (§5.3)")
     let index = membership.committed(\.matchIndex)
     defer { acknowledge(&effects) }

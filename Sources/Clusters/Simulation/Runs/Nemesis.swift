@@ -17,7 +17,7 @@ public struct NemesisReport: ViewModel {
   var breaks: [Violation]
   /// For each notable event, the number of runs in which it occurred.
   var occurrences: [String: Int]
-  /// The first failing schedule, minimized. `witness` describes its violation.
+  /// The failing schedule with the fewest faults, minimized. `witness` describes its violation.
   var shortest: Schedule?
   var witness: String?
 
@@ -84,6 +84,11 @@ public enum Nemesis {
       rest.isEmpty
       ? SimulationSubject.standard
       : try SimulationSubject(parsing: rest.joined(separator: " ")[...])
+    if let reason = subject.reasonForNoEffect {
+      throw .cluster(
+        "the defect would not change \(subject.replication.rawValue), which \(reason)",
+        hint: "Inject it into raft instead.")
+    }
     return try shake(subject, seeds: seed..<seed &+ UInt64(count), interrupt)
   }
 
@@ -103,30 +108,48 @@ public enum Nemesis {
     var report = NemesisReport(
       subject: subject, runCount: seeds.count, operationCount: 0, eventCount: 0, breaks: [],
       occurrences: [:])
-    var first: Schedule?
+    var best: (schedule: Schedule, property: String, isDueToDefect: Bool)?
     for seed in seeds {
       guard !interrupt.isSet else { throw .interrupted() }
-      let schedule = Schedule.random(subject, seed: seed, duration: duration)
+      let schedule = Schedule.generated(subject, seed: seed, duration: duration)
       let result = schedule.run()
       report.operationCount += result.history.operations.count
       report.eventCount += result.eventCount
       for occurrence in result.occurrences { report.occurrences[occurrence, default: 0] += 1 }
       guard let broken = result.broken else { continue }
-      first = first ?? schedule
       let property = String(broken.prefix { $0 != ":" })
+      let isShorter = schedule.steps.count < best?.schedule.steps.count ?? .max
+      if isShorter || best?.isDueToDefect == false {
+        let isDue = isDueToDefect(schedule)
+        if isDue || isShorter && best?.isDueToDefect != true { best = (schedule, property, isDue) }
+      }
       if let index = report.breaks.firstIndex(where: { $0.property == property }) {
         report.breaks[index].count += 1
       } else {
         report.breaks.append(.init(property: property, count: 1, firstSeed: seed))
       }
     }
-    if let first, let property = report.breaks.first?.property {
-      let (shortest, _) = Shrinking.shortest(first) { schedule in
-        !interrupt.isSet && schedule.run().broken?.hasPrefix(property) == true
+    if let best {
+      func isBroken(_ schedule: Schedule) -> Bool {
+        !interrupt.isSet && schedule.run().broken?.hasPrefix(best.property) == true
+          && (!best.isDueToDefect || isDueToDefect(schedule))
+      }
+      var (shortest, _) = Shrinking.shortest(best.schedule, isBroken: isBroken)
+      shortest.requests = Shrinking.subsequence(of: shortest.requests) { [shortest] requests in
+        var candidate = shortest
+        candidate.requests = requests
+        return isBroken(candidate)
       }
       (report.shortest, report.witness) = (shortest, shortest.run().broken)
     }
     return report
+  }
+
+  /// Whether a failing schedule passes without the injected defect. `async` and `semi` can lose
+  /// writes even then, which would say nothing about the defect.
+  static func isDueToDefect(_ schedule: Schedule) -> Bool {
+    var sound = schedule
+    return sound.subject.defect.take() != nil && sound.run().broken == nil
   }
 
   /// The minimized schedule of a report, if it has one.

@@ -49,13 +49,14 @@ enum RaftSimulation {
     return world
   }
 
-  static func run(_ schedule: Schedule, recording receive: ((Recording) -> Void)? = nil)
-    -> SimulationResult
-  {
+  /// A run whose nodes have just started.
+  static func start(_ schedule: Schedule) -> SimulationRun<RaftNode> {
     var options = options(for: schedule.subject)
     randomize(&options, schedule.seed)
     let isReplicated = schedule.subject.replication == .raft
-    let changesNodes = isReplicated && schedule.seed % 3 == 0
+    let changesNodes = isReplicated && schedule.seed % 3 == 0 && schedule.clientCount > 0
+    // Without the load of clients, a backlog would otherwise always fit into one message.
+    if schedule.clientCount == 0, schedule.seed % 3 > 0 { options.entryCountPerMessageMax = 1 }
     // Without pre-vote and quorum checks, removed nodes would keep deposing the leader. Snapshots
     // are disabled because a sole voter's entries are checked only after they are synced, and must
     // still be in the log then.
@@ -69,9 +70,16 @@ enum RaftSimulation {
     workload.keyCount = 8
     if changesNodes { workload.changeShare = 0.1 }
     if !isReplicated { workload.swapShare = 0 }
-    var trial = SimulationRun(world(for: schedule, options), workload, schedule.steps)
-    trial.lastCall = schedule.duration
+    var trial = SimulationRun(world(for: schedule, options), workload, following: schedule)
     trial.start(clientsAfter: 200 * Ticks.millisecond)
+    return trial
+  }
+
+  static func run(_ schedule: Schedule, recording receive: ((Recording) -> Void)? = nil)
+    -> SimulationResult
+  {
+    let isReplicated = schedule.subject.replication == .raft
+    var trial = start(schedule)
     if receive != nil { trial.record("\(schedule.subject)") { $0.roleDescription } }
     defer { if let recording = trial.recording { receive?(recording) } }
 
@@ -88,8 +96,12 @@ enum RaftSimulation {
         member.node, life: member.incarnation, world.effects.records,
         isSynced: member.disk.busyUntil <= world.now)
     }
-    let broken =
+    var broken =
       trial.run(until: schedule.duration, inspect) ?? trial.settle(for: settlingTime, inspect)
+    // Candidates with short logs can spoil several elections in a row.
+    for _ in 0..<4 where broken == nil && disagreement(in: trial.world) != nil {
+      broken = trial.run(until: trial.world.now + settlingTime, inspect)
+    }
     let end = trial.world
     let judged =
       broken ?? disagreement(in: end) ?? lostWrite(trial.history, invariants.committedCommands)

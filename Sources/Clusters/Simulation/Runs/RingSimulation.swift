@@ -27,9 +27,8 @@ enum RingSimulation {
     return options
   }
 
-  static func run(_ schedule: Schedule, recording receive: ((Recording) -> Void)? = nil)
-    -> SimulationResult
-  {
+  /// A run whose nodes have just started.
+  static func start(_ schedule: Schedule) -> SimulationRun<RingNode> {
     let options = options(for: schedule.subject)
     let count = schedule.nodeCount
     let nodes = (0..<count).map { RingNode(id: $0, nodeCount: count, options: options) }
@@ -42,9 +41,15 @@ enum RingSimulation {
     }
     var workload = Workload(clientCount: schedule.clientCount)
     (workload.swapShare, workload.keyCount) = (0, 4)
-    var trial = SimulationRun(world, workload, schedule.steps)
-    trial.lastCall = schedule.duration
+    var trial = SimulationRun(world, workload, following: schedule)
     trial.start()
+    return trial
+  }
+
+  static func run(_ schedule: Schedule, recording receive: ((Recording) -> Void)? = nil)
+    -> SimulationResult
+  {
+    var trial = start(schedule)
     if receive != nil { trial.record("\(schedule.subject)") { $0.storeDescription } }
     defer { if let recording = trial.recording { receive?(recording) } }
     _ = trial.run(until: schedule.duration)

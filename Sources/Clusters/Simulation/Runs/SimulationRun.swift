@@ -17,11 +17,14 @@ struct SimulationRun<Node: NodeLogic>: Sendable {
   private(set) var world: World<Node>
   private(set) var history = ClientHistory()
   private let workload: Workload
-  private let steps: [Schedule.Step]
+  private(set) var steps: [Schedule.Step] = []
+  private(set) var requests: [Schedule.Request] = []
   private var clients: [Client]
   private var processCount: Int
   /// The open operations, by request number.
   private var operations: [Int: Int] = [:]
+  /// The request numbers of those that the schedule has sent.
+  private var openRequests: Set<Int> = []
   private var operationCount = 0
   /// The last value written. Values increase, so each is unique.
   private var lastValue = 0
@@ -33,12 +36,27 @@ struct SimulationRun<Node: NodeLogic>: Sendable {
 
   /// - Parameter world: a world that has not been started.
   init(_ world: World<Node>, _ workload: Workload, _ steps: [Schedule.Step] = []) {
-    (self.world, self.workload, self.steps) = (world, workload, steps)
+    (self.world, self.workload) = (world, workload)
     clients = (0..<workload.clientCount).map { Client(process: $0) }
     processCount = clients.count
-    for (number, step) in steps.enumerated() {
-      self.world.wake(at: step.time, with: 2 * clients.count + number)
-    }
+    for step in steps { add(step) }
+  }
+
+  /// A run of a schedule's faults and requests.
+  init(_ world: World<Node>, _ workload: Workload, following schedule: Schedule) {
+    self.init(world, workload, schedule.steps)
+    for request in schedule.requests { add(request) }
+    lastCall = schedule.duration
+  }
+
+  mutating func add(_ step: Schedule.Step) {
+    world.wake(at: step.time, with: 2 * clients.count + steps.count)
+    steps.append(step)
+  }
+
+  mutating func add(_ request: Schedule.Request) {
+    requests.append(request)
+    world.wake(at: request.time, with: -requests.count)
   }
 
   /// Starts the nodes, and schedules the clients to start after `delay`.
@@ -115,9 +133,12 @@ struct SimulationRun<Node: NodeLogic>: Sendable {
     return run(until: world.now + duration, inspect)
   }
 
-  /// Handles a timer. Its number selects a client's next request, a client's timeout, or a fault.
+  /// Handles a timer. Its number selects a request of the schedule, a client's next request, a
+  /// client's timeout, or a fault.
   private mutating func wake(_ number: Int, _ inspect: (World<Node>, Int) -> String?) -> String? {
-    if number < clients.count {
+    if number < 0 {
+      send(requests[-number - 1])
+    } else if number < clients.count {
       sendRequest(number)
     } else if number < 2 * clients.count {
       timeOut(number - clients.count)
@@ -142,6 +163,16 @@ struct SimulationRun<Node: NodeLogic>: Sendable {
     if recorder != nil { recordedClients[operation] = client }
     operations[world.submit(node, for: command)] = client
     world.wake(at: world.now + workload.timeout, with: clients.count + client)
+  }
+
+  /// The request has a client of its own, which never times out.
+  private mutating func send(_ request: Schedule.Request) {
+    if request.isWrite { lastValue += 1 }
+    let command: Command = request.isWrite ? .write(key: 0, value: lastValue) : .read(key: 0)
+    let operation = history.begin(command, by: processCount, at: request.node, world.now)
+    if recorder != nil { recordedClients[operation] = processCount }
+    processCount += 1
+    openRequests.insert(world.submit(request.node, for: command))
   }
 
   private mutating func randomCommand() -> Command {
@@ -201,6 +232,9 @@ struct SimulationRun<Node: NodeLogic>: Sendable {
 
   private mutating func takeReplies() {
     for reply in world.takeReplies() {
+      if openRequests.remove(reply.request) != nil {
+        history.end(reply.request - 1, with: reply.result, world.now)
+      }
       guard let client = operations.removeValue(forKey: reply.request),
         let operation = clients[client].operation,
         history.operations[operation].response == nil, isCurrent(reply.request, of: operation)

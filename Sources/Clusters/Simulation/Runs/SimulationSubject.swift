@@ -33,6 +33,15 @@ struct SimulationSubject: Equatable, Sendable, CustomStringConvertible {
 
   var description: String { replication.rawValue + (defect.map { " \($0)" } ?? "") }
 
+  /// Why the protocol behaves the same with its defect as without it; nil if it does not.
+  var reasonForNoEffect: String? {
+    switch defect.flatMap(RaftOptions.Defect.init) {
+    case .readsUnconfirmed? where replication != .raft: "already serves reads from any node"
+    case .acknowledgesEarly? where replication == .asynchronous: "never waits for a follower"
+    default: nil
+    }
+  }
+
   /// The names of the defects that can be injected into a protocol.
   static func defects(of replication: Replication) -> [String] {
     replication == .quorum

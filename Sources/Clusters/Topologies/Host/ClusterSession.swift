@@ -214,6 +214,7 @@ final class ClusterSession: Session {
     connection.takeNotices() + (waitNotice.take().map { [$0] } ?? [])
   }
   func whyRefused() -> (any ViewModel)? { connection.whyRefused() }
+  var localSession: any Session { connection.local }
   var promptSupport: (any PromptSupport)? { connection.local.promptSupport }
   /// Import only turns files into statements, which this session then runs like any others.
   var importExport: (any ImportExportSupport)? { connection.local.importExport }

@@ -16,7 +16,8 @@ package struct ClusterSettings: Equatable, Sendable {
     isReplicas = topology.kind == .replicas
     let words = topology.modelSettings
     let names =
-      ["nodes", "failover_after"] + examples.map { String($0.prefix { $0 != "=" }) }
+      (topology.kind == .multileader ? ["nodes"] : ["nodes", "failover_after"])
+      + examples.map { String($0.prefix { $0 != "=" }) }
       + Deployment.names
     let known = names.enumerated().filter { names.firstIndex(of: $1) == $0 }.map(\.element)
     for word in words.dropFirst().map({ $0.lowercased() }) {
@@ -29,7 +30,7 @@ package struct ClusterSettings: Equatable, Sendable {
       } else if known.contains(name), name != word {
         values[name] = String(word.dropFirst(name.count + 1))
       } else {
-        let isOfWorkload = family.support(ShakeSupport.self)?.settingNames.contains(name) == true
+        let isOfWorkload = topology.shakeSupport(of: family)?.settingNames.contains(name) == true
         throw .cluster(
           "\(family.name) \(words.first ?? "") has no setting '\(word)'",
           hint: "Its settings are \(known.map { $0 + "=" }.joined(separator: ", "))."

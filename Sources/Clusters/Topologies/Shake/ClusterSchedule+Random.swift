@@ -55,10 +55,11 @@ extension ClusterSchedule {
 
 /// Random faults for a cluster with leaders, and commands for any cluster.
 extension ClusterSchedule {
-  /// A node joins, and two try to leave. Each command comes with a burst of requests.
-  mutating func addMembershipChanges() {
+  /// A node joins, and some try to leave. Each command comes with a burst of requests.
+  mutating func addMembershipChanges(leaveCount: Int) {
     var random = random(stream: 100)
-    let commands = ["join"] + (0..<2).map { _ in "leave n\(1 + random.below(nodeCount + 1))" }
+    let commands =
+      ["join"] + (0..<leaveCount).map { _ in "leave n\(1 + random.below(nodeCount + 1))" }
     for (time, command) in zip(bursts.prefix(3).sorted(), commands) {
       steps.append(Step(time: time + random.below(8) * Ticks.millisecond, command: command))
     }

@@ -156,15 +156,17 @@ extension ClusterSchedule {
 }
 
 extension ClusterSchedule.Step {
-  /// - Returns: nil unless the line is a join, a leave or a crash during a commit.
+  /// - Returns: nil unless the line is a command that a schedule can contain.
   fileprivate init?(command line: Substring) {
     let words = line.split(separator: " ")
     guard words.count > 2, words[0] == "at", let time = Ticks.parse(words[1]),
-      time <= ClusterCommand.advanceMax,
-      words.count == 3 || (try? Fault.node(words[3], nodeCount: Cluster.nodeCountMax)) != nil,
+      time <= ClusterCommand.advanceMax
+    else { return nil }
+    self.init(time: time, command: words.dropFirst(2).joined(separator: " "))
+    if ["split 6", "lead 8"].contains("\(words[2]) \(words.count)"), words[4] == "at" { return }
+    guard words.count == 3 || (try? Fault.node(words[3], nodeCount: Cluster.nodeCountMax)) != nil,
       ["join 3", "leave 4", "stop when prepared 6", "stop when decided 6"]
         .contains(([words[2]] + words.dropFirst(4)).joined(separator: " ") + " \(words.count)")
     else { return nil }
-    self.init(time: time, command: words.dropFirst(2).joined(separator: " "))
   }
 }

@@ -5,7 +5,8 @@ import Simulation
 enum Guarantee: String, Sendable {
   case durability, staleness, monotonicity, validity, linearizability, convergence
   case uniqueness, agreement, recovery, responsiveness
-  case balance, snapshotBalance, atomicity, isolation
+  case balance, snapshotBalance, atomicity, isolation, strictSerializability
+  case retention, resolution, conflictFreedom
 
   var title: String {
     switch self {
@@ -19,10 +20,14 @@ enum Guarantee: String, Sendable {
     case .agreement: "all nodes agree after healing"
     case .recovery: "writes and reads work after healing"
     case .responsiveness: "every client gets a response"
+    case .retention: "versions last until overwritten"
+    case .resolution: "overwritten versions never return"
+    case .conflictFreedom: "no conflict remains"
     case .balance: "the final balances add up"
     case .snapshotBalance: "every read's balances add up"
     case .atomicity: "no transaction is applied in part"
     case .isolation: "the isolation level holds"
+    case .strictSerializability: "the history is strictly serializable"
     }
   }
 }

@@ -56,6 +56,9 @@ struct ShakeCheck: Equatable, Sendable {
 /// The result of `\shake FAMILY`, and of `\replay` for one of its schedules. It has the properties
 /// of a ``NemesisReport`` too, for programs that read it as JSON.
 struct ShakeReport: ViewModel {
+  private static let splitOccurrence = "a range split"
+  private static let schemaOccurrence = "the schema changed"
+
   let subject: ShakeSubject
   let configuration: String
   let isReplay: Bool
@@ -87,6 +90,7 @@ struct ShakeReport: ViewModel {
     for (name, count) in [
       ("a request was unavailable", trial.totals.unavailableCount),
       ("a request timed out", trial.totals.timeoutCount),
+      (Self.splitOccurrence, trial.splitCount), (Self.schemaOccurrence, trial.schemaChangeCount),
       ("a request failed", trial.totals.failedCount),
       ("replicas differed before repair", trial.totals.divergentCount),
     ] where count > 0 {
@@ -133,9 +137,14 @@ struct ShakeReport: ViewModel {
 
   func figure() -> Figure {
     var parts: [Figure] = ([configuration] + totalsLines).map { .text($0) }
-    if subject.settings.contains("membership=on") {
+    if subject.settings.contains("membership=on") || totals.joinCount + totals.leaveCount > 0 {
       parts.append(
         .text("\(counted(totals.joinCount, "join")), \(counted(totals.leaveCount, "leave"))"))
+    }
+    if let splits = occurrences[Self.splitOccurrence] {
+      let changes = occurrences[Self.schemaOccurrence] ?? 0
+      parts.append(
+        .text("ranges split in \(counted(splits, "schedule")); the schema changed in \(changes)"))
     }
     parts.append(
       .table(

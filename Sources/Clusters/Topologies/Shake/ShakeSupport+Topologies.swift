@@ -7,6 +7,10 @@ extension ShakeSupport {
     throws(EngineError) -> ShakeTarget.Workload
   {
     var name = try settings.choice("workload", of: ["set", "bank", "append"])
+    if topology.kind == .multileader, let support = family.support(MultiLeaderSupport.self) {
+      guard name == nil else { throw .cluster("multileader has one workload, so omit workload=") }
+      return .versions(support.workload)
+    }
     let isOwn = topology.clusterSupport(of: family) != nil
     var set =
       if !isOwn, let plainSet { try plainSet(settings) } else {
@@ -20,7 +24,15 @@ extension ShakeSupport {
       set.failoverTime = Ticks.second + 2 * (try settings.duration("failover_after") ?? 0)
     }
     switch topology.kind {
-    case _ where isOwn, .raft: break
+    case .spanner:
+      let ranges = try RangeSettings(settings, topology.deployment)
+      let error = try settings.skew(on: topology) / 2
+      set.summary = "\(counted(topology.nodeCount, "node")), \(ranges.summary), "
+      set.summary += "clocks within \(Ticks.text(error))"
+      set.failoverTime = ranges.lease + ranges.retryInterval
+      set.staleReason = ranges.staleReason(exceedsEpsilon: error > ranges.epsilon)
+      name = name ?? "append"
+    case _ where isOwn, .raft, .multileader: break
     case .replicas:
       set.staleReason = "a follower serves reads before it has applied the latest entries"
       if topology.mode(for: family.replication) == .asynchronous {

@@ -15,6 +15,7 @@ struct ShakeSubject: Equatable, Sendable, CustomStringConvertible {
 struct ShakeTarget {
   enum Workload {
     case set(SetWorkload)
+    case versions(VersionWorkload)
     case registers(RegisterWorkload)
     /// The set workload describes the configuration.
     case transactions(TransactionWorkload, isBank: Bool, SetWorkload)
@@ -35,7 +36,7 @@ struct ShakeTarget {
   ///   family's ring, or else its cluster.
   init(_ words: [String], among families: [Family], _ budget: StatementBudget) throws(EngineError) {
     guard let family = words.first.flatMap(families.index(named:)).map({ families[$0] }),
-      let support = family.support(ShakeSupport.self)
+      let general = family.support(ShakeSupport.self)
     else {
       let names = families.filter { $0.support(ShakeSupport.self) != nil }.map(\.name).sorted()
       throw .cluster(
@@ -48,14 +49,15 @@ struct ShakeTarget {
     var kind = ring == nil ? "cluster" : "quorum"
     if let first = given.first, Topology.names.contains(first) { kind = given.removeFirst() }
     if kind == "cluster", ring?.isNative == true { kind = "quorum" }
-    let (isRing, cluster) = (
-      kind == "quorum", try Topology(parsing: [kind]).clusterSupport(of: family)
-    )
+    let plain = try Topology(parsing: [kind])
+    let (isRing, cluster) = (kind == "quorum", plain.clusterSupport(of: family))
+    let (support, hasRanges) = (plain.shakeSupport(of: family) ?? general, plain.kind == .spanner)
     subject = ShakeSubject(
       replication: kind, family: family.name, settings: (isRing ? [] : [kind]) + given)
-    let isReal = cluster != nil || isRing && ring?.isNative == true
+    let isReal = cluster != nil && plain.kind != .multileader || isRing && ring?.isNative == true
     let ownNames =
-      ["workload", "membership"] + (isRing ? ["skew"] : []) + (isReal ? support.settingNames : [])
+      ["workload", "membership"] + (isRing || hasRanges ? ["skew"] : [])
+      + (isReal ? support.settingNames : [])
     var (own, shared) = ([String: String](), isRing ? [kind, "nodes=5"] : [kind])
     for word in (isReal ? support.defaults : []) + given {
       let name = String(word.prefix { $0 != "=" })
@@ -79,24 +81,32 @@ struct ShakeTarget {
     var settings = design.settings
     settings.values.merge(own) { $1 }
     nodeCount = try cluster?.nodeCount(settings) ?? topology.nodeCount
-    changesMembers = try settings.choice("membership", of: ["on", "off"]) == "on"
-    guard let skew = Ticks.parse(own["skew"] ?? "0s"), skew <= ClusterCommand.advanceMax else {
-      throw .cluster("skew= takes a duration of up to an hour, such as 2s")
-    }
-    (self.skew, workload) = (skew, try support.workload(of: family, on: topology, settings))
+    let membership = try settings.choice("membership", of: ["on", "off"])
+    changesMembers = membership == "on" || hasRanges && membership == nil
+    skew = try settings.skew(on: topology)
+    workload = try support.workload(of: family, on: topology, settings)
   }
 
   func schedule(seed: UInt64) -> ClusterSchedule {
     var schedule = ClusterSchedule(subject: subject, seed: seed, nodeCount: nodeCount)
     switch workload {
-    case .set(let set) where skew == 0, .transactions(_, _, let set):
+    case .set(let set) where skew == 0 || topology.kind == .spanner, .transactions(_, _, let set):
       schedule.addLeaderFaults(failoverTime: set.failoverTime)
+    case .versions: schedule.addLeaderFaults(failoverTime: VersionClients.recoveryTime)
     default: schedule.addRingFaults(skew: skew)
     }
     if case .transactions(let statements, _, _) = workload, statements.isolation == .perShard {
       schedule.addCommitCrashes()
     }
-    if changesMembers { schedule.addMembershipChanges() }
+    if topology.kind == .spanner {
+      schedule.addCommitCrashes()
+      schedule.addClockErrors(upTo: skew / 2)
+      if case .transactions = workload { schedule.addRangeCommands(on: TransactionWorkload.table) }
+    }
+    // With fewer nodes than replicas, ranges would be unavailable during most faults.
+    if changesMembers {
+      schedule.addMembershipChanges(leaveCount: topology.kind == .spanner ? 1 : 2)
+    }
     return schedule
   }
 
@@ -106,8 +116,10 @@ struct ShakeTarget {
       time: VirtualClock(), disk: MemoryDisk(), budget: budget, seed: seed)
     let cluster = Cluster(family, topology, design.settings, environment)
     let trial = Trial(try ClusterEngine(cluster, design.makeModel))
+    (trial.engine.model as? RangeCluster)?.awaitsCommands = false
     switch workload {
     case .set(let set): return (trial, try SetClients(trial, set))
+    case .versions(let versions): return (trial, try VersionClients(trial, versions))
     case .registers(let registers): return (trial, try RingClients(trial, registers))
     case .transactions(let statements, let isBank, let set):
       return (trial, try TransactionClients(trial, statements, isBank: isBank, configuration: set))
@@ -137,11 +149,31 @@ struct ShakeTarget {
   }
 }
 
+extension ClusterSettings {
+  /// The largest difference between two clocks. Ranges get the most that their ε allows.
+  func skew(on topology: Topology) throws(EngineError) -> Tick {
+    let hasRanges = topology.kind == .spanner
+    guard let text = self["skew"] else {
+      return hasRanges ? 2 * (try RangeSettings(self, topology.deployment).epsilon) : 0
+    }
+    // With more skew, the requests of a healed cluster would time out while they wait for a clock.
+    let most =
+      hasRanges ? try RangeSettings(self, topology.deployment).lease : ClusterCommand.advanceMax
+    guard let skew = Ticks.parse(text), skew <= most else {
+      let limit = hasRanges ? "failover_after, such as 100ms" : "an hour, such as 2s"
+      throw .cluster("skew= takes a duration of up to \(limit)")
+    }
+    return skew
+  }
+}
+
 /// The results of one run of a schedule.
 struct TrialResult {
   var totals = ShakeTotals()
   var operationCount = 0
   var eventCount = 0
+  var splitCount = 0
+  var schemaChangeCount = 0
   /// A witness for each violated guarantee.
   var violations: [Guarantee: Witness] = [:]
   var operations: [Recording.Operation] = []

@@ -10,6 +10,8 @@ final class TransactionClients: TrialClients {
   private let configuration: SetWorkload
   private var history = TransactionHistory()
   private var lastElement = 0
+  private var schemaChangeCount = 0
+  private var ranges: RangeCluster? { trial.engine.model as? RangeCluster }
 
   init(_ trial: Trial, _ workload: TransactionWorkload, isBank: Bool, configuration: SetWorkload)
     throws(EngineError)
@@ -26,20 +28,47 @@ final class TransactionClients: TrialClients {
     let (level, loss) = (workload.isolation, configuration.lossReason)
     let skew =
       level.forbids("G-single") ? nil : "with \(level.rawValue), a read can see half of a transfer"
-    let reasons: [(Guarantee, String?)] =
+    let isBeyond = ranges.map { schedule.exceedsClockError($0.settings.epsilon) } ?? false
+    let stale = ranges?.settings.staleReason(exceedsEpsilon: isBeyond)
+    // A new leader with such a clock can commit below a snapshot that its predecessor has served.
+    let clocks = isBeyond ? stale : nil
+    var reasons: [(Guarantee, String?)] =
       isBank
-      ? [(.balance, nil), (.snapshotBalance, skew)]
-      : [(.durability, loss), (.atomicity, nil), (.isolation, loss)]
+      ? [(.balance, nil), (.snapshotBalance, skew ?? clocks)]
+      : [(.durability, loss), (.atomicity, nil), (.isolation, loss ?? clocks)]
+    if ranges != nil, !isBank { reasons.insert((.strictSerializability, stale), at: 0) }
     return ("\(configuration.summary), \(level.rawValue)", reasons + [(.recovery, nil)])
   }
 
   func requests(of schedule: ClusterSchedule) -> [(time: Tick, send: () -> Void)] {
-    schedule.writesAndReads(isRouted: configuration.isRouted).map { time, isRead, node in
+    var random = schedule.random(stream: 104)
+    return transactions(of: schedule)
+      + workload.schemaChanges.map { statement in
+        let node = random.below(schedule.nodeCount)
+        return (schedule.duringBurst(&random), { self.changeSchema(statement, on: node) })
+      }
+  }
+
+  /// Faults and conflicts may abort the change, like any transaction.
+  private func changeSchema(_ statement: String, on node: Int) {
+    trial.send(
+      [statement], to: node, setup: configuration.sessionSetup,
+      take: { [self] _, _ in schemaChangeCount += 1 }, fail: { _ in })
+  }
+
+  private func transactions(of schedule: ClusterSchedule) -> [(time: Tick, send: () -> Void)] {
+    let hasSnapshots = workload.snapshotRead != nil
+    return schedule.writesAndReads(isRouted: configuration.isRouted).map { time, isRead, node in
       var random = schedule.random(stream: time)
-      let operations = isRead && isBank ? fullRead : update(&random)
+      let operations = isRead && (isBank || hasSnapshots) ? fullRead : update(&random)
       // Within a burst, most transactions conflict and abort, so half of them come later.
       let delay = random.chance(1, in: 2) ? random.below(800 * Ticks.millisecond) : 0
-      return (time + delay, { self.send(operations, to: node) })
+      // A read on another node just after a commit is the most likely one to miss that commit.
+      let checks = hasSnapshots && !isRead && random.chance(1, in: 2)
+      let reader = checks ? random.below(schedule.nodeCount) : nil
+      return (
+        time + delay, { self.send(operations, to: node, isSnapshot: isRead, thenReadOn: reader) }
+      )
     }
   }
 
@@ -60,11 +89,16 @@ final class TransactionClients: TrialClients {
     ]
   }
 
-  private func send(_ operations: [TransactionWorkload.Operation], to node: Int?) {
+  private func send(
+    _ operations: [TransactionWorkload.Operation], to node: Int?, isSnapshot: Bool = false,
+    thenReadOn reader: Int? = nil
+  ) {
     let index = history.entries.count
     history.entries.append(.init(operations: operations, start: trial.now))
     let readCount = operations.count(where: fullRead.contains)
-    let statements = workload.statements(operations, index + 1, workload.isolation)
+    let statements =
+      (isSnapshot ? workload.snapshotRead?(operations) : nil)
+      ?? workload.statements(operations, index + 1, workload.isolation)
     trial.send(statements, to: node, setup: configuration.sessionSetup) {
       [self] (outcome, isLast) throws(EngineError) in
       history.entries[index].reads += try workload.reads(outcome)
@@ -73,6 +107,8 @@ final class TransactionClients: TrialClients {
         throw .cluster("a read returned no result")
       }
       history.entries[index].end = trial.now
+      guard let reader else { return }
+      trial.after(Ticks.microsecond) { [self] in send(fullRead, to: reader, isSnapshot: true) }
     } fail: { [self] in
       history.entries[index].failure = $0.message
     }
@@ -96,6 +132,8 @@ final class TransactionClients: TrialClients {
     result.totals.acknowledgedCount = entries.count { $0.end != nil && $0.operations != fullRead }
     result.totals.failedCount = entries.count { $0.failure != nil }
     result.totals.unansweredCount = entries.count { $0.end == nil && $0.failure == nil }
+    result.splitCount = ranges?.splitCount ?? 0
+    result.schemaChangeCount = schemaChangeCount
     func retry(_ operations: () -> [TransactionWorkload.Operation]) -> Bool {
       trial.retry(every: configuration.failoverTime) {
         send(operations(), to: nil)
@@ -112,7 +150,9 @@ final class TransactionClients: TrialClients {
       return result
     }
     result.violations =
-      isBank ? history.bankViolations : history.appendViolations(at: workload.isolation)
+      isBank
+      ? history.bankViolations
+      : history.appendViolations(at: workload.isolation, isStrict: ranges != nil)
     return result
   }
 }

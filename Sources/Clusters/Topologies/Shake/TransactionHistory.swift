@@ -33,7 +33,29 @@ struct TransactionHistory {
     return found
   }
 
-  func appendViolations(at isolation: TransactionWorkload.Isolation) -> [Guarantee: Witness] {
+  /// A read that misses an append that was acknowledged before the read's transaction began.
+  private var staleRead: Witness? {
+    for reader in entries where reader.end != nil {
+      let reads = reader.operations.filter { if case .readList = $0 { true } else { false } }
+      for writer in entries {
+        guard let end = writer.end, end < reader.start else { continue }
+        for case .append(let key, let element) in writer.operations
+        where zip(reads, reader.reads).contains(where: {
+          $0 == .readList(key: key) && !$1.contains(element)
+        }) {
+          return Witness(
+            "\(reader.name) missed a commit that was acknowledged before it began", at: end,
+            reader.end)
+        }
+      }
+    }
+    return nil
+  }
+
+  /// - Parameter isStrict: the serial order must also agree with real time.
+  func appendViolations(at isolation: TransactionWorkload.Isolation, isStrict: Bool = false)
+    -> [Guarantee: Witness]
+  {
     let stored = Set((entries.last?.reads ?? []).joined())
     var (found, history) = ([Guarantee: Witness](), ListTransactions())
     for (index, entry) in entries.enumerated() {
@@ -54,12 +76,19 @@ struct TransactionHistory {
       }
       if Set(isStored).count > 1 { found[.atomicity] = "only part of \(entry.name) was applied" }
       let isCommitted = entry.end != nil || isStored.contains(true)
-      history.append(steps, isCommitted ? .committed : .aborted, by: index, start: 0, end: 1)
+      // Without an acknowledgment, a transaction can take effect at any later time.
+      let (start, end) = isStrict ? (entry.start, entry.end ?? .max) : (0, 1)
+      history.append(steps, isCommitted ? .committed : .aborted, by: index, start: start, end: end)
     }
-    guard let anomalies = history.anomalies?.filter(isolation.forbids) else {
+    guard let all = history.anomalies else {
       found[.isolation] = "the checker reached its search limit"
       return found
     }
+    if isStrict, !all.isEmpty {
+      found[.strictSerializability] =
+        staleRead ?? "the history has these anomalies: \(all.joined(separator: ", "))"
+    }
+    let anomalies = all.filter(isolation.forbids)
     if !anomalies.isEmpty {
       found[.isolation] = "the history has these anomalies: \(anomalies.joined(separator: ", "))"
     }

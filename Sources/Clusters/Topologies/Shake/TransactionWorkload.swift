@@ -29,10 +29,16 @@ package struct TransactionWorkload {
     }
   }
 
+  /// The table whose ranges a schedule splits.
+  static let table = "accounts"
   static let keyStride = 5
   package static let keys = (0..<5).map { $0 * keyStride }
 
   package var isolation: Isolation
+  /// The statements of a read-only transaction that must see every acknowledged commit.
+  package var snapshotRead: (([Operation]) -> [String])?
+  /// Statements that run once among the transactions, and must not change their results.
+  package var schemaChanges: [String] = []
   let schema: [String]
   /// The statements of one transaction, which has a unique, increasing number.
   let statements: ([Operation], _ number: Int, Isolation) -> [String]

@@ -122,6 +122,11 @@ final class Trial {
 
   // MARK: - Clients
 
+  /// Schedules a client's next action.
+  func after(_ delay: Tick, _ action: @escaping () -> Void) {
+    cluster.network.after(delay, on: nil) { [weak self] in self?.ready.append(action) }
+  }
+
   /// Runs statements in a new session, and waits for each.
   func execute(_ statements: [String]) throws(EngineError) {
     let session = try ClusterSession(ClientIdentity("setup"), of: engine)

@@ -1,3 +1,4 @@
+import EngineAPI
 import Simulation
 
 /// The history of one cross-shard transaction, for the timeline of its locks.
@@ -30,4 +31,20 @@ struct CommitTrap: Equatable, Sendable {
 
   var node: Int
   var phase: Phase
+}
+
+extension CommitTrap {
+  /// Reads `stop NODE when PHASE`.
+  init(parsing words: [Substring], in cluster: Cluster) throws(EngineError) {
+    guard let phase = Phase(rawValue: String(words[3])) else {
+      throw .cluster("usage: \\stop NODE when prepared | decided")
+    }
+    self.init(node: try cluster.node(named: words[1]).id, phase: phase)
+  }
+
+  var confirmation: Outcome {
+    .tag(
+      "n\(node + 1) will crash when the next transaction that it coordinates is \(phase)",
+      notices: [])
+  }
 }

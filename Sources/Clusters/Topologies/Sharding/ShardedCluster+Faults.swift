@@ -33,14 +33,9 @@ extension ShardedCluster {
       }
       try beginMerge(of: try node(2), into: try node(1))
     case "stop" where words.count == 4 && words[2] == "when":
-      guard let phase = CommitTrap.Phase(rawValue: String(words[3])) else {
-        throw .cluster("usage: \\stop NODE when prepared | decided")
-      }
-      trap = CommitTrap(node: try node(1), phase: phase)
+      trap = try CommitTrap(parsing: words, in: cluster)
       changes += 1
-      return .tag(
-        "\(words[1]) will crash when the next transaction that it coordinates is \(phase)",
-        notices: [])
+      return trap?.confirmation
     default: return nil
     }
     return .view(name: "splits", SplitsViewModel(self))

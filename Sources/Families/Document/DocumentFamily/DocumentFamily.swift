@@ -16,7 +16,9 @@ public var documentFamily: Family {
     .adding { ReplicationSupport.mongoDB }
     .adding { ClusterSupport.mongoDB }
     .adding { ShakeSupport.mongoDB }
+    .adding { MultiLeaderSupport.couchDB }
     .adding { LoadSupport.mongoDB }
+    .adding { RaceSupport.mongoDB }
     .adding { ShardingSupport { DocumentRouter(by: $0) } }
     .adding { DocumentSample() as any SampleWriter }
     .adding { activitySupport }
@@ -56,6 +58,35 @@ private let shellSupport: ShellSupport = {
 private let faultSupport = FaultSupport(
   messages: [
     "112": "WriteConflict", "189": "node is not in primary or recovering state",
-    "11600": "interrupted at shutdown",
-  ], isCode: { Int($0) != nil || ErrorCode.allCases.map(\.name).contains($0) },
-  retryableCode: { _ in "HostUnreachable" })
+    "11600": "interrupted at shutdown", "InterruptedAtShutdown": "interrupted at shutdown",
+    "64": "waiting for replication timed out",
+    "WriteConcernFailed": "waiting for replication timed out",
+  ], writeWords: ["insert", "update", "delete", "findandmodify"],
+  hasExpiryTimer: true, isCode: { Int($0) != nil || ErrorCode.allCases.map(\.name).contains($0) },
+  possibleErrors: { target in
+    let concern = (target.request as? DocumentRequest)?.command["writeConcern"]?.document
+    let mayTimeOut = concern?["wtimeout"]?.integer ?? 0 > 0 && concern?["w"]?.integer ?? 2 > 1
+    return ["InterruptedAtShutdown"] + (mayTimeOut ? ["WriteConcernFailed"] : [])
+  }, injection: { writeConcernInjection(of: $0, into: $1) })
+
+/// MongoDB applies a write before it waits for the write concern, and does not undo it.
+private func writeConcernInjection(of error: EngineError, into request: any Request)
+  -> FaultSupport.Injection?
+{
+  let codes: [ErrorCode] = [
+    .writeConcernFailed, .unknownReplWriteConcern, .unsatisfiableWriteConcern,
+  ]
+  guard let code = codes.first(where: { $0.name == error.code || $0.rawValue == Int(error.code) }),
+    (request as? DocumentRequest)?.isKilledByDisconnect == false
+  else { return nil }
+  return .run(request) { outcome in
+    guard case .reply(.bulk(let bytes)) = outcome else { return .success(outcome) }
+    var failure: BSONDocument = [
+      "code": .integer(code.rawValue), "codeName": .string(code.name),
+      "errmsg": .string(error.message),
+    ]
+    if code == .writeConcernFailed { failure.append("errInfo", ["wtimeout": .bool(true)]) }
+    let reply = BSONDocument(trusting: bytes).setting("writeConcernError", .document(failure))
+    return .success(.reply(.bulk(reply.bytes)))
+  }
+}

@@ -24,6 +24,17 @@ package var mongoMonitoring: MonitorSupport {
     guard case .reply(.bulk(let bytes)) = outcome else { return .ok }
     return CommandText.result(of: BSONDocument(trusting: bytes), &shape)
   }
+  support.values = { request in
+    guard let request = request as? DocumentRequest, request.name == "insert" else { return nil }
+    return request.command["documents"].map(CommandText.text)
+  }
+  support.resultValues = { _, outcome in
+    guard case .reply(.bulk(let bytes)) = outcome, bytes.count <= CommandText.decodedSizeBytesMax
+    else { return nil }
+    let reply = BSONDocument(trusting: bytes)
+    let batch = reply["cursor"]?.document.flatMap { $0["firstBatch"] ?? $0["nextBatch"] }
+    return (batch ?? reply["value"] ?? reply["values"]).map(CommandText.text)
+  }
   support.largeScan = { why in
     let count = MonitorSupport.count(why["documentsExamined"])
     guard case .array(let stages)? = why["stages"], stages.contains("COLLSCAN"),
@@ -44,6 +55,12 @@ private enum CommandText {
     "distinct": ["key", "query"], "update": ["updates"], "delete": ["deletes"],
     "findAndModify": ["query", "update"], "createIndexes": ["indexes"],
   ]
+
+  static func text(of value: BSONValue) -> String {
+    var text: [UInt8] = []
+    append(value, to: &text)
+    return String(decoding: text, as: UTF8.self)
+  }
 
   /// Writes a value as the shell does, up to the size that the monitor keeps.
   static func append(_ value: BSONValue, to text: inout [UInt8], depth: Int = 0) {

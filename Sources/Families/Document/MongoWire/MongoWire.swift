@@ -16,7 +16,11 @@ public let mongoWire: WireProtocol = {
     clusterVariables: { cluster in
       // With shards, each port is a mongos router, which belongs to no replica set.
       let isSharded = cluster.settings.contains { $0.lowercased().hasPrefix("shards=") }
-      let address = "mongodb://\(cluster.list)" + (isSharded ? "" : "/?replicaSet=rs0")
+      var address = "mongodb://\(cluster.list)" + (isSharded ? "" : "/?replicaSet=rs0")
+      // Drivers refuse a list of standalone servers.
+      if cluster.settings.first == "multileader", let first = cluster.all.first {
+        address = "mongodb://\(first)"
+      }
       return [("MONGODB_URI", address), ("MONGO_URL", address)]
     })
   var wire = WireProtocol(

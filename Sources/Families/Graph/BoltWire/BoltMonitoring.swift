@@ -15,13 +15,15 @@ package var boltMonitoring: MonitorSupport {
   }
   support.result = { _, outcome, _ in
     // An empty list of columns takes one byte.
-    guard var result = BoltResult(outcome), result.columns.count > 1 else { return .ok }
-    var (count, unused) = (0, [UInt8]())
-    while !result.isAtEnd {
-      result.consume(1, sendsRecords: false, to: &unused)
-      count += 1
-    }
-    return .count(count, noun: "row")
+    guard let result = BoltResult(outcome), result.columns.count > 1 else { return .ok }
+    return .count(result.rowCount, noun: "row")
+  }
+  support.values = { ($0 as? CypherRequest)?.parametersText }
+  support.resultValues = { _, outcome in
+    guard let result = BoltResult(outcome), !result.isAtEnd,
+      let row = PackStreamReader.text(ofRow: result.firstRow, columns: result.columns)
+    else { return nil }
+    return ValueExcerpt.text(ofRows: [row], count: result.rowCount)
   }
   support.isInTransaction = { $0.promptSupport?.promptMark.isEmpty == false }
   support.largeScan = { why in
@@ -32,4 +34,15 @@ package var boltMonitoring: MonitorSupport {
     return "\(count) nodes in a scan"
   }
   return support
+}
+
+extension BoltResult {
+  fileprivate var rowCount: Int {
+    var (rest, count, unused) = (self, 0, [UInt8]())
+    while !rest.isAtEnd {
+      rest.consume(1, sendsRecords: false, to: &unused)
+      count += 1
+    }
+    return count
+  }
 }

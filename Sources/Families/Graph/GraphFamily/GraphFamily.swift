@@ -40,7 +40,13 @@ private let shellSupport: ShellSupport = {
 private let faultSupport = FaultSupport(
   messages: [
     "Neo.TransientError.Transaction.DeadlockDetected":
-      "ForsetiClient can't acquire the lock because another transaction holds it"
-  ], isCode: { $0.hasPrefix("Neo.") || BoltFailure.classes.flatMap(\.names).contains($0) },
-  retryableCode: { _ in "Neo.TransientError.Transaction.DeadlockDetected" },
+      "ForsetiClient can't acquire the lock because another transaction holds it",
+    "Neo.TransientError.General.DatabaseUnavailable": "The database is not currently available",
+  ], writeWords: ["create", "merge", "set", "delete", "remove"],
+  isCode: { $0.hasPrefix("Neo.") || BoltFailure.classes.flatMap(\.names).contains($0) },
+  possibleErrors: { target in
+    // A read takes no locks.
+    let name = target.isWrite ? "Transaction.DeadlockDetected" : "General.DatabaseUnavailable"
+    return target.operation == "rollback" ? [] : ["Neo.TransientError." + name]
+  },
   abort: { $0 == "commit" || $0 == "rollback" ? "ROLLBACK" : nil })

@@ -11,6 +11,7 @@ public var keyValueFamily: Family {
   keyValueEngineFamily
     .adding { respWire }
     .adding { respMonitoring }
+    .adding { respRaces }
     .adding { MeterSupport { engine, _ in keyValueWork(of: engine) } }
     .adding { ReplicationSupport.redis }
     .adding { ClusterSupport.redis }
@@ -21,6 +22,7 @@ public var keyValueFamily: Family {
     .adding { ChangeCaptureSupport(target: KeyValueTarget()) }
     .adding { ShakeSupport.redis }
     .adding { LoadSupport.redis }
+    .adding { RaceSupport.redis }
     .adding { shellSupport }
     .adding { faultSupport }
 }
@@ -53,6 +55,16 @@ private let faultSupport = FaultSupport(
       "BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE.",
     "OOM": "OOM command not allowed when used memory > 'maxmemory'.",
     "READONLY": "READONLY You can't write against a read only replica.",
-  ], isCode: { $0.first?.isLetter == true }, retryableCode: { $0 == "exec" ? nil : "LOADING" },
+  ], writeWords: ["publish", "spublish"], hasExpiryTimer: true,
+  isCode: { $0.first?.isLetter == true },
+  possibleErrors: { commandsDuringLoading.contains($0.operation) ? [] : ["LOADING"] },
   // A command without its arguments makes the next EXEC fail.
   abort: { $0 == "exec" ? "DISCARD" : "GET" })
+
+/// The commands that Redis accepts while it loads its data.
+private let commandsDuringLoading: Set = [
+  "acl", "auth", "config", "debug", "discard", "echo", "exec", "info", "lastsave", "latency",
+  "monitor", "multi", "psubscribe", "publish", "pubsub", "punsubscribe", "quit", "readwrite",
+  "reset", "role", "select", "shutdown", "slowlog", "spublish", "ssubscribe", "subscribe",
+  "sunsubscribe", "time", "unsubscribe", "unwatch", "watch",
+]

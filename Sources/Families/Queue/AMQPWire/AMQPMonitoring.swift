@@ -35,5 +35,21 @@ package var amqpMonitoring: MonitorSupport {
     shape.kind = .background
     return .status("empty")
   }
+  support.values = { request in
+    guard let request = request as? QueueRequest else { return nil }
+    switch request.method {
+    case .publish: return ValueExcerpt.quoted(request.body)
+    case .ack, .nack, .reject: return request.deliveryTag.map { "\($0)" }
+    default: return nil
+    }
+  }
+  support.resultValues = { _, outcome in
+    guard case .records(let records) = outcome else { return nil }
+    switch records.first?[field: "body"] {
+    case .text(let text)?: return ValueExcerpt.quoted(text.utf8)
+    case .bytes(let bytes, _)?: return ValueExcerpt.quoted(bytes)
+    default: return nil
+    }
+  }
   return support
 }

@@ -38,6 +38,24 @@ private let shellSupport: ShellSupport = {
 
 /// AMQP's hard errors close the connection, and the others only the channel.
 private let faultSupport = FaultSupport(
-  messages: ["320": "CONNECTION_FORCED - broker forced connection closure with reason 'shutdown'"],
+  messages: [
+    "320": "CONNECTION_FORCED - broker forced connection closure with reason 'shutdown'",
+    "nack": "the broker does not accept the message",
+  ],
   fatalCodes: ["320", "402", "501", "502", "503", "504", "505", "506", "530", "540", "541"],
-  isCode: { (300..<600).contains(Int($0) ?? 0) }, retryableCode: { $0.contains(".") ? "320" : nil })
+  hasExpiryTimer: true, isCode: { (300..<600).contains(Int($0) ?? 0) },
+  possibleErrors: { target in
+    if target.request != nil, case .records(let records) = target.outcome,
+      records.first?.text("confirm") == "ack"
+    {
+      return ["320", "nack"]
+    }
+    return target.operation.contains(".") ? ["320"] : []
+  },
+  injection: { error, request in
+    guard error.code == "nack" else { return nil }
+    guard (request as? QueueRequest)?.method == .publish else {
+      return .respond(.failure(EngineError("406", .usage, "`nack` applies only to basic.publish")))
+    }
+    return .respond(.success(.records([["confirm": "nack"]])))
+  })

@@ -70,6 +70,7 @@ extension PostgreSQLHandler {
         (DriverRequest.addressKey, connection.client.address),
         (DriverRequest.serverAddressKey, connection.socketAddress),
       ])
+    loginRequest = connect
     let pending = submit(connect)
     guard let result = pending.result else {
       activity = Admission(pending, of: self)
@@ -89,6 +90,7 @@ extension PostgreSQLHandler {
     MessageWriter.write("R", to: &connection.output) { $0.append(bigEndian: Int32(0)) }
     if case .success(let outcome) = result { write(notices: outcome.notices) }
     reportSettings()
+    loginSettings = preparer?.explicitSettings ?? [:]
     let process = Int32(truncatingIfNeeded: preparer?.processNumber ?? 0)
     cancelKey = connection.cancellations.add(
       opened.interrupt, process: process, client: client.number)

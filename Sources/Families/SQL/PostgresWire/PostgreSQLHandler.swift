@@ -18,6 +18,11 @@ final class PostgreSQLHandler: ProtocolHandler {
   /// Nil until the client has logged in.
   var session: ClientSession?
   var login: PendingLogin?
+  /// The request that opened the session, and the settings that it had then.
+  var loginRequest: DriverRequest?
+  var loginSettings: [String: String] = [:]
+  /// The changed settings of a session that a restored baseline has discarded.
+  var suspendedSettings: [String: String]?
   var activity: (any Activity)?
   /// After an extended-query error, messages are discarded until the next Sync.
   var isSkippingUntilSync = false
@@ -37,13 +42,14 @@ final class PostgreSQLHandler: ProtocolHandler {
   private var notifications: [Record] = []
 
   /// The executor of the last statement. ``preparer`` cannot be read while a cluster is busy.
-  private var lastExecutor: (any StatementPreparer)?
+  var lastExecutor: (any StatementPreparer)?
 
   private let cancellations: Cancellations
 
   init(_ connection: Connection) {
     self.connection = connection
     cancellations = connection.cancellations
+    connection.client.prepareForRestore = { [unowned self] in prepareForRestore() }
   }
 
   deinit { cancellations.remove(key: cancelKey) }
@@ -61,6 +67,11 @@ final class PostgreSQLHandler: ProtocolHandler {
   // MARK: - Messages
 
   func receive(_ input: Span<UInt8>) -> ReceiveResult {
+    if session == nil, let settings = suspendedSettings.take() {
+      do throws(EngineError) { try reopenSession(with: settings) } catch {
+        return end(error, input)
+      }
+    }
     guard session != nil else {
       return login == nil ? receiveStartup(input) : receivePassword(input)
     }

@@ -21,6 +21,14 @@ extension ReplicatedDatabase {
   }
 }
 
+extension GatewayEngine {
+  package convenience init(_ environment: Environment, session name: String, number: Int)
+    throws(EngineError)
+  {
+    try self.init(environment, ViewInspector(), session: name, number: number)
+  }
+}
+
 extension RouterEngine {
   package convenience init(_ environment: Environment, keys: ShardKeyChoice, host: any ShardHost)
     throws(EngineError)

@@ -12,11 +12,14 @@ public var sqlFamily: Family {
   sqlEngineFamily
     .adding { postgresWire }
     .adding { postgresMonitoring }
+    .adding { postgresRaces }
     .adding { ReplicationSupport.postgres }
     .adding { ClusterSupport.postgres }
     .adding { ShakeSupport.postgres }
     .adding { LoadSupport.postgres }
+    .adding { RaceSupport.postgres }
     .adding { ShardingSupport { SQLRouter(by: $0) } }
+    .adding { RangeSupport.postgres }
     .adding { SQLSample() as any SampleWriter }
     .adding { activitySupport }
     .adding { ChangeCaptureSupport(sources: { [LogSource(table: $0), TriggerSource(table: $0)] }) }
@@ -65,13 +68,37 @@ private let faultSupport = FaultSupport(
     SQLState.cannotConnectNow.rawValue: "the database system is starting up",
   ],
   fatalCodes: ["25P03", "53300", "57P01", "57P02", "57P03", "57P05"],
-  isCode: { $0.count == 5 }, retryableCode: { _ in SQLState.serializationFailure.rawValue },
+  writeWords: [
+    "notify", "pg_notify", "pg_advisory_lock", "pg_try_advisory_lock", "pg_advisory_unlock",
+  ],
+  isCode: { $0.count == 5 }, possibleErrors: { possibleErrors(of: $0).map(\.rawValue) },
+  isolation: { $0.statementPreparer?.isolationName },
   abort: { $0 == "commit" || $0 == "end" ? "ROLLBACK" : "SELECT 1 / 0" })
+
+/// PostgreSQL reports no serialization failure at READ COMMITTED. At REPEATABLE READ, it reports
+/// one only for a change of an existing row.
+private func possibleErrors(of target: FaultSupport.Target) -> [SQLState] {
+  let isSerializable = target.isolation == "serializable"
+  switch target.operation {
+  case "commit", "end": return isSerializable && target.isWrite ? [.serializationFailure] : []
+  case "insert": return [isSerializable ? .serializationFailure : .deadlockDetected]
+  case "update", "delete", "merge":
+    let hasSnapshot = isSerializable || target.isolation == "repeatable read"
+    return [hasSnapshot ? .serializationFailure : .deadlockDetected]
+  case "begin", "start", "rollback", "abort", "savepoint", "release", "set", "reset", "show",
+    "deallocate", "discard", "close":
+    return []
+  default: return [.queryCanceled]
+  }
+}
 
 /// The planner would scan a workload's small tables even where a large one needs its index, and
 /// `idx_tup_fetch` would miss the rows of an index-only scan.
 private let meterSupport = MeterSupport(
-  sessionStatements: ["SET enable_seqscan = off", "SET enable_indexonlyscan = off"]
+  sessionStatements: ["SET loupe.large_tables = on"]
+    + ["seqscan", "indexonlyscan", "hashjoin", "mergejoin", "material"].map {
+      "SET enable_\($0) = off"
+    }
 ) { (_, session) throws(EngineError) in
   let query = Array(
     """

@@ -43,5 +43,21 @@ package var httpMonitoring: MonitorSupport {
       code: "\(response.status)",
       parts.isEmpty ? "HTTP status \(response.status)" : parts.joined(separator: ": "))
   }
+  support.values = { request in
+    let operation = request.summary.operation
+    guard ["_doc", "_create", "_update", "_bulk", "_mget"].contains(where: operation.hasSuffix)
+    else { return nil }
+    return String(
+      decoding: request.storedWords[2].prefix(MonitorSupport.textSizeBytesMax), as: UTF8.self)
+  }
+  support.resultValues = { _, outcome in
+    guard case .response(let response) = outcome, response.body.count <= 16 << 10,
+      let body = try? JSON(parsing: response.body)
+    else { return nil }
+    if case .array(let hits)? = body["hits"]?["hits"] ?? body["docs"] {
+      return "[" + hits.map { ($0["_source"] ?? $0).serialized() }.joined(separator: ", ") + "]"
+    }
+    return (body["_source"] ?? body["count"])?.serialized()
+  }
   return support
 }

@@ -19,11 +19,12 @@ public var searchFamily: Family {
     .adding { ClusterSupport.search }
     .adding { ShakeSupport.search }
     .adding { LoadSupport.search }
+    .adding { RaceSupport.search }
     .adding { shellSupport }
     // A test finds the documents that were loaded for it, even without a refresh.
     .adding { CopySupport.filesOnly }
     .adding {
-      FaultSupport(isCode: { (400..<600).contains(Int($0) ?? 0) }, retryableCode: { _ in "429" })
+      FaultSupport.search
     }
 }
 

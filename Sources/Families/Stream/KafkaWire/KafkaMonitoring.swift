@@ -49,5 +49,32 @@ package var kafkaMonitoring: MonitorSupport {
     shape.kind = .application
     return .count(bytes.count, noun: "byte")
   }
+  support.values = { ($0 as? KafkaRequest).flatMap { partitionsText(of: $0.fields) } }
+  support.resultValues = { request, outcome in
+    guard let request = request as? KafkaRequest, request.name == "Fetch",
+      case .reply(.bulk(let bytes)) = outcome
+    else { return nil }
+    return (try? request.decoded(response: bytes)).flatMap(partitionsText)
+  }
   return support
+}
+
+/// The offset or the first records of each partition in a request or response.
+private func partitionsText(of message: MessageFields) -> String? {
+  let shownCount = 5
+  let texts = message.list("topics").flatMap { $0.list("partitions") }.compactMap {
+    part -> String? in
+    let name = "partition \(part.integer("partition"))"
+    if part.value["offset"] != nil { return "\(name) offset \(part.integer("offset"))" }
+    guard let records = try? part.records(countMax: shownCount + 1) else {
+      return "\(name): corrupt records"
+    }
+    let shown = records.prefix(shownCount).map { key, value in
+      (key.map { ValueExcerpt.quoted($0) + "=" } ?? "")
+        + (value.map { ValueExcerpt.quoted($0) } ?? "null")
+    }
+    let more = records.count > shownCount ? ", …" : ""
+    return shown.isEmpty ? nil : "\(name): \(shown.joined(separator: ", "))\(more)"
+  }
+  return texts.isEmpty ? nil : "[\(texts.joined(separator: "; "))]"
 }

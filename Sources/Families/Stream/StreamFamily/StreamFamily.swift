@@ -48,11 +48,25 @@ private let shellSupport: ShellSupport = {
 }()
 
 private let faultSupport = FaultSupport(
-  isCode: { $0 == "-1" || DriverError.code(EngineError($0, .usage, "")) != -1 },
-  retryableCode: { operation in
-    switch operation {
-    case "produce": "NOT_LEADER_OR_FOLLOWER"
-    case "offsetcommit", "txnoffsetcommit", "endtxn": "COORDINATOR_LOAD_IN_PROGRESS"
-    default: nil
+  isCode: {
+    $0 == "-1" || $0 == "UNKNOWN_SERVER_ERROR"
+      || DriverError.code(EngineError($0, .usage, "")) != -1
+  },
+  possibleErrors: { target in
+    let acks = (target.request as? KafkaRequest)?.fields.integer("acks")
+    switch target.operation {
+    case "produce" where target.isOnCluster && acks == -1:
+      return ["NOT_LEADER_OR_FOLLOWER", "REQUEST_TIMED_OUT"]
+    case "produce", "fetch": return ["NOT_LEADER_OR_FOLLOWER"]
+    case "offsetcommit", "txnoffsetcommit", "endtxn": return ["COORDINATOR_LOAD_IN_PROGRESS"]
+    default: return []
     }
+  },
+  injection: { error, request in
+    // The leader appends the records before it waits for its followers.
+    let (timedOut, notEnoughReplicasAfterAppend): (Int16, Int16) = (7, 20)
+    guard request.summary.operation == "Produce",
+      [timedOut, notEnoughReplicasAfterAppend].contains(DriverError.code(error))
+    else { return nil }
+    return .run(request) { _ in .failure(error) }
   })

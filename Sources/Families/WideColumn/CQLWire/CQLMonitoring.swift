@@ -23,6 +23,16 @@ package var cqlMonitoring: MonitorSupport {
     }
     return .count(rows.count, noun: "byte")
   }
+  support.values = { request in
+    guard let values = (request as? CQLRequest)?.valueTexts, !values.isEmpty else { return nil }
+    return "[\(values.joined(separator: ", "))]"
+  }
+  support.resultValues = { _, outcome in
+    guard case .reply(.array(let parts)) = outcome, case .bulk(let body)? = parts.first,
+      let (rows, count) = try? CQLRequest.firstRows(ofResult: body)
+    else { return nil }
+    return ValueExcerpt.text(ofRows: rows, count: count)
+  }
   support.largeScan = { why in
     let count = MonitorSupport.count(why["rowCount"])
     let partitionCount = MonitorSupport.count(why["partitionCount"])

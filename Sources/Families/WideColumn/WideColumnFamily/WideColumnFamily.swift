@@ -63,4 +63,18 @@ private let faultSupport = FaultSupport(
     "WriteTimeout": "Operation timed out - received only 0 responses.",
     "ReadTimeout": "Operation timed out - received only 0 responses.",
     "Overloaded": "Server is in overloaded state. Cannot accept more requests at this point",
-  ], isCode: { CQLFailure.isName($0) }, retryableCode: { _ in "Overloaded" })
+  ], isCode: { CQLFailure.isName($0) },
+  possibleErrors: { target in
+    switch target.operation {
+    case "insert", "update", "delete", "begin": ["Overloaded", "WriteTimeout"]
+    case "select": ["Overloaded", "ReadTimeout"]
+    default: ["Overloaded"]
+    }
+  },
+  injection: { error, request in
+    // Cassandra does not roll back the replicas that have applied a write.
+    guard error.code.hasPrefix("WriteTimeout") || error.code.hasPrefix("WriteFailure") else {
+      return nil
+    }
+    return .run(request) { _ in .failure(error) }
+  })

@@ -1,4 +1,5 @@
 import EngineAPI
+import Labs
 import Rendering
 import Shell
 import Workbench
@@ -8,12 +9,18 @@ extension LessonRunner {
   /// Runs work, and interrupts it if it takes too long. It returns whether the work ended in time.
   public typealias TimeLimit = (_ work: () -> Void) -> Bool
 
+  /// The default time limit for one answer. A lab's stage runs many schedules.
+  public func gradingSeconds(for path: String) -> Double {
+    // `grade` reports a file that cannot be read.
+    (try? openAssignment(path))?.lesson.isLab == true ? 300 : 10
+  }
+
   private func openAssignment(_ path: String, seed: UInt64 = 0) throws(EngineError) -> (
     lesson: Lesson, text: String
   ) {
     let file = try Lesson.open(path, from: configuration.files, seed: seed)
-    guard file.lesson.kind == .assignment else {
-      throw .usage("expected the teacher's copy, with 'kind: assignment' in its front matter")
+    guard file.lesson.kind == .assignment || file.lesson.kind == .lab else {
+      throw .usage("expected the teacher's copy, with 'kind: assignment' or 'kind: lab'")
     }
     return file
   }
@@ -32,29 +39,17 @@ extension LessonRunner {
       let status = test([path], options)
       guard status == .ok else { return status }
       let (lesson, text) = try openAssignment(path)
+      let handout = try Handout.text(of: lesson, source: text, files: files)
       let file = try files.replace(target)
-      file.write(Self.handout(of: text, variantCount: lesson.variantCount))
+      file.write(handout)
       try file.finish()
-      output.write("wrote \(target), without solutions, answers or checks\n")
+      let omitted = lesson.isLab ? "solutions or mistakes" : "solutions, answers or checks"
+      output.write("wrote \(target), without \(omitted)\n")
       return .ok
     } catch {
       report(error, of: path)
       return .cannotOpen
     }
-  }
-
-  private static func handout(of text: String, variantCount: Int) -> String {
-    var secret: Set<Int> = []
-    for variant in 1...variantCount {
-      var parser = LessonParser(text, path: "", variant: variant)
-      _ = try? parser.parse()
-      secret.formUnion(parser.secretLines)
-    }
-    var lines = LessonParser.lines(of: text).map(\.trimmedRight)
-    for entry in FrontMatter(lines).values where entry.key == "kind" {
-      lines[entry.line - 1] = "kind: handout"
-    }
-    return lines.indices.filter { !secret.contains($0) }.map { lines[$0] }.joined(separator: "\n")
   }
 
   /// Replays a hand-in, or each one in a folder, and reports every exercise.
@@ -66,14 +61,15 @@ extension LessonRunner {
     var (testReport, hasFailed) = (TestReport(), false)
     do throws(EngineError) {
       let lesson = try openAssignment(path).lesson
+      let unit = lesson.isLab ? "stage" : "exercise"
       for file in found.isEmpty ? [handInPath] : found {
-        let (title, verdicts) = grade(file, against: lesson, seed: options.seed, within: limit)
+        let (title, verdicts) = grade(file, against: lesson, options, within: limit)
         if configuration.budget.interrupt.isSet { return .interrupted }
         let passedCount = verdicts.count { $0 == .passed }
-        var lines = ["\(title): \(passedCount) of \(counted(verdicts.count, "exercise")) passed"]
+        var lines = ["\(title): \(passedCount) of \(counted(verdicts.count, unit)) passed"]
         for (number, verdict) in zip(1..., verdicts) {
           lines.append(
-            "  exercise \(number): " + (verdict.reason.map { "failed. \($0)" } ?? "passed"))
+            "  \(unit) \(number): " + (verdict.reason.map { "failed. \($0)" } ?? "passed"))
           if options.isVerbose { lines += verdict.lines.dropFirst().map { "  \($0)" } }
         }
         for line in lines { output.write(TerminalText.escaped(line, keepsColors: false) + "\n") }
@@ -82,7 +78,7 @@ extension LessonRunner {
           suite: TerminalText.escaped(title, keepsColors: false),
           cases: zip(1..., verdicts).map { number, verdict in
             (
-              "exercise \(number)",
+              "\(unit) \(number)",
               verdict.reason.map { [(TerminalText.escaped($0, keepsColors: false), "")] } ?? []
             )
           })
@@ -96,7 +92,7 @@ extension LessonRunner {
   }
 
   private func grade(
-    _ file: String, against assignment: Lesson, seed: UInt64?, within limit: TimeLimit
+    _ file: String, against assignment: Lesson, _ options: Options, within limit: TimeLimit
   )
     -> (title: String, verdicts: [Verdict])
   {
@@ -105,8 +101,9 @@ extension LessonRunner {
       guard configuration.files.hasContent(file) else {
         throw .usage("The file is missing or empty.")
       }
+      if NodeProgram.isPath(file) { try checkProgram(file, for: assignment, options) }
       let handIn = try HandIn(reading: file, from: configuration.files, for: assignment)
-      let seed = seed ?? handIn.seed
+      let seed = options.seed ?? handIn.seed
       let lesson = try openAssignment(assignment.path, seed: seed).lesson.variant(
         assignment.variantNumber(forSeed: seed))
       var verdicts: [Verdict] = []
@@ -114,16 +111,48 @@ extension LessonRunner {
         for case (let index, .exercise(let exercise)) in step.parts.enumerated() {
           let stage = LessonSandbox(for: lesson, before: number, part: index, with: configuration)
           var verdict = Verdict.failed("No answer was handed in.")
-          if let inputs = handIn.answers[exercise.number],
-            !limit({ verdict = replay(inputs, for: exercise, on: stage) })
-          {
-            verdict = .failed("The answer exceeded the time limit.")
+          var isInTime = true
+          if let lab = exercise.stage {
+            if let text = handIn.program(for: exercise.number) {
+              isInTime = limit { verdict = judge(text, at: lab, on: stage, options) }
+            }
+          } else if let inputs = handIn.answers[exercise.number] {
+            isInTime = limit { verdict = replay(inputs, for: exercise, on: stage) }
           }
+          if !isInTime { verdict = .failed("The answer exceeded the time limit.") }
           verdicts.append(verdict)
         }
       }
-      return ("\(file) (seed \(seed))", verdicts)
+      let hasSeed = options.seed != nil || !NodeProgram.isPath(file)
+      return (hasSeed ? "\(file) (seed \(seed))" : file, verdicts)
     } catch { return (file, assignment.exercises.map { _ in .failed(error.message) }) }
+  }
+
+  /// A bare program states no seed, and as a link it could lead to the teacher's solution.
+  private func checkProgram(_ path: String, for lesson: Lesson, _ options: Options)
+    throws(EngineError)
+  {
+    guard lesson.variantCount == 1 || options.seed != nil else {
+      throw .usage("The lab has variants, so a JavaScript file needs --seed.")
+    }
+    let name = path.split(separator: "/").last ?? ""
+    guard let real = configuration.files.realPath(path),
+      let folder = configuration.files.realPath(String(path.dropLast(name.count)) + "."),
+      real.split(separator: "/") != folder.split(separator: "/") + [name]
+    else { return }
+    throw .usage("The file is a symbolic link. Hand in the program itself.")
+  }
+
+  private func judge(
+    _ text: String, at stage: LabStage, on sandbox: LessonSandbox, _ options: Options
+  ) -> Verdict {
+    do throws(EngineError) {
+      let program = NodeProgram(path: stage.fileName, text: text)
+      let report = try stage.report(on: program, shrinks: options.isVerbose, in: sandbox)
+      if report.hasPassed { return .passed }
+      let lines = Renderer(SandboxConfiguration.page).lines(of: report.figure())
+      return .failed(report.summary, evidence: lines)
+    } catch { return .failed(error.message) }
   }
 
   private func replay(_ inputs: [Input], for exercise: Exercise, on stage: LessonSandbox) -> Verdict

@@ -1,4 +1,5 @@
 import EngineAPI
+import Labs
 import Rendering
 import Shell
 import Workbench
@@ -154,6 +155,9 @@ public final class Tutor {
         "an assignment needs your seed and a file for your answers",
         hint: "loupe learn \(handout.path) --seed NUMBER --hand-in FILE")
     }
+    guard !handout.isLab || !NodeProgram.isPath(path) else {
+      throw .usage("--hand-in names the file that `submit` writes, such as answers.txt")
+    }
     var handIn = HandIn(assignment: handout.name, seed: seed ?? 0)
     if files.hasContent(path) { handIn = try HandIn(reading: path, from: files, for: handout) }
     guard seed ?? handIn.seed == handIn.seed else {
@@ -162,15 +166,17 @@ public final class Tutor {
     try handIn.write(to: path, in: files)
     let lesson = try Lesson.open(handout.path, from: files, seed: handIn.seed).lesson
     let entry = LearnerProgress.Entry(
-      passed: Set(handIn.answers.keys), variant: lesson.variantNumber(forSeed: handIn.seed))
+      passed: handIn.submittedNumbers, variant: lesson.variantNumber(forSeed: handIn.seed))
+    let task =
+      lesson.isLab ? "Write the program for each stage" : "Run your answer to each exercise"
     let notice =
-      "Run your answer to each exercise, then type `submit` to save it in `\(path)`. "
-      + "Submitted so far: \(handIn.answers.count) of \(lesson.exercises.count)."
+      "\(task), then type `submit` to save it in `\(path)`. "
+      + "Submitted so far: \(entry.passed.count) of \(lesson.exercises.count)."
     player = try LessonPlayer(
       lesson, with: configuration, on: page, progress: entry, notice: notice)
     playedCourse = course
-    player?.submit = { (number, inputs) throws(EngineError) in
-      handIn.answers[number] = inputs
+    player?.submit = { change throws(EngineError) in
+      change(&handIn)
       try handIn.write(to: path, in: files)
       return path
     }

@@ -1,4 +1,5 @@
 import EngineAPI
+import Simulation
 
 /// `survives` exercises: the learner's statements are replayed with a crash after each one, or with
 /// a competing client before each one.
@@ -44,11 +45,14 @@ extension Exercise.Survival {
     var schedule = kind == .crash ? inputs[...point] + disturbance : Array(inputs[..<point])
     for input in schedule { _ = copy.run(input) }
     guard kind == .rival else { return schedule }
-    // The competing client goes first whenever it is not waiting for a lock.
+    // The competing client goes first, and each runs until it finishes or waits for a lock.
     var clients = [
       (disturbance.isEmpty ? Self.twin(of: inputs) : disturbance)[...], inputs[point...],
     ]
-    while let index = clients.firstIndex(where: { $0.first.map(copy.isWaiting) == false }) {
+    var run = RaceRun()
+    while let index = run.choose(
+      from: clients.indices.filter { clients[$0].first.map(copy.isWaiting) == false })
+    {
       let input = clients[index].removeFirst()
       _ = copy.run(input)
       schedule.append(input)

@@ -26,7 +26,8 @@ final class ApplicationJudge {
     if let problem = try call("setup") {
       return LabReport(application: program, [], problem, runCount: 0)
     }
-    let shake = try ApplicationShake(workbench, .init(runCount: isBrief ? 8 : Self.runCount))
+    let shake = try ApplicationShake(
+      workbench, .init(runCount: isBrief ? 8 : Self.runCount, failsOnlyWrites: true))
     var (violation, latest) = (LabViolation?.none, LabViolation?.none)
     repeat {
       violation = try call("main")
@@ -64,7 +65,8 @@ final class ApplicationJudge {
     do throws(ScriptProcess.Failure) {
       try process.start(in: realm)
       try process.enter { realm throws(ScriptError) in
-        problem = try realm.call(try realm.global(name) ?? .undefined, this: .undefined, []).string
+        let result = try realm.call(try realm.global(name) ?? .undefined, this: .undefined, [])
+        problem = try realm.settled(result).string
       }
     } catch {
       if workbench.interrupt.isSet { throw .interrupted() }

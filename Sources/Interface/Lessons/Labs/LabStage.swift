@@ -18,12 +18,18 @@ struct LabStage: Equatable, Sendable {
     var line: Int
     /// The name of a starter file, or the description of a mistake.
     var name: String
+    /// In a handout, the program itself replaces the file.
+    var text: String?
   }
 
   var starter: Source
   /// The solution of the stage before, or else the starter.
   var previous: Source
   var settings: [String]
+  /// The line of the `judge` block.
+  var line: Int
+  /// In a handout, the text of the file at ``harnessPath``.
+  var harnessText: String?
   var solution: Source?
   var mistakes: [Source] = []
 
@@ -32,6 +38,7 @@ struct LabStage: Equatable, Sendable {
 
   /// - Parameter files: the lesson's folder.
   func program(_ source: Source, in files: any FileStore) throws(EngineError) -> NodeProgram {
+    if let text = source.text { return NodeProgram(path: fileName, text: text) }
     var text = try NodeProgram(path: source.path, bytes: files.open(source.path).readAll()).text
     for edit in source.edits {
       let ranges = text.ranges(of: edit.old)
@@ -70,16 +77,21 @@ struct LabStage: Equatable, Sendable {
       ? String(settings[0].dropFirst(8)) : nil
   }
 
+  func harness(in files: any FileStore) throws(EngineError) -> NodeProgram? {
+    guard let path = harnessPath else { return nil }
+    if let harnessText { return NodeProgram(path: path, text: harnessText) }
+    return try NodeProgram(path: path, bytes: files.open(path).readAll())
+  }
+
   func report(
     on program: NodeProgram, adding extra: [String] = [], shrinks: Bool = true,
     in sandbox: LessonSandbox
   )
     throws(EngineError) -> LabReport
   {
-    guard let path = harnessPath else {
+    guard let harness = try harness(in: sandbox.console.files) else {
       return try judge(program, adding: extra, on: sandbox).report(shrinks: shrinks)
     }
-    let harness = try NodeProgram(path: path, bytes: sandbox.console.files.open(path).readAll())
     return try ApplicationJudge(program, harness: harness, on: sandbox.console.workbench)
       .report(isBrief: extra.contains { $0.hasPrefix("schedules=") })
   }

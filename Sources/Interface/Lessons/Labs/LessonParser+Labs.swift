@@ -7,6 +7,8 @@ extension LessonParser {
 
   mutating func readLabBlock(_ kind: String, option: String, _ body: Range<Int>) {
     let start = body.lowerBound - 1
+    let isInline = lesson.kind == .handout && !body.isEmpty
+    let text = isInline ? body.map { lines[$0].dropFirst(2) }.joined(separator: "\n") : nil
     guard kind != "starter" else {
       // The lesson is untrusted, and this file is written to the learner's folder.
       let isPlain = option.allSatisfy {
@@ -15,6 +17,7 @@ extension LessonParser {
       if !isPlain || option.hasPrefix(".") || !NodeProgram.isPath(option) {
         recordMistake("'starter' takes a file name without a folder, such as node.js", at: start)
       }
+      if isInline { return starter = .init(path: "", line: start + 1, name: option, text: text) }
       return starter = source(option, body, changing: nil)
     }
     guard let starter else {
@@ -23,10 +26,11 @@ extension LessonParser {
     let previous = lesson.exercises.dropLast().compactMap { $0.stage?.solution }.last ?? starter
     changeExercise(at: start) { parser, exercise in
       switch (kind, exercise.stage, exercise.stage?.solution) {
-      case ("judge", nil, _) where body.isEmpty:
+      case ("judge", nil, _) where body.isEmpty || isInline:
         exercise.stage = LabStage(
           starter: starter, previous: previous,
-          settings: option.split(separator: " ").map(String.init))
+          settings: option.split(separator: " ").map(String.init), line: start + 1,
+          harnessText: text)
       case ("solution", _?, nil):
         exercise.stage?.solution = parser.source(option, body, changing: previous)
       case ("mistake", _, let solution?):

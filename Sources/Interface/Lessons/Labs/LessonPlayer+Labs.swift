@@ -4,13 +4,17 @@ import Rendering
 import Shell
 
 extension LessonPlayer {
-  private static let labHelp = [
-    "- `check` judges your file. `trace` also lists every event of a failing schedule.",
-    "- `replay` steps through that schedule in a picture.",
-    "- `hint` shows the next hint, and `solution` shows a whole program.",
-    "- `skip`, `back` and `steps` go to other stages, and `quit` leaves the lab.",
-    "- `\\help labs` describes the handlers and the `node` object.",
-  ]
+  private var labHelp: [String] {
+    [
+      "- `check` judges your file. `trace` also lists every event of a failing schedule.",
+      "- `replay` steps through that schedule in a picture.",
+      lesson.kind == .handout
+        ? "- `hint` shows the next hint, and `submit` hands in your file for this stage."
+        : "- `hint` shows the next hint, and `solution` shows a whole program.",
+      "- `skip`, `back` and `steps` go to other stages, and `quit` leaves the lab.",
+      "- `\\help labs` describes the handlers and the `node` object.",
+    ]
+  }
 
   /// The stage on which the learner is working.
   var stage: LabStage? {
@@ -33,6 +37,7 @@ extension LessonPlayer {
     closeReplay()
     switch (text, judgedStage) {
     case ("", _): return wasReplaying
+    case ("submit", let stage?) where lesson.kind == .handout: try handInFile(of: stage)
     case ("check", let stage?), ("submit", let stage?): try judgeFile(of: stage)
     case ("trace", _) where judgedStage?.harnessPath != nil,
       ("replay", _) where judgedStage?.harnessPath != nil:
@@ -40,7 +45,7 @@ extension LessonPlayer {
     case ("trace", let stage?): try judgeFile(of: stage, listsAllEvents: true)
 
     case ("replay", _), ("\\replay", _): replay()
-    case ("solution", let stage?):
+    case ("solution", let stage?) where lesson.kind != .handout:
       if case .exercise(let attempt) = stop, !progress.passed.contains(attempt.exercise.number) {
         progress.revealed.insert(attempt.exercise.number)
       }
@@ -48,7 +53,7 @@ extension LessonPlayer {
     case ("reset", let stage?):
       try begin(stepNumber)
       showParagraph("For a fresh file for this stage, rename `\(stage.fileName)` and type `reset`.")
-    case ("help", _), ("?", _): page.show(Prose(Self.labHelp, in: presentation).lines + [""])
+    case ("help", _), ("?", _): page.show(Prose(labHelp, in: presentation).lines + [""])
     default:
       guard isLabCommand(text), LearnerCommand(text) == nil else { return false }
       showParagraph(
@@ -67,6 +72,7 @@ extension LessonPlayer {
       file.write(text)
       try file.finish()
     }
+    hasPassedJudge = false
     judgedBytes = try? files.open(name).readAll()
     let opening =
       exists ? "Edit `\(name)`" : "Loupe has created `\(name)` in the current folder. Edit it"
@@ -84,7 +90,7 @@ extension LessonPlayer {
 
   private func judgeFile(of stage: LabStage, listsAllEvents: Bool = false) throws(EngineError) {
     let bytes = try configuration.learnerFiles.open(stage.fileName).readAll()
-    judgedBytes = bytes
+    (judgedBytes, hasPassedJudge) = (bytes, false)
     let program = try NodeProgram(path: stage.fileName, bytes: bytes)
     page.showAtOnce([painted("Judging \(stage.fileName). Ctrl-C interrupts.", .dim)])
     var report = try stage.report(
@@ -98,10 +104,29 @@ extension LessonPlayer {
     // The verdict is at the end, and must appear while the learner is still in the editor.
     let lines = Renderer(presentation).lines(of: report.figure()) + [""]
     if listsAllEvents { page.show(lines) } else { page.showAtOnce(lines) }
+    hasPassedJudge = report.hasPassed
+    if report.hasPassed, lesson.kind == .handout {
+      return showParagraph("Type `submit` to hand in this version.")
+    }
     guard report.hasPassed, case .exercise(let attempt) = stop else { return }
     progress.passed.insert(attempt.exercise.number)
     showParagraph("[x] \(attempt.exercise.text)")
     try proceed()
+  }
+
+  private func handInFile(of stage: LabStage) throws(EngineError) {
+    let bytes = try configuration.learnerFiles.open(stage.fileName).readAll()
+    let lines = try NodeProgram(path: stage.fileName, bytes: bytes).lines
+    guard let number = step.exercises.first(where: { $0.stage == stage })?.number,
+      let path = try submit?({ $0.programs[number] = lines })
+    else { return }
+    progress.passed.insert(number)
+    let size = counted(lines.count - (lines.last == "" ? 1 : 0), "line")
+    let verdict = hasPassedJudge && bytes == judgedBytes ? "has passed" : "has **not** passed"
+    showParagraph(
+      "Saved `\(stage.fileName)` (\(size)) in `\(path)` for stage \(number). This version "
+        + "\(verdict) `check`. Later changes count only if you submit again.")
+    if case .exercise = stop { try proceed() }
   }
 
   private func replay() {

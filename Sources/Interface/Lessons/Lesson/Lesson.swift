@@ -8,7 +8,7 @@
 public struct Lesson: Equatable, Sendable {
   enum Kind: String, CaseIterable {
     case lesson, quiz, drill, challenge, incident, assignment, lab
-    /// The students' copy of an assignment, which has no solutions or checks.
+    /// The students' copy of an assignment or a lab, which has no solutions or checks.
     case handout
   }
 
@@ -48,6 +48,9 @@ public struct Lesson: Equatable, Sendable {
 
   /// Whether each exercise's changes are discarded, because students do not have the solutions.
   var hasIndependentExercises: Bool { kind == .assignment || kind == .handout }
+
+  /// Whether it is a lab, or the handout of one.
+  var isLab: Bool { kind == .lab || kind == .handout && exercises.contains { $0.stage != nil } }
 
   var variantCount: Int { max(1, variantSteps.count) }
 

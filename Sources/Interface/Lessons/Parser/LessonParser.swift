@@ -57,6 +57,8 @@ struct LessonParser {
     readFrontMatter()
     lesson.steps = [Step(title: lesson.title)]
     while index < lines.count { readPart() }
+    // A lab is graded on the schedules that the student has seen.
+    if lesson.hasIndependentExercises, !lesson.isLab { lesson.seed &+= seed }
     if lesson.kind != .handout { checkExercises() }
     guard mistakes.isEmpty else {
       throw LessonMistakes(path: lesson.path, mistakes: mistakes.sorted { $0.line < $1.line })
@@ -75,7 +77,7 @@ struct LessonParser {
     lesson.topics = matter.list("topics")
     lesson.part = matter.text("part") ?? ""
     lesson.families = matter.list("families")
-    if lesson.families.isEmpty, matter.text("kind") != "lab" {
+    if lesson.families.isEmpty, !["lab", "handout"].contains(matter.text("kind")) {
       recordMistake("the front matter needs a list of 'families'", at: 0)
     }
     lesson.minutes = Int(matter.number("minutes") ?? 0)
@@ -92,7 +94,6 @@ struct LessonParser {
       let kinds = Lesson.Kind.allCases.map(\.rawValue).joined(separator: ", ")
       recordMistake("'kind' must be one of \(kinds)", at: 0)
     }
-    if lesson.hasIndependentExercises { lesson.seed &+= seed }
     for (name, value) in matter.drawValues(seed: seed) {
       lines = lines.map { $0.replacing("{{\(name)}}", with: "\(value)") }
     }
@@ -187,7 +188,8 @@ struct LessonParser {
     let option = words.dropFirst().filter { $0 != "-->" }.joined(separator: " ")
     if !Self.publishedComments.contains(words.first ?? "") { secretLines.formUnion(start...end) }
     let isRemark = ["play", "probe"].contains(words.first) && !option.isEmpty
-    let known = Self.comments + (lesson.kind == .lab ? Self.labBlocks : [])
+    let known =
+      Self.comments + (lesson.kind == .lab || lesson.kind == .handout ? Self.labBlocks : [])
     guard let kind = words.first, known.contains(kind), !isRemark else {
       let meant = words.first.flatMap { NearestName.find($0, among: known) }
       // A comment with more words on its first line is a remark, not a misspelled block.

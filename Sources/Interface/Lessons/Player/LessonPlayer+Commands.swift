@@ -108,7 +108,7 @@ extension LessonPlayer {
     }
     if lesson.variantCount > 1 { names.insert("variant", at: names.count - 1) }
     if lesson.kind == .handout {
-      names = ["submit"] + LearnerCommand.names.filter { $0 != "solution" }
+      names = ["submit", "check"] + LearnerCommand.names.filter { $0 != "solution" }
     }
     if names.joined(separator: " ").count + 5 > page.width { names.removeAll { $0 == "steps" } }
     let words = "\(position)  " + names.joined(separator: " ")

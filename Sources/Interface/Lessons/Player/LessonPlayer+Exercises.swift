@@ -11,9 +11,9 @@ extension LessonPlayer {
     if !isRequested { attempt.isReminded = false }
     stop = .exercise(attempt)
     guard lesson.kind != .handout else {
-      if isRequested {
-        showParagraph("Your teacher checks this exercise. Run your answer, then type `submit`.")
-      }
+      guard isRequested else { return }
+      showParagraph("Your teacher checks this exercise. Run your answer, then type `submit`.")
+      if !typed.isEmpty { showAnswer(typed, under: "So far, `submit` would hand in:") }
       return
     }
     let verdict = try judge.verdict(on: typed, leaving: sandbox)
@@ -54,10 +54,23 @@ extension LessonPlayer {
   func handIn(_ attempt: Attempt) throws(EngineError) {
     let inputs = attempt.statements.map(\.input)
     guard !inputs.isEmpty else { return showParagraph("Run your answer before you submit it.") }
-    guard let path = try submit?(attempt.exercise.number, inputs) else { return }
-    progress.passed.insert(attempt.exercise.number)
-    showParagraph("Saved \(counted(inputs.count, "statement")) in `\(path)`.")
+    let number = attempt.exercise.number
+    guard let path = try submit?({ $0.answers[number] = inputs }) else { return }
+    progress.passed.insert(number)
+    showAnswer(
+      attempt.statements, under: "Saved \(counted(inputs.count, "statement")) in `\(path)`:")
+    showParagraph("To replace this answer, type `steps \(stepNumber)` and submit again.")
     try leaveExercise()
+  }
+
+  private func showAnswer(_ statements: [TypedStatement], under heading: String) {
+    showParagraph(heading)
+    page.show(statements.flatMap(\.input.lines).map { "  \($0)" } + [""])
+    guard statements.count(where: { !$0.input.isCommand }) > 1, let last = statements.lastStatement
+    else { return }
+    showParagraph(
+      "All of them run when your answer is graded. If the exercise asks for a query, "
+        + "**only the last statement counts**: `\(last.text.collapsingWhitespace)`")
   }
 
   /// Whether the rest of the step needs the lesson's own data.

@@ -47,12 +47,13 @@ final class LessonPlayer {
   var panes: [String] = []
   /// Whether the panes show a result that appeared after the learner's last key press.
   var hasUnseenPanes = false
-  /// Saves a student's answer to an exercise of a handout, and returns the file's name.
-  var submit: ((_ exercise: Int, [Input]) throws(EngineError) -> String)?
+  /// Changes and saves a student's hand-in, and returns the file's name.
+  var submit: (((inout HandIn) -> Void) throws(EngineError) -> String)?
   /// Whether the learner has run statements since the lesson's own state was restored.
   private var hasExplored = false
   /// The contents of a lab's file when it was last judged.
   var judgedBytes: [UInt8]?
+  var hasPassedJudge = false
   /// Whether the screen is open only for a lab's replay.
   var hasOpenedScreen = false
   var showsNextLink = true
@@ -99,7 +100,7 @@ final class LessonPlayer {
     sandbox.console.printer.presentation.height = size.height
     (partIndex, hasExplored) = (index, false)
     page.attach(sandbox.console)
-    if lesson.namesPanes || lesson.kind == .quiz || lesson.kind == .lab {
+    if lesson.namesPanes || lesson.kind == .quiz || lesson.isLab {
       let isClosing = step.title == LessonParser.closingTitle
       let earlier =
         isClosing ? Array(step.parts[..<index]) : lesson.parts(before: stepNumber, part: index)
@@ -196,7 +197,7 @@ final class LessonPlayer {
       return try answer(prediction, with: text)
     }
     do throws(EngineError) {
-      if lesson.kind == .lab, try runLabCommand(text.trimmed) { return }
+      if lesson.isLab, try runLabCommand(text.trimmed) { return }
     } catch  where error.category == .interrupted {
       return page.show(["", "Judging was interrupted.", ""])
     }
@@ -228,6 +229,9 @@ final class LessonPlayer {
       guard !attempt.isReminded else { return }
       attempt.isReminded = true
       stop = .exercise(attempt)
+      if lesson.kind == .handout, stage != nil {
+        return showParagraph("Type `check` to judge your file, and `submit` to hand it in.")
+      }
       guard attempt.statements.isEmpty, lesson.kind != .handout else { return try judge([]) }
       showParagraph("This exercise is not solved yet. Type `hint` for help, or `skip`.")
     case .endOfStep: try leaveStep()
@@ -273,7 +277,7 @@ final class LessonPlayer {
   /// Whether a text is for the player and not for a database.
   func isCommand(_ text: String) -> Bool {
     LearnerCommand(text) != nil || isGuess(text)
-      || lesson.kind == .lab && isLabCommand(text.trimmed)
+      || lesson.isLab && isLabCommand(text.trimmed)
   }
 
   /// Whether a fault has printed only the table of nodes, which the cluster pane shows too.

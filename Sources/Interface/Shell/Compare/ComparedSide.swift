@@ -19,7 +19,7 @@ final class ComparedSide {
   /// The newest step of the undo history when the comparison began.
   private(set) var firstUndoStep: UInt64 = 0
   /// The setting's statements that each session needs.
-  private var sessionSetup: [SideSetting.Statement] = []
+  private(set) var sessionSetup: [SideSetting.Statement] = []
   private var checkedRevision = -1
   private var lostWrites = LostWrites()
   private var checkedLostTimes: Set<Int> = []
@@ -58,6 +58,23 @@ final class ComparedSide {
     for statement in try classify(parsed.statements) { _ = execute(statement, step: 0) }
     firstUndoStep = workbench.newestUndoStep
     history.noteNewest(firstUndoStep)
+  }
+
+  static func all(_ settings: [SideSetting], of console: Console) throws(EngineError)
+    -> [ComparedSide]
+  {
+    var sides: [ComparedSide] = []
+    for setting in settings {
+      do throws(EngineError) { sides.append(try ComparedSide(setting, of: console)) } catch {
+        let names = console.workbench.families[setting.family].shellSupport.namedSettings.keys
+        throw .usage(
+          "cannot apply the setting '\(setting.text)': \(error.message)",
+          hint: error.hint
+            ?? "A setting is a topology, a statement, or one of: "
+            + (["default"] + names.sorted()).joined(separator: ", ") + ".")
+      }
+    }
+    return sides
   }
 
   /// A copy without faults. If the data is in a cluster, all of its replicas take part in reads.

@@ -41,17 +41,7 @@ final class Comparison {
     let workbench = console.workbench
     _ = try workbench.host(workbench.currentFamilyIndex)
     let settings = try SideSetting.all(settings, in: workbench)
-    var sides: [Side] = []
-    for setting in settings {
-      do throws(EngineError) { sides.append(try Side(setting, of: console)) } catch {
-        let names = workbench.families[setting.family].shellSupport.namedSettings.keys.sorted()
-        throw .usage(
-          "cannot apply the setting '\(setting.text)': \(error.message)",
-          hint: error.hint
-            ?? "A setting is a topology, a statement, or one of: "
-            + (["default"] + names).joined(separator: ", ") + ".")
-      }
-    }
+    let sides = try Side.all(settings, of: console)
     (self.sides, self.console) = (sides, console)
     origin = (workbench.currentFamilyIndex, workbench.currentSessionName)
     chosen = origin

@@ -103,7 +103,11 @@ extension Console {
       script.picksFamilyByExtension
       ? ScriptFamily(workbench).index(for: path) { runner.peek() } : nil
     if let implied { workbench.switchTo(family: implied) }
+    let wasInRace = script.race != nil
     var status = runner.run()
+    if !wasInRace, script.race.take() != nil, status == .ok {
+      status = report(.usage("\(path) ends without the \\race end of a \\race"), in: "", at: nil)
+    }
     if status == .ok, !isQuitting, !printer.output.isClosed,
       script.conditions.depth > conditionDepth
     {

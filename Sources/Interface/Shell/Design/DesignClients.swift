@@ -1,100 +1,121 @@
 import EngineAPI
 import EngineHost
+import Simulation
 import Topologies
 import Workbench
 
 /// The application's connections to a disposable workbench.
 final class DesignClients {
-  private static let timeoutSeconds = 60
+  /// Of a longer wait, only this much is simulated. The clocks jump over the rest.
+  private static let simulatedSecondsMax = 120
+  /// A client that takes this many steps in a row may be polling, so it yields.
+  private static let turnStepCountMax = 16
+  private static let stepCountMax = 5000
 
   let workbench: Workbench
-  private(set) var messageCount = 0
+  let fibers: FiberGroup
+  var messageCount = 0
+  /// Whether a cluster may be busy recovering, so that its network must run during a wait.
+  var hasHadFault = false
   /// By family, the settings of the user's own session, which every client starts with.
   private var settings: [Int: [String]] = [:]
-  private var sessions: [HostedSession] = []
 
   init(_ workbench: Workbench, families: [Int]) throws(EngineError) {
-    self.workbench = workbench
+    (self.workbench, fibers) = (workbench, FiberGroup(callDepthMax: workbench.callDepthMax))
     for family in families {
       let own = try workbench.hostedSession(family: family, session: Workbench.mainSession)
       if own.isInTransaction { throw .usage("end the transaction in \(own.label) before \\judge") }
       let support = workbench.families[family].support(MeterSupport.self)
-      settings[family] = (own.session.restoreStatements ?? []) + (support?.sessionStatements ?? [])
+      let setup = own.host.family.raceSupport.setupStatements(copying: own.session)
+      settings[family] = setup + (support?.sessionStatements ?? [])
     }
   }
 
+  func copied() throws(EngineError) -> DesignClients {
+    let copy = try DesignClients(try workbench.copied(), families: [])
+    (copy.settings, copy.hasHadFault) = (settings, hasHadFault)
+    return copy
+  }
+
   func session(_ family: Int, client: Int = 0) throws(EngineError) -> HostedSession {
-    let session = try workbench.hostedSession(family: family, session: "judge\(client)")
-    guard !sessions.contains(where: { $0 === session }) else { return session }
-    sessions.append(session)
+    let name = "judge\(client)"
+    if let open = try workbench.host(family).existingSession(named: name) { return open }
+    let session = try workbench.hostedSession(family: family, session: name)
     for text in settings[family] ?? [] { _ = try execute(text, in: session) }
     return session
   }
 
+  func sessions(of client: Int) -> [HostedSession] {
+    workbench.openHosts.compactMap { $0.existingSession(named: "judge\(client)") }
+  }
+
+  /// Closes a client's connections, which rolls back their transactions.
+  func disconnect(_ client: Int = 0) {
+    for session in sessions(of: client) { workbench.closeHostedSession(session) }
+  }
+
   func execute(_ text: String, in session: HostedSession) throws(EngineError) -> Outcome {
     let bytes = Array(text.utf8)
-    if case .statement(let count) = session.session.extent(of: bytes.span, isAtEnd: true),
-      !bytes.dropFirst(count).allSatisfy(Whitespace.contains)
-    {
-      throw .usage("a step must be one statement; add the next with \\operation NAME then …")
-    }
     return try workbench.execute(bytes.span, in: session)
   }
 
-  /// Closes all connections, which rolls back their transactions.
-  func disconnect() {
-    for session in sessions where session.isOpen { workbench.closeHostedSession(session) }
-    sessions = []
+  /// Runs one call by itself.
+  func run(_ call: OperationCall) throws(EngineError) {
+    try run([DesignClient(call, number: 0, of: self, isStepwise: false)]) { $0.first }
   }
 
-  /// Runs calls concurrently: each client sends one statement per round.
-  /// - Parameter roundCountMax: the clients crash after this many rounds.
-  func run(_ calls: [OperationCall], roundCountMax: Int = .max) throws(EngineError) {
-    var (roundCount, waitedSeconds) = (0, 0)
-    while roundCount < roundCountMax, waitedSeconds < Self.timeoutSeconds {
-      let sentCount = calls.indices.count { send(calls[$0], client: $0) }
+  /// Runs clients until all have finished. Those that are left over crash.
+  /// - Parameters:
+  ///   - waitSeconds: time that passes in one step, whose actor comes after the clients.
+  ///   - choose: picks one of the actors that are ready, or ends the run.
+  func run(_ clients: [DesignClient], waitSeconds: Int? = nil, choose: ([Int]) -> Int?)
+    throws(EngineError)
+  {
+    defer { for client in clients where !client.isFinished { client.crash() } }
+    var (waitSeconds, turn, idle) = (waitSeconds, (actorIndex: 0, stepCount: 0), IdleWait())
+    for _ in 0..<Self.stepCountMax {
       if workbench.interrupt.isSet { throw .interrupted() }
-      guard sentCount > 0 || calls.contains(where: { $0.blockedSession != nil }) else { break }
-      if sentCount == 0 { try wait(seconds: 1) }
-      if sentCount == 0 { waitedSeconds += 1 } else { roundCount += 1 }
-      for case .finished(let session, let result) in workbench.takeEvents() {
-        guard let call = calls.first(where: { $0.blockedSession === session }) else { continue }
-        call.blockedSession = nil
-        do throws(EngineError) { try call.receive(try result.get()) } catch {
-          call.failure = error.message
-        }
+      let ready = clients.indices.filter { clients[$0].isReady }
+      let eager = ready.filter {
+        !clients[$0].isBackingOff
+          && ($0 != turn.actorIndex || turn.stepCount < Self.turnStepCountMax)
       }
-    }
-    for call in calls where call.blockedSession != nil {
-      call.failure = "no response within \(Self.timeoutSeconds) seconds"
-    }
-    if calls.allSatisfy({ $0.failure == nil }), sessions.contains(where: \.isInTransaction) {
-      calls.first?.failure = "the operation left a transaction open"
-    }
-    if roundCountMax < .max || calls.contains(where: { $0.failure != nil }) { disconnect() }
-  }
-
-  /// - Returns: whether the client had a statement to send.
-  private func send(_ call: OperationCall, client: Int) -> Bool {
-    guard call.blockedSession == nil, let next = call.nextStatement() else { return false }
-    do throws(EngineError) {
-      let session = try session(next.family, client: client)
-      let outcome = try execute(next.text, in: session)
-      messageCount += LoadMeter.messageCount(in: session.host.engine)
-      if case .blocked = outcome {
-        call.blockedSession = session
+      let actors = (eager.isEmpty ? ready : eager) + (waitSeconds == nil ? [] : [clients.count])
+      if actors.isEmpty {
+        guard !clients.allSatisfy(\.isFinished), try idle.advance(workbench) else { break }
       } else {
-        try call.receive(outcome)
+        guard let next = choose(actors) else { return }
+        (turn, idle) = ((next, next == turn.actorIndex ? turn.stepCount + 1 : 1), IdleWait())
+        if next < clients.count { clients[next].step() } else { try wait(waitSeconds.take() ?? 0) }
       }
-    } catch { call.failure = "\(error.message) (in: \(next.text))" }
-    return true
+      deliverResults(to: clients)
+    }
+    for client in clients where !client.isFinished {
+      let limit = client.isReady ? "\(Self.stepCountMax) steps" : "\(IdleWait.seconds) seconds"
+      client.crash()
+      client.call.failure = "no response within \(limit)"
+    }
   }
 
-  func wait(seconds: Int) throws(EngineError) {
-    guard let family = settings.keys.sorted().first(where: workbench.isReplicated) else {
-      return try workbench.moveClock(byMilliseconds: Int64(seconds) * 1000)
+  private func deliverResults(to clients: [DesignClient]) {
+    while case let events = workbench.takeEvents(), !events.isEmpty {
+      for case .finished(let session, let result) in events {
+        clients.first { $0.session === session }?.receive(result)
+      }
     }
-    workbench.switchTo(family: family)
-    _ = try workbench.runClusterCommand("advance \(seconds)s")
+  }
+
+  func wait(_ seconds: Int) throws(EngineError) {
+    let families = settings.keys.sorted()
+    // Cluster time does not pass for single nodes, whereas the workbench's clock moves for all.
+    let isClustered = !families.isEmpty && families.allSatisfy(workbench.isReplicated)
+    let simulated = min(seconds, Self.simulatedSecondsMax)
+    let networked = isClustered ? min(simulated, hasHadFault ? 60 : 1) : 0
+    guard
+      workbench.clock.nowMilliseconds + Int64(seconds) * 1000 <= WorkbenchClock.lastMilliseconds
+    else { throw .usage("the workload waits past the year 2500") }
+    workbench.clock.advance(byMilliseconds: Int64(seconds - simulated) * 1000)
+    try workbench.moveClock(byMilliseconds: Int64(simulated - networked) * 1000)
+    if networked > 0 { try workbench.letTimePass(milliseconds: networked * 1000) }
   }
 }

@@ -1,5 +1,6 @@
 import EngineAPI
 import EngineHost
+import Simulation
 import Topologies
 import Workbench
 
@@ -9,13 +10,14 @@ import Workbench
 /// 1. The user's databases do not change.
 /// 2. The reference gets exactly the calls that the design acknowledged, once each.
 /// 3. After a wrong result the two states may differ, so no later requirement is tested.
+/// 4. Races and retries run on further copies. The main run makes the same calls one at a time.
 final class DesignJudge {
   private let workload: DesignWorkload
-  private let operations: [String: [OperationStep]]
+  let operations: [String: [OperationStep]]
   private let families: [Int]
-  private let design: DesignClients
-  private let reference: DesignClients
-  private let referenceFamily: Int
+  let design: DesignClients
+  let reference: DesignReference
+  private var coverage = DesignCoverage()
   private var report: DesignReport
   /// The nodes of `report.load`, in the same order.
   private var nodes: [(family: Int, node: Int)] = []
@@ -36,14 +38,14 @@ final class DesignJudge {
     (self.workload, self.operations) = (workload, operations)
     families = Set(workload.operations.flatMap { operations[$0.name] ?? [] }.map(\.family)).sorted()
     design = try DesignClients(try original.copied(), families: families)
-    referenceFamily = try original.familyIndex(named: workload.family)
-    let empty = Workbench(
-      families: original.families, disks: .memory, clock: WorkbenchClock(virtual: VirtualClock()),
-      budget: original.budget, options: .init(seed: seed, keepsJournal: false))
-    reference = try DesignClients(empty, families: [])
+    reference = try DesignReference(workload, like: original, seed: seed)
     report = DesignReport(seed: seed, parSharePercent: workload.parSharePercent)
     for family in families {
-      for node in LoadMeter.nodes(of: try design.workbench.host(family).engine) {
+      let engine = try design.workbench.host(family).engine
+      if let setup = LoadMeter.unsupportedSetup(of: engine) {
+        throw .usage("\\judge does not support \(setup)", hint: "Change it with \\topology.")
+      }
+      for node in LoadMeter.nodes(of: engine) {
         nodes.append((family, node))
         let name = "\(original.familyNames[family]) n\(node + 1)"
         report.load.nodes.append(.init(name: name, rowCount: 0))
@@ -52,29 +54,55 @@ final class DesignJudge {
   }
 
   func run() throws(EngineError) -> DesignReport {
-    for text in workload.setup { _ = try runReference(text, []) }
     for requirement in workload.requirements {
       var verdict = DesignReport.Verdict(requirement: requirement.text)
       if hasDiverged { verdict.status = .untested }
-      for action in requirement.actions where !hasDiverged {
-        guard let reason = try violation(of: action, in: requirement), verdict.status == .held
+      for index in requirement.actions.indices where !hasDiverged {
+        let isOpen = verdict.status == .held
+        guard let reason = try violation(at: index, of: requirement, searches: isOpen), isOpen
         else { continue }
         (verdict.status, verdict.reason) = (.violated, "\(reason). \(requirement.advice)".trimmed)
       }
       report.verdicts.append(verdict)
     }
+    report.notTested = coverage.gaps(
+      in: workload, families: families.map { design.workbench.families[$0] })
     return report
   }
 
-  private func violation(of action: DesignWorkload.Action, in owner: DesignWorkload.Requirement)
+  /// - Parameter searches: whether to try the orders of a race and the crashes of a retry.
+  private func violation(at index: Int, of owner: DesignWorkload.Requirement, searches: Bool)
     throws(EngineError) -> String?
   {
-    var reason: String?
-    switch action {
-    case .calls(let schedule, let operation, let query):
-      reason = try call(operation, schedule, try rows(of: query), owner.toleratedErrorPercent)
-    case .fault(let fault): reason = try inject(fault)
-    case .wait(let seconds): for side in [design, reference] { try side.wait(seconds: seconds) }
+    switch owner.actions[index] {
+    case .calls(let schedule, let calls, let rivals):
+      let own = try reference.requests(calls)
+      var (requests, found) = (own, String?.none)
+      for other in rivals.calls { requests += try reference.requests(other) }
+      if searches, schedule == .race || schedule == .retry {
+        let trial = DesignTrial(
+          requests, waitSeconds: rivals.waitSeconds, checks: owner.checks(after: index),
+          toleratedErrorPercent: owner.toleratedErrorPercent, of: self)
+        if schedule == .race {
+          found = try trial.race()
+          coverage.noteRace(of: requests, trial.search)
+        } else {
+          found = try trial.retry(first: own.count)
+          coverage.retried.insert(calls.operation.name)
+        }
+      }
+      let reason = try call(requests, schedule, owner.toleratedErrorPercent)
+      if let seconds = rivals.waitSeconds { try wait(seconds) }
+      hasDiverged = reason != nil
+      return reason ?? found
+    case .fault(let fault):
+      let reason = try inject(fault)
+      hasDiverged = reason != nil
+      return reason
+    case .wait(let seconds):
+      try wait(seconds)
+      return nil
+    case .rowSize(let bytes): return try oversizedRow(limitBytes: bytes)
     case .nodes(let count):
       return nodes.count > count ? "The design uses \(counted(nodes.count, "node"))" : nil
     case .limit(let name, let metric, let bound):
@@ -83,8 +111,29 @@ final class DesignJudge {
       report.load.capacity = count
       return unmeasured ?? report.overload
     }
-    hasDiverged = reason != nil
-    return reason
+  }
+
+  private func wait(_ seconds: Int) throws(EngineError) {
+    coverage.seconds += seconds
+    for side in [design, reference.clients] { try side.wait(seconds) }
+  }
+
+  private func oversizedRow(limitBytes: Int) throws(EngineError) -> String? {
+    coverage.hasCheckedRowSize = true
+    for family in families {
+      let session = try design.session(family)
+      for (name, text) in try session.host.family.raceSupport.dataQueries(of: session.host.engine) {
+        let result = RecordedResult { () throws(EngineError) in
+          try design.execute(text, in: session)
+        }
+        if result.failure != nil { coverage.hasCheckedRowSize = false }
+        let size = result.value.rows.map { $0.scalars.reduce(0) { $0 + $1.utf8.count } }.max() ?? 0
+        if size > limitBytes {
+          return "A row of \(name) has \(size) bytes; the limit is \(limitBytes)"
+        }
+      }
+    }
+    return nil
   }
 
   /// Work that cannot be counted must not pass as free.
@@ -98,12 +147,22 @@ final class DesignJudge {
 
   private func inject(_ fault: DesignWorkload.Fault) throws(EngineError) -> String? {
     let workbench = design.workbench
-    design.disconnect()
+    if fault != .crash { design.disconnect() }
+    design.hasHadFault = true
+    coverage.faults.insert(fault)
     defer { isLagging = fault == .lag || isLagging && fault == .stop }
     for family in families {
       workbench.switchTo(family: family)
       if fault == .crash {
-        try workbench.host(family).crash()
+        let host = try workbench.host(family)
+        let settings = ServerSettings(of: host.engine)
+        try host.crash()
+        try settings.apply(to: host.engine)
+        for text in host.family.raceSupport.statementsAfterCrash {
+          let call = OperationCall([.init(condition: .then, family: family, text: text)], [])
+          try design.run(call)
+          if let failure = call.failure { return "Recovery failed: \(failure)" }
+        }
       } else if !workbench.isReplicated(family) {
         return "The only \(workbench.familyNames[family]) node failed"
       } else {
@@ -126,103 +185,56 @@ final class DesignJudge {
   // MARK: - Calls
 
   private func call(
-    _ operation: DesignWorkload.Operation, _ schedule: DesignWorkload.Schedule,
-    _ rows: [OperationCall.Arguments], _ toleratedErrorPercent: Int
+    _ requests: [DesignRequest], _ schedule: DesignWorkload.Schedule, _ toleratedErrorPercent: Int
   ) throws(EngineError) -> String? {
-    let steps = operations[operation.name] ?? []
+    let isMeasured = schedule == .measure || schedule == .remeasure
     var meters: [(family: Int, meter: LoadMeter)] = []
     defer { for (_, meter) in meters { meter.close() } }
-    for family in families where schedule == .measure {
+    for family in families where isMeasured {
       guard let support = design.workbench.families[family].support(MeterSupport.self) else {
         continue
       }
       meters.append((family, try LoadMeter(try design.workbench.host(family).engine, support)))
     }
     var errorCount = 0
-    for (index, group) in (schedule == .race ? [rows] : rows.map { [$0] }).enumerated() {
-      if schedule == .retry {
-        try design.run([OperationCall(steps, group[0])], roundCountMax: 1 + index % steps.count)
+    for request in requests {
+      let (call, sentCount) = (request.call(in: operations), design.messageCount)
+      try design.run(call)
+      if request.operation.kind.isWrite { coverage.writeCount += 1 }
+      if isMeasured {
+        try measure(
+          request.operation, meters, design.messageCount - sentCount, isGrown: schedule != .measure)
       }
-      let (calls, sentCount) = (group.map { OperationCall(steps, $0) }, design.messageCount)
-      try design.run(calls)
-      if schedule == .measure { try measure(operation, meters, design.messageCount - sentCount) }
-      // Any client may win a race, so the reference runs the design's winners first.
-      for call in calls.filter(\.isYes) + calls.filter({ !$0.isYes }) {
-        let arguments = call.arguments.map { "\($0.name)=\($0.value)" }.joined(separator: ", ")
-        let name = "\(operation.name)(\(arguments))"
-        if let failure = call.failure {
-          errorCount += 1
-          guard 100 * errorCount > toleratedErrorPercent * rows.count else { continue }
-          return "\(name)\(errorCount > 1 ? " and earlier calls" : "") failed: \(failure)"
-        }
-        let found = Self.result(of: call, operation.kind)
-        let expected = Self.result(
-          of: try runReference(operation.reference, call.arguments), operation.kind)
-        guard found != expected else { continue }
-        return "\(name) returned \(Self.excerpt(found)) instead of \(Self.excerpt(expected))"
+      if let failure = call.failure {
+        errorCount += 1
+        guard 100 * errorCount > toleratedErrorPercent * requests.count else { continue }
+        return "\(request.name)\(errorCount > 1 ? " and earlier calls" : "") failed: \(failure)"
+      }
+      if let fault = request.fault(of: call, expecting: try reference.result(of: request)) {
+        return fault
       }
     }
     return nil
   }
 
-  private static func result(of call: OperationCall, _ kind: DesignWorkload.ResultKind) -> [String]
-  {
-    switch kind {
-    case .write: []
-    case .decision: [call.isYes ? "yes" : "no"]
-    case .list: call.values
-    case .set: call.values.sorted()
-    }
-  }
-
-  private static func excerpt(_ values: [String]) -> String {
-    let text = values.prefix(8).joined(separator: ", ") + (values.count > 8 ? ", …" : "")
-    return values.isEmpty ? "nothing" : values.count == 1 ? text : "[\(text)]"
-  }
-
   private func measure(
     _ operation: DesignWorkload.Operation, _ meters: [(family: Int, meter: LoadMeter)],
-    _ messageCount: Int
+    _ messageCount: Int, isGrown: Bool
   ) throws(EngineError) {
-    if !report.costs.contains(where: { $0.operation == operation.name }) {
-      report.costs.append(.init(operation: operation.name, par: operation.par))
-    }
-    let index = report.costs.firstIndex { $0.operation == operation.name } ?? 0
-    report.costs[index].callCount += 1
-    report.costs[index].messageCount += messageCount
+    var costs = isGrown ? report.grownCosts : report.costs
+    defer { if isGrown { report.grownCosts = costs } else { report.costs = costs } }
+    let index = costs.firstIndex { $0.operation == operation.name } ?? costs.count
+    if index == costs.count { costs.append(.init(operation: operation.name, par: operation.par)) }
+    costs[index].callCount += 1
+    costs[index].messageCount += messageCount
     for (family, meter) in meters {
       for (node, read, written) in try meter.take() {
-        report.costs[index].readCount += read
-        report.costs[index].writtenCount += written
-        report.costs[index].nodeCount += 1
+        costs[index].readCount += read
+        costs[index].writtenCount += written
+        costs[index].nodeCount += 1
+        guard !isGrown else { continue }
         report.load.nodes[nodes.firstIndex { $0 == (family, node) } ?? 0].rowCount += read + written
       }
     }
-  }
-
-  // MARK: - The reference
-
-  private func runReference(_ text: String, _ arguments: OperationCall.Arguments)
-    throws(EngineError) -> OperationCall
-  {
-    let call = OperationCall(
-      [.init(condition: .then, family: referenceFamily, text: text)], arguments)
-    try reference.run([call])
-    if let failure = call.failure { throw .usage("the workload's reference failed: \(failure)") }
-    return call
-  }
-
-  private func rows(of query: String) throws(EngineError) -> [OperationCall.Arguments] {
-    let result = RecordedResult { () throws(EngineError) in
-      try reference.execute(query, in: try reference.session(referenceFamily))
-    }
-    if reference.workbench.interrupt.isSet { throw .interrupted() }
-    guard case .rows(let source)? = result.makeOutcome?(), case .multiset(let rows) = result.value,
-      !rows.isEmpty, rows.allSatisfy({ $0.scalars.count == source.columns.count })
-    else {
-      throw .usage(
-        "a workload query must return rows without nulls: \(query)", hint: result.failure?.message)
-    }
-    return rows.map { row in zip(source.columns, row.scalars).map { ($0.name, $1) } }
   }
 }

@@ -34,16 +34,21 @@ struct DesignReport: ViewModel {
   var parSharePercent: Int?
   var verdicts: [Verdict] = []
   var costs: [Cost] = []
+  /// The costs after the data has grown.
+  var grownCosts: [Cost] = []
+  var notTested: [String] = []
   var load = CapacityViewModel()
 
   var hasPassed: Bool { verdicts.allSatisfy { $0.status == .held } }
 
   func excess(of name: String, _ metric: DesignWorkload.Metric, over bound: Int) -> String? {
-    guard let mean = costs.first(where: { $0.operation == name })?.mean(metric) else {
-      return "The workload has not measured \(name)"
+    let means = [("", costs), ("With more data, ", grownCosts)].compactMap { prefix, costs in
+      costs.first { $0.operation == name }.map { (prefix, $0.mean(metric)) }
     }
-    guard mean.value > Double(bound) else { return nil }
-    return "\(name) averages \(Self.text(mean.value)) \(mean.unit); the limit is \(bound)"
+    guard !means.isEmpty else { return "The workload has not measured \(name)" }
+    return means.first { $1.value > Double(bound) }.map {
+      "\($0)\(name) averages \(Self.text($1.value)) \($1.unit); the limit is \(bound)"
+    }
   }
 
   var overload: String? {
@@ -61,9 +66,14 @@ struct DesignReport: ViewModel {
 
   func figure() -> Figure {
     let metrics = DesignWorkload.Metric.allCases
+    func row(_ title: String, _ cost: Cost) -> FigureTable.Row {
+      .init([title] + metrics.map { Self.text(cost.mean($0).value) })
+    }
     let rows = costs.flatMap { cost -> [FigureTable.Row] in
-      [.init([cost.operation] + metrics.map { Self.text(cost.mean($0).value) })]
-        + (cost.par.isEmpty ? [] : [.init(["  par"] + cost.par.map(Self.text), role: .dim)])
+      let par = FigureTable.Row(["  par"] + cost.par.map(Self.text), role: .dim)
+      let grown = grownCosts.filter { $0.operation == cost.operation }
+      return [row(cost.operation, cost)] + (cost.par.isEmpty ? [] : [par])
+        + grown.map { row("  more data", $0) }
     }
     let headings = ["rows read", "written", "nodes", "messages"].map {
       FigureTable.Heading($0, alignsRight: true)
@@ -82,6 +92,9 @@ struct DesignReport: ViewModel {
       if !verdict.reason.isEmpty {
         notes.append(FigureNote("  because", FigureText(verdict.reason)))
       }
+    }
+    if hasPassed {
+      notes.append(FigureNote("not tested", FigureText(notTested.joined(separator: "; "), .dim)))
     }
     let tally =
       "\(verdicts.count { $0.status == .held }) of \(counted(verdicts.count, "requirement")) held"

@@ -7,8 +7,13 @@ import Workbench
 /// call alone on one node without faults.
 struct DesignWorkload {
   /// How a result is compared with the reference's: not at all, as yes or no, or value by value.
-  enum ResultKind: String { case write, decision, list, set }
-  enum Schedule: String { case run, measure, race, retry }
+  enum ResultKind: String {
+    case write, decision, list, set
+
+    var isWrite: Bool { self == .write || self == .decision }
+  }
+
+  enum Schedule: String { case run, measure, remeasure, race, retry }
   enum Fault: String { case crash, lag, stop, start }
   enum Metric: String, CaseIterable { case read, written, nodes, messages }
 
@@ -20,9 +25,21 @@ struct DesignWorkload {
     var par: [Double] = []
   }
 
+  /// One call for each row of a query, whose columns are the parameters.
+  struct Calls {
+    var operation: Operation
+    var query: String
+  }
+
+  /// The other actors of a `race` or a `retry`.
+  struct Rivals {
+    var calls: [Calls] = []
+    var waitSeconds: Int?
+  }
+
   enum Action {
-    /// One call for each row of a query, whose columns are the parameters.
-    case calls(Schedule, Operation, query: String)
+    case calls(Schedule, Calls, Rivals)
+    case rowSize(bytes: Int)
     case fault(Fault)
     case wait(seconds: Int)
     case limit(operation: String, Metric, Int)
@@ -35,6 +52,12 @@ struct DesignWorkload {
     var actions: [Action] = []
     var advice = ""
     var toleratedErrorPercent = 0
+
+    /// The `run` directives that directly follow an action.
+    func checks(after index: Int) -> [Calls] {
+      guard case .calls(.run, let calls, _)? = actions.dropFirst(index + 1).first else { return [] }
+      return [calls] + checks(after: index + 1)
+    }
   }
 
   var family = ""
@@ -85,7 +108,11 @@ struct DesignWorkload {
     case ("advice", _, _): requirements[last].advice = rest
     case ("tolerate", let percent?, _) where (0..<100).contains(percent):
       requirements[last].toleratedErrorPercent = percent
-    case ("wait", let count?, _) where (1...3600).contains(count): add(.wait(seconds: count))
+    case ("wait", _, _):
+      guard let seconds = Self.seconds(rest) else { return false }
+      add(.wait(seconds: seconds))
+    case ("with", _, _): return addRival(name, body)
+    case ("rowsize", let count?, _) where count > 0: add(.rowSize(bytes: count))
     case ("nodes", let count?, _): add(.nodes(count))
     case ("capacity", let count?, _) where count > 0: add(.capacity(count))
     case ("fault", _, _):
@@ -97,9 +124,32 @@ struct DesignWorkload {
       add(.limit(operation: name, metric, bound))
     default:
       guard let schedule = Schedule(rawValue: word), let index else { return false }
-      add(.calls(schedule, operations[index], query: body))
+      add(.calls(schedule, Calls(operation: operations[index], query: body), Rivals()))
     }
     return !rest.isEmpty
+  }
+
+  private mutating func addRival(_ name: String, _ body: String) -> Bool {
+    let previous = requirements[requirements.count - 1].actions.popLast()
+    guard case .calls(let schedule, let calls, var rivals)? = previous,
+      schedule == .race || schedule == .retry
+    else { return false }
+    if let operation = operations.first(where: { $0.name == name }) {
+      rivals.calls.append(Calls(operation: operation, query: body))
+    } else if name == "wait", rivals.waitSeconds == nil, let seconds = Self.seconds(body) {
+      rivals.waitSeconds = seconds
+    } else {
+      return false
+    }
+    add(.calls(schedule, calls, rivals))
+    return true
+  }
+
+  /// Reads `45` or `30 days`.
+  private static func seconds(_ text: String) -> Int? {
+    let (number, unit) = text.splitAtFirstWord
+    guard let count = Int(number), (1...3600).contains(count) else { return nil }
+    return ["": count, "days": count * 86_400][unit]
   }
 
   private mutating func add(_ action: Action) {

@@ -26,14 +26,19 @@ extension MetaCommand {
       details: [
         "The workload calls each \\operation on a copy of your databases and injects faults. The "
           + "report compares the cost per call with a par, and gives a verdict on each "
-          + "requirement. If one is violated, a script exits with status 4.",
+          + "requirement. If one is violated, a script exits with status 4. A pass lists what was "
+          + "not tested.",
+        "Concurrent calls run in many orders, and can overlap inside sql and doc statements. A "
+          + "call is repeated after a serialization failure, a deadlock or a write conflict.",
         "`\\view capacity` shows each node's load in the last run. Capacity is Loupe's own model: "
-          + "a number of rows read and written. An overloaded node does not slow down.",
+          + "a number of rows read and written. An overloaded node does not slow down. A "
+          + "topology with `capacity=` is refused, as are `spanner` and `multileader`.",
         "FILE starts with `reference FAMILY`, `setup STATEMENT`, `write|decision|list|set NAME "
           + "STATEMENT`, `par NAME READ WRITTEN NODES MESSAGES` and `share PERCENT`. Each `require "
-          + "TEXT` is followed by its tests: `run|measure|race|retry NAME QUERY`, `fault "
-          + "crash|lag|stop|start`, `wait SECONDS`, `limit NAME read|written|nodes|messages N`, "
-          + "`nodes N`, `capacity ROWS`, `tolerate PERCENT` and `advice TEXT`.",
+          + "TEXT` is followed by its tests: `run|measure|remeasure|race|retry|with NAME QUERY`, "
+          + "`fault crash|lag|stop|start`, `[with] wait SECONDS`, `wait N days`, `limit NAME "
+          + "read|written|nodes|messages N`, `nodes N`, `capacity ROWS`, `rowsize BYTES`, "
+          + "`tolerate PERCENT` and `advice TEXT`.",
       ], argument: .file
     ) { (call) throws(EngineError) in
       try call.expect(1...2)

@@ -1,5 +1,4 @@
 import EngineAPI
-import EngineHost
 import Workbench
 
 /// One statement of an `\operation`.
@@ -21,15 +20,20 @@ final class OperationCall {
   /// The values of the last result. A statement without one, such as COMMIT, leaves them unchanged.
   private(set) var values: [String] = []
   var failure: String?
-  var blockedSession: HostedSession?
+  private let allSteps: [OperationStep]
   private var steps: ArraySlice<OperationStep>
   private var current: OperationStep?
   /// The values of `$it` for which the current step has yet to run.
   private var items: ArraySlice<String> = []
 
   init(_ steps: [OperationStep], _ arguments: Arguments) {
-    (self.steps, self.arguments) = (steps[...], arguments)
+    (allSteps, self.steps, self.arguments) = (steps, steps[...], arguments)
   }
+
+  /// The current statement's position in the operation, from 1.
+  var statementNumber: Int { allSteps.count - steps.count }
+
+  func restart() { (steps, items, values) = (allSteps[...], [], []) }
 
   var isYes: Bool { !["0", "f", "false"].contains(values.first?.lowercased() ?? "0") }
 

@@ -15,11 +15,13 @@ enum LabHelp {
     ("setTimer(name, ms)", "sets or replaces a one-shot timer"),
     ("cancelTimer(name)", "cancels it"),
     ("save(value)", "appends a JSON value to the durable log"),
+    ("rewrite(values)", "replaces all saved values with those of an array"),
+    ("applied(index, entry)", "reports an applied log entry, which the judge compares"),
     ("show(object)", "sets the text in the node's box in a replay"),
     (
       "disk",
-      "only for store: append(file, text), sync(file), read(file), rename(from, to), "
-        + "remove(file), list()"
+      "only for store and ordered: append(file, text), sync(file), read(file), "
+        + "readAt(file, offset, length), size(file), rename(from, to), remove(file), list()"
     ),
   ]
 
@@ -27,6 +29,8 @@ enum LabHelp {
     ("faults=loss,crashes", "only these faults; also none or default"),
     ("nodes=3, down=1", "the cluster's size; one node stays down at the end"),
     ("schedules=N, seed=N", "the number of schedules, and the first one"),
+    ("retries=on", "for cas: clients retry, and op has client and seq"),
+    ("applied=required", "for cas: every node must report its entries"),
     ("trace=on", "lists every event of a failure"),
     ("messages=3", "limits a cost that a pass reports"),
   ]

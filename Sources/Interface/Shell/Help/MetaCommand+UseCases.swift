@@ -48,6 +48,7 @@ extension MetaCommand {
     "du": "see the users",
     "demo": "watch an animated explanation of a classic result",
     "shake": "run a chaos test in the style of Jepsen, and find consistency bugs",
+    "race": "find a race condition by trying every interleaving of concurrent transactions",
     "compare": "see the difference between two isolation levels, consistency levels or databases",
     "topology": "set up replication with a primary and replicas, or to shard data over nodes",
     "nodes": "check a cluster's status and health, and see which node is the leader",

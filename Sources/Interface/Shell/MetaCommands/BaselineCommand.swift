@@ -11,12 +11,14 @@ enum BaselineCommand {
     case "save":
       try call.workbench.saveBaseline(named: name)
       return .message("saved the \(title)")
-    case "restore":
-      guard try call.workbench.restoreBaseline(named: name) else {
+    case "restore", "reset":
+      func restore() throws(EngineError) -> Bool { try call.workbench.restoreBaseline(named: name) }
+      guard try words[0] == "reset" ? call.workbench.keepingIdleConnections(restore) : restore()
+      else {
         throw .usage("there is no \(title)", hint: "`\\baseline save` creates one.")
       }
       return .message("restored the \(title)")
-    default: throw .usage("usage: \\baseline save|restore [NAME]")
+    default: throw .usage("usage: \\baseline save|restore|reset [NAME]")
     }
   }
 }

@@ -100,7 +100,7 @@ struct MetaCommand: Sendable {
     + scriptCommands + viewCommands + paneCommands + timeCommands + timelineCommands
     + engineCommands
     + catalogCommands + psqlCommands + systemCommands + clusterCommands + patternCommands
-    + designCommands + [loadCommand]
+    + designCommands + [raceCommand, loadCommand]
 
   /// Looks up a command by name or alias.
   static func named(_ name: String) -> MetaCommand? {

@@ -29,17 +29,21 @@ extension MetaCommand {
         "With no argument, \\fault lists the configured faults.",
         "EVENT is one of a request's first four words (`commit`, `_search`, `basic.publish`), "
           + "`connection`, or `any`. The fault affects the Nth matching event, or the next one if "
-          + "N is omitted.",
+          + "N is omitted. `^insert` matches only a first word, and skips a driver's own requests.",
         "ACTION is `drop`, `drop after`, `delay TIME`, `hold TIME`, `failover`, `failover after`, "
-          + "or `CODE [TEXT]`.",
+          + "`outage TIME`, `lag [NODE] TIME`, or `CODE [TEXT]`.",
         "`drop` closes the connection before the request runs. `drop after` runs it first, so the "
           + "client cannot know that it took effect. With @NODE, only that node's clients count.",
         "`delay` sends the reply late. `hold` runs the request late, even if its client has gone.",
         "`failover` crashes the client's node before it has replicated the request, and "
           + "`failover after` does so just before the reply. The cluster then fails over at once, "
           + "and the node rejoins it.",
+        "`outage` closes all of the family's connections, and refuses new ones for that time. "
+          + "`lag` delays the messages of one node, or of all but the client's.",
         "CODE is one of the real system's error codes, such as 40001 for sql or LOADING for "
           + "kv. In sql, the error aborts the transaction, as a real error would.",
+        "Errors such as cql's WriteTimeout leave the write applied. `reject-item` fails the last "
+          + "item of a bulk request in search, and `nack` refuses a published message in queue.",
       ],
       examples: [
         .init("\\fault sql commit 3 40001", "the third COMMIT gets a serialization failure"),
@@ -60,7 +64,7 @@ extension MetaCommand {
       return FaultList.outcome(call.workbench)
     },
     MetaCommand(
-      name: "trial", group: .faults, syntax: "start RUNS [SETTING …] | end | passed | failed",
+      name: "trial", group: .faults, syntax: "start RUNS [SETTING …] | end | passed | failed | …",
       summary: "drive `serve --shake` from a test framework",
       details: [
         "`start` saves the current state and begins the first run. Its settings are faults=LIST, "
@@ -68,6 +72,13 @@ extension MetaCommand {
           + "data, and send `passed` or `failed`.",
         "The first line of that reply is `again` if the next run has begun. Otherwise it is "
           + "`passed` or `failed`, and the report follows.",
+        "For races and crashes, send `poll` every few milliseconds while your code runs, or `busy` "
+          + "while it uses the processor. With the setting actors=N, the reply `launch I` asks you "
+          + "to start actor I, counted from 0. After the reply `crash`, send `disconnect` and stop "
+          + "the code.",
+        "`exit I STATUS` reports the end of an actor, or with I = 0 of the program. Run it again "
+          + "if the reply is `restart`. `end` replies `failed` if these statuses fail the run. "
+          + "With the setting check=off, any status other than 0 does.",
       ],
       examples: [.init("\\trial start 50 faults=drop-after", "tries to lose each write's reply")]
     ) { (call) throws(EngineError) in .tag(try TrialCommand.run(call), notices: []) },
@@ -125,38 +136,4 @@ private enum FaultList {
     return .rows(RowList(columns: columns, batch: batch))
   }
 
-}
-
-/// Implements `\trial`.
-private enum TrialCommand {
-  static func run(_ call: MetaCall) throws(EngineError) -> String {
-    let (workbench, words) = (call.workbench, call.arguments)
-    if words.count > 1, words[0] == "start", let count = Int(words[1]), count > 0 {
-      var settings = ApplicationShake.Settings(runCount: count)
-      for word in words.dropFirst(2) {
-        let value = String(word.drop { $0 != "=" }.dropFirst())
-        switch word.prefix(while: { $0 != "=" }) {
-        case "faults": settings.faults = value
-        case "replay": settings.replay = value
-        case "seed" where UInt64(value) != nil: settings.seed = UInt64(value)
-        default: throw call.usageError()
-        }
-      }
-      workbench.trial = try ApplicationShake(workbench, settings)
-      return "again"
-    }
-    guard words.count == 1, ["end", "passed", "failed"].contains(words[0]) else {
-      throw call.usageError()
-    }
-    guard let trial = workbench.trial else {
-      throw .usage("no trial is running", hint: "Use \\trial start RUNS.")
-    }
-    if words[0] == "end" {
-      trial.endFaults()
-      return "ended"
-    }
-    guard let verdict = try trial.finishRun(hasPassed: words[0] == "passed") else { return "again" }
-    workbench.trial = nil
-    return ([verdict == .passed ? "passed" : "failed"] + trial.report).joined(separator: "\n")
-  }
 }

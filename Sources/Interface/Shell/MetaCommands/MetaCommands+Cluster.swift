@@ -43,6 +43,12 @@ extension MetaCommand {
           + "new shard, and `\\merge n1 n4` merges two shards into one. `\\why` "
           + "shows which shards a "
           + "statement was sent to.",
+        "`spanner` (sql) follows Google's Spanner. It divides tables into ranges, replicates each "
+          + "range with Raft, and keeps transactions strictly serializable. Its defaults are "
+          + "`replicas=3`, `epsilon=4ms` (the clock uncertainty), `commit_wait=on`, "
+          + "`split_rows=1000` and `failover_after=10s`. See also `\\split` and `\\lead`.",
+        "`multileader` (doc) follows CouchDB, not MongoDB. Every node accepts writes and "
+          + "replicates them later, and `\\view conflicts` shows the versions that lost.",
         "`\\join` adds a node and `\\leave` removes one while the cluster runs. On a ring, "
           + "data is streamed to its new replicas as cluster time advances.",
         "The cluster starts from a copy of the family's data. `standalone` deletes the cluster "
@@ -66,6 +72,7 @@ extension MetaCommand {
         .init(
           "\\topology sql sharded", "chooses each table's shard key from the schema"),
         .init("\\topology doc sharded by=orders.customer", "shards orders by customer"),
+        .init("\\topology sql spanner", "shards and replicates tables without a shard key"),
         .init("\\topology kv standalone", "returns to the original single node"),
       ],
       argument: .words(Topology.words)
@@ -98,7 +105,16 @@ extension MetaCommand {
       "`clean` is a shutdown, which hands over the node's roles. `kill` ends the process, and the "
         + "page cache survives. `power` loses the page cache, and leaves connections open but "
         + "silent. Without a word, unsynced writes are lost and connections close.",
-      "Add `when prepared` or `when decided` to crash a shard during two-phase commit.",
+      "Add `when prepared` or `when decided` to crash a coordinator during two-phase commit.",
+    ],
+    "split": [
+      "On `sharded`, `\\split n1` moves half of a shard's rows to a new shard. On `spanner`, "
+        + "`\\split orders at 500` starts a new range at a key of a table or index."
+    ],
+    "lead": [
+      "On `spanner`, `\\lead orders at 500 on n2` moves the leader of the range with that key. "
+        + "Without a key, it moves the leaders of all ranges of the table or index. The move "
+        + "aborts open transactions that hold locks there."
     ],
     "partition": ["`clients` is an endpoint too, as in `\\partition clients n2 n3 | n1`."],
     "disk": [
@@ -159,6 +175,9 @@ extension MetaCommand {
           + "can then also set skew=DURATION, the maximum clock skew between nodes. cql also "
           + "takes level= and rf=, and defaults to nodes=5 rf=3 level=quorum "
           + "commitlog_sync=batch.",
+        "On spanner, \\shake checks strict serializability while ranges split, nodes join and "
+          + "leave, and the schema changes. Clocks differ by skew=DURATION, which defaults to "
+          + "twice epsilon, the most that the protocol tolerates.",
         "With PROTOCOL, \\shake tests a replication protocol on its own, without an engine. "
           + "The protocols are "
           + Nemesis.subjects.joined(separator: ", ")

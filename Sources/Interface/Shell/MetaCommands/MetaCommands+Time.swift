@@ -68,19 +68,21 @@ extension MetaCommand {
       argument: .fork
     ) { (call) throws(EngineError) in try ForkCommand.run(call) },
     MetaCommand(
-      name: "baseline", group: .time, syntax: "save|restore [NAME]",
+      name: "baseline", group: .time, syntax: "save|restore|reset [NAME]",
       summary: "remember the data of all families, or return to it, as before each test",
       details: [
         "`restore` discards every change since `save`, with all sessions, forks, clusters, faults "
           + "and the undo history. It reverts \\clock and disconnects all clients. A baseline can "
           + "be restored any number of times, but its TTLs run out as real time passes.",
+        "`reset` does the same, but idle PostgreSQL connections to a single node stay open, so "
+          + "that tests can share a connection pool.",
         "A baseline holds committed data and clusters, and needs a workbench in memory.",
       ],
       examples: [
         .init("\\baseline save", "after loading a test suite's data"),
         .init("\\baseline restore", "before each test"),
       ],
-      argument: .words(["save", "restore"])
+      argument: .words(["save", "restore", "reset"])
     ) { (call) throws(EngineError) in try BaselineCommand.run(call) },
     MetaCommand(
       name: "reset", group: .time, syntax: "[FAMILY]",

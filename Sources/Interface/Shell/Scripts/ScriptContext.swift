@@ -9,6 +9,8 @@ public final class ScriptContext {
   public var variables = Variables()
   /// The definitions of `\operation`, by name.
   var operations: [String: [OperationStep]] = [:]
+  /// Set between `\race` and `\race end`.
+  var race: RaceDraft?
   /// The `\if` stack, which determines whether script lines are run or skipped.
   var conditions = Conditions()
   /// The key given to `\restrict`. While it is set, `\unrestrict` is the only command allowed.

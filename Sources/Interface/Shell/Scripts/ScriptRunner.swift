@@ -66,6 +66,7 @@ public struct ScriptRunner {
 
   /// - Returns: false if the script must stop.
   private mutating func runLine(to lineEnd: Int) -> Bool {
+    if console.script.race != nil, let continues = collect(to: lineEnd) { return continues }
     guard let first = firstNonBlank(to: lineEnd) else {
       reader.consume(to: lineEnd)
       lineNumber += 1
@@ -103,6 +104,18 @@ public struct ScriptRunner {
       lineNumber += 1
       return isGoingOn
     }
+  }
+
+  /// Gives a line to the race that is being typed.
+  /// - Returns: whether the script continues; nil if the line must run instead.
+  private mutating func collect(to lineEnd: Int) -> Bool? {
+    var (line, continues) = (text(reader.start..<lineEnd), true)
+    if line.last?.isNewline == true { line.removeLast() }
+    do throws(EngineError) {
+      guard try console.collect(line) else { return nil }
+    } catch { continues = fail(error) }
+    consume(to: lineEnd)
+    return continues
   }
 
   private func firstNonBlank(to end: Int) -> Int? {

@@ -47,7 +47,9 @@ extension Player {
   var playbackFigure: Figure? {
     guard let (playback, index) = playback else { return nil }
     let frame = playback.frames[index]
-    let text = FigureText(frame.caption, frame.isFault ? .bad : .accent)
+    var text = FigureText(frame.caption, frame.isFault ? .bad : .accent)
+    // A labeled scene's caption describes its motion. An event happens only when the motion ends.
+    if motionIndex != nil, frame.label.isEmpty { text = FigureText("next: \(frame.caption)", .dim) }
     let caption = Figure.notes([FigureNote("\(index + 1)/\(playback.frames.count)", text)])
     let figure = motionIndex.map { frame.motion[$0] } ?? frame.figure
     guard case .panel(var panel) = figure else { return .stack([caption, .text(""), figure]) }

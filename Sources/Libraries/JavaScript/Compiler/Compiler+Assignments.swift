@@ -43,6 +43,7 @@ extension Compiler {
   struct Reference {
     var find: (Scope) throws(ScriptError) -> (ScriptValue, ScriptValue)
     var position: ScriptPosition
+    var isStrict: Bool
 
     func get(_ scope: Scope, _ base: ScriptValue, _ key: ScriptValue) throws(ScriptError)
       -> ScriptValue
@@ -55,7 +56,7 @@ extension Compiler {
       throws(ScriptError)
     {
       scope.realm.position = position
-      try scope.realm.set(base, key: key, value)
+      try scope.realm.set(base, key: key, value, isStrict: isStrict)
     }
   }
 
@@ -63,21 +64,24 @@ extension Compiler {
     let position = position(expression.range)
     switch expression.kind {
     case .parenthesized(let inner): return try reference(to: inner)
-    case .member(let base, let name, _), .privateMember(let base, let name):
+    case .member(let base, let name, _), .privateMember(let base, let name, _):
+      try checkPrivateName(of: expression)
       let base = try value(base)
       let key = ScriptValue.string(name)
       return Reference(
-        find: { scope throws(ScriptError) in (try base(scope), key) }, position: position)
+        find: { scope throws(ScriptError) in (try base(scope), key) }, position: position,
+        isStrict: isStrict)
     case .element(let base, let key, _):
       let (base, key) = (try value(base), try value(key))
       return Reference(
-        find: { scope throws(ScriptError) in (try base(scope), try key(scope)) }, position: position
+        find: { scope throws(ScriptError) in (try base(scope), try key(scope)) },
+        position: position, isStrict: isStrict
       )
     case .superMember(let name):
       let (this, name) = (this(expression.range), try value(name))
       return Reference(
         find: { scope throws(ScriptError) in (try this(scope), try name(scope)) },
-        position: position)
+        position: position, isStrict: isStrict)
     default:
       throw ParseError(message: "Invalid left-hand side in assignment", range: expression.range)
     }
@@ -206,6 +210,9 @@ extension Compiler {
     case .name(let name, let range):
       return try assignment(to: name, range, isDeclaration: isDeclaration)
     case .reference(let target):
+      if case .temporary(let binding, _, _) = target.kind {
+        return { [slot = binding.slot] scope, value in scope.values[slot] = value }
+      }
       let reference = try reference(to: target)
       return { scope, value throws(ScriptError) in
         let (base, key) = try reference.find(scope)

@@ -1,10 +1,12 @@
 /// Compiles functions and classes.
 extension Compiler {
   /// Compiles a function expression. Each evaluation creates a closure over the current scope.
-  func function(_ syntax: FunctionSyntax, named name: String = "") throws(ParseError) -> Evaluation
+  /// - Parameter isDeclaration: whether the enclosing scope binds the function's name.
+  func function(_ syntax: FunctionSyntax, named name: String = "", isDeclaration: Bool = false)
+    throws(ParseError) -> Evaluation
   {
     let name = syntax.name.isEmpty ? name : syntax.name
-    let code = try code(of: syntax, named: name)
+    let code = try code(of: syntax, named: name, isDeclaration: isDeclaration)
     let isConstructor = if case .plain = syntax.form { !syntax.isAsynchronous } else { false }
     return { scope throws(ScriptError) in
       let realm = scope.realm
@@ -18,9 +20,17 @@ extension Compiler {
     }
   }
 
-  func code(of syntax: FunctionSyntax, named name: String) throws(ParseError) -> FunctionCode {
+  func code(of syntax: FunctionSyntax, named name: String, isDeclaration: Bool = false)
+    throws(ParseError) -> FunctionCode
+  {
     let outer = (layout, names, isInLoop, isInFunction, labels, loopLabels)
     defer { (layout, names, isInLoop, isInFunction, labels, loopLabels) = outer }
+    let rules = (isStrict, isInAsynchronousFunction, suspensionOffsets)
+    defer { (isStrict, isInAsynchronousFunction, suspensionOffsets) = rules }
+    isStrict = isStrict || syntax.body.hasStrictDirective
+    isInAsynchronousFunction = syntax.isAsynchronous
+    suspensionOffsets = syntax.suspensionOffsets
+    try checkParameters(of: syntax)
     let isArrow = if case .arrow = syntax.form { true } else { false }
     layout = ScopeLayout(parent: outer.0, isFunction: !isArrow)
     let own = SymbolTable(parent: outer.1)
@@ -34,19 +44,22 @@ extension Compiler {
           { scope throws(ScriptError) in try bind(scope, arguments) }, function: name)(scope)
       }
     }
-    if !syntax.name.isEmpty, case .plain = syntax.form, own.bindings[syntax.name] == nil {
+    if !isDeclaration, !syntax.name.isEmpty, case .plain = syntax.form,
+      own.bindings[syntax.name] == nil
+    {
       let callee = Binding(layout)
       own.declare(syntax.name, callee)
       layout.slots.callee = callee.slot
     }
     let body: FunctionCode.Body
-    if let result = syntax.result {
+    if syntax.isGenerator || syntax.isAsynchronous {
+      let inner = try openBody(syntax.body, own)
+      let result = syntax.result.map { Statement(kind: .returning($0), start: $0.range.lowerBound) }
+      let steps = try resumable(result.map { [$0] } ?? syntax.body.statements)
+      body = .resumable(.all([.plain(withDeadZone({ _ in .normal }, inner)), steps]), name: name)
+    } else if let result = syntax.result {
       let run = try value(result)
       body = .value(realm.tracesCalls ? Self.traced(run, function: name) : run)
-    } else if syntax.isGenerator {
-      let inner = try openBody(syntax.body, own)
-      let statements = try resumable(syntax.body.statements)
-      body = .generator(.sequence([.plain(withDeadZone({ _ in .normal }, inner)), statements]))
     } else {
       let run = try functionBody(syntax.body, own)
       body = .statements(realm.tracesCalls ? Self.traced(run, function: name) : run)
@@ -149,8 +162,10 @@ extension Compiler {
   func classValue(_ syntax: ClassSyntax, named name: String) throws(ParseError) -> Evaluation {
     let name = syntax.name ?? name
     let parent = try value(ifAny: syntax.parent)
-    let outer = (layout, names)
-    defer { (layout, names) = outer }
+    let outer = (layout, names, isStrict, privateNames, isInStaticMethod)
+    defer { (layout, names, isStrict, privateNames, isInStaticMethod) = outer }
+    (isStrict, isInStaticMethod) = (true, false)
+    for case .privateName(let name) in syntax.members.map(\.key) { privateNames.insert(name) }
     // Methods capture these bindings, so each evaluation needs its own scope.
     layout = ScopeLayout(parent: outer.0, isFunction: false)
     let own = SymbolTable(parent: outer.1)
@@ -163,7 +178,11 @@ extension Compiler {
     let constructor = try code(
       of: syntax.constructor ?? Self.defaultConstructor(of: syntax), named: name)
     var members: [ClassStep] = []
-    for member in syntax.members { members.append(ClassStep(add: try classMember(member))) }
+    // Static initializers run last, so they can use all methods and create complete instances.
+    let initializers = syntax.members.filter(\.isStaticInitializer)
+    for member in syntax.members.filter({ !$0.isStaticInitializer }) + initializers {
+      members.append(ClassStep(add: try classMember(member)))
+    }
     let (count, position) = (layout.count, position(syntax.range))
     return { scope throws(ScriptError) in
       let realm = scope.realm
@@ -236,7 +255,7 @@ extension Compiler {
         if isStatic {
           var first = ScriptValue.undefined
           if let value { first = try scope.realm.call(value, this: .object(object), []) }
-          object.define(key, first)
+          object.define(key, first, key.isPrivate ? .isNonEnumerable : [])
         } else if case .function(let function) = object.content {
           function.fields.append((key, value?.object))
         }

@@ -1,14 +1,20 @@
-/// Compiles the bodies of generator functions.
-///
-/// `yield` may be a statement, or the whole value of a declaration, an assignment or a `return`.
+/// Compiles the statements of generators and async functions.
 extension Compiler {
   func resumable(_ statements: [Statement]) throws(ParseError) -> Resumable {
     var parts = try functionDeclarations(statements).map { Resumable.plain($0.run) }
     for statement in statements { parts.append(try resumable(statement)) }
-    return .sequence(parts)
+    return .all(parts)
   }
 
   private func resumable(_ statement: Statement) throws(ParseError) -> Resumable {
+    guard suspends(in: statement.start..<statement.end) else {
+      return .plain(try self.statement(statement))
+    }
+    let (steps, start) = (try suspending(statement), position(statement.start..<statement.start))
+    return realm.tracesCalls ? .all([.effect { $0.realm.position = start }, steps]) : steps
+  }
+
+  private func suspending(_ statement: Statement) throws(ParseError) -> Resumable {
     try checkDepth(statement.start..<statement.start)
     switch statement.kind {
     case .whileLoop, .doLoop, .forLoop, .forEach, .labelled: break
@@ -17,10 +23,9 @@ extension Compiler {
     switch statement.kind {
     case .block(let block): return try resumable(block)
     case .condition(let test, let first, let second):
-      let test = try self.test(test)
+      let (steps, test) = (try hoist(test), try self.test(test))
       let parts = try [first, second].compactMap { $0 }.map(resumable)
-      return .choice(
-        { scope throws(ScriptError) in try test(scope) ? 0 : 1 }, parts, fallsThrough: false)
+      return .all(steps + [.when(test, [parts[0]], otherwise: Array(parts[1...]))])
     case .whileLoop(let test, let body): return .loop(try loop(test, nil, body))
     case .doLoop(let body, let test):
       var loop = try loop(test, nil, body)
@@ -43,42 +48,31 @@ extension Compiler {
   }
 
   private func simpleResumable(_ statement: Statement) throws(ParseError) -> Resumable {
+    var steps: [Resumable] = []
     switch statement.kind {
-    case .expression(let expression):
-      if let yield = try yield(expression) { return yield }
-      if case .assign(let pattern, let value) = expression.kind, let yield = try yield(value) {
-        return .sequence([yield, try receiving(pattern, isDeclaration: false)])
-      }
+    case .expression(let value), .returning(let value?), .throwing(let value):
+      steps = try hoist(value)
+    case .classDefinition(let syntax):
+      steps = try hoist(Expression(.classDefinition(syntax), syntax.range))
     case .variables(let kind, let variables):
-      var parts: [Resumable] = []
       for variable in variables {
-        if let value = variable.value, let yield = try yield(value) {
-          parts += [yield, try receiving(variable.pattern, isDeclaration: true)]
+        if let value = variable.value {
+          steps += try hoist(value) + assign(value, to: variable.pattern, isDeclaration: true)
         } else {
-          parts.append(.plain(try self.variables(kind, [variable])))
+          steps.append(.plain(try self.variables(kind, [variable])))
         }
       }
-      return .sequence(parts)
-    case .returning(let value?):
-      if let yield = try yield(value) { return .sequence([yield, .plain { _ in .returning }]) }
+      return .all(steps)
     default: break
     }
-    return .plain(try self.statement(statement))
-  }
-
-  private func yield(_ expression: Expression) throws(ParseError) -> Resumable? {
-    if case .parenthesized(let inner) = expression.kind { return try yield(inner) }
-    guard case .yield(let value, let isDelegating) = expression.kind else { return nil }
-    return .yield(try self.value(ifAny: value), isDelegating: isDelegating)
+    return .all(steps + [.plain(try self.statement(statement))])
   }
 
   /// Assigns the value in ``Realm/returned``.
   private func receiving(_ pattern: Pattern, isDeclaration: Bool) throws(ParseError) -> Resumable {
-    let assign = try assignment(to: pattern, isDeclaration: isDeclaration)
-    return .plain { scope throws(ScriptError) in
-      try assign(scope, scope.realm.returned)
-      return .normal
-    }
+    let (value, slot) = temporary()
+    let steps = try assign(value, to: pattern, isDeclaration: isDeclaration)
+    return .all([.storing(Self.received, in: slot)] + steps)
   }
 
   // MARK: - Scopes
@@ -91,7 +85,7 @@ extension Compiler {
     defer { (names, layout) = outer }
     let own = try openLexicalScope(lexical: lexical, functions: functions, isOwnScope: isOwnScope)
     let body = try compile()
-    let all = Resumable.sequence([.plain(withDeadZone({ _ in .normal }, own)), body])
+    let all = Resumable.all([.plain(withDeadZone({ _ in .normal }, own)), body])
     return isOwnScope ? .scoped(layout, all) : all
   }
 
@@ -118,7 +112,7 @@ extension Compiler {
     if kind == .variable || kind == .constant { pattern.collectNames(into: &names) }
     return try declaring(names.map { ($0, kind == .constant) }, isOwnScope: isOwnScope) {
       () throws(ParseError) in
-      .sequence([try receiving(pattern, isDeclaration: kind != nil), try body()])
+      .all([try receiving(pattern, isDeclaration: kind != nil), try body()])
     }
   }
 
@@ -133,28 +127,28 @@ extension Compiler {
     throws(ParseError)
     -> Resumable
   {
-    let evaluate = try self.value(value)
-    let subject = Resumable.plain { scope throws(ScriptError) in
-      scope.realm.returned = try evaluate(scope)
-      return .normal
-    }
+    let start = try save(value)
     let body = try declaring(in: all) { () throws(ParseError) in
-      var (tests, parts) = ([Evaluation?](), [Resumable]())
-      for entry in cases {
-        tests.append(try self.value(ifAny: entry.value))
-        parts.append(try resumable(entry.statements))
-      }
-      let fallback = cases.firstIndex { $0.value == nil } ?? cases.count
-      return .choice(
-        { scope throws(ScriptError) in
-          let value = scope.realm.returned
-          for case (let position, let test?) in tests.enumerated() where try test(scope) === value {
-            return position
+      // The slot holds the position of the first matching case.
+      let (subject, slot) = (try self.value(value), layout.addSlot())
+      var steps = try functionDeclarations(all.statements).map { Resumable.plain($0.run) }
+      steps.append(.storing({ _ in .null }, in: slot))
+      var parts: [Resumable] = []
+      for (position, entry) in cases.enumerated() {
+        let hoisted = try hoist(entry.value)
+        if let candidate = try self.value(ifAny: entry.value) {
+          let match: Evaluation = { scope throws(ScriptError) in
+            try candidate(scope) === subject(scope) ? .number(Double(position)) : .null
           }
-          return fallback
-        }, parts, fallsThrough: true)
+          steps.append(.when({ $0.values[slot].isNullish }, hoisted + [.storing(match, in: slot)]))
+        }
+        parts.append(.all(try entry.statements.map(resumable)))
+      }
+      let fallback = Double(cases.firstIndex { $0.value == nil } ?? cases.count)
+      steps.append(.choice({ Int($0.values[slot].number ?? fallback) }, parts, fallsThrough: true))
+      return .all(steps)
     }
-    return .breakable(0, .sequence([subject, body]))
+    return .breakable(0, .all(start + [body]))
   }
 
   // MARK: - Loops
@@ -165,10 +159,16 @@ extension Compiler {
     let (labels, wasInLoop) = (takeLoopLabels(), isInLoop)
     isInLoop = true
     defer { isInLoop = wasInLoop }
-    var condition: Test = { _ in true }
-    if let test { condition = try self.test(test) }
-    return .init(
-      test: condition, step: try value(ifAny: step), body: try resumable(body), labels: labels)
+    var (check, update) = (try hoist(test), try hoist(step))
+    if let test {
+      let holds = try self.test(test)
+      check.append(
+        .plain { scope throws(ScriptError) in try holds(scope) ? .normal : .breaking(0) })
+    }
+    if let step = try value(ifAny: step) {
+      update.append(.effect { scope throws(ScriptError) in _ = try step(scope) })
+    }
+    return .init(parts: [.all(check), try resumable(body), .all(update)], labels: labels)
   }
 
   private func resumable(_ syntax: ForLoop) throws(ParseError) -> Resumable {
@@ -179,26 +179,25 @@ extension Compiler {
       let first = try resumable(start)
       var loop = try loop(syntax.condition, syntax.step, syntax.body)
       (loop.labels, loop.copiesScope) = (labels, syntax.hasFunctions)
-      return .sequence([first, .loop(loop)])
+      return .all([first, .loop(loop)])
     }
   }
 
   private func resumable(_ syntax: ForEach) throws(ParseError) -> Resumable {
     let (labels, wasInLoop) = (takeLoopLabels(), isInLoop)
-    let values = try value(syntax.values)
+    let (steps, values) = (try save(syntax.values), try value(syntax.values))
     isInLoop = true
     defer { isInLoop = wasInLoop }
     let body = try binding(syntax.pattern, syntax.kind, isOwnScope: syntax.hasFunctions) {
       () throws(ParseError) in try resumable(syntax.body)
     }
-    let isOf = syntax.isOf
-    return .each(
-      { scope throws(ScriptError) in
+    let (isOf, isAsynchronous) = (syntax.isOf, syntax.isAsynchronous)
+    let loop = Resumable.Iteration(
+      start: { scope throws(ScriptError) in
         let (realm, subject) = (scope.realm, try values(scope))
-        if isOf { return try realm.iterator(of: subject) }
-        let names =
-          subject.isNullish ? [] : realm.enumerableNames(of: try realm.object(from: subject))
-        return try realm.iterator(of: .object(try realm.array(names.map { .string($0) })))
-      }, body: body, labels: labels)
+        if isAsynchronous { return try realm.asynchronousIterator(of: subject) }
+        return try isOf ? realm.iterator(of: subject) : realm.nameIterator(of: subject)
+      }, body: body, labels: labels, isAsynchronous: isAsynchronous)
+    return .all(steps + [.each(loop)])
   }
 }

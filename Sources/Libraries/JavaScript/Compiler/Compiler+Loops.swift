@@ -172,12 +172,9 @@ extension Compiler {
       }
       if loop.isOf {
         try realm.forEach(of: subject, turn)
-      } else if !subject.isNullish {
-        let object = try realm.object(from: subject)
-        for name in realm.enumerableNames(of: object) {
-          guard try realm.has(object, .name(name)) else { continue }
-          guard try turn(.string(name)) else { break }
-        }
+      } else {
+        let names = try realm.nameIterator(of: subject)
+        while let name = try names.next(), try turn(name) {}
       }
       return result
     }

@@ -30,13 +30,8 @@ extension Compiler {
   func member(_ expression: Expression) throws(ParseError) -> Evaluation {
     let position = position(expression.range)
     switch expression.kind {
-    case .member(let base, let name, let isOptional):
+    case .member(let base, let name, _):
       let base = try value(base)
-      if isOptional {
-        return Self.optional(base) { value, scope throws(ScriptError) in
-          try scope.realm.get(value, name)
-        }
-      }
       let site = MemberSite()
       return { scope throws(ScriptError) in
         let base = try base(scope)
@@ -44,20 +39,16 @@ extension Compiler {
         scope.realm.position = position
         return try scope.realm.get(base, name)
       }
-    case .element(let base, let key, let isOptional):
+    case .element(let base, let key, _):
       let (base, key) = (try value(base), try value(key))
-      if isOptional {
-        return Self.optional(base) { value, scope throws(ScriptError) in
-          try scope.realm.get(value, key: try key(scope))
-        }
-      }
       return { scope throws(ScriptError) in
         let base = try base(scope)
         let key = try key(scope)
         scope.realm.position = position
         return try scope.realm.get(base, key: key)
       }
-    case .privateMember(let base, let name):
+    case .privateMember(let base, let name, _):
+      try checkPrivateName(of: expression)
       let base = try value(base)
       return { scope throws(ScriptError) in
         let base = try base(scope)
@@ -76,18 +67,6 @@ extension Compiler {
     }
   }
 
-  /// Compiles `?.`, which short-circuits the whole chain if the base is null or undefined.
-  private static func optional(
-    _ base: @escaping Evaluation,
-    _ next: @escaping (ScriptValue, Scope) throws(ScriptError) -> ScriptValue
-  ) -> Evaluation {
-    { scope throws(ScriptError) in
-      let value = try base(scope)
-      if value.isNullish { return .absent }
-      return try next(value, scope)
-    }
-  }
-
   /// Compiles an optional chain. After a `?.` short-circuits, ``ScriptValue/absent`` is passed
   /// along to the end of the chain, where it becomes `undefined`.
   func chain(_ expression: Expression) throws(ParseError) -> Evaluation {
@@ -101,28 +80,12 @@ extension Compiler {
 
   /// Compiles one link of an optional chain. It propagates `absent` from a short-circuited earlier
   /// link.
-  private func link(_ expression: Expression) throws(ParseError) -> Evaluation {
+  func link(_ expression: Expression) throws(ParseError) -> Evaluation {
     let position = position(expression.range)
     switch expression.kind {
-    case .member(let base, let name, let isOptional):
-      let base = try link(base)
-      return { scope throws(ScriptError) in
-        let value = try base(scope)
-        if case .absent = value { return value }
-        if isOptional, value.isNullish { return .absent }
-        scope.realm.position = position
-        return try scope.realm.get(value, name)
-      }
-    case .element(let base, let key, let isOptional):
-      let base = try link(base)
-      let key = try value(key)
-      return { scope throws(ScriptError) in
-        let value = try base(scope)
-        if case .absent = value { return value }
-        if isOptional, value.isNullish { return .absent }
-        scope.realm.position = position
-        return try scope.realm.get(value, key: try key(scope))
-      }
+    case .member, .element, .privateMember:
+      let find = try linkedCallee(expression)
+      return { scope throws(ScriptError) in try find(scope).function }
     case .call(let callee, let arguments, let isOptional):
       let target = try linkedCallee(callee)
       let arguments = try self.arguments(arguments)
@@ -144,19 +107,39 @@ extension Compiler {
 
   typealias Callee = (Scope) throws(ScriptError) -> (function: ScriptValue, this: ScriptValue)
 
-  private func linkedCallee(_ expression: Expression) throws(ParseError) -> Callee {
+  /// Like ``callee(_:)``, for a link of an optional chain.
+  func linkedCallee(_ expression: Expression) throws(ParseError) -> Callee {
+    try checkDepth(expression.range)
+    let position = position(expression.range)
+    func access(
+      _ base: Expression, _ isOptional: Bool,
+      _ read: @escaping (ScriptValue, Scope) throws(ScriptError) -> ScriptValue
+    ) throws(ParseError) -> Callee {
+      let base = try link(base)
+      return { scope throws(ScriptError) in
+        let this = try base(scope)
+        if case .absent = this { return (this, this) }
+        if isOptional, this.isNullish { return (.absent, .absent) }
+        scope.realm.position = position
+        return (try read(this, scope), this)
+      }
+    }
     switch expression.kind {
     case .member(let base, let name, let isOptional):
-      let base = try link(base)
-      let position = position(expression.range)
-      return { scope throws(ScriptError) in
-        let value = try base(scope)
-        if case .absent = value { return (value, value) }
-        if isOptional, value.isNullish { return (.absent, .absent) }
-        scope.realm.position = position
-        return (try scope.realm.get(value, name), value)
+      return try access(base, isOptional) { this, scope throws(ScriptError) in
+        try scope.realm.get(this, name)
       }
-    case .call, .element:
+    case .element(let base, let key, let isOptional):
+      let key = try value(key)
+      return try access(base, isOptional) { this, scope throws(ScriptError) in
+        try scope.realm.get(this, key: try key(scope))
+      }
+    case .privateMember(let base, let name, let isOptional):
+      try checkPrivateName(of: expression)
+      return try access(base, isOptional) { this, scope throws(ScriptError) in
+        try scope.realm.privateMember(this, name)
+      }
+    case .call:
       let evaluate = try link(expression)
       return { scope in (try evaluate(scope), .undefined) }
     default: return try callee(expression)
@@ -167,8 +150,17 @@ extension Compiler {
   func callee(_ expression: Expression) throws(ParseError) -> Callee {
     let position = position(expression.range)
     switch expression.kind {
-    case .parenthesized(let inner):
-      if case .member = inner.kind { return try callee(inner) }
+    case .parenthesized(let inner): return try callee(inner)
+    case .chain(let inner):
+      let find = try linkedCallee(inner)
+      return { scope throws(ScriptError) in
+        let (function, this) = try find(scope)
+        return (function.present, this.present)
+      }
+    case .temporary(let function, let receiver?, _):
+      let (slot, receiverSlot) = (function.slot, receiver.slot)
+      let distance = distance(to: function.layout)
+      return { ($0.outer(distance).values[slot], $0.outer(distance).values[receiverSlot]) }
     case .member(let base, let name, isOptional: false):
       let base = try value(base)
       let site = MemberSite()
@@ -188,7 +180,8 @@ extension Compiler {
         scope.realm.position = position
         return (try scope.realm.get(this, key: key), this)
       }
-    case .privateMember(let base, let name):
+    case .privateMember(let base, let name, _):
+      try checkPrivateName(of: expression)
       let base = try value(base)
       return { scope throws(ScriptError) in
         let this = try base(scope)
@@ -207,9 +200,9 @@ extension Compiler {
   /// A callee as shown in error messages: `db.users.find(...).foo`.
   static func text(of expression: Expression) -> String {
     switch expression.kind {
-    case .name(let name): name
+    case .name(let name), .temporary(_, _, let name): name
     case .this: "this"
-    case .member(let base, let name, _), .privateMember(let base, let name):
+    case .member(let base, let name, _), .privateMember(let base, let name, _):
       "\(text(of: base)).\(name)"
     case .element(let base, _, _): "\(text(of: base))[...]"
     case .call(let callee, _, _): "\(text(of: callee))(...)"

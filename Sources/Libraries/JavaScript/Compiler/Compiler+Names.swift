@@ -77,9 +77,10 @@ extension Compiler {
   func this(_ range: Range<Int>) -> Evaluation {
     guard let function = functionLayout else { return { _ in .undefined } }
     let distance = distance(to: function)
-    let position = position(range)
+    let (position, isStrict) = (position(range), isStrict)
     return { scope throws(ScriptError) in
       let value = scope.outer(distance).values[0]
+      if case .undefined = value, !isStrict { return try scope.realm.global("globalThis") ?? value }
       guard case .absent = value else { return value }
       scope.realm.position = position
       throw scope.realm.missingSuper()
@@ -93,6 +94,7 @@ extension Compiler {
   func assignment(to name: String, _ range: Range<Int>, isDeclaration: Bool) throws(ParseError)
     -> Assignment
   {
+    try checkBindable(name, range)
     let position = position(range)
     guard let binding = names?.binding(of: name) else {
       return globalAssignment(to: name, position, isDeclaration: isDeclaration)
@@ -124,15 +126,16 @@ extension Compiler {
   private func globalAssignment(to name: String, _ position: ScriptPosition, isDeclaration: Bool)
     -> Assignment
   {
-    let site = GlobalSite()
+    let (site, isStrict) = (GlobalSite(), isStrict)
     return { scope, value throws(ScriptError) in
       let variable: Realm.Variable
       if let known = site.variable, !known.isRetired {
         variable = known
       } else {
         scope.realm.position = position
-        // Assigning to an undeclared name creates a global, as in sloppy mode.
-        variable = try scope.realm.variable(name) ?? Realm.Variable(.undefined)
+        let declared = try scope.realm.variable(name)
+        if declared == nil, isStrict { throw scope.realm.undefinedName(name) }
+        variable = declared ?? Realm.Variable(.undefined)
         if variable.textNumber < 0 { variable.textNumber = position.textNumber }
         scope.realm.globals[name] = variable
         site.variable = variable
@@ -140,6 +143,10 @@ extension Compiler {
       if variable.isConstant, !isDeclaration {
         scope.realm.position = position
         throw scope.realm.typeError("Assignment to constant variable.")
+      }
+      if case .absent = variable.value, !isDeclaration, variable.textNumber == position.textNumber {
+        scope.realm.position = position
+        throw scope.realm.uninitializedError(name)
       }
       variable.value = value
     }
@@ -158,7 +165,8 @@ extension Realm {
     "setTimeout": "scripts run synchronously",
     "setInterval": "scripts run synchronously",
     "setImmediate": "scripts run synchronously",
-    "fetch": "scripts have no network access", "Buffer": "use BinData() for bytes",
+    "fetch": "scripts have no network access",
+    "Buffer": "use Uint8Array, or BinData() in a document",
     "Proxy": "use getters and setters instead", "Intl": "only en-US formatting is available",
   ]
 

@@ -68,24 +68,27 @@ extension Compiler {
   }
 
   private func deletion(_ operand: Expression) throws(ParseError) -> Evaluation {
-    let position = position(operand.range)
+    let (position, isStrict) = (position(operand.range), isStrict)
     switch operand.kind {
-    case .member(let base, let name, _):
-      let base = try value(base)
+    case .member(let base, let name, let isOptional):
+      let key = Expression(.string(name), operand.range)
+      return try deletion(Expression(.element(base, key, isOptional: isOptional), operand.range))
+    case .element(let base, let key, let isOptional):
+      let (base, key) = (try link(base), try value(key))
       return { scope throws(ScriptError) in
         let base = try base(scope)
-        scope.realm.position = position
-        return .boolean(try scope.realm.delete(base, .name(name)))
-      }
-    case .element(let base, let key, _):
-      let (base, key) = (try value(base), try value(key))
-      return { scope throws(ScriptError) in
-        let base = try base(scope)
+        if case .absent = base { return .boolean(true) }
+        if isOptional, base.isNullish { return .boolean(true) }
         let key = try scope.realm.propertyKey(try key(scope))
         scope.realm.position = position
-        return .boolean(try scope.realm.delete(base, key))
+        return .boolean(try scope.realm.delete(base, key, isStrict: isStrict))
       }
     case .chain(let inner), .parenthesized(let inner): return try deletion(inner)
+    case .privateMember:
+      throw ParseError(message: "Private fields can not be deleted", range: operand.range)
+    case .name where isStrict:
+      throw ParseError(
+        message: "Delete of an unqualified identifier in strict mode.", range: operand.range)
     default: return { _ in .boolean(true) }
     }
   }
@@ -241,16 +244,20 @@ extension Compiler {
     return { scope throws(ScriptError) in
       var value = try start(scope)
       for part in parts {
-        let isDecided =
-          switch part.sign {
-          case .and: !value.isTruthy
-          case .or: value.isTruthy
-          default: !value.isNullish
-          }
-        if isDecided { return value }
+        if Self.shortCircuits(part.sign, value) { return value }
         value = try part.operand(scope)
       }
       return value
+    }
+  }
+
+  /// Whether the left operand of `&&`, `||` or `??` is the result.
+  @inline(__always)
+  static func shortCircuits(_ sign: Punctuator, _ value: ScriptValue) -> Bool {
+    switch sign {
+    case .and: !value.isTruthy
+    case .or: value.isTruthy
+    default: !value.isNullish
     }
   }
 

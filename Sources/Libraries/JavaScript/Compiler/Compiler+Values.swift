@@ -6,12 +6,14 @@ extension Compiler {
   func value(_ expression: Expression, named name: String = "") throws(ParseError) -> Evaluation {
     try checkDepth(expression.range)
     switch expression.kind {
-    case .number(let number): return self.number(number, expression.range)
+    case .number(let number):
+      try checkNumber(at: expression.range)
+      return self.number(number, expression.range)
     case .string(let text): return constant(.string(text))
     case .boolean(let flag): return constant(.boolean(flag))
     case .null: return constant(.null)
     case .bigInteger(let digits):
-      return constant(.bigInteger(BigInteger(BigDecimal(digits.utf8) ?? .zero)))
+      return try bigInteger(digits.filter { $0 != "_" }, expression.range)
     case .template(let texts, let values): return try template(texts, values)
     case .taggedTemplate(let tag, let texts, let raw, let values):
       return try taggedTemplate(tag, texts, raw, values, expression.range)
@@ -35,19 +37,11 @@ extension Compiler {
       }
     case .parenthesized(let inner): return try value(inner, named: name)
     case .chain(let inner): return try chain(inner)
-    case .awaiting(let inner):
-      let evaluate = try value(inner)
-      let position = position(expression.range)
-      return { scope throws(ScriptError) in
-        let value = try evaluate(scope)
-        guard case .object = value else { return value }
-        scope.realm.position = position
-        return try scope.realm.settled(value)
-      }
-    case .yield:
+    case .temporary(let binding, _, _):
+      return read(slot: binding.slot, distance: distance(to: binding.layout))
+    case .awaiting, .yield:
       throw ParseError(
-        message: "yield is not supported in this position: assign its value to a variable first",
-        range: expression.range)
+        message: "await and yield are not allowed in formal parameters", range: expression.range)
     case .defaulted:
       throw ParseError(message: "Invalid shorthand property initializer", range: expression.range)
     case .spread: throw ParseError(message: "Unexpected token '...'", range: expression.range)
@@ -87,6 +81,20 @@ extension Compiler {
         return .undefined
       }
       return .number(number)
+    }
+  }
+
+  private func bigInteger(_ digits: String, _ range: Range<Int>) throws(ParseError) -> Evaluation {
+    guard let numeral = BigInteger.Numeral(digits) else {
+      throw ParseError(message: "Invalid or unexpected token", range: range)
+    }
+    // Converting a long numeral must be interruptible, so it is left to the first evaluation.
+    var known: ScriptValue?
+    return { scope throws(ScriptError) in
+      if let known { return known }
+      let value = ScriptValue.bigInteger(BigInteger(try scope.realm.integer(from: numeral)))
+      known = value
+      return value
     }
   }
 

@@ -33,6 +33,13 @@ final class Compiler {
   var isInLoop = false
   var isInFunction = false
   var isInStaticMethod = false
+  var isInAsynchronousFunction = false
+  /// Whether the code is in a class, or under a `"use strict"` directive.
+  var isStrict = false
+  /// The private names that the enclosing classes declare.
+  var privateNames: Set<String> = []
+  /// See ``FunctionSyntax/suspensionOffsets``.
+  var suspensionOffsets: [Int] = []
   /// The enclosing statement labels. `loopLabels` holds those attached to the next loop.
   var labels: [(name: String, number: Int)] = []
   var loopLabels: [Int] = []
@@ -81,8 +88,19 @@ final class Compiler {
   // Top-level scripts.
 
   /// Compiles a whole script. Its top-level declarations become globals.
-  func script(_ block: Block) throws(ParseError) -> (run: Execution, slotCount: Int) {
+  func script(_ block: Block, suspensionOffsets: [Int]) throws(ParseError) -> (
+    run: Execution, slotCount: Int
+  ) {
+    (isStrict, self.suspensionOffsets) = (block.hasStrictDirective, suspensionOffsets)
     try declareGlobals(block.statements)
+    if !suspensionOffsets.isEmpty {
+      let body = try resumable(block.statements)
+      let run: Execution = { scope throws(ScriptError) in
+        try scope.realm.runToEnd(body, scope)
+        return .normal
+      }
+      return (run, layout.count)
+    }
     let functions = try functionDeclarations(block.statements)
     let body = try list(block.statements)
     return (functions.isEmpty ? body : Self.sequence(functions + [Step(run: body)]), layout.count)
@@ -181,7 +199,7 @@ final class Compiler {
   func functionDeclarations(_ statements: [Statement]) throws(ParseError) -> [Step] {
     var result: [Step] = []
     for function in Declarations.functions(in: statements) {
-      let value = try self.function(function)
+      let value = try self.function(function, isDeclaration: true)
       let assign = try assignment(to: function.name, function.range, isDeclaration: true)
       result.append(
         Step { scope throws(ScriptError) in

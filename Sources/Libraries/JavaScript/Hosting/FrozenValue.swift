@@ -48,6 +48,10 @@ package struct FrozenValue {
     case .map, .set, .iterator:
       throw realm.typeError(
         "a Map, a Set or an iterator is not a JSON value", hint: "Convert it with [...value].")
+    case .host(let host):
+      throw realm.typeError(
+        "an object of the class \(host.className) is not a JSON value",
+        hint: "Convert a typed array with [...value].")
     case .plain
     where object.prototype === realm.objectPrototype && object.keys.isShared
       && object.keys.flags.allSatisfy({ $0.isEmpty }) && object.values.allSatisfy(Self.isKept):
@@ -83,6 +87,11 @@ package struct FrozenValue {
     }
   }
 
+  /// Nil unless the value is an array.
+  package var elements: [FrozenValue]? {
+    if case .undefined = scalar, keys == nil { children } else { nil }
+  }
+
   /// A new, mutable copy.
   package func thawed(in realm: Realm) throws(ScriptError) -> ScriptValue {
     guard case .undefined = scalar else { return scalar }
@@ -97,12 +106,38 @@ package struct FrozenValue {
   /// What distinguishes one kind of record from another: its first string without digits, such as
   /// `vote` in `{type: "vote", term: 3}`, or else its keys.
   package var tag: String {
+    children.lazy.compactMap(\.word).first ?? scalar.string ?? names.joined(separator: " ")
+  }
+
+  private var word: String? {
+    guard case .string(let text) = scalar else { return nil }
+    return text.utf8.contains(where: ASCII.isDigit) ? nil : text
+  }
+
+  /// A hash that separates more kinds than ``tag``: of all such strings, or else the keys, here and
+  /// in the objects one level down, as in `{type: "call", body: {method: "vote"}}`.
+  package var kind: UInt64 {
+    var hash = word.map { StableHash.hash($0) } ?? 0
     for child in children {
-      if case .string(let text) = child.scalar, !text.utf8.contains(where: ASCII.isDigit) {
-        return text
+      if let word = child.word { hash = StableHash.hash(word, seed: hash) }
+      guard child.keys != nil else { continue }
+      for inner in child.children {
+        if let word = inner.word { hash = StableHash.hash(word, seed: hash) }
       }
     }
-    return scalar.string ?? names.joined(separator: " ")
+    guard hash == 0 else { return hash }
+    return (names + children.flatMap(\.names)).reduce(1) { StableHash.hash($1, seed: $0) }
+  }
+
+  /// Whether both have the same JSON text.
+  package func isIdentical(to other: Self) -> Bool {
+    switch (scalar, other.scalar) {
+    case (.number(let one), .number(let two)): one == two
+    case (.undefined, .undefined):
+      keys?.keys == other.keys?.keys
+        && children.elementsEqual(other.children) { $0.isIdentical(to: $1) }
+    default: json == other.json
+    }
   }
 
   private var names: [String] {

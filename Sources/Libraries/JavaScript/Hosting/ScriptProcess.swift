@@ -12,14 +12,13 @@ package final class ScriptProcess {
     package var stack: [(function: String, line: Int)]
   }
 
-  /// The loop iterations and calls that one entry from the host may take.
+  /// The ``Realm/stepCount`` that one entry from the host may take.
   package static let stepCountMax = 2_000_000
 
   private let text: [UInt8]
   private let tracesCalls: Bool
   private var compiled: CompiledScript?
   private var declarations: [String: Realm.Variable] = [:]
-  private var isStrict = false
   package private(set) var realm: Realm?
 
   package init(_ text: [UInt8], tracesCalls: Bool) {
@@ -28,13 +27,12 @@ package final class ScriptProcess {
 
   deinit { stop() }
 
-  /// Frees the script's memory.
+  /// Frees the script's memory. Suspended functions end without running their `finally` blocks.
   package func stop() {
     guard let realm = realm.take() else { return }
-    let roots = realm.globals.values.compactMap(\.value.object)
+    realm.releaseObjects(including: [])
     for variable in realm.globals.values { (variable.value, variable.isRetired) = (.absent, true) }
     realm.globals = [:]
-    Release.everything(from: roots)
   }
 
   /// Runs the top-level statements in a new realm.
@@ -43,7 +41,7 @@ package final class ScriptProcess {
     (self.realm, realm.tracesCalls) = (realm, tracesCalls)
     try enter { realm throws(ScriptError) in
       let script = if let compiled { compiled } else { try compile(in: realm) }
-      (realm.globals, realm.isStrict) = (declarations.mapValues(Self.copy), isStrict)
+      realm.globals = declarations.mapValues(Self.copy)
       realm.textCount = 1
       _ = try script.run(Scope(count: script.slotCount, parent: nil, realm: realm))
     }
@@ -58,10 +56,7 @@ package final class ScriptProcess {
     if tracesCalls { realm.unwoundCalls = [] }
     do throws(ScriptError) {
       try work(realm)
-      if !realm.jobs.isEmpty { try realm.runJobs() }
-      if !realm.rejections.isEmpty, let reason = realm.takeRejection() {
-        throw realm.throwing(reason)
-      }
+      try realm.finishJobs()
     } catch {
       let calls = realm.unwoundCalls + [("the top level", realm.position)]
       let stack = calls.filter { $0.position != .unknown }.prefix(20).map { name, position in
@@ -76,7 +71,7 @@ package final class ScriptProcess {
       Result { () throws(ScriptParser.ParseError) in try realm.compile(text, 0) }
     }
     let script = try result.mapError { realm.throwing($0, in: 0) }.get()
-    (compiled, declarations, isStrict) = (script, realm.globals, realm.isStrict)
+    (compiled, declarations) = (script, realm.globals)
     return script
   }
 

@@ -9,9 +9,9 @@ extension Realm {
 
   private static func folded(_ call: Invocation, backwards: Bool) throws(ScriptError) -> ScriptValue
   {
-    var entries = try call.realm.elements(of: call.this).enumerated().map {
-      ($0.offset, $0.element)
-    }
+    let elements = try call.realm.list(of: call.this)
+    try call.realm.charge(bytes: 32 * elements.count)
+    var entries = elements.enumerated().filter { if case .absent = $1 { false } else { true } }
     if backwards { entries.reverse() }
     var rest = entries[...]
     var value = call[1]
@@ -36,6 +36,11 @@ extension Realm {
       "toSorted": { call throws(ScriptError) in
         let elements = try call.realm.elements(of: call.this)
         return .object(try call.realm.array(try call.realm.sorted(elements, by: call[0])))
+      },
+      "toSpliced": { call throws(ScriptError) in
+        let copy = try call.realm.array(try call.realm.elements(of: call.this))
+        _ = try splice(copy, call)
+        return .object(copy)
       },
       "with": { call throws(ScriptError) in
         var elements = try call.realm.elements(of: call.this)

@@ -29,14 +29,7 @@ extension Realm {
         "isArray": { call in .boolean(call[0].object?.isArray ?? false) },
         "of": { call throws(ScriptError) in .object(try call.realm.array(call.arguments)) },
         "from": { call throws(ScriptError) in
-          var elements = try call.realm.elements(of: call[0])
-          if !call[1].isNullish {
-            for index in elements.indices {
-              elements[index] = try call.realm.call(
-                call[1], this: call[2], [elements[index], .number(Double(index))])
-            }
-          }
-          return .object(try call.realm.array(elements))
+          .object(try call.realm.array(try Self.mappedElements(call)))
         },
       ])
   }
@@ -49,9 +42,7 @@ extension Realm {
       return []
     }
     if case .array = object.content { return try values(of: value) }
-    if case .plain = object.content, object.stored(.symbol(iteratorSymbol)) == nil,
-      hasOwn(object, .name("length"))
-    {
+    if case .plain = object.content, try get(value, iteratorSymbol).isNullish {
       let count = Int(max(0, min(try integer(of: try get(object, "length")), 1e9)))
       try charge(bytes: count * 24)
       var elements: [ScriptValue] = []
@@ -65,9 +56,37 @@ extension Realm {
   }
 
   /// Like `elements(of:)`, but does not copy an array and preserves its holes.
-  private func list(of value: ScriptValue) throws(ScriptError) -> ElementList {
-    if case .object(let object) = value, object.isArray { return object.elements }
-    return ElementList(try elements(of: value))
+  func list(of value: ScriptValue) throws(ScriptError) -> LiveElements {
+    if let object = value.object, object.isArray || object.content.typedArray != nil {
+      return LiveElements(object)
+    }
+    return LiveElements(try array(try elements(of: value)))
+  }
+
+  /// The elements that `Array.from(source, map, this)` produces.
+  static func mappedElements(_ call: Invocation) throws(ScriptError) -> [ScriptValue] {
+    var elements = try call.realm.elements(of: call[0])
+    if call[1].isNullish { return elements }
+    for index in elements.indices {
+      elements[index] = try call.realm.call(
+        call[1], this: call[2], [elements[index], .number(Double(index))])
+    }
+    return elements
+  }
+
+  /// An iterator over the receiver, which also visits the elements that are added meanwhile.
+  private static func iterator(
+    _ call: Invocation,
+    _ make: @escaping (_ index: ScriptValue, ScriptValue, Realm) throws(ScriptError) -> ScriptValue
+  ) throws(ScriptError) -> ScriptValue {
+    let (object, realm) = (try call.realm.object(from: call.this), call.realm)
+    var index = 0
+    return realm.iterator(over: object) { [unowned realm] () throws(ScriptError) in
+      let elements = LiveElements(object)
+      guard index < elements.endIndex else { return nil }
+      defer { index += 1 }
+      return try make(.number(Double(index)), elements[index].present, realm)
+    }
   }
 
   /// The receiver of a mutating array method. Throws if it is not an array or is frozen.
@@ -112,7 +131,9 @@ extension Realm {
         return .object(try call.realm.array(try splice(array, call)))
       },
       "reverse": { call throws(ScriptError) in
-        try array(call).elements.reverse()
+        let array = try array(call)
+        try call.realm.countScan(bytes: 24 * array.elements.count)
+        array.elements.reverse()
         return call.this
       },
       "sort": { call throws(ScriptError) in
@@ -125,6 +146,7 @@ extension Realm {
         let count = array.elements.count
         let start = try call.realm.clampedIndex(of: call[1], in: count, default: 0)
         let end = try call.realm.clampedIndex(of: call[2], in: count, default: count)
+        try call.realm.countScan(bytes: 24 * max(0, end - start))
         // Converting an argument runs a script's `valueOf`, which may have shortened the array.
         for index in (start..<max(start, end)).clamped(to: array.elements.indices) {
           array.elements[index] = call[shared: 0]
@@ -140,6 +162,7 @@ extension Realm {
         guard target <= array.elements.count else { return call.this }
         let source = (start..<max(start, end)).clamped(to: array.elements.indices)
         let piece = Array(array.elements[source].prefix(array.elements.count - target))
+        try call.realm.charge(bytes: 24 * piece.count)
         array.elements.replace(target..<target + piece.count, with: piece[...])
         return call.this
       },
@@ -147,7 +170,7 @@ extension Realm {
   }
 
   /// - Returns: the removed elements.
-  private static func splice(_ array: ScriptObject, _ call: Invocation) throws(ScriptError)
+  static func splice(_ array: ScriptObject, _ call: Invocation) throws(ScriptError)
     -> [ScriptValue]
   {
     let count = array.elements.count
@@ -159,6 +182,7 @@ extension Realm {
     let range = (start..<start + removedCount).clamped(to: array.elements.indices)
     let removed = Array(array.elements[range])
     try call.realm.charge(bytes: 24 * call.count)
+    try call.realm.countScan(bytes: min(start, count - start))
     array.elements.replace(range, with: call.arguments.dropFirst(2))
     return removed
   }
@@ -170,10 +194,10 @@ extension Realm {
         let start = try call.realm.clampedIndex(of: call[0], in: elements.count, default: 0)
         let end = try call.realm.clampedIndex(
           of: call[1], in: elements.count, default: elements.count)
-        return .object(try call.realm.array(elements[start..<max(start, end)].map(\.present)))
+        return .object(try call.realm.array(Array(elements[start..<max(start, end)])))
       },
       "concat": { call throws(ScriptError) in
-        var elements = try call.realm.elements(of: call.this)
+        var elements = Array(try call.realm.list(of: call.this))
         for argument in call.arguments {
           if case .object(let object) = argument, object.isArray {
             try call.realm.charge(bytes: 24 * (elements.count + object.elements.count))
@@ -210,35 +234,14 @@ extension Realm {
       "flat": { call throws(ScriptError) in
         let depth = call[0].isNullish ? 1 : try call.realm.integer(of: call[0])
         var result: [ScriptValue] = []
-        try call.realm.flatten(try call.realm.elements(of: call.this), depth, into: &result)
+        try call.realm.flatten(Array(try call.realm.list(of: call.this)), depth, into: &result)
         return .object(try call.realm.array(result))
       },
-      "keys": { call throws(ScriptError) in
-        let object = try call.realm.object(from: call.this)
-        var index = 0
-        return call.realm.iterator(over: object) {
-          guard index < object.elements.count else { return nil }
-          defer { index += 1 }
-          return .number(Double(index))
-        }
-      },
-      "values": { call throws(ScriptError) in
-        let object = try call.realm.object(from: call.this)
-        var index = 0
-        return call.realm.iterator(over: object) {
-          guard index < object.elements.count else { return nil }
-          defer { index += 1 }
-          return object.elements[index].present
-        }
-      },
+      "keys": { call throws(ScriptError) in try iterator(call) { index, _, _ in index } },
+      "values": { call throws(ScriptError) in try iterator(call) { _, element, _ in element } },
       "entries": { call throws(ScriptError) in
-        let (object, realm) = (try call.realm.object(from: call.this), call.realm)
-        var index = 0
-        return realm.iterator(over: object) { [unowned realm] () throws(ScriptError) in
-          guard index < object.elements.count else { return nil }
-          defer { index += 1 }
-          return .object(
-            try realm.array([.number(Double(index)), object.elements[index].present]))
+        try iterator(call) { index, element, realm throws(ScriptError) in
+          .object(try realm.array([index, element]))
         }
       },
     ]
@@ -277,10 +280,14 @@ extension Realm {
     if backwards {
       let last =
         call.count > 1 ? try call.realm.clampedIndex(of: call[1], in: count, default: count) : count
-      return elements.prefix(last + 1).lastIndex { $0 === wanted } ?? -1
+      let found = elements.prefix(last + 1).lastIndex { $0 === wanted } ?? -1
+      try call.realm.countScan(bytes: 24 * (last - found))
+      return found
     }
     let start = try call.realm.clampedIndex(of: call[1], in: count, default: 0)
-    return elements[start...].firstIndex { $0 === wanted } ?? -1
+    let found = elements[start...].firstIndex { $0 === wanted }
+    try call.realm.countScan(bytes: 24 * ((found ?? count) - start))
+    return found ?? -1
   }
 
   private static var arraySearches: KeyValuePairs<String, NativeFunction> {
@@ -295,7 +302,9 @@ extension Realm {
         let elements = try call.realm.list(of: call.this)
         let wanted = call[0]
         let start = try call.realm.clampedIndex(of: call[1], in: elements.count, default: 0)
-        return .boolean(elements[start...].contains { ScriptValue.isSameValueZero($0, wanted) })
+        let found = elements[start...].firstIndex { ScriptValue.isSameValueZero($0, wanted) }
+        try call.realm.countScan(bytes: 24 * ((found ?? elements.count) - start))
+        return .boolean(found != nil)
       },
       "find": { call throws(ScriptError) in try findElement(call, backwards: false)?.1 ?? .undefined
       },
@@ -330,15 +339,20 @@ extension Realm {
     try call.realm.call(call[0], this: call[1], [element, .number(Double(index)), call.this])
   }
 
-  /// Invokes the callback for each element, skipping holes.
+  /// Invokes the callback for each element, skipping holes. It sees its own changes to the array.
   private static func each(
-    _ call: Invocation, _ body: (ScriptValue, ScriptValue) throws(ScriptError) -> Bool
+    _ call: Invocation, hole: () -> Void = {},
+    _ body: (ScriptValue, ScriptValue) throws(ScriptError) -> Bool
   ) throws(ScriptError) {
     guard case .object(let function) = call[0], function.isCallable else {
       throw call.realm.typeError("\(try call.realm.inspected(call[0])) is not a function")
     }
     for (index, element) in try call.realm.list(of: call.this).enumerated() {
-      if case .absent = element { continue }
+      try call.realm.charge(bytes: 24)
+      if case .absent = element {
+        hole()
+        continue
+      }
       guard try body(element, try callback(call, element, index)) else { return }
     }
   }
@@ -351,7 +365,7 @@ extension Realm {
       },
       "map": { call throws(ScriptError) in
         var result: [ScriptValue] = []
-        try each(call) { _, value in
+        try each(call, hole: { result.append(.absent) }) { _, value in
           result.append(value)
           return true
         }

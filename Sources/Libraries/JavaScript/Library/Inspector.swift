@@ -101,6 +101,11 @@ public struct Inspector {
         }
         parts.append(part)
       }
+    case .host:
+      guard let array = object.content.typedArray else { break }
+      (name, start, end) = ("\(realm.className(of: object))(\(array.count)) ", "[", "]")
+      let values = try realm.array(try realm.values(of: .object(object)))
+      parts = try elements(values, indentation: indentation + 2)
     case .error:
       name = try realm.errorText(of: object) + " "
     default: break
@@ -202,12 +207,9 @@ public struct Inspector {
       let name = type.prefix(1).uppercased() + type.dropFirst()
       return "[\(name): \(try inner.text(of: wrapped.value))]"
     case .promise(let promise):
-      var inner = Inspector(realm)
-      switch promise.state {
-      case .pending: return "Promise { <pending> }"
-      case .fulfilled(let value): return "Promise { \(try inner.text(of: value)) }"
-      case .rejected(let value): return "Promise { <rejected> \(try inner.text(of: value)) }"
-      }
+      guard let result = promise.settlement else { return "Promise { <pending> }" }
+      let state = result.isRejected ? "<rejected> " : ""
+      return "Promise { \(state)\(try realm.inspected(result.value)) }"
     case .iterator: return "Object [Iterator] {}"
     case .function(let function):
       let isClass =

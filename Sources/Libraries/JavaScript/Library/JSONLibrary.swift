@@ -38,7 +38,7 @@ extension Realm {
       for member in ownNames(of: object) {
         let revived = try revived(object, member, reviver)
         if case .undefined = revived {
-          _ = try delete(value, .name(member))
+          _ = try delete(value, .name(member), isStrict: false)
         } else {
           try set(value, .name(member), revived)
         }

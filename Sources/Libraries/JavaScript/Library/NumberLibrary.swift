@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Implements `Number`, `BigInt`, `Boolean`, `Symbol` and the error classes.
+/// Implements `Number`, `Boolean`, `Symbol` and the error classes.
 extension Realm {
   private static func receiver(number call: Invocation) throws(ScriptError) -> Double {
     if case .number(let number) = call.this { return number }
@@ -153,47 +153,7 @@ extension Realm {
     guard case .object(let constructor)? = prototype.ownValue("constructor") else { return }
     constructor.defineNonEnumerable("iterator", .symbol(iteratorSymbol))
     constructor.defineNonEnumerable("asyncIterator", .symbol(asyncIteratorSymbol))
-  }
-
-  func addBigIntegerMethods(to prototype: ScriptObject) {
-    addMethods(
-      to: prototype,
-      [
-        "toString": { call throws(ScriptError) in .string(try call.realm.text(of: call.this)) },
-        "toLocaleString": { call throws(ScriptError) in
-          let text = try call.realm.text(of: call.this)
-          let digits = String(text.drop { $0 == "-" })
-          return .string(try LocaleNumber(call).text(ofDigits: digits, isNegative: digits != text))
-        },
-      ])
-    addClass("BigInt", 1, to: prototype) { call throws(ScriptError) in
-      let value = try call.realm.primitive(of: call[0], prefers: .number)
-      switch value {
-      case .bigInteger: return value
-      case .number(let number):
-        guard number.isFinite, number.rounded() == number,
-          let whole = BigDecimal(Math.format(number, decimals: 0).utf8)
-        else {
-          throw call.realm.rangeError(
-            "The number \(NumberText.text(of: number)) cannot be converted to a BigInt because"
-              + " it is not an integer")
-        }
-        return .bigInteger(BigInteger(whole))
-      default:
-        let text = NumberText.trimmed(try call.realm.text(of: value))
-        let digits =
-          text.isEmpty ? "0" : value.typeName == "boolean" ? (value.isTruthy ? "1" : "0") : text
-        guard !digits.lowercased().contains("e"), let whole = BigDecimal(digits.utf8),
-          whole.isInteger
-        else {
-          throw call.realm.syntaxError("Cannot convert \(text) to a BigInt")
-        }
-        guard whole.leadingDecimalPosition <= Self.bigIntegerDigitCountMax else {
-          throw call.realm.rangeError("Maximum BigInt size exceeded")
-        }
-        return .bigInteger(BigInteger(whole))
-      }
-    }
+    constructor.defineNonEnumerable("toPrimitive", .symbol(toPrimitiveSymbol))
   }
 
   // Error classes.
@@ -215,6 +175,11 @@ extension Realm {
       let error = ScriptObject(
         keys: realm.noKeys, prototype: try realm.prototype(of: call, default: prototype),
         .error(ErrorOrigin(position: realm.position)))
+      var call = call
+      if name == "AggregateError" {
+        error.defineNonEnumerable("errors", .object(try realm.array(try realm.values(of: call[0]))))
+        call = Invocation(realm: realm, this: call.this, arguments: [call[1], call[2]])
+      }
       let message = call[0].isNullish ? "" : try realm.text(of: call[0])
       let title = realm.className(of: error)
       error.defineNonEnumerable(

@@ -8,6 +8,7 @@ extension Realm {
     var parent = objectPrototype
     if intrinsic != .error, intrinsic.errorName != nil { parent = prototype(.error) }
     if intrinsic == .generator { parent = prototype(.iterator) }
+    if ElementType(intrinsic) != nil { parent = prototype(.typedArray) }
     let content: ScriptObject.Content = intrinsic == .array ? .array : .plain
     let made = ScriptObject(keys: noKeys, prototype: parent, content)
     prototypes[intrinsic] = made
@@ -16,6 +17,7 @@ extension Realm {
   }
 
   private func fill(_ prototype: ScriptObject, _ intrinsic: Intrinsic) {
+    if let type = ElementType(intrinsic) { return addTypedArrayClass(type, to: prototype) }
     switch intrinsic {
     case .array: addArrayMethods(to: prototype)
     case .string: addStringMethods(to: prototype)
@@ -29,7 +31,13 @@ extension Realm {
     case .set: addSetMethods(to: prototype)
     case .promise: addPromiseMethods(to: prototype)
     case .iterator: addIteratorMethods(to: prototype)
-    case .generator: addGeneratorMethods(to: prototype)
+    case .generator: addGeneratorMethods(to: prototype, isAsynchronous: false)
+    case .asynchronousGenerator: addGeneratorMethods(to: prototype, isAsynchronous: true)
+    case .arrayBuffer: addBufferMethods(to: prototype)
+    case .dataView: addDataViewMethods(to: prototype)
+    case .typedArray: addTypedArrayMethods(to: prototype)
+    case .textEncoder: addTextEncoderMethods(to: prototype)
+    case .textDecoder: addTextDecoderMethods(to: prototype)
     default: addErrorMethods(to: prototype, name: intrinsic.errorName ?? "Error")
     }
   }
@@ -49,13 +57,19 @@ extension Realm {
     return constructor
   }
 
+  /// Adds a property that is computed when it is read.
+  func addGetter(_ name: String, to prototype: ScriptObject, _ read: @escaping NativeFunction) {
+    prototype.defineAccessor(
+      .name(name), function(name, 0, read), isGetter: true, flags: .isNonEnumerable, in: self)
+  }
+
   /// The names of the standard globals.
   static let standardNames: [String] =
-    Array(classes.keys) + [
+    Array(classes.keys) + ElementType.all.map(\.className) + [
       "Object", "Function", "Math", "JSON", "globalThis", "NaN", "Infinity", "undefined",
       "parseInt", "parseFloat", "isNaN", "isFinite", "encodeURIComponent", "decodeURIComponent",
       "encodeURI", "decodeURI", "structuredClone", "queueMicrotask", "WeakMap", "WeakSet",
-      "console",
+      "console", "btoa", "atob",
     ]
 
   private static let classes: [String: Intrinsic] = [
@@ -64,11 +78,14 @@ extension Realm {
     "Map": .map, "Set": .set, "Promise": .promise, "Error": .error, "TypeError": .typeError,
     "RangeError": .rangeError, "ReferenceError": .referenceError, "SyntaxError": .syntaxError,
     "EvalError": .evalError, "URIError": .uriError, "AggregateError": .aggregateError,
+    "ArrayBuffer": .arrayBuffer, "DataView": .dataView, "TextEncoder": .textEncoder,
+    "TextDecoder": .textDecoder,
   ]
 
   /// Creates the value of a standard global; nil if the name is not one.
   func standardGlobal(_ name: String) -> ScriptValue? {
-    if let intrinsic = Self.classes[name] { return prototype(intrinsic).ownValue("constructor") }
+    let intrinsic = Self.classes[name] ?? ElementType.all.first { $0.className == name }?.intrinsic
+    if let intrinsic { return prototype(intrinsic).ownValue("constructor") }
     switch name {
     case "Object": return objectPrototype.ownValue("constructor")
     case "Function": return functionPrototype.ownValue("constructor")
@@ -118,11 +135,16 @@ extension Realm {
         }
         return .string(text)
       }
+    case "btoa": return function(name, 1, Self.encodeBase64)
+    case "atob": return function(name, 1, Self.decodeBase64)
     case "structuredClone":
       return function(name, 1) { call throws(ScriptError) in try call.realm.cloned(call[0]) }
     case "queueMicrotask":
       return function(name, 1) { call in
-        call.realm.jobs.append(.call(call[0]))
+        let callback = call[0]
+        call.realm.jobs.append(
+          Job { realm, _ throws(ScriptError) in _ = try realm.call(callback, this: .undefined, []) }
+        )
         return .undefined
       }
     default: return nil
@@ -141,7 +163,8 @@ extension Realm {
     case .date(let time): return .object(date(time))
     case .function:
       throw typeError("\(try text(of: value)) could not be cloned.")
-    case .host, .regularExpression: return value
+    case .host: return try clonedBytes(object) ?? value
+    case .regularExpression: return value
     case .map(let table), .set(let table):
       let copy = ScriptTable()
       var index = 0
@@ -161,11 +184,11 @@ extension Realm {
 }
 
 /// Implements `globalThis`, which exposes globals as properties.
-private final class GlobalObject: HostObject {
+final class GlobalObject: HostObject {
   let className = "global"
 
   func missingProperty(_ name: String, in realm: Realm) throws(ScriptError) -> ScriptValue? {
-    try realm.variable(name)?.value
+    try realm.variable(name)?.value.present
   }
 }
 

@@ -91,6 +91,7 @@ extension Realm {
       if case .stopped(.interrupted) = error { throw .aborted(.interrupted()) }
       throw unsupported("the regular expression /\(compiled.source)/ failed: \(error.message)")
     }
+    if found.isEmpty, !compiled.isSticky { try countScan(bytes: max(0, text.count - start)) }
     try charge(bytes: found.count * (32 + 24 * (found.first?.count ?? 0)))
     return found
   }

@@ -30,18 +30,18 @@ extension Realm {
           for code in call.arguments {
             units.append(UInt16(truncatingIfNeeded: try call.realm.int32(of: code)))
           }
-          return .string(String(decoding: units, as: UTF16.self))
+          return try call.realm.string(ofUnits: units)
         },
         "fromCodePoint": { call throws(ScriptError) in
-          var text = ""
+          var units: [UInt16] = []
           for code in call.arguments {
             let number = try call.realm.number(of: code)
             guard let value = UInt32(exactly: number), value <= 0x10FFFF else {
               throw call.realm.rangeError("Invalid code point \(NumberText.text(of: number))")
             }
-            text.unicodeScalars.append(Unicode.Scalar(value) ?? "\u{FFFD}")
+            units += Unicode.Scalar(value).map { Array($0.utf16) } ?? [UInt16(value)]
           }
-          return .string(text)
+          return try call.realm.string(ofUnits: units)
         },
         "raw": { call throws(ScriptError) in
           var text = ""
@@ -57,9 +57,20 @@ extension Realm {
       ])
   }
 
+  /// A string cannot hold a lone surrogate, and replacing it would corrupt packed bits silently.
+  private func string(ofUnits units: [UInt16]) throws(ScriptError) -> ScriptValue {
+    if let text = String(validating: units, as: UTF16.self) { return .string(text) }
+    throw unsupported(
+      "half of a surrogate pair (0xD800 to 0xDFFF) is not supported in a string: "
+        + "pack at most 15 bits into a character")
+  }
+
   /// A string method's `this` value, converted to a string.
   static func receiver(_ call: Invocation) throws(ScriptError) -> String {
-    if case .string(let text) = call.this { return text }
+    if case .string(let text) = call.this {
+      try call.realm.countScan(bytes: text.utf8.count)
+      return text
+    }
     if call.this.isNullish {
       throw call.realm.typeError("String.prototype method called on null or undefined")
     }
@@ -160,11 +171,17 @@ extension Realm {
     return (text, try call.realm.text(of: call[0]), start)
   }
 
+  private static func firstIndex(_ call: Invocation) throws(ScriptError) -> Int? {
+    let (text, wanted, start) = try searched(call)
+    let found = text.firstIndex(of: wanted, from: start)
+    try call.realm.countScan(bytes: 4 * ((found ?? text.unitCount) - start))
+    return found
+  }
+
   private static var stringSearches: KeyValuePairs<String, NativeFunction> {
     [
       "indexOf": { call throws(ScriptError) in
-        let (text, wanted, start) = try searched(call)
-        return .number(Double(text.firstIndex(of: wanted, from: start) ?? -1))
+        .number(Double(try firstIndex(call) ?? -1))
       },
       "lastIndexOf": { call throws(ScriptError) in
         let text = try receiver(call)
@@ -174,8 +191,7 @@ extension Realm {
         return .number(Double(text.lastUnit(of: wanted, upTo: start) ?? -1))
       },
       "includes": { call throws(ScriptError) in
-        let (text, wanted, start) = try searched(call)
-        return .boolean(text.firstIndex(of: wanted, from: start) != nil)
+        .boolean(try firstIndex(call) != nil)
       },
       "startsWith": { call throws(ScriptError) in
         let (text, wanted, start) = try searched(call)

@@ -28,7 +28,8 @@ extension ScriptParser {
     functionCount += 1
     return FunctionSyntax(
       name: name, form: form, isAsynchronous: isAsynchronous, isGenerator: isGenerator,
-      parameters: parameters, rest: rest, body: body, range: start..<previousEnd)
+      parameters: parameters, rest: rest, body: body, suspensionOffsets: context.suspensionOffsets,
+      range: start..<previousEnd)
   }
 
   mutating func parseParameters() throws(ParseError) -> ([Pattern], rest: Pattern?) {
@@ -74,7 +75,8 @@ extension ScriptParser {
     functionCount += 1
     let function = FunctionSyntax(
       name: "", form: .arrow, isAsynchronous: isAsynchronous, parameters: parameters, rest: rest,
-      body: body, result: result, range: start..<previousEnd)
+      body: body, result: result, suspensionOffsets: context.suspensionOffsets,
+      range: start..<previousEnd)
     return Expression(.function(function), function.range)
   }
 

@@ -38,6 +38,7 @@ extension ScriptParser {
 
   private mutating func parseYield() throws(ParseError) -> Expression {
     let start = token.range.lowerBound
+    context.suspensionOffsets.append(start)
     advance()
     let isDelegating = !token.startsLine && skip(.times)
     let isAlone: Bool
@@ -201,6 +202,7 @@ extension ScriptParser {
         throw syntaxError(
           "await is only valid in async functions and the top level bodies of modules", token.range)
       }
+      context.suspensionOffsets.append(start)
       advance()
       let value = try parsePrefix()
       return Expression(.awaiting(value), start..<previousEnd)

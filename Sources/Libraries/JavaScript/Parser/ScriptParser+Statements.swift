@@ -3,7 +3,7 @@ extension ScriptParser {
   mutating func parseStatement() throws(ParseError) -> Statement {
     try checkDepth()
     let start = token.range.lowerBound
-    return Statement(kind: try parseStatementKind(), start: start)
+    return Statement(kind: try parseStatementKind(), start: start, end: previousEnd)
   }
 
   private mutating func parseStatementKind() throws(ParseError) -> Statement.Kind {
@@ -144,12 +144,15 @@ extension ScriptParser {
       return .doLoop(body, condition)
     }
     advance()
-    // `for await` is treated as a plain `for`, because scripts run synchronously.
-    _ = skipWord("await")
+    let isAsynchronous = context.isAsynchronous && skipWord("await")
+    if isAsynchronous { context.suspensionOffsets.append(previousEnd) }
     let before = functionCount
     try expect(.openParenthesis)
     let start = try parseLoopStart()
-    if let start, isWord("of") || isWord("in") { return try parseForEach(start, before) }
+    if let start, isWord("of") || isWord("in") && !isAsynchronous {
+      return try parseForEach(start, before, isAsynchronous: isAsynchronous)
+    }
+    if isAsynchronous { throw unexpected() }
     try expect(.semicolon)
     let condition = isPunctuator(.semicolon) ? nil : try parseExpression()
     try expect(.semicolon)
@@ -175,7 +178,9 @@ extension ScriptParser {
     return Statement(kind: .expression(try parseExpression()), start: start)
   }
 
-  private mutating func parseForEach(_ start: Statement, _ functionsBefore: Int) throws(ParseError)
+  private mutating func parseForEach(
+    _ start: Statement, _ functionsBefore: Int, isAsynchronous: Bool
+  ) throws(ParseError)
     -> Statement.Kind
   {
     let isOf = isWord("of")
@@ -196,7 +201,8 @@ extension ScriptParser {
     let body = try parseBody()
     return .forEach(
       ForEach(
-        kind: kind, pattern: pattern, isOf: isOf, values: values, body: body,
+        kind: kind, pattern: pattern, isOf: isOf, isAsynchronous: isAsynchronous, values: values,
+        body: body,
         hasFunctions: functionCount > functionsBefore))
   }
 
@@ -211,7 +217,13 @@ extension ScriptParser {
     switch word {
     case "return":
       guard context.isFunction else { throw syntaxError("Illegal return statement", range) }
-      let value = isAlone ? nil : try parseExpression()
+      // An async generator awaits the value that it returns.
+      let isAwaited = !isAlone && context.isAsynchronous && context.isGenerator
+      if isAwaited { context.suspensionOffsets.append(range.lowerBound) }
+      var value = isAlone ? nil : try parseExpression()
+      if isAwaited, let operand = value {
+        value = Expression(.awaiting(operand), range.lowerBound..<previousEnd)
+      }
       try endStatement()
       return .returning(value)
     case "throw":

@@ -50,7 +50,8 @@ extension ScriptParser {
     let name = token
     if name.kind == .privateName {
       advance()
-      return Expression(.privateMember(value, word(of: name)), start..<previousEnd)
+      return Expression(
+        .privateMember(value, word(of: name), isOptional: isOptional), start..<previousEnd)
     }
     guard name.kind == .name else { throw unexpected() }
     let text = try nameText(of: name)

@@ -33,6 +33,7 @@ struct ScriptParser {
     var loopCount = 0
     var switchCount = 0
     var labels: [String] = []
+    var suspensionOffsets: [Int] = []
   }
 
   /// The maximum length of a member chain. Each link adds a stack frame when it is evaluated.

@@ -1,12 +1,17 @@
-/// A call of a generator function, between its `yield`s.
+/// A call of a generator or an async function, which can stop at a `yield` or an `await`.
 ///
-/// At a `yield`, each enclosing statement saves its position on a stack while execution unwinds. To
-/// resume, each restores its position, from the outermost in, until the `yield` is reached again.
+/// To stop, each enclosing statement saves its position on a stack while execution unwinds. To
+/// resume, each restores its position, from the outermost in. A suspended call therefore holds only
+/// its variables and a few frames, and no machine stack.
 ///
 /// **Source:** ECMA-262, "Generator Objects".
 final class Generator {
   /// How the caller continues the generator: `next(value)`, `throw(value)` or `return(value)`.
-  enum Request { case next, raise, finish }
+  enum Request: String, CaseIterable {
+    case next
+    case raise = "throw"
+    case finish = "return"
+  }
 
   /// The position within one statement.
   struct Frame {
@@ -20,25 +25,45 @@ final class Generator {
   private enum State { case new, suspended, running, done }
 
   private let body: Resumable
-  private(set) var scope: Scope?
+  /// The function's name in call stacks; nil for the top level.
+  private let name: String?
+  let isAsynchronous: Bool
+  private var scope: Scope?
   private(set) var frames: [Frame] = []
   private var state = State.new
   private var request = (kind: Request.next, value: ScriptValue.undefined)
   private var yielded = ScriptValue.undefined
+  /// Whether the call has stopped at an `await`.
+  private(set) var isAwaiting = false
+  /// The unfinished requests of an async generator. The first is being served.
+  var queue: ArraySlice<(request: Request, value: ScriptValue, promise: PromiseObject)> = []
   private unowned let realm: Realm
 
-  init(_ body: Resumable, _ scope: Scope) {
+  init(_ body: Resumable, _ scope: Scope, name: String?, isAsynchronous: Bool) {
     (self.body, self.scope, realm) = (body, scope, scope.realm)
+    (self.name, self.isAsynchronous) = (name, isAsynchronous)
     scope.referenceCount += 1
+    scope.markCaptured()
   }
+
+  var scopes: [Scope] { ([scope] + frames.map(\.scope)).compactMap { $0 } }
 
   deinit { finish() }
 
-  func finish() {
+  private func finish() {
     scope?.referenceCount -= 1
     (state, scope, frames) = (.done, nil, [])
   }
 
+  /// Continues after an `await`.
+  func resume(with result: ScriptPromise.Settlement) throws(ScriptError)
+    -> (value: ScriptValue, isDone: Bool)
+  {
+    if result.isRejected { realm.unwoundCalls = result.calls }
+    return try resume(result.isRejected ? .raise : .next, result.value)
+  }
+
+  /// - Returns: the value that the call has yielded, awaited or returned.
   func resume(_ kind: Request, _ value: ScriptValue) throws(ScriptError)
     -> (value: ScriptValue, isDone: Bool)
   {
@@ -48,36 +73,72 @@ final class Generator {
       if kind == .raise { throw realm.throwing(value) }
       return (kind == .finish ? value : .undefined, true)
     }
-    (request, state) = ((kind, value), .running)
-    defer { if state == .running { finish() } }
-    guard let end = try run(body, scope) else {
-      state = .suspended
-      return (yielded, false)
+    (request, state, isAwaiting) = ((kind, value), .running, false)
+    let caller = realm.position
+    defer {
+      (request.value, yielded) = (.undefined, .undefined)
+      if realm.tracesCalls, name != nil { realm.position = caller }
+      if state == .running {
+        finish()
+        scope.releaseOwnFunctions()
+      }
     }
-    if case .returning = end { return (realm.returned, true) }
-    return (.undefined, true)
+    do throws(ScriptError) {
+      guard let end = try run(body, scope) else {
+        state = .suspended
+        return (yielded, false)
+      }
+      if case .returning = end { return (realm.returned, true) }
+      return (.undefined, true)
+    } catch {
+      if realm.tracesCalls, let name { realm.unwoundCalls.append((name, realm.position)) }
+      throw error
+    }
   }
 
   private func suspend(_ frame: Frame) -> Completion? {
+    frame.scope?.markCaptured()
     frames.append(frame)
     return nil
   }
 
-  /// - Returns: nil if the statement stopped at a `yield`.
+  private func wait(for value: ScriptValue, _ frame: Frame) -> Completion? {
+    (yielded, isAwaiting) = (value, true)
+    return suspend(frame)
+  }
+
+  /// - Returns: nil if the statement is suspended.
   private func run(_ statement: Resumable, _ scope: Scope) throws(ScriptError) -> Completion? {
-    try realm.checkDepth()
-    let saved = frames.popLast()
+    if case .plain(let execute) = statement { return try execute(scope) }
+    return try run(statement, from: try popFrame(), scope)
+  }
+
+  private func popFrame() throws(ScriptError) -> Frame? {
+    do throws(ScriptError) { try realm.checkDepth() } catch {
+      // A handler for this error must not take the inner statements' frames for its own.
+      frames = []
+      throw error
+    }
+    return frames.popLast()
+  }
+
+  private func run(_ statement: Resumable, from saved: Frame?, _ scope: Scope) throws(ScriptError)
+    -> Completion?
+  {
     switch statement {
     case .plain(let execute): return try execute(scope)
-    case .yield(let value, isDelegating: false):
+    case .awaiting(let value, let position):
+      realm.position = position
+      return try saved == nil ? wait(for: value(scope), Frame()) : receive()
+    case .yield(let value):
       guard saved == nil else { return try receive() }
-      yielded = try value?(scope) ?? .undefined
+      yielded = try value(scope)
       return suspend(Frame())
-    case .yield(let value, isDelegating: true):
-      if let iterator = saved?.iterator { return try delegate(to: iterator) }
-      let iterator = try realm.iterator(of: try value?(scope) ?? .undefined)
+    case .delegating(let value):
+      if let iterator = saved?.iterator { return try delegate(to: iterator, from: saved) }
+      let iterate = isAsynchronous ? realm.asynchronousIterator(of:) : realm.iterator(of:)
       request = (.next, .undefined)
-      return try delegate(to: iterator)
+      return try delegate(to: try iterate(try value(scope)), from: nil)
     case .sequence(let parts): return try run(parts[(saved?.position ?? 0)...], scope)
     case .choice(let choose, let parts, let fallsThrough):
       let start = if let saved { saved.position } else { try choose(scope) }
@@ -85,11 +146,13 @@ final class Generator {
     case .scoped(let layout, let body):
       let inner = saved?.scope ?? Scope(count: layout.count, parent: scope, realm: realm)
       guard let end = try run(body, inner) else { return suspend(Frame(scope: inner)) }
+      inner.releaseOwnFunctions()
       return end
-    case .loop(let loop): return try run(loop, saved?.scope ?? scope, isResuming: saved != nil)
-    case .each(let start, let body, let labels):
-      let iterator = if let iterator = saved?.iterator { iterator } else { try start(scope) }
-      return try run(body, over: iterator, labels, scope, isResuming: saved != nil)
+    case .loop(let loop): return try run(loop, saved?.scope ?? scope, from: saved?.position)
+    case .each(let loop):
+      let iterator = if let known = saved?.iterator { known } else { try loop.start(scope) }
+      if loop.isAsynchronous { return try run(loop, awaiting: iterator, scope, from: saved) }
+      return try run(loop.body, over: iterator, loop.labels, scope, isResuming: saved != nil)
     case .trying(let body, let handler, let finally):
       return try run([body, handler, finally], from: saved ?? Frame(), scope)
     case .breakable(let label, let body):
@@ -99,27 +162,34 @@ final class Generator {
     }
   }
 
-  /// Resumes after a `yield` according to the caller's request.
+  /// Resumes according to the caller's request.
   private func receive() throws(ScriptError) -> Completion {
     if request.kind == .raise { throw realm.throwing(request.value) }
     realm.returned = request.value
     return request.kind == .finish ? .returning : .normal
   }
 
-  private func delegate(to iterator: ScriptIterator) throws(ScriptError) -> Completion? {
-    if let inner = iterator.generator {
-      let (value, isDone) = try inner.resume(request.kind, request.value)
-      if isDone {
-        request = (request.kind == .finish ? .finish : .next, value)
-        return try receive()
-      }
-      yielded = value
+  /// Implements `yield*`: passes a request on. At position 1, its result has been awaited.
+  private func delegate(to iterator: ScriptIterator, from saved: Frame?) throws(ScriptError)
+    -> Completion?
+  {
+    var frame = Frame(position: 1, iterator: iterator)
+    if let saved, saved.position == 1 {
+      frame = saved
+      _ = try receive()
     } else {
-      if request.kind == .next { request.value = .undefined } else { try iterator.close?() }
-      guard request.kind == .next, let value = try iterator.next() else { return try receive() }
-      yielded = value
+      frame.pending.end = request.kind == .finish ? .returning : .normal
+      guard let result = try realm.send(request.kind, request.value, to: iterator) else {
+        if request.kind == .finish { return try receive() }
+        try realm.close(iterator)
+        throw realm.typeError("The iterator does not provide a 'throw' method")
+      }
+      if isAsynchronous { return wait(for: result, frame) }
+      realm.returned = result
     }
-    return suspend(Frame(iterator: iterator))
+    let (value, isDone) = try realm.unpack(realm.returned)
+    (realm.returned, yielded) = (value, value)
+    return isDone ? frame.pending.end : suspend(Frame(iterator: iterator))
   }
 
   private func run(_ parts: ArraySlice<Resumable>, _ scope: Scope) throws(ScriptError)
@@ -134,20 +204,60 @@ final class Generator {
     return .normal
   }
 
-  private func run(_ loop: Resumable.Loop, _ first: Scope, isResuming: Bool) throws(ScriptError)
+  private func run(_ loop: Resumable.Loop, _ first: Scope, from start: Int?) throws(ScriptError)
     -> Completion?
   {
-    var scope = first
-    if !isResuming, !loop.startsWithBody, try !loop.test(scope) { return .normal }
-    repeat {
-      try realm.step()
-      guard let end = try run(loop.body, scope) else { return suspend(Frame(scope: scope)) }
+    var (scope, position) = (first, start ?? (loop.startsWithBody ? 1 : 0))
+    while true {
+      guard let end = try run(loop.parts[position], scope) else {
+        return suspend(Frame(position: position, scope: scope))
+      }
       let turn = Compiler.action(after: end, loop.labels)
       guard turn == .iterate else { return turn == .exit ? .normal : end }
-      if loop.copiesScope { scope = scope.copy() }
-      _ = try loop.step?(scope)
-    } while try loop.test(scope)
-    return .normal
+      if position == 1 {
+        try realm.step()
+        if loop.copiesScope { scope = scope.copy() }
+      }
+      position = (position + 1) % loop.parts.count
+    }
+  }
+
+  /// Runs `for await`, which waits for a value (position 0), in its body (1), or for the iterator
+  /// to close (2).
+  private func run(
+    _ loop: Resumable.Iteration, awaiting iterator: ScriptIterator, _ scope: Scope,
+    from saved: Frame?
+  ) throws(ScriptError) -> Completion? {
+    func requestValue() throws(ScriptError) -> Completion? {
+      let result = try realm.send(.next, .undefined, to: iterator)
+      return wait(for: result ?? .undefined, Frame(iterator: iterator))
+    }
+    guard var frame = saved else { return try requestValue() }
+    if frame.position == 2 {
+      if frame.pending.end != nil { _ = try receive() }
+      return try complete(frame)
+    }
+    if frame.position == 0 {
+      _ = try receive()
+      let (value, isDone) = try realm.unpack(realm.returned)
+      if isDone { return .normal }
+      (realm.returned, frame.position) = (value, 1)
+    }
+    var turn = Compiler.LoopAction.propagate
+    do throws(ScriptError) {
+      guard let end = try run(loop.body, scope) else { return suspend(frame) }
+      turn = Compiler.action(after: end, loop.labels)
+      frame.pending = (turn == .exit ? .normal : end, realm.returned)
+    } catch {
+      guard case .thrown = error else { throw error }
+      frame.pending = (nil, realm.thrown)
+    }
+    if turn == .iterate { return try requestValue() }
+    frame.position = 2
+    guard let closed = try realm.send(.finish, .undefined, to: iterator) else {
+      return try complete(frame)
+    }
+    return wait(for: closed, frame)
   }
 
   private func run(
@@ -181,6 +291,7 @@ final class Generator {
       guard let part = parts[position], position != 1 || frame.pending.end == nil else { continue }
       frame.position = position
       if frames.isEmpty { realm.returned = frame.pending.value }
+      if frames.isEmpty, position == 1 { realm.unwoundCalls = [] }
       do throws(ScriptError) {
         guard let end = try run(part, scope) else { return suspend(frame) }
         if position == 2, case .normal = end { break }
@@ -190,6 +301,11 @@ final class Generator {
         frame.pending = (nil, realm.thrown)
       }
     }
+    return try complete(frame)
+  }
+
+  /// Ends a statement in the way that was pending while it cleaned up.
+  private func complete(_ frame: Frame) throws(ScriptError) -> Completion {
     guard let end = frame.pending.end else { throw realm.throwing(frame.pending.value) }
     realm.returned = frame.pending.value
     return end

@@ -18,6 +18,8 @@ public enum PropertyKey: Hashable {
     }
   }
 
+  var isPrivate: Bool { if case .name(let name) = self { name.hasPrefix("#") } else { false } }
+
   /// The array index that a property name denotes, if it is canonical: `"12"`, but not `"012"`.
   public static func index(of name: String) -> Int? {
     var value = 0

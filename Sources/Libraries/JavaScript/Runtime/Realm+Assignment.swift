@@ -1,44 +1,52 @@
 /// Property assignment and deletion.
 extension Realm {
   /// Evaluates `base[key] = value`.
-  public func set(_ base: ScriptValue, key: ScriptValue, _ value: ScriptValue) throws(ScriptError) {
+  /// - Parameter isStrict: whether a failed assignment is an error, or is ignored.
+  func set(_ base: ScriptValue, key: ScriptValue, _ value: ScriptValue, isStrict: Bool)
+    throws(ScriptError)
+  {
     if case .object(let object) = base, case .array = object.content,
       case .number(let number) = key, let index = Self.index(of: number)
     {
-      return try setElement(object, index, value)
+      return try setElement(object, index, value, isStrict)
+    }
+    if case .number(let number) = key, let array = base.object?.content.typedArray {
+      return try array.set(Self.index(of: number) ?? -1, to: value, in: self)
     }
     if base.isNullish {
       let name = try text(of: key)
       throw typeError("Cannot set properties of \(Self.nullishName(base)) (setting '\(name)')")
     }
-    try set(base, try propertyKey(key), value)
+    try set(base, try propertyKey(key), value, isStrict: isStrict)
   }
 
-  public func set(_ base: ScriptValue, _ key: PropertyKey, _ value: ScriptValue)
+  func set(_ base: ScriptValue, _ key: PropertyKey, _ value: ScriptValue, isStrict: Bool = true)
     throws(ScriptError)
   {
     guard case .object(let object) = base else {
       if base.isNullish, case .name(let name) = key {
         throw typeError("Cannot set properties of \(Self.nullishName(base)) (setting '\(name)')")
       }
-      return
+      guard isStrict else { return }
+      throw typeError(
+        "Cannot create property '\(Self.shown(key))' on \(base.typeName) '\(try line(of: [base]))'")
     }
-    if case .name(let name) = key, try setVirtualProperty(object, name, value) { return }
+    if case .name(let name) = key, try setVirtualProperty(object, name, value, isStrict) { return }
     if let slot = object.keys.slot(of: key) {
       if case .absent = object.values[slot] {
       } else if !object.keys.hasGuards {
         object.values[slot] = value
         return
       } else {
-        return try setGuarded(object, slot, key, value, receiver: base)
+        return try setGuarded(object, slot, key, value, receiver: base, isStrict)
       }
     }
     var holder = object.prototype
     while let current = holder {
       if current.keys.hasGuards, let slot = current.keys.slot(of: key),
-        current.keys.flags[slot].contains(.isAccessor)
+        !current.keys.flags[slot].isDisjoint(with: [.isAccessor, .isReadOnly])
       {
-        return try setGuarded(current, slot, key, value, receiver: base)
+        return try setGuarded(current, slot, key, value, receiver: base, isStrict)
       }
       holder = current.prototype
     }
@@ -59,7 +67,7 @@ extension Realm {
 
   private func setGuarded(
     _ holder: ScriptObject, _ slot: Int, _ key: PropertyKey, _ value: ScriptValue,
-    receiver: ScriptValue
+    receiver: ScriptValue, _ isStrict: Bool
   ) throws(ScriptError) {
     let flags = holder.keys.flags[slot]
     if flags.contains(.isAccessor), case .object(let pair) = holder.values[slot],
@@ -85,7 +93,9 @@ extension Realm {
 
   /// Sets a virtual property that is not in the key list, such as an array's `length`.
   /// - Returns: false if `name` is not such a property.
-  private func setVirtualProperty(_ object: ScriptObject, _ name: String, _ value: ScriptValue)
+  private func setVirtualProperty(
+    _ object: ScriptObject, _ name: String, _ value: ScriptValue, _ isStrict: Bool
+  )
     throws(ScriptError) -> Bool
   {
     switch object.content {
@@ -98,7 +108,15 @@ extension Realm {
         return true
       }
       guard let index = PropertyKey.index(of: name) else { return false }
-      try setElement(object, index, value)
+      try setElement(object, index, value, isStrict)
+      return true
+    case .host(let host):
+      if let array = object.content.typedArray, let index = PropertyKey.index(of: name) {
+        try array.set(index, to: value, in: self)
+        return true
+      }
+      guard host is GlobalObject, globals[name]?.isConstant != true else { return false }
+      setUserVariable(name, value)
       return true
     case .regularExpression(let expression) where name == "lastIndex":
       expression.lastIndex = Int(clamping: Int64(exactly: try number(of: value)) ?? 0)
@@ -107,7 +125,9 @@ extension Realm {
     }
   }
 
-  func setElement(_ array: ScriptObject, _ index: Int, _ value: ScriptValue) throws(ScriptError) {
+  private func setElement(
+    _ array: ScriptObject, _ index: Int, _ value: ScriptValue, _ isStrict: Bool
+  ) throws(ScriptError) {
     let count = array.elements.count
     if index < count {
       if array.integrity == .frozen {
@@ -146,7 +166,7 @@ extension Realm {
   }
 
   /// Evaluates `delete base[key]`.
-  func delete(_ base: ScriptValue, _ key: PropertyKey) throws(ScriptError) -> Bool {
+  func delete(_ base: ScriptValue, _ key: PropertyKey, isStrict: Bool) throws(ScriptError) -> Bool {
     guard case .object(let object) = base else {
       if base.isNullish { throw typeError("Cannot convert undefined or null to object") }
       return true

@@ -15,8 +15,15 @@ extension Realm {
         try checkDepth()
         return try call(.object(target), this: this, first + arguments)
       case .script(let code):
-        let scope = try enter(code, function, object, this: this, arguments)
-        return try run(code, scope)
+        do throws(ScriptError) {
+          return try run(code, try enter(code, function, object, this: this, arguments))
+        } catch {
+          // An error in the parameters of an async function rejects its promise.
+          guard code.isAsynchronous, !code.isGenerator, case .thrown = error else { throw error }
+          let promise = newPromise()
+          reject(promise, thrown)
+          return promise.value
+        }
       }
     case .host(let host):
       return try host.call(Invocation(realm: self, this: this, arguments: arguments))
@@ -57,22 +64,16 @@ extension Realm {
   func run(_ code: FunctionCode, _ scope: Scope) throws(ScriptError) -> ScriptValue {
     try step()
     try checkDepth()
-    if code.isGenerator { return try result(of: code, scope) }
     defer { if code.hasFunctions { scope.releaseOwnFunctions() } }
-    guard code.isAsynchronous else { return try result(of: code, scope) }
-    do throws(ScriptError) {
-      return .object(try resolvedPromise(try result(of: code, scope)))
-    } catch {
-      guard case .thrown = error else { throw error }
-      return .object(rejectedPromise(thrown))
-    }
-  }
-
-  private func result(of code: FunctionCode, _ scope: Scope) throws(ScriptError) -> ScriptValue {
     switch code.body {
     case .value(let evaluate): return try evaluate(scope)
-    case .generator(let body):
-      return try generatorObject(body, scope, isAsynchronous: code.isAsynchronous)
+    case .resumable(let body, let name):
+      try charge(bytes: 512)
+      let generator = Generator(body, scope, name: name, isAsynchronous: code.isAsynchronous)
+      if code.isGenerator { return generatorObject(generator) }
+      let promise = newPromise()
+      try advance(generator, with: Settlement(value: .undefined), settling: promise)
+      return promise.value
     case .statements(let execute):
       guard case .returning = try execute(scope) else { return .undefined }
       defer { returned = .undefined }
@@ -136,8 +137,7 @@ extension Realm {
     for (key, value) in function.fields {
       var initial = ScriptValue.undefined
       if let value { initial = try call(.object(value), this: .object(object), []) }
-      let isPrivate = if case .name(let name) = key { name.hasPrefix("#") } else { false }
-      object.define(key, initial, isPrivate ? .isNonEnumerable : [])
+      object.define(key, initial, key.isPrivate ? .isNonEnumerable : [])
     }
   }
 

@@ -13,6 +13,13 @@ extension Realm {
     {
       return primitive
     }
+    let convert = try get(value, toPrimitiveSymbol)
+    if !convert.isNullish {
+      let hint = preference == .number ? "number" : preference == .string ? "string" : "default"
+      let result = try call(convert, this: value, [.string(hint)])
+      if case .object = result { throw typeError("Cannot convert object to primitive value") }
+      return try flattened(result)
+    }
     let isDate = if case .date = object.content { true } else { false }
     let prefersText = preference == .string || preference == .none && isDate
     for name in prefersText ? ["toString", "valueOf"] : ["valueOf", "toString"] {
@@ -62,6 +69,7 @@ extension Realm {
   /// A number modulo 2^32, as bit operators take it; 0 for NaN and the infinities.
   public static func int32(_ number: Double) -> Int32 {
     if let whole = Int32(exactly: number) { return whole }
+    if number.magnitude < 0x1p63 { return Int32(truncatingIfNeeded: Int64(number)) }
     guard number.isFinite else { return 0 }
     let rest = number.rounded(.towardZero).truncatingRemainder(dividingBy: 4_294_967_296)
     return Int32(truncatingIfNeeded: Int64(rest))

@@ -117,6 +117,8 @@ public enum Intrinsic: Int, CaseIterable, Sendable {
   case promise, iterator, generator
   case error, typeError, rangeError, referenceError, syntaxError, evalError, uriError
   case aggregateError
+  case asynchronousGenerator, arrayBuffer, dataView, textEncoder, textDecoder, typedArray
+  case int8, uint8, uint8Clamped, int16, uint16, int32, uint32, float32, float64, int64, uint64
 
   init?(errorName: String) {
     switch errorName {

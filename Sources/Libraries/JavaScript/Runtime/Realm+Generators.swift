@@ -1,65 +1,107 @@
 extension Realm {
   /// The object that a call of a generator function returns.
-  func generatorObject(_ body: Resumable, _ scope: Scope, isAsynchronous: Bool) throws(ScriptError)
-    -> ScriptValue
-  {
-    try charge(bytes: 320)
-    let generator = Generator(body, scope)
+  func generatorObject(_ generator: Generator) -> ScriptValue {
     let iterator = ScriptIterator(over: nil) { () throws(ScriptError) in
       let (value, isDone) = try generator.resume(.next, .undefined)
       return isDone ? nil : value
     }
     iterator.close = { () throws(ScriptError) in _ = try generator.resume(.finish, .undefined) }
-    (iterator.generator, iterator.isAsynchronous) = (generator, isAsynchronous)
-    return .object(object(.iterator(iterator), .generator))
+    iterator.generator = generator
+    let kind: Intrinsic = generator.isAsynchronous ? .asynchronousGenerator : .generator
+    return .object(object(.iterator(iterator), kind))
   }
 
-  func addGeneratorMethods(to prototype: ScriptObject) {
-    func method(_ request: Generator.Request) -> NativeFunction {
-      { call throws(ScriptError) in
+  func addGeneratorMethods(to prototype: ScriptObject, isAsynchronous: Bool) {
+    for request in Generator.Request.allCases {
+      let method = function(request.rawValue, 1) { call throws(ScriptError) in
         guard case .iterator(let iterator)? = call.this.object?.content,
-          let generator = iterator.generator
+          let generator = iterator.generator, generator.isAsynchronous == isAsynchronous
         else { throw call.realm.typeError("generator method called on incompatible receiver") }
-        let (value, isDone) = try generator.resume(request, call[0])
-        let result = ScriptValue.object(
-          call.realm.object(["value": value, "done": .boolean(isDone)]))
-        return iterator.isAsynchronous ? .object(try call.realm.resolvedPromise(result)) : result
+        if isAsynchronous { return try call.realm.enqueue(request, call[0], for: generator) }
+        return try call.realm.send(request, call[0], to: iterator) ?? .undefined
       }
+      prototype.defineNonEnumerable(request.rawValue, .object(method))
     }
-    addMethods(
-      to: prototype, ["next": method(.next), "throw": method(.raise), "return": method(.finish)])
+    guard isAsynchronous else { return }
+    let itself = function("[Symbol.asyncIterator]") { call in call.this }
+    prototype.define(.symbol(asyncIteratorSymbol), .object(itself), .isNonEnumerable)
+  }
+
+  func iterationResult(_ value: ScriptValue, isDone: Bool) -> ScriptValue {
+    chargedBytes &+= 144
+    let values = [value, .boolean(isDone)]
+    return .object(ScriptObject(keys: iterationKeys, values: values, prototype: objectPrototype))
+  }
+
+  func unpack(_ result: ScriptValue) throws(ScriptError) -> (value: ScriptValue, isDone: Bool) {
+    guard case .object = result else {
+      throw typeError("Iterator result \(try inspected(result)) is not an object")
+    }
+    let isDone = try get(result, "done").isTruthy
+    return (try get(result, "value"), isDone)
+  }
+
+  /// Calls an iterator's `next`, `throw` or `return`.
+  /// - Returns: nil if it has no such method.
+  func send(_ request: Generator.Request, _ value: ScriptValue, to iterator: ScriptIterator)
+    throws(ScriptError) -> ScriptValue?
+  {
+    try step()
+    if let send = iterator.send { return try send(request, value) }
+    if let generator = iterator.generator {
+      let result = try generator.resume(request, value)
+      return iterationResult(result.value, isDone: result.isDone)
+    }
+    if request == .finish { try iterator.close?() }
+    guard request == .next else { return nil }
+    let next = try iterator.next()
+    return iterationResult(next ?? .undefined, isDone: next == nil)
   }
 
   /// A lazy iterator over any iterable value.
   func iterator(of subject: ScriptValue) throws(ScriptError) -> ScriptIterator {
-    switch subject.object?.content {
-    case .iterator(let iterator)?: return iterator
-    case .host(let host)?:
-      if let next = host.iterator(in: self) { return ScriptIterator(over: subject.object, next) }
-    default: break
+    if let iterator = subject.nativeIterator { return iterator }
+    if let next = subject.object?.host?.iterator(in: self) {
+      return ScriptIterator(over: subject.object, next)
     }
     var method = ScriptValue.undefined
     if !subject.isNullish { method = try get(subject, iteratorSymbol) }
-    if method.isNullish, case .object = subject { method = try get(subject, asyncIteratorSymbol) }
     guard method.object?.isCallable == true else {
       throw typeError("\(shownForLoop(subject)) is not iterable")
     }
     let source = try call(method, this: subject, [])
-    if case .iterator(let native)? = source.object?.content { return native }
+    if let native = source.nativeIterator { return native }
+    return try iterator(calling: source)
+  }
+
+  /// An iterator that calls the methods of a script's own iterator object.
+  func iterator(calling source: ScriptValue) throws(ScriptError) -> ScriptIterator {
     let next = try get(source, "next")
     let iterator = ScriptIterator(over: source.object) { [unowned self] () throws(ScriptError) in
       try step()
-      let result = try settled(try call(next, this: source, []))
-      guard case .object = result else {
-        throw typeError("Iterator result \(try inspected(result)) is not an object")
-      }
-      return try get(result, "done").isTruthy ? nil : try get(result, "value")
+      let (value, isDone) = try unpack(try call(next, this: source, []))
+      return isDone ? nil : value
     }
-    iterator.close = { [unowned self] () throws(ScriptError) in
-      let close = try get(source, "return")
-      if !close.isNullish { _ = try call(close, this: source, []) }
+    let send: ScriptIterator.Sender = { [unowned self] request, value throws(ScriptError) in
+      let method = request == .next ? next : try get(source, request.rawValue)
+      if request != .next, method.isNullish { return nil }
+      return try call(method, this: source, [value])
     }
+    iterator.send = send
+    iterator.close = { () throws(ScriptError) in _ = try send(.finish, .undefined) }
     return iterator
+  }
+
+  /// The iterator of `for … in`, which skips the properties that are deleted during the loop.
+  func nameIterator(of subject: ScriptValue) throws(ScriptError) -> ScriptIterator {
+    if subject.isNullish { return ScriptIterator(over: nil) { nil } }
+    let object = try object(from: subject)
+    var names = enumerableNames(of: object)[...]
+    try charge(bytes: 24 * names.count)
+    return ScriptIterator(over: object) { [unowned self] () throws(ScriptError) in
+      while let name = names.popFirst() { if try has(object, .name(name)) { return .string(name) } }
+      return nil
+    }
   }
 
   /// Closes an iterator when a loop exits early, so that its `finally` blocks run.

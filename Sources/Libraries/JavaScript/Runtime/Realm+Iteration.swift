@@ -1,5 +1,7 @@
 /// A native iterator over JavaScript values.
 public final class ScriptIterator {
+  typealias Sender = (Generator.Request, ScriptValue) throws(ScriptError) -> ScriptValue?
+
   /// Produces the next value, or nil at the end.
   let next: () throws(ScriptError) -> ScriptValue?
 
@@ -8,12 +10,20 @@ public final class ScriptIterator {
   /// Called when a loop exits before the last value.
   var close: (() throws(ScriptError) -> Void)?
   var generator: Generator?
-  /// Whether the iterator's `next` method returns promises.
-  var isAsynchronous = false
+  /// Replaces the default behavior of ``Realm/send(_:_:to:)``.
+  var send: Sender?
 
   init(over source: ScriptObject?, _ next: @escaping () throws(ScriptError) -> ScriptValue?) {
     self.source = source
     self.next = next
+  }
+}
+
+extension ScriptValue {
+  /// The iterator of a built-in iterator object or a generator, unless it is asynchronous.
+  var nativeIterator: ScriptIterator? {
+    guard case .iterator(let iterator)? = object?.content else { return nil }
+    return iterator.generator?.isAsynchronous == true ? nil : iterator
   }
 }
 
@@ -101,6 +111,7 @@ extension Realm {
         if case .absent = element { continue }
         names.append(String(index))
       }
+    case .host: names = (0..<(object.content.typedArray?.count ?? 0)).map(String.init)
     case .wrapper(let wrapped):
       if case .string(let text) = wrapped.value {
         names = (0..<text.utf16.count).map(String.init)
@@ -109,7 +120,9 @@ extension Realm {
     }
     let slots = object.slots { includesHidden || !$0.contains(.isNonEnumerable) }
     for slot in slots {
-      if case .name(let name) = object.keys.keys[slot], !name.hasPrefix("#") { names.append(name) }
+      let key = object.keys.keys[slot]
+      if key.isPrivate, object.keys.flags[slot].contains(.isNonEnumerable) { continue }
+      if case .name(let name) = key { names.append(name) }
     }
     if includesHidden, object.isArray { names.append("length") }
     return names
@@ -136,7 +149,10 @@ extension Realm {
   public func forEachProperty(
     of object: ScriptObject, _ body: (String, ScriptValue) throws(ScriptError) -> Void
   ) throws(ScriptError) {
-    if object.keys.hasIndexKeys || object.keys.hasGuards || object.isArray {
+    try countScan(bytes: 64 * object.values.count)
+    if object.keys.hasIndexKeys || object.keys.hasGuards || object.isArray
+      || object.content.typedArray != nil
+    {
       for name in ownNames(of: object) { try body(name, try get(object, name)) }
       return
     }

@@ -99,11 +99,12 @@ extension Realm {
         if rest > 0 { base = try self.product(base, base) }
       }
       return result(product)
-    default:
-      guard let a = x.int64, let b = y.int64 else {
-        throw unsupported("bits of a BigInt beyond 64 are not supported")
-      }
-      return try bits(sign, a, b)
+    case .shiftLeft: return result(try shifted(x, left: y))
+    case .shiftRight: return result(try shifted(x, left: y.negated))
+    case .bitAnd: return result(try combineBits(x, y, &))
+    case .bitOr: return result(try combineBits(x, y, |))
+    case .bitXor: return result(try combineBits(x, y, ^))
+    default: throw typeError("BigInts have no unsigned right shift, use >> instead")
     }
   }
 
@@ -112,6 +113,7 @@ extension Realm {
     guard x.leadingDecimalPosition + y.leadingDecimalPosition <= Self.bigIntegerDigitCountMax else {
       throw rangeError("Maximum BigInt size exceeded")
     }
+    try countScan(bytes: 4 * x.digits.count * y.digits.count)
     let pieceCount = 256
     guard x.digits.count > pieceCount else { return x * y }
     var sum = BigDecimal.zero
@@ -124,21 +126,6 @@ extension Realm {
       sum = sum + piece * y
     }
     return sum
-  }
-
-  private func bits(_ sign: Punctuator, _ a: Int64, _ b: Int64) throws(ScriptError) -> ScriptValue {
-    let value: Int64
-    switch sign {
-    case .bitAnd: value = a & b
-    case .bitOr: value = a | b
-    case .bitXor: value = a ^ b
-    case .shiftLeft:
-      let unit = BigDecimal(unsigned: 1 << UInt128(clamping: max(0, min(b, 127))))
-      return .bigInteger(BigInteger(BigDecimal(a) * unit))
-    case .shiftRight: value = a >> b
-    default: throw typeError("BigInts have no unsigned right shift, use >> instead")
-    }
-    return .bigInteger(BigInteger(BigDecimal(value)))
   }
 
   // Comparison operators.

@@ -91,6 +91,10 @@ extension Realm {
       guard case .string(let text) = wrapped.value else { return nil }
       if name == "length" { return .number(Double(text.utf16.count)) }
       return PropertyKey.index(of: name).map { ScriptString.flat(text).character(at: $0) }
+    case .host:
+      guard let array = object.content.typedArray else { return nil }
+      if name == "length" { return .number(Double(array.count)) }
+      return PropertyKey.index(of: name).flatMap(array.element)
     case .regularExpression(let expression):
       return name == "lastIndex" ? .number(Double(expression.lastIndex)) : nil
     default: return nil
@@ -104,6 +108,7 @@ extension Realm {
         let element = object.elements[index]
         if case .absent = element {} else { return element }
       }
+      if let array = base.object?.content.typedArray { return array.element(index) ?? .undefined }
       if let text = ScriptString(base) { return text.character(at: index) }
     }
     if base.isNullish {

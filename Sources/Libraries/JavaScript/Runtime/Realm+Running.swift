@@ -13,11 +13,16 @@ extension Realm {
     }
     do throws(ScriptError) {
       let value = try settled(try evaluate(text))
-      try runJobs()
-      if let reason = takeRejection() { throw throwing(reason) }
+      try finishJobs()
       return value.present
     } catch {
-      throw engineError(error, textNumber: number)
+      let failure = engineError(error, textNumber: number)
+      guard case .thrown = error else { throw failure }
+      // As in Node.js's REPL, the async functions that the script has started still continue.
+      do throws(ScriptError) { try runJobs() } catch {
+        if case .aborted(let reason) = error { throw reason }
+      }
+      throw failure
     }
   }
 
@@ -40,7 +45,6 @@ extension Realm {
         self.shape = shape
         if let shape, shape.isComplete, let known = scripts[shape.bytes] {
           reuse = ScriptReuse(script: known, textNumber: number, literalRanges: shape.literalRanges)
-          isStrict = false
           return .success(known)
         }
         do throws(ScriptParser.ParseError) { return .success(try compile(text, number)) } catch {
@@ -74,15 +78,12 @@ extension Realm {
       block = try parser.parseScript()
     }
     let script = block ?? Block(statements: [], hasFunctions: false)
-    isStrict =
-      if case .expression(let first)? = script.statements.first?.kind,
-        case .string("use strict") = first.kind
-      { true } else { false }
     // Only scripts without declarations or functions can be reused for other source text.
     let isPlain = parser.functionCount == 0 && script.statements.allSatisfy(\.isExpression)
     let ranges = isPlain ? shape?.literalRanges ?? [] : []
     let compiler = Compiler(self, text, textNumber: number, stack: meter, literalRanges: ranges)
-    let (run, slotCount) = try compiler.script(script)
+    let (run, slotCount) = try compiler.script(
+      script, suspensionOffsets: parser.context.suspensionOffsets)
     let made = CompiledScript(
       run: run, slotCount: slotCount, textNumber: number, literalRanges: ranges)
     if let shape, shape.isComplete, !ranges.isEmpty, compiler.usedLiterals.count == ranges.count {

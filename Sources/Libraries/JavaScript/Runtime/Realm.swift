@@ -7,13 +7,16 @@ import EngineAPI
 ///                                       └─► host objects: collections, cursors, BSON values
 ///
 /// Invariants:
-/// 1. Only the host can block. Awaiting a promise that the script never settles is an error.
+/// 1. Only the host can block. An async function can stay suspended after its statement, but at the
+///    top level it is an error to await a promise that no microtask settles.
 /// 2. Every loop iteration and call polls the budget (``step()``), and every new object is charged
 ///    to it (``charge(bytes:)``).
 /// 3. Objects do not retain their realm, which outlives all code that runs in it.
 public final class Realm {
   /// The number of steps between polls of the statement budget.
   private static let pollStepCount = 1024
+  /// Allocating or scanning this many bytes takes about as long as one step.
+  private static let stepSizeBytes = 256
   static let textLengthMax = 0x1FFF_FFE8
   /// About 2^20 bits, the limit of the JavaScript engine in MongoDB's server.
   static let bigIntegerDigitCountMax = 315_654
@@ -46,8 +49,6 @@ public final class Realm {
 
   /// The most recently thrown value, for the `catch` clause that handles it.
   public internal(set) var thrown = ScriptValue.undefined
-  /// Whether the script starts with `'use strict'`, which makes a failed assignment an error.
-  var isStrict = false
   /// The return value of the function that just finished.
   var returned = ScriptValue.undefined
   /// The completion value: that of the last statement that produced one.
@@ -56,7 +57,7 @@ public final class Realm {
   var position = ScriptPosition.unknown
   var textCount: Int32 = 0
 
-  /// The number of loop iterations and calls so far.
+  /// The work so far: loop iterations, calls, and the data that built-in operations have handled.
   package private(set) var stepCount = 0
   /// The step count at which the script is stopped as an endless loop.
   var stepCountMax = Int.max
@@ -88,7 +89,7 @@ public final class Realm {
   var jobs: [Job] = []
   var jobsDone = 0
   /// Promises that had no handler when they were rejected.
-  var rejections: [(promise: ScriptPromise, reason: ScriptValue)] = []
+  var rejections: [PromiseObject] = []
 
   let noKeys = KeyList()
   public let objectPrototype: ScriptObject
@@ -98,6 +99,10 @@ public final class Realm {
   let iteratorSymbol = ScriptSymbol("Symbol.iterator")
   let asyncIteratorSymbol = ScriptSymbol("Symbol.asyncIterator")
   var symbols: [String: ScriptSymbol] = [:]
+  let toPrimitiveSymbol = ScriptSymbol("Symbol.toPrimitive")
+  lazy var iterationKeys = KeyList([.name("value"), .name("done")])
+  /// The empty head of the list of scopes that closures and suspended calls hold.
+  lazy var capturedScopes = Scope(count: 0, parent: nil, realm: self)
 
   public init(
     budget: StatementBudget, time: any TimeSource, stackSizeBytes: Int,
@@ -127,10 +132,12 @@ public final class Realm {
     }
   }
 
-  /// Breaks the reference cycles among the objects that the globals and the host's prototypes
-  /// reach. No script may run afterward.
+  /// Frees all closures and suspended calls, and breaks the reference cycles among the objects that
+  /// they, the globals and the host's prototypes reach. No script may run afterward.
   public func releaseObjects(including hostPrototypes: [ScriptObject]) {
-    Release.everything(from: hostPrototypes + globals.values.compactMap(\.value.object))
+    dropJobs()
+    let roots = hostPrototypes + globals.values.compactMap(\.value.object)
+    Release.everything(from: References(objects: roots, scopes: capturedScopes.list))
   }
 
   /// The next random value for `Math.random`.
@@ -152,12 +159,12 @@ public final class Realm {
   /// - Returns: a function that must be called before it continues.
   public func setAside() -> () -> Void {
     let limits = (stack, generator, sleptMilliseconds)
-    let script = (shape, reuse, isStrict, position, thrown, returned, completion)
+    let script = (shape, reuse, position, thrown, returned, completion)
     let pending = (output, jobs, jobsDone, rejections)
     (output, jobs, jobsDone, rejections) = ("", [], 0, [])
     return { [self] in
       (stack, generator, sleptMilliseconds) = limits
-      (shape, reuse, isStrict, position, thrown, returned, completion) = script
+      (shape, reuse, position, thrown, returned, completion) = script
       (output, jobs, jobsDone, rejections) = pending
     }
   }
@@ -169,6 +176,13 @@ public final class Realm {
   func step() throws(ScriptError) {
     stepCount &+= 1
     if stepCount & (Self.pollStepCount - 1) == 0 { try poll(taking: chargedBytes) }
+  }
+
+  /// Counts the work of a built-in operation that reads or moves data without allocating.
+  func countScan(bytes count: Int) throws(ScriptError) {
+    let before = stepCount / Self.pollStepCount
+    stepCount &+= count / Self.stepSizeBytes
+    if stepCount / Self.pollStepCount != before { try poll(taking: chargedBytes) }
   }
 
   /// Calls a built-in function. Its running time can grow with its arguments, so every call checks
@@ -220,7 +234,9 @@ public final class Realm {
       throw .aborted(
         EngineError("EndlessLoop", .limit, "the code does not return; look for an endless loop"))
     }
-    guard let stop = budget.poll(taking: sizeBytes) else { return }
+    guard let stop = budget.poll(taking: sizeBytes) else {
+      return stepCount &+= sizeBytes / Self.stepSizeBytes
+    }
     switch stop {
     case .interrupted(.statementTimeout):
       throw .aborted(

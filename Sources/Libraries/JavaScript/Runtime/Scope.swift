@@ -5,6 +5,8 @@
 ///
 /// A closure stored in a variable of the scope that it captures forms a reference cycle. When a
 /// call ends, ``releaseOwnFunctions()`` breaks such cycles if nothing else references the scope.
+/// Other cycles, such as a call that awaits a promise in its own variable, last until the realm
+/// ends. It finds them in its list of captured scopes.
 final class Scope {
   let values: UnsafeMutablePointer<ScriptValue>
   let count: Int
@@ -12,6 +14,9 @@ final class Scope {
   unowned(unsafe) let realm: Realm
   /// The number of closures and child scopes that reference this scope.
   var referenceCount = 0
+  /// The neighbors in the realm's list, which a scope leaves when it is deallocated.
+  private unowned(unsafe) var previous: Scope?
+  private unowned(unsafe) var next: Scope?
 
   init(count: Int, parent: Scope?, realm: Realm) {
     self.count = count
@@ -23,11 +28,25 @@ final class Scope {
   }
 
   deinit {
+    previous?.next = next
+    next?.previous = previous
     if holdsObjects { Release.children(of: self) }
     parent?.referenceCount -= 1
     values.deinitialize(count: count)
     values.deallocate()
   }
+
+  /// Adds the scope to the realm's list, because a closure or a suspended call holds it.
+  func markCaptured() {
+    guard previous == nil else { return }
+    let head = realm.capturedScopes
+    (previous, next) = (head, head.next)
+    next?.previous = self
+    head.next = self
+  }
+
+  /// This scope and those after it in the realm's list.
+  var list: [Scope] { Array(sequence(first: self) { $0.next }) }
 
   private var holdsObjects: Bool {
     if parent?.parent != nil { return true }

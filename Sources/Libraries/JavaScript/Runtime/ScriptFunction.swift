@@ -47,12 +47,14 @@ public final class ScriptFunction {
   let parameterCount: Int
   let kind: Kind
   /// The captured scope in which the function was created.
-  private(set) var scope: Scope?
+  let scope: Scope?
   /// A class's instance fields and their initializer functions, which run before the constructor's
   /// body.
   var fields: [(key: PropertyKey, value: ScriptObject?)] = []
   /// Whether the function can be called with `new`.
   let isConstructor: Bool
+  /// The object that a native function holds, so that ``Release`` can follow it.
+  var capture: ScriptObject?
 
   init(
     name: String, parameterCount: Int = 0, _ kind: Kind, scope: Scope? = nil,
@@ -64,6 +66,7 @@ public final class ScriptFunction {
     self.scope = scope
     self.isConstructor = isConstructor
     scope?.referenceCount += 1
+    scope?.markCaptured()
   }
 
   deinit { scope?.referenceCount -= 1 }
@@ -77,13 +80,6 @@ public final class ScriptFunction {
     if case .constructor = code.form { return false }
     if case .method = code.form { return false }
     return true
-  }
-
-  /// Detaches and returns the captured scope. Used only during deallocation.
-  func takeScope() -> Scope? {
-    scope?.referenceCount -= 1
-    defer { scope = nil }
-    return scope
   }
 }
 
@@ -105,7 +101,8 @@ final class FunctionCode {
     /// An arrow function's expression body, as in `x => x + 1`.
     case value(Evaluation)
     case statements(Execution)
-    case generator(Resumable)
+    /// The body of a generator or an async function, and its name in call stacks.
+    case resumable(Resumable, name: String)
   }
 
   let name: String

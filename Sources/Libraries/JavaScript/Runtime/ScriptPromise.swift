@@ -1,163 +1,215 @@
-/// A JavaScript promise. Everything that can settle it has run by the end of the statement.
+/// The state of a JavaScript promise.
+///
+/// **Source:** ECMAScript 2024, 27.2. Every operation queues the jobs that the standard prescribes,
+/// so callbacks run in the same order as in Node.js.
 public final class ScriptPromise {
-  enum State {
-    case pending
-    case fulfilled(ScriptValue)
-    case rejected(ScriptValue)
+  struct Settlement {
+    var value: ScriptValue
+    var isRejected = false
+    /// For a rejection in traced code: the calls that its error has ended.
+    var calls: [(name: String, position: ScriptPosition)] = []
   }
 
-  typealias Reaction = (State) throws(ScriptError) -> Void
-
-  fileprivate(set) var state = State.pending
-  fileprivate var reactions: [Reaction] = []
-  /// Whether the promise has a handler or has been awaited, so that its rejection counts as
-  /// handled.
-  fileprivate(set) var isHandled = false
-
-  /// The promises that its reactions hold.
-  fileprivate var dependents: [ScriptPromise] = []
-
-  /// Frees a chain of pending promises without recursion.
-  deinit {
-    guard !dependents.isEmpty else { return }
-    var rest = dependents
-    (reactions, dependents) = ([], [])
-    while var next = rest.popLast() {
-      guard isKnownUniquelyReferenced(&next) else { continue }
-      rest += next.dependents
-      (next.reactions, next.dependents) = ([], [])
-    }
+  /// Work that waits for a promise.
+  struct Reaction {
+    /// The values and the suspended call that `run` holds, so that ``Release`` can follow them.
+    var captures: [ScriptValue] = []
+    var generator: Generator?
+    let run: (Realm, Settlement) throws(ScriptError) -> Void
   }
 
-  func takeAll() -> [ScriptValue] {
-    defer { state = .pending }
-    switch state {
-    case .pending: return []
-    case .fulfilled(let value), .rejected(let value): return [value]
-    }
+  /// Nil while the promise is pending.
+  fileprivate(set) var settlement: Settlement?
+  fileprivate(set) var reactions: [Reaction] = []
+  /// Whether the promise has ever had a reaction, so that its rejection counts as handled.
+  fileprivate var isHandled = false
+}
+
+/// A promise and its object. Holding the object keeps ``Release`` from emptying the promise.
+struct PromiseObject {
+  let object: ScriptObject
+  let state: ScriptPromise
+
+  var value: ScriptValue { .object(object) }
+}
+
+extension ScriptValue {
+  var promise: PromiseObject? {
+    guard let object, case .promise(let state) = object.content else { return nil }
+    return PromiseObject(object: object, state: state)
   }
 }
 
-/// A microtask, which is deferred until the end of the statement.
-enum Job {
-  case react(ScriptPromise.Reaction, ScriptPromise.State)
-  case call(ScriptValue)
-
-  func run(in realm: Realm) throws(ScriptError) {
-    switch self {
-    case .react(let reaction, let state): try reaction(state)
-    case .call(let function): _ = try realm.call(function, this: .undefined, [])
-    }
-  }
+/// A microtask, which runs when the statement or the handler has ended.
+struct Job {
+  var settlement = ScriptPromise.Settlement(value: .undefined)
+  let run: (Realm, ScriptPromise.Settlement) throws(ScriptError) -> Void
 }
 
 extension Realm {
-  func newPromise() -> (object: ScriptObject, promise: ScriptPromise) {
-    let promise = ScriptPromise()
-    return (object(.promise(promise), .promise), promise)
+  typealias Settlement = ScriptPromise.Settlement
+  typealias Reaction = ScriptPromise.Reaction
+
+  func newPromise() -> PromiseObject {
+    chargedBytes &+= 256
+    let state = ScriptPromise()
+    return PromiseObject(object: object(.promise(state), .promise), state: state)
   }
 
   /// Implements `Promise.resolve`: wraps a value in a promise, unless it is one already.
-  func resolvedPromise(_ value: ScriptValue) throws(ScriptError) -> ScriptObject {
-    if case .object(let object) = value, case .promise = object.content { return object }
-    let (object, promise) = newPromise()
+  func resolvedPromise(_ value: ScriptValue) throws(ScriptError) -> PromiseObject {
+    if let promise = value.promise { return promise }
+    let promise = newPromise()
     try resolve(promise, value)
-    return object
+    return promise
   }
 
-  func rejectedPromise(_ reason: ScriptValue) -> ScriptObject {
-    let (object, promise) = newPromise()
-    settle(promise, .rejected(reason))
-    return object
+  /// Runs work, and rejects a promise if the work throws an exception.
+  func rejecting(_ promise: PromiseObject, _ work: () throws(ScriptError) -> Void)
+    throws(ScriptError)
+  {
+    do throws(ScriptError) { try work() } catch {
+      guard case .thrown = error else { throw error }
+      reject(promise, thrown)
+    }
+  }
+
+  func reject(_ promise: PromiseObject, _ reason: ScriptValue) {
+    if tracesCalls, unwoundCalls.isEmpty { unwoundCalls = [("", position)] }
+    settle(promise, Settlement(value: reason, isRejected: true, calls: unwoundCalls))
+    unwoundCalls = []
+  }
+
+  /// A fulfilled promise's value. For a rejected one, this throws its reason.
+  func value(of settlement: Settlement) throws(ScriptError) -> ScriptValue {
+    guard settlement.isRejected else { return settlement.value }
+    unwoundCalls = settlement.calls
+    throw throwing(settlement.value)
   }
 
   /// Resolves a promise with a value, adopting the state of another promise or thenable.
-  func resolve(_ promise: ScriptPromise, _ value: ScriptValue) throws(ScriptError) {
-    guard case .pending = promise.state else { return }
-    guard case .object(let object) = value else { return settle(promise, .fulfilled(value)) }
-    if case .promise(let inner) = object.content {
-      return observe(inner, for: promise) { [unowned self] state in settle(promise, state) }
+  func resolve(_ promise: PromiseObject, _ value: ScriptValue) throws(ScriptError) {
+    // A host's data has no methods, and `db.then` would name a collection.
+    guard let object = value.object, object.host == nil, object.deferred == nil else {
+      return settle(promise, Settlement(value: value))
     }
-    guard case .plain = object.content, case .object(let then) = try get(object, "then"),
-      then.isCallable
-    else { return settle(promise, .fulfilled(value)) }
-    let (fulfil, reject) = resolvingFunctions(of: promise)
-    _ = try call(.object(then), this: value, [fulfil, reject])
-  }
-
-  func settle(_ promise: ScriptPromise, _ state: ScriptPromise.State) {
-    guard case .pending = promise.state else { return }
-    promise.state = state
-    let reactions = promise.reactions
-    (promise.reactions, promise.dependents) = ([], [])
-    for reaction in reactions { jobs.append(.react(reaction, state)) }
-    if case .rejected(let reason) = state, !promise.isHandled {
-      rejections.append((promise, reason))
+    try rejecting(promise) { () throws(ScriptError) in
+      if object === promise.object {
+        throw typeError("Chaining cycle detected for promise #<Promise>")
+      }
+      if let inner = value.promise {
+        let adopt = Reaction(captures: [promise.value]) { $0.settle(promise, $1) }
+        return jobs.append(Job { realm, _ in realm.observe(inner, adopt) })
+      }
+      let then = try get(object, "then")
+      guard then.object?.isCallable == true else { return settle(promise, .init(value: value)) }
+      jobs.append(
+        Job { realm, _ throws(ScriptError) in try realm.execute(then, this: value, for: promise) })
     }
   }
 
-  /// The `resolve` and `reject` functions that are passed to a promise's executor.
-  func resolvingFunctions(of promise: ScriptPromise) -> (fulfil: ScriptValue, reject: ScriptValue) {
-    let fulfil = function("resolve", 1) { call throws(ScriptError) in
-      try call.realm.resolve(promise, call[0])
-      return .undefined
+  func settle(_ promise: PromiseObject, _ settlement: Settlement) {
+    let state = promise.state
+    guard state.settlement == nil else { return }
+    for reaction in state.reactions { jobs.append(Job(settlement: settlement, run: reaction.run)) }
+    (state.settlement, state.reactions) = (settlement, [])
+    if settlement.isRejected, !state.isHandled { rejections.append(promise) }
+  }
+
+  /// A promise's `resolve` and `reject` functions. Only the first call of either has an effect.
+  func resolvingFunctions(of promise: PromiseObject) -> [ScriptValue] {
+    var isResolved = false
+    return [true, false].map { resolves in
+      let run: NativeFunction = { call throws(ScriptError) in
+        if isResolved { return .undefined }
+        isResolved = true
+        let (realm, value) = (call.realm, call[shared: 0])
+        if resolves { try realm.resolve(promise, value) } else { realm.reject(promise, value) }
+        return .undefined
+      }
+      let function = ScriptFunction(name: "", parameterCount: 1, .native(run))
+      function.capture = promise.object
+      return .object(ScriptObject(keys: noKeys, prototype: functionPrototype, .function(function)))
     }
-    let reject = function("reject", 1) { call in
-      call.realm.settle(promise, .rejected(call[0]))
-      return .undefined
+  }
+
+  /// Calls an executor, or a thenable's `then`, with a promise's resolving functions.
+  func execute(_ executor: ScriptValue, this: ScriptValue, for promise: PromiseObject)
+    throws(ScriptError)
+  {
+    let functions = resolvingFunctions(of: promise)
+    do throws(ScriptError) { _ = try call(executor, this: this, functions) } catch {
+      guard case .thrown = error else { throw error }
+      _ = try call(functions[1], this: .undefined, [thrown])
     }
-    return (.object(fulfil), .object(reject))
   }
 
   /// Registers a reaction, which is queued as a microtask once the promise is settled.
-  /// - Parameter dependent: the promise that the reaction settles.
-  func observe(
-    _ promise: ScriptPromise, for dependent: ScriptPromise? = nil,
-    _ reaction: @escaping ScriptPromise.Reaction
-  ) {
-    promise.isHandled = true
-    if case .pending = promise.state {
-      promise.reactions.append(reaction)
-      if let dependent { promise.dependents.append(dependent) }
+  func observe(_ promise: PromiseObject, _ reaction: Reaction) {
+    chargedBytes &+= 128
+    promise.state.isHandled = true
+    if let settlement = promise.state.settlement {
+      jobs.append(Job(settlement: settlement, run: reaction.run))
     } else {
-      jobs.append(.react(reaction, promise.state))
+      promise.state.reactions.append(reaction)
     }
   }
 
-  /// Drains the microtask queue.
-  func runJobs() throws(ScriptError) {
-    while jobsDone < jobs.count {
+  /// Implements `then`: a new promise for the result of `transform`.
+  func then(
+    _ promise: PromiseObject, capturing captures: [ScriptValue] = [],
+    _ transform: @escaping (Realm, Settlement) throws(ScriptError) -> ScriptValue
+  ) -> ScriptValue {
+    let next = newPromise()
+    let reaction = Reaction(captures: captures + [next.value]) {
+      realm, settlement throws(ScriptError) in
+      try realm.rejecting(next) { () throws(ScriptError) in
+        try realm.resolve(next, try transform(realm, settlement))
+      }
+    }
+    observe(promise, reaction)
+    return next.value
+  }
+
+  // MARK: - The microtask queue
+
+  /// Runs microtasks until there are none, or until a condition holds.
+  func runJobs(until isDone: () -> Bool = { false }) throws(ScriptError) {
+    while jobsDone < jobs.count, !isDone() {
       let job = jobs[jobsDone]
       jobsDone += 1
-      // Finished jobs stay in the list until it is drained, so charge for their memory.
-      try charge(bytes: 256)
+      if 2 * jobsDone >= jobs.count {
+        jobs.removeFirst(jobsDone)
+        jobsDone = 0
+      }
       try step()
-      try job.run(in: self)
+      try job.run(self, job.settlement)
     }
-    dropJobs()
   }
 
-  func dropJobs() { (jobs, jobsDone) = ([], 0) }
+  /// Runs all microtasks, and throws the reason of the first rejection that has no handler then.
+  func finishJobs() throws(ScriptError) {
+    try runJobs()
+    guard !rejections.isEmpty else { return }
+    let unhandled = rejections.first { !$0.state.isHandled }?.state.settlement
+    (rejections, position) = ([], .unknown)
+    if let unhandled { _ = try value(of: unhandled) }
+  }
 
-  /// Implements `await`: returns a promise's value, or throws its rejection reason.
+  func dropJobs() { (jobs, jobsDone, rejections) = ([], 0, []) }
+
+  /// Waits for a promise outside any async function, by running microtasks until it is settled.
+  /// - Returns: the promise's value, or `value` itself if it is not a promise.
   public func settled(_ value: ScriptValue) throws(ScriptError) -> ScriptValue {
-    guard case .object(let object) = value, case .promise(let promise) = object.content else {
-      return value
-    }
-    promise.isHandled = true
-    if case .pending = promise.state { try runJobs() }
-    switch promise.state {
-    case .fulfilled(let value): return value
-    case .rejected(let reason): throw throwing(reason)
-    case .pending:
-      throw unsupported(
-        "this promise is never settled: scripts run synchronously")
-    }
+    guard let promise = value.promise else { return value }
+    return try self.value(of: try settlement(of: promise))
   }
 
-  /// The reason of the first unhandled rejection, checked at the end of a statement.
-  func takeRejection() -> ScriptValue? {
-    defer { rejections = [] }
-    return rejections.first { !$0.promise.isHandled }?.reason
+  func settlement(of promise: PromiseObject) throws(ScriptError) -> Settlement {
+    var result: Settlement?
+    observe(promise, Reaction { result = $1 })
+    try runJobs { result != nil }
+    if let result { return result }
+    throw unsupported("this promise is never settled: scripts run synchronously")
   }
 }

@@ -91,8 +91,7 @@ public final class ScriptTable {
     return entry
   }
 
-  func takeAll() -> [ScriptValue] {
-    defer { removeAll() }
-    return entries.flatMap { [$0.key, $0.value] }
-  }
+  var keys: [ScriptValue] { entries.map { $0.key } }
+
+  var values: [ScriptValue] { entries.map { $0.value } }
 }

@@ -1,6 +1,7 @@
 /// An expression node with its source range.
 final class Expression {
-  let kind: Kind
+  /// The compiler rewrites the parts that precede an `await` or a `yield`.
+  var kind: Kind
   /// UTF-8 offsets into the script.
   let range: Range<Int>
 
@@ -8,6 +9,8 @@ final class Expression {
     self.kind = kind
     self.range = range
   }
+
+  func copy() -> Expression { Expression(kind, range) }
 
   enum Kind {
     case number(Double)
@@ -46,7 +49,7 @@ final class Expression {
     case new(Expression, [Expression])
     case member(Expression, String, isOptional: Bool)
     case element(Expression, Expression, isOptional: Bool)
-    case privateMember(Expression, String)
+    case privateMember(Expression, String, isOptional: Bool)
     case superMember(Expression)
     /// An optional chain: the expression that `?.` short-circuits on null or undefined.
     case chain(Expression)
@@ -58,6 +61,9 @@ final class Expression {
     case defaulted(String, Expression)
     /// A parenthesized expression, which cannot be a destructuring pattern.
     case parenthesized(Expression)
+    /// A part that has been evaluated already, with its `this` if it is called, and its text for
+    /// error messages.
+    case temporary(Binding, receiver: Binding?, text: String)
   }
 
   /// A binary operator.
@@ -73,6 +79,8 @@ struct ObjectPart {
     case name(String)
     case computed(Expression)
     case privateName(String)
+
+    var expression: Expression? { if case .computed(let key) = self { key } else { nil } }
   }
 
   enum Value {
@@ -96,6 +104,14 @@ indirect enum Pattern {
   case array([Pattern?], rest: Pattern?, Range<Int>)
   case object([(key: ObjectPart.Key, Pattern)], rest: Pattern?, Range<Int>)
   case defaulted(Pattern, Expression)
+
+  var range: Range<Int> {
+    switch self {
+    case .name(_, let range), .array(_, _, let range), .object(_, _, let range): range
+    case .reference(let target): target.range
+    case .defaulted(let inner, let initial): inner.range.lowerBound..<initial.range.upperBound
+    }
+  }
 
   /// Appends the names that the pattern binds.
   func collectNames(into names: inout [String]) {

@@ -2,6 +2,8 @@
 struct Statement {
   var kind: Kind
   var start: Int
+  /// An offset at or after the end of the statement.
+  var end = Int.max
 
   var isExpression: Bool { if case .expression = kind { true } else { false } }
 
@@ -55,6 +57,7 @@ struct ForEach {
   var kind: VariableKind?
   var pattern: Pattern
   var isOf: Bool
+  var isAsynchronous: Bool
   var values: Expression
   var body: Statement
   var hasFunctions: Bool
@@ -89,12 +92,14 @@ final class FunctionSyntax {
   let body: Block
   /// The expression body of an arrow function without braces.
   let result: Expression?
+  /// The offsets of its own `await` and `yield` keywords, in ascending order.
+  let suspensionOffsets: [Int]
   let range: Range<Int>
 
   init(
     name: String, form: Form, isAsynchronous: Bool = false, isGenerator: Bool = false,
     parameters: [Pattern] = [], rest: Pattern? = nil, body: Block, result: Expression? = nil,
-    range: Range<Int>
+    suspensionOffsets: [Int] = [], range: Range<Int>
   ) {
     self.name = name
     self.form = form
@@ -104,6 +109,7 @@ final class FunctionSyntax {
     self.rest = rest
     self.body = body
     self.result = result
+    self.suspensionOffsets = suspensionOffsets
     self.range = range
   }
 }
@@ -114,6 +120,13 @@ final class ClassSyntax {
     var isStatic: Bool
     var key: ObjectPart.Key
     var value: Value
+
+    var isStaticInitializer: Bool {
+      switch value {
+      case .field, .staticBlock: isStatic
+      case .method, .getter, .setter: false
+      }
+    }
   }
 
   enum Value {

@@ -42,6 +42,10 @@ public final class Client {
   public var delayMilliseconds: Int?
   /// Whether the connection closes, instead of responding, once its request has completed.
   package var losesResponse = false
+  /// Whether a race search delays its response until no other actor runs.
+  package var isResponseHeld = false
+  /// Saves the session state of an idle connection. The result, if any, is called after a restore.
+  package var prepareForRestore: () -> (() -> Void)? = { nil }
   /// The request that `\fault … hold` has kept back, and when it is due on the workbench's clock.
   package var heldRequest: (dueMilliseconds: Int64, run: () -> Void)?
   /// An error for the connection, which its first request reports.
@@ -75,6 +79,12 @@ public final class Client {
     }
     isLost = nodeState == .stopped
     guard !workbench.clientFaults.isEmpty else { return }
+    if workbench.isInOutage(self) {
+      workbench.requestLog?.refusedCount += 1
+      isLost = true
+      return
+    }
+    if workbench.requestLog?.programState == .disconnected { isLost = true }
     let fault = workbench.fault(for: self) { $0.event == ClientFault.connection }
     switch fault {
     case .delay(let milliseconds)?: delayMilliseconds = milliseconds

@@ -3,9 +3,12 @@ import Topologies
 
 /// The syntax of `\fault` and of `--replay`: `FAMILY[@NODE] EVENT [N] ACTION`.
 extension ClientFault {
-  private static let actionNames = ["drop", "delay", "hold", "failover"]
+  private static let actionNames = ["drop", "delay", "hold", "failover", "outage", "lag", "crash"]
 
-  package init(parsing words: [String], in workbench: Workbench) throws(EngineError) {
+  /// - Parameter mayCrash: whether the caller runs the program, and so can kill it.
+  package init(parsing words: [String], in workbench: Workbench, mayCrash: Bool = false)
+    throws(EngineError)
+  {
     guard words.count >= 3 else { throw .usage("a fault is FAMILY EVENT [N] ACTION") }
     let target = words[0].split(separator: "@", maxSplits: 1, omittingEmptySubsequences: false)
     let family = try workbench.familyIndex(named: String(target[0]))
@@ -17,29 +20,47 @@ extension ClientFault {
     {
       (rest, number) = (Array(rest.dropFirst()), given)
     }
+    let lagging = rest[0] == "lag" && rest.count == 3 ? rest.remove(at: 1) : nil
     let action = try Self.action(rest, workbench.families[family])
+    guard action != .crash || mayCrash else {
+      throw .usage("`crash` kills the program, so it works only with --shake and --replay")
+    }
     self.init(familyIndex: family, event: words[1].lowercased(), number: number, action: action)
     if event == Self.connection,
-      rest == ["drop", "after"] || ["hold", "failover"].contains(rest[0])
+      rest == ["drop", "after"] || ["hold", "failover", "lag", "crash"].contains(rest[0])
     {
       throw .usage("`\(action.text)` applies only to a request")
     }
-    guard target.count == 2 || rest[0] == "failover" else { return }
+    guard target.count == 2 || rest[0] == "failover" || rest[0] == "lag" else { return }
     guard let served = workbench.servedCluster(of: family)?.cluster, !served.nodes.isEmpty else {
       throw .usage("this fault needs `\\topology \(target[0]) cluster`")
     }
-    if target.count == 2 {
-      node = try (served.engine as? ClusterEngine)?.cluster.node(named: target[1]).id
+    let cluster = (served.engine as? ClusterEngine)?.cluster
+    if target.count == 2 { node = try cluster?.node(named: target[1]).id }
+    if let lagging, case .lag(_, let milliseconds) = action {
+      self.action = .lag(
+        node: try cluster?.node(named: lagging[...]).id, milliseconds: milliseconds)
     }
   }
 
-  /// No system's error code is a plain lowercase word, so such a word is a mistyped action.
-  private static func isCode(_ word: String, of family: Family?) -> Bool {
-    !word.allSatisfy { $0.isLowercase || $0 == "-" || $0 == "0" }
-      && family?.support(FaultSupport.self)?.isCode(word) != false
+  /// The milliseconds in words such as `delay 2s`.
+  static func duration(_ words: [String]) throws(EngineError) -> Int {
+    guard words.count == 2, let time = DurationText.milliseconds(words[1][...]) else {
+      throw .usage("\(words[0]) takes one time, as in `\(words[0]) 2s`")
+    }
+    guard words[0] != "lag" || time <= 3_600_000 else { throw .usage("a lag is at most an hour") }
+    return Int(min(time, 1 << 40))
   }
 
-  static func action(_ words: [String], _ family: Family?) throws(EngineError) -> Action {
+  /// No system's error code is a plain lowercase word, so such a word is a mistyped action.
+  private static func isCode(_ word: String, of family: Family) -> Bool {
+    let support = family.support(FaultSupport.self)
+    return support?.messages[word] != nil
+      || !word.allSatisfy { $0.isLowercase || $0 == "-" || $0 == "0" }
+        && support?.isCode(word) != false
+  }
+
+  private static func action(_ words: [String], _ family: Family) throws(EngineError) -> Action {
     let (name, rest) = (words[0], words.dropFirst())
     switch name {
     case "drop", "failover":
@@ -48,14 +69,15 @@ extension ClientFault {
       }
       if name == "drop" { return rest.isEmpty ? .drop : .dropAfter }
       return rest.isEmpty ? .failover : .failoverAfter
-    case "delay", "hold":
-      guard rest.count == 1, let time = DurationText.milliseconds(words[1][...]) else {
-        throw .usage("\(name) takes one time, as in `\(name) 2s`")
-      }
-      let milliseconds = Int(min(time, 1 << 40))
-      return name == "hold" ? .hold(milliseconds: milliseconds) : .delay(milliseconds: milliseconds)
+    case "delay": return .delay(milliseconds: try duration(words))
+    case "hold": return .hold(milliseconds: try duration(words))
+    case "outage": return .outage(milliseconds: try duration(words))
+    case "lag": return .lag(node: nil, milliseconds: try duration(words))
+    case "crash":
+      guard rest.isEmpty else { throw .usage("nothing can follow crash") }
+      return .crash
     case _ where isCode(name, of: family):
-      let known = family?.support(FaultSupport.self)?.messages[name]
+      let known = family.support(FaultSupport.self)?.messages[name]
       return .error(code: name, message: rest.isEmpty ? known ?? name : rest.joined(separator: " "))
     default:
       throw .usage(
@@ -77,6 +99,10 @@ extension ClientFault.Action {
     case .delay(let milliseconds): "delay \(milliseconds)ms"
     case .hold(let milliseconds): "hold \(milliseconds)ms"
     case .error(let code, _): code
+    case .crash: "crash"
+    case .outage(let milliseconds): "outage \(milliseconds)ms"
+    case .lag(let node, let milliseconds):
+      "lag \(node.map { "n\($0 + 1) " } ?? "")\(milliseconds)ms"
     }
   }
 
@@ -89,6 +115,10 @@ extension ClientFault.Action {
     case .delay(let milliseconds): "delay by \(milliseconds) ms"
     case .hold(let milliseconds): "deliver the request \(milliseconds) ms late"
     case .error(let code, let message): code == message ? code : "\(code): \(message)"
+    case .crash: "kill the program before the request"
+    case .outage(let milliseconds): "refuse all connections for \(milliseconds) ms"
+    case .lag(let node, let milliseconds):
+      "make \(node.map { "n\($0 + 1)" } ?? "the other nodes") lag by \(milliseconds) ms"
     }
   }
 }

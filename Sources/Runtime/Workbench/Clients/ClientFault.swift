@@ -1,4 +1,6 @@
 import EngineAPI
+import EngineHost
+
 /// A fault that `\fault` injects once, at the nth matching request or connection of a family.
 package struct ClientFault: Equatable {
   package enum Action: Equatable {
@@ -15,10 +17,18 @@ package struct ClientFault: Equatable {
     /// Crashes the node after the request has completed, but before its response.
     case failoverAfter
     case error(code: String, message: String)
+    /// Kills the program before the request runs.
+    case crash
+    /// Closes all of the family's connections before the request runs, and refuses new ones.
+    case outage(milliseconds: Int)
+    /// Delays the messages of a node, or of all nodes but the client's, for a while.
+    case lag(node: Int?, milliseconds: Int)
   }
 
   static let connection = "connection"
   static let any = "any"
+  /// The prefix of an event that matches only the first word of the application's own requests.
+  static let anchor = "^"
   /// The number of leading words that identify a request.
   private static let wordCountMax = 4
 
@@ -32,12 +42,18 @@ package struct ClientFault: Equatable {
   package var number: Int
   package var action: Action
   package internal(set) var seenCount = 0
+  /// On the workbench's clock.
+  var outageEndMilliseconds = Int64.min
 
   package init(familyIndex: Int, event: String, number: Int, action: Action) {
     (self.familyIndex, self.event, self.number, self.action) = (familyIndex, event, number, action)
   }
 
   package var hasFired: Bool { seenCount >= number }
+
+  func affects(_ client: Client) -> Bool {
+    familyIndex == client.familyIndex && (node == nil || node == client.node)
+  }
 
   /// The first words after any comments, and then the very first ones, in lowercase. Any byte other
   /// than a letter, digit, `_` or `.` separates words, which also works for binary protocols.
@@ -62,13 +78,14 @@ extension Workbench {
     var found: ClientFault.Action?
     for index in clientFaults.indices {
       let fault = clientFaults[index]
-      guard fault.familyIndex == client.familyIndex, fault.node == nil || fault.node == client.node,
-        !fault.hasFired, isConcerned(fault)
-      else {
-        continue
-      }
+      guard fault.affects(client), !fault.hasFired, isConcerned(fault) else { continue }
       clientFaults[index].seenCount += 1
-      if clientFaults[index].hasFired, found == nil { found = fault.action }
+      guard clientFaults[index].hasFired, found == nil else { continue }
+      found = fault.action
+      if case .outage(let milliseconds) = fault.action {
+        clientFaults[index].outageEndMilliseconds = clock.nowMilliseconds + Int64(milliseconds)
+        for other in clients where fault.affects(other) { other.disconnect() }
+      }
     }
     return found
   }

@@ -11,39 +11,100 @@ extension ClientSession {
   /// Like ``perform(_:fault:_:)``, with the fault that is due.
   func intercept(_ submission: Submission, _ take: @escaping (StatementResult) -> Void) {
     let kept = ClientStatement(submission)
-    let request = kept.request
-    let statement: [UInt8] = kept.text ?? (request == nil ? client.lastStatement : [])
-    let entry = RequestLog.Entry(statement, request, of: client)
-    let words = ClientFault.words(of: request == nil ? statement : client.lastStatement)
-    let fault = client.takeFault(for: words, canWait: entry.shape.kind != .protocolStep)
-    (entry.fault, operation) = (
-      fault, words.first { $0.first?.isNumber == false } ?? ClientFault.any
-    )
-    client.workbench.requestLog?.add(entry, operation: operation, words: words)
-    let changes = host.engine.changeCount
-    let finish: (StatementResult) -> Void = { [host] result in
-      entry.finish(result, of: request, hasChangedData: host.engine.changeCount != changes)
-      take(result)
-    }
-    guard case .hold(let milliseconds)? = fault else {
-      return perform(submission, fault: fault, finish)
-    }
-    pendingCompletion = finish
-    let run = { [self] in
-      if let finish = pendingCompletion.take() { kept.withSubmission { perform($0, finish) } }
+    let log = client.workbench.requestLog
+    if let log, log.programState != .running, !log.survivesCrash(client) { return freeze(take) }
+    let entry = RequestLog.Entry(kept, of: client)
+    if log?.isIgnored?(client, entry) == true { return perform(submission, take) }
+    var events = ClientFault.words(of: kept.text ?? client.lastStatement)
+    operation = events.first { $0.first?.isNumber == false } ?? ClientFault.any
+    if entry.isListed { events.append(ClientFault.anchor + operation) }
+    let canWait = entry.shape.kind != .protocolStep
+    (entry.operation, entry.fault) = (operation, client.takeFault(for: events, canWait: canWait))
+    log?.number(entry, events: events)
+    let resume = { [self] in
+      if let take = pendingCompletion.take() { run(kept, as: entry, in: log, take) }
       client.resume()
     }
-    client.heldRequest = (client.nowMilliseconds + Int64(milliseconds), run)
+    if case .hold(let milliseconds)? = entry.fault {
+      pendingCompletion = take
+      client.heldRequest = (client.nowMilliseconds + Int64(milliseconds), resume)
+      return
+    }
+    if canWait, let gate = log?.gate {
+      let earlier = exchange(&pendingCompletion, with: take)
+      if gate(client, entry, resume) { return }
+      pendingCompletion = earlier
+    }
+    run(kept, as: entry, in: log, take)
+  }
+
+  private func run(
+    _ statement: ClientStatement, as entry: RequestLog.Entry, in log: RequestLog?,
+    _ take: @escaping (StatementResult) -> Void
+  ) {
+    let support = host.family.support(FaultSupport.self)
+    if log != nil, entry.isListed { entry.isolation = support?.isolation?(session) }
+    log?.noteStart(of: entry)
+    if entry.fault == .crash {
+      log?.programState = .frozen
+      log?.crashedClient = client
+      return freeze(take)
+    }
+    let changes = host.engine.changeCount
+    let finish: (StatementResult) -> Void = { [unowned self] result in
+      if let log {
+        let hasChangedData = host.engine.changeCount != changes
+        entry.finish(result, of: statement.request, hasChangedData: hasChangedData, support)
+        log.noteEnd(of: entry)
+        if case .success(.rows(let source)) = result { loggedRows = (source, entry) }
+      }
+      take(result)
+    }
+    guard case .error(let code, let message)? = entry.fault, let request = statement.request,
+      let injection = support?.injection(EngineError(code, .conflict, message), request)
+    else { return statement.withSubmission { perform($0, fault: entry.fault, finish) } }
+    switch injection {
+    case .run(let request, let replace): perform(.request(request)) { finish($0.flatMap(replace)) }
+    case .respond(let result): deliver(result, to: finish)
+    }
+  }
+
+  /// Leaves a request of a crashed program without a reply, so that the program cannot react.
+  private func freeze(_ take: @escaping (StatementResult) -> Void) {
+    guard client.workbench.requestLog?.programState == .frozen else { return client.disconnect() }
+    pendingCompletion = take
+    client.heldRequest = (client.nowMilliseconds + 3_600_000, {})
+  }
+
+  /// Logs a long poll that has received data.
+  func logResult(of request: any Request, _ outcome: Outcome) {
+    guard let log = client.workbench.requestLog else { return }
+    let entry = RequestLog.Entry(ClientStatement(request: request), of: client)
+    guard log.isIgnored?(client, entry) != true else { return }
+    entry.finish(.success(outcome), of: request, hasChangedData: false, nil)
+    log.noteEnd(of: entry)
+  }
+
+  func logging(_ batch: RowBatch?, of rows: any RowSource) -> RowBatch? {
+    guard let (source, entry) = loggedRows, source === rows else { return batch }
+    entry.note(
+      batch, of: rows, hosted.isOpen && !host.isBusy ? hosted.session.statementPreparer : nil)
+    if batch == nil { loggedRows = nil }
+    return batch
   }
 
   /// - Returns: whether the request runs.
   func apply(_ fault: ClientFault.Action, in hosted: HostedSession) throws(EngineError) -> Bool {
     switch fault {
-    case .drop: client.isLost = true
+    case .drop, .outage, .crash:
+      client.isLost = true
+      return false
     case .dropAfter: client.losesResponse = true
     case .delay(let milliseconds): client.delayMilliseconds = milliseconds
     case .error(let code, let message): try fail(hosted, code, message)
     case .hold: break
+    case .lag(let node, let milliseconds):
+      try client.workbench.beginLag(of: node, milliseconds: milliseconds, for: client)
     case .failover, .failoverAfter:
       guard let node = client.node else { break }
       client.workbench.failovers.append((client, fault == .failoverAfter))
@@ -53,7 +114,7 @@ extension ClientSession {
         _ = try host.runClusterCommand("unplug n\(node + 1)", continuesStep: false)
       }
     }
-    return fault != .drop
+    return true
   }
 
   /// Throws the injected error, and aborts an open transaction as a real error would.
@@ -69,18 +130,5 @@ extension ClientSession {
       _ = try? host.execute(Array(statement.utf8).span, in: hosted)
     }
     throw injected
-  }
-}
-
-extension Workbench {
-  /// Crashes the nodes that `\fault … failover` has chosen. Call it once responses have been taken.
-  /// - Returns: whether a cluster has changed.
-  package func runDueFailovers() throws(EngineError) -> Bool {
-    guard let index = failovers.firstIndex(where: { !$0.waitsForResult || !$0.client.isWaiting })
-    else { return false }
-    let client = failovers.remove(at: index).client
-    guard let node = client.node, isReplicated(client.familyIndex) else { return true }
-    _ = try runClusterCommand("failover n\(node + 1)", in: try localHost(client.familyIndex))
-    return true
   }
 }

@@ -16,10 +16,12 @@ public final class ClientSession {
   let copyName: String?
   let client: Client
   let host: EngineHost
-  private var hosted: HostedSession
+  private(set) var hosted: HostedSession
   var pendingCompletion: ((StatementResult) -> Void)?
   /// The first word of the current request, while faults are configured.
   var operation = ""
+  /// The result whose rows the protocol is reading, while requests are logged.
+  var loggedRows: (source: any RowSource, entry: RequestLog.Entry)?
   /// Nil unless requests are monitored.
   let tracker: RequestTracker?
 
@@ -157,6 +159,7 @@ public final class ClientSession {
   package func noteResult(of request: any Request, _ outcome: Outcome) {
     tracker?.begin(request)
     tracker?.take(.success(outcome), in: hosted)
+    logResult(of: request, outcome)
   }
 
   private func record(_ submission: Submission, as form: RecordedForm) {
@@ -250,7 +253,7 @@ public final class ClientSession {
   }
 
   /// A node that has died sends no error. Its client sees only the closed connection.
-  private func deliver(_ result: StatementResult, to take: (StatementResult) -> Void) {
+  func deliver(_ result: StatementResult, to take: (StatementResult) -> Void) {
     if case .failure(let error) = result { client.lastError = error }
     if case .failure = result, client.hasLostNode { return client.isLost = true }
     tracker?.take(result, in: hosted)
@@ -326,10 +329,10 @@ public final class ClientSession {
   /// The next rows of a result. They may be computed on demand, so this can be interrupted like the
   /// statement.
   public func next(of rows: any RowSource) throws(EngineError) -> RowBatch? {
-    guard rows.isStreaming else { return try rows.nextBatch() }
+    guard rows.isStreaming else { return logging(try rows.nextBatch(), of: rows) }
     let batch = Result { () throws(EngineError) in try computeNext(of: rows) }
     tracker?.take(batch, of: rows, in: hosted)
-    return try batch.get()
+    return logging(try batch.get(), of: rows)
   }
 
   private func computeNext(of rows: any RowSource) throws(EngineError) -> RowBatch? {

@@ -1,104 +1,77 @@
 import EngineAPI
 
-/// The requests of one run of an ``ApplicationShake``, without handshakes and empty polls.
+/// The requests of one run of an application, without handshakes and empty polls.
 final class RequestLog {
-  final class Entry {
-    let familyIndex: Int
-    /// The connection, counted from the first one of the run.
-    fileprivate var clientNumber: Int
-    let isOnNode: Bool
-    private(set) var shape: RequestShape
-    var fault: ClientFault.Action?
-    /// The event of `\fault` that selects this request, and which occurrence of it this is.
-    fileprivate(set) var event = (word: "", number: 0)
-    private(set) var isWrite = false
-    private var text: [UInt8]
-    private var result: RequestResult?
-    private let support: MonitorSupport
-
-    init(_ statement: [UInt8], _ request: (any Request)?, of client: Client) {
-      (familyIndex, clientNumber, isOnNode) = (
-        client.familyIndex, client.number, client.node != nil
-      )
-      support =
-        client.workbench.families[familyIndex].support(MonitorSupport.self) ?? MonitorSupport()
-      text = Array(statement.prefix(MonitorSupport.textSizeBytesMax))
-      shape =
-        if let request { support.describe(request, &text) } else {
-          statement.withUnsafeBufferPointer(support.shape)
-        }
-    }
-
-    /// The protocol ends a batch of statements with a step that commits it.
-    var isListed: Bool {
-      shape.kind == .application || fault != nil || text.elementsEqual("COMMIT".utf8)
-    }
-
-    func finish(
-      _ outcome: ClientSession.StatementResult, of request: (any Request)?, hasChangedData: Bool
-    ) {
-      switch outcome {
-      case .failure(let error): result = .failure(error)
-      case .success(let outcome):
-        result = request.map { support.result($0, outcome, &shape) } ?? RequestResult(outcome)
-        isWrite = hasChangedData && isListed && event.word != "rollback"
-      }
-    }
-
-    fileprivate func line(among families: [Family]) -> String {
-      let readable = support.readable(text, result?.error)
-      let request = RedactedText(readable.text, isCut: readable.hasSecret).line
-      let isLost = fault == .dropAfter || fault == .failoverAfter
-      let reply = (result?.text ?? "no reply") + (isLost && result != nil ? " (reply lost)" : "")
-      let head = "\(fault == nil ? " " : "!") \(families[familyIndex].name) #\(clientNumber)  "
-      let width = max(20, 73 - head.count - reply.count)
-      let shown = request.count > width ? String(request.prefix(width - 1)) + "…" : request
-      return "\(head)\(shown)  -> \(reply)"
-    }
+  enum ProgramState {
+    case running
+    /// A `crash` fault has fired. No request runs or gets a reply.
+    case frozen
+    /// The program is being stopped, and every connection is closed at once.
+    case disconnected
   }
 
   static let entryCountMax = 100_000
 
+  /// In the order in which they began to run.
   private(set) var entries: [Entry] = []
   /// Includes the requests beyond ``entryCountMax``, which are not kept.
   private(set) var count = 0
+  private(set) var notes: [(sequence: Int, text: String)] = []
+  /// The connections that an outage has refused.
+  var refusedCount = 0
+  var programState = ProgramState.running
+  /// The client whose request has triggered the `crash` fault.
+  var crashedClient: Client?
+  /// Whether a client belongs to another process than ``crashedClient``.
+  var survivesCrash: (Client) -> Bool = { _ in false }
+  /// Receives each request that can wait. It returns true to hold the request, and runs it later.
+  var gate: ((Client, Entry, _ run: @escaping () -> Void) -> Bool)?
+  /// Selects the requests that are not logged, counted, failed or held.
+  var isIgnored: ((Client, Entry) -> Bool)?
+  /// Orders the starts and ends of requests, and the notes.
+  private var sequence = 0
+  /// By family and event.
   private var occurrences: [Int: [String: Int]] = [:]
-  private var connections: [Int: Int] = [:]
 
-  /// - Parameter words: the events that the request matches.
-  func add(_ entry: Entry, operation: String, words: [String]) {
-    // Only its result shows that a poll was empty.
-    if entries.last?.isListed == false {
-      entries.removeLast()
-      count -= 1
-    }
-    if entry.isListed { count += 1 }
+  /// Numbers a request on its arrival, as a fault would count it.
+  /// - Parameter events: the events that the request matches.
+  func number(_ entry: Entry, events: [String]) {
     guard entries.count < Self.entryCountMax else { return }
-    for word in Set(words + [ClientFault.any]) {
-      occurrences[entry.familyIndex, default: [:]][word, default: 0] += 1
+    for event in Set(events + [ClientFault.any]) {
+      occurrences[entry.familyIndex, default: [:]][event, default: 0] += 1
     }
-    entry.event = (operation, occurrences[entry.familyIndex]?[operation] ?? 1)
-    guard entry.isListed else { return }
-    let number = connections[entry.clientNumber] ?? connections.count + 1
-    connections[entry.clientNumber] = number
-    entry.clientNumber = number
-    entries.append(entry)
+    let anchored = ClientFault.anchor + entry.operation
+    entry.event = (entry.operation, occurrences[entry.familyIndex]?[entry.operation] ?? 1)
+    // The plain word has also matched other requests, such as a driver's own, whose number varies.
+    if events.contains(anchored), let number = occurrences[entry.familyIndex]?[anchored],
+      number != entry.event.number
+    {
+      entry.event = (anchored, number)
+    }
   }
 
-  /// The requests around the faults, or the last ones if there was no fault.
-  func excerpt(among families: [Family]) -> [String] {
-    let marked = entries.indices.filter { entries[$0].fault != nil }
-    var lines: [String] = []
-    for (index, entry) in entries.enumerated() {
-      if (marked.isEmpty ? [entries.count - 1] : marked).contains(where: {
-        ($0 - 4...$0 + 8).contains(index)
-      }) {
-        lines.append(entry.line(among: families))
-        if let fault = entry.fault { lines.append("      fault: \(fault.summary)") }
-      } else if lines.last != "  …" {
-        lines.append("  …")
-      }
+  func noteStart(of entry: Entry) {
+    guard entry.isListed else { return }
+    (count, sequence) = (count + 1, sequence + 1)
+    entry.startSequence = sequence
+    if entries.count < Self.entryCountMax { entries.append(entry) }
+  }
+
+  /// Only its result shows whether a poll was empty.
+  func noteEnd(of entry: Entry) {
+    if entry.startSequence == nil {
+      noteStart(of: entry)
+    } else if !entry.isListed {
+      count -= 1
+      if let index = entries.lastIndex(where: { $0 === entry }) { entries.remove(at: index) }
     }
-    return lines
+    sequence += 1
+    entry.endSequence = sequence
+  }
+
+  /// Adds a line to the report, for an event that is not a request.
+  func note(_ text: String) {
+    sequence += 1
+    notes.append((sequence, text))
   }
 }

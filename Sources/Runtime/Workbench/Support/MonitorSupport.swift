@@ -18,6 +18,10 @@ package struct MonitorSupport: Sendable {
   package var result: @Sendable (any Request, Outcome, inout RequestShape) -> RequestResult = {
     _, outcome, _ in RequestResult(outcome)
   }
+  /// The values that ``describe`` leaves out. Only the report of a failed test run shows them.
+  package var values: @Sendable (any Request) -> String? = { _ in nil }
+  /// The values of an outcome, which that report shows in place of ``result``.
+  package var resultValues: @Sendable (any Request, Outcome) -> String? = { _, _ in nil }
   /// Makes a stored statement readable, and cuts it before a secret in a family-specific form.
   package var readable: @Sendable ([UInt8], EngineError?) -> (text: [UInt8], hasSecret: Bool) = {
     text, _ in (text, false)

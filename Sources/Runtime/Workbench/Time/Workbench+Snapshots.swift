@@ -128,7 +128,7 @@ extension Workbench {
           + "files, without faults, open transactions or data that is not durable"))
   }
 
-  private func setClock(moved total: Int64) {
+  func setClock(moved total: Int64) {
     guard total != clock.movedMilliseconds else { return }
     clock.restore(movedMilliseconds: total)
     clockMoves.note(step: steps.next(), total: total)

@@ -49,7 +49,8 @@ extension Decision {
     guard let family = families.first(where: { $0.name == candidate.family }) else { return 0 }
     let hasLeader = candidate.system.hasLeader
     let quorum = reads == .latest ? ["r=2", "w=2"] : []
-    let topology = try Topology(parsing: hasLeader ? ["replicas"] : ["quorum"] + quorum)
+    let topology = try Topology(
+      parsing: hasLeader ? [candidate.system.topology ?? "replicas"] : ["quorum"] + quorum)
     let databases = MemoryDatabases(families: [try topology.replicating(family)], seed: seed)
     for statement in candidate.setupStatements {
       _ = try databases.run(statement, in: candidate.family)

@@ -8,7 +8,7 @@ extension Decision {
     guard let best = recommended else {
       return Claim("no database meets all the requirements; relax one of them", .observation)
     }
-    let family = best.family.isEmpty ? "not in Loupe" : best.family
+    let family = best.family.isEmpty ? "not in Loupe" : best.design
     let others = best.companions.isEmpty ? "" : ", combined as described above"
     let advice = "\(best.system) (\(family)) is recommended\(others)"
     return Claim(best.fit == .poor ? "no system fits well, but \(advice)" : advice, .observation)
@@ -37,8 +37,9 @@ extension Decision {
   }
 
   private var requirements: [String] {
-    [
-      needs.isSpread ? "several machines" : "one machine for all writes",
+    let machines = needs.isSpread ? "several machines" : "one machine for all writes"
+    return [
+      needs.writesOffline ? "every site accepts writes" : machines,
       needs.fitsInMemory ? "the data fits in memory" : "more data than memory",
       needs.hasAdHocQueries ? "ad hoc queries" : "queries known in advance",
       needs.losesNothing ? "no acknowledged write may be lost" : "recent writes may be lost",
@@ -52,6 +53,7 @@ extension Decision {
       lines.append("To meet your requirements: \(best.conditions.joined(separator: "; ")).")
     }
     lines += best.companions.map { "Combine it with \($0)." }
+    if best.topology != nil { lines.append("To try this design: \\topology \(best.design)") }
     let uses = Guide.uses.filter { $0.decision.first == workload }
     if let use = uses.first, !uses.contains(where: { $0.family == best.family }),
       let other = sides.first(where: { $0.family == use.family })
@@ -79,7 +81,7 @@ extension Decision {
     let rows = sides.compactMap { side -> FigureTable.Row? in
       guard let bytes = side.bytesPerRecord, let lostCount = side.lostCount else { return nil }
       return FigureTable.Row(
-        [side.family, "\(bytes)", "\(lostCount) of \(Self.recordCount)"]
+        [side.design, "\(bytes)", "\(lostCount) of \(Self.recordCount)"]
           + (side.oldReadCount.map { ["\($0) of \(Self.replicaReadCount)"] } ?? []))
     }
     let titles = ["bytes per record", "lost on power failure"] + (hasReads ? ["stale reads"] : [])

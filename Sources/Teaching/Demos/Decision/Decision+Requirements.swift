@@ -13,6 +13,7 @@ extension Decision {
     var reads: Reads?
     var fitsInMemory: Bool
     var hasAdHocQueries = false
+    var writesOffline = false
     var seed: UInt64 = 1
     /// Nil if no rate or size was given.
     var estimate: CapacityEstimate?
@@ -21,6 +22,7 @@ extension Decision {
 
     init(_ words: ArraySlice<String>, for workload: Workload) throws(EngineError) {
       (fitsInMemory, losesNothing) = (workload.fitsInMemory, workload.losesNothing)
+      writesOffline = workload.writesOffline
       var estimate = CapacityEstimate()
       for word in words {
         switch word {
@@ -74,6 +76,7 @@ extension Decision {
     /// The requirement that the real system fails according to its documentation, if any.
     func objection(to candidate: Candidate) -> String? {
       let system = candidate.system
+      if writesOffline, reads == .latest { return "a disconnected site cannot see other writes" }
       if system.keepsDataInMemory, !fitsInMemory { return "all of the data must fit in memory" }
       if isSpread, !candidate.scalesOut { return "writes go to a single machine" }
       if hasAdHocQueries, !usesColumnStore, !system.hasAdHocQueries { return "no ad hoc queries" }

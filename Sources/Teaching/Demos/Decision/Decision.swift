@@ -1,5 +1,6 @@
 import ChangeCapture
 import EngineAPI
+import Topologies
 
 /// Recommends a family for an application.
 ///
@@ -12,6 +13,7 @@ import EngineAPI
 public struct Decision: ViewModel {
   struct Assessment: Equatable, Sendable {
     var family: String
+    var topology: String?
     var system: String
     var fit: Candidate.Fit
     var reason: String
@@ -30,6 +32,9 @@ public struct Decision: ViewModel {
     var companions: [String]
     /// The reason that the candidate is excluded; nil if it meets the requirements.
     var objection: String?
+
+    /// The family, and its topology if that models the system.
+    var design: String { family + (topology.map { " " + $0 } ?? "") }
   }
 
   static let recordCount = 300
@@ -61,10 +66,11 @@ public struct Decision: ViewModel {
     dominantCost = workload.dominantCost
     command = "\\decide " + ([workload.name] + words.dropFirst()).joined(separator: " ")
     var assessed: [Assessment] = []
-    for candidate in workload.candidates {
+    for candidate in workload.candidates(for: needs) {
       let handicap = candidate.handicap(for: needs)
       var side = Assessment(
-        family: candidate.family, system: candidate.system.name,
+        family: candidate.family, topology: candidate.system.topology,
+        system: candidate.system.name,
         fit: handicap == nil ? candidate.fit : .poor, reason: handicap ?? candidate.reason,
         isSpread: candidate.scalesOut, measurementNote: candidate.system.measurementNote,
         remark: candidate.caveat, conditions: needs.conditions(for: candidate),
@@ -82,7 +88,11 @@ public struct Decision: ViewModel {
   private static func measure(
     _ candidate: Candidate, _ needs: Requirements, _ families: [Family], into side: inout Assessment
   ) throws(EngineError) {
-    let databases = MemoryDatabases(families: families, seed: needs.seed)
+    var hosts = families.filter { $0.name == candidate.family }
+    if let topology = candidate.system.topology {
+      hosts = [try Topology(parsing: [topology]).replicating(hosts[0])]
+    }
+    let databases = MemoryDatabases(families: hosts, seed: needs.seed)
     var random = SeededRandom(seed: needs.seed)
     let syncing = needs.losesNothing ? candidate.system.syncSetting?.statement : nil
     for statement in [syncing].compactMap(\.self) + candidate.setupStatements {

@@ -11,6 +11,8 @@ struct SystemProperties: Sendable {
   /// Empty if Loupe has no engine for the system.
   var family: String
   var name: String
+  /// The topology that models the system, if the family's engine imitates another one.
+  var topology: String?
   var keepsDataInMemory = false
   /// Whether the system partitions data across machines automatically.
   var scalesOut = true
@@ -72,6 +74,14 @@ struct SystemProperties: Sendable {
     syncSetting: .init(name: "quorum queues with publisher confirms"),
     failoverSetting: "quorum queues", freshReadSetting: "consume from quorum queues",
     measurementNote: "Loupe syncs a classic queue before it confirms, but RabbitMQ 4 does not.")
+  static let spanner = SystemProperties(
+    family: "sql", name: "Spanner", topology: "spanner",
+    failoverSetting: "its default replication to a majority",
+    freshReadSetting: "use strong reads, which are the default",
+    measurementNote: "sql spanner is Loupe's model of Spanner; its size includes three replicas.")
+  static let couchDB = SystemProperties(
+    family: "doc", name: "CouchDB", topology: "multileader",
+    measurementNote: "doc multileader is Loupe's model of CouchDB; its size includes three nodes.")
   static let clickHouse = SystemProperties(
     family: "", name: "ClickHouse", needsLargeData: true,
     syncSetting: .init(name: "fsync_after_insert and fsync_part_directory"),

@@ -32,6 +32,14 @@ extension Workload {
     dominantCost: "atomic changes to two accounts", losesNothing: true, readScaling: .shardsOnly,
     candidates: [
       Candidate(
+        system: .spanner, fit: .best,
+        reason: "transfers cross any shard key, and distributed SQL keeps them serializable",
+        caveat: "each commit waits for a majority, and clients must retry aborted transactions",
+        isOnlyAtScale: true,
+        setupStatements: ["CREATE TABLE moves (id int PRIMARY KEY, debit int, credit int, n int)"],
+        write: "INSERT INTO moves VALUES (#, 1, 2, 50)", read: "SELECT n FROM moves WHERE id = #",
+        count: "SELECT count(*) FROM moves"),
+      Candidate(
         system: .postgreSQL, fit: .best,
         reason: "a debit and its credit commit together, and a unique key rejects a repeat",
         caveat: "check a balance under a row lock or at Serializable, or two transfers can race",
@@ -44,6 +52,26 @@ extension Workload {
         caveat: "snapshot isolation allows write skew, so update each balance that you check",
         write: "db.moves.insertOne({_id: #, debit: 1, credit: 2, n: 50})",
         read: "db.moves.findOne({_id: #})", count: "db.moves.countDocuments()"),
+    ])
+
+  static let offline = Workload(
+    name: "offline", summary: "notes that are edited at disconnected sites, and synced later",
+    dominantCost: "reconciling concurrent edits", writesOffline: true, readScaling: .shardsOnly,
+    candidates: [
+      Candidate(
+        system: .couchDB, fit: .best,
+        reason: "every copy accepts writes, and replication keeps both sides of a conflict",
+        caveat:
+          "you must merge conflicts yourself, and there are no transactions or unique indexes",
+        write: "db.notes.insertOne({_id: #, text: 'hello'})", read: "db.notes.findOne({_id: #})",
+        count: "db.notes.countDocuments()"),
+      Candidate(
+        system: .postgreSQL, fit: .poor,
+        reason: "only the primary accepts writes, so each site must queue its edits",
+        caveat: "you must build the sync protocol, and a queued edit can be rejected later",
+        setupStatements: ["CREATE TABLE notes (id int PRIMARY KEY, body text)"],
+        write: "INSERT INTO notes VALUES (#, 'hello')", read: "SELECT body FROM notes WHERE id = #",
+        count: "SELECT count(*) FROM notes"),
     ])
 
   static let leaderboard = Workload(

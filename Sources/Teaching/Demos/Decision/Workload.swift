@@ -15,6 +15,8 @@ struct Candidate: Sendable {
   var manualSharding: String?
   /// A second system that this candidate needs, and its role.
   var companion: String?
+  /// Whether the candidate is considered only for several machines.
+  var isOnlyAtScale = false
   var setupStatements: [String] = []
   var write: String
   /// Replaces `write` if reads must see the latest write.
@@ -52,6 +54,8 @@ struct Workload: Sendable {
   var fitsInMemory = false
   /// Whether such data usually must not lose any acknowledged write.
   var losesNothing = false
+  /// Whether every site must accept writes while it is disconnected.
+  var writesOffline = false
   var readScaling = CapacityEstimate.ReadScaling.replicas
   /// Whether records rarely change, so that a copy in a column store can serve ad hoc queries.
   var isAppendOnly = false
@@ -62,8 +66,12 @@ struct Workload: Sendable {
 
   static let all = [
     links, readings, events, orders, texts, friends, jobs, catalog, counters, sessions, chat,
-    ledger, leaderboard, vectors, analytics,
+    ledger, leaderboard, vectors, analytics, offline,
   ]
+
+  func candidates(for needs: Decision.Requirements) -> [Candidate] {
+    candidates.filter { needs.isSpread || !$0.isOnlyAtScale }
+  }
 
   static let sourceOfTruth =
     "PostgreSQL as the source of truth, with change data capture (CDC) to update the copy"

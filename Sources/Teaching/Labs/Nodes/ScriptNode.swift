@@ -21,10 +21,15 @@ final class ScriptNode {
   /// The names of the timers, in the order of their numbers in the simulator.
   private(set) var timerNames: [FrozenValue] = []
   private var timerNumbers: [String: Int] = [:]
+  /// The IDs from `setTimeout` by the numbers of their timers, and the reverse.
+  private var timeoutIDs: [Int: Int] = [:]
+  private var timeoutNumbers: [Int: Int] = [:]
+  private lazy var timeouts = ScriptTimers { [unowned self] id, milliseconds throws(ScriptError) in
+    try setTimeout(id, milliseconds: milliseconds)
+  }
   private var random: SeededRandom
-  /// The tag of the last message that went to all peers, and its time.
-  var lastRound = (tag: "", time: Tick(0))
-  var lastTag = ""
+  /// The number of saved values that have been measured, and their size.
+  private var measured = (count: 0, sizeBytes: 0)
 
   init(_ index: Int, of run: LabRun, _ process: ScriptProcess) {
     (self.index, self.run, self.process) = (index, run, process)
@@ -33,6 +38,17 @@ final class ScriptNode {
 
   var name: String { run.names[index] }
 
+  var memorySizeBytes: Int { process.heapSizeBytes(including: object.map { [$0] } ?? []) }
+
+  /// The size of the saved values as JSON.
+  func savedSizeBytes() -> Int {
+    for value in saved[measured.count...] {
+      measured.sizeBytes += value.json.serialized().utf8.count
+    }
+    measured.count = saved.count
+    return measured.sizeBytes
+  }
+
   /// Calls the handler for an input, if the program has one.
   func handle(_ input: Mailbox.Input) throws(ScriptProcess.Failure) {
     clock.nowMilliseconds = Int64(run.world.clockReading(of: index) / Ticks.millisecond)
@@ -40,6 +56,9 @@ final class ScriptNode {
     try process.enter { realm throws(ScriptError) in
       let node = if let object { object } else { try makeObject(in: realm) }
       node.define("now", .number(Double(clock.nowMilliseconds)))
+      if case .timer(let number) = input, let id = timeoutIDs[number] {
+        return try timeouts.fire(id, in: realm)
+      }
       let (name, arguments) = try call(for: input, node: .object(node), in: realm)
       guard let handler = try realm.global(name), handler.object?.isCallable == true else {
         if name != "start" || !saved.isEmpty { run.missingHandler = run.missingHandler ?? name }
@@ -54,11 +73,9 @@ final class ScriptNode {
     {
       [unowned self] in random.next()
     }
-    realm.hostNames = ["print"]
-    realm.makeGlobal = { [unowned realm, unowned run] name throws(ScriptError) in
-      if name == "setTimeout" || name == "setInterval" {
-        throw realm.unsupported("\(name) is not available; use node.setTimer(name, ms)")
-      }
+    realm.hostNames = ["print"] + ScriptTimers.names
+    realm.makeGlobal = { [unowned self, unowned realm, unowned run] name throws(ScriptError) in
+      if let function = timeouts.function(name, in: realm) { return function }
       guard name == "print" else { return nil }
       return .object(
         realm.function(name) { call throws(ScriptError) in
@@ -85,6 +102,10 @@ final class ScriptNode {
         operation.define(
           name, text ?? value.integer.map { .number(Double($0)) } ?? .boolean(value == true))
       }
+      if let session = request.session {
+        operation.define("client", .string("c\(session.client + 1)"))
+        operation.define("seq", .number(Double(session.number)))
+      }
       return ("request", [node, .number(Double(id)), .object(operation)])
     case .message(let index, let sender):
       let message = try run.messages[index].value.thawed(in: realm)
@@ -101,7 +122,7 @@ final class ScriptNode {
     realm.addMethods(to: node, ["random": { call in .number(call.realm.nextUnitRandom()) }])
     let actions: KeyValuePairs<String, (ScriptNode) -> (Invocation) throws(ScriptError) -> Void> = [
       "send": ScriptNode.send, "reply": ScriptNode.reply, "fail": ScriptNode.fail,
-      "save": ScriptNode.save,
+      "save": ScriptNode.save, "rewrite": ScriptNode.rewrite, "applied": ScriptNode.applied,
       "setTimer": ScriptNode.setTimer, "cancelTimer": ScriptNode.cancelTimer,
       "show": ScriptNode.show,
     ]
@@ -147,12 +168,34 @@ final class ScriptNode {
   }
 
   private func save(_ call: Invocation) throws(ScriptError) {
+    saved.append(try durableValue(of: call, named: "save"))
+  }
+
+  private func rewrite(_ call: Invocation) throws(ScriptError) {
+    guard let values = try durableValue(of: call, named: "rewrite").elements else {
+      throw call.realm.typeError("rewrite takes an array of the values to keep")
+    }
+    (saved, measured) = (values, (0, 0))
+  }
+
+  private func durableValue(of call: Invocation, named name: String) throws(ScriptError)
+    -> FrozenValue
+  {
     guard !run.workload.hasDisk else {
-      throw call.realm.typeError("save is not available in the store workload; use node.disk")
+      throw call.realm.typeError(
+        "\(name) is not available in the \(run.workload.name) workload; use node.disk")
     }
     let value = try FrozenValue(call[0], in: call.realm)
-    try run.willSave(value, at: index)
-    saved.append(value)
+    try run.willSave(value, at: index, with: name)
+    return value
+  }
+
+  private func applied(_ call: Invocation) throws(ScriptError) {
+    guard let position = call[0].number.flatMap({ Int(exactly: $0) }), call.arguments.count > 1
+    else { throw call.realm.typeError("applied takes an integer index and the entry") }
+    let entry = try FrozenValue(call[1], in: call.realm)
+    try run.countAction(sizeBytes: entry.sizeBytes)
+    run.noteApplied(entry, at: position, by: index)
   }
 
   private func setTimer(_ call: Invocation) throws(ScriptError) {
@@ -163,6 +206,17 @@ final class ScriptNode {
     // As in Node.js, a timer takes at least 1 ms, so time always advances.
     let (timer, delay) = (try timer(of: call), Ticks.milliseconds(min(max(1, milliseconds), 1e9)))
     run.world.setTimer(timer, of: index, after: delay)
+  }
+
+  /// - Parameter milliseconds: nil to cancel it.
+  private func setTimeout(_ id: Int, milliseconds: Double?) throws(ScriptError) {
+    if milliseconds != nil { try run.countAction() }
+    let number = timeoutNumbers[id] ?? timerNames.count
+    if number == timerNames.count, let realm = process.realm {
+      timerNames.append(try FrozenValue(.string("callback"), in: realm))
+      (timeoutNumbers[id], timeoutIDs[number]) = (number, id)
+    }
+    run.world.setTimer(number, of: index, after: milliseconds.map { Ticks.milliseconds($0) })
   }
 
   private func cancelTimer(_ call: Invocation) throws(ScriptError) {

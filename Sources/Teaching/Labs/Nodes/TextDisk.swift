@@ -8,13 +8,22 @@ struct TextDisk: Equatable, Sendable {
     var unsynced = ""
 
     var sizeBytes: Int { synced.utf8.count + unsynced.utf8.count }
+    var text: String { unsynced.isEmpty ? synced : synced + unsynced }
   }
 
   enum Call: String, CaseIterable {
-    case append, sync, read, rename, remove, list
+    case append, sync, read, readAt, size, rename, remove, list
 
+    var isChange: Bool { self == .append || self == .sync || self == .rename || self == .remove }
+
+    /// The names of those that are strings.
     var parameters: [String] {
-      [.append: ["file", "text"], .rename: ["from", "to"], .list: []][self] ?? ["file"]
+      switch self {
+      case .append: ["file", "text"]
+      case .rename: ["from", "to"]
+      case .list: []
+      default: ["file"]
+      }
     }
   }
 
@@ -65,10 +74,15 @@ extension ScriptNode {
           throw call.realm.typeError(
             "disk.\(kind) needs strings for: \(kind.parameters.joined(separator: ", "))")
         }
-        func text() -> String { "\(kind)(\(texts.map(\.quoted).joined(separator: ", ")))" }
-        try run.willCallDisk(kind, texts, text())
-        let result = try perform(kind, texts, in: call.realm)
+        let numbers = kind == .readAt ? try Self.extent(of: call) : []
+        func text() -> String {
+          "\(kind)(\((texts.map(\.quoted) + numbers.map { "\($0)" }).joined(separator: ", ")))"
+        }
+        if kind.isChange { try run.willChangeDisk(kind, text()) }
+        let result = try perform(kind, texts, numbers, in: call.realm)
+        try run.countAction(sizeBytes: ((result.string ?? texts.last)?.utf8.count ?? 0) / 8)
         run.note(.detail, text())
+        if kind.isChange { run.log?.addDiskChange(kind, texts) }
         return result
       }
       disk.define(kind.rawValue, .object(method))
@@ -76,7 +90,16 @@ extension ScriptNode {
     return disk
   }
 
-  private func perform(_ kind: TextDisk.Call, _ texts: [String], in realm: Realm)
+  /// The offset and the length of a partial read.
+  private static func extent(of call: Invocation) throws(ScriptError) -> [Int] {
+    let numbers = [call[1], call[2]].compactMap(\.number).filter { $0 >= 0 }
+    guard numbers.count == 2 else {
+      throw call.realm.rangeError("disk.readAt needs an offset and a length that are not negative")
+    }
+    return numbers.map { Int(min($0, 1e9)) }
+  }
+
+  private func perform(_ kind: TextDisk.Call, _ texts: [String], _ numbers: [Int], in realm: Realm)
     throws(ScriptError) -> ScriptValue
   {
     let name = texts.first ?? ""
@@ -92,8 +115,13 @@ extension ScriptNode {
       let pending = run.disk.files[name]?.unsynced ?? ""
       run.disk.files[name]?.synced += pending
       run.disk.files[name]?.unsynced = ""
-    case .read:
-      let text = run.disk.files[name].map { $0.synced + $0.unsynced } ?? ""
+    case .size: return .number(Double(run.disk.files[name]?.text.utf16.count ?? 0))
+    case .read, .readAt:
+      var text = run.disk.files[name]?.text ?? ""
+      if kind == .readAt {
+        let part = text.utf16.dropFirst(numbers[0]).prefix(numbers[1])
+        text = String(part) ?? String(decoding: part, as: UTF16.self)
+      }
       run.disk.readBytes += text.utf8.count
       return .string(text)
     case .rename:

@@ -13,6 +13,8 @@ struct LabEvent: Equatable, Sendable {
     case output
     /// A new message or timer, a save or a disk call.
     case detail
+    /// The disk changes of a long or interrupted handler, for a report without details.
+    case disk
     /// A repeated timer or message, such as a heartbeat, or a change of what a node shows.
     case routine
   }
@@ -31,18 +33,27 @@ struct EventLog {
 
   var recorder: Recorder<Mailbox>
   var events: [LabEvent] = []
-  /// For `store`, a picture of the files after each event; nil unless frames are wanted.
-  var disks: [Figure]?
+  /// For a store, pictures of the files after the events in `framedEvents`.
+  var disks: [Figure] = []
+  var framedEvents: Set<Int> = []
+  /// The running handler's disk changes that no event has summarized yet.
+  fileprivate var diskChanges: [String] = []
   fileprivate var lastInputs: [String: (text: String, time: Tick)] = [:]
   /// The running handler's node, its input, and what it showed before.
   fileprivate var handler: (node: ScriptNode, input: LabEvent?, shown: String)?
 
-  fileprivate var isFull: Bool { events.count > Self.detailCountMax }
+  var isFull: Bool { events.count > Self.detailCountMax }
 
   init(_ world: inout World<Mailbox>) {
     recorder = Recorder(counted(world.members.count, "node"), &world) {
       $0.shown.isEmpty ? FigureText("no node.show", .dim) : FigureText($0.shown)
     }
+  }
+
+  mutating func addDiskChange(_ call: TextDisk.Call, _ texts: [String]) {
+    let arguments = call == .append ? [texts[0].quoted, "…"] : texts.map(\.quoted)
+    let text = "\(call)(\(arguments.joined(separator: ", ")))"
+    if text != diskChanges.last { diskChanges.append(text) }
   }
 
   /// Makes the input of the running handler an event that matters.
@@ -59,10 +70,18 @@ extension LabRun {
     if isFull, [.detail, .routine, .output].contains(kind) { return }
     let event = LabEvent(nanoseconds: now, kind: kind, text: text(), operation: operation)
     log?.events.append(event)
-    if log?.disks != nil {
+    if let index = log?.events.indices.last, log?.framedEvents.contains(index) == true {
       let figure = diskFigure
-      log?.disks?.append(figure)
+      log?.disks.append(figure)
     }
+  }
+
+  func noteDiskChanges(ifAtLeast countMin: Int) {
+    guard let all = log?.diskChanges else { return }
+    log?.diskChanges = []
+    guard all.count >= countMin else { return }
+    let shown = all.count > 24 ? Array(all.prefix(8)) + ["…"] + all.suffix(15) : all
+    note(.disk, shown.joined(separator: "; "))
   }
 
   private func noteOutput() {
@@ -100,6 +119,8 @@ extension LabRun {
 
   func noteEnd(at node: ScriptNode) {
     noteOutput()
+    // An ordinary write only appends and syncs.
+    noteDiskChanges(ifAtLeast: 3)
     let shown = world.members[node.index].node.shown
     if shown != log?.handler?.shown, !workload.hasDisk {
       note(.routine, "\(node.name) shows \(shown)")
@@ -113,8 +134,8 @@ extension LabRun {
   }
 
   func text(ofMessage index: Int) -> String {
-    let (sender, receiver, value) = messages[index]
-    return "\(names[sender]) → \(names[receiver]) \(value.json.source)"
+    let message = messages[index]
+    return "\(names[message.from]) → \(names[message.to]) \(message.value.json.source)"
   }
 
   /// The name of a message in the cluster picture.
@@ -147,7 +168,7 @@ extension LabRun {
         if event.kind != .response {
           event.text += operations[index].outcome == nil ? " gets no response" : " begins"
         }
-      } else if [.output, .detail, .routine].contains(event.kind) {
+      } else if [.output, .detail, .disk, .routine].contains(event.kind) {
         guard extra.contains(event.kind), !isInProbe else { continue }
       } else if let last = story.last, event.kind == .recovery, last.kind == .fault,
         event.nanoseconds - last.nanoseconds <= Ticks.millisecond,

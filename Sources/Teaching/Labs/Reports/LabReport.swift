@@ -40,6 +40,8 @@ package struct LabReport: ViewModel {
   /// For an application: the failing run's requests, or what was tried.
   var requests: [String] = []
   package var costs: [LabCost] = []
+  /// What a pass says nothing about.
+  var untested: String?
   /// What the user can type next.
   package var advice: String?
   package var isReplay = false
@@ -72,7 +74,8 @@ package struct LabReport: ViewModel {
   package func figure() -> Figure {
     var parts: [Figure] = []
     if !events.isEmpty {
-      let title = "The main events of the shrunk schedule (\(counted(nodeCount ?? 1, "node"))):"
+      let run = seed == nil ? "run that measures the cost" : "shrunk schedule"
+      let title = "The main events of the \(run) (\(counted(nodeCount ?? 1, "node"))):"
       parts += [.text(title), .notes(events.map(note)), .text("")]
     }
     if !requests.isEmpty { parts += (requests + [""]).map { .text($0) } }
@@ -85,6 +88,7 @@ package struct LabReport: ViewModel {
       let counts = "\(counted(runCount, "schedule")) with \(counted(operationCount, "operation"))"
       let summary = requests.isEmpty ? "No violation in \(counts)." : ""
       parts.append(.notes([FigureNote("", "\("PASSED.", .good) \(summary)")]))
+      if let untested { parts.append(.notes([FigureNote("", "Not tested: \(untested).")])) }
     }
     if let advice, canReplay, !isReplay { parts.append(.text(advice)) }
     return .panel(
@@ -100,7 +104,7 @@ package struct LabReport: ViewModel {
       switch event.kind {
       case _ where isCited: ("*", .accent)
       case .fault: ("!", .warning)
-      case .detail, .routine: (" ", .dim)
+      case .detail, .disk, .routine: (" ", .dim)
       default: (" ", .plain)
       }
     let time = Ticks.clockText(event.nanoseconds)

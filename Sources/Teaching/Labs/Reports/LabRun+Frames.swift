@@ -5,13 +5,13 @@ extension LabRun {
   private static let frameCountMax = 400
 
   /// A frame for each fault, operation, new message and disk call, and one for the violation.
-  func playForFrames() -> [Playback.Frame] {
-    if workload.hasDisk { log?.disks = [] }
+  func playForFrames(_ judge: LabJudge) -> [Playback.Frame] {
     guard let violation = play(), let log else { return [] }
     let listed = Set(log.events.filter { $0.kind == .essential }.compactMap(\.operation))
       .union(violation.operations)
     let all = (0..<eventCount(until: violation)).filter {
-      log.events[$0].kind != .routine && log.events[$0].operation.map(listed.contains) != false
+      ![.routine, .disk].contains(log.events[$0].kind)
+        && log.events[$0].operation.map(listed.contains) != false
     }
     let isMinor = { [.detail, .output].contains(log.events[$0].kind) }
     let chosen = (all.filter(isMinor).thinned(to: Self.frameCountMax) + all.filter { !isMinor($0) })
@@ -23,11 +23,18 @@ extension LabRun {
         client: "c\($0.index + 1)", request: $0.text, start: $0.call.time, end: $0.end?.time,
         response: $0.outcomeText, hasSucceeded: $0.result != nil)
     }
-    var frames =
-      log.disks.map { disks in
-        zip(events, chosen).map { Playback.Frame($0.text, disks[$1], isFault: $0.kind == .fault) }
+    var frames: [Playback.Frame]
+    if workload.hasDisk {
+      // A long run has too many events to draw each, so a second run draws the chosen ones.
+      let run = LabRun(measuresCosts ? nil : schedule, for: judge, keepsLog: true)
+      run.log?.framedEvents = Set(chosen)
+      _ = run.play()
+      frames = zip(events, run.log?.disks ?? []).map {
+        Playback.Frame($0.text, $1, isFault: $0.kind == .fault)
       }
-      ?? recording.frames(at: events.map { ($0.nanoseconds, $0.text, $0.kind == .fault) })
+    } else {
+      frames = recording.frames(at: events.map { ($0.nanoseconds, $0.text, $0.kind == .fault) })
+    }
     for index in frames.indices { frames[index].label = "" }
     guard let last = frames.last else { return [] }
     var end = Playback.Frame("Violation: \(violation.explanation)", last.figure, isFault: true)

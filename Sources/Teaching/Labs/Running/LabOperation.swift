@@ -7,6 +7,8 @@ struct LabOperation {
     /// The value of `op.f`.
     var name: String
     var arguments: KeyValuePairs<String, JSON>
+    /// With `retries=on`: the client, from 0, and its sequence number.
+    var session: (client: Int, number: Int)?
 
     init(_ name: String, _ arguments: KeyValuePairs<String, JSON> = [:]) {
       (self.name, self.arguments) = (name, arguments)
@@ -14,8 +16,14 @@ struct LabOperation {
 
     subscript(name: String) -> JSON { arguments.first { $0.key == name }?.value ?? .null }
 
+    /// The value that a `write` or a `cas` puts into a register.
+    var newValue: Int? { arguments.last?.value.integer }
+
     /// Such as `cas(1, 2)`.
-    var text: String { "\(name)(\(arguments.map(\.value.source).joined(separator: ", ")))" }
+    var text: String {
+      "\(name)(\(arguments.map(\.value.source).joined(separator: ", ")))"
+        + (session.map { " [c\($0.client + 1) seq \($0.number)]" } ?? "")
+    }
   }
 
   enum Outcome {
@@ -27,7 +35,7 @@ struct LabOperation {
   let node: Int
   let request: Request
   /// The call and the completion, each with its position among all of these events.
-  let call: (time: Tick, order: Int)
+  var call: (time: Tick, order: Int)
   var end: (time: Tick, order: Int)?
   var outcome: Outcome?
   /// Whether the node was stopped or paused before it had had time to respond.
@@ -87,6 +95,7 @@ extension JSON {
       case .array(let elements): "[\(elements.prefix(40).map(\.source).joined(separator: ", "))]"
       case .object(let members):
         "{\(members.map { "\($0.name): \($0.value.source)" }.joined(separator: ", "))}"
+      case .string(let text): JSON.string(text.shortened(to: 40)).serialized()
       default: serialized()
       }
     return text.shortened(to: 120)

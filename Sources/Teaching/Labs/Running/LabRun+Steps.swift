@@ -6,8 +6,12 @@ extension LabRun {
   func play() -> LabViolation? {
     do throws(LabViolation) {
       for node in nodes.indices { try start(node) }
+      guard !measuresCosts else {
+        costs = try workload.costs(in: self)
+        return nil
+      }
       for step in schedule.steps { try perform(step) }
-      (noise, crashesBeforeSave, powerFailures) = (.init(), false, [])
+      (noise, crashesBeforeSave, powerFailures) = (.off, false, [])
       try workload.check(self)
       try perform(.heal)
       if settings.stopsOneNode { try perform(.crash(0)) }
@@ -20,13 +24,18 @@ extension LabRun {
   /// The quiet 10 s would be most of a run, so a program that converges earlier passes then.
   private func finish() throws(LabViolation) {
     let start = max(now, lastFaultTime)
-    for wait in schedule.waitsInFull ? [] : [Ticks.second / 4, Ticks.second, 3 * Ticks.second] {
+    // Exponential backoff waits as long as an outage has lasted, and a slow leader repairs a log by
+    // one entry per heartbeat.
+    let backlog = workload.design == .log ? operations.count / 4 : 0
+    recoveryTime = max(Self.recoveryTimeMin, max(start / Ticks.second + 2, backlog) * Ticks.second)
+    let waits = [Ticks.second / 4, Ticks.second, 3 * Ticks.second, Self.recoveryTimeMin]
+    for wait in waits.suffix(schedule.waitsInFull ? 1 : 4) where wait < recoveryTime {
       try advance(by: max(0, start + wait - now))
       let problem = try workload.finalProblem(in: self, isLastChance: false)
       try workload.check(self)
       if problem == nil { return }
     }
-    try advance(by: max(0, start + Self.recoveryTime - now))
+    try advance(by: max(0, start + recoveryTime - now))
     let problem = try workload.finalProblem(in: self, isLastChance: true)
     try workload.check(self)
     if let problem { throw problem }
@@ -36,10 +45,11 @@ extension LabRun {
 
   /// The start of a sentence about the final check.
   var afterRecovery: String {
-    lastFaultTime == 0 ? "After 10 s without faults" : "10 s after the last fault"
+    let time = "\(recoveryTime / Ticks.second) s"
+    return lastFaultTime == 0 ? "After \(time) without faults" : "\(time) after the last fault"
   }
 
-  func perform(_ step: LabSchedule.Step) throws(LabViolation) {
+  func perform(_ step: ReactiveSchedule.Step) throws(LabViolation) {
     switch step {
     case .wait(let activity, let milliseconds):
       guard let node = try advance(by: milliseconds * Ticks.millisecond, until: activity) else {
@@ -60,22 +70,11 @@ extension LabRun {
     }
   }
 
-  private func inject(_ step: LabSchedule.Step) throws(LabViolation) {
+  private func inject(_ step: ReactiveSchedule.Step) throws(LabViolation) {
     func node(_ role: Int) -> Int { roles[role % roles.count] }
     func state(_ role: Int) -> Member<Mailbox>.State { world.members[node(role)].state }
+    if let links = step.links(roles: roles) { return setLinks(links) }
     switch step {
-    case .isolate(let group):
-      let inside = NodeSet(group.map(node)).nodes
-      let sides = [inside, nodes.indices.filter { !inside.contains($0) }]
-      let text = sides.map { $0.map { names[$0] }.joined(separator: " ") }.joined(separator: " | ")
-      setLinks(.partition(sides), "the network is split into \(text)")
-    case .cut(let from, let to, let isOneWay):
-      let (from, to) = (node(from), node(to))
-      guard from != to else { return }
-      setLinks(
-        isOneWay ? .cut(from: from, to: to) : .partition([[from], [to]]),
-        "only the link \(names[from]) \(isOneWay ? "→" : "↔") \(names[to]) is down")
-    case .heal: setLinks(.heal, "the network heals")
     case .crash(let role) where state(role) != .stopped:
       note(.fault, "\(names[node(role)]) crashes")
       stop(node(role))
@@ -94,7 +93,8 @@ extension LabRun {
     case .recover where runningNodes.count < nodes.count:
       try advance(by: Ticks.millisecond)
       for node in nodes.indices { try start(node) }
-    case .echo(let role, let age): try echo(from: node(role), age: age)
+    case .redeliver(let role, let percent, let count):
+      try redeliver(to: node(role), percent: percent, count: count)
     case .skew(let role, let milliseconds):
       note(.fault, "the clock of \(names[node(role)]) jumps by \(milliseconds) ms")
       apply(.skew(node(role), by: milliseconds * Ticks.millisecond))
@@ -108,13 +108,25 @@ extension LabRun {
     log?.recorder.observe(&world)
   }
 
-  private func setLinks(_ fault: Fault, _ text: String) {
+  private func setLinks(_ fault: Fault) {
     let before = world.network
     world.network.heal()
     world.network.apply(fault)
     guard world.network != before else { return }
     apply(fault)
-    note(.fault, text)
+    note(.fault, text(ofLinks: fault))
+  }
+
+  private func text(ofLinks fault: Fault) -> String {
+    switch fault {
+    case .partition(let sides):
+      let texts = sides.map { $0.map { names[$0] }.joined(separator: " ") }
+      return sides.joined().count == names.count
+        ? "the network is split into \(texts.joined(separator: " | "))"
+        : "only the links \(texts.joined(separator: " ↔ ")) are down"
+    case .cut(let from, let to): return "only the link \(names[from]) → \(names[to]) is down"
+    default: return "the network heals"
+    }
   }
 
   /// Boots, restarts or resumes a node.
@@ -125,18 +137,5 @@ extension LabRun {
     if isBoot { world.start(node) } else { apply(.start(node)) }
     if !isBoot { note(.recovery, names[node] + (state == .paused ? " resumes" : " restarts")) }
     try dispatch(at: node)
-  }
-
-  private func echo(from sender: Int, age: Int) throws(LabViolation) {
-    for receiver in nodes.indices where !world.network.isCut(from: sender, to: receiver) {
-      let sent = messages.indices.suffix(200).filter {
-        messages[$0].from == sender && messages[$0].to == receiver
-      }
-      guard let index = sent.suffix(age + 1).first else { continue }
-      note(.fault, "an extra copy arrives: \(text(ofMessage: index))")
-      transmit(index, taking: Ticks.microsecond)
-      lastFaultTime = max(lastFaultTime, now)
-    }
-    try advance(by: Ticks.microsecond)
   }
 }

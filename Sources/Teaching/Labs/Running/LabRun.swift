@@ -12,8 +12,19 @@ import Simulation
 /// 1. The program, the settings and the schedule determine the run. A log does not change it.
 /// 2. Every run ends: handlers, messages, timers and bytes all have limits.
 final class LabRun {
-  /// The time that nodes get to recover after the last fault.
-  static let recoveryTime = 10 * Ticks.second
+  /// The input of the running handler, and what it has done so far.
+  struct Handler {
+    var input = Mailbox.Input.start
+    var firstMessage = 0
+    var activity: ReactiveSchedule.Activity = []
+    var diskChanges = (count: 0, appendsInARow: 0)
+    var violation: LabViolation?
+
+    var isStart: Bool { if case .start = input { true } else { false } }
+  }
+
+  /// The time that nodes get to recover after the last fault of a short schedule.
+  static let recoveryTimeMin = 10 * Ticks.second
   /// The time within which a node must respond, where the workload requires a response.
   static let responseTime = 2 * Ticks.second
   private static let actionCountPerSecondMax = 20_000
@@ -22,13 +33,22 @@ final class LabRun {
 
   let program: NodeProgram
   let settings: LabSettings
-  let schedule: LabSchedule
+  let schedule: ReactiveSchedule
+  /// Whether the workload drives this run to measure ``costs``, in place of a schedule.
+  let measuresCosts: Bool
+  var costs: [LabCost] = []
   let budget: StatementBudget
   let names: [String]
   var world: World<Mailbox>
   private(set) var nodes: [ScriptNode] = []
   private(set) var operations: [LabOperation] = []
-  private(set) var messages: [(from: Int, to: Int, value: FrozenValue)] = []
+  /// With `retries=on`: the indexes of the attempts, by client and sequence number.
+  private(set) var attempts = [[[Int]]](repeating: [], count: RetryingClients.count)
+  /// For a store: the indexes of the puts and deletes of each key.
+  var storeWrites: [String: [Int]] = [:]
+  var applied: AppliedEntries
+  var messages: [LabMessage] = []
+  var rounds: RoundDetector
   var disk = TextDisk()
   /// Nil unless the run is being explained.
   var log: EventLog?
@@ -43,24 +63,27 @@ final class LabRun {
 
   /// The node of each role.
   var roles: [Int]
-  var noise = LabSchedule.Noise()
+  var noise = ReactiveSchedule.Noise.off
   var crashesBeforeSave = false
-  var powerFailures: [LabSchedule.PowerFailure] = []
+  var powerFailures: [ReactiveSchedule.PowerFailure] = []
   /// The keys of the messages that noise has affected.
-  private(set) var disturbedMessages: [UInt64] = []
+  var disturbedMessages: [UInt64] = []
+  var duplicateCount = 0
   var lastFaultTime: Tick = 0
-  /// What the running handler has done so far.
-  private var activity: LabSchedule.Activity = []
-  private var firstMessage = 0
-  private var diskChanges = (count: 0, appendsInARow: 0)
-  private var isStarting = false
+  var recoveryTime = recoveryTimeMin
+  var handler = Handler()
 
   var now: Tick { world.now }
   var workload: any LabWorkload { settings.workload }
 
-  init(_ schedule: LabSchedule, for judge: LabJudge, keepsLog: Bool = false) {
-    (self.schedule, program) = (schedule, judge.program)
-    (settings, budget) = (judge.settings, judge.budget)
+  /// - Parameter faulty: nil for the run that measures the costs.
+  init(_ faulty: ReactiveSchedule?, for judge: LabJudge, keepsLog: Bool = false) {
+    (program, settings, budget) = (judge.program, judge.settings, judge.budget)
+    let count = judge.settings.workload.hasDisk ? 1 : judge.settings.nodeCount ?? 5
+    let schedule = faulty ?? ReactiveSchedule(seed: 0, nodeCount: count)
+    (self.schedule, measuresCosts) = (schedule, faulty == nil)
+    applied = AppliedEntries(nodeCount: schedule.nodeCount)
+    rounds = RoundDetector(nodeCount: schedule.nodeCount, interimKinds: judge.interimKinds)
     roles = Array(0..<schedule.nodeCount)
     names = roles.map(World<Mailbox>.name)
     world = World(roles.map { _ in Mailbox() }, latency: .constant(0), seed: schedule.seed)
@@ -74,7 +97,8 @@ final class LabRun {
   /// Runs until a handler does one of the activities, or for `duration`.
   /// - Returns: the node of that handler.
   @discardableResult
-  func advance(by duration: Tick, until awaited: LabSchedule.Activity = []) throws(LabViolation)
+  func advance(by duration: Tick, until awaited: ReactiveSchedule.Activity = [])
+    throws(LabViolation)
     -> Int?
   {
     let end = now + duration
@@ -82,7 +106,7 @@ final class LabRun {
       if case .wake(let node) = result { try start(node) }
       guard case .step(let node) = result else { continue }
       try dispatch(at: node)
-      if !activity.isDisjoint(with: awaited) { return node }
+      if !handler.activity.isDisjoint(with: awaited) { return node }
     }
     return nil
   }
@@ -91,8 +115,12 @@ final class LabRun {
   func dispatch(at index: Int) throws(LabViolation) {
     guard let input = world.takeInput(of: index) else { return }
     let node = nodes[index]
-    (activity, firstMessage, diskChanges) = ([], messages.count, (0, 0))
-    isStarting = if case .start = input { true } else { false }
+    handler = Handler(input: input, firstMessage: messages.count)
+    let isStarting = handler.isStart
+    if isStarting {
+      applied.lastIndexes[index] = nil
+      rounds.restart(index)
+    }
     if log != nil { noteStart(of: input, at: node) }
     let stepCount = isStarting ? 0 : node.process.realm?.stepCount ?? 0
     defer {
@@ -100,11 +128,13 @@ final class LabRun {
       if log != nil { noteEnd(at: node) }
     }
     do throws(ScriptProcess.Failure) { try node.handle(input) } catch {
-      guard error.error.code == Self.crashCode else { throw violation(error, at: index) }
+      guard error.error.code == Self.crashCode else {
+        throw handler.violation ?? violation(error, at: index)
+      }
       stop(index)
       world.wake(at: now + Ticks.millisecond, with: index)
     }
-    classifyMessages(of: node, after: input)
+    if let violation = handler.violation { throw violation }
     guard work < Self.workMax else {
       throw LabViolation("too slow", "The handlers do too much work for one schedule.")
     }
@@ -128,28 +158,6 @@ final class LabRun {
     return violation
   }
 
-  private func classifyMessages(of node: ScriptNode, after input: Mailbox.Input) {
-    guard firstMessage < messages.count else { return }
-    let tag = messages[firstMessage].value.tag
-    var receivers = NodeSet()
-    for message in messages[firstMessage...] { receivers.insert(message.to) }
-    defer { node.lastTag = tag }
-    guard receivers.count >= nodes.count - 1 else {
-      if tag != node.lastTag { activity.insert(.response) }
-      return
-    }
-    defer { node.lastRound = (tag, now) }
-    guard tag != node.lastRound.tag else { return }
-    activity.insert(.newRound)
-    switch input {
-    case .message: activity.insert(.nextPhase)
-    // Some leaders send their first heartbeat from a timer.
-    case .timer where now - node.lastRound.time < 130 * Ticks.millisecond:
-      activity.insert(.nextPhase)
-    default: break
-    }
-  }
-
   // MARK: - Clients
 
   /// Sends a request without waiting for its response.
@@ -163,6 +171,12 @@ final class LabRun {
       LabOperation(
         index: index, node: node, request: request, call: (now, orderCount),
         isExcused: world.members[node].state != .running))
+    if let (client, number) = request.session {
+      if number > attempts[client].count { attempts[client].append([]) }
+      attempts[client][number - 1].append(index)
+    }
+    // A store gets a hundred requests per second, and each may read many files.
+    if workload.hasDisk { actionCount.count = 0 }
     note(isProbe ? .probe : .essential, operations[index].text, operation: index)
     return index
   }
@@ -196,7 +210,8 @@ final class LabRun {
     guard operations[index].outcome == nil else { return }
     orderCount += 1
     (operations[index].outcome, operations[index].end) = (outcome, (now, orderCount))
-    if case .ok = outcome { activity.insert(.reply) }
+    // Every node replies to `leader` at once, which says nothing about its role.
+    if case .ok = outcome, workload.design != .election { handler.activity.insert(.reply) }
     note(.response, operations[index].story, operation: index)
   }
 
@@ -211,66 +226,28 @@ final class LabRun {
         hint: "Look for a loop, or for a message that causes several others each time."))
   }
 
-  func send(_ value: FrozenValue, from sender: Int, to receiver: Int) throws(ScriptError) {
+  func willSave(_ value: FrozenValue, at node: Int, with call: String) throws(ScriptError) {
     try countAction(sizeBytes: value.sizeBytes)
-    messages.append((sender, receiver, value))
-    activity.insert(.send)
-    // Each link has a constant latency, so only a fault reorders its messages.
-    let link = StableHash.hash(UInt64(sender * 16 + receiver), seed: schedule.seed)
-    let (index, latency) = (messages.count - 1, (3000 + Int(link % 2000)) * Ticks.microsecond)
-    guard noise != .init(), !world.network.isCut(from: sender, to: receiver) else {
-      return transmit(index, taking: latency)
-    }
-    let key = StableHash.hash(UInt64(now + index - firstMessage), seed: link)
-    var random = SeededRandom(seed: key)
-    let kind = [noise.lost, noise.delayed, noise.duplicated].firstIndex {
-      random.chance($0, in: 100)
-    }
-    guard let kind, schedule.disturbedMessages?.contains(key) != false else {
-      return transmit(index, taking: latency)
-    }
-    let delay = (1 + random.below(noise.delayMillisecondsMax)) * Ticks.millisecond
-    disturbedMessages.append(key)
-    lastFaultTime = max(lastFaultTime, now + delay)
-    if kind == 2 { transmit(index, taking: latency) }
-    transmit(index, taking: kind == 0 ? nil : latency + delay)
-    note(
-      .fault,
-      ["lost", "delayed by \(Ticks.text(delay))", "duplicated \(Ticks.text(delay)) later"][kind]
-        + ": \(text(ofMessage: index))")
-  }
-
-  func transmit(_ index: Int, taking duration: Tick?) {
-    let (sender, receiver, value) = messages[index]
-    let label = log == nil ? "" : Self.label(of: value)
-    world.send(index, label: label, from: sender, to: receiver, taking: duration)
-  }
-
-  func willSave(_ value: FrozenValue, at node: Int) throws(ScriptError) {
-    try countAction(sizeBytes: value.sizeBytes)
-    if crashesBeforeSave, !activity.isDisjoint(with: [.send, .reply]) {
+    if crashesBeforeSave, !handler.activity.isDisjoint(with: [.send, .reply]) {
       crashesBeforeSave = false
-      let action = activity.contains(.reply) ? "reply" : "send"
-      note(.fault, "\(names[node]) crashes between \(action) and save(\(value.json.source))")
+      let action = handler.activity.contains(.reply) ? "reply" : "send"
+      note(.fault, "\(names[node]) crashes between \(action) and \(call)(\(value.json.source))")
       throw .aborted(EngineError(Self.crashCode, .device, ""))
     }
-    activity.insert(.save)
-    note(.detail, "\(names[node]) saves \(value.json.source)")
+    handler.activity.insert(.save)
+    note(.detail, "\(names[node]) \(call)s \(value.json.source)")
   }
 
-  func willCallDisk(_ call: TextDisk.Call, _ texts: [String], _ text: @autoclosure () -> String)
-    throws(ScriptError)
+  func willChangeDisk(_ call: TextDisk.Call, _ text: @autoclosure () -> String) throws(ScriptError)
   {
-    let data = call == .read ? disk.files[texts[0]]?.synced : texts.last
-    try countAction(sizeBytes: data?.utf8.count ?? 0)
-    // A failure before a read, or before one more append, would leave no new kind of state.
-    guard call != .read, call != .list else { return }
-    diskChanges.appendsInARow = call == .append ? diskChanges.appendsInARow + 1 : 0
-    if diskChanges.appendsInARow <= 2 { diskChanges.count += 1 }
+    // A failure before one more append would leave no new kind of state.
+    handler.diskChanges.appendsInARow = call == .append ? handler.diskChanges.appendsInARow + 1 : 0
+    if handler.diskChanges.appendsInARow <= 2 { handler.diskChanges.count += 1 }
     let due = powerFailures.firstIndex {
-      $0.position == diskChanges.count && $0.isInRecovery == isStarting
+      $0.position == handler.diskChanges.count && $0.isInRecovery == handler.isStart
     }
     guard let due else { return }
+    noteDiskChanges(ifAtLeast: 1)
     losePower(" before \(text())", seed: powerFailures.remove(at: due).seed)
     throw .aborted(EngineError(Self.crashCode, .device, ""))
   }

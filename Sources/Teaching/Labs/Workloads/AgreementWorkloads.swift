@@ -4,11 +4,12 @@ import Simulation
 /// `leader` returns the node's term if it is the leader, and otherwise null. No term has two.
 struct ElectionWorkload: LabWorkload {
   let name = "election"
-  let needsQuorum = true
+  let design = ScheduleGenerator.Design.election
   let scheduleCount = 400
   let settingNames = networkSettingNames + ["down"]
 
   func request(in run: LabRun, at node: Int, isWrite: Bool, choice: Int) {
+    guard run.operations.last?.call.time != run.now else { return }
     for node in run.runningNodes { run.submit(.init("leader"), to: node, isProbe: true) }
   }
 
@@ -49,7 +50,7 @@ struct ElectionWorkload: LabWorkload {
 /// Atomic commit. A client sends `work` to every node, and then `commit` to one of them.
 struct CommitWorkload: LabWorkload {
   let name = "commit"
-  let needsQuorum = true
+  let design = ScheduleGenerator.Design.atomicCommit
   let scheduleCount = 400
 
   func request(in run: LabRun, at node: Int, isWrite: Bool, choice: Int) throws(LabViolation) {

@@ -84,7 +84,7 @@ struct BroadcastWorkload: LabWorkload {
       while try run.askAll(.init("read")).contains(where: {
         $0.result?.elements?.contains(value) != true
       }) {
-        guard run.now - start < LabRun.recoveryTime else {
+        guard run.now - start < LabRun.recoveryTimeMin else {
           throw LabViolation("missing value", "\(value.source) did not reach every node in 10 s.")
         }
         try run.advance(by: max(5 * Ticks.millisecond, (run.now - start) / 16))

@@ -7,12 +7,12 @@ protocol LabWorkload: Sendable {
   var name: String { get }
   /// The default number of schedules.
   var scheduleCount: Int { get }
-  /// Whether a node that is cut off may stop responding.
-  var needsQuorum: Bool { get }
+  var design: ScheduleGenerator.Design { get }
   var hasDisk: Bool { get }
   /// Its own settings, and the names of its costs.
   var settingNames: [String] { get }
 
+  func schedule(seed: UInt64, _ settings: LabSettings) -> ReactiveSchedule
   /// Sends the request for a step of a schedule.
   func request(in run: LabRun, at node: Int, isWrite: Bool, choice: Int) throws(LabViolation)
   /// Checks the safety properties, which hold at all times.
@@ -28,11 +28,15 @@ extension LabWorkload {
   static var networkSettingNames: [String] { ["nodes", "messages", "bytes", "latency"] }
 
   var scheduleCount: Int { 200 }
-  var needsQuorum: Bool { false }
+  var design: ScheduleGenerator.Design { .available }
   var hasDisk: Bool { false }
   var settingNames: [String] { Self.networkSettingNames }
-  /// Quorum bugs need the fewest faults on three nodes. Four nodes test the size of a majority.
-  var nodeCounts: [Int] { needsQuorum ? [3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 4, 5] : [3, 3, 4, 5] }
+
+  func schedule(seed: UInt64, _ settings: LabSettings) -> ReactiveSchedule {
+    ScheduleGenerator.schedule(
+      seed: seed, for: settings.limits["saved"] == nil ? design : .compactedLog,
+      faults: settings.faults, nodeCount: settings.nodeCount)
+  }
 
   func costs(in run: LabRun) throws(LabViolation) -> [LabCost] { try networkCosts(in: run) }
 
@@ -83,7 +87,9 @@ extension LabRun {
   /// Sends a request to every running node, and waits for all requests that must be answered.
   func askAll(_ request: LabOperation.Request) throws(LabViolation) -> [LabOperation] {
     let asked = try runningNodes.map { node throws(LabViolation) in try ask(request, at: node) }
-    if !workload.needsQuorum, operations.contains(where: { $0.outcome == nil && !$0.isExcused }) {
+    if workload.design == .available,
+      operations.contains(where: { $0.outcome == nil && !$0.isExcused })
+    {
       try advance(by: Self.responseTime)
     }
     return asked

@@ -9,7 +9,10 @@ import Testing
 
 /// A sharded cluster returns the same rows as a single engine for any statement.
 @Suite struct ShardedStatementTests {
-  @Test(arguments: zip(["sharded by=a", "sharded by=a range=3,6"], [UInt64(0), 10_000]))
+  @Test(
+    arguments: zip(
+      ["sharded by=a", "sharded by=a range=3,6", "spanner split_rows=4"],
+      [UInt64(0), 10_000, 20_000]))
   func `random statements return the same rows on shards`(topology: String, first: UInt64) throws {
     Fuzzing.onLargeStack {
       forAll(

@@ -9,14 +9,15 @@ struct InterleavingRun {
   private struct Client {
     var session: any Session
     var isWaiting = false
-    /// Steps deferred while the session was blocked.
-    var deferred: [Interleaving.Step] = []
+    var remaining: ArraySlice<Interleaving.Step> = []
     var running: Interleaving.Step?
     var steps: [ListTransactions.Step] = []
     /// The element that the running statement is appending.
     var element = 0
     var start = 0
     var end: (step: Int, outcome: ListTransactions.Outcome)?
+
+    var isReady: Bool { end == nil && !isWaiting && !remaining.isEmpty }
   }
 
   private static let rowCount = 4
@@ -45,7 +46,11 @@ struct InterleavingRun {
   mutating func play(_ interleaving: Interleaving) throws(EngineError) -> String? {
     let steps = interleaving.steps
     for number in 0...(steps.map(\.session).max() ?? 0) { try begin("s\(number)") }
-    for (client, step) in steps { try perform(step, client) }
+    for (client, step) in steps { clients[client].remaining.append(step) }
+    var run = RaceRun(following: RaceSchedule(steps: steps.map(\.session)))
+    while let client = run.choose(from: clients.indices.filter { clients[$0].isReady }) {
+      try perform(clients[client].remaining.removeFirst(), client)
+    }
     if let left = clients.firstIndex(where: { $0.end == nil }) {
       throw EngineError(
         "isolation", .conflict, "\(interleaving.name): session \(left + 1) still waits")
@@ -76,10 +81,6 @@ struct InterleavingRun {
 
   private mutating func perform(_ step: Interleaving.Step, _ client: Int) throws(EngineError) {
     guard clients[client].end == nil else { return }
-    guard !clients[client].isWaiting else {
-      clients[client].deferred.append(step)
-      return
-    }
     clients[client].running = step
     let result: Result<Outcome, EngineError>
     do throws(EngineError) {
@@ -101,9 +102,6 @@ struct InterleavingRun {
       }
       clients[client].isWaiting = false
       try finish(client, wait.result)
-      let held = clients[client].deferred
-      clients[client].deferred = []
-      for step in held { try perform(step, client) }
     }
   }
 

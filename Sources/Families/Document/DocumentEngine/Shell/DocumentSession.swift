@@ -17,6 +17,8 @@ final class DocumentSession: Session {
   var replacedPages: [RecordPage] = []
   /// The driver command that is currently running.
   var runningRequest: DocumentRequest?
+  /// The command of a ``SteppedScript``, which runs instead of the next statement.
+  var steppedCommand: (() -> Void)?
 
   init(name: String, engine: DocumentEngine) {
     self.name = name
@@ -69,6 +71,10 @@ final class DocumentSession: Session {
   private func run(_ statement: Span<UInt8>, _ parameters: Parameters) throws(EngineError)
     -> Outcome
   {
+    if let command = steppedCommand.take() {
+      command()
+      return .value(.null)
+    }
     let reader = shell.statement
     if statement.withUnsafeBufferPointer({ reader.hasScanned($0) }) {
       running = .call
@@ -91,7 +97,7 @@ final class DocumentSession: Session {
     return try evaluate(text, parameters)
   }
 
-  private func evaluate(_ text: [UInt8], _ parameters: Parameters) throws(EngineError) -> Outcome {
+  func evaluate(_ text: [UInt8], _ parameters: Parameters) throws(EngineError) -> Outcome {
     do throws(EngineError) {
       try bind(parameters)
       return withOutput(try outcome(of: try shell.realm.run(text)))

@@ -30,6 +30,8 @@ final class Shell {
   var lastCursor: CursorObject?
   /// The running statement, if its commands can wait for transactions.
   var suspendable: SuspendableStatement?
+  /// Receives the commands of a ``SteppedScript``, each with its database.
+  var detour: ((BSONDocument, String, Connection) throws(EngineError) -> BSONDocument)?
   /// The contents of the files that the running statement reads, by file name.
   var files: [String: [UInt8]] = [:]
   /// The `\import` that is in progress.
@@ -133,6 +135,7 @@ final class Shell {
   func send(_ command: BSONDocument, in database: String, _ connection: Connection)
     throws(EngineError) -> BSONDocument
   {
+    if let detour { return try detour(command, database, connection) }
     let command = connection.addingSessionFields(command)
     if let server { return try relay(command, in: database, connection, to: server) }
     func run() throws(EngineError) -> BSONDocument {

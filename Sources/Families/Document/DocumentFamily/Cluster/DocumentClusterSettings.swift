@@ -104,7 +104,7 @@ extension SetWorkload {
     }
   }
 
-  private static func numbers(in outcome: Outcome) throws(EngineError) -> [Int] {
+  static func numbers(in outcome: Outcome) throws(EngineError) -> [Int] {
     guard case .documents(let source) = outcome else { return [] }
     var numbers: [Int] = []
     while let batch = try source.nextBatch() {

@@ -58,18 +58,20 @@ final class KeyMarker {
         recorder.noteUse(of: KeyList.keyspace.collection(call.client.databaseIndex))
       }
     }
+    let scannedCount = scannedCount(of: command.name, keys)
     // PFCOUNT stores the cardinality in the value.
     guard command.flags.contains(.write) || command.name == "pfcount" else {
       let reply = try command.run(call)
       switch reply {
-      case _ where command.name == "keys":
+      case _ where command.name == "keys" || command.name == "scan":
         work.read += engine.keyspace.databases[call.client.databaseIndex].pointee.table.count
       case .array(let items), .set(let items), .map(let items):
-        work.read += max(keys.count, items.count)
-      default: work.read += keys.count
+        work.read += max(keys.count, items.count, scannedCount)
+      default: work.read += max(keys.count, scannedCount)
       }
       return reply
     }
+    work.read += scannedCount
     work.written += keys.count
     var targets = keys
     if command.name == "move" || command.name == "copy", let key = keys.last?.key {
@@ -81,6 +83,19 @@ final class KeyMarker {
     let finish = beginWrite(to: targets)
     defer { finish() }
     return try command.run(call)
+  }
+
+  /// The elements that a command may have to examine, however few it returns.
+  private func scannedCount(of name: String, _ keys: [DatabaseKey]) -> Int {
+    let isStore = name.hasSuffix("store")
+    var sizes: [Int] { keys.dropFirst(isStore ? 1 : 0).map { entry(at: $0)?.elementCount ?? 0 } }
+    switch name.dropLast(isStore ? 5 : 0) {
+    case "sinter", "zinter", "sintercard", "zintercard": return sizes.min() ?? 0
+    case "sunion", "zunion": return sizes.reduce(0, +)
+    case "sdiff", "zdiff", "sort", "sort_ro", "lpos", "lrem", "linsert", "hscan", "sscan", "zscan":
+      return sizes.first ?? 0
+    default: return 0
+    }
   }
 
   /// Saves the state of some keys.

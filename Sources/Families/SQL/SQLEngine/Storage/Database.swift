@@ -31,6 +31,8 @@ final class Database {
   }
   /// Whether the database belongs to a primary or a standby.
   var isReplicated = false
+  /// Set if the heaps only cache rows that are stored on other nodes. Its owner clears it.
+  unowned(unsafe) var remote: (any RemoteStorage)?
   /// See ``IndexLocks``.
   var contendedIndexes: [ContendedIndex] = []
   let rowLocks = RowLocks()

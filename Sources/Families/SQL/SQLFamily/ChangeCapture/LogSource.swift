@@ -69,6 +69,8 @@ struct LogSource: ChangeSource {
   {
     let relation = "\(entity)::regclass::oid"
     for statement in [
+      // A topology without replication slots refuses this, before anything is created.
+      "SELECT pg_drop_replication_slot('') WHERE false",
       """
       CREATE TABLE IF NOT EXISTS \(Self.positions) (
         id int GENERATED ALWAYS AS IDENTITY, entity text PRIMARY KEY, relation oid NOT NULL,

@@ -110,7 +110,7 @@ final class StreamingConnection: ClusterConnection {
   }
 
   /// The protocol handler does not wait for these requests, so they run even on a paused node.
-  private static func isBookkeeping(_ statement: ClientStatement) -> Bool {
+  static func isBookkeeping(_ statement: ClientStatement) -> Bool {
     guard statement.text == nil,
       let request = statement.request as? DriverRequest ?? DriverRequest(statement.allWords)
     else { return false }

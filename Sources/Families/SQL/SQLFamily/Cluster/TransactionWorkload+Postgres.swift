@@ -15,7 +15,7 @@ extension TransactionWorkload {
     }
   }
 
-  private static func statement(_ operation: Operation) -> String {
+  static func statement(_ operation: Operation) -> String {
     switch operation {
     case .add(let key, let amount):
       "UPDATE accounts SET balance = balance + \(amount) WHERE n = \(key);"

@@ -34,8 +34,21 @@ package enum DriverError {
     115: "UnsupportedEndpointType", 90: "ProducerFenced", 105: "TransactionalIdNotFound",
   ]
 
+  /// The protocol's names that differ from those of the exceptions.
+  private static let protocolNames = [
+    2: "CORRUPT_MESSAGE", 10: "MESSAGE_TOO_LARGE", 18: "RECORD_LIST_TOO_LARGE",
+    29: "TOPIC_AUTHORIZATION_FAILED", 30: "GROUP_AUTHORIZATION_FAILED",
+    31: "CLUSTER_AUTHORIZATION_FAILED", 36: "TOPIC_ALREADY_EXISTS", 40: "INVALID_CONFIG",
+    45: "OUT_OF_ORDER_SEQUENCE_NUMBER", 46: "DUPLICATE_SEQUENCE_NUMBER",
+    49: "INVALID_PRODUCER_ID_MAPPING", 50: "INVALID_TRANSACTION_TIMEOUT",
+    53: "TRANSACTIONAL_ID_AUTHORIZATION_FAILED", 56: "KAFKA_STORAGE_ERROR",
+    58: "SASL_AUTHENTICATION_FAILED", 64: "DELEGATION_TOKEN_REQUEST_NOT_ALLOWED",
+    68: "NON_EMPTY_GROUP",
+  ]
+
   private static let numbers = Dictionary(
-    names.map { (normalized($0.value), Int16($0.key)) }, uniquingKeysWith: { first, _ in first })
+    [names, protocolNames].joined().map { (normalized($0.value), Int16($0.key)) },
+    uniquingKeysWith: { first, _ in first })
 
   /// Normalizes an error name, so that `NotLeaderOrFollowerException` equals
   /// `NOT_LEADER_OR_FOLLOWER`.

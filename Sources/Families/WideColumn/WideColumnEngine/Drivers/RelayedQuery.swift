@@ -37,12 +37,16 @@ struct RelayedQuery {
     let result = try server.requestBytes([body])
     do throws(RecordError) {
       return try RecordReader.read(result) { (reader) throws(RecordError) in
-        try reader.bigEndian(Int32.self) == Self.rowsKind ? .rows(try Self.page(&reader)) : .done
+        guard try reader.bigEndian(Int32.self) == Self.rowsKind else { return .done }
+        let page = try Self.page(&reader)
+        guard !page.columns.isEmpty else { throw reader.makeError("rows have no metadata") }
+        return .rows(page)
       }
     } catch { throw .malformedResponse(error.reason) }
   }
 
-  private static func page(_ reader: inout RecordReader) throws(RecordError) -> Page {
+  /// Reads a Rows RESULT. If it has no metadata, the page has no columns.
+  static func page(_ reader: inout RecordReader) throws(RecordError) -> Page {
     func skipTable(_ reader: inout RecordReader) throws(RecordError) {
       for _ in 0..<2 { _ = try reader.sized(by: UInt16.self) }
     }
@@ -53,9 +57,13 @@ struct RelayedQuery {
     if flags & ColumnSpecifications.Flags.hasMorePages != 0 {
       page.state = try reader.sized(by: Int32.self)
     }
+    if flags & ColumnSpecifications.Flags.metadataChanged != 0 {
+      _ = try reader.sized(by: UInt16.self)
+    }
+    let hasMetadata = flags & ColumnSpecifications.Flags.noMetadata == 0
     let hasOneTable = flags & ColumnSpecifications.Flags.hasOneTable != 0
     if hasOneTable { try skipTable(&reader) }
-    for _ in 0..<columnCount {
+    for _ in 0..<(hasMetadata ? columnCount : 0) {
       if !hasOneTable { try skipTable(&reader) }
       page.columns.append((try reader.text(sizedBy: UInt16.self), try CQLType(option: &reader)))
     }

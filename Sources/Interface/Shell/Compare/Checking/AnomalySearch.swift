@@ -83,8 +83,7 @@ struct AnomalySearch {
         + "then changed. They wrote different rows, so both committed")
   }
 
-  private static func name(ofReads first: RecordedOperation, _ second: RecordedOperation) -> String
-  {
+  static func name(ofReads first: RecordedOperation, _ second: RecordedOperation) -> String {
     guard first.line == second.line else { return "read skew" }
     if case .multiset(let old)? = first.completion?.value,
       case .multiset(let new)? = second.completion?.value, old.count != new.count

@@ -31,7 +31,7 @@ indirect enum RecordedValue: Hashable, Sendable {
 
   func matches(_ value: RecordedValue) -> Bool {
     switch (self, value) {
-    case (.any, _): return true
+    case (.any, _), (_, .any): return true
     case (.sequence(let patterns), .sequence(let values)):
       return patterns.count == values.count && zip(patterns, values).allSatisfy { $0.matches($1) }
     case (.multiset(let patterns), .multiset(let values)):
@@ -50,6 +50,14 @@ indirect enum RecordedValue: Hashable, Sendable {
   func identifiers(missingFrom other: RecordedValue) -> [String] {
     let known = Set(other.scalars)
     return scalars.filter { $0.utf8.count >= Self.identifierLengthMin && !known.contains($0) }
+  }
+
+  /// The rows, documents or elements of a result.
+  var rows: [RecordedValue] {
+    switch self {
+    case .sequence(let values), .multiset(let values): values
+    case .scalar, .any: [self]
+    }
   }
 
   var scalars: [String] {

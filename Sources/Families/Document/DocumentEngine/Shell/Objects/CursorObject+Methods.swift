@@ -96,7 +96,8 @@ extension CursorObject {
       "forEach": { call throws(ScriptError) in
         let cursor = try this(call)
         while let next = try cursor.next() {
-          if case .boolean(false) = try call.realm.call(call[0], this: .undefined, [next]) { break }
+          let result = try call.realm.call(call[0], this: .undefined, [next])
+          if case .boolean(false) = try call.realm.settled(result) { break }
         }
         return .undefined
       },

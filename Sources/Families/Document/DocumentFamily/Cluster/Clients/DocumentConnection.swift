@@ -3,7 +3,7 @@ import EngineAPI
 import Simulation
 import Topologies
 
-/// A session at the prompt or a driver's connection, in a ``DocumentCluster``.
+/// A session at the prompt or a driver's connection, to ``DocumentServers``.
 final class DocumentConnection: ClusterConnection {
   /// Where the last command ran, for `\why`.
   enum Explanation {
@@ -16,7 +16,7 @@ final class DocumentConnection: ClusterConnection {
   let local: any Session
   var explanation: Explanation?
 
-  private var model: DocumentCluster { host.model }
+  private var model: any DocumentServers { host.model }
 
   init(_ client: ClientIdentity, _ host: ShellHost) throws(EngineError) {
     (self.client, self.host) = (client, host)
@@ -44,17 +44,13 @@ final class DocumentConnection: ClusterConnection {
   private func send(_ command: BSONDocument, in database: String, _ pending: PendingStatement) {
     let node = client.node ?? model.defaultNode
     model.cluster.deliver(pending, to: node) { [self] () throws(EngineError) in
-      guard let member = model.members[node] else { throw ReplicationErrors.down(node) }
+      guard model.store(of: node) != nil else { throw ReplicationErrors.down(node) }
       var request = MemberRequest(command, in: database, from: .connection(client.name))
       request.pending = pending
       let mode = command.value(at: "$readPreference.mode")
       request.allowsSecondary = mode != nil && mode != "primary"
       explanation = .member(node, session: client.name)
-      member.run(request) { [unowned model] response in
-        var response = response
-        if response.error ?? response.concernError != nil {
-          response.topologyVersion = model.topologyVersion(member.topologyVersion, of: node)
-        }
+      model.run(request, on: node) { response in
         pending.finish(response.wireReply(to: command).map { .reply(.bulk($0.bytes)) })
       }
     }
@@ -64,19 +60,16 @@ final class DocumentConnection: ClusterConnection {
   func peek(_ statement: ClientStatement) throws(EngineError) -> Outcome? {
     let node = client.node ?? model.defaultNode
     if let request = statement.request as? DocumentRequest {
-      guard request.command.isHello, let member = model.members[node] else { return nil }
-      let reply =
-        model.isSharded
-        ? model.routerHello(request.command, at: node) : member.hello(request.command)
-      return .reply(.bulk(reply.bytes))
+      guard request.command.isHello else { return nil }
+      return model.hello(request.command, at: node).map { .reply(.bulk($0.bytes)) }
     }
     let words = statement.allWords
-    let member = model.isSharded ? model.freshestMember(of: 0) : model.members[node]
-    if let user = member.flatMap({ Credentials.result(of: words, at: $0.store.engine) }) {
+    let store = model.store(of: model.isSharded ? model.defaultNode : node)
+    if let user = store.flatMap({ Credentials.result(of: words, at: $0.engine) }) {
       return user
     }
     guard words.count == 3, words[0].elementsEqual("has".utf8) else { return nil }
-    let databases = model.freshestMember(of: 0)?.store.databases ?? []
+    let databases = model.store(of: model.defaultNode)?.databases ?? []
     return .value(.boolean(databases.contains(String(decoding: words[2], as: UTF8.self))))
   }
 
@@ -84,7 +77,7 @@ final class DocumentConnection: ClusterConnection {
     switch explanation {
     case .route(let viewModel)?: return viewModel
     case .member(let node, let session)?:
-      return model.members[node]?.store.why(session) ?? local.why()
+      return model.store(of: node)?.why(session) ?? local.why()
     case nil: return local.why()
     }
   }

@@ -21,14 +21,14 @@ final class ShellHost {
   /// Lets the engine call the host without retaining it.
   private final class Link { weak var host: ShellHost? }
 
-  unowned let model: DocumentCluster
+  unowned let model: any DocumentServers
   let clients: ClientEngine
   /// The statement whose script is running.
   var statement: ShellStatement?
   private var sessions: [String: DriverSession] = [:]
   private var identifiers: IdentifierSource
 
-  init(_ model: DocumentCluster, salt: UInt64) throws(EngineError) {
+  init(_ model: any DocumentServers, salt: UInt64) throws(EngineError) {
     let base = model.cluster.environment(of: 0, disk: MemoryDisk())
     let clock = Clock(model.cluster.network, stopwatch: base.time)
     let (seed, link) = (StableHash.hash(salt, seed: base.seed), Link())
@@ -54,25 +54,23 @@ final class ShellHost {
   /// Releases a session's or a connection's transactions and cursors on all nodes.
   func close(_ name: String) {
     sessions[name] = nil
-    for member in model.members.values { member.store.close(name) }
+    for store in model.stores { store.close(name) }
   }
 
   /// Continues the commands that waited for a closed session. No script may be running.
   func resumeWaiters() {
     for name in clients.disconnectedSessions {
       guard sessions[name]?.transaction != nil else { continue }
-      for member in model.members.values { member.store.noteDisconnect(of: name) }
+      for store in model.stores { store.noteDisconnect(of: name) }
     }
-    for id in model.members.keys.sorted() where model.cluster.isRunning(id) {
-      model.members[id]?.resumeWaiters()
-    }
+    model.resumeWaiters()
   }
 
   private func intercept(_ command: InterceptedCommand) throws(EngineError) -> BSONDocument {
     guard command.name == "getMore" || command.name == "killCursors" else {
       if let statement { return try statement.intercept(command) }
       // Tab completion reads between statements, when simulated time must not advance.
-      guard command.document.isReadCommand, let store = model.freshestMember(of: 0)?.store else {
+      guard command.document.isReadCommand, let store = model.store(of: model.defaultNode) else {
         throw .hostUnreachable(model.defaultNode)
       }
       var response = MemberResponse(
@@ -96,9 +94,9 @@ final class ShellHost {
       return MemberResponse(Result { () throws(EngineError) in try local.runLocally() })
     }
     var response = MemberResponse(.failure(.hostUnreachable(node)))
-    if model.cluster.isRunning(node), let member = model.members[node] {
+    if model.cluster.isRunning(node) {
       let document = session.addingSessionFields(command.document, isCausal: false)
-      member.run(session.request(document, in: command.database)) { response = $0 }
+      model.run(session.request(document, in: command.database), on: node) { response = $0 }
     }
     session.observe(response, to: command.document)
     return response
@@ -106,7 +104,7 @@ final class ShellHost {
 
   // MARK: - Sending commands
 
-  /// Sends a statement's command to its node, to a suitable member, or to a router.
+  /// Sends a statement's command with its session's fields.
   func dispatch(
     _ original: InterceptedCommand, of statement: ShellStatement,
     done: @escaping (Result<BSONDocument, EngineError>) -> Void
@@ -125,36 +123,7 @@ final class ShellHost {
     var request = session.request(document, in: command.database)
     request.pending = statement.pending
     do throws(EngineError) {
-      let preference = try ReadPreference.forSelecting(document)
-      if model.isSharded {
-        let node = connection.client.node ?? model.bestRouter
-        let router = MongosCommand(command, session, on: node, preference, of: statement)
-        model.cluster.deliver(statement.pending, to: node, isRouter: true) {
-          router.start(done: finish)
-        }
-      } else if let node = connection.client.node {
-        // As in mongosh, a direct connection can read from a secondary unless the preference is
-        // `primary`.
-        request.allowsSecondary = try ReadPreference.of(document) != .primary
-        guard let member = model.members[node] else { throw ReplicationErrors.down(node) }
-        member.run(request, done: finish)
-      } else {
-        ServerSelection(model: model, router: nil, isAbandoned: { statement.isAbandoned })
-          .send(request, to: 0, preference, done: finish)
-      }
+      try model.route(request, command, session, of: statement, done: finish)
     } catch { finish(MemberResponse(.failure(error))) }
-  }
-}
-
-extension DocumentCluster {
-  /// The running node that can reach the most primaries, or else the most nodes.
-  fileprivate var bestRouter: Int {
-    let running = cluster.present.map(\.id).filter(cluster.isRunning)
-    let primaries = shards.compactMap { primary(of: $0)?.id }
-    func reach(_ node: Int) -> (Int, Int) {
-      let linked = running.filter { cluster.network.areLinked(node, $0) }
-      return (primaries.count(where: linked.contains), linked.count)
-    }
-    return running.max { reach($0) < reach($1) } ?? defaultNode
   }
 }

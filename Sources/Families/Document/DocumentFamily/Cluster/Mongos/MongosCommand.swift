@@ -26,11 +26,10 @@ final class MongosCommand {
 
   init(
     _ command: InterceptedCommand, _ session: DriverSession, on node: Int,
-    _ preference: ReadPreference, of statement: ShellStatement
+    _ preference: ReadPreference, of statement: ShellStatement, in model: DocumentCluster
   ) {
     (self.command, self.session, self.node) = (command, session, node)
     (self.preference, self.statement) = (preference, statement)
-    let model = statement.connection.host.model
     self.model = model
     route = ShardRouteViewModel(command: command.name, router: node, shardCount: model.shards.count)
   }

@@ -171,7 +171,7 @@ extension BSONDocument {
   var isHello: Bool { ["hello", "isMaster", "ismaster"].contains(firstName ?? "") }
 }
 
-extension DocumentCluster {
+extension DocumentServers {
   func topologyVersion(_ counter: Int, of node: Int) -> BSONValue {
     let life = UInt32(truncatingIfNeeded: cluster.network.life(of: node))
     // A driver ignores a lower counter of the same process, so a new cluster needs new IDs.

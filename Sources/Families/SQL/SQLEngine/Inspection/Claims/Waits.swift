@@ -110,7 +110,7 @@ extension Wait {
   fileprivate var isForAdvisoryLock: Bool {
     switch self {
     case .lock(.advisory, _), .lock(.advisoryPair, _): true
-    case .lock, .transactions, .safeSnapshot, .time, .disconnection, .shard: false
+    case .lock, .transactions, .safeSnapshot, .time, .disconnection, .shard, .store: false
     }
   }
 }

@@ -33,6 +33,8 @@ final class DumpSource: RowSource {
 
   init(_ session: SQLSession) throws(EngineError) {
     self.session = session
+    try session.gateway?.fetchSequences()
+    try session.gateway?.fetchLargeObjectOwners()
     endsTransaction = session.transaction == nil
     if endsTransaction {
       _ = try session.execute("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY")

@@ -158,6 +158,7 @@ struct LockReader {
       )
     case .safeSnapshot: ("a safe snapshot", "DEFERRABLE")
     case .time: ("time", "pg_sleep")
+    case .store: ("a response from a range", "wanted")
     case .shard(let shard): ("a lock on n\(shard + 1)", "wanted")
     case .disconnection(let id, _):
       ("database \(database.catalog.database(id)?.name ?? "\(id)")", "no other sessions")

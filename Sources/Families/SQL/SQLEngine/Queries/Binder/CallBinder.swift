@@ -180,6 +180,7 @@ struct CallBinder: BindingJob {
         coerced.append(try argument(value, type))
       }
       let definition = found.definition
+      if definition.routineID == nil { try session.database.remote?.require(.function(name)) }
       if binder.lookup.storedNames == nil,
         let routine = definition.routineID.flatMap(session.catalog.routine),
         routine.id >= Catalog.firstUserID

@@ -16,6 +16,8 @@ protocol RunContext: PlanningContext {
   func lockWhileRunning(_ relation: ObjectID, _ mode: LockMode) throws(EngineError)
   func holdsLock(on relation: ObjectID, _ mode: LockMode) -> Bool
   func wait(forTransactions parts: [TransactionID], of row: RowLocks.Row?) throws(EngineError)
+  /// Lets other sessions run before a plan starts, if a test of races asks for that.
+  func pauseAfterSnapshot() throws(EngineError)
   var claimedRows: [RowClaims.Held] { get set }
 
   // MARK: - Services of the sessions layer

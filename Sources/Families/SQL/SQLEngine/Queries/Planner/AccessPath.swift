@@ -26,6 +26,15 @@ struct AccessPath {
   var order: [SortTerm] = []
   /// Expressions that are constant across the output rows.
   var fixed: [BoundExpression] = []
+
+  /// Whether conditions on the keys of B-trees select the rows.
+  var isKeyed: Bool {
+    switch method {
+    case .index(let path), .indexOnly(let path): path.hasConditions
+    case .bitmap(let path): path.rechecked.isEmpty
+    case .sequential, .nearest, .tuples, .ranges: false
+    }
+  }
 }
 
 /// The tree of bitmap index scans that feeds a bitmap heap scan.
@@ -114,9 +123,11 @@ struct AccessPathSearch {
   func best() -> AccessPath {
     var best = sequential()
     var bestCost = cost(of: best)
+    // A gateway fetches and locks the whole table unless a B-tree condition limits the scan.
+    let needsKeys = planner.session.database.remote != nil
     func consider(_ path: AccessPath) {
       let price = cost(of: path)
-      if price < bestCost {
+      if needsKeys && path.isKeyed != best.isKeyed ? path.isKeyed : price < bestCost {
         best = path
         bestCost = price
       }

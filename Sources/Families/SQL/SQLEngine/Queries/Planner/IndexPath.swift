@@ -112,8 +112,8 @@ struct IndexPath {
       }
       path.equal.append(term)
     }
-    // A hash index is stored as a B+tree, but like PostgreSQL's it serves only equality.
-    guard index.method != "hash" || path.equal.count == index.keys.count else { return nil }
+    // A hash or exclusion index is stored as a B+tree, but serves only equality.
+    guard index.method == "btree" || path.equal.count == index.keys.count else { return nil }
     path.implied.subtract(path.covered)
     path.covered.formUnion(path.implied)
     return path
@@ -129,7 +129,7 @@ struct IndexPath {
         covered.insert(position)
         return .value(term.value)
       }
-      if index.method != "hash", table.isNullTest(condition, key, isNegated: false) {
+      if index.method == "btree", table.isNullTest(condition, key, isNegated: false) {
         covered.insert(position)
         return .null
       }
@@ -203,5 +203,8 @@ extension IndexDefinition {
   }
 
   /// Whether the planner can look up keys in this index as in a B+tree.
-  var isSearchable: Bool { method == "btree" || method == "hash" && exclusion.isEmpty }
+  var isSearchable: Bool {
+    method == "btree" || method == "hash"
+      || !exclusion.isEmpty && exclusion.allSatisfy { $0.symbol == "=" }
+  }
 }

@@ -68,10 +68,13 @@ extension Planner {
     return found
   }
 
+  /// Set by `\judge`, whose small samples must get the plans of large tables.
+  var assumesLargeTables: Bool { session.settings.values["loupe.large_tables"] == "on" }
+
   private func currentStatistics(_ id: ObjectID) -> TableStatistics? {
-    guard let relation = session.catalog.relation(id),
+    guard !assumesLargeTables, let relation = session.catalog.relation(id),
       case let database = session.estimatedDatabase(of: relation.heap),
-      let heap = database.heaps[relation.heap]
+      let heap = database.heaps[relation.heap], database.remote?.rowCount(of: heap.id) == nil
     else { return nil }
     guard session.catalog.autovacuums(relation) else {
       return database.statistics.withoutSampling(heap.id)

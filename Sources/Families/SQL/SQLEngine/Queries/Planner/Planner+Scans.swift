@@ -26,6 +26,7 @@ extension Planner {
     if let node = try computedRows(of: relation, all, conditions) {
       return try filtered(labeled(node, relation, scan), conditions)
     }
+    try checkSystemColumns(all, of: relation)
     let table = ScannedTable(relation, scan, session)
     let reading = TableReading(
       table: table, outputs: all, keptCount: kept.count, conditions: conditions)
@@ -59,6 +60,17 @@ extension Planner {
     node.facts.order = best.order
     node.facts.fixed = best.fixed
     return labeled(node, relation, scan)
+  }
+
+  /// On a gateway, the columns from `ctid` to `cmax` would describe only the cache.
+  private func checkSystemColumns(_ outputs: [TableScan.Output], of table: Relation)
+    throws(EngineError)
+  {
+    guard let remote = session.database.remote, !table.isTemporary else { return }
+    let physical = TableScan.System.cmax...TableScan.System.ctid
+    if outputs.contains(where: { physical.contains($0.attribute) }) {
+      try remote.require(.systemColumn)
+    }
   }
 
   /// Plans the scan of a relation without a heap: a partitioned table, sequence or system table.
@@ -121,9 +133,15 @@ extension Planner {
 
   /// Estimates a table's size without scanning it.
   func tableSize(_ relation: Relation) -> TableSize {
+    if assumesLargeTables { return TableSize(rows: 5000, pages: 5000) }
     let database = session.estimatedDatabase(of: relation.heap)
     guard let heap = database.heaps[relation.heap] else {
       return TableSize(rows: 1, pages: 1)
+    }
+    if let stored = database.remote?.rowCount(of: heap.id) {
+      // A scan fetches and locks every row, so it is costly even if the table is small.
+      let rows = Double(max(stored, heap.liveCount, 1))
+      return TableSize(rows: rows, pages: max(rows / 10, PlannerSettings.remotePageCountMin))
     }
     let rows = Double(heap.liveCount)
     let known = database.statistics.cached(relation.heap)

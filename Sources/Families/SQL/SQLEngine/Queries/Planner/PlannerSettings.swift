@@ -12,6 +12,8 @@ struct PlannerSettings {
   static let rowHeaderByteCount = 28.0
   /// The minimum page count assumed for a table without statistics.
   static let unknownPageCount = 10.0
+  /// The same for a table that a gateway fetches from other nodes.
+  static let remotePageCountMin = 100.0
 
   var sequentialPage = 1.0
   var randomPage = 4.0

@@ -60,6 +60,7 @@ final class PreparedPlan: ReusablePlan {
   {
     assert(locks.allSatisfy { session.holdsLock(on: $0.relation, $0.mode) }, "a plan has its locks")
     try authorize(session)
+    try session.pauseAfterSnapshot()
     let context = context(parameters, session, visibility)
     guard let rowCount, node.prefersRows(context) else {
       return Cursor(self, try node.open(context), context)

@@ -22,6 +22,7 @@ struct DatabaseCopy {
   var oids: OIDMap { renumbering.oids }
 
   func run() throws(EngineError) {
+    try session.gateway?.fetchSequences()
     let copies = originals.map(renumbering.object)
     for copy in copies {
       try session.evaluation.budget.check(taking: 0)

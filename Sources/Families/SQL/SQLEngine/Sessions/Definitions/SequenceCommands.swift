@@ -108,6 +108,7 @@ struct SequenceCommands {
     guard let relation = session.catalog.relation(id), let parameters = relation.sequence else {
       return
     }
+    try session.gateway?.willAlter(relation)
     var state =
       session.database.sequences[relation.heap]
       ?? SequenceState(last: parameters.start, isCalled: false)

@@ -29,6 +29,7 @@ extension TableAlteration {
     for (index, expression) in newValues.sorted(by: { $0.key < $1.key }) where isNew(index) {
       let value = try compiler.compile(expression).value([], session.plainContext())
       if value.isNull { skipForeignKeys(on: index) } else { notNullColumns.remove(index) }
+      if !value.isNull { try session.gateway?.fetchAll(before.heap) }
       for store in stores {
         store.database.forgetStatistics(of: index, in: before)
         guard let heap = store.database.heaps[before.heap], heap.versionCount > 0 else { continue }

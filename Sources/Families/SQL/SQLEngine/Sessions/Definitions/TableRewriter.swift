@@ -48,6 +48,7 @@ struct TableRewriter {
     converting convert: (Batch) throws(EngineError) -> Batch = { $0 },
     finishing finish: (SQLSession, Heap, Heap, [Int]) -> Void = { _, _, _, _ in }
   ) throws(EngineError) -> ObjectID {
+    try session.gateway?.fetchAll(relation.heap)
     // The shards get a materialized view from the router, which may still change the copy.
     let shards = relation.kind == .table ? try session.shardSessions(of: relation) : []
     let id = session.database.newObjectID()

@@ -93,7 +93,16 @@ extension SQLSession {
         driverTo: database, as: user, settings.filter { $0.name != key && $0.name != serverKey })
       activity.clientAddress = settings.last { $0.name == key }?.value ?? ""
       activity.serverAddress = settings.last { $0.name == serverKey }?.value ?? ""
-    case .prepare(let name, let text, let types): try prepared.prepare(name, text, types)
+    case .prepare(let name, let text, let types):
+      try prepared.prepare(name, text, types)
+      // PostgreSQL needs the transaction's snapshot to analyze a query.
+      if let transaction, transaction.isolation.usesTransactionSnapshot,
+        transaction.snapshot == nil,
+        prepared[name]?.statement.hasCacheablePlan == true
+      {
+        transaction.hasQueried = true
+        takeView(transaction)
+      }
     case .deallocate(let name): prepared[name] = nil
     case .closeCursor(let name): cursors[name] = nil
     case .group: isGrouping = true
@@ -139,9 +148,17 @@ extension SQLSession {
 }
 
 extension StatementPreparer {
-  /// Whether a sql statement waits inside a PL/pgSQL block with exception handlers.
+  /// The isolation level of a sql session's next statement.
+  package var isolationName: String? {
+    (self as? SQLSession)?.transaction?.isolation.rawValue
+      ?? setting("default_transaction_isolation")
+  }
+
+  /// Whether a sql statement waits inside a PL/pgSQL block with exception handlers, or for a
+  /// gateway's store, where it may be too late to cancel a commit.
   package var mayCatchCancel: Bool {
     guard let session = self as? SQLSession else { return false }
-    return session.run?.wait != nil && session.routines.subtransactionCount > 0
+    guard let wait = session.run?.wait else { return false }
+    return wait == .store || session.routines.subtransactionCount > 0
   }
 }

@@ -20,6 +20,7 @@ extension SessionAccess {
     guard !session.engine.isStandby else {
       throw .sql(.featureNotSupported, "logical decoding cannot be used while in recovery")
     }
+    try session.gateway?.require(.command("logical decoding"))
     guard session.branches == nil else {
       throw .sql(
         .featureNotSupported, "replication slots are not supported in the router, which has no WAL",

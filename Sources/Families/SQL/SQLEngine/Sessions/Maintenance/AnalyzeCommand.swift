@@ -32,6 +32,7 @@ struct AnalyzeCommand {
 
   /// Samples a table wherever it is stored. For a sharded one, pg_stats shows the largest part.
   func analyze(_ relation: Relation, of attributes: Set<Int>?) throws(EngineError) {
+    guard session.gateway?.layouts[relation.heap] == nil else { return }
     for store in [session] + (try session.shardSessions(of: relation)) {
       AnalyzeCommand(session: store).sample(relation, of: attributes)
     }

@@ -61,6 +61,7 @@ struct VacuumCommand {
   private func vacuum(_ relation: Relation, _ options: PageVacuum.Options, isVerbose: Bool)
     throws(EngineError)
   {
+    guard session.gateway?.layouts[relation.heap] == nil else { return }
     let reported = try session.stores(of: relation)
     for store in [session] + (try session.shardSessions(of: relation)) {
       guard var vacuum = Vacuum(relation, store.database) else { continue }

@@ -73,6 +73,7 @@ final class StatementPlan: ReusablePlan {
     assert(locks.allSatisfy { session.holdsLock(on: $0.relation, $0.mode) }, "a plan has its locks")
     try write?.check(in: session)
     let context = context(parameters, session)
+    if !isReadOnly { try session.pauseAfterSnapshot() }
     context.meter = session.recorder.meterIfMeasured(session)
     let start = session.recorder.now(session)
     let forms = session.resultFormats
@@ -113,6 +114,8 @@ final class StatementPlan: ReusablePlan {
         return .rows(source)
       }
     }
+    // Other sessions can meet the locks of a statement that is about to commit.
+    if !isReadOnly, session.transaction?.isExplicit == false { try session.pauseAfterSnapshot() }
     let affected = isQuery ? count : context.affectedCount
     session.recorder.note(self, context, rowCount: affected, since: start, session)
     let tag = affected == 1 ? singleRowTag : "\(tagWord) \(affected)"

@@ -7,8 +7,10 @@ extension SQLEngine {
   func advance() throws(EngineError) {
     terminateIdleSessions()
     endOverdueWaits()
-    guard failure == nil, let due = database.log.nextSyncMilliseconds,
-      due <= environment.time.nowMilliseconds
+    let (log, now) = (database.log, environment.time.nowMilliseconds)
+    let isCommitDue = log.nextSyncMilliseconds.map { $0 <= now } ?? false
+    // In a cluster, the durable WAL must not depend on idle time.
+    guard failure == nil, isCommitDue || replication == nil && log.hasOverdueRecords(now: now)
     else { return }
     do throws(EngineError) { try makeDurable() } catch {
       // If the disk is full, the sync is retried later, and the next writer gets the error.

@@ -123,6 +123,7 @@ extension SQLEngine {
     case .safeSnapshot: session.transaction?.serializable?.safety != .unknown
     case .transactions(let parts):
       parts.allSatisfy { database.transactions.status(of: $0) != .running }
+    case .store: session.gateway?.hasResponse != false
     case .shard: session.branches?.isWaitOver != false
     case .time(let milliseconds): milliseconds <= environment.time.nowMilliseconds
     case .disconnection(let id, let end):
@@ -135,7 +136,8 @@ extension SQLEngine {
 
   /// The time at which a session's wait times out, and the error that it then raises.
   func deadline(of session: SQLSession) -> (milliseconds: Int64, error: EngineError)? {
-    guard let run = session.run, let wait = run.wait, run.waitFailure == nil, session.branch == nil
+    guard let run = session.run, let wait = run.wait, run.waitFailure == nil, session.branch == nil,
+      wait != .store
     else { return nil }
     let isForLock = wait.deadlineMilliseconds == nil && !run.isUnblocked
     let lockTimeout = isForLock ? session.settings.lockTimeoutMilliseconds : 0

@@ -76,6 +76,8 @@ extension SQLSession {
         recorder.noteCachedPlan()
         let begun = StatementRun(
           known.cached.bound.statement, known.values, of: self, cached: known.cached)
+        // A stale read can switch to an older catalog.
+        if gateway != nil { begun.text = statement.withUnsafeBufferPointer { Array($0) } }
         let result = launch(begun, statement)
         // Copy the text only if the statement blocked, since a catalog change during the wait
         // forces a replan.
@@ -160,6 +162,7 @@ extension SQLSession {
     do throws(EngineError) { run.result = .success(try perform(run)) } catch {
       run.result = .failure(error)
     }
+    gateway?.endStatement()
   }
 
   /// Runs the session's statement until it ends or blocks.
@@ -224,10 +227,13 @@ extension SQLSession {
     evaluation.transactionTime = transaction.startMicroseconds
     let (outerWriter, catalogCount) = (transaction.writerID, transaction.catalogChanges.count)
     defer { transaction.writerID = outerWriter }
+    try gateway?.beginStatement(run.statement, in: transaction)
     try takeView(for: run.statement, transaction)
     // A serializable transaction must track all of its reads before it ends, so it cannot read
-    // lazily. A router reaches its shards only while the statement runs.
-    pullsRows = run.statement.returnsQueryRows && transaction.serializable == nil && branches == nil
+    // lazily. A router or a gateway reaches other nodes only while the statement runs.
+    pullsRows =
+      run.statement.returnsQueryRows && transaction.serializable == nil && branches == nil
+      && gateway == nil
     defer { pullsRows = false }
     let lockCount = database.locks.targetCount
     let outcome = try runStatement(run)

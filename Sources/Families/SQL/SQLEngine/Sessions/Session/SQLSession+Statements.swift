@@ -6,6 +6,7 @@ extension SQLSession {
   func perform(_ statement: Statement, _ values: [SQLValue]) throws(EngineError) -> Outcome {
     try refuseIfReadOnly(statement)
     if replication != nil { try refuseOnStandby(statement) }
+    try gateway?.prepare(for: statement)
     guard statement.isDefinition else { return try dispatch(statement, values) }
     return try define { () throws(EngineError) in
       let first = transaction?.catalogChanges.count ?? 0

@@ -77,6 +77,8 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
   weak var pulledRows: PulledRows?
   /// Runs the statements that may have to wait.
   let fiber: Fiber
+  /// See ``SnapshotPauses``.
+  var pausesAfterSnapshots = false
   /// The number of waits so far. If it has grown, other sessions may have changed shared state.
   var waitCount = 0
   /// The rows that are being changed and have no xmax yet. See ``RowClaims/holding(_:_:_:)``.

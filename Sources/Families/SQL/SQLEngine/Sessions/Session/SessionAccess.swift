@@ -190,6 +190,7 @@ final class SessionAccess: TypeCatalog {
       throw notSequence(id)
     }
     session.database.sequenceAccessCounts[relation.heap, default: 0] += 1
+    try session.gateway?.reserveValue(of: relation)
     var state =
       session.database.sequences[relation.heap]
       ?? SequenceState(last: parameters.start, isCalled: false)
@@ -262,7 +263,9 @@ final class SessionAccess: TypeCatalog {
         "setval: value \(value) is out of bounds for sequence \"\(relation.name)\" "
           + "(\(parameters.minimum)..\(parameters.maximum))")
     }
-    store(SequenceState(last: value, isCalled: isCalled), of: relation)
+    let state = SequenceState(last: value, isCalled: isCalled)
+    try session.gateway?.set(relation, to: state)
+    store(state, of: relation)
     if isCalled { session.sequences.values[id] = value }
   }
 

@@ -26,6 +26,16 @@ struct TemporaryObjects {
 
   var heaps: [Heap] { storageIDs.compactMap { session.database.heaps[$0] } }
 
+  /// An object that needs one that the catalog no longer has.
+  var firstOrphan: CatalogObject? {
+    let catalog = session.catalog
+    return objects.first { object in
+      catalog.dependencies(of: object).map(\.referenced.object).contains {
+        $0 >= Catalog.firstUserID && catalog.objects[$0] == nil
+      }
+    }
+  }
+
   /// Whether a permanent object needs a temporary one, as a domain over a temporary table's row
   /// type does. Recovery drops such an object, so a disk image would lose it.
   var hasPermanentDependents: Bool {

@@ -98,6 +98,7 @@ struct SettingCommands {
     }
     guard let value else { return session.settings.put(key, nil, isLocal: isLocal) }
     var text = try SettingRules.canonical(key, [value], current: session.setting(key))
+    try session.gateway?.require(.setting(name: key, value: text))
     if key == "seed" { return try session.seedRandom(NumericSetting.value(of: key, value) ?? 0) }
     if key == "default_text_search_config" { text = try searchConfiguration(named: text) }
     session.settings.put(key, text, isLocal: isLocal)
@@ -178,7 +179,8 @@ struct SettingCommands {
   func transactionMode(named name: String) -> String? {
     guard let transaction = session.transaction else { return nil }
     return switch name {
-    case "transaction_isolation": transaction.isolation.rawValue
+    case "transaction_isolation":
+      (session.gateway == nil ? transaction.isolation : .serializable).rawValue
     case "transaction_read_only": transaction.isReadOnly ? "on" : "off"
     case "transaction_deferrable": transaction.isDeferrable ? "on" : "off"
     default: nil

@@ -8,7 +8,8 @@ extension SQLSession {
 
   /// The sessions that together have each of a table's rows once.
   func stores(of table: Relation) throws(EngineError) -> [SQLSession] {
-    branches == nil || shardKey(of: table) == nil ? [self] : try shardSessions(of: table)
+    try gateway?.fetchAll(table.heap)
+    return branches == nil || shardKey(of: table) == nil ? [self] : try shardSessions(of: table)
   }
 
   /// The sessions on the shards that have rows or copies of a table.

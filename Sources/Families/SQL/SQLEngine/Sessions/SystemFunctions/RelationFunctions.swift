@@ -108,6 +108,7 @@ enum RelationFunctions {
         throw .sql(.wrongObjectType, "\"\(relation.name)\" is not a sequence")
       }
       try session.privileges.require(.select, .usage, on: .relation(relation))
+      try session.gateway?.fetchSequence(relation)
       return session.database.visibleState(of: relation).flatMap {
         $0.isCalled ? .int($0.last) : nil
       }

@@ -4,7 +4,13 @@ import SQLSyntax
 
 /// Functions that report or change session state.
 enum SessionFunctions {
-  static var functions: [FunctionDefinition] { infoFunctions + settings + zones }
+  static var functions: [FunctionDefinition] { infoFunctions + settings + zones + [latency] }
+
+  private static var latency: FunctionDefinition {
+    sessionFunction("loupe_latency_ms() float8", .volatile) { _, session in
+      session.gateway?.store?.latencyMilliseconds.map(SQLValue.double)
+    }
+  }
 
   private static func infoFunction(_ name: String, _ type: String = "name") -> FunctionDefinition {
     function("\(name)() \(type)", .stable) { _, context in

@@ -105,7 +105,7 @@ extension Wait {
     switch self {
     case .lock(.relation, _): ("Lock", "relation")
     case .lock: ("Lock", "advisory")
-    case .transactions, .shard: ("Lock", "transactionid")
+    case .transactions, .shard, .store: ("Lock", "transactionid")
     case .safeSnapshot: ("IPC", "SafeSnapshot")
     case .time: ("Timeout", "PgSleep")
     case .disconnection: nil

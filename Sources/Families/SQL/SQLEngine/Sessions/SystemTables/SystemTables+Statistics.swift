@@ -80,7 +80,7 @@ private struct SystemLocks {
       let id = parts.first.map { session.database.transactions.topLevelID(of: $0) } ?? 0
       rows.append(
         row(Key(kind: "transactionid", transaction: .int(Int64(id))), .share, isGranted: false))
-    case .shard: rows.append(row(Key(kind: "transactionid"), .share, isGranted: false))
+    case .shard, .store: rows.append(row(Key(kind: "transactionid"), .share, isGranted: false))
     case .safeSnapshot, .time, .disconnection, nil: break
     }
     return rows

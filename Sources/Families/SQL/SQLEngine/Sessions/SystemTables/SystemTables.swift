@@ -80,20 +80,22 @@ enum SystemTables {
     + emptyTables + serverTables + sharedTables
 
   private static let byID: [ObjectID: SystemTable] =
-    Dictionary(uniqueKeysWithValues: all.map { ($0.id, $0) })
+    Dictionary(uniqueKeysWithValues: (all + [ranges]).map { ($0.id, $0) })
 
   static func table(_ id: ObjectID) -> SystemTable? { byID[id] }
 
   /// The system tables' definitions, which all catalogs share instead of storing them.
   static let definitions: [ObjectID: Relation] = byID.mapValues(\.definition)
-  static let sortedIDs = byID.keys.sorted()
+  static let sortedIDs = all.map(\.id).sorted()
 
   fileprivate static let constants = byID.mapValues(\.constants)
 
   static func id(of name: String, in schema: ObjectID) -> ObjectID? {
     guard schema == Catalog.systemSchema || schema == Catalog.informationSchema else { return nil }
     // Fast path: most names are looked up in pg_catalog first, and all its tables start with `pg_`.
-    guard schema != Catalog.systemSchema || name.hasPrefix("pg_") else { return nil }
+    guard schema != Catalog.systemSchema || name.hasPrefix("pg_") else {
+      return name == ranges.name ? ranges.id : nil
+    }
     return ids[ScopedName(space: .relation, schema: schema, name: name)]
   }
 

@@ -9,7 +9,10 @@ extension SQLSession {
     transaction.isFailed = true
     let undo = transaction.savepoints.last?.undo ?? .transactionStart
     rollBack(to: undo, transaction)
-    if transaction.savepoints.isEmpty { settings.rollBack(to: settingsAtBegin) }
+    if transaction.savepoints.isEmpty {
+      settings.rollBack(to: settingsAtBegin)
+      gateway?.store?.endTransaction()
+    }
     if transaction.savepoints.isEmpty, let tracked = transaction.serializable {
       database.serializable.rollBack(tracked)
     }
@@ -62,6 +65,7 @@ extension SQLSession {
       try temporaryTables.runCommitActions()
       if let error = fiber.unwindingError { throw error }
       try branches?.commit(transaction)
+      try gateway?.commit(transaction)
     } catch {
       rollBack()
       throw error
@@ -124,6 +128,7 @@ extension SQLSession {
       }
     }
     self.transaction = nil
+    gateway?.endTransaction()
 
     // The ID cannot be reused if anything may refer to it. Waiters, for example, check its status.
     guard !transaction.hasWritten, !transaction.isIDExposed, transaction.serializable == nil,

@@ -27,9 +27,10 @@ extension SQLSession {
     case .savepoint(let name): return try setSavepoint(name)
     case .release(let name): return try release(name)
     case .rollbackTo(let name): return try rollBack(to: name)
-    case .prepare where branches != nil:
+    case .prepare where branches != nil || gateway != nil:
       // As on one node, a PREPARE that fails ends the transaction.
       if transaction != nil { rollBack() }
+      try gateway?.require(.command("PREPARE TRANSACTION"))
       throw .sql(
         .featureNotSupported, "PREPARE TRANSACTION is not supported on shards",
         hint: "COMMIT is already atomic across shards.")

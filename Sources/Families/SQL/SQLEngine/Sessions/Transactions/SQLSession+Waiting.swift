@@ -8,6 +8,7 @@ import SQLSyntax
 extension SQLSession {
   /// Whether a statement needs a fiber. A server can accept another session while it runs.
   func mayWait(_ statement: Statement) -> Bool {
+    if gateway != nil { return true }
     switch statement {
     case .transaction(.commit), .transaction(.prepare):
       guard transaction?.hasWorkAtCommit == true || hasCommitActions else { return false }

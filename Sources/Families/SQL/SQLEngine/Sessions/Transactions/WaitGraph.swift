@@ -54,7 +54,7 @@ struct WaitGraph {
       }
       return found
     case .shard: return engine.sessions.first { $0.number == waiter }?.branches?.waitEdges ?? []
-    case .time, .disconnection: return []
+    case .time, .disconnection, .store: return []
     }
   }
 
@@ -148,6 +148,7 @@ extension SQLEngine {
     case .transactions(let parts), .safeSnapshot(let parts):
       "ShareLock on transaction \(database.transactions.topLevelID(of: parts.first ?? 0))"
     case .time: "a moment"
+    case .store: "a response from a range"
     case .shard(let shard): "a lock on n\(shard + 1)"
     case .disconnection(let database, _):
       "other sessions to leave database \(DatabaseDefinition.oid(of: database))"

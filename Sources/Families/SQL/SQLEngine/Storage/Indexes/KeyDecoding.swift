@@ -20,18 +20,23 @@ enum KeyDecoding {
     return order.terms.map { take($0, from: &bytes) }
   }
 
-  private static func take(_ term: KeyOrder.Term, from bytes: inout ArraySlice<UInt8>) -> SQLValue {
+  static func take(_ term: KeyOrder.Term, from bytes: inout ArraySlice<UInt8>) -> SQLValue {
     guard let mark = bytes.popFirst(), mark == 1 else { return .null }
     let flip: UInt8 = term.isDescending ? 0xFF : 0
     switch term.type {
     case .bool: return .bool((bytes.popFirst() ?? 0) ^ flip != 0)
     case .text, .varchar, .name: return .text(takeText(from: &bytes, flip))
-    default:
-      var word: UInt64 = 0
-      for byte in bytes.prefix(8) { word = word << 8 | UInt64(byte ^ flip) }
-      bytes = bytes.dropFirst(8)
-      return .int(Int64(bitPattern: word ^ (1 << 63)))
+    case .uuid:
+      return .uuid(UUIDValue(high: takeWord(from: &bytes, flip), low: takeWord(from: &bytes, flip)))
+    default: return .int(Int64(bitPattern: takeWord(from: &bytes, flip) ^ (1 << 63)))
     }
+  }
+
+  private static func takeWord(from bytes: inout ArraySlice<UInt8>, _ flip: UInt8) -> UInt64 {
+    var word: UInt64 = 0
+    for byte in bytes.prefix(8) { word = word << 8 | UInt64(byte ^ flip) }
+    bytes = bytes.dropFirst(8)
+    return word
   }
 
   /// A zero byte is escaped as 00 ff, and 00 01 terminates the text.

@@ -16,12 +16,14 @@ enum Wait: Equatable, Sendable {
   case disconnection(database: ObjectID, untilMilliseconds: Int64)
   /// The end of the wait of the session's ``ShardBranch`` on a shard.
   case shard(Int)
+  /// A response from the store below a gateway.
+  case store
 
   /// The wait's deadline; nil if only `lock_timeout` limits it.
   var deadlineMilliseconds: Int64? {
     switch self {
     case .time(let end), .disconnection(_, let end): end
-    case .lock, .transactions, .safeSnapshot, .shard: nil
+    case .lock, .transactions, .safeSnapshot, .shard, .store: nil
     }
   }
 }

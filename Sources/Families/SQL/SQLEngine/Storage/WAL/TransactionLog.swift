@@ -81,6 +81,8 @@ final class TransactionLog {
   /// The buffer size that triggers a write before commit. It is raised after a failed write.
   private var earlyWriteSizeBytes = bufferSizeBytesMax
   private let budget: StatementBudget
+  /// When the records of open transactions were last known to be durable.
+  private var lastCleanMilliseconds: Int64 = 0
 
   init(budget: StatementBudget) { self.budget = budget }
 
@@ -253,6 +255,9 @@ enum Durability: String, CaseIterable, Sendable {
 
   /// The default of PostgreSQL's `wal_writer_delay`.
   static let syncIntervalMilliseconds: Int64 = 200
+  /// PostgreSQL's background writer logs the running transactions at this interval, and the WAL
+  /// writer then flushes the log up to that record.
+  static let openTransactionSyncMilliseconds: Int64 = 15_000
 }
 
 extension TransactionLog {
@@ -338,6 +343,17 @@ extension TransactionLog {
   var nextSyncMilliseconds: Int64? {
     guard hasPendingGroupCommit, failure == nil, let log else { return nil }
     return log.lastSyncMilliseconds + Durability.syncIntervalMilliseconds
+  }
+
+  /// Whether the records of open transactions have waited long enough for a sync. No client depends
+  /// on them, so they set no deadline. Call this before every statement.
+  func hasOverdueRecords(now: Int64) -> Bool {
+    guard !writing.isEmpty, failure == nil, let log, log.unsyncedSizeBytes > 0 else {
+      lastCleanMilliseconds = now
+      return false
+    }
+    let start = max(lastCleanMilliseconds, log.lastSyncMilliseconds)
+    return now - start >= Durability.openTransactionSyncMilliseconds
   }
 
   /// Whether the WAL is large enough for a checkpoint. Bulk-loaded rows that are still live do not

@@ -137,6 +137,7 @@ struct ForeignKeyCheck {
     let visibility = visibility(keepingSnapshot: false)
     for search in try searches(in: child, constraint.columns) {
       let visibility = search.own(visibility)
+      try session.database.remote?.fetchAll(search.heap.id)
       for version in 0..<search.heap.versionCount
       where search.heap.isVisible(version, to: visibility) {
         try context.checkInterrupt(atRow: version)

@@ -11,7 +11,7 @@ struct KeySearch {
   /// The types of the referenced columns, which decide equality.
   private let keyTypes: [SQLType]
   /// An index, with the position in the foreign key of each of its leading columns.
-  private var index: (tree: BTreeIndex, positions: [Int])?
+  private var index: (index: WritePlan.Index, positions: [Int])?
   /// A wait may let another session replace the index, which then misses new rows.
   private let waitCount: Int
 
@@ -35,7 +35,7 @@ struct KeySearch {
     index = try findIndex()
   }
 
-  private func findIndex() throws(EngineError) -> (tree: BTreeIndex, positions: [Int])? {
+  private func findIndex() throws(EngineError) -> (index: WritePlan.Index, positions: [Int])? {
     guard let plan = try claims.session.writePlans.plan(table, claims.session), plan.heap === heap
     else { return nil }
     for index in plan.indexes {
@@ -49,7 +49,7 @@ struct KeySearch {
         return KeyEncoding.areKeyCompatible(equality, term.type.forEquality)
           || !equality.hasOwnTextOrder && equality != .float4 && equality != .float8
       }
-      if fits, positions.count == columns.count { return (index.tree, positions) }
+      if fits, positions.count == columns.count { return (index, positions) }
     }
     return nil
   }
@@ -72,8 +72,9 @@ struct KeySearch {
     func consider(_ version: Int) throws(EngineError) {
       if visibility.sees(heap.version(version)), try matches(version, key) { found.append(version) }
     }
-    guard let (tree, positions) = waitCount == claims.session.waitCount ? index : try findIndex()
+    guard let (index, positions) = waitCount == claims.session.waitCount ? index : try findIndex()
     else {
+      try claims.session.database.remote?.fetchAll(heap.id)
       for version in 0..<heap.versionCount { try consider(version) }
       return found
     }
@@ -81,7 +82,9 @@ struct KeySearch {
       try claims.session.keyValue(key[position], keyTypes[position], as: columnTypes[position])
     }
     guard !prefix.contains(where: \.isNull) else { return [] }
-    for version in tree.versions(equalTo: prefix) { try consider(version) }
+    try claims.session.database.remote?.fetch(
+      [KeyInterval(prefix, index.tree.order)], in: index.storage, of: heap.id)
+    for version in index.tree.versions(equalTo: prefix) { try consider(version) }
     return found
   }
 

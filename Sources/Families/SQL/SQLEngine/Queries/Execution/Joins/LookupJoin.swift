@@ -28,7 +28,7 @@ struct LookupJoin: RowOperator {
     let database = context.session.database
     let (heap, index) = (try database.heap(reading.heapID), try database.tree(probe.storage))
     guard
-      context.session.transaction?.serializable == nil
+      context.session.transaction?.serializable == nil, database.remote == nil
     else { return try open(context).push(to: take) }
     heap.recorder?.noteSearch(of: probe.storage, in: heap)
     try outer.push(context) { (left) throws(EngineError) in

@@ -41,9 +41,14 @@ final class LookupJoinRun {
         }
         guard let batch = try left.next() else { return nil }
         try self.context.checkInterrupt()
-        self.progress = Progress(
-          batch: batch, keys: try self.probe.keys(batch, self.context),
-          pairs: JoinOutput.Pairs(batch.count))
+        let keys = try self.probe.keys(batch, self.context)
+        if let remote = database.remote {
+          let rows = (0..<batch.count).map { row in keys.map { $0[row] } }
+          let wanted = rows.filter { !$0.contains(where: \.isNull) }
+          try remote.fetch(
+            wanted.map { KeyInterval($0, index.order) }, in: self.probe.storage, of: heap.id)
+        }
+        self.progress = Progress(batch: batch, keys: keys, pairs: JoinOutput.Pairs(batch.count))
       }
     }
   }

@@ -38,6 +38,7 @@ struct CandidateScan: RowOperator {
   private func visibleVersions(_ heap: Heap, _ context: ExecutionContext) throws(EngineError)
     -> [Int]
   {
+    try context.session.database.remote?.fetchAll(heap.id)
     var versions = try source.candidates(in: heap, context)
     versions.removeAll { $0 >= heap.versionCount || heap.version($0).isRemoved }
     context.work.countFetch(of: versions)

@@ -9,6 +9,12 @@ struct IndexScanRange {
   var upper: [SQLValue]
   var isUpperInclusive: Bool
 
+  func interval(_ order: KeyOrder) -> KeyInterval? {
+    KeyInterval(
+      from: KeyInterval(lower, order), isLowerInclusive, to: KeyInterval(upper, order),
+      isUpperInclusive)
+  }
+
   /// Applies a bound unless the range already has a tighter one.
   mutating func narrow(to values: [SQLValue], isStart: Bool, isInclusive: Bool, _ order: KeyOrder) {
     let (old, wasInclusive) = isStart ? (lower, isLowerInclusive) : (upper, isUpperInclusive)

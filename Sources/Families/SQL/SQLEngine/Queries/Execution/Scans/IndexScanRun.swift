@@ -32,8 +32,10 @@ final class IndexScanRun {
     pages = PageReader(heap, context)
     (isBackward, isUnique) = (probe.isBackward, probe.isUnique)
     reads = SerializableReads(context)
-    if reads != nil || !probe.isSingleLookup {
+    let remote = context.session.database.remote
+    if reads != nil || remote != nil || !probe.isSingleLookup {
       ranges = try probe.ranges(context)[...]
+      try remote?.fetch(ranges.compactMap { $0.interval(index.order) }, in: storage, of: heap.id)
     } else if let key = try probe.key([], context) {
       (from, end) = isBackward ? (.above(key), .below(key)) : (.below(key), .above(key))
     }

@@ -28,7 +28,7 @@ final class KeyedRow {
     }
     guard case .filter(.scan(let scan), let filter) = input,
       let table = planner.session.catalog.relation(scan.relation), table.kind == .table,
-      planner.session.shardKey(of: table) == nil,
+      planner.session.shardKey(of: table) == nil, planner.session.database.remote == nil,
       !table.isSystem, !planner.session.catalog.hasChildren(table.id),
       planner.settings.allowsIndexScan, !filter.hasSubquery,
       !computed.contains(where: \.expression.hasSubquery)

@@ -54,6 +54,7 @@ struct LossyIndexScan: PlanOperator {
     let heap = try context.session.database.heap(heapID)
     let index = try context.session.database.tree(storage)
     guard let lossy = index.lossy else { throw .internalError("an index without contents") }
+    try context.session.database.remote?.fetchAll(heapID)
     let found = try lossy.candidates(for: try conditions(context), in: heap, context.session)
     index.usage.scanCount += 1
     heap.recorder?.noteSearch(of: storage, in: heap)

@@ -24,6 +24,7 @@ struct NearestScan: PlanOperator {
     let heap = try session.database.heap(reading.heapID)
     let tree = try session.database.tree(path.index.storage)
     tree.usage.scanCount += 1
+    try session.database.remote?.fetchAll(heap.id)
     try SerializableReads(context)?.readTable(heap)
     var keys: IndexKeys?
     let cache = try VectorIndexCache.current(

@@ -13,6 +13,7 @@ struct SequentialScan: PlanOperator {
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     let heap = try context.session.database.heap(reading.heapID)
+    try context.session.database.remote?.fetchAll(heap.id)
     try SerializableReads(context)?.readTable(heap)
     heap.usage.scanCount += 1
     heap.recorder?.noteUse(of: heap.collection)

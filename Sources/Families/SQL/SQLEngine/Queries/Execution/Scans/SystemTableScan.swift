@@ -29,6 +29,7 @@ struct SystemTableScan: PlanOperator {
 
   private func rows(_ context: ExecutionContext) throws(EngineError) -> [[SQLValue]] {
     let known = context.operatorState.systemRows[relation.id]
+    if known == nil { try context.session.database.remote?.fetchState(of: relation) }
     guard let source = known ?? context.session.rows(ofSystemTable: relation.id) else { return [] }
     context.operatorState.systemRows[relation.id] = source
     guard let probe else { return source.all() }

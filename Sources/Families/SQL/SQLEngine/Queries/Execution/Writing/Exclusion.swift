@@ -115,6 +115,7 @@ extension RowWriter {
     throws(EngineError) -> Int?
   {
     guard let exclusion = index.exclusion, let key = try index.key(row, context) else { return nil }
+    try database.remote?.fetchAll(heap.id)
     return try exclusion.findConflict(of: key, index, except: old, currentRows, context)
   }
 

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Locks rows for FOR UPDATE, FOR SHARE, and the other locking clauses. A row is locked only when
 /// it is fetched, because the reader may stop early.
@@ -7,6 +8,7 @@ struct LockRows: RowOperator {
   let locks: [RowLock]
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
+    try announce(to: context.session.database.remote)
     let stream = try input.open(context)
     var (batch, next) = (Batch.empty(columnCount: 0), 0)
     return BatchStream { () throws(EngineError) in
@@ -27,9 +29,19 @@ struct LockRows: RowOperator {
   var canPush: Bool { input.canPush }
 
   func push(_ context: ExecutionContext, to take: RowConsumer) throws(EngineError) {
+    try announce(to: context.session.database.remote)
     try input.push(context) { (row) throws(EngineError) in
       try locked(row, context).map(take) ?? true
     }
+  }
+
+  /// A gateway locks keys when it fetches them, before any row is known.
+  private func announce(to remote: (any RemoteStorage)?) throws(EngineError) {
+    guard let remote else { return }
+    for lock in locks where lock.wait != .block {
+      try remote.require(.command(lock.wait == .noWait ? "NOWAIT" : "SKIP LOCKED"))
+    }
+    remote.lockExclusively(locks.filter { $0.strength >= .noKeyUpdate }.map(\.relation))
   }
 
   /// - Parameter member: the partition or the shard that has the row.

@@ -93,6 +93,10 @@ extension RowWriter {
         if case .bool(false) = holds[row] { return nil }
       }
     }
+    if database.remote != nil {
+      let rows = (0..<count).map { row in columns.map { $0[row] } }
+      for index in plan.indexes { try fetchDuplicates(of: rows, in: index) }
+    }
     var keys: [Keys] = []
     for index in plan.indexes {
       guard let found = try self.keys(in: index, columns, count) else { return nil }

@@ -70,6 +70,7 @@ extension RowWriter {
   {
     try refreshPlan()
     for index in plan.indexes where conflict.arbitrates(index) {
+      if database.remote != nil { try fetchDuplicates(of: [row], in: index) }
       if index.exclusion != nil {
         if let found = try findConflict(of: row, index, except: nil) { return found }
       } else if let key = try index.treeKey(row, context),

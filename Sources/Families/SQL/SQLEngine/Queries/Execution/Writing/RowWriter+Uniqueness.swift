@@ -35,6 +35,19 @@ extension RowWriter {
     return definition.tree.versions(of: key.bytes).first { $0 != old && mayBeLive($0) }
   }
 
+  /// On a gateway, fetches the stored rows that have the same unique key as one of these rows.
+  func fetchDuplicates(of rows: [[SQLValue]], in index: WritePlan.Index) throws(EngineError) {
+    guard index.isUnique else { return }
+    var intervals: [KeyInterval] = []
+    for row in rows {
+      guard let key = try index.key(row, context),
+        !index.isNullsDistinct || !key.contains(where: \.isNull)
+      else { continue }
+      intervals.append(KeyInterval(key, index.tree.order))
+    }
+    try database.remote?.fetch(intervals, in: index.storage, of: heap.id)
+  }
+
   /// Whether a row version is live, or could be once the transactions in progress have ended.
   func mayBeLive(_ index: Int) -> Bool {
     let version = heap.version(index)
@@ -56,6 +69,8 @@ extension RowWriter {
   /// - Throws: 23505 for a duplicate.
   func requireUnique(_ id: ObjectID, _ key: [SQLValue]) throws(EngineError) {
     while let index = try currentIndex(id) {
+      try database.remote?.fetch(
+        [KeyInterval(key, index.tree.order)], in: index.storage, of: heap.id)
       let encoded = WritePlan.Key(
         bytes: index.tree.key(key), hasNull: key.contains(where: \.isNull))
       guard let found = duplicate(of: encoded, index, except: nil),

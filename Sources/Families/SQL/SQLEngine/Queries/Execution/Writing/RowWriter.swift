@@ -179,6 +179,7 @@ final class RowWriter {
       guard let key = try index.treeKey(row, context) else { continue }
       var rival: Int?
       if index.isImmediateUnique, try !isUnchanged(key, of: old, in: index) {
+        if database.remote != nil { try fetchDuplicates(of: [row], in: index) }
         rival = duplicate(of: key, index, except: old?.index)
       } else if index.isImmediateExclusion {
         rival = try findConflict(of: row, index, except: old?.index)

@@ -217,7 +217,7 @@ extension RunContext {
     of index: IndexDefinition, _ tree: BTreeIndex, _ relation: Relation, _ heap: Heap,
     _ entries: [TreeKey]
   ) {
-    guard index.method == "btree" else { return }
+    guard index.method == "btree", database.remote == nil else { return }
     var (entries, dead) = (entries, DeadVersions(snapshotRegistry))
     if heap.deletedCount > 0 { entries.removeAll { dead.contains(heap.version($0.version)) } }
     let tuples = IndexTupleLayout(index, of: relation, self)

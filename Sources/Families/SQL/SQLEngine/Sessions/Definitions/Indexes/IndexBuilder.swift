@@ -15,6 +15,7 @@ struct IndexBuilder {
     guard let heap = session.database.heaps[relation.heap],
       let tree = session.database.indexes[index.storage], index.state != .unbuilt
     else { return }
+    try session.gateway?.fetchAll(heap.id)
     session.completeLayout(of: relation)
     let context = session.plainContext()
     let keys = try IndexKeys(index, relation, session)

@@ -1,0 +1,25 @@
+import DocumentEngine
+import EngineAPI
+import Topologies
+
+extension MultiLeaderSupport {
+  static var couchDB: MultiLeaderSupport {
+    let cluster = ClusterSupport(
+      port: 27017, nodeCount: { (settings) throws(EngineError) in try settings.nodeCount() },
+      makeModel: { MultiLeaderCluster($0) })
+    let workload = VersionWorkload(
+      write: { key, value in
+        value.map { "db.numbers.replaceOne({_id: \(key)}, {n: \($0)}, {upsert: true})" }
+          ?? "db.numbers.deleteOne({_id: \(key)})"
+      }, read: { "db.numbers.find({_id: \($0)})" }, values: SetWorkload.numbers)
+    return MultiLeaderSupport(cluster: cluster, workload: workload)
+  }
+}
+
+extension MultiLeaderCluster {
+  func versions(of key: Int, on node: Int) -> [Int] {
+    let item = CollectionItem(
+      .document, .integer(key), in: Namespace(database: "test", collection: "numbers"))
+    return leaders[node]?.trees.leaves(of: item).compactMap { $0.body?["n"]?.integer } ?? []
+  }
+}

@@ -1,0 +1,84 @@
+import DocumentEngine
+import EngineAPI
+import Topologies
+
+extension RaceSupport {
+  static let mongoDB: RaceSupport = {
+    var support = RaceSupport()
+    support.stepper = { (text, session, client) throws(EngineError) in
+      let script = SteppedScript(in: session) { (text) throws(EngineError) in
+        try client.submit(text)
+      }
+      guard let script else { return try client.submit(text) }
+      var hasSent = false
+      return try script.run(text) { (command, isInTransaction, send) throws(EngineError) in
+        if exchange(&hasSent, with: true) { try client.pause() }
+        guard !isInTransaction, let upsert = Upsert(command) else { return try send(command) }
+        return try upsert.run(as: client, send)
+      }
+    }
+    support.sessionSetup = { documentSetupStatements(of: $0) }
+    support.retryableCodes = ["WriteConflict"]
+    support.listing = { [all = support.listing] (engine, names) throws(EngineError) in
+      try all(engine, names).filter { entry in
+        guard case .query(let text)? = entry.contents else { return false }
+        return !["admin", "config", "local"].contains {
+          text.hasPrefix("db.getSiblingDB(\"\($0)\"")
+        }
+      }
+    }
+    return support
+  }()
+}
+
+/// An upsert in MongoDB's two steps: a query, and then an insert if nothing has matched. Without a
+/// unique index, concurrent upserts can therefore both insert.
+private struct Upsert {
+  private let command: BSONDocument
+  /// The part of the command that has the filter.
+  private let statement: BSONDocument
+  private let filter: BSONDocument
+
+  init?(_ command: BSONDocument) {
+    let updates = command["updates"]?.array?.compactMap(\.document) ?? [command]
+    guard updates.count == 1, updates[0]["upsert"]?.isTrue == true,
+      let filter = (updates[0]["q"] ?? updates[0]["query"])?.document
+    else { return nil }
+    (self.command, statement, self.filter) = (command, updates[0], filter)
+  }
+
+  func run(as client: any SteppingClient, _ send: SteppedScript.Send) throws(EngineError)
+    -> BSONDocument
+  {
+    if try hasMatch(send) { return try send(command) }
+    try client.pause()
+    guard try hasMatch(send) else { return try send(command) }
+    // The server retries after a duplicate key only if the filter just tests fields for equality.
+    let isRetried = filter.allSatisfy { name, value in
+      let test = value.document?.firstName ?? ""
+      return !name.hasPrefix("$") && (test == "$eq" || !test.hasPrefix("$"))
+    }
+    do throws(EngineError) {
+      let reply = try send(insertion)
+      if reply["writeErrors"] == nil || !isRetried { return reply }
+    } catch {
+      guard isRetried, error.code == "DuplicateKey" else { throw error }
+    }
+    return try send(command)
+  }
+
+  /// The command with a condition that no document meets, and that adds no field to the new one.
+  private var insertion: BSONDocument {
+    let never = BSONValue.document(filter.setting("loupe absent", .document(["$in": .array([])])))
+    guard statement["q"] != nil else { return command.setting("query", never) }
+    return command.setting("updates", .array([.document(statement.setting("q", never))]))
+  }
+
+  private func hasMatch(_ send: SteppedScript.Send) throws(EngineError) -> Bool {
+    var count: BSONDocument = [
+      "count": command[command.firstName ?? ""] ?? .null, "query": .document(filter),
+    ]
+    if let collation = statement["collation"] { count.append("collation", collation) }
+    return try send(count)["n"]?.integer != 0
+  }
+}

@@ -1,0 +1,39 @@
+import EngineAPI
+import Topologies
+
+extension RaceSupport {
+  /// By type: the command that reads a whole value, and its arguments after the key.
+  private static let readCommands = [
+    "string": ("GET", ""), "list": ("LRANGE", " 0 -1"), "set": ("SMEMBERS", ""),
+    "hash": ("HMGET", ""), "zset": ("ZRANGE", " 0 -1 WITHSCORES"), "stream": ("XRANGE", " - +"),
+  ]
+
+  static let redis: RaceSupport = {
+    var support = RaceSupport()
+    support.hasAtomicStatements = true
+    support.listing = { (engine, names) throws(EngineError) in
+      let session = try engine.openSession(named: "listing")
+      defer { session.close() }
+      guard case .reply(.array(let keys)) = try session.execute("KEYS *") else { return [] }
+      let wanted = names.map { Set($0) }
+      var entries: [DataEntry] = []
+      for case .bulk(let key) in keys {
+        let (name, quoted) = (String(decoding: key, as: UTF8.self), QuotedBytes.text(of: key))
+        guard wanted?.contains(name) != false,
+          case .reply(.status(let type)) = try session.execute("TYPE \(quoted)"),
+          var (command, arguments) = readCommands[type]
+        else { continue }
+        // The order of a hash's fields means nothing.
+        if type == "hash", case .reply(.array(let fields)) = try session.execute("HKEYS \(quoted)")
+        {
+          var words: [String] = []
+          for case .bulk(let field) in fields { words.append(" " + QuotedBytes.text(of: field)) }
+          arguments = words.sorted().joined()
+        }
+        entries.append(DataEntry(name, contents: .query("\(command) \(quoted)\(arguments)")))
+      }
+      return entries
+    }
+    return support
+  }()
+}

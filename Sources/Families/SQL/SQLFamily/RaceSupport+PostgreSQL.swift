@@ -1,0 +1,29 @@
+import EngineAPI
+import SQLEngine
+import Topologies
+
+extension RaceSupport {
+  static let postgres: RaceSupport = {
+    var support = RaceSupport()
+    support.stepper = { (text, session, client) throws(EngineError) in
+      guard let pauses = SnapshotPauses(startingIn: session) else { return try client.submit(text) }
+      defer { pauses.end() }
+      return try client.submit(text, isPaused: { pauses.isPaused }, resume: pauses.resume)
+    }
+    support.sessionSetup = { sqlSetupStatements(of: $0) }
+    support.statementsThatSkipIDs = [
+      "SELECT count(nextval(oid::regclass)) FROM pg_class, generate_series(1, 100) "
+        + "WHERE relkind = 'S'"
+    ]
+    // A serialization failure and a deadlock.
+    support.retryableCodes = ["40001", "40P01"]
+    support.statementsAfterCrash = [
+      """
+      DO $$ DECLARE names text := (SELECT string_agg(oid::regclass::text, ', ') FROM pg_class
+        WHERE relkind = 'r' AND relpersistence = 'u');
+      BEGIN IF names IS NOT NULL THEN EXECUTE 'TRUNCATE ' || names || ' CASCADE'; END IF; END $$
+      """
+    ]
+    return support
+  }()
+}

@@ -1,0 +1,49 @@
+import EngineAPI
+import Simulation
+import Topologies
+
+/// What a run of `\judge` has tested, from which the report derives what it has not.
+struct DesignCoverage {
+  /// The names of the operations that have raced, and that have been retried.
+  var raced: Set<String> = [], retried: Set<String> = []
+  var faults: Set<DesignWorkload.Fault> = []
+  /// Every race has tried all orders with this many forced switches; -1 if one has not even tried
+  /// all serial orders.
+  var forcedSwitchCount = Int.max
+  var writeCount = 0
+  var seconds = 0
+  var hasCheckedRowSize = false
+
+  mutating func noteRace(of requests: [DesignRequest], _ search: RaceSearch) {
+    raced.formUnion(requests.map(\.operation.name))
+    guard !search.isExhaustive else { return }
+    forcedSwitchCount = min(forcedSwitchCount, search.completedBound ?? -1)
+  }
+
+  func gaps(in workload: DesignWorkload, families: [Family]) -> [String] {
+    let writes = workload.operations.filter(\.kind.isWrite).map(\.name)
+    let unstepped = families.filter {
+      $0.raceSupport.stepper == nil && !$0.raceSupport.hasAtomicStatements
+    }
+    func listing(_ text: String, _ names: [String]) -> String? {
+      names.isEmpty ? nil : "\(text) \(names.joined(separator: ", "))"
+    }
+    let orders =
+      forcedSwitchCount < 1
+      ? "most orders of a race"
+      : "some orders with \(forcedSwitchCount &+ 1) or more forced switches"
+    let time = seconds < 172_800 ? counted(seconds, "second") : "\(seconds / 86_400) days"
+    let gaps: [String?] = [
+      listing("races of", workload.operations.map(\.name).filter { !raced.contains($0) }),
+      forcedSwitchCount == .max ? nil : orders,
+      raced.isEmpty ? nil : listing("overlap inside the statements of", unstepped.map(\.name)),
+      listing("client crashes in", writes.filter { !retried.contains($0) }),
+      faults.contains(.crash) ? nil : "power failures",
+      faults.contains(.stop) ? "the loss of other nodes" : "the loss of a node",
+      "network partitions", hasCheckedRowSize ? nil : "the size of rows",
+      "more than \(counted(writeCount, "write"))",
+      seconds == 0 ? "the passage of time" : "more than \(time)",
+    ]
+    return gaps.compactMap(\.self)
+  }
+}

@@ -1,0 +1,155 @@
+import EngineAPI
+import Workbench
+
+/// Decides whether one order of a race is serializable: whether running the clients one after
+/// another, in some order, gives the same results and the same final data.
+///
+/// A client's statements count as one unit, with or without a transaction around them. The database
+/// may prevent an anomaly by refusing a client's write, which is not a violation.
+struct RaceCheck {
+  enum Verdict {
+    case serializable
+    /// Serializable, apart from a client that got an error or whose conditional write did nothing.
+    case refused(String)
+    case anomaly(name: String, explanation: String)
+  }
+
+  private let origin: Console
+  private let clients: [String]
+  private let play: RacePlay
+  private let context: SerialRun.Context
+  private let transactions: [RecordedTransaction]
+
+  /// - Parameter origin: the state before the race.
+  init(_ play: RacePlay, clients: [String], origin: Console) {
+    (self.origin, self.clients, self.play) = (origin, clients, play)
+    context = SerialRun.Context(origin: origin)
+    context.exempt = Set(play.operations.filter { play.stopped.contains($0.session) }.map(\.time))
+    context.resetLimits()
+    transactions = RecordedTransaction.all(in: play.operations)
+  }
+
+  /// - Parameter serialResults: patterns of the ``RacePlay/results`` of the serial orders.
+  func verdict(given serialResults: [RecordedValue]) throws(EngineError) -> Verdict {
+    if let stuck = play.operations.first(where: { $0.completion == nil }) {
+      return .anomaly(
+        name: "endless wait",
+        explanation: "step \(stuck.step) was still blocked after \(IdleWait.seconds) seconds")
+    }
+    if serialResults.contains(where: { $0.matches(play.results) }) {
+      return refusal.map(Verdict.refused) ?? .serializable
+    }
+    // The transactions that have taken effect may still be serializable by themselves.
+    var mismatches: [[RecordedOperation]] = []
+    let orders = Array(clients.indices).permutations.map { $0.map { clients[$0] } }
+    for order in orders {
+      mismatches.append(try self.mismatches(in: order))
+      if mismatches.last?.isEmpty == true { return refusal.map(Verdict.refused) ?? .serializable }
+    }
+    for (order, wrong) in zip(orders, mismatches) where try areRefusals(wrong, in: order) {
+      return .refused("a write that changed nothing")
+    }
+    if clients.allSatisfy({ client in transactions.count { $0.last.session == client } <= 1 }) {
+      let check = HistoryCheck(origin: origin, isSharded: false)
+      check.update(transactions.filter { clients.contains($0.last.session) })
+      if let found = check.anomaly, found.isAboutIsolation {
+        return .anomaly(name: found.name, explanation: found.explanation)
+      }
+    }
+    let reasons = zip(orders, mismatches).prefix(2).map { order, wrong in
+      "in the order \(order.joined(separator: ", ")), step \(wrong[0].step) would differ"
+    }
+    return .anomaly(
+      name: try name(of: mismatches.map { $0[0] }),
+      explanation: "no serial order gives these results: " + reasons.joined(separator: "; "))
+  }
+
+  private var refusal: String? {
+    if let failure = play.operations.compactMap(\.completion?.failure).first {
+      return "error \(failure.code)"
+    }
+    return transactions.contains(where: \.hasFailedWatch) ? "an aborted transaction" : nil
+  }
+
+  /// A client's transactions that have taken effect.
+  private func unit(of client: String) -> [RecordedTransaction] {
+    var own = transactions.filter {
+      $0.last.session == client && $0.status != .indeterminate && !$0.hasFailedWatch
+    }
+    // The prompt does not show every family's transactions, so the reference must disconnect too.
+    if play.stopped.contains(client), var close = own.last?.last {
+      (close.kind, close.wasInTransaction) = (.command("\\close"), false)
+      own += RecordedTransaction.all(in: [close])
+    }
+    return own
+  }
+
+  private func mismatches(in order: [String]) throws(EngineError) -> [RecordedOperation] {
+    let run = try SerialRun(context, variantCount: 2)
+    var wrong: [RecordedOperation] = []
+    for transaction in (order + [Workbench.mainSession]).flatMap(unit) {
+      wrong += try run.run(transaction)
+    }
+    return wrong
+  }
+
+  /// The clients that change data when they run in this order.
+  private func writers(in order: [String]) throws(EngineError) -> [String] {
+    let (engine, budget) = (try context.makeEngine(variant: 0), origin.workbench.budget)
+    var writers: [String] = []
+    for client in order {
+      let digest = budget.writeDigest
+      for transaction in unit(of: client) { _ = try engine.run(transaction) }
+      if budget.writeDigest != digest { writers.append(client) }
+    }
+    return writers
+  }
+
+  /// Whether the only wrong results are the stale reads of clients that then failed to write, as in
+  /// optimistic locking.
+  private func areRefusals(_ wrong: [RecordedOperation], in order: [String]) throws(EngineError)
+    -> Bool
+  {
+    let losers = Set(wrong.map(\.session))
+    guard losers.isSubset(of: clients), losers.isDisjoint(with: try writers(in: order)) else {
+      return false
+    }
+    for client in losers.sorted() {
+      let own = unit(of: client)
+      let last = own.last.flatMap { $0.operations.dropLast($0.isExplicit ? 1 : 0).last }
+      guard !wrong.contains(where: { $0.time == last?.time }) else { return false }
+      let wasAborted = own.count < transactions.count { $0.last.session == client }
+      if !wasAborted, try writers(in: [client]).isEmpty { return false }
+    }
+    return true
+  }
+
+  /// Names an anomaly between statements that no transaction groups.
+  /// - Parameter firsts: the first wrong result in each serial order.
+  private func name(of firsts: [RecordedOperation]) throws(EngineError) -> String {
+    var writing: [String] = []
+    for client in clients { writing += try writers(in: [client]) }
+    let readers = Set(firsts.map(\.session))
+    if readers.count == 1, readers.isSubset(of: clients), readers.isDisjoint(with: writing),
+      let other = firsts.first(where: { $0.time != firsts[0].time })
+    {
+      return AnomalySearch.name(ofReads: firsts[0], other)
+    }
+    // An update is lost if every result, and the final data, is the same without its client.
+    guard !unit(of: Workbench.mainSession).isEmpty else { return "serialization anomaly" }
+    for client in writing where writing.count > 1 {
+      let others = clients.indices.filter { clients[$0] != client }
+      for order in others.permutations where try mismatches(in: order.map { clients[$0] }).isEmpty {
+        return "lost update"
+      }
+    }
+    return "serialization anomaly"
+  }
+}
+
+extension RecordedTransaction {
+  /// Whether `EXEC` ran nothing, because a watched key had changed.
+  fileprivate var hasFailedWatch: Bool {
+    isExplicit && last.words == ["exec"] && last.completion?.value == .scalar(nil)
+  }
+}

@@ -1,0 +1,178 @@
+import EngineAPI
+import EngineHost
+import Rendering
+import Simulation
+import Topologies
+import Workbench
+
+/// Tries the orders of a race under one setting, each on its own copy of the data.
+///
+///     RaceSearch ─ order ─► RacePlay ─ results ─► RaceCheck ─► tally and smallest witness
+///
+/// Many orders give the same results, and each distinct set of results is checked only once.
+struct RaceExploration {
+  private typealias Statement = RaceScript.Statement
+
+  static let orderCountMax = 1000
+
+  private let script: RaceScript
+  private let clients: [String]
+  private let programs: [[Statement]]
+  /// The state before the race.
+  private let origin: Console
+  private var result: RaceViewModel.Side
+  /// The queries that read the tables or keys that the statements name.
+  private var finalReads: [Statement] = []
+  private var verdicts: [RecordedValue: RaceCheck.Verdict] = [:]
+  private var serialResults: [RecordedValue] = []
+
+  init(_ script: RaceScript, on side: ComparedSide, variables: Variables) throws(EngineError) {
+    (self.script, clients) = (script, script.clients)
+    guard clients.count > 1 else {
+      let family = side.workbench.familyNames[side.family]
+      throw .usage(
+        "a race needs statements in at least two sessions",
+        hint: "Begin each line with its session, such as \(family)/A or \(family)/B.")
+    }
+    programs = clients.map { client in script.racing.filter { $0.client == client } }
+    origin = try side.console.copied(output: TextBuffer(), errors: TextBuffer())
+    origin.script.variables = variables
+    result = RaceViewModel.Side(setting: side.setting, sessions: clients)
+    let sessions = Set(script.racing.filter { $0.family == side.family }.map(\.session)).sorted()
+    let settings = sessions.flatMap { session in
+      side.sessionSetup.map { Statement(family: side.family, session: session, text: $0.text) }
+    }
+    let play = RacePlay(on: origin.workbench, of: origin)
+    try play.play(script.setup + settings)
+    if let failed = play.operations.first(where: {
+      $0.completion?.failure != nil || $0.completion == nil
+    }) {
+      throw Self.error(in: failed)
+    }
+    origin.script.variables = play.variables
+    for statement in script.racing + script.setup {
+      let host = try origin.workbench.host(statement.family)
+      if let open = host.existingSession(named: statement.session),
+        open.isInTransaction || open.isWaiting
+      {
+        throw .usage("end the transaction or the wait in \(open.label) before the race")
+      }
+    }
+    origin.workbench.prepareForCopies()
+  }
+
+  mutating func run() throws(EngineError) -> RaceViewModel.Side {
+    try runSerialOrders()
+    var search = RaceSearch()
+    while search.runCount < Self.orderCountMax, var run = search.nextRun() {
+      let play = RacePlay(on: try origin.workbench.copied(), of: origin)
+      try play.play(programs, &run)
+      if !play.isStuck { try play.play(script.checks + finalReads) }
+      search.finish(run)
+      if run.forcedSwitchCount == 0, play.operations.allSatisfy({ $0.completion?.step == $0.step })
+      {
+        serialResults.append(
+          play.results.generalized(with: try resultsWithOtherIDs(run.schedule, like: play)))
+      }
+      result.add(try verdict(on: play), of: run, play.operations)
+    }
+    (result.isExhaustive, result.forcedSwitchBound) = (search.isExhaustive, search.completedBound)
+    return result
+  }
+
+  /// Repeats a serial order with other sequence values and random numbers. A value that differs
+  /// from the first run's is generated, and says nothing about a race.
+  private func resultsWithOtherIDs(_ schedule: RaceSchedule, like first: RacePlay)
+    throws(EngineError) -> RecordedValue
+  {
+    let copy = try origin.workbench.copied()
+    for family in Set(script.racing.map(\.family)).sorted() {
+      try copy.host(family).engine.reseed(StableHash.hash(UInt64(family)))
+      try RacePlay(on: copy, of: origin).play(
+        copy.families[family].raceSupport.statementsThatSkipIDs.map {
+          Statement(family: family, session: Workbench.mainSession, text: $0)
+        })
+    }
+    let play = RacePlay(on: copy, of: origin)
+    var run = RaceRun(following: schedule)
+    try play.play(programs, &run)
+    if !play.isStuck { try play.play(script.checks + finalReads) }
+    // A script that depends on particular IDs takes another course, which must not match anything.
+    let shapes = [first, play].map { play in
+      play.operations.map {
+        $0.completion?.failure == nil ? $0.completion?.value.scalars.count : nil
+      }
+    }
+    return shapes[0] == shapes[1] ? play.results : first.results
+  }
+
+  /// Finds the data that the race uses, and refuses a script that would test nothing.
+  private mutating func runSerialOrders() throws(EngineError) {
+    var search = RaceSearch(forcedSwitchCountMax: 0)
+    var failing: [RecordedOperation]?
+    while search.runCount < Self.orderCountMax, var run = search.nextRun() {
+      let play = RacePlay(on: try origin.workbench.copied(), of: origin)
+      try play.play(programs, &run)
+      search.finish(run)
+      if let session = play.unfinished {
+        throw .usage(
+          "\(session.label) does not end its transaction", hint: "Commit or roll it back.")
+      }
+      try play.play(script.checks)
+      let failed = play.operations.filter { operation in
+        let isLast =
+          play.operations.last { $0.session == operation.session }?.time == operation.time
+        return operation.completion?.failure != nil
+          || isLast && play.stopped.contains(operation.session)
+      }
+      failing = (failing ?? failed).filter { old in
+        failed.contains { $0.session == old.session && $0.text == old.text }
+      }
+      if !play.isStuck { try findData(after: play) }
+    }
+    if let operation = failing?.first { throw Self.error(in: operation) }
+  }
+
+  private mutating func findData(after play: RacePlay) throws(EngineError) {
+    func identifiers(_ text: String) -> [Substring] {
+      text.lowercased().split { !$0.isLetter && !$0.isNumber && $0 != "_" }
+    }
+    let workbench = play.workbench
+    for family in Set(script.racing.map(\.family)).sorted() {
+      let texts = play.operations.filter { $0.family == family }.map(\.text)
+      let named = Set(texts.flatMap(identifiers))
+      let queries = try workbench.families[family].raceSupport.dataQueries(
+        of: try workbench.host(family).engine, named: texts.flatMap { MetaCall.words(of: $0) })
+      for (name, text) in queries where named.contains(identifiers(name).last ?? "") {
+        let read = Statement(family: family, session: Workbench.mainSession, text: text)
+        guard !finalReads.contains(read) else { continue }
+        try play.play([read])
+        // A query with a limit may return any part of a larger table.
+        guard let completion = play.operations.last?.completion, completion.failure == nil,
+          completion.value.rows.count < DataEntry.rowCountMax
+        else { continue }
+        finalReads.append(read)
+        result.comparedData.append(name)
+      }
+    }
+  }
+
+  private mutating func verdict(on play: RacePlay) throws(EngineError) -> RaceCheck.Verdict {
+    let key = play.results
+    if let known = verdicts[key] { return known }
+    let verdict = try RaceCheck(play, clients: clients, origin: origin).verdict(
+      given: serialResults)
+    verdicts[key] = verdict
+    return verdict
+  }
+
+  private static func error(in operation: RecordedOperation) -> EngineError {
+    let failure = operation.completion?.failure.map {
+      operation.hasPassword ? $0.hidingStatement : $0
+    }
+    let reason =
+      failure?.message ?? (operation.completion == nil ? "it blocks" : "it finds nothing")
+    return .usage(
+      "`\(operation.shownLine)` fails even without a race: \(reason)", hint: failure?.hint)
+  }
+}

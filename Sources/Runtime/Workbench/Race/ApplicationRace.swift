@@ -1,0 +1,168 @@
+import EngineAPI
+import Simulation
+
+/// Searches for an order of requests in which an application fails. The caller runs it.
+///
+///     warm-up ─► serial orders ─► one forced switch ─► two … ─► a failure is repeated ─► verdict
+///
+/// The warm-up fills the application's caches and pools, whose first use sends extra requests, and
+/// provides the ``ProgramProfile``.
+final class ApplicationRace {
+  typealias Verdict = ApplicationShake.Verdict
+
+  private static let repeatCountMax = 3
+
+  private unowned let workbench: Workbench
+  private let baseline: Baseline
+  private let processes: ApplicationProcesses
+  private let runCountMax: Int
+  private let replay: RaceSchedule?
+  private let profile = ProgramProfile()
+  private var search = RaceSearch()
+  private(set) var gate: RequestGate
+  /// The orders so far, without the warm-up and the repeats of a failure.
+  private(set) var runCount = 0
+  private(set) var report: [String] = []
+  private var failure: (gate: RequestGate, repeatCount: Int)?
+  private var failedWarmUp: RequestLog?
+  private var (interleavedCount, divergedCount, timedCount, toleratedCount) = (0, 0, 0, 0)
+  private var hasSeenTwoActors = false
+  private var succeededProcesses: Set<Int> = []
+
+  init(
+    _ workbench: Workbench, from baseline: Baseline, _ processes: ApplicationProcesses,
+    runCount: Int, replay: RaceSchedule?
+  ) throws(EngineError) {
+    (self.workbench, self.baseline, self.processes) = (workbench, baseline, processes)
+    (runCountMax, self.replay) = (runCount, replay)
+    try workbench.restoreForRun(baseline)
+    gate = RequestGate(workbench, RaceRun(), processes, profile, isWarmUp: true)
+  }
+
+  var schedule: String { (failure?.gate ?? gate).run.schedule.description }
+
+  private func begin(_ run: RaceRun) throws(EngineError) -> Verdict? {
+    try workbench.restoreForRun(baseline)
+    gate = RequestGate(workbench, run, processes, profile, isWarmUp: false)
+    if failure == nil { runCount += 1 }
+    return nil
+  }
+
+  /// - Parameter failed: the programs or actors that ended with an error.
+  /// - Returns: nil if the next run has begun.
+  func finishRun(hasPassed: Bool, failed: Set<Int>) throws(EngineError) -> Verdict? {
+    workbench.requestLog = nil
+    if let error = gate.failure { throw error }
+    if gate.isWarmUp {
+      if !hasPassed { failedWarmUp = gate.log }
+      if hasPassed, processes.actorCount == 0, gate.connections.count < 2 { return conclude() }
+      return try begin(replay.map { RaceRun(following: $0) } ?? search.nextRun() ?? RaceRun())
+    }
+    profile.threadCounts = profile.threadCounts ?? gate.gathering.threadCounts
+    if replay != nil { return hasPassed ? concludeReplay() : blame(gate) }
+    if let (first, count) = failure {
+      guard hasPassed else { return blame(gate) }
+      guard count < Self.repeatCountMax else {
+        let repeats = "\(count) repeats of it (\(schedule)) passed"
+        return end(.unrepeatable, "Order \(runCount) failed, but \(repeats).", first.log)
+      }
+      failure = (first, count + 1)
+    } else if !hasPassed {
+      failure = (gate, 1)
+    }
+    if let failure { return try begin(RaceRun(following: failure.gate.run.schedule)) }
+    countPass(failed: failed)
+    guard runCount < runCountMax, let next = search.nextRun() else { return conclude() }
+    return try begin(next)
+  }
+
+  private func countPass(failed: Set<Int>) {
+    search.finish(gate.run)
+    succeededProcesses.formUnion(Set(0..<processes.programCount).subtracting(failed))
+    if gate.actors.count(where: { $0.stepCount > 0 }) > 1 { hasSeenTwoActors = true }
+    if gate.isInterleaved { interleavedCount += 1 }
+    if gate.run.hasDiverged { divergedCount += 1 }
+    if gate.dependsOnTiming { timedCount += 1 }
+    if !failed.isEmpty { toleratedCount += 1 }
+  }
+
+  private func end(_ verdict: Verdict, _ headline: String, _ log: RequestLog? = nil) -> Verdict {
+    report = [headline] + (log.map { [""] + $0.report(among: workbench.families) } ?? [])
+    return verdict
+  }
+
+  private func blame(_ gate: RequestGate) -> Verdict {
+    failure = (gate, 0)
+    let subject = replay == nil ? "Order \(runCount)" : "The replay"
+    // Workers and a program's own threads run concurrently even in the first order.
+    let canBeSerial = gate.actors.allSatisfy { $0.kind == .launched }
+    guard gate.isInterleaved || !canBeSerial && (runCount > 1 || replay != nil) else {
+      let cause = canBeSerial ? "a race, in a serial order" : "a forced switch"
+      let order = schedule.isEmpty ? "" : " (\(schedule))"
+      return end(.failedWithoutFaults, "\(subject) failed without \(cause)\(order).", gate.log)
+    }
+    let switches = Self.switches(gate.run.forcedSwitchCount)
+    let verdict = end(.failed, "\(subject) failed with \(switches): \(schedule)", gate.log)
+    if gate.dependsOnTiming {
+      report += ["", "This order depends on timing, because a silent actor lost its turn."]
+    }
+    return verdict
+  }
+
+  private static func switches(_ count: Int) -> String {
+    "\(count) forced \(count == 1 ? "switch" : "switches")"
+  }
+
+  private func concludeReplay() -> Verdict {
+    guard gate.actors.count(where: { $0.stepCount > 0 }) > 1 else { return conclude() }
+    guard gate.hasLeftSchedule else {
+      return end(.passed, "The replay passed.")
+    }
+    let headline = "The schedule was not tested, because the requests allowed only \(schedule)."
+    return end(.untested, headline + " Search again.", gate.log)
+  }
+
+  private func conclude() -> Verdict {
+    if let failedWarmUp {
+      return end(.unrepeatable, "The warm-up run failed, but no later run did.", failedWarmUp)
+    }
+    if let reason = reasonForNoTest {
+      return end(.untested, "No race was tested, because \(reason).")
+    }
+    let coverage =
+      switch search.completedBound ?? 0 {
+      case _ where divergedCount > 0:
+        "\(divergedCount) of them left their schedule, because the requests change from run to "
+          + "run. Orders may have been missed."
+      case _ where search.isExhaustive: "No other order was possible."
+      case 0: "Some orders with 1 forced switch were not tried. Allow more runs."
+      case let bound: "They include every order with at most \(Self.switches(bound))."
+      }
+    report = ["\(counted(runCount, "order")) passed. \(coverage)"]
+    if timedCount > 0 {
+      report.append("In \(timedCount) of them a silent actor lost its turn, so timing mattered.")
+    }
+    if toleratedCount > 0 {
+      report.append("In \(toleratedCount) of them an actor failed, and the check passed.")
+    }
+    let hasLongLease = profile.leases.values.contains { $0 > ProgramProfile.leaseMillisecondsMax }
+    report.append(
+      "Not tried: switches inside a request, races together with faults"
+        + (hasLongLease ? ", the expiry of leases longer than a minute." : "."))
+    return .passed
+  }
+
+  private var reasonForNoTest: String? {
+    guard hasSeenTwoActors else {
+      return processes.actorCount > 0
+        ? "fewer than two actors sent requests to this server"
+        : "the program sent no concurrent requests to this server"
+    }
+    if let process = (0..<processes.programCount).first(where: { !succeededProcesses.contains($0) })
+    {
+      return "\(processes.name(of: process)) failed in every order"
+    }
+    return interleavedCount == 0 && !search.isExhaustive
+      ? "the serial orders used up all runs" : nil
+  }
+}

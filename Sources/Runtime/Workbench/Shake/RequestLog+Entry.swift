@@ -1,0 +1,130 @@
+import EngineAPI
+import Topologies
+
+extension RequestLog {
+  /// A request with its values and its result.
+  final class Entry {
+    private static let shownRowCount = 3
+
+    let familyIndex: Int
+    let clientNumber: Int
+    let node: Int?
+    private(set) var shape: RequestShape
+    /// The start of the statement.
+    private(set) var text: [UInt8]
+    /// Its first word, in lowercase.
+    var operation = ClientFault.any
+    var fault: ClientFault.Action?
+    /// The event of `\fault` that selects this request, and which occurrence of it this is. The
+    /// number is 0 if no fault can select it.
+    var event = (word: "", number: 0)
+    /// The title of its column in the report; nil for that of its connection.
+    var column: String?
+    var startSequence: Int?
+    var endSequence: Int?
+    /// See ``FaultSupport/isolation``.
+    var isolation: String?
+    private(set) var isWrite = false
+    private(set) var possibleErrors: [String] = []
+    private let values: String?
+    private var result: RequestResult?
+    private var resultValues: String?
+    private var rows: [String] = []
+    private var rowCount = 0
+    private let support: MonitorSupport
+
+    init(_ statement: ClientStatement, of client: Client) {
+      (familyIndex, clientNumber, node) = (client.familyIndex, client.number, client.node)
+      support =
+        client.workbench.families[familyIndex].support(MonitorSupport.self) ?? MonitorSupport()
+      if let request = statement.request {
+        var described: [UInt8] = []
+        shape = support.describe(request, &described)
+        text = described
+        values = support.values(request).map { ValueExcerpt.cut($0) }
+      } else {
+        let whole = statement.text ?? client.lastStatement
+        text = Array(whole.prefix(MonitorSupport.textSizeBytesMax))
+        shape = whole.withUnsafeBufferPointer(support.shape)
+        values = ValueExcerpt.text(of: statement.parameters)
+      }
+    }
+
+    /// The protocol ends a batch of statements with a step that commits it.
+    var isListed: Bool {
+      shape.kind == .application || fault != nil || column != nil
+        || text.elementsEqual("COMMIT".utf8)
+    }
+
+    var isFinished: Bool { result != nil }
+
+    func finish(
+      _ ending: ClientSession.StatementResult, of request: (any Request)?, hasChangedData: Bool,
+      _ faults: FaultSupport?
+    ) {
+      switch ending {
+      case .failure(let error): result = .failure(error)
+      case .success(let outcome):
+        result = request.map { support.result($0, outcome, &shape) } ?? RequestResult(outcome)
+        guard isListed else { return }
+        if let request {
+          resultValues = support.resultValues(request, outcome).map { ValueExcerpt.cut($0) }
+        } else if case .reply(let reply) = outcome {
+          resultValues = ValueExcerpt.text(of: reply)
+        }
+        isWrite = operation != "rollback" && (hasChangedData || hasWord(of: faults?.writeWords))
+        let target = FaultSupport.Target(
+          operation: operation, request: request, outcome: outcome, isWrite: isWrite,
+          isOnCluster: node != nil, isolation: isolation)
+        possibleErrors = faults?.possibleErrors(target) ?? []
+      }
+    }
+
+    private func hasWord(of words: Set<String>?) -> Bool {
+      guard let words, !words.isEmpty else { return false }
+      return text.split { !ASCII.isWord($0) }.contains {
+        words.contains(String(decoding: $0, as: UTF8.self).lowercased())
+      }
+    }
+
+    /// Keeps the first rows of its result, as the protocol reads them.
+    /// - Parameter preparer: decodes binary values.
+    func note(_ batch: RowBatch?, of source: any RowSource, _ preparer: (any StatementPreparer)?) {
+      if let batch {
+        for row in 0..<min(batch.rowCount, Self.shownRowCount - rows.count) {
+          rows.append(ValueExcerpt.text(ofRow: row, in: batch, source.columns, preparer))
+        }
+        rowCount += batch.rowCount
+      }
+      resultValues = ValueExcerpt.text(ofRows: rows, count: rowCount)
+    }
+
+    private var redacted: RedactedText {
+      let readable = support.readable(text, result?.error)
+      return RedactedText(readable.text, isCut: readable.hasSecret)
+    }
+
+    /// The statement and its values, without secrets.
+    var requestText: String { requestText(lengthMax: .max) }
+
+    /// - Parameter lengthMax: a longer statement loses its middle, usually a list of columns.
+    func requestText(lengthMax: Int) -> String {
+      let statement = redacted
+      var line = statement.line
+      if line.count > lengthMax {
+        line = "\(line.prefix(lengthMax / 3)) … \(line.suffix(lengthMax / 3 * 2))"
+      }
+      guard let values, !values.isEmpty, !statement.hasSecret else { return line }
+      return line + " " + RedactedText(values).line
+    }
+
+    var resultText: String {
+      guard let result else { return "no reply" }
+      var shown = result.text
+      if let resultValues, result.error == nil, !redacted.hasSecret {
+        shown = RedactedText(resultValues).line
+      }
+      return shown + (fault == .dropAfter || fault == .failoverAfter ? " (reply lost)" : "")
+    }
+  }
+}

@@ -1,0 +1,205 @@
+import EngineAPI
+import EngineHost
+import Simulation
+
+/// Tests an application with the search for faults, the search for races, or one after the other.
+/// `loupe serve --shake` and `\trial` run the application, and report its events:
+///
+///     init ─► poll … noteExit ─► endRun ─► check the data ─► finishRun ─► verdict
+///               ▲───────────────── the next run ─────────────────┘
+package final class ApplicationTrial {
+  package typealias Verdict = ApplicationShake.Verdict
+
+  /// An action that the caller must take.
+  package enum Instruction: Equatable {
+    case launch(actorIndex: Int)
+    case crash
+  }
+
+  package let processes: ApplicationProcesses
+  package let workerTraffic: WorkerTraffic
+  /// The verdict and its evidence.
+  package private(set) var report: [String] = []
+  /// Whether the report describes the run that has just finished.
+  package private(set) var isReportedRun = false
+  private unowned let workbench: Workbench
+  private let settings: ApplicationShake.Settings
+  private var shake: ApplicationShake?
+  private var shakeVerdict: Verdict?
+  private var race: ApplicationRace?
+  /// Nil if races are not searched.
+  private var raceBaseline: Baseline?
+  private var failedProcesses: Set<Int> = []
+
+  /// Saves the workbench's state, and begins the first run.
+  package init(
+    _ workbench: Workbench, _ settings: ApplicationShake.Settings, _ processes: ApplicationProcesses
+  ) throws(EngineError) {
+    (self.workbench, self.settings, self.processes) = (workbench, settings, processes)
+    workerTraffic = WorkerTraffic(processes)
+    let order = settings.replay.flatMap { RaceSchedule(parsing: $0) }
+    let kinds = settings.replay == nil ? settings.faults?.split(separator: ",") ?? [] : []
+    let isOnlyRace = processes.actorCount > 0 || order != nil || kinds == ["race"]
+    if isOnlyRace || kinds.contains("race") || kinds.contains("all") {
+      try checkRace(order)
+      raceBaseline = try workbench.makeBaseline()
+    }
+    try beginningRun { () throws(EngineError) in
+      if isOnlyRace { try startRace(order) } else { shake = try .init(workbench, settings) }
+    }
+  }
+
+  private func checkRace(_ order: RaceSchedule?) throws(EngineError) {
+    guard workbench.clientFaults.isEmpty else {
+      throw .usage("a search needs a server without configured faults", hint: "Use \\fault off.")
+    }
+    let count = processes.workers.upperBound
+    guard count <= RequestGate.clockIndex, count > 1 || processes.actorCount == 0 else {
+      throw .usage("a race needs 2 to \(RequestGate.clockIndex) actors, including workers")
+    }
+    if let text = settings.replay, order == nil {
+      throw .usage("'\(text)' is not the schedule of a race", hint: "An example is 'A2 B A'.")
+    }
+    guard processes.actorCount == 0 || settings.faults ?? "race" == "race" else {
+      throw .usage(
+        "faults cannot be injected into a race of several actors",
+        hint: "Search for faults separately, with one of them as the program.")
+    }
+  }
+
+  private func startRace(_ order: RaceSchedule?) throws(EngineError) {
+    guard let raceBaseline else { return }
+    shake = nil
+    race = try ApplicationRace(
+      workbench, from: raceBaseline, processes, runCount: settings.runCount, replay: order)
+  }
+
+  /// Runs code that may reset the data for another run.
+  private func beginningRun<Value>(_ body: () throws(EngineError) -> Value) throws(EngineError)
+    -> Value
+  {
+    let value = try workbench.keepingIdleConnections(body)
+    failedProcesses = []
+    if !processes.workers.isEmpty {
+      workbench.requestLog?.isIgnored = { [weak self] client, entry in
+        guard let self, workerTraffic.isRoutine(entry, of: client) else { return false }
+        // A routine request may begin a job's batch.
+        _ = race?.gate.classify(entry, on: client)
+        return true
+      }
+      workbench.requestLog?.survivesCrash = { [weak self, processes] client in
+        processes.worker(of: client) != self?.crashedWorker
+      }
+    }
+    return value
+  }
+
+  /// The current run, such as `Order 3`.
+  package var runTitle: String {
+    guard let race else { return "Run \(shake?.runCount ?? 1)" }
+    return race.gate.isWarmUp ? "The warm-up run" : "Order \(race.runCount)"
+  }
+
+  /// The failing schedule, or else the current one.
+  package var schedule: String { race?.schedule ?? shake?.failingSchedule ?? "" }
+
+  /// Changes while the application sends requests.
+  package var progress: Int { shake?.progress ?? workbench.requestLog?.count ?? 0 }
+
+  package var isRacing: Bool { race != nil }
+
+  package var hasHeldRequests: Bool { race?.gate.actors.contains(where: \.isReady) == true }
+
+  /// Whether the search or a fault keeps a process from doing its work.
+  package var isDelayingRequests: Bool {
+    workbench.clients.contains { $0.heldRequest != nil } || !familiesInOutage.isEmpty
+  }
+
+  private var familiesInOutage: [Int] {
+    let now = workbench.clock.nowMilliseconds
+    return workbench.clientFaults.filter { $0.outageEndMilliseconds > now }.map(\.familyIndex)
+  }
+
+  /// The worker whose request has triggered a `crash` fault; nil if none has, or the program's did.
+  package var crashedWorker: Int? {
+    guard shake?.isCrashDue == true, let client = workbench.requestLog?.crashedClient else {
+      return nil
+    }
+    return processes.worker(of: client)
+  }
+
+  /// Releases the next request of a race if it is due. Call it after serving clients.
+  /// - Returns: whether a connection has new work.
+  package func advance() -> Bool { race?.gate.advance() ?? false }
+
+  /// - Parameter busy: the processes that use the processor, or wait for it.
+  package func poll(busy: Set<Int>) -> Instruction? {
+    for family in familiesInOutage { workerTraffic.noteOutage(of: family) }
+    guard let gate = race?.gate else { return shake?.isCrashDue == true ? .crash : nil }
+    gate.poll(busy: busy)
+    _ = gate.advance()
+    return gate.dueLaunch.take().map { .launch(actorIndex: $0) }
+  }
+
+  /// Cuts off a crashed program that cannot be killed, until it has exited.
+  package func disconnectProgram() { shake?.disconnectProgram() }
+
+  /// - Returns: whether the program must be started again, as a supervisor would do.
+  package func noteExit(of process: Int, hasFailed: Bool) -> Bool {
+    race?.gate.noteExit(of: process)
+    if shake?.restartProgram(hasFailed: hasFailed && processes.hasCheck) == true { return true }
+    if hasFailed { failedProcesses.insert(process) }
+    return false
+  }
+
+  /// Lets requests through again after a crash that hit a worker.
+  package func noteWorkerRestart() {
+    _ = shake?.restartProgram(hasFailed: false, named: "the worker")
+  }
+
+  /// Stops injecting faults and holding requests.
+  /// - Returns: false if the exit statuses fail the run, whatever a check would say.
+  package func endRun() -> Bool {
+    shake?.endFaults()
+    if let gate = race?.gate, workbench.requestLog === gate.log {
+      gate.open()
+      workbench.requestLog = RequestLog()
+    }
+    workbench.requestLog?.isIgnored = { [processes] client, _ in processes.isWorker(client) }
+    guard !failedProcesses.isEmpty else { return true }
+    guard let race else { return processes.hasCheck && shake?.mayProgramFail == true }
+    // The loser of a race may be rejected, but a serial order must have a winner.
+    return processes.hasCheck
+      && (failedProcesses.count < processes.programCount || race.gate.isInterleaved
+        || !race.gate.holdsRequests)
+  }
+
+  /// - Returns: nil if the next run has begun.
+  package func finishRun(hasPassed: Bool) throws(EngineError) -> Verdict? {
+    _ = endRun()
+    return try beginningRun { () throws(EngineError) -> Verdict? in
+      guard let shake else { return try finishOrder(hasPassed: hasPassed) }
+      shakeVerdict = try shake.finishRun(hasPassed: hasPassed)
+      isReportedRun = shake.isReportedRun
+      guard let shakeVerdict else { return nil }
+      report = shake.report
+      // A race may explain a failure that needs no fault.
+      guard raceBaseline != nil, shakeVerdict != .failed else { return shakeVerdict }
+      try startRace(nil)
+      return nil
+    }
+  }
+
+  private func finishOrder(hasPassed: Bool) throws(EngineError) -> Verdict? {
+    isReportedRun = !hasPassed || settings.replay != nil
+    guard let race, let verdict = try race.finishRun(hasPassed: hasPassed, failed: failedProcesses)
+    else { return nil }
+    if let raceBaseline { workbench.endRuns(from: raceBaseline) }
+    guard let shakeVerdict, verdict == .passed || verdict == .untested else {
+      report = race.report
+      return verdict
+    }
+    report += [""] + race.report
+    return shakeVerdict
+  }
+}

@@ -1,0 +1,190 @@
+"""Tests `shake` and `race` of the installed wheel, and how its plugin fits a project."""
+
+import asyncio
+import contextlib
+import os
+import subprocess
+import sys
+import threading
+import time
+
+import asyncpg
+import psycopg
+import pytest
+import redis
+import sqlalchemy
+from loupe_workbench import ShakeError, find_program
+
+
+def load(server):
+    server.run("sql CREATE TABLE t (n int); INSERT INTO t VALUES (0);")
+
+
+@pytest.fixture
+def loupe_setup():
+    return load
+
+
+@pytest.fixture
+def kv(loupe):
+    with redis.from_url(os.environ["REDIS_URL"], decode_responses=True) as client:
+        yield client
+
+
+def total(loupe):
+    return int(loupe.run("sql SELECT n FROM t;", format="csv").split()[1])
+
+
+def schedule(search, *functions, **options):
+    with pytest.raises(ShakeError) as failure:
+        search(*functions, **options)
+    assert failure.value.schedule, failure.value
+    return failure.value.schedule
+
+
+def test_threads_that_share_a_pool_race(loupe):
+    url = os.environ["DATABASE_URL"].replace("postgresql:", "postgresql+psycopg:")
+    engine = sqlalchemy.create_engine(url)
+
+    def add(lock=""):
+        with engine.begin() as db:
+            n = db.exec_driver_sql("SELECT n FROM t" + lock).scalar()
+            db.exec_driver_sql(f"UPDATE t SET n = {n + 1}")
+
+    for replay in None, "A1 B A":
+        found = schedule(loupe.race, add, add, check=lambda: total(loupe) == 2, replay=replay)
+        assert found == "A1 B A"
+        loupe.run("sql UPDATE t SET n = 0;")
+    report = loupe.race(*[lambda: add(" FOR UPDATE")] * 2, check=lambda: total(loupe) == 2)
+    assert "No other order was possible" in report
+    engine.dispose()
+
+
+def test_tasks_that_share_a_pool_race(loupe):
+    async def main():
+        async with asyncpg.create_pool(os.environ["DATABASE_URL"], min_size=2) as pool:
+
+            async def add():
+                await pool.execute("UPDATE t SET n = $1", await pool.fetchval("TABLE t") + 1)
+
+            async def check():
+                return await pool.fetchval("TABLE t") == 2
+
+            await loupe.race_async(add, add, check=check)
+
+    assert schedule(asyncio.run, main()) == "A1 B A"
+
+
+def test_a_mutex_or_a_spin_lock_prevents_the_race_until_a_lease_expires(loupe, kv):
+    def race(lock):
+        def add():
+            with lock():
+                kv.set("n", int(kv.get("n")) + 1)
+
+        kv.set("n", 0)
+        return loupe.race(add, add, check=lambda: kv.get("n") == "2", runs=8)
+
+    mutex = threading.Lock()
+    assert "timing mattered" in race(lambda: mutex)
+    assert "longer than a minute" in race(lambda: kv.lock("L", timeout=600, sleep=0.001))
+    assert schedule(race, lambda: kv.lock("L", timeout=30, sleep=0.001)) == "A2 T B A"
+
+
+def test_a_serial_failure_is_not_a_race(loupe, kv):
+    with pytest.raises(ShakeError, match=r"in a serial order \(B A\)"):
+        loupe.race(lambda: kv.incr("n"), lambda: kv.incr("n"), check=lambda a, b: a.value < b.value)
+
+
+def test_a_search_that_tests_nothing_fails(loupe, kv):
+    with pytest.raises(ShakeError, match="Nothing was tested"):
+        loupe.shake(lambda: None)
+    with pytest.raises(ShakeError, match="fewer than two actors"):
+        loupe.race(lambda: kv.incr("n"), lambda: None)
+    with pytest.raises(ShakeError, match="B failed in every order"):
+        loupe.race(lambda: kv.incr("n"), lambda: kv.incr("n") / 0, check=lambda: True)
+    with pytest.raises(ShakeError, match="was not tested"):
+        loupe.race(lambda: kv.incr("n"), lambda: kv.incr("n"), replay="A2 B A")
+    with pytest.raises(TypeError, match="generator"):
+        loupe.shake(lambda: kv.incr("n"), check=lambda: (False for _ in "x"))
+
+
+@pytest.mark.parametrize("check", [lambda: 0, lambda: asyncio.sleep(0, False)])
+def test_a_false_result_fails_the_check(loupe, kv, check):
+    with pytest.raises(ShakeError, match="Run 1 failed"):
+        loupe.shake(lambda: kv.incr("n"), check=check)
+
+
+def test_a_crash_skips_retries_and_cleanup(loupe, kv):
+    def insist(command):
+        while True:
+            with contextlib.suppress(Exception):
+                return command("done")
+            time.sleep(0.01)
+
+    def work():
+        if kv.delete("job"):
+            try:
+                insist(kv.incr)
+            except BaseException:
+                kv.set("job", 1)
+                raise
+
+    kv.set("job", 1)
+    found = schedule(loupe.shake, work, check=lambda: kv.exists("done"), faults="crash")
+    assert found == "kv incrby 1 crash"
+
+
+def test_a_crash_cancels_a_coroutine(loupe):
+    async def work():
+        db = await asyncpg.connect(os.environ["DATABASE_URL"])
+        for _ in range(2):
+            await db.execute("UPDATE t SET n = n + 1")
+        await db.close()
+
+    found = schedule(loupe.shake, work, check=lambda: total(loupe) == 2, faults="crash")
+    assert found == "sql update 2 crash"
+
+
+def test_a_reset_keeps_only_idle_connections(loupe):
+    loupe.run("sql CREATE ROLE ann; GRANT SELECT ON t TO ann;", r"\baseline save kept")
+    idle, *others = [psycopg.connect(os.environ["DATABASE_URL"], autocommit=True) for _ in range(5)]
+    states = "BEGIN", "LISTEN c", "CREATE TEMP TABLE x ()", "SELECT pg_advisory_lock(1)"
+    for db, statement in zip(others, states):
+        db.execute(statement)
+    idle.execute("UPDATE t SET n = 5; SET app.tenant = 'it''s'; SET ROLE ann")
+    query = "SELECT n, current_setting('app.tenant'), current_user FROM t"
+    for n in 5, 0, 0:
+        assert idle.execute(query, prepare=True).fetchone() == (n, "it's", "ann")
+        loupe.run(r"\baseline reset kept")
+    for db in others:
+        with pytest.raises(psycopg.OperationalError):
+            db.execute("SELECT 1")
+
+
+PROJECT = """
+import os, psycopg, pytest
+URL = os.environ.get("DATABASE_URL")
+
+@pytest.fixture(scope="session")
+def db(loupe_server):
+    assert URL == (loupe_server.variables["DATABASE_URL"] if os.environ["EARLY"] else None)
+    with psycopg.connect(os.environ["DATABASE_URL"], autocommit=True) as db:
+        db.execute("CREATE TABLE t (n serial)")
+        yield db
+
+@pytest.fixture
+def row(db):
+    return db.execute("INSERT INTO t DEFAULT VALUES RETURNING n").fetchone()
+
+@pytest.mark.parametrize("attempt", range(3))
+def test_fresh(row, loupe, db, attempt):
+    assert db.execute("TABLE t").fetchall() == [row] == [(1,)]
+"""
+
+
+@pytest.mark.parametrize("early", ["", "autostart", "joined"])
+def test_a_session_shares_its_migration_and_its_connection(tmp_path, early):
+    (tmp_path / "test_project.py").write_text(PROJECT)
+    command = [sys.executable, "-m", "pytest", "-o", f"loupe_autostart={early == 'autostart'}"]
+    prefix = [find_program(), "serve", "--"] if early == "joined" else []
+    subprocess.run(prefix + command, cwd=tmp_path, env={"EARLY": early}, check=True, timeout=120)

@@ -1,0 +1,64 @@
+import DocumentFamily
+import EngineAPI
+import ServerKit
+import TestKit
+import Testing
+
+/// `\shake` covers documents. These tests add definitions, validators and whole collections.
+struct MultiLeaderTests {
+  private static let dump =
+    "db.getCollectionInfos().map(c => EJSON.stringify([c.name, c.options].concat(c.type == 'view' "
+    + "? [] : [db[c.name].find().sort({_id: 1}).toArray(), "
+    + "db[c.name].getIndexes().map(i => i.name).sort()]))).sort()"
+
+  private static func statement(_ random: inout SeededRandom) -> String {
+    let (name, key) = (Gen.oneOf(&random, ["t", "t", "u"]), random.below(3))
+    let calls = [
+      "insertOne({_id: \(key), a: [1], b: [2]})", "deleteOne({_id: \(key)})",
+      "updateOne({_id: \(key)}, {$inc: {v: 1}}, {upsert: true})", "updateMany({}, {$inc: {w: 1}})",
+      "createIndex({a: 1, b: 1})", "dropIndexes()", "drop()", "renameCollection('u', true)",
+      "aggregate([{$out: 'u'}])", "runCommand('collMod', {validator: {v: {$ne: \(key)}}})",
+    ]
+    return Gen.oneOf(&random, calls.map { "db.\(name).\($0)" } + ["db.createView('u', 't', [])"])
+  }
+
+  @Test func `connected leaders give the results of one engine`() {
+    Fuzzing.onLargeStack {
+      forAll(
+        seeds: 2, generate: { random in (0..<30).map { _ in Self.statement(&random) } },
+        holds: { lines in
+          let cluster = try ClusterBench(documentFamily, "multileader")
+          let single = try ClusterBench(documentFamily, nil)
+          for (index, line) in (lines + [Self.dump]).enumerated() {
+            let (found, expected) = (cluster.run("n\(index % 3 + 1): \(line)"), single.run(line))
+            if found != expected { return "\(line) returned \(found), not \(expected)" }
+          }
+          return nil
+        })
+    }
+  }
+
+  @Test func `leaders converge after faults, and a crash changes nothing`() {
+    func line(_ random: inout SeededRandom) -> String {
+      let node = "n\(1 + random.below(3))"
+      guard random.chance(1, in: 3) else { return "\(node): \(Self.statement(&random))" }
+      let faults = ["partition", "partition", "stop", "start", "start"].map { "\\\($0) \(node)" }
+      return Gen.oneOf(&random, faults + ["\\heal", "\\advance 1s", "\\disk \(node) wipe"])
+    }
+    Fuzzing.onLargeStack {
+      forAll(
+        seeds: 3, generate: { random in (0..<40).map { _ in line(&random) } },
+        holds: { lines in
+          let cluster = try ClusterBench(documentFamily, "multileader")
+          let nodes = ["n1", "n2", "n3"]
+          for line in lines + nodes.map({ "\\start \($0)" }) + ["\\heal", "\\settle"] {
+            _ = cluster.run(line)
+          }
+          var states = nodes.map { cluster.run("\($0): \(Self.dump)") }
+          _ = cluster.run("\\crash")
+          states += nodes.map { cluster.run("\($0): \(Self.dump)") }
+          return Set(states).count == 1 && !states[0].hasPrefix("error") ? nil : "\(states)"
+        })
+    }
+  }
+}

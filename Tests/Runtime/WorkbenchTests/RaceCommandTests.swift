@@ -1,0 +1,178 @@
+import DocumentFamily
+import EngineAPI
+import EngineHost
+import GraphFamily
+import KeyValueFamily
+import QueueFamily
+import Rendering
+import SQLFamily
+import SearchFamily
+import Shell
+import StreamFamily
+import Testing
+import WideColumnFamily
+import Workbench
+
+/// Tests `\race` on every family.
+@Suite struct RaceCommandTests {
+  /// Each case has its exit status and a part of its output, and then its lines. A line with `/*`
+  /// runs in the sessions A and B, where `%` is 1 and 2. `\race end` follows the last line.
+  private static let cases = #"""
+    4 4 of 6 orders: lost update
+    \race
+    sql CREATE TABLE t AS SELECT 10 AS n;
+    sql/* SELECT n FROM t \gset
+    sql/* UPDATE t SET n = :n + %;
+
+    0 4 of 6 orders: a write that changed nothing
+    \race
+    sql CREATE TABLE t AS SELECT 10 AS n;
+    sql/* SELECT n FROM t \gset
+    sql/* UPDATE t SET n = :n + % WHERE n = :n;
+
+    4 orders: error 40001
+    sql CREATE TABLE t AS SELECT 10 AS n;
+    \compare "read committed" vs serializable
+    \race
+    sql/* BEGIN; INSERT INTO t SELECT sum(n) FROM t; COMMIT;
+
+    4 1 of 5 orders: non-repeatable read
+    sql CREATE TABLE t AS SELECT 10 AS n;
+    \race raft
+    sql/A BEGIN; SELECT n
+      FROM t; SELECT n FROM t; COMMIT;
+    sql/B UPDATE t SET n = 0;
+
+    0 orders: error 40P01
+    sql CREATE TABLE t AS SELECT generate_series(1, 2) AS k, 0 AS n;
+    \race
+    sql/* BEGIN; UPDATE t SET n = % WHERE k = %; UPDATE t SET n = % WHERE k <> %; COMMIT;
+
+    0 no anomaly in 6 orders
+    sql CREATE TABLE t (id serial, u uuid DEFAULT gen_random_uuid(), n int);
+    \race
+    sql/* INSERT INTO t (n) VALUES (%) RETURNING id;
+    sql/* INSERT INTO t (n) VALUES (%0);
+
+    4 2 of 6 orders: serialization anomaly
+    \race
+    kv/* SET a %
+    kv/* SET b %
+
+    0 no anomaly in 6 orders
+    \race
+    kv/* HSET h a% 1
+    kv/* HSET h b% 1
+
+    0 orders: an aborted transaction
+    kv SET n 1
+    \race
+    kv/A WATCH n
+    kv/A GET n \gset n
+    kv/A MULTI
+    kv/A SET n :{n}0
+    kv/A EXEC
+    kv/B INCR n
+
+    4 1 of 2 orders: endless wait
+    kv RPUSH q job
+    \race
+    kv/A BLPOP q 0
+    kv/B DEL q
+
+    4 4 of 6 orders: lost update
+    doc db.t.insertOne({n: 10})
+    \race
+    doc/* var d = db.t.findOne()
+    doc/* db.t.updateOne({}, {$set: {n: d.n + %}})
+
+    0 orders: error WriteConflict
+    doc db.t.insertOne({n: 10})
+    \race
+    doc/* var s = db.getMongo().startSession(), t = s.getDatabase('test').t; s.startTransaction()
+    doc/* t.updateOne({}, {$set: {n: t.findOne().n + %}})
+    doc/* s.commitTransaction()
+
+    0 4 of 6 orders: a write that changed nothing
+    cql CREATE KEYSPACE k WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1};
+    cql CREATE TABLE k.t (k int PRIMARY KEY, n int);
+    \race "cql QUORUM"
+    cql/* SELECT n FROM k.t WHERE k = 1;
+    cql/* INSERT INTO k.t (k, n) VALUES (1, %) IF NOT EXISTS;
+
+    4 4 of 6 orders: lost update
+    cypher CREATE (:T {n: 10});
+    \race
+    cypher/* MATCH (t:T) RETURN t.n AS old \gset
+    cypher/* MATCH (t:T) SET t.n = :old + %;
+
+    4 4 of 6 orders:
+    search PUT /t/_doc/1 {"n": 10}
+    \race
+    search/* GET /t/_doc/1
+    search/* PUT /t/_doc/1 {"n": %}
+
+    0 4 of 6 orders:
+    search PUT /t/_doc/1 {"n": 10}
+    \race
+    search/* GET /t/_doc/1 \gset
+    search/* PUT /t/_doc/1?if_primary_term=1&if_seq_no=:_seq_no {"n": %}
+
+    0 no anomaly in 6 orders
+    search PUT /t
+    \race
+    search/* PUT /t/_doc/a% {"n": 1}
+    search/* PUT /t/_doc/b% {"n": 1}
+
+    4 4 of 6 orders: serialization anomaly
+    stream topic create t partitions=1
+    \race
+    stream/* produce t first%
+    stream/* produce t second%
+
+    4 1 of 3 orders:
+    queue queue.declare q
+    \race
+    queue/A publish /q one
+    queue/A publish /q two
+    queue/B queue.purge q
+
+    1 fails even without a race
+    \race
+    sql/* SELECT * FROM missing;
+
+    1 does not end its transaction
+    \race
+    sql/* BEGIN;
+
+    1 at least two sessions
+    \race
+    kv/A GET a
+
+    1 not available in a race
+    \race
+    \crash
+    """#.split(separator: "\n\n").map(String.init)
+
+  @Test(arguments: cases)
+  func `a race gets its verdict`(text: String) {
+    let output = TextBuffer()
+    let workbench = Workbench(
+      families: [
+        sqlFamily, keyValueFamily, documentFamily, wideColumnFamily, graphFamily, searchFamily,
+        streamFamily, queueFamily,
+      ], disks: .memory, clock: WorkbenchClock(virtual: VirtualClock()), interrupt: InterruptFlag())
+    let console = Console(
+      workbench: workbench, presentation: Presentation(), output: output, errors: output)
+    let lines = text.split(separator: "\n")
+    let script = lines.dropFirst().flatMap { line -> [Substring] in
+      guard line.contains("/*") else { return [line] }
+      return [("/A", "1"), ("/B", "2")].map {
+        line.replacing("/*", with: $0).replacing("%", with: $1)
+      }
+    }
+    let status = console.runText(script.joined(separator: "\n") + "\n\\race end")
+    #expect("\(status.rawValue)" == lines[0].prefix(1), "\(output.text)")
+    #expect(output.text.contains(lines[0].dropFirst(2)), "\(output.text)")
+  }
+}

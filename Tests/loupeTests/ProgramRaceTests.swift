@@ -1,0 +1,95 @@
+import Foundation
+import Testing
+
+/// `loupe serve` with `--race`, `--faults race`, `--setup` and `--worker`, on real processes.
+@Suite struct ProgramRaceTests {
+  typealias Case = ServedClusterTests.Case
+
+  /// `./kv GET n` prints a reply, and `./add` has a lost update.
+  private static let prelude = #"""
+    folder=$(mktemp -d); trap 'rm -r "$folder"' EXIT; cd "$folder"
+    script() { printf '#!/bin/bash\n%s\n' "$2" >"$1"; chmod +x "$1"; }
+    script kv 'exec 3<>/dev/tcp/127.0.0.1/$REDIS_PORT; echo "$*" >&3; read -ru 3 r || exit
+      if [[ $r == \$[0-9]* ]]; then read -ru 3 r; fi; echo "${r%?}"'
+    script add 'n=$(./kv GET n); ./kv SET n $((n + 1))'
+    script two '[ "$(./kv GET n)" = 2 ]'
+    serve() {
+      "$LOUPE" serve --timeout 120 --setup './kv SET n 0' "$@" >out 2>/dev/null
+      echo "$? $(head -n 1 out)"
+    }
+
+    """#
+
+  static let cases = [
+    Case(
+      rule: "--race finds a lost update, replays it, and passes an atomic update",
+      script: #"""
+        serve --shake 9 --check ./two --race ./add --race ./add
+        loupe() { "$LOUPE" "$@" 2>/dev/null; }; eval "$(tail -n 1 out)" | head -n 1
+        serve --shake 9 --check ./two --race './kv INCR n' --race './kv INCR n'
+        serve --shake 2 --check ./two --race ./add --race ./add
+        """#,
+      output: """
+        4 Order 3 failed with 1 forced switch: A1 B A
+        The replay failed with 1 forced switch: A1 B A
+        0 2 orders passed. No other order was possible.
+        1 No race was tested, because the serial orders used up all runs.
+
+        """),
+    Case(
+      rule: "--faults race finds the concurrent parts of one program",
+      script: #"""
+        serve --shake 9 --faults race --check ./two -- sh -c './add & sleep 0.1; ./add; wait'
+        serve --shake 9 --faults race -- ./kv INCR n
+        """#,
+      output: """
+        4 Order 3 failed with 1 forced switch: A1 B A
+        1 No race was tested, because the program sent no concurrent requests to this server.
+
+        """),
+    Case(
+      rule: "a crash restarts a worker, whose polls are not counted",
+      script: #"""
+        script work 'while sleep 0.1; do
+          [ "$(./kv GET job)" = 1 ] && ./kv INCR n && ./kv DEL job; done'
+        serve --replay 'kv del 1 crash' --worker ./work --check '! ./two' -- ./kv SET job 1
+        grep -c 'GET job' out; grep -o 'The worker was started 2 times' out
+        """#,
+      output: "4 Run 1 failed with 1 fault: kv del 1 crash\n0\nThe worker was started 2 times\n"),
+    Case(
+      rule: "the check gets the status and the output",
+      script: #"""
+        script show 'echo "$LOUPE_PROGRAM_STATUS $(cat "$LOUPE_PROGRAM_OUTPUT")" >seen'
+        serve --replay 'kv set 1 drop' --check ./show -- sh -c './kv GET n; ./add || exit 7' >&2
+        cat seen
+        """#, output: "7 0\n"),
+    Case(
+      rule: "a failed setup, a worker that exits and wrong options are reported",
+      script: #"""
+        serve -- ./kv GET n; serve --setup false -- echo started
+        serve --shake 2 --worker true -- ./add
+        serve --shake 2 --race ./add; serve --race ./add --race ./add
+        serve --shake 2 --race ./add -- ./add; serve --replay 'A0' --race ./add --race ./add
+        """#, output: "0 0\n1 \n3 \n2 \n2 \n2 \n2 \n"),
+    Case(
+      rule: "LOUPE_PRIMARY_ONLY gives a cluster the variables of a single server",
+      script: #"""
+        LOUPE_PRIMARY_ONLY=1 serve -c '\topology sql cluster' -- bash -c \
+          '[[ $DATABASE_URL == "$LOUPE_SQL_PRIMARY_URL" && $DATABASE_URL == *@$PGHOST:$PGPORT/* ]]'
+        """#, output: "0 \n"),
+  ]
+
+  @Test(arguments: cases)
+  func `a search runs the parts of an application`(example: Case) throws {
+    let process = Process()
+    process.executableURL = URL(fileURLWithPath: "/bin/bash")
+    process.arguments = ["-c", Self.prelude + example.script]
+    process.environment = ["LOUPE": ProgramTests.program.path, "PATH": "/usr/bin:/bin"]
+    let pipe = Pipe()
+    (process.standardOutput, process.standardError) = (pipe, FileHandle.nullDevice)
+    try process.run()
+    let output = pipe.fileHandleForReading.readDataToEndOfFile()
+    process.waitUntilExit()
+    #expect(String(decoding: output, as: UTF8.self) == example.output)
+  }
+}
