@@ -112,8 +112,7 @@ struct IndexPath {
       }
       path.equal.append(term)
     }
-    // A hash or exclusion index is stored as a B+tree, but serves only equality.
-    guard index.method == "btree" || path.equal.count == index.keys.count else { return nil }
+    guard !index.servesOnlyEquality || path.equal.count == index.keys.count else { return nil }
     path.implied.subtract(path.covered)
     path.covered.formUnion(path.implied)
     return path
@@ -129,7 +128,7 @@ struct IndexPath {
         covered.insert(position)
         return .value(term.value)
       }
-      if index.method == "btree", table.isNullTest(condition, key, isNegated: false) {
+      if !index.servesOnlyEquality, table.isNullTest(condition, key, isNegated: false) {
         covered.insert(position)
         return .null
       }
@@ -207,4 +206,7 @@ extension IndexDefinition {
     method == "btree" || method == "hash"
       || !exclusion.isEmpty && exclusion.allSatisfy { $0.symbol == "=" }
   }
+
+  /// A hash or exclusion index is stored as a B+tree, but like PostgreSQL's it has no order.
+  var servesOnlyEquality: Bool { isSearchable && method != "btree" }
 }
