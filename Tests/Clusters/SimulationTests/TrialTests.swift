@@ -72,7 +72,10 @@ import Testing
       return
     }
     let found = (1..<200).lazy.map { Schedule.generated(subject, seed: $0, duration: Ticks.second) }
-      .first { $0.run().broken != nil && Nemesis.isDueToDefect($0) }
+      .first { schedule in
+        Nemesis.violatedProperty(in: schedule.run()).map { Nemesis.isDueToDefect($0, in: schedule) }
+          ?? false
+      }
     let schedule = try #require(found)
     #expect(try Schedule(parsing: schedule.text) == schedule)
   }

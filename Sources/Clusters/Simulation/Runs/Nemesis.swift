@@ -116,11 +116,10 @@ public enum Nemesis {
       report.operationCount += result.history.operations.count
       report.eventCount += result.eventCount
       for occurrence in result.occurrences { report.occurrences[occurrence, default: 0] += 1 }
-      guard let broken = result.broken else { continue }
-      let property = String(broken.prefix { $0 != ":" })
+      guard let property = violatedProperty(in: result) else { continue }
       let isShorter = schedule.steps.count < best?.schedule.steps.count ?? .max
       if isShorter || best?.isDueToDefect == false {
-        let isDue = isDueToDefect(schedule)
+        let isDue = isDueToDefect(property, in: schedule)
         if isDue || isShorter && best?.isDueToDefect != true { best = (schedule, property, isDue) }
       }
       if let index = report.breaks.firstIndex(where: { $0.property == property }) {
@@ -132,7 +131,7 @@ public enum Nemesis {
     if let best {
       func isBroken(_ schedule: Schedule) -> Bool {
         !interrupt.isSet && schedule.run().broken?.hasPrefix(best.property) == true
-          && (!best.isDueToDefect || isDueToDefect(schedule))
+          && (!best.isDueToDefect || isDueToDefect(best.property, in: schedule))
       }
       var (shortest, _) = Shrinking.shortest(best.schedule, isBroken: isBroken)
       shortest.requests = Shrinking.subsequence(of: shortest.requests) { [shortest] requests in
@@ -145,11 +144,15 @@ public enum Nemesis {
     return report
   }
 
-  /// Whether a failing schedule passes without the injected defect. `async` and `semi` can lose
+  static func violatedProperty(in result: SimulationResult) -> String? {
+    result.broken.map { String($0.prefix { $0 != ":" }) }
+  }
+
+  /// Whether a violation disappears without the injected defect. `async` and `semi` can lose
   /// writes even then, which would say nothing about the defect.
-  static func isDueToDefect(_ schedule: Schedule) -> Bool {
+  static func isDueToDefect(_ property: String, in schedule: Schedule) -> Bool {
     var sound = schedule
-    return sound.subject.defect.take() != nil && sound.run().broken == nil
+    return sound.subject.defect.take() != nil && violatedProperty(in: sound.run()) != property
   }
 
   /// The minimized schedule of a report, if it has one.
