@@ -72,7 +72,7 @@ import Testing
   private static let homonyms = [
     "KeyBinding.swift": "search", "StringLibrary+Patterns.swift": "search",
     "MetaCommands+Export.swift": "sql", "ObjectModel.swift": "kv",
-    "EncodingLibrary.swift": "stream",
+    "EncodingLibrary.swift": "stream", "RaceSupport+Redis.swift": "stream",
   ]
 
   @Test func `a family's name is quoted only in its own folder and in demos`() {

@@ -13,7 +13,7 @@ import Testing
       "sql SELECT count(*) FROM generate_series(1, 1000000) a, generate_series(1, 1000) b;\r",
       " s, Ctrl-C stops it"
     ),
-    ("\u{3}", "canceling statement"), ("\\decide\r", "[links]>"), ("x\r", "or Enter for links"),
+    ("\u{3}", "canceling statement"), ("\\decide\r", "[links]>"), ("x\r", "One of links, readings"),
     ("read\r", "How much data is there?"), ("2\r", "May a read return"),
     ("\r", "Which writes may a power failure lose?"),
     ("\r", "Does the data fit in memory?"), ("\r", "Do you know all queries"),

@@ -149,7 +149,7 @@ import Testing
     var report = try judge("ids", code, "schedules=1")
     #expect(report.summary.contains("measures the cost") && report.events.first?.operation == 0)
     report.isReplay = true
-    #expect(report.playback?.frames.last?.label == "violation")
+    #expect(report.playback?.frames.last(where: \.isFault)?.label == "violation")
   }
 
   @Test func `a log that is never reported is untested, or fails if it is required`() throws {
