@@ -43,6 +43,9 @@ extension Broker {
     changeCount += 1
     if binding.isDurable { wal.drop(.binding(binding, in: host)) }
     cluster?.noteDeleted(.binding(binding, in: host))
-    if deletesSource, source.isAutoDelete, source.bindings.isEmpty { delete(source, of: host) }
+    // A replay lacks the transient bindings that may have kept the exchange, so only the journal's
+    // own entry deletes it.
+    guard deletesSource, !wal.isReplaying else { return }
+    if source.isAutoDelete, source.bindings.isEmpty { delete(source, of: host) }
   }
 }
