@@ -15,6 +15,11 @@ enum TransientState {
   private static let transientSizeBytesMax = 4 << 20
   private static let unackedCountMax = 100_000
 
+  /// How an unacknowledged message was delivered. A consumer's tag follows.
+  enum Receiver: UInt8 {
+    case get, consumer, canceledConsumer
+  }
+
   /// The statements that restore the transient state, or nil if it is too large.
   static func statements(for broker: Broker) -> [String]? {
     // While there is no image, the host calls this after every statement, so the checks must be
@@ -193,7 +198,8 @@ struct TransientStateWriter {
       bytes.append(list: transaction.publications) { bytes, publication in
         bytes.append(message: publication.message)
         bytes.append(flag: publication.isMandatory)
-        bytes.append(list: publication.route.queues) { $0.append(number: $1.number) }
+        let queues = publication.queues(in: channel.connection.host)
+        bytes.append(list: queues) { $0.append(number: $1.number) }
         bytes.append(list: publication.route.delays) { $0.append(text: $1.name) }
       }
       bytes.append(list: transaction.dispositions) { bytes, item in
@@ -208,7 +214,11 @@ struct TransientStateWriter {
     bytes.append(number: delivery.tag)
     bytes.append(number: delivery.queue.isDeleted ? 0 : delivery.queue.number)
     bytes.append(number: delivery.time)
-    bytes.append(optional: delivery.consumer) { $0.append(text: $1.tag) }
+    let receiver: TransientState.Receiver =
+      delivery.consumer.map { $0.channel.consumers[$0.tag] === $0 ? .consumer : .canceledConsumer }
+      ?? .get
+    bytes.append(receiver.rawValue)
+    if let consumer = delivery.consumer { bytes.append(text: consumer.tag) }
     append(delivery.entry, to: &bytes)
   }
 

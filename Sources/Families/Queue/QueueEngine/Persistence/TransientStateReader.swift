@@ -15,6 +15,8 @@ struct TransientStateReader {
   }
 
   private var changes: [Change] = []
+  /// The canceled consumers that still have unacknowledged deliveries.
+  private var canceledConsumers: [Consumer] = []
 
   init(_ broker: Broker) {
     self.broker = broker
@@ -106,7 +108,7 @@ struct TransientStateReader {
     broker.connections.add(connection)
     for _ in 0..<(try reader.count()) {
       let queue = try queue(try reader.number(), reader)
-      queue.owner = connection
+      (queue.owner, queue.isExclusive) = (connection, true)
       connection.exclusiveQueues.append(queue)
     }
     for _ in 0..<(try reader.count()) {
@@ -241,7 +243,7 @@ struct TransientStateReader {
     let tag: UInt64 = try reader.number()
     let queue = try queue(try reader.number(), reader)
     let time: Int64 = try reader.number()
-    let name = try reader.optional { (reader) throws(RecordError) in try reader.text() }
+    let consumer = try receiver(on: channel, of: queue, &reader)
     let entry = try Self.entry(&reader)
     broker.memory.countUnacked(entry, of: queue)
     if !queue.isDeleted {
@@ -251,9 +253,28 @@ struct TransientStateReader {
         broker.memory.noteTransient(entry, in: queue)
       }
     }
-    return Delivery(
-      tag: tag, entry: entry, queue: queue, consumer: name.flatMap { channel.consumers[$0] },
-      time: time)
+    return Delivery(tag: tag, entry: entry, queue: queue, consumer: consumer, time: time)
+  }
+
+  private mutating func receiver(on channel: Channel, of queue: Queue, _ reader: inout RecordReader)
+    throws(RecordError) -> Consumer?
+  {
+    switch TransientState.Receiver(rawValue: try reader.byte()) {
+    case nil: throw reader.makeError("a delivery has an unknown receiver")
+    case .get: return nil
+    case .consumer: return channel.consumers[try reader.text()]
+    case .canceledConsumer:
+      let tag = try reader.text()
+      let known = canceledConsumers.last {
+        $0.tag == tag && $0.channel === channel && $0.queue === queue
+      }
+      if let known { return known }
+      canceledConsumers.append(
+        Consumer(
+          tag: tag, channel: channel, queue: queue, isAutoAck: false, isExclusive: false,
+          prefetchCount: 1, arguments: [], isBrief: false))
+      return canceledConsumers.last
+    }
   }
 
   private func task(_ reader: inout RecordReader) throws(RecordError) -> TimerQueue.TimerAction {

@@ -22,7 +22,7 @@ final class Queue {
   let isAutoDelete: Bool
   /// The connection that owns an exclusive queue.
   weak var owner: Connection?
-  let isExclusive: Bool
+  var isExclusive: Bool
   let arguments: FieldTable
   let hasSingleActiveConsumer: Bool
   var settings: QueueSettings

@@ -195,7 +195,9 @@ struct RequestHandler {
     var isAccepted = true
     for publication in transaction.publications {
       let host = channel.connection.host
-      if try !broker.deliver(publication.message, by: publication.route, in: host, from: channel) {
+      var route = publication.route
+      route.queues = publication.queues(in: host)
+      if try !broker.deliver(publication.message, by: route, in: host, from: channel) {
         isAccepted = false
       }
       if publication.isMandatory, publication.route.isEmpty {
