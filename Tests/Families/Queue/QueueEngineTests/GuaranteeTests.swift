@@ -15,6 +15,19 @@ import Testing
     #expect(totals.crashCount > 0 && totals.redeliveredCount > 0)
     print("queue: \(totals)")
   }
+
+  @Test func `a quorum queue limits a consumer without a prefetch count`() throws {
+    let engine = try QueueEngine(
+      Environment(time: VirtualClock(), disk: MemoryDisk(), interrupt: InterruptFlag(), seed: 1))
+    let session = engine.openSession(named: "main")
+    _ = try session.execute("queue.declare q durable x-queue-type=quorum")
+    for _ in 0..<2002 { _ = try session.execute("publish q m") }
+    let queue = try #require(engine.broker.queues.all.first)
+    _ = try session.execute("consume q")
+    #expect(queue.readyCount == 2)
+    _ = try session.execute("ack")
+    #expect(queue.readyCount == 1)
+  }
 }
 
 /// A broker that crashes at random, a publisher that waits for confirms, and two consumers: one

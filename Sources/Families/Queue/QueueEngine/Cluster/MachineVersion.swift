@@ -17,8 +17,10 @@ enum MachineVersion: UInt8, Comparable {
   /// As in RabbitMQ 4, that credit is granted once, the messages of one overflow are dead-lettered
   /// oldest first, and a stream keeps `x-` headers of any type.
   case singleCredit
+  /// A consumer without a prefetch limit gets ``Consumer/quorumCreditDefault``.
+  case defaultCredit
 
-  static let current = singleCredit
+  static let current = defaultCredit
 
   static func < (a: MachineVersion, b: MachineVersion) -> Bool { a.rawValue < b.rawValue }
 }

@@ -1,5 +1,8 @@
 /// A subscription to a queue, to which messages are pushed.
 final class Consumer {
+  /// The limit that a quorum queue applies to a consumer with a prefetch count of 0.
+  static let quorumCreditDefault = 2000
+
   let tag: String
   unowned let channel: Channel
   unowned let queue: Queue
@@ -40,7 +43,9 @@ final class Consumer {
     self.arguments = arguments
     self.isBrief = isBrief
     priority = Int(arguments[field: "x-priority"]?.integer ?? 0)
-    credit = prefetchCount == 0 || isAutoAck ? .max : prefetchCount
+    let hasDefault = queue.kind == .quorum && queue.machineVersion >= .defaultCredit
+    let limit = prefetchCount > 0 ? prefetchCount : hasDefault ? Self.quorumCreditDefault : .max
+    credit = isAutoAck ? .max : limit
   }
 
   var hasCredit: Bool { credit > 0 }
