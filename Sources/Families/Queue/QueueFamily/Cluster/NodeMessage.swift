@@ -1,10 +1,13 @@
 import QueueEngine
+import Simulation
 
 /// A message between nodes, sent over a ``DistributionLink``. Raft messages bypass the link.
 enum NodeMessage {
   /// The handshake that a broker sends when it connects to another broker.
   struct Join {
     var boot: Int
+    /// When the sender's broker started.
+    var startTime: Tick
     /// The receiver's boot count at the previous handshake.
     var knownBoot: Int?
     var definitions: [CatalogEntry]

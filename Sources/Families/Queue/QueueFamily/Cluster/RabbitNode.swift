@@ -41,6 +41,8 @@ final class RabbitNode {
   /// Nil while the node is paused for being in a minority.
   private(set) var broker: NodeBroker?
   private(set) var boot = 0
+  /// When the broker started.
+  private(set) var startTime: Tick = 0
   private var catalog: NodeLog?
   /// Whether the node has been in a partition that has not fully healed.
   private(set) var hasSeenPartition = false
@@ -76,7 +78,7 @@ final class RabbitNode {
     let stored = try machine.read(Self.bootName).flatMap {
       Int(String(decoding: $0, as: UTF8.self))
     }
-    boot = (stored ?? 0) + 1
+    (boot, startTime) = ((stored ?? 0) + 1, network.now)
     try machine.write(Array("\(boot)".utf8), to: Self.bootName)
     hasSeenPartition = try machine.read(Self.partitionName) == [1]
     (yieldingSince, mayBeOutdated) = (hasSeenPartition ? network.now : nil, hasSeenPartition)
