@@ -35,6 +35,37 @@ import Testing
   }
 
   /// A message stays pending for its consumer until it is acknowledged, even if it is deleted.
+  @Test(arguments: [
+    ["XREADGROUP GROUP g ann STREAMS s >"],
+    ["XREADGROUP GROUP g ann STREAMS s >", "advance 70", "XREADGROUP GROUP g ann STREAMS s >"],
+    ["XGROUP CREATECONSUMER s g ann"],
+  ])
+  func `RESTORE keeps the idle times of consumers`(lines: [String]) throws {
+    let harness = try Harness()
+    for line in ["XADD s 1-1 f v", "XGROUP CREATE s g 0"] + lines + ["advance 500"] {
+      _ = harness.run(line)
+    }
+    let stream = try #require(harness.engine.keyspace.databases[0].pointee.table.entries.first)
+    let payload = QuotedBytes.text(of: ValueDump.payload(of: stream))
+    #expect(harness.run("RESTORE t 0 \(payload)") == "OK")
+    #expect(harness.run("XINFO CONSUMERS t g") == harness.run("XINFO CONSUMERS s g"))
+  }
+
+  @Test func `RESTORE estimates the entries read by a group from before Redis 7`() throws {
+    let harness = try Harness()
+    _ = harness.run("XADD s 1-1 f v")
+    let stream = try #require(harness.engine.keyspace.databases[0].pointee.table.entries.first)
+    // Type 15 lacks the first ID, the highest deleted ID and the entries added.
+    var payload: [UInt8] = [15]
+    payload += ValueDump.payload(of: stream).dropFirst().dropLast(DumpWriter.footerSizeBytes + 6)
+    // One group, `g`, at 1-1, without pending entries or consumers.
+    payload += [1, 1, UInt8(ascii: "g"), 1, 1, 0, 0]
+    DumpWriter.appendFooter(&payload, version: 9)
+    #expect(harness.run("RESTORE t 0 \(QuotedBytes.text(of: payload))") == "OK")
+    _ = harness.run("XGROUP CREATE s g 1-1 ENTRIESREAD 1")
+    #expect(harness.run("XINFO GROUPS t") == harness.run("XINFO GROUPS s"))
+  }
+
   @Test func `a deleted message stays in its consumer's pending list`() throws {
     let harness = try Harness()
     for line in [

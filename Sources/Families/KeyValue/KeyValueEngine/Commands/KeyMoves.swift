@@ -199,12 +199,19 @@ enum KeyMoves {
     case legacy([UInt8])
     /// The commands that rebuild the value.
     case commands([[[UInt8]]])
+    case stream(StreamDump.Contents)
   }
 
   private static func install(_ value: DumpedValue, expiry: Int64?, _ call: Call) -> Bool {
     switch value {
     case .legacy(let bytes):
       return install(call, bytes, key: call[1], in: call.database, expiry: expiry)
+    case .stream(let contents):
+      guard install(.commands(contents.commands), expiry: expiry, call) else { return false }
+      if let entry = call.database.pointee.find(call[1]) {
+        contents.complete(Stream.at(payload: entry.payload))
+      }
+      return true
     case .commands(let commands):
       guard run(commands, call) else {
         if let rest = call.database.pointee.find(call[1]) { call.database.pointee.remove(rest) }
@@ -243,10 +250,15 @@ enum KeyMoves {
 
   private static func checkedDump(_ bytes: Word, key: Word) throws(EngineError) -> DumpedValue {
     if let body = DumpReader.body(of: bytes) {
-      guard let commands = ValueDump.commands(body, key: key.copied) else {
-        throw .reply("ERR Bad data format")
-      }
-      return .commands(commands)
+      var reader = DumpReader(body)
+      let value: DumpedValue? =
+        if let type = reader.byte(), StreamDump.types.contains(type) {
+          StreamDump.contents(&reader, key: key.copied, type: type).map { .stream($0) }
+        } else {
+          ValueDump.commands(body, key: key.copied).map { .commands($0) }
+        }
+      guard let value else { throw .reply("ERR Bad data format") }
+      return value
     }
     guard bytes.count >= 6 else { throw badDump }
     let end = bytes.count - 4

@@ -12,13 +12,13 @@
 /// flags, the ID as a delta from the master ID, the fields unless they equal the master's, the
 /// values, and the entry's element count.
 ///
-/// Loupe writes type 19 and also reads the others:
+/// Loupe writes type 19, or 21 if a consumer's active time differs from its seen time. It reads:
 ///
 /// | type | since Redis | adds |
 /// | --- | --- | --- |
 /// | 15 | 5.0 | |
 /// | 19 | 7.0 | first ID, highest deleted ID, entries added and read |
-/// | 21 | 7.2 | each consumer's active time, which is dropped |
+/// | 21 | 7.2 | after each consumer's seen time, its active time (8) |
 /// | 26 | 8.6 | after the groups, the state of idempotent producers, which is dropped |
 /// | 27 | 8.8 | after a group's consumers, the IDs that XNACK released |
 ///
@@ -27,8 +27,43 @@ enum StreamDump {
   private static let isDeleted = 1
   private static let hasMasterFields = 2
 
-  static func append(_ stream: Stream, to output: inout [UInt8]) {
-    output.append(19)
+  static let types: [UInt8] = [15, 19, 21, 26, 27]
+
+  /// A decoded stream: the commands that create it, and the state that no command can set.
+  struct Contents {
+    var commands: [[[UInt8]]] = []
+    fileprivate var type: UInt8
+    fileprivate var consumers: [ConsumerTimes] = []
+
+    /// Completes the stream that ``commands`` have created.
+    func complete(_ stream: UnsafeMutablePointer<Stream>) {
+      for times in consumers {
+        let group = withWord(times.group) { stream.pointee.groups.find($0) }
+        let consumer = withWord(times.name) { group?.pointee.consumers.find($0) }
+        consumer?.pointee.seenTime = times.seen
+        consumer?.pointee.activeTime = times.active
+      }
+      guard type < 19 else { return }
+      // These payloads have no counters, so Redis estimates them.
+      stream.pointee.maxDeletedID = .zero
+      for index in 0..<stream.pointee.groups.count {
+        let group = stream.pointee.groups[index]
+        group.pointee.entriesRead = stream.pointee.entryCount(upTo: group.pointee.lastID)
+      }
+    }
+  }
+
+  fileprivate struct ConsumerTimes {
+    var group: [UInt8]
+    var name: [UInt8]
+    var seen: Int64
+    var active: Int64
+  }
+
+  /// - Returns: the oldest format version that has the payload's type.
+  static func append(_ stream: Stream, to output: inout [UInt8]) -> UInt16 {
+    let hasActiveTimes = stream.consumers.contains { $0.pointee.activeTime != $0.pointee.seenTime }
+    output.append(hasActiveTimes ? 21 : 19)
     DumpWriter.append(length: stream.nodes.count, to: &output)
     for index in 0..<stream.nodes.count {
       let node = stream.node(index)
@@ -43,7 +78,10 @@ enum StreamDump {
     }
     DumpWriter.append(length: Int(stream.entriesAdded), to: &output)
     DumpWriter.append(length: stream.groups.count, to: &output)
-    for index in 0..<stream.groups.count { append(stream.groups[index].pointee, to: &output) }
+    for index in 0..<stream.groups.count {
+      append(stream.groups[index].pointee, hasActiveTimes: hasActiveTimes, to: &output)
+    }
+    return hasActiveTimes ? 11 : DumpWriter.version
   }
 
   private static func append(_ id: StreamID, to output: inout [UInt8]) {
@@ -75,7 +113,7 @@ enum StreamDump {
     return pack.encoded
   }
 
-  private static func append(_ group: StreamGroup, to output: inout [UInt8]) {
+  private static func append(_ group: StreamGroup, hasActiveTimes: Bool, to output: inout [UInt8]) {
     DumpWriter.append(string: group.name.bytes, to: &output)
     DumpWriter.append(length: Int(truncatingIfNeeded: group.lastID.milliseconds), to: &output)
     DumpWriter.append(length: Int(truncatingIfNeeded: group.lastID.sequence), to: &output)
@@ -91,6 +129,7 @@ enum StreamDump {
       let consumer = group.consumers[index].pointee
       DumpWriter.append(string: consumer.name.bytes, to: &output)
       DumpWriter.append(littleEndian: consumer.seenTime, to: &output)
+      if hasActiveTimes { DumpWriter.append(littleEndian: consumer.activeTime, to: &output) }
       DumpWriter.append(length: consumer.pending.count, to: &output)
       consumer.pending.forEach { id, _ in append(id, to: &output) }
     }
@@ -98,7 +137,7 @@ enum StreamDump {
 
   // MARK: - Reading
 
-  static func commands(_ reader: inout DumpReader, key: [UInt8], type: UInt8) -> [[[UInt8]]]? {
+  static func contents(_ reader: inout DumpReader, key: [UInt8], type: UInt8) -> Contents? {
     guard let nodeCount = reader.count() else { return nil }
     var entries: [Entry] = []
     for _ in 0..<nodeCount {
@@ -117,7 +156,8 @@ enum StreamDump {
       end += words("ENTRIESADDED", String(added), "MAXDELETEDID", deletedID.bytes)
     }
     var pendingIDs: Set<StreamID> = []
-    guard let groups = groups(&reader, key: key, type: type, &pendingIDs),
+    var contents = Contents(type: type)
+    guard let groups = groups(&reader, key: key, &contents, &pendingIDs),
       type < 26 || skipProducers(&reader), reader.isAtEnd
     else { return nil }
     // A deleted entry can still be pending, but XCLAIM needs it to exist, so add placeholder
@@ -137,7 +177,8 @@ enum StreamDump {
     let inner = deleted.filter { $0 > firstID }
     if !inner.isEmpty { commands.append(words("XDEL", key) + inner.map(\.bytes)) }
     if !deleted.isEmpty { commands += [words("XTRIM", key, "MAXLEN", String(length)), end] }
-    return commands
+    contents.commands = commands
+    return contents
   }
 
   /// The commands that create an empty stream. Like Redis, they add an entry and trim it at once.
@@ -205,10 +246,14 @@ enum StreamDump {
     return entries
   }
 
-  /// - Parameter pendingIDs: receives the IDs of all pending entries.
+  /// - Parameters:
+  ///   - contents: receives the consumers' times.
+  ///   - pendingIDs: receives the IDs of all pending entries.
   private static func groups(
-    _ reader: inout DumpReader, key: [UInt8], type: UInt8, _ pendingIDs: inout Set<StreamID>
+    _ reader: inout DumpReader, key: [UInt8], _ contents: inout Contents,
+    _ pendingIDs: inout Set<StreamID>
   ) -> [[[UInt8]]]? {
+    let type = contents.type
     var commands: [[[UInt8]]] = []
     guard let count = reader.count() else { return nil }
     for _ in 0..<count {
@@ -237,9 +282,10 @@ enum StreamDump {
         return true
       }
       for _ in 0..<consumerCount {
-        guard let consumer = reader.string(), reader.take(type >= 21 ? 16 : 8) != nil else {
-          return nil
-        }
+        guard let consumer = reader.string(), let seen = reader.number(Int64.self),
+          let active = type >= 21 ? reader.number(Int64.self) : seen, seen >= 0, active >= -1
+        else { return nil }
+        contents.consumers.append(.init(group: name, name: consumer, seen: seen, active: active))
         commands.append(words("XGROUP", "CREATECONSUMER", key, name, consumer))
         guard claim(by: consumer, &reader) else { return nil }
       }

@@ -9,11 +9,12 @@
 /// | 1, 2 | list, set | count, elements |
 /// | 4 | hash | count, alternating fields and values |
 /// | 5 | sorted set | count, members, each with its score (8 bytes) |
-/// | 19 | stream | see ``StreamDump`` |
+/// | 19, 21 | stream | see ``StreamDump`` |
 /// | 24 | hash with field TTLs | see ``HashExpiryDump`` |
 enum ValueDump {
   static func payload(of entry: Entry) -> [UInt8] {
     var output: [UInt8] = []
+    var version = entry.kind == .expiringHash ? HashExpiryDump.version : DumpWriter.version
     switch entry.kind {
     case .none, .score, .inlineString, .integerString, .blobString:
       output.append(0)
@@ -50,9 +51,9 @@ enum ValueDump {
         DumpWriter.append(string: member, to: &output)
         DumpWriter.append(littleEndian: score.bitPattern, to: &output)
       }
-    case .stream: StreamDump.append(Stream.at(payload: entry.payload).pointee, to: &output)
+    case .stream:
+      version = StreamDump.append(Stream.at(payload: entry.payload).pointee, to: &output)
     }
-    let version = entry.kind == .expiringHash ? HashExpiryDump.version : DumpWriter.version
     DumpWriter.appendFooter(&output, version: version)
     return output
   }
@@ -100,7 +101,8 @@ enum ValueDump {
     case 12: elements = reader.string().flatMap(Ziplist.elements).map { ("ZADD", swapped($0)) }
     case 13: elements = reader.string().flatMap(Ziplist.elements).map { ("HSET", $0) }
     case 14, 18: elements = reader.listNodes(areListpacks: kind == 18).map { ("RPUSH", $0) }
-    case 15, 19, 21, 26, 27: return StreamDump.commands(&reader, key: key, type: kind)
+    case _ where StreamDump.types.contains(kind):
+      return StreamDump.contents(&reader, key: key, type: kind)?.commands
     case 16: elements = reader.string().flatMap(RedisListpack.elements).map { ("HSET", $0) }
     case 17:
       elements = reader.string().flatMap(RedisListpack.elements).map { ("ZADD", swapped($0)) }

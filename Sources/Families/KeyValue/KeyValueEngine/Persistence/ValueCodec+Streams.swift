@@ -28,15 +28,8 @@ extension ValueCodec {
     for index in 0..<stream.groups.count {
       Self.append(stream.groups[index].pointee, to: &output)
     }
-    for consumer in Self.consumers(of: stream) {
+    for consumer in stream.consumers {
       Varint.append(signed: consumer.pointee.activeTime, to: &output)
-    }
-  }
-
-  private static func consumers(of stream: Stream) -> [UnsafeMutablePointer<StreamConsumer>] {
-    (0..<stream.groups.count).flatMap { index in
-      let consumers = stream.groups[index].pointee.consumers
-      return (0..<consumers.count).map { consumers[$0] }
     }
   }
 
@@ -48,7 +41,7 @@ extension ValueCodec {
   private static func append(_ group: StreamGroup, to output: inout [UInt8]) {
     append(group.name.bytes, to: &output)
     append(group.lastID, to: &output)
-    Varint.append(group.entriesRead.map { UInt64($0) + 1 } ?? 0, to: &output)
+    Varint.append(group.entriesRead.map { UInt64(bitPattern: $0 &+ 1) } ?? 0, to: &output)
     Varint.append(UInt64(group.consumers.count), to: &output)
     for index in 0..<group.consumers.count {
       append(group.consumers[index].pointee.name.bytes, to: &output)
@@ -70,7 +63,7 @@ extension ValueCodec {
       Stream.free(stream)
       return nil
     }
-    for consumer in Self.consumers(of: stream.pointee) {
+    for consumer in stream.pointee.consumers {
       let time = hasActiveTimes ? Varint.readSigned(bytes, at: &offset) : consumer.pointee.seenTime
       guard let time else {
         Stream.free(stream)
@@ -119,7 +112,7 @@ extension ValueCodec {
       stream.pointee.groups.find(name) == nil
     else { return false }
     let group = StreamGroup.make(
-      name: name, lastID: lastID, entriesRead: read == 0 ? nil : Int64(clamping: read - 1),
+      name: name, lastID: lastID, entriesRead: read == 0 ? nil : Int64(bitPattern: read - 1),
       heap: heap)
     stream.pointee.groups.insert(group, heap: heap)
     for _ in 0..<Int(clamping: consumerCount) {

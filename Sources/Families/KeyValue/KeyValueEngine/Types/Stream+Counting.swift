@@ -2,6 +2,14 @@
 ///
 /// **Source:** Redis 7.4, t_stream.c: streamEstimateDistanceFromFirstEverEntry and its callers.
 extension Stream {
+  /// The consumers of all groups.
+  var consumers: [UnsafeMutablePointer<StreamConsumer>] {
+    (0..<groups.count).flatMap { index in
+      let consumers = groups[index].pointee.consumers
+      return (0..<consumers.count).map { consumers[$0] }
+    }
+  }
+
   /// Whether XDEL may have deleted an entry at or after `id`, which makes counting from there
   /// unreliable.
   func hasDeletions(from id: StreamID) -> Bool {
