@@ -5,6 +5,9 @@ extension KeyValueEngine {
   /// Retries the commands blocked on ready keys, in FIFO order. They may make other keys ready, so
   /// this repeats until no key is ready.
   func serveWaits() throws(EngineError) {
+    // An interrupt of the running command is not meant for other clients.
+    let wasDeferred = environment.interrupt.setDeferred(true)
+    defer { environment.interrupt.setDeferred(wasDeferred) }
     while keyspace.waits.hasReadyKeys {
       for key in keyspace.waits.takeReadyKeys() {
         for wait in keyspace.waits.waits(on: key) where wait.session.wait != nil {
@@ -84,11 +87,11 @@ extension Call {
     return .null
   }
 
-  /// The keys that may serve a command: all its keys or, on a retry, only the one that became
-  /// ready.
-  func servableKeys(_ keys: [Word]) -> [Word] {
-    guard let ready = client.retriedKey else { return keys }
-    return keys.filter { key in withWord(ready) { $0.equals(key) } }.prefix(1).map { $0 }
+  /// Whether a blocking command examines its keys. A retry does so only if the key that became
+  /// ready has the command's type, and then examines all keys in order, like the first attempt.
+  func mayServe(where hasType: (Entry) -> Bool) -> Bool {
+    guard let ready = client.retriedKey else { return true }
+    return withWord(ready) { findForWriting($0) }.map(hasType) ?? false
   }
 
   /// Parses a blocking command's timeout, given in decimal seconds. 0 means no timeout.

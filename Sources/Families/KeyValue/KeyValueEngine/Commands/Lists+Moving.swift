@@ -84,8 +84,9 @@ enum ListMoves {
   static func blockingPop(_ call: Call, _ end: ListEnd) throws(EngineError) -> Reply {
     let timeout = try call.timeoutMilliseconds(at: call.count - 1)
     let keys = Words(rebasing: call.words[1..<call.count - 1])
-    for key in call.servableKeys(Array(keys)) {
-      guard let (entry, list) = try call.findServableList(key) else { continue }
+    let mayServe = call.mayServeList
+    for key in keys where mayServe {
+      guard let (entry, list) = try call.findList(key, forWriting: true) else { continue }
       call.logInstead([end.popWord, key.copied])
       let bytes = ListCommands.popOne(list, end, call.heap)
       let keyBytes = key.copied
@@ -100,8 +101,9 @@ enum ListMoves {
   static func blockingPopFromFirst(_ call: Call) throws(EngineError) -> Reply {
     let options = try parse(call, countIndex: 2)
     let timeout = try call.timeoutMilliseconds(at: 1)
-    for key in call.servableKeys(Array(options.keys)) {
-      guard let (entry, list) = try call.findServableList(key) else { continue }
+    let mayServe = call.mayServeList
+    for key in options.keys where mayServe {
+      guard let (entry, list) = try call.findList(key, forWriting: true) else { continue }
       return popped(call, key, options.end, entry, list, options.count)
     }
     return call.block(
@@ -117,7 +119,7 @@ enum ListMoves {
     _ call: Call, from source: ListEnd, to destination: ListEnd
   ) throws(EngineError) -> Reply {
     let timeout = try call.timeoutMilliseconds(at: call.count - 1)
-    guard try call.findServableList(call[1]) != nil else {
+    guard call.mayServeList, try call.findList(call[1], forWriting: true) != nil else {
       return call.block(
         on: [call[1]], timeoutMilliseconds: timeout,
         timeoutReply: call.client.isExecutingTransaction ? .null : .nullArray)
@@ -131,16 +133,5 @@ enum ListMoves {
 }
 
 extension Call {
-  /// The list that can serve a blocking command. A key of another type is skipped on a retry, but
-  /// is an error on the first attempt.
-  fileprivate func findServableList(
-    _ key: Word
-  ) throws(EngineError) -> (entry: Entry, list: QuickList)? {
-    guard let entry = findForWriting(key) else { return nil }
-    guard entry.kind == .quickList else {
-      if client.retriedKey != nil { return nil }
-      throw .wrongType
-    }
-    return (entry, QuickList(payload: entry.payload))
-  }
+  fileprivate var mayServeList: Bool { mayServe { $0.kind == .quickList } }
 }

@@ -60,8 +60,9 @@ enum SortedSetPopCommands {
     let count = try count(call, from: countIndex + 2 + Int(keyCount))
     let isBlocking = countIndex == 2
     let timeout = isBlocking ? try call.timeoutMilliseconds(at: 1) : 0
-    for key in call.servableKeys(keys) {
-      guard let set = try findServableSet(call, key) else { continue }
+    let mayServe = call.mayServe(where: \.isSortedSet)
+    for key in keys where mayServe {
+      guard let set = try call.findSortedSetForWriting(key) else { continue }
       let pairs = take(call, set, count ?? 1, end)
       if isBlocking { logPop(call, key, pairs.count / 2, end) }
       return .array([.bulk(key.copied), call.flattened(pairs, isNested: true)])
@@ -87,19 +88,14 @@ enum SortedSetPopCommands {
   static func popBlocking(_ call: Call, _ end: End) throws(EngineError) -> Reply {
     let timeout = try call.timeoutMilliseconds(at: call.count - 1)
     let keys = Array(call.words[1..<call.count - 1])
-    for key in call.servableKeys(keys) {
-      guard let set = try findServableSet(call, key) else { continue }
+    let mayServe = call.mayServe(where: \.isSortedSet)
+    for key in keys where mayServe {
+      guard let set = try call.findSortedSetForWriting(key) else { continue }
       let pairs = take(call, set, 1, end)
       logPop(call, key, 1, end)
       return .array([.bulk(key.copied)] + pairs)
     }
     return call.block(on: keys, timeoutMilliseconds: timeout, timeoutReply: .nullArray)
-  }
-
-  /// The sorted set at a key. A blocked command stays blocked if the key now holds another type.
-  private static func findServableSet(_ call: Call, _ key: Word) throws(EngineError) -> SortedSet? {
-    if call.client.retriedKey != nil, call.findForWriting(key)?.isSortedSet == false { return nil }
-    return try call.findSortedSetForWriting(key)
   }
 
   private static func logPop(_ call: Call, _ key: Word, _ count: Int, _ end: End) {

@@ -120,6 +120,10 @@ enum StreamWriteCommands {
       index += 2
     }
     guard let stream = try call.findStreamForWriting(call[1]) else { throw .noSuchKey }
+    if id < stream.pointee.maxDeletedID, !call.keyspace.isReplaying {
+      try call.client.engine.environment.strictness.refuse(
+        .reply("ERR The ID specified in XSETID is smaller than current max_deleted_entry_id"))
+    }
     if let last = stream.pointee.lastEntryID, id < last {
       throw .reply("ERR The ID specified in XSETID is smaller than the target stream top item")
     }

@@ -18,13 +18,15 @@ enum StreamClaimCommands {
       let group = stream.pointee.groups.find(call[2])
     else { throw .noStreamGroup(key: call[1], group: call[2]) }
     let request = try parse(call)
+    let changeCount = call.keyspace.changeCount
+    defer { call.keepSeenTimes(unlessChangedSince: changeCount) }
+    let owner = call.consumer(call[3], of: group, call[1])
     if request.lastID > group.pointee.lastID {
       group.pointee.lastID = request.lastID
       call.changedQuietly()
     }
     var time = request.deliveryTime ?? call.now
     if time < 0 || time > call.now { time = call.now }
-    var consumer: UnsafeMutablePointer<StreamConsumer>?
     var replies: [Reply] = []
     for id in request.ids {
       guard stream.pointee.contains(id) else {
@@ -38,8 +40,6 @@ enum StreamClaimCommands {
       {
         continue
       }
-      let owner = consumer ?? call.consumer(call[3], of: group, call[1])
-      consumer = owner
       if present == nil { group.pointee.deliver(id, to: owner, at: time, heap: call.heap) }
       guard let entry = group.pointee.pending.find(id) else { continue }
       group.pointee.assign(id, entry, to: owner)
@@ -118,9 +118,11 @@ enum StreamClaimCommands {
     guard let stream = try call.findStream(call[1]),
       let group = stream.pointee.groups.find(call[2])
     else { throw .noStreamGroup(key: call[1], group: call[2]) }
+    let changeCount = call.keyspace.changeCount
+    defer { call.keepSeenTimes(unlessChangedSince: changeCount) }
+    let owner = call.consumer(call[3], of: group, call[1])
     var attempts = request.count * attemptsPerEntry
     var left = request.count
-    var consumer: UnsafeMutablePointer<StreamConsumer>?
     var claimed: [Reply] = []
     var deleted: [Reply] = []
     var next: StreamID? = request.start
@@ -137,8 +139,6 @@ enum StreamClaimCommands {
       if request.minimumIdle > 0, call.now - found.entry.deliveryTime < request.minimumIdle {
         continue
       }
-      let owner = consumer ?? call.consumer(call[3], of: group, call[1])
-      consumer = owner
       group.pointee.assign(found.id, found.entry, to: owner)
       owner.pointee.activeTime = call.now
       found.entry.deliveryTime = call.now

@@ -2,9 +2,6 @@ import EngineAPI
 
 /// XREAD and XREADGROUP.
 enum StreamReadCommands {
-  /// The default COUNT of a read that has blocked.
-  private static let blockedCountMax = 1000
-
   private struct Request {
     var count = 0
     /// The BLOCK option: nil does not block, and 0 blocks forever.
@@ -25,8 +22,17 @@ enum StreamReadCommands {
 
   static func run(_ call: Call, isGroup: Bool) throws(EngineError) -> Reply {
     let request = try parse(call, isGroup: isGroup)
-    if call.client.retriedKey != nil { return try retry(call, request) }
+    // XREADGROUP is also retried when its stream is gone, and then fails.
+    guard isGroup || call.mayServe(where: { $0.kind == .stream }) else {
+      return block(call, request, [], 0)
+    }
     let starts = try starts(call, request)
+    if call.client.retriedKey != nil, let group = request.group,
+      try !hasUndeliveredEntries(call, request, group)
+    {
+      return block(call, request, starts, 0)
+    }
+    let changeCount = call.keyspace.changeCount
     var replies: [Reply] = []
     for (streamIndex, start) in starts.enumerated() {
       let key = call[request.keyIndex + streamIndex]
@@ -40,25 +46,21 @@ enum StreamReadCommands {
       }
     }
     if !replies.isEmpty { return reply(call, replies) }
-    noteEmptyRead(call, request)
+    if isGroup { call.keepSeenTimes(unlessChangedSince: changeCount) }
     guard let timeout = request.timeoutMilliseconds else { return .nullArray }
     return block(call, request, starts, timeout)
   }
 
-  /// A read that finds nothing still creates its consumer and resets its idle time. In a cluster
-  /// it does neither, because a blocked command replicates nothing.
-  private static func noteEmptyRead(_ call: Call, _ request: Request) {
-    guard let name = request.group, let consumer = request.consumer,
-      call.client.engine.isStandalone
-    else { return }
-    let changeCount = call.keyspace.changeCount
+  private static func hasUndeliveredEntries(_ call: Call, _ request: Request, _ name: Word)
+    throws(EngineError) -> Bool
+  {
     for key in keys(call, request) {
-      guard let entry = call.findForWriting(key), entry.kind == .stream,
-        let group = Stream.at(payload: entry.payload).pointee.groups.find(name)
+      guard let stream = try call.findStreamForWriting(key), let last = stream.pointee.lastEntryID,
+        let group = stream.pointee.groups.find(name)
       else { continue }
-      _ = call.consumer(consumer, of: group, key)
+      if last > group.pointee.lastID { return true }
     }
-    if call.keyspace.changeCount == changeCount { call.client.engine.logCacheUpdate(call) }
+    return false
   }
 
   private static func reply(_ call: Call, _ pairs: [Reply]) -> Reply {
@@ -133,8 +135,7 @@ enum StreamReadCommands {
         starts.append(.after(stream?.pointee.lastID ?? .zero))
       } else if word.isWord("+") {
         guard request.group == nil else { throw meaninglessInGroup("+") }
-        starts.append(
-          .after(stream?.pointee.lastEntryID?.previous ?? stream?.pointee.lastID ?? .zero))
+        starts.append(.after(stream?.pointee.lastEntryID?.previous ?? .zero))
       } else if word.isWord(">") {
         guard request.group != nil else {
           throw .reply(
@@ -171,14 +172,14 @@ enum StreamReadCommands {
       guard case .after(let id) = start, let last, last > id else { return nil }
       return stream.pointee.replies(from: id.next ?? .zero, count: request.count)
     }
+    // A read that finds nothing still creates its consumer and resets its idle time.
+    let consumer = call.consumer(consumerName, of: group, key)
     switch start {
     case .new:
       guard let last, last > group.pointee.lastID else { return nil }
-      let consumer = call.consumer(consumerName, of: group, key)
       call.changedQuietly()
       return deliver(call, request, stream, group, consumer, count: request.count)
     case .after(let id):
-      let consumer = call.consumer(consumerName, of: group, key)
       call.changedQuietly()
       return redeliver(
         stream, consumer, from: id.next ?? .zero, count: request.count, now: call.now)
@@ -274,52 +275,8 @@ enum StreamReadCommands {
     Array(call.words[request.keyIndex..<request.keyIndex + request.keyCount])
   }
 
-  /// Retries a blocked read after one of its keys became ready or was deleted.
-  private static func retry(_ call: Call, _ request: Request) throws(EngineError) -> Reply {
-    let keys = keys(call, request)
-    let stayBlocked = {
-      call.block(on: keys, timeoutMilliseconds: 0, timeoutReply: .nullArray)
-    }
-    guard let key = call.servableKeys(keys).first,
-      let streamIndex = keys.firstIndex(where: { $0.equals(key) })
-    else { return stayBlocked() }
-    guard let entry = call.findForWriting(key), entry.kind == .stream else {
-      guard let name = request.group else { return stayBlocked() }
-      throw call.findForWriting(key) == nil ? missingGroup(name, key) : .wrongType
-    }
-    let stream = Stream.at(payload: entry.payload)
-    let count = request.count > 0 ? request.count : blockedCountMax
-    if let name = request.group, let consumerName = request.consumer {
-      guard let group = stream.pointee.groups.find(name) else {
-        throw missingGroup(name, key)
-      }
-      guard stream.pointee.lastID > group.pointee.lastID else { return stayBlocked() }
-      let consumer = call.consumer(consumerName, of: group, key)
-      call.changedQuietly()
-      logServed(call, request, key, count)
-      let entries = deliver(call, request, stream, group, consumer, count: count)
-      return reply(call, [.bulk(key.copied), .array(entries)])
-    }
-    guard let id = StreamID(call[request.keyIndex + request.keyCount + streamIndex]),
-      stream.pointee.lastID > id
-    else { return stayBlocked() }
-    let entries = stream.pointee.replies(from: id.next ?? .zero, count: count)
-    return reply(call, [.bulk(key.copied), .array(entries)])
-  }
-
   private static func missingGroup(_ name: Word, _ key: Word) -> EngineError {
     .noStreamGroup(key: key, group: name, suffix: " in XREADGROUP with GROUP option")
-  }
-
-  /// Logs a served XREADGROUP as a non-blocking read of the key that served it.
-  private static func logServed(_ call: Call, _ request: Request, _ key: Word, _ count: Int) {
-    var words: [[UInt8]] = [Array("XREADGROUP".utf8), Array("GROUP".utf8)]
-    words.append(request.group?.copied ?? [])
-    words.append(request.consumer?.copied ?? [])
-    words.append(Array("COUNT".utf8))
-    words.append(Array(String(count).utf8))
-    if request.isNoAck { words.append(Array("NOACK".utf8)) }
-    call.logInstead(words + [Array("STREAMS".utf8), key.copied, [UInt8(ascii: ">")]])
   }
 }
 
@@ -334,5 +291,12 @@ extension Call {
     }
     changedQuietly(key, "xgroup-createconsumer")
     return group.pointee.addConsumer(name, now: now, heap: heap)
+  }
+
+  /// Stores the seen times that a command has updated, if it changed nothing else. As in Redis,
+  /// replicas do not get them. A ring keeps only what a command writes.
+  func keepSeenTimes(unlessChangedSince changeCount: Int) {
+    guard keyspace.changeCount == changeCount else { return }
+    if client.engine.isRingNode { changedQuietly() } else { client.engine.logCacheUpdate(self) }
   }
 }
