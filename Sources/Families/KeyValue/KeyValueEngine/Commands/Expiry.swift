@@ -15,13 +15,13 @@ extension CommandTable {
       try Expiry.expire(call, .millisecondsAt)
     },
     Command("ttl", 2, [.readOnly, .fast], .one) { (call) throws(EngineError) in
-      Expiry.remaining(call) { ($0 - call.now + 500) / 1000 }
+      Expiry.remaining(call) { Expiry.roundedSeconds($0 - call.now) }
     },
     Command("pttl", 2, [.readOnly, .fast], .one) { (call) throws(EngineError) in
       Expiry.remaining(call) { $0 - call.now }
     },
     Command("expiretime", 2, [.readOnly, .fast], .one) { (call) throws(EngineError) in
-      Expiry.remaining(call) { ($0 + 500) / 1000 }
+      Expiry.remaining(call, Expiry.roundedSeconds)
     },
     Command("pexpiretime", 2, [.readOnly, .fast], .one) { (call) throws(EngineError) in
       Expiry.remaining(call) { $0 }
@@ -48,7 +48,7 @@ enum Expiry {
     if conditions.ifAny, present == nil { return .integer(0) }
     // For GT and LT, a key without an expiry counts as having an infinite TTL.
     if conditions.ifLater, when <= present ?? .max { return .integer(0) }
-    if conditions.ifSooner, when >= present ?? .max { return .integer(0) }
+    if conditions.ifSooner, let present, when >= present { return .integer(0) }
     set(call, entry, at: when)
     return .integer(1)
   }
@@ -69,6 +69,10 @@ enum Expiry {
       return .integer(-2)
     }
     return .integer(entry.expiry.map { max(0, value($0)) } ?? -1)
+  }
+
+  static func roundedSeconds(_ milliseconds: Int64) -> Int64 {
+    milliseconds / 1000 + milliseconds % 1000 / 500
   }
 
   static func persist(_ call: Call) throws(EngineError) -> Reply {

@@ -45,7 +45,7 @@ enum HashReads {
   static func random(_ call: Call) throws(EngineError) -> Reply {
     guard call.count > 2 else {
       guard let hash = try call.findHash(call[1]) else { return .null }
-      return .bulk(hash.randomField(&call.keyspace.random).field.copied)
+      return try sample(hash, -1, call).first?.field ?? .null
     }
     let count = try call.signedCount(at: 2)
     guard call.count <= 4, call.count == 3 || call.isWord(3, "withvalues") else { throw .syntax }
@@ -62,15 +62,23 @@ enum HashReads {
   ) throws(EngineError) -> [Pair] {
     let keyspace = call.keyspace
     var pairs: [Pair] = []
+    // A replica or a paused server keeps expired fields, which a sample of the table would include.
+    let hasExpiredFields =
+      hash.entry.kind == .expiringHash
+      && ExpiringHash(payload: hash.entry.payload).nextExpiry <= call.now
     guard count > 0 else {
-      while pairs.count < count.magnitude {
-        let (field, value) = hash.randomField(&keyspace.random)
+      var live: [(field: Word, value: Word)] = []
+      if hasExpiredFields { hash.visit { live.append(($0, $1)) } }
+      while pairs.count < count.magnitude, !hasExpiredFields || !live.isEmpty {
+        let (field, value) =
+          hasExpiredFields
+          ? live[keyspace.random.below(live.count)] : hash.randomField(&keyspace.random)
         try call.reserveElement(field.count + value.count + 64)
         pairs.append((.bulk(field.copied), .bulk(value.copied)))
       }
       return pairs
     }
-    if hash.entry.kind != .packedHash, count < hash.count {
+    if hash.entry.kind != .packedHash, count < hash.count, !hasExpiredFields {
       let table = hash.table.pointee
       let fields =
         count * 2 <= hash.count

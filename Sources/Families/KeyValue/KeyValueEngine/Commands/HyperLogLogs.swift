@@ -22,15 +22,19 @@ enum HyperLogLogCommands {
     let (blob, isNew) = try open(call, call[1])
     var entryBlob = blob
     var isChanged = isNew
+    // A damaged value can fail the command after earlier elements have changed it.
+    defer {
+      store(entryBlob, call)
+      if isChanged {
+        invalidateCache(entryBlob)
+        call.changed(call[1], "pfadd", .string)
+      }
+    }
     for element in call.words(from: 2) {
       let (index, value) = HyperLogLog.register(of: element)
       if try raise(index, to: value, in: &entryBlob, call) { isChanged = true }
     }
-    store(entryBlob, call)
-    guard isChanged else { return .integer(0) }
-    invalidateCache(entryBlob)
-    call.changed(call[1], "pfadd", .string)
-    return .integer(1)
+    return .integer(isChanged ? 1 : 0)
   }
 
   static func count(_ call: Call) throws(EngineError) -> Reply {

@@ -131,7 +131,12 @@ enum KeyCommands {
     guard first != second else { return .ok }
     let indexes = [Int(first), Int(second)]
     call.keyspace.swap(indexes[0], indexes[1])
-    call.keyspace.watches.invalidateAll(inDatabases: indexes)
+    call.keyspace.watches.invalidate { watched in
+      indexes.contains(watched.databaseIndex)
+        && withWord(watched.key) { key in
+          indexes.contains { call.keyspace.databases[$0].pointee.find(key) != nil }
+        }
+    }
     call.keyspace.waits.signalAllKeysAsReady(inDatabases: indexes)
     call.keyspace.statistics.pointee.changeCount += 1
     return .ok

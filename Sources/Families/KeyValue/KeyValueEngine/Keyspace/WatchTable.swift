@@ -46,9 +46,9 @@ final class WatchTable {
     }
   }
 
-  /// Invalidates every watch on a key in these databases, after SWAPDB.
-  func invalidateAll(inDatabases indexes: [Int]) {
-    for (key, sessions) in watchers where indexes.contains(key.databaseIndex) {
+  /// Invalidates the watches on some keys, after SWAPDB.
+  func invalidate(where isChanged: (DatabaseKey) -> Bool) {
+    for (key, sessions) in watchers where isChanged(key) {
       for session in sessions { session.isDirtyCAS = true }
     }
   }

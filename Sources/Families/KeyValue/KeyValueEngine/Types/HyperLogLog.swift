@@ -121,7 +121,9 @@ enum HyperLogLog {
     var z = m * tau((m - Double(histogram[q + 1])) / m)
     for value in stride(from: q, through: 1, by: -1) { z = 0.5 * (z + Double(histogram[value])) }
     z += m * sigma(Double(histogram[0]) / m)
-    return UInt64((0.721347520444481703680 * m * m / z).rounded(.toNearestOrAwayFromZero))
+    let estimate = (0.721347520444481703680 * m * m / z).rounded(.toNearestOrAwayFromZero)
+    // SET can store registers that no real elements would produce.
+    return UInt64(Int64(exactly: estimate) ?? .max)
   }
 
   private static func tau(_ start: Double) -> Double {
