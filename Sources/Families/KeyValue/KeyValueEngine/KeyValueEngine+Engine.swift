@@ -11,6 +11,7 @@ extension KeyValueEngine {
     if keyspace.waits.nextDeadline.map({ $0 <= now }) == true { endDueWaits(now: now) }
     if keyspace.hasDueKeys(now: now), now >= (pause?.end ?? .min) {
       keyspace.expireDue(now: now, limit: 1000)
+      try serveWaits()
     }
     if store.needsPeriodicSync(keyspace.settings.pointee.logSync, now: now) {
       syncPeriodically(now)

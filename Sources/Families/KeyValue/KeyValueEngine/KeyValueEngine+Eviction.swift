@@ -6,7 +6,7 @@ extension KeyValueEngine {
   func makeRoom(
     for command: Command, _ index: Int, _ session: KeyValueSession
   ) throws(EngineError) {
-    guard !keyspace.isReplica else { return }
+    guard mayEvict else { return }
     try evict()
     guard keyspace.heap.usedBytes > keyspace.settings.pointee.maxMemoryBytes else { return }
     if keyspace.interrupt.isSet {
@@ -36,10 +36,16 @@ extension KeyValueEngine {
     return error
   }
 
+  /// An eviction inside a transaction would be logged before that transaction's earlier writes.
+  private var mayEvict: Bool {
+    !keyspace.isReplica && !keyspace.isReplaying && !isInExecutionUnit
+      && environment.time.nowMilliseconds >= (pause?.end ?? .min)
+  }
+
   /// Removes keys until memory is under `maxmemory`, or the policy allows no more. After an
   /// interrupt the next command removes the rest.
   func evict() throws(EngineError) {
-    guard keyspace.settings.pointee.maxMemoryBytes > 0, !keyspace.isReplica else { return }
+    guard keyspace.settings.pointee.maxMemoryBytes > 0, mayEvict else { return }
     let now = environment.time.nowMilliseconds
     while keyspace.heap.usedBytes > keyspace.settings.pointee.maxMemoryBytes,
       !keyspace.interrupt.isSet
@@ -57,6 +63,7 @@ extension KeyValueEngine {
     keyspace.recentRemovals.append(KeyRemoval(key: key, reason: "evicted", time: now))
     withWord(key) { key in
       keyspace.changed(key, databaseIndex: databaseIndex, "evicted", .evicted)
+      keyspace.waits.signalKeyAsReady(key, databaseIndex: databaseIndex)
     }
     let deletion = [[Array("DEL".utf8), key]]
     store.append(deletion, databaseIndex: databaseIndex, at: now, isInDigest: false)

@@ -40,10 +40,19 @@ extension KeyValueEngine {
       reply = try run(words, commandIndex, for: session)
     } catch {
       keyspace.statistics.pointee.noteError(error.code)
+      // A script keeps the writes that it made before it failed.
+      try endCommand()
       throw error
     }
-    if keyspace.waits.hasReadyKeys, !isInExecutionUnit { try serveWaits() }
+    try endCommand()
     return reply
+  }
+
+  @inline(__always)
+  private func endCommand() throws(EngineError) {
+    guard keyspace.waits.hasReadyKeys || !deferredWork.isEmpty, !isInExecutionUnit else { return }
+    for work in exchange(&deferredWork, with: []) { work(self) }
+    try serveWaits()
   }
 
   private func run(_ words: Words, _ index: Int?, for session: KeyValueSession) throws(EngineError)
@@ -163,8 +172,7 @@ extension KeyValueEngine {
     if changeCount != 0 {
       keyspace.statistics.pointee.peakMemoryBytes = max(
         keyspace.statistics.pointee.peakMemoryBytes, keyspace.heap.usedBytes)
-      // The commands run by EXEC or a script have already been logged as one record.
-      if command.flags.isDisjoint(with: [.notQueued, .executionUnit]) {
+      if command.isLogged {
         session.lastTrace.logged = try log(words, databaseIndex: databaseBefore, at: now)
       }
     }

@@ -26,6 +26,8 @@ final class KeyValueEngine: Engine {
   var executionUnitMilliseconds: Int64?
   /// Whether EXEC or a script is running. Other clients' commands can run only while it is paused.
   var isInExecutionUnit: Bool { executionUnitMilliseconds != nil }
+  /// Work that must not run inside a command or transaction, and runs right after it.
+  var deferredWork: [(KeyValueEngine) -> Void] = []
   /// Set while the engine is a shard.
   var clusterMode: ClusterMode?
   /// Set on a primary or a replica.

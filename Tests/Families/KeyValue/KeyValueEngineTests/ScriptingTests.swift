@@ -22,6 +22,19 @@ import Testing
     #expect(harness.run("EVAL \"return redis.call('GET', 'a')\" 0") == "\"2\"")
   }
 
+  /// The rollback replays the log while the interrupt is still set.
+  @Test func `a canceled script keeps the results of earlier interruptible commands`() throws {
+    let harness = try Harness()
+    for line in [
+      "SADD a 1 2", "SUNIONSTORE b a a", "SORT a STORE c", "ZUNIONSTORE d 1 a",
+      "ZRANGESTORE e d 0 -1",
+    ] { _ = harness.run(line) }
+    let before = harness.contents
+    harness.engine.environment.interrupt.set()
+    #expect(harness.run("EVAL \"\(Self.endless)\" 0") == "(error) the statement was cancelled")
+    #expect(before.count == 5 && harness.contents == before)
+  }
+
   @Test func `canceling a script rolls back the enclosing transaction`() throws {
     let harness = try Harness()
     for line in ["SET a 1", "MULTI", "SET b 1", "EVAL \"\(Self.endless)\" 0", "SET c 1"] {

@@ -179,9 +179,9 @@ extension KeyValueEngine {
       self.pause = nil
       return false
     }
-    guard let command = CommandTable.shared.command(words[0]), command.name != "client" else {
-      return false
-    }
+    guard let command = CommandTable.shared.command(words[0]) else { return false }
+    // Redis postpones this command too, so there nothing can end a pause of all commands early.
+    if command.name == "client", words.count > 1, words[1].isWord("unpause") { return false }
     if let queued = session.queuedCommands {
       guard command.name == "exec" else { return false }
       var splitter = WordSplitter()

@@ -65,7 +65,11 @@ enum ClientCommand {
     case "restore-pause": return try restorePause(call)
     case "unpause":
       session.engine.pause = nil
-      for wait in call.keyspace.waits.postponed { session.engine.resume(wait) }
+      session.engine.deferredWork.append { engine in
+        for wait in engine.keyspace.waits.postponed where wait.session.wait != nil {
+          engine.resume(wait)
+        }
+      }
       return .ok
     case "reply": return try reply(call)
     case "tracking": return try track(call)
@@ -134,7 +138,8 @@ enum ClientCommand {
       throw .reply("ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR")
     }
     let engine = call.client.engine
-    guard let session = engine.sessions.first(where: { $0.id == id }), let wait = session.wait
+    guard let session = engine.sessions.first(where: { $0.id == id }), let wait = session.wait,
+      !wait.isPostponed
     else {
       return .integer(0)
     }

@@ -88,6 +88,10 @@ final class Command: Sendable {
     self.run = run
   }
 
+  /// Whether the command is logged if it changes data. EXEC and scripts log the commands that they
+  /// run, and CONFIG SET logs its evictions.
+  var isLogged: Bool { flags.contains(.write) || name == "debug" }
+
   func accepts(wordCount: Int) -> Bool {
     arity >= 0 ? wordCount == arity : wordCount >= -arity
   }

@@ -31,12 +31,10 @@ extension CommandTable {
         return .ok
       },
       Command("bgsave", -1, .admin, .none) { (call) throws(EngineError) in
-        try call.client.engine.checkpoint()
-        return .status("Background saving started")
+        .status("Background saving \(try saveInBackground(call))")
       },
       Command("bgrewriteaof", 1, .admin, .none) { (call) throws(EngineError) in
-        try call.client.engine.checkpoint()
-        return .status("Background append only file rewriting started")
+        .status("Background append only file rewriting \(try saveInBackground(call))")
       },
       Command("role", 1, .fast, .none) { (call) throws(EngineError) in
         if let reply = try call.delegatedReply() { return reply }
@@ -51,6 +49,19 @@ extension CommandTable {
         .text("Redis ver. \(ServerIdentity.version), as implemented by Loupe\n")
       },
     ] + unsupported
+
+  /// A snapshot must not hold part of a transaction, so inside EXEC it is written afterward.
+  /// - Returns: the last word of the reply.
+  private static func saveInBackground(_ call: Call) throws(EngineError) -> String {
+    let engine = call.client.engine
+    guard engine.isInExecutionUnit else {
+      try engine.checkpoint()
+      return "started"
+    }
+    // INFO reports a failure.
+    engine.deferredWork.append { try? $0.checkpoint() }
+    return "scheduled"
+  }
 
   /// WAITAOF numlocal numreplicas timeout. It syncs the log instead of waiting for the next sync.
   private static func waitForLog(_ call: Call) throws(EngineError) -> Reply {
@@ -154,17 +165,28 @@ enum DebugCommand {
           + "\(call.keyspace.idleSeconds(entry, now: call.now))")
     case "populate": return try populate(call)
     case "reload":
-      try call.client.engine.checkpoint()
-      try call.client.engine.recover()
-      // Redis's snapshot has the access clocks only under a policy that uses them.
-      let policy = call.keyspace.settings.pointee.evictionPolicy
-      if policy.usesFrequency || policy == .allKeysLRU || policy == .volatileLRU {
-        call.client.engine.keyspace.copyAccessClocks(from: call.keyspace)
+      let engine = call.client.engine
+      if engine.isInExecutionUnit {
+        // A failure leaves the keyspace unchanged.
+        engine.deferredWork.append { try? reload($0) }
+      } else {
+        try reload(engine)
       }
       return .ok
     default:
       throw .reply(
         "ERR DEBUG \(call[1].text.uppercased()) is not supported by Loupe", .unsupported)
+    }
+  }
+
+  private static func reload(_ engine: KeyValueEngine) throws(EngineError) {
+    let previous = engine.keyspace
+    try engine.checkpoint()
+    try engine.recover()
+    // Redis's snapshot has the access clocks only under a policy that uses them.
+    let policy = previous.settings.pointee.evictionPolicy
+    if policy.usesFrequency || policy == .allKeysLRU || policy == .volatileLRU {
+      engine.keyspace.copyAccessClocks(from: previous)
     }
   }
 

@@ -16,6 +16,7 @@ extension KeyValueEngine {
 
   func writeSnapshot() throws(StorageError) {
     guard let log = store.log else { return }
+    assert(transactionRecord?.isEmpty != false, "replay must not repeat changes in the snapshot")
     let start = environment.time.monotonicNanoseconds
     try store.sync(at: environment.time.nowMilliseconds)
     try log.checkpoint(SnapshotFile.format) { (writer) throws(StorageError) in

@@ -85,6 +85,9 @@ extension KeyValueEngine {
   /// Replays a record's commands at its timestamp. A command that failed originally fails again,
   /// with the same effects.
   func replay(_ record: CommandLog.Record, for session: KeyValueSession) {
+    // A canceled script is rolled back by a replay, which that cancellation must not stop.
+    let wasDeferred = environment.interrupt.setDeferred(true)
+    defer { environment.interrupt.setDeferred(wasDeferred) }
     session.databaseIndex = record.databaseIndex
     let table = CommandTable.shared
     for command in record.commands {
@@ -93,7 +96,11 @@ extension KeyValueEngine {
         continue
       }
       let call = Call(keyspace: keyspace, client: session, words: words, now: record.time)
-      _ = try? found.execute(call, markedBy: keyspace.watches.marker)
+      do throws(EngineError) {
+        _ = try found.execute(call, markedBy: keyspace.watches.marker)
+      } catch {
+        assert(error.category != .interrupted, "a logged command is replayed completely")
+      }
       keyspace.replacedLogCommands = nil
     }
   }

@@ -104,6 +104,8 @@ extension KeyValueNode {
     for (address, value) in dataset.values { try setValue(value, at: address) }
     keyspace.libraries = libraries
     try base.checkpoint()
+    keyspace.waits.signalAllKeysAsReady(inDatabases: Array(0..<Keyspace.databaseCount))
+    try base.serveWaits()
   }
 
   // MARK: - Clients and settings
