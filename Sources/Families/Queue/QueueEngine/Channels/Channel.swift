@@ -98,11 +98,6 @@ struct Transaction {
     var message: Message
     var route: Route
     var isMandatory: Bool
-
-    /// The route names its queues, so it also reaches one that was deleted and declared again.
-    func queues(in host: VirtualHost) -> [Queue] {
-      route.queues.compactMap { host.queues[$0.name] }
-    }
   }
 
   /// How a delivery is settled.

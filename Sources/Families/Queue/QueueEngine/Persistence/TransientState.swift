@@ -198,8 +198,7 @@ struct TransientStateWriter {
       bytes.append(list: transaction.publications) { bytes, publication in
         bytes.append(message: publication.message)
         bytes.append(flag: publication.isMandatory)
-        let queues = publication.queues(in: channel.connection.host)
-        bytes.append(list: queues) { $0.append(number: $1.number) }
+        bytes.append(list: publication.route.queues) { $0.append(text: $1.name) }
         bytes.append(list: publication.route.delays) { $0.append(text: $1.name) }
       }
       bytes.append(list: transaction.dispositions) { bytes, item in

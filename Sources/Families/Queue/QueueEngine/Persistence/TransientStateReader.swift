@@ -20,11 +20,16 @@ struct TransientStateReader {
 
   init(_ broker: Broker) {
     self.broker = broker
-    deletedQueue = Queue(
-      QueueSpec(name: ""), number: 0, host: broker.queues.detachedHost,
+    deletedQueue = Self.deletedQueue(named: "", of: broker)
+  }
+
+  private static func deletedQueue(named name: String, of broker: Broker) -> Queue {
+    let queue = Queue(
+      QueueSpec(name: name), number: 0, host: broker.queues.detachedHost,
       settings: QueueSettings(arguments: [], policy: PolicyValues(), kind: .classic),
       now: broker.clock.now)
-    deletedQueue.isDeleted = true
+    queue.isDeleted = true
+    return queue
   }
 
   /// - Returns: false if the bytes are something else.
@@ -217,7 +222,9 @@ struct TransientStateReader {
       var route = Route(
         replies: message.exchange.isEmpty ? DirectReplies(broker).addresses(of: message) : [])
       for _ in 0..<(try reader.count()) {
-        if let queue = broker.queues[try reader.number()] { route.queues.append(queue) }
+        let name = try reader.text()
+        route.queues.append(
+          channel.connection.host.queues[name] ?? Self.deletedQueue(named: name, of: broker))
       }
       for _ in 0..<(try reader.count()) {
         let name = try reader.text()

@@ -195,8 +195,9 @@ struct RequestHandler {
     var isAccepted = true
     for publication in transaction.publications {
       let host = channel.connection.host
+      // A route names its queues, so it also reaches one that was deleted and declared again.
       var route = publication.route
-      route.queues = publication.queues(in: host)
+      route.queues = route.queues.compactMap { host.queues[$0.name] }
       if try !broker.deliver(publication.message, by: route, in: host, from: channel) {
         isAccepted = false
       }
