@@ -202,6 +202,21 @@ import Testing
     }
   }
 
+  @Test func `a fetch omits an aborted transaction that compaction has removed`() throws {
+    for statement in [
+      "topic create t cleanup.policy=compact delete.retention.ms=0", "begin", "produce t key=a no",
+      "abort", "begin", "produce t key=b yes", "commit", "log roll t/0", "log compact t/0",
+      "log compact t/0", "log compact t/0", "log compact t/0",
+    ] { try client.run(statement) }
+    let partition: Value = ["partition": 0, "max_bytes": 10_000]
+    let response = try call(
+      "Fetch", 4,
+      ["isolation": 1, "max_bytes": 10_000, "topics": [["name": "t", "partitions": [partition]]]])
+    let fetched = try #require(response?.list("topics").first?.list("partitions").first)
+    #expect(fetched.list("aborted").isEmpty)
+    #expect(String(decoding: fetched.bytes("records"), as: UTF8.self).contains("yes"))
+  }
+
   @Test func `a read_committed fetch reports aborted transactions`() throws {
     try client.run("topic create t")
     let id: Value = ["transactional_id": "T", "timeout": 1000]

@@ -58,7 +58,7 @@ struct LogCleaner {
     let count = segmentCount
     guard count > 0 else { return }
     try buildOffsetMap(in: count)
-    var transactions = CleanedTransactions(partition.abortedTransactions)
+    var transactions = CleanedTransactions(partition)
     for group in groups(of: count) {
       try begin(group)
       for number in group {
@@ -95,7 +95,7 @@ struct LogCleaner {
 
   /// Builds the offset map until memory runs out. Records after that point are retained unchanged.
   private mutating func buildOffsetMap(in count: Int) throws(EngineError) {
-    var transactions = CleanedTransactions(partition.abortedTransactions)
+    var transactions = CleanedTransactions(partition)
     for number in 0..<count {
       let continues = try partition.visitBatches(of: number, from: 0) {
         (batch, header) throws(EngineError) in

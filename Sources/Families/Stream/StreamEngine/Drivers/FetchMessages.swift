@@ -70,10 +70,12 @@ enum FetchMessages {
         try call.checkCompression(of: batches.bytes, zstdVersion: 10)
         call.broker.itemRecorder?.noteReads(from: offset, to: batches.end, in: log)
         sizeBytes += Int64(batches.bytes.count)
-        let aborted: Value? = isCommittedOnly ? log.aborted(from: offset, to: batches.end) : nil
+        let aborted = batches.aborted.map { transaction -> Value in
+          ["producer": .int64(transaction.producerID), "first": .int64(transaction.firstOffset)]
+        }
         return [
           "end": .int64(log.highWatermark), "stable": .int64(log.lastStableOffset),
-          "start": .int64(log.startOffset), "aborted": aborted ?? .null,
+          "start": .int64(log.startOffset), "aborted": isCommittedOnly ? .array(aborted) : .null,
           "records": .bytes(batches.bytes),
         ]
       } catch {
@@ -136,19 +138,23 @@ extension PartitionLog {
   /// Returns complete batches from an offset, exactly as stored in the log.
   /// - Parameter allowsOversizedFirst: returns the first batch even if it exceeds the size limit.
   /// - Parameter magic: converts the batches to a ``MessageSet`` of this format.
-  /// - Returns: the bytes, and the offset after the last batch.
+  /// - Returns: the bytes, the offset after the last batch, and the aborted transactions among the
+  ///   batches. A consumer skips a listed producer until its abort marker, which compaction keeps
+  ///   only as long as the transaction has batches.
   /// - Throws: `OffsetOutOfRangeException` if the offset is below the log start or above the log
   ///   end.
   fileprivate func batches(
     from offset: Int64, isCommittedOnly: Bool, sizeBytesMax: Int, allowsOversizedFirst: Bool,
     magic: Int?
-  ) throws(EngineError) -> (bytes: [UInt8], end: Int64) {
+  ) throws(EngineError) -> (bytes: [UInt8], end: Int64, aborted: [AbortedTransaction]) {
     guard offset >= startOffset, offset <= endOffset else {
       throw .offsetOutOfRange(offset, in: self)
     }
     let stop = isCommittedOnly ? lastStableOffset : highWatermark
     var (bytes, end) = ([UInt8](), offset)
-    guard offset < stop else { return (bytes, end) }
+    guard offset < stop else { return (bytes, end, []) }
+    var filter = AbortedFilter(self, from: offset)
+    var aborted: [Int64: AbortedTransaction] = [:]
     try visitBatches(from: offset) { (batch, header) throws(EngineError) in
       guard header.baseOffset < stop else { return false }
       let converted = try magic.map { (magic) throws(EngineError) in
@@ -157,18 +163,12 @@ extension PartitionLog {
       let size = bytes.count + (converted?.count ?? batch.count)
       guard size <= sizeBytesMax || bytes.isEmpty && allowsOversizedFirst else { return false }
       if let converted { bytes += converted } else { bytes.append(contentsOf: batch) }
+      if isCommittedOnly, !header.isControl, let transaction = filter.transaction(of: header) {
+        aborted[transaction.firstOffset] = transaction
+      }
       end = header.nextOffset
       return true
     }
-    return (bytes, end)
-  }
-
-  /// The aborted transactions that have records between two offsets.
-  fileprivate func aborted(from start: Int64, to end: Int64) -> Value {
-    let near = abortedTransactions(from: start).prefix { $0.lastOffset &- abortedSpanMax < end }
-    return .array(
-      near.filter { $0.firstOffset < end }.map {
-        ["producer": .int64($0.producerID), "first": .int64($0.firstOffset)]
-      })
+    return (bytes, end, aborted.values.sorted { $0.firstOffset < $1.firstOffset })
   }
 }

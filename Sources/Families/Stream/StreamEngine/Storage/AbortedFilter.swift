@@ -14,15 +14,20 @@ struct AbortedFilter {
     (upcoming, spanMax) = (log.abortedTransactions(from: offset), log.abortedSpanMax)
   }
 
-  mutating func isAborted(_ header: BatchHeader) -> Bool {
-    guard header.isTransactional else { return false }
+  mutating func isAborted(_ header: BatchHeader) -> Bool { transaction(of: header) != nil }
+
+  /// The aborted transaction that a batch belongs to, if any.
+  mutating func transaction(of header: BatchHeader) -> AbortedTransaction? {
+    guard header.isTransactional else { return nil }
     while let next = upcoming.first, next.lastOffset &- spanMax <= header.lastOffset {
       candidates[next.producerID, default: []].append(upcoming.removeFirst())
     }
     while let next = candidates[header.producerID]?.first {
-      if next.lastOffset >= header.baseOffset { return next.firstOffset <= header.lastOffset }
+      if next.lastOffset >= header.baseOffset {
+        return next.firstOffset <= header.lastOffset ? next : nil
+      }
       candidates[header.producerID]?.removeFirst()
     }
-    return false
+    return nil
   }
 }

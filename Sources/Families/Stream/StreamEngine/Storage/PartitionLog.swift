@@ -29,7 +29,8 @@ final class PartitionLog {
   var segments: [LogSegment]
   private(set) var startOffset: Int64 = 0
   var producers = ProducerTable()
-  /// The aborted transactions, sorted by last offset.
+  /// The aborted transactions, sorted by last offset. Compaction may have removed the batches and
+  /// the marker of one, so only its offsets say where it ends.
   private(set) var abortedTransactions: [AbortedTransaction] = []
   /// The largest offset span of any aborted transaction.
   private(set) var abortedSpanMax: Int64 = 0
@@ -69,7 +70,9 @@ final class PartitionLog {
   var endOffset: Int64 { active.summary.endOffset }
 
   /// The last stable offset (LSO), at which a `read_committed` consumer stops.
-  var lastStableOffset: Int64 { min(producers.firstUnstableOffset ?? .max, highWatermark) }
+  var lastStableOffset: Int64 {
+    min(max(producers.firstUnstableOffset ?? .max, startOffset), highWatermark)
+  }
 
   var sizeBytes: Int { segments.reduce(0) { $0 + $1.summary.sizeBytes } }
 
