@@ -83,7 +83,7 @@ extension Broker {
     directSizeBytes += header.sizeBytes
     itemRecorder?.noteAppend(header, to: partition)
     appendedPartitions.insert(partition.id)
-    if partition.segments[0] === partition.active { scheduleExpiry(of: partition) }
+    scheduleExpiry(afterAppendTo: partition)
     member?.didAppend(to: partition, from: header.baseOffset)
     if directSizeBytes > Self.directSizeBytesMax { checkpointAutomatically() }
   }
@@ -104,7 +104,7 @@ extension Broker {
     case .appended(let partitionID, let batch):
       guard let partition = partition(at: partitionID) else { return }
       appendedPartitions.insert(partitionID)
-      defer { if partition.segments[0] === partition.active { scheduleExpiry(of: partition) } }
+      defer { scheduleExpiry(afterAppendTo: partition) }
       let result = batch.withUnsafeBytes { bytes -> Result<Void, EngineError> in
         guard let header = BatchHeader(bytes) else { return .success(()) }
         partition.accept(bytes, header)

@@ -122,7 +122,7 @@ extension Broker {
 
   // MARK: - Background retention
 
-  /// The next time a segment is deleted or compacted because of its age; nil if never. Checks fall
+  /// The next time a segment is deleted or compacted in the background; nil if never. Checks fall
   /// on multiples of `log.retention.check.interval.ms`.
   ///
   /// It is derived from the log contents, so an engine opened on a copy computes the same deadline.
@@ -134,7 +134,7 @@ extension Broker {
     return overflows ? nil : deadline
   }
 
-  /// Applies time-based retention if its deadline has passed.
+  /// Applies retention if its deadline has passed.
   func advanceRetention() throws(EngineError) {
     guard let deadline = retentionDeadline, deadline <= now else { return }
     if let time = expiryOutdatedMilliseconds {
@@ -144,7 +144,7 @@ extension Broker {
     let topics = gateway == nil ? topicsByNumber.values.sorted { $0.number < $1.number } : []
     let partitions = topics.flatMap(\.partitions)
     var lists: [(PartitionID, Change.SegmentList)] = []
-    for partition in partitions where partition.expiry.map({ $0 < now }) == true {
+    for partition in partitions where expiry(of: partition).map({ $0 < now }) == true {
       guard let list = try retainedSegments(of: partition, isForAge: true) else { continue }
       lists.append((partition.id, list))
     }
@@ -166,7 +166,15 @@ extension Broker {
   }
 
   private func deadline(of partition: PartitionLog) -> Int64? {
-    [partition.expiry, compactionDeadline(of: partition)].compactMap { $0 }.min()
+    [expiry(of: partition), compactionDeadline(of: partition)].compactMap { $0 }.min()
+  }
+
+  /// The time from which retention can delete a partition's oldest segment; nil if never.
+  private func expiry(of partition: PartitionLog) -> Int64? {
+    let isOversized =
+      partition.settings.hasSizeLimit
+      && countExpired(partition, partition.segments.map(\.summary), false) > 0
+    return isOversized ? 0 : partition.expiry
   }
 
   /// Returns the time at which `max.compaction.lag.ms` forces a compaction, regardless of the dirty
@@ -190,6 +198,12 @@ extension Broker {
     earliestExpiry = min(earliestExpiry ?? expiry, expiry)
   }
 
+  /// An append changes the deadline only of a single segment, or of a partition with a size limit.
+  func scheduleExpiry(afterAppendTo partition: PartitionLog) {
+    guard partition.segments.count == 1 || partition.settings.hasSizeLimit else { return }
+    scheduleExpiry(of: partition)
+  }
+
   /// Applies size-based retention and compaction to the partitions that rolled a segment.
   func cleanUpRolledPartitions() {
     let partitionIDs = rolledPartitions
@@ -202,6 +216,7 @@ extension Broker {
       }
       do throws(EngineError) {
         if partition.settings.hasDeletePolicy { try applyRetention(to: partition, isForAge: false) }
+        if partition.settings.hasSizeLimit { expiryOutdatedMilliseconds = now }
         if partition.settings.isCompacted, configuration.flag(BrokerKeys.cleaner),
           partition.dirtyRatio >= partition.settings.minDirtyRatio
             || compactionDeadline(of: partition).map({ $0 < now }) == true

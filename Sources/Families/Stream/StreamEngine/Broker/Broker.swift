@@ -57,8 +57,8 @@ final class Broker {
   var rolledPartitions: [PartitionID] = []
   /// The earliest time at which a segment can expire; nil if none ever will.
   var earliestExpiry: Int64?
-  /// The time of the last topic configuration change, if it may have made ``earliestExpiry`` too
-  /// early.
+  /// The time of the last topic configuration change or deletion by size, if it may have made
+  /// ``earliestExpiry`` too early.
   var expiryOutdatedMilliseconds: Int64?
   /// Whether a record whose write failed may still be in the WAL file.
   var needsRollback = false

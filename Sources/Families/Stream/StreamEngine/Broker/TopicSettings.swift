@@ -8,6 +8,8 @@ struct TopicSettings: Equatable, Sendable {
   let effective: Configuration
   let isCompacted: Bool
   let hasDeletePolicy: Bool
+  /// Whether retention deletes segments by size or record count.
+  let hasSizeLimit: Bool
   let segmentSizeBytes: Int
   let segmentMilliseconds: Int64
   let indexIntervalBytes: Int
@@ -27,6 +29,9 @@ struct TopicSettings: Equatable, Sendable {
     let policies = all.text(TopicKeys.cleanupPolicy).split(separator: ",")
     isCompacted = policies.contains { $0.contains("compact") }
     hasDeletePolicy = policies.contains { $0.contains("delete") }
+    hasSizeLimit =
+      hasDeletePolicy
+      && max(all.number(TopicKeys.retentionBytes), all.number(TopicKeys.retentionRecords)) >= 0
     segmentSizeBytes = Int(all.number(TopicKeys.segmentBytes))
     segmentMilliseconds = min(
       all.number(TopicKeys.segmentMs), isCompacted ? all.number(TopicKeys.maxCompactionLagMs) : .max

@@ -1,4 +1,5 @@
 import EngineAPI
+import UnicodeText
 
 /// Commands that administer consumer groups.
 enum GroupCommands {
@@ -300,7 +301,10 @@ extension StreamEngine {
   /// Deletes a group, which must have no members.
   func delete(_ group: ConsumerGroup) throws(EngineError) {
     guard group.members.isEmpty else { throw .groupNotEmpty(group.name) }
-    var messages = group.offsets.keys.sorted().map {
+    let pending = broker.groups.pendingPartitions.filter {
+      ExactText($0.group) == ExactText(group.name)
+    }
+    var messages = (group.offsets.keys.sorted() + pending.map(\.partition)).map {
       OffsetRecord.offset(group: group.name, $0, nil).message(now: now)
     }
     messages.append(OffsetRecord.group(group.name, generation: nil, assignor: "").message(now: now))

@@ -172,6 +172,7 @@ enum ProduceCommands {
     _ count: Int, like message: Message, to log: PartitionLog,
     _ delivery: StreamSession.DeliveryOptions, _ set: ChangeSet, _ call: Call
   ) throws(EngineError) -> Outcome {
+    try call.session.sendPending { $0.partition == log.name }
     let first = log.endOffset
     var left = set
     var next = 0

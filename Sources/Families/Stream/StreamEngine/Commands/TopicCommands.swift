@@ -218,7 +218,8 @@ extension StreamEngine {
   func delete(_ topic: StreamTopic) throws(EngineError) {
     var set = ChangeSet()
     set.add(.topicDeleted(number: topic.number))
-    let forgotten = broker.groups.committedPartitions(of: topic.name).map {
+    let pending = broker.groups.pendingPartitions.filter { $0.partition.topic == topic.name }
+    let forgotten = (broker.groups.committedPartitions(of: topic.name) + pending).map {
       OffsetRecord.offset(group: $0.group, $0.partition, nil).message(now: now)
     }
     try broker.stage(forgotten, for: broker.offsetsLog, in: &set)

@@ -102,7 +102,10 @@ enum TransactionCommands {
         "there is no open transaction", hint: "`begin` opens one")
     }
     try call.broker.transactionsLog?.checkLeader()
-    try session.sendPending()
+    do throws(EngineError) { try session.sendPending() } catch {
+      guard !isCommit else { throw error }
+      session.producer.pendingBatches = []
+    }
     // A transaction that wrote nothing ends without contacting the coordinator.
     let state = call.broker.transactions.state(ofProducer: identity.id)
     let isOpen = state?.status == .ongoing || state?.producerEpoch != identity.epoch

@@ -4,8 +4,9 @@ import UnicodeText
 /// All consumer groups: the state stored in `__consumer_offsets`, and their members.
 final class GroupTable {
   private(set) var groups: NameTable<ConsumerGroup> = [:]
-  /// Transactional offset commits by producer ID. They take effect when the transaction commits.
-  private var pending: [Int64: [(group: String, TopicPartition, CommittedOffset)]] = [:]
+  /// Transactional offset commits in log order. They take effect when their transaction commits.
+  /// A later record for the same group and partition supersedes them, as it does in compaction.
+  private var pending: [(producerID: Int64, commit: Commit, offset: CommittedOffset)] = []
   /// The group and partition of each committed offset, indexed by topic.
   private var commits: [String: Set<Commit>] = [:]
   private let deadlines = GroupDeadlines()
@@ -101,16 +102,34 @@ final class GroupTable {
 
   /// Whether an open transaction has a pending offset commit for the group and partition.
   func isPending(_ partition: TopicPartition, of group: String) -> Bool {
-    pending.values.contains { $0.contains { $0.group == group && $0.1 == partition } }
+    pending.contains { $0.commit == Commit(group: ExactText(group), partition: partition) }
+  }
+
+  /// The groups and partitions for which open transactions have offset commits.
+  var pendingPartitions: [(group: String, partition: TopicPartition)] {
+    pending.map { ($0.commit.group.text, $0.commit.partition) }
+  }
+
+  private func endTransaction(of producerID: Int64, isCommit: Bool) {
+    var committed: Set<Commit> = []
+    var remaining = pending.prefix(0)
+    for item in pending.reversed() where !committed.contains(item.commit) {
+      guard item.producerID == producerID else {
+        remaining.append(item)
+        continue
+      }
+      guard isCommit else { continue }
+      committed.insert(item.commit)
+      set(item.offset, of: item.commit.partition, by: item.commit.group.text)
+    }
+    pending = remaining.reversed()
   }
 
   /// Applies a batch of `__consumer_offsets`.
   func apply(_ batch: UnsafeRawBufferPointer, _ header: BatchHeader) throws(EngineError) {
     if header.isControl {
-      let waiting = pending.removeValue(forKey: header.producerID) ?? []
-      guard TransactionMarker(batch: batch, header)?.isCommit == true else { return }
-      for (group, partition, offset) in waiting { set(offset, of: partition, by: group) }
-      return
+      let isCommit = TransactionMarker(batch: batch, header)?.isCommit == true
+      return endTransaction(of: header.producerID, isCommit: isCommit)
     }
     try RecordCursor.withRecords(of: batch, header) { (cursor) throws(EngineError) in
       while let record = try cursor.next() {
@@ -123,9 +142,13 @@ final class GroupTable {
   private func apply(_ record: OffsetRecord, producerID: Int64?) {
     switch record {
     case .offset(let name, let partition, let offset):
+      let commit = Commit(group: ExactText(name), partition: partition)
       if let producerID {
-        if let offset { pending[producerID, default: []].append((name, partition, offset)) }
-      } else if let offset {
+        if let offset { pending.append((producerID, commit, offset)) }
+        return
+      }
+      pending.removeAll { $0.commit == commit }
+      if let offset {
         set(offset, of: partition, by: name)
       } else {
         groups[name]?.set(nil, of: partition)

@@ -23,7 +23,7 @@ extension StreamEngine {
         by: consumer.configuration.number(ClientKeys.autoCommitInterval))
     }
     let owned = (group.member(consumer.memberID)?.owned ?? [])
-      .filter { !consumer.paused.contains($0) && !isOffline($0) }
+      .filter { !consumer.paused.contains($0) && !isOffline($0) && !isUnstable($0, for: consumer) }
     guard !owned.isEmpty else { return [] }
     try resolvePositions(of: consumer, owned, group)
     var polled: [PolledRecord] = []
@@ -41,6 +41,12 @@ extension StreamEngine {
     }
     consumer.positions = positions
     return polled
+  }
+
+  /// A consumer without a position waits for a transaction that is committing one. Otherwise it
+  /// would read the records that the transaction has processed (KIP-447).
+  private func isUnstable(_ partition: TopicPartition, for consumer: Consumer) -> Bool {
+    consumer.positions[partition] == nil && broker.groups.isPending(partition, of: consumer.group)
   }
 
   /// A consumer keeps reading its other partitions while one has no leader.

@@ -197,6 +197,9 @@ enum StatementPath {
     of partition: TopicPartition, _ consumer: Consumer, _ group: ConsumerGroup, _ broker: Broker
   ) -> String {
     if consumer.paused.contains(partition) { return "paused until `resume`" }
+    if consumer.positions[partition] == nil, broker.groups.isPending(partition, of: group.name) {
+      return "an open transaction is committing the group's offset"
+    }
     guard let log = broker.existingPartition(partition),
       let position = consumer.positions[partition]
     else { return "not fetched yet" }

@@ -7,7 +7,8 @@ struct Producer: Equatable {
   struct PendingBatch: Equatable {
     var partition: TopicPartition
     var messages: [Message]
-    var deadline: Int64
+    /// Nil after a failed send, which no timer repeats.
+    var deadline: Int64?
 
     var sizeBytes: Int { messages.reduce(0) { $0 + $1.sizeBytes } }
   }
@@ -28,13 +29,15 @@ struct Producer: Equatable {
   var sticky: [String: Sticky] = [:]
   var pendingBatches: [PendingBatch] = []
 
-  var deadline: Int64? { pendingBatches.map(\.deadline).min() }
+  var deadline: Int64? { pendingBatches.compactMap(\.deadline).min() }
 
-  /// Adopts the identity that a coordinator assigned, and resets the sequence numbers.
+  /// Adopts the identity that a coordinator assigned, and resets the sequence numbers. The
+  /// coordinator has aborted any open transaction, so its buffered records are discarded.
   mutating func begin(as identity: ProducerIdentity, transactionalID: String?) {
     self.identity = identity
     self.transactionalID = transactionalID
     sequences.removeAll()
+    if isInTransaction { pendingBatches = [] }
     isInTransaction = false
   }
 }
@@ -62,7 +65,7 @@ extension Producer {
     output.append(list: pendingBatches) { output, batch in
       batch.partition.encode(to: &output)
       output.append(list: batch.messages) { $1.encode(to: &$0) }
-      output.append(number: batch.deadline)
+      output.append(number: batch.deadline ?? .max)
     }
   }
 
@@ -86,8 +89,13 @@ extension Producer {
       PendingBatch(
         partition: try TopicPartition(&reader),
         messages: try reader.list { (reader) throws(RecordError) in try Message(&reader) },
-        deadline: try reader.number())
+        deadline: try Self.deadline(&reader))
     }
+  }
+
+  private static func deadline(_ reader: inout RecordReader) throws(RecordError) -> Int64? {
+    let time: Int64 = try reader.number()
+    return time == .max ? nil : time
   }
 }
 

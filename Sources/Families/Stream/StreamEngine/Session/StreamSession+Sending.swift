@@ -29,6 +29,8 @@ extension StreamSession {
     _ shipments: [PartitionRecords], _ delivery: DeliveryOptions, with set: ChangeSet = ChangeSet()
   ) throws(EngineError) -> [AppendResult] {
     var set = set
+    // Buffered records were produced earlier, so they come first in their partitions.
+    try sendPending { batch in shipments.contains { $0.log.name == batch.partition } }
     try requireReplicas(of: shipments, delivery)
     // Validate everything first: a large send uses several batches, and none may be stored if one
     // is invalid.
@@ -47,6 +49,7 @@ extension StreamSession {
     let size = shipments.reduce(0) { $0 + $1.sizeBytes }
     if size >= Broker.directBatchSizeBytes {
       try engine.broker.commit(set)
+      if let producer { self.producer.identity = producer }
       return try shipments.map { (shipment) throws(EngineError) in
         try sendMany(shipment, delivery, producer)
       }
@@ -59,18 +62,20 @@ extension StreamSession {
           in: &set))
     }
     try engine.broker.commit(set, isSynced: delivery.isSynced)
+    if let producer { self.producer.identity = producer }
     for shipment in shipments { advance(shipment.log, by: shipment.messages.count, producer) }
     return placements
   }
 
   /// Returns the producer's identity, allocating one if necessary; nil if it is not idempotent.
+  /// The session may keep a new ID only once `set` is committed. Until then the broker can give it
+  /// to another producer, whose batches would look like retries.
   private func producerIdentity(
     _ delivery: DeliveryOptions, in set: inout ChangeSet
   ) throws(EngineError) -> ProducerIdentity? {
     if producer.isInTransaction { return producer.identity }
     guard delivery.isIdempotent else { return nil }
-    if producer.identity == nil { producer.identity = engine.broker.newProducer(in: &set) }
-    return producer.identity
+    return producer.identity ?? engine.broker.newProducer(in: &set)
   }
 
   private func outgoing(
@@ -145,7 +150,7 @@ extension StreamSession {
   func sendDue() throws(EngineError) {
     let now = engine.now
     let before = producer
-    do throws(EngineError) { try sendPending { $0.deadline <= now } } catch {
+    do throws(EngineError) { try sendPending { $0.deadline ?? .max <= now } } catch {
       guard engine.broker.gateway != nil, error.category == .conflict else { throw error }
       // The records stay in the buffer until their partitions accept them.
       producer = before
@@ -165,7 +170,15 @@ extension StreamSession {
         PartitionRecords(log: $0, messages: waiting.messages)
       }
     }
-    try send(shipments, delivery(configuration))
+    do throws(EngineError) { try send(shipments, delivery(configuration)) } catch {
+      // The records stay in the buffer, so that their transaction cannot commit without them.
+      if producer.isInTransaction {
+        producer.pendingBatches += due.map {
+          Producer.PendingBatch(partition: $0.partition, messages: $0.messages, deadline: nil)
+        }
+      }
+      throw error
+    }
   }
 
   /// Derives the delivery options from the client settings.
