@@ -9,7 +9,8 @@ import Topologies
 /// Invariants:
 /// 1. A node applies the metadata log in order.
 /// 2. A partition's leader is in its ISR, which is a subset of its replicas.
-/// 3. Every replica in the ISR has reached the leader's high watermark.
+/// 3. Every replica in the ISR has reached the leader's high watermark, unless it has restarted and
+///    not yet registered.
 ///
 /// **Source:** KIP-631; Kafka's `BrokerLifecycleManager` and `BrokerHeartbeatManager`.
 final class KafkaNode: RaftStateMachine {
