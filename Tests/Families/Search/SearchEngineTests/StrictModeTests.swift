@@ -30,6 +30,12 @@ import Testing
     ("int x = params.no; 1", true), ("Integer x = params.no; 1", false),
     ("if (doc['n'].value) { return 1 } 0", true), ("if (doc['n'].value < 0) { return no } 1", true),
     ("doc.no.size()", true), ("doc['t'].size()", true), ("doc.containsKey('no')", false),
+    ("float x = 1.5; x", true), ("byte x = 200; x", true), ("byte x = -5; x", false),
+    ("Set x = [1]; 1", true), ("Set x = new HashSet(); 1", false),
+    ("int[] a = new int[1]; a[0] = 1.5; 1", true), ("int[] a = new int[1]; a[0] += 1.5; 1", false),
+    ("String f(String s) { s } f(1)", true), ("(String) 1", true), ("(int) true", true),
+    ("(int) 'a'", true), ("(char) 'a' + 1", false), ("(List) 'a'", true), ("true + 1", true),
+    ("true == 1", true), ("3000000000", true), ("3000000000L", false), (#"'a\\tb'"#, true),
   ])
   func `scripts follow Painless's types and the mapping`(source: String, isRefused: Bool) throws {
     try check(

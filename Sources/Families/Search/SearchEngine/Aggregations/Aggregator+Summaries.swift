@@ -125,7 +125,7 @@ extension Aggregator {
     return { (found) throws(SearchError) in
       var parameters: ScriptMap?
       if case .map(let own) = ScriptValue(given) { parameters = own }
-      let state = ScriptValue.map(ScriptMap())
+      let state = ScriptValue.map(ScriptMap(order: .hashed))
       try scripts[0]?.run(["state": state], parameters: parameters)
       for part in found {
         let scores = needsScore ? try runner.matches(in: part) : nil

@@ -229,7 +229,7 @@ struct ValueSource {
       if isNumeric, case .date(let date) = value.plain {
         return normalized(.int(date.milliseconds))
       }
-      if isNumeric, case .double(let number) = value { return normalized(.double(number)) }
+      if isNumeric, case .double(let number) = value.plain { return normalized(.double(number)) }
       let json = try value.json()
       guard json != .null else { return nil }
       guard isNumeric else { return try key(of: json, now: 0) }

@@ -65,6 +65,9 @@ final class Script {
     node = try parser.script()
     functions = parser.functions
     isPainless = language == "painless"
+    for reason in parser.mistakes where isPainless {
+      try budget?.strictness.refuse(request: parser.compileError(reason))
+    }
     for name in parser.usedNames
     where isPainless && !parser.declaredNames.contains(name) && !Self.contextNames.contains(name) {
       try budget?.strictness.refuse(request: parser.compileError("cannot resolve symbol [\(name)]"))

@@ -32,6 +32,8 @@ final class ScriptList {
   let kind: Kind
   /// The map that this collection is a view of.
   var backingMap: ScriptMap?
+  /// The declared type of the elements of an array.
+  var elementType: String?
   private var bucketCount = 16
 
   init(_ values: [ScriptValue] = []) { (kind, self.values) = (.list, values) }
@@ -172,19 +174,5 @@ final class ScriptList {
     ScriptValue.compare(a, b).map { $0 < 0 }
   }
 
-  /// **Source:** `hashCode` of Java's strings, numbers and booleans, and `HashMap.hash`.
-  /// **Differs:** lists, maps and dates all share the first bucket.
-  private func bucket(of value: ScriptValue) -> Int {
-    func folded(_ bits: UInt64) -> UInt32 { UInt32(truncatingIfNeeded: bits ^ bits >> 32) }
-    let hash: UInt32 =
-      switch value {
-      case .string, .char: value.text.utf16.reduce(0) { $0 &* 31 &+ UInt32($1) }
-      case .int(let number), .long(let number):
-        Int32(exactly: number).map { UInt32(bitPattern: $0) } ?? folded(UInt64(bitPattern: number))
-      case .double(let number): folded(number.bitPattern)
-      case .bool(let flag): flag ? 1231 : 1237
-      default: 0
-      }
-    return Int(hash ^ hash >> 16) & (bucketCount - 1)
-  }
+  private func bucket(of value: ScriptValue) -> Int { value.bucket(among: bucketCount) }
 }

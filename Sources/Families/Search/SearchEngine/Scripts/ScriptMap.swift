@@ -2,6 +2,15 @@ import Core
 
 /// A map in a script. It stores each key as a string, its *name*.
 final class ScriptMap {
+  /// The order of iteration.
+  enum Order {
+    case insertion
+    /// A `TreeMap`.
+    case sorted
+    /// A `HashMap`: by Java's hash bucket, then by insertion.
+    case hashed
+  }
+
   /// Building ``positions`` costs about as much as this many scans.
   private static let scanCountMax = 16
 
@@ -9,17 +18,25 @@ final class ScriptMap {
   /// The position of each key; nil while lookups scan the entries.
   private var positions: [String: Int]?
   private var scanCount = 0
-  /// Whether the map is a `TreeMap` with sorted keys. Other maps keep insertion order.
-  var isSorted = false
+  private let order: Order
+  private var bucketCount = 16
+  /// Whether a hashed map has entries that are not in their buckets yet.
+  private var needsOrdering = false
   /// Loads a missing entry on demand, because scripts read only a few fields of a document.
   private let loader: ((String) -> ScriptValue?)?
 
   init(
-    _ entries: [(name: String, value: ScriptValue)] = [], loader: ((String) -> ScriptValue?)? = nil
+    _ entries: [(name: String, value: ScriptValue)] = [], order: Order = .insertion,
+    loader: ((String) -> ScriptValue?)? = nil
   ) {
     storage = entries
+    self.order = order
     self.loader = loader
+    didGrow()
   }
+
+  var isSorted: Bool { order == .sorted }
+  var count: Int { storage.count }
 
   /// The name of a number or a boolean, which a leading NUL distinguishes from a string key.
   static func name(of key: ScriptValue) -> String? { key.number == nil ? nil : "\0" + key.text }
@@ -32,12 +49,33 @@ final class ScriptMap {
   }
 
   var entries: [(name: String, value: ScriptValue)] {
-    get { storage }
-    set { (storage, positions, scanCount) = (newValue, nil, 0) }
+    get {
+      if needsOrdering { orderByBucket() }
+      return storage
+    }
+    set {
+      (storage, positions, scanCount) = (newValue, nil, 0)
+      didGrow()
+    }
+  }
+
+  /// The values in no particular order.
+  var values: some Sequence<ScriptValue> { storage.lazy.map(\.value) }
+
+  private func didGrow() {
+    guard order == .hashed else { return }
+    needsOrdering = true
+    while storage.count > bucketCount / 4 * 3 { bucketCount *= 2 }
+  }
+
+  private func orderByBucket() {
+    let buckets = storage.map { Self.key(named: $0.name).bucket(among: bucketCount) }
+    storage = storage.indices.sorted { (buckets[$0], $0) < (buckets[$1], $1) }.map { storage[$0] }
+    (positions, scanCount, needsOrdering) = (nil, 0, false)
   }
 
   deinit {
-    guard entries.contains(where: \.value.isContainer) else { return }
+    guard storage.contains(where: \.value.isContainer) else { return }
     var release = ScriptRelease()
     release.take(from: self)
     release.run()
@@ -87,5 +125,6 @@ final class ScriptMap {
       (positions, scanCount) = (nil, 0)
     }
     storage.insert((name, value), at: index)
+    didGrow()
   }
 }

@@ -28,7 +28,9 @@ enum ScriptMethods {
       else { return nil }
       guard let number = Int64(first.text, radix: Int(radix)) else { return nil }
       return type == "Long" ? .long(number) : Int32(exactly: number).map { .int(Int64($0)) }
-    case ("Double", "parseDouble", 1), ("Double", "valueOf", 1), ("Float", "parseFloat", 1):
+    case ("Float", "parseFloat", 1), ("Float", "valueOf", 1):
+      return Float(first.text.trimmed).map { .float($0) }
+    case ("Double", "parseDouble", 1), ("Double", "valueOf", 1):
       return Double(first.text.trimmed).map { .double($0) }
     case ("String", "valueOf", 1), ("Integer", "toString", 1), ("Long", "toString", 1):
       return .string(first.text)

@@ -16,14 +16,19 @@ indirect enum ScriptNode {
   /// An assignment, with its compound operator (empty for plain `=`) and the variable's numeric
   /// type.
   case assign(ScriptNode, String, ScriptNode, type: String?)
+  /// A conversion that the parser has added.
   case cast(String, ScriptNode)
+  /// A cast that the script has written, which only some values allow.
+  case explicitCast(String, ScriptNode)
   /// A value that must fit the declared type of a variable without a cast.
   case typeCheck(String, ScriptNode)
   /// `i++` or `i--`, which evaluates to the old value.
-  case postIncrement(ScriptNode, String)
+  case postIncrement(ScriptNode, String, type: String?)
   case construct(String, ScriptNode?)
-  /// `new int[3]`, with the initial value of its elements.
-  case array(count: ScriptNode, ScriptValue)
+  /// `new int[3]`
+  case array(count: ScriptNode, type: String)
+  /// `new int[] {1, 2}`
+  case arrayLiteral([ScriptNode], type: String)
   // Statements.
   case declare(String, ScriptNode?)
   case block([ScriptNode])

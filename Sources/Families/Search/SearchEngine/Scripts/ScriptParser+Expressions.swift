@@ -23,12 +23,42 @@ extension ScriptParser {
     if skip("?:") { return .binary("?:", left, try expression()) }
     guard case .symbol(let sign) = peek, Self.assignments.contains(sign) else { return left }
     position += 1
-    var type: String?
-    if case .variable(let name) = left {
-      type = numericTypes[name]
-      if sign == "=" { return .assign(left, "", try value(for: name), type: type) }
+    let type = declaredType(of: left)
+    if case .variable(let name) = left, sign == "=" {
+      return .assign(left, "", try value(for: name), type: type)
     }
     return .assign(left, String(sign.dropLast()), try expression(), type: type)
+  }
+
+  /// As an operand, a conditional whose branches are declared as numbers has the wider type.
+  private func operand(_ node: ScriptNode) -> ScriptNode {
+    guard case .ternary = node, let type = numericType(of: node) else { return node }
+    return .cast(type, node)
+  }
+
+  /// The type that an expression has in arithmetic; nil if it is known only when the script runs.
+  private func numericType(of node: ScriptNode) -> String? {
+    func widest(_ a: String?, _ b: String?) -> String? {
+      guard let a, let b else { return nil }
+      return ["double", "float", "long"].first { $0 == a || $0 == b } ?? "int"
+    }
+    switch node {
+    case .value(let value): return value.classes.first(where: Self.numbers.contains)
+    case .variable(let name): return numericTypes[name]
+    case .cast(let type, _), .explicitCast(let type, _):
+      return Self.numbers.contains(type) ? type : nil
+    case .unary("-", let inner): return numericType(of: inner)
+    case .binary(let sign, let a, let b) where ["+", "-", "*", "/", "%"].contains(sign):
+      return widest(numericType(of: a), numericType(of: b))
+    case .ternary(_, let a, let b): return widest(numericType(of: a), numericType(of: b))
+    case .call(.variable("Math")?, let name, _, _): return name == "round" ? "long" : "double"
+    default: return nil
+    }
+  }
+
+  /// The declared type of an assignment's target, if it is a numeric variable.
+  private func declaredType(of target: ScriptNode) -> String? {
+    if case .variable(let name) = target { numericTypes[name] } else { nil }
   }
 
   /// `x -> …`, `(a, b) -> …` or `(int a) -> { … }`
@@ -70,7 +100,8 @@ extension ScriptParser {
         position += 1
         left = .match(left, try Pattern(text, flags: flags, matchesWhole: sign == "==~"))
       } else {
-        left = .binary(sign, left, try binary(level + 1))
+        let right = try binary(level + 1)
+        left = .binary(sign, operand(left), operand(right))
       }
     }
   }
@@ -87,15 +118,18 @@ extension ScriptParser {
     }
     for sign in ["++", "--"] where skip(sign) {
       try countOperator()
-      return .assign(try unary(), String(sign.prefix(1)), .value(.int(1)), type: nil)
+      let target = try unary()
+      return .assign(
+        target, String(sign.prefix(1)), .value(.int(1)), type: declaredType(of: target))
     }
     if peek == .symbol("("), case .name(let type) = token(at: position + 1),
       Self.types.contains(type),
       let end = typeEnd(from: position + 1), token(at: end) == .symbol(")")
     {
+      let isPlain = end == position + 2
       position = end + 1
       try countOperator()
-      return .cast(type, try unary())
+      return .explicitCast(isPlain ? type : "def", try unary())
     }
     var node = try primary()
     while true {
@@ -107,9 +141,9 @@ extension ScriptParser {
         node = .index(node, try expression())
         try expect("]")
       } else if skip("++") {
-        node = .postIncrement(node, "+")
+        node = .postIncrement(node, "+", type: declaredType(of: node))
       } else if skip("--") {
-        node = .postIncrement(node, "-")
+        node = .postIncrement(node, "-", type: declaredType(of: node))
       } else {
         return node
       }
@@ -147,10 +181,10 @@ extension ScriptParser {
         guard peek != .symbol("[") else {
           throw compileError("multidimensional arrays are not supported")
         }
-        return .array(count: count, Self.initialValue(type))
+        return .array(count: count, type: type)
       }
       try expect("{")
-      return .list(try arguments("}").map { .cast(type, $0) })
+      return .arrayLiteral(try arguments("}"), type: type)
     }
     guard ScriptRunner.constructible.contains(type) || type.hasSuffix("Exception") else {
       throw compileError("the constructor of [\(type)] is not supported")
@@ -195,7 +229,15 @@ extension ScriptParser {
     switch token {
     case .number(let text):
       if text.hasSuffix("L"), let number = Int64(text.dropLast()) { return .value(.long(number)) }
-      return .value(Int64(text).map { .int($0) } ?? .double(Double(text) ?? 0))
+      if text.hasSuffix("F") { return .value(.float(Float(text.dropLast()) ?? 0)) }
+      guard let number = Int64(text) else { return .value(.double(Double(text) ?? 0)) }
+      if Int32(exactly: number) == nil {
+        mistakes.append(
+          "Invalid int constant [\(text)]. If you want a long constant then change it to "
+            + "[\(text)L]."
+        )
+      }
+      return .value(.int(number))
     case .text(let text): return .value(.string(text))
     case .pattern(let text, let flags):
       _ = try Pattern(text, flags: flags)

@@ -21,11 +21,13 @@ struct ScriptParser {
   /// The variables that the script uses, and those that it declares in any scope.
   var usedNames: [String] = []
   private(set) var declaredNames: Set<String> = []
+  /// The compile errors that fail in strict mode, and otherwise cause a warning.
+  var mistakes: [String] = []
   /// The declared functions, keyed by name and arity: `twice/1`.
   private(set) var functions: [String: ScriptFunction] = [:]
   private let source: String
 
-  private static let numbers: Set<String> = [
+  static let numbers: Set<String> = [
     "int", "long", "double", "float", "byte", "short", "char",
   ]
   static let types = ScriptRunner.constructible.union(numbers).union([
@@ -41,6 +43,10 @@ struct ScriptParser {
     var scanner = ScriptScanner(source)
     tokens = []
     while let token = try scanner.next() { tokens.append(token) }
+    if let escape = scanner.invalidEscape {
+      mistakes.append(
+        "unexpected character [\(escape)]. Only a backslash or a quote can be escaped.")
+    }
   }
 
   static func compileError(_ source: String, _ reason: String) -> SearchError {
@@ -147,7 +153,7 @@ struct ScriptParser {
     if skip(")") { return parameters }
     repeat {
       let name = try declare(declaredType())
-      parameters.append((name, numericTypes[name]))
+      parameters.append((name, numericTypes[name] ?? checkedTypes[name]))
     } while skip(",")
     try expect(")")
     return parameters

@@ -13,7 +13,7 @@ struct ScriptRelease {
   }
 
   mutating func take(from map: ScriptMap) {
-    for entry in map.entries { add(entry.value) }
+    for value in map.values { add(value) }
     map.entries = []
   }
 

@@ -246,6 +246,7 @@ extension ScriptRunner {
     case ("Double", "MIN_VALUE"): return .double(.leastNonzeroMagnitude)
     case ("Double", "POSITIVE_INFINITY"): return .double(.infinity)
     case ("Double", "NEGATIVE_INFINITY"): return .double(-.infinity)
+    case ("Float", "MAX_VALUE"): return .float(.greatestFiniteMagnitude)
     case ("Long", "MAX_VALUE"): return .long(.max)
     case ("Long", "MIN_VALUE"): return .long(.min)
     case ("Integer", "MAX_VALUE"): return .int(Int64(Int32.max))

@@ -26,9 +26,36 @@ extension ScriptRunner {
     return value
   }
 
-  /// Converts an argument or a result to its numeric type, which may be a boxed one.
+  /// A cast converts between numbers, and between a `char` and a string. Any other value must
+  /// already have the type.
+  func explicitCast(_ value: ScriptValue, to type: String) throws(SearchError) -> ScriptValue {
+    let primitive = type == "Integer" ? "int" : type.lowercased()
+    switch value {
+    case .int, .long, .float, .double, .char:
+      if ScriptParser.numbers.contains(primitive) { return value.cast(to: primitive) }
+      if case .char = value, type == "String" { return value.plain }
+    case .string(let text) where type == "char" && text.utf16.count == 1:
+      return value.cast(to: type)
+    default: break
+    }
+    return (ScriptValue.checkedTypes.contains(type) ? try checked(value, as: type) : value).cast(
+      to: type)
+  }
+
+  /// No operator takes a boolean and a number.
+  func checkOperands(_ a: ScriptValue, _ b: ScriptValue) throws(SearchError) {
+    switch (a, b) {
+    case (.bool, .bool): break
+    case (.bool, let other), (let other, .bool):
+      if isPainless, other.number != nil { _ = try checked(other, as: "boolean") }
+    default: break
+    }
+  }
+
+  /// Converts an argument, a result or an element of an array to its declared type.
   func converted(_ value: ScriptValue, to type: String?) throws(SearchError) -> ScriptValue {
     guard let type, !value.isNull else { return value }
+    guard ScriptValue.checkedTypes.contains(type) else { return value }
     return try checked(value, as: type).cast(to: type)
   }
 }
@@ -37,11 +64,11 @@ extension ScriptValue {
   static let checkedTypes: Set<String> = [
     "byte", "short", "char", "int", "long", "float", "double", "boolean", "Integer", "Long",
     "Float",
-    "Double", "Boolean", "String", "List", "ArrayList", "Map", "HashMap",
+    "Double", "Boolean", "String", "List", "ArrayList", "Map", "HashMap", "Set",
   ]
 
   /// Whether Painless assigns the value to one of the ``checkedTypes`` without a cast. Values do
-  /// not distinguish `float` from `double`, or `byte` and `short` from `int`.
+  /// not distinguish `byte` and `short` from `int`.
   fileprivate func fits(_ type: String) -> Bool {
     var isFloating: Bool {
       type == "double" || type == "float" || type == "Double" || type == "Float"
@@ -49,13 +76,15 @@ extension ScriptValue {
     switch self {
     case .int, .long, .char:
       if !isLong, type == "int" { return true }
+      if type == "byte" || type == "short" { return !isLong && cast(to: type).integer == integer }
       return type == "long" || type == "Long" || isFloating
-        || !isLong && ["Integer", "short", "byte", "char"].contains(type)
-    case .double: return isFloating
+        || !isLong && ["Integer", "char"].contains(type)
+    case .float: return isFloating
+    case .double: return type == "double" || type == "Double"
     case .null: return type.first?.isUppercase == true
     case .bool: return type == "boolean" || type == "Boolean"
     case .string: return type == "String"
-    case .list: return type.hasSuffix("List")
+    case .list: return type == "Set" ? classes.contains(type) : type.hasSuffix("List")
     case .map: return type.hasSuffix("Map")
     case .date, .builder: return false
     case .large, .object: return true

@@ -33,8 +33,8 @@ extension ScriptRunner {
       }
     }
     guard let kind = Self.collections[type] else {
-      let map = ScriptMap()
-      map.isSorted = type == "TreeMap"
+      let map = ScriptMap(
+        order: type == "TreeMap" ? .sorted : type == "HashMap" ? .hashed : .insertion)
       if let argument { try putAll(argument, into: map, "new " + type) }
       return .map(map)
     }
@@ -82,8 +82,8 @@ extension ScriptRunner {
     throws(SearchError)
   {
     guard case .map(let other) = value else { throw runtimeError("[\(name)] takes a map") }
-    try charge(sizeBytes: other.entries.count * 64)
-    guard map.isSorted || !map.entries.isEmpty else { return map.entries = other.entries }
+    try charge(sizeBytes: other.count * 64)
+    guard map.isSorted || map.count > 0 else { return map.entries = other.entries }
     for entry in other.entries {
       try poll()
       map[entry.name] = entry.value
@@ -177,10 +177,10 @@ extension ScriptRunner {
     let key =
       try arguments.first.map { (value) throws(SearchError) in try self.key(value, in: map) } ?? ""
     switch (name, arguments.count) {
-    case ("size", 0): return .int(Int64(map.entries.count))
-    case ("isEmpty", 0): return .bool(map.entries.isEmpty)
+    case ("size", 0): return .int(Int64(map.count))
+    case ("isEmpty", 0): return .bool(map.count == 0)
     case ("containsKey", 1): return .bool(map[key] != nil)
-    case ("containsValue", 1): return .bool(map.entries.contains { $0.value == arguments[0] })
+    case ("containsValue", 1): return .bool(map.values.contains { $0 == arguments[0] })
     case ("get", 1): return try self.value(of: key, in: map)
     case ("putIfAbsent", 2):
       let old = map[key] ?? .null
@@ -199,7 +199,7 @@ extension ScriptRunner {
       map[key] = nil
       return .bool(true)
     case ("keySet", 0), ("values", 0), ("entrySet", 0):
-      try charge(sizeBytes: map.entries.count * MemoryLayout<ScriptValue>.stride)
+      try charge(sizeBytes: map.count * MemoryLayout<ScriptValue>.stride)
       return .list(
         ScriptList(name == "keySet" ? .keys : name == "values" ? .values : .entries, of: map))
     case (_, 0):

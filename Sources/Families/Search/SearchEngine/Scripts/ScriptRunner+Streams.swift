@@ -112,7 +112,7 @@ extension ScriptRunner {
     guard let keyFunction = functions.first else {
       return try construct(kind == "toSet" ? "HashSet" : "ArrayList", Self.wrap(.list, values))
     }
-    let map = ScriptMap()
+    let map = ScriptMap(order: .hashed)
     for value in values {
       let key = try key(invoke(.object(keyFunction), value), in: map)
       if kind == "toMap" {

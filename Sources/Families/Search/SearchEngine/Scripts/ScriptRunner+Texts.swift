@@ -137,6 +137,7 @@ extension ScriptRunner {
       return value.integer.map {
         String(UInt64(bitPattern: value.isLong ? $0 : $0 & 0xFFFF_FFFF), radix: 16)
       }
+    case ("f", .float): return try converted(value.plain, conversion, isGrouped, precision)
     case ("f", .double(let number)):
       let count = precision ?? 6
       // Java rounds decimal digits half up. Using the next larger double moves a tie just above the

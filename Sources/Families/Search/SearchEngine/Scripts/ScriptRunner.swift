@@ -167,7 +167,7 @@ struct ScriptRunner {
     case .list(let nodes):
       return .list(ScriptList(try nodes.map { (node) throws(SearchError) in try run(node) }))
     case .map(let entries):
-      let map = ScriptMap()
+      let map = ScriptMap(order: .hashed)
       for (name, value) in entries { map[try key(try run(name), in: map)] = try run(value) }
       return .map(map)
     case .member(let owner, let name, let isSafe):
@@ -184,17 +184,14 @@ struct ScriptRunner {
     case .ternary(let condition, let yes, let no): return try run(truth(run(condition)) ? yes : no)
     case .assign(let target, let sign, let value, let type):
       return try assign(target, sign, value, as: type).new
-    case .postIncrement(let target, let sign):
-      return try assign(target, sign, .value(.int(1)), as: nil).old
+    case .postIncrement(let target, let sign, let type):
+      return try assign(target, sign, .value(.int(1)), as: type).old
     case .cast(let type, let operand): return try run(operand).cast(to: type)
+    case .explicitCast(let type, let operand): return try explicitCast(run(operand), to: type)
     case .construct(let type, let argument):
       return try construct(type, try argument.map { (node) throws(SearchError) in try run(node) })
-    case .array(let count, let value):
-      guard let count = try run(count).integer, 0...Int64(Int32.max) ~= count else {
-        throw runtimeError("the size of an array must be an int that is not negative")
-      }
-      try charge(sizeBytes: Int(count) * MemoryLayout<ScriptValue>.stride)
-      return .list(ScriptList(Array(repeating: value, count: Int(count))))
+    case .array(let count, let type): return try array(count: count, type)
+    case .arrayLiteral(let nodes, let type): return try array(of: nodes, type)
     case .call(let owner, let name, let arguments, let isSafe):
       return try call(owner, name, arguments, isSafe: isSafe)
     default: return .null
@@ -218,6 +215,26 @@ struct ScriptRunner {
       throw runtimeError("static method [\(type), \(name)/\(values.count)] not found")
     }
     return result
+  }
+
+  private mutating func array(count: ScriptNode, _ type: String) throws(SearchError) -> ScriptValue
+  {
+    guard let count = try run(count).integer, 0...Int64(Int32.max) ~= count else {
+      throw runtimeError("the size of an array must be an int that is not negative")
+    }
+    try charge(sizeBytes: Int(count) * MemoryLayout<ScriptValue>.stride)
+    let list = ScriptList(Array(repeating: ScriptParser.initialValue(type), count: Int(count)))
+    list.elementType = type
+    return .list(list)
+  }
+
+  private mutating func array(of nodes: [ScriptNode], _ type: String) throws(SearchError)
+    -> ScriptValue
+  {
+    let list = ScriptList(
+      try nodes.map { (node) throws(SearchError) in try converted(run(node), to: type) })
+    list.elementType = type
+    return .list(list)
   }
 
   /// A negative index counts from the end.
@@ -247,14 +264,15 @@ struct ScriptRunner {
     }
   }
 
-  /// The value of an assignment. A compound one keeps the type of an integer.
+  /// The value of an assignment. A compound one keeps the type of a number.
   private mutating func combine(_ old: ScriptValue, _ sign: String, _ value: ScriptNode)
     throws(SearchError) -> ScriptValue
   {
     guard !sign.isEmpty else { return try run(value) }
     let new = try arithmetic(sign, old, try run(value))
     if case .char = old { return new.cast(to: "char") }
-    guard old.integer != nil, case .double = new else { return new }
+    if old.isFloat { return new.cast(to: "float") }
+    guard old.integer != nil, !new.isString else { return new }
     return new.cast(to: old.isLong ? "long" : "int")
   }
 
@@ -277,12 +295,15 @@ struct ScriptRunner {
     default: throw runtimeError("invalid assignment")
     }
     let old = sign.isEmpty ? .null : try element(of: owner, index)
-    let new = try combine(old, sign, value)
+    var new = try combine(old, sign, value)
     switch owner {
     case .map(let map): map[try key(index, in: map)] = new
     case .list(let list):
       list.update()
       let position = try position(index, in: list)
+      if let type = list.elementType {
+        new = sign.isEmpty ? try converted(new, to: type) : new.cast(to: type)
+      }
       list.values[position] = new
     default:
       throw runtimeError(

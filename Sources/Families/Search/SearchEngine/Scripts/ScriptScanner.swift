@@ -11,6 +11,8 @@ struct ScriptScanner {
   private var position = 0
   /// A slash begins a pattern unless it follows an operand.
   private var expectsPattern = true
+  /// The first escape sequence that Painless does not have.
+  private(set) var invalidEscape: String?
 
   init(_ source: String) {
     self.source = source
@@ -92,6 +94,9 @@ struct ScriptScanner {
     while position < text.count, text[position] != mark {
       if text[position] == "\\", position + 1 < text.count {
         position += 1
+        if invalidEscape == nil, text[position] != mark, text[position] != "\\" {
+          invalidEscape = "\\" + String(text[position])
+        }
         value.unicodeScalars.append(text[position] == "n" ? "\n" : text[position])
       } else {
         value.unicodeScalars.append(text[position])
@@ -125,11 +130,15 @@ struct ScriptScanner {
       digits += take(while: Self.isDigit)
     }
     // A type suffix, as in `10L`.
+    var suffix = ""
     if position < text.count, "LlDdFf".unicodeScalars.contains(text[position]) {
-      if "DdFf".unicodeScalars.contains(text[position]), Int64(digits) != nil { digits += ".0" }
-      if "Ll".unicodeScalars.contains(text[position]) { digits += "L" }
+      suffix = String(text[position]).uppercased()
       position += 1
     }
-    return digits
+    if suffix == "D" { return Int64(digits) == nil ? digits : digits + ".0" }
+    if suffix != "F", digits.hasPrefix("0"), let octal = Int64(digits, radix: 8) {
+      digits = String(octal)
+    }
+    return digits + suffix
   }
 }

@@ -18,10 +18,42 @@ extension ScriptValue {
     }
   }
 
+  var isFloat: Bool { if case .float = self { true } else { false } }
+
+  /// Whether Java computes with two numbers as `float`s.
+  static func areFloats(_ a: ScriptValue, _ b: ScriptValue) -> Bool {
+    a.isFloat && (b.isFloat || b.integer != nil) || b.isFloat && a.integer != nil
+  }
+
+  /// Two numbers in the precision that Java computes with; nil unless both are numbers.
+  static func promoted(_ a: ScriptValue, _ b: ScriptValue) -> (Double, Double)? {
+    let (a, b) = areFloats(a, b) ? (a.cast(to: "float"), b.cast(to: "float")) : (a, b)
+    guard let x = a.number, let y = b.number else { return nil }
+    return (x, y)
+  }
+
+  /// **Source:** `hashCode` of Java's strings, numbers and booleans, and `HashMap.hash`.
+  /// **Differs:** lists, maps and dates all share the first bucket.
+  func bucket(among count: Int) -> Int {
+    func folded(_ bits: UInt64) -> UInt32 { UInt32(truncatingIfNeeded: bits ^ bits >> 32) }
+    let hash: UInt32 =
+      switch self {
+      case .string, .char: text.utf16.reduce(0) { $0 &* 31 &+ UInt32($1) }
+      case .int(let number), .long(let number):
+        Int32(exactly: number).map { UInt32(bitPattern: $0) } ?? folded(UInt64(bitPattern: number))
+      case .float(let number): number.bitPattern
+      case .double(let number): folded(number.bitPattern)
+      case .bool(let flag): flag ? 1231 : 1237
+      default: 0
+      }
+    return Int(hash ^ hash >> 16) & (count - 1)
+  }
+
   /// The value without the distinctions that only matter inside a script.
   var plain: ScriptValue {
     switch self {
     case .long(let value): .int(value)
+    case .float(let value): .double(Double(value))
     case .char: .string(text)
     case .object(.time(let time)) where time.kind == .zoned || time.kind == .instant:
       .date(time.instant)
@@ -48,7 +80,8 @@ extension ScriptValue {
     case "int": return .int(Int64(Int32(truncatingIfNeeded: whole)))
     case "short": return .int(Int64(Int16(truncatingIfNeeded: whole)))
     case "byte": return .int(Int64(Int8(truncatingIfNeeded: whole)))
-    case "double", "float": return .double(number)
+    case "float": return .float(integer.map { Float($0) } ?? Float(number))
+    case "double": return .double(number)
     default: return self
     }
   }
@@ -59,6 +92,7 @@ extension ScriptValue {
     case .null: []
     case .bool: ["Boolean", "boolean"]
     case .int, .long: isLong ? ["Long", "long", "Number"] : ["Integer", "int", "Number"]
+    case .float: ["Float", "float", "Number"]
     case .double: ["Double", "double", "Number"]
     case .large: ["Number"]
     case .string: ["String", "CharSequence"]
@@ -104,6 +138,7 @@ extension ScriptRunner {
     }
     switch (sign, value) {
     case ("!", .bool(let flag)): return .bool(!flag)
+    case ("-", .float(let number)): return .float(-number)
     case ("-", .double(let number)): return .double(-number)
     case ("+", _): return value
     default: throw runtimeError("Cannot apply [\(sign)] operation to [\(value.text)]", .classCast)
@@ -127,6 +162,7 @@ extension ScriptRunner {
     default: break
     }
     let second = try run(right)
+    try checkOperands(first, second)
     switch sign {
     case "==", "===": return .bool(first == second)
     case "!=", "!==": return .bool(!(first == second))
@@ -134,7 +170,7 @@ extension ScriptRunner {
       if let a = first.integer, let b = second.integer {
         return .bool(sign == "<" ? a < b : sign == ">" ? a > b : sign == "<=" ? a <= b : a >= b)
       }
-      guard let a = first.number, let b = second.number else {
+      guard let (a, b) = ScriptValue.promoted(first, second) else {
         throw inapplicable(sign, first, second)
       }
       return .bool(sign == "<" ? a < b : sign == ">" ? a > b : sign == "<=" ? a <= b : a >= b)
@@ -169,15 +205,18 @@ extension ScriptRunner {
     if case .bool(let x) = a, case .bool(let y) = b, ["&", "|", "^"].contains(sign) {
       return .bool(sign == "&" ? x && y : sign == "|" ? x || y : x != y)
     }
-    guard let x = a.number, let y = b.number else { throw inapplicable(sign, a, b) }
+    guard let (x, y) = ScriptValue.promoted(a, b) else { throw inapplicable(sign, a, b) }
+    let result: Double
     switch sign {
-    case "+": return .double(x + y)
-    case "-": return .double(x - y)
-    case "*": return .double(x * y)
-    case "/": return .double(x / y)
-    case "%": return .double(x.truncatingRemainder(dividingBy: y))
+    case "+": result = x + y
+    case "-": result = x - y
+    case "*": result = x * y
+    case "/": result = x / y
+    case "%": result = x.truncatingRemainder(dividingBy: y)
     default: throw inapplicable(sign, a, b)
     }
+    // A double has enough digits that rounding twice gives the result of float arithmetic.
+    return ScriptValue.areFloats(a, b) ? .float(Float(result)) : .double(result)
   }
 
   private func integers(_ sign: String, _ x: Int64, _ y: Int64, isLong: Bool) throws(SearchError)

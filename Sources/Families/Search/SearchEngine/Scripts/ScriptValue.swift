@@ -1,6 +1,7 @@
 import DataFormats
 import DateTime
 import EngineAPI
+import UnicodeText
 
 /// A value in a script. Lists and maps are references, so that a script can change a document.
 enum ScriptValue {
@@ -10,6 +11,7 @@ enum ScriptValue {
   case int(Int64)
   /// A `long` of any size, whose arithmetic does not wrap at 32 bits.
   case long(Int64)
+  case float(Float)
   case double(Double)
   /// A number that fits neither a `long` nor a `double`, kept as its original text.
   case large(String)
@@ -72,6 +74,7 @@ enum ScriptValue {
       let isLocal = time.kind == .date || time.kind == .dateTime
       return .string(isLocal ? time.text : DateFormat.standard.text(time.instant, in: time.zone))
     case .object: throw .illegalArgument("cannot write this kind of object as JSON")
+    case .float(let value): return value.isFinite ? .float(value) : .double(Double(value))
     case .double(let value): return .double(value)
     case .large(let digits): return .number(digits)
     case .string, .char: return .string(text)
@@ -108,6 +111,7 @@ enum ScriptValue {
   var number: Double? {
     switch self {
     case .int(let value), .long(let value): Double(value)
+    case .float(let value): Double(value)
     case .double(let value): value
     case .large(let digits): Double(digits)
     case .bool(let value): value ? 1 : 0
@@ -121,6 +125,7 @@ enum ScriptValue {
     case .null: "null"
     case .string(let text): text
     case .char(let scalar): String(scalar)
+    case .float(let value): JavaNumber.text(value)
     case .double(let value): JavaNumber.text(value)
     case .builder(let builder): builder.text
     case .object(.time(let time)): time.text
@@ -152,7 +157,8 @@ enum ScriptValue {
     if let x = a.time, let y = b.time { return x.instant == y.instant && x.zone == y.zone }
     switch (a, b) {
     case (.null, .null): return true
-    case (.string(let x), .string(let y)), (.large(let x), .large(let y)): return x == y
+    case (.string(let x), .string(let y)), (.large(let x), .large(let y)):
+      return ExactText(x) == ExactText(y)
     case (.builder(let x), .builder(let y)): return x === y
     case (.list(let x), .list(let y)):
       if x === y { return true }
@@ -173,7 +179,7 @@ enum ScriptValue {
     case (.date, .string), (.string, .date), (.char, .string), (.string, .char):
       return a.text == b.text
     default:
-      guard let x = a.number, let y = b.number else { return false }
+      guard let (x, y) = promoted(a, b) else { return false }
       return x == y
     }
   }
