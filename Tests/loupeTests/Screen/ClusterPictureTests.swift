@@ -77,6 +77,16 @@ import Testing
     #expect(text.contains("from n1 and has all its") && !text.contains("data lost"), "\(text)")
   }
 
+  @Test func `a search write that was never acknowledged is not reported as lost`() throws {
+    let lines = [
+      #"PUT /t/_doc/1 {"v": "safe"}"#, "\\advance 2s", "\\partition n1",
+      #"search@n1 PUT /t/_doc/2 {"v": "risky"}"#, "\\advance 70s", "\\heal", "\\advance 70s",
+    ]
+    let text = try run("search cluster", lines, then: ["\\view cluster", "GET /t/_search"])
+    #expect(text.contains("safe") && !text.contains("risky"), "\(text)")
+    #expect(text.contains("never acknowledged") && !text.contains("data lost"), "\(text)")
+  }
+
   @Test(arguments: [(1, true), (3, false)])
   func `a ring loses unsynced writes only if they have no other replica`(factor: Int, isLost: Bool)
     throws
