@@ -126,9 +126,14 @@ final class SearchEngine {
   }
 
   private func checkpoint() throws(StorageError) {
-    try log.checkpoint()
-    // A failure here only makes the next startup slower.
+    // A snapshot has only the current mapping, so documents that predate it need saved segments.
+    for (_, index) in catalog.indices.sorted(by: { $0.key < $1.key })
+    where index.hasOutdatedBufferedDocuments {
+      index.refresh(now: now, environment.budget)
+    }
+    // After a failure here, the next startup indexes the documents again.
     try? catalog.saveSegments(on: environment.disk)
+    try log.checkpoint()
   }
 
   private func reopen() throws(EngineError) {

@@ -10,6 +10,20 @@ import Testing
     try FamilyHarness.checkDigest(searchEngineFamily, after: ["PUT /i {}"], of: "POST /i/_doc {}")
   }
 
+  @Test func imageKeepsResults() throws {
+    let id = Base64.text(of: Array("loupe-search-1".utf8))
+    let starts = [
+      "POST /i/_update_by_query?wait_for_completion=false",
+      "POST /i/_async_search?keep_on_completion=true&filter_path=id",
+    ]
+    let reads = [
+      "GET /_tasks/\(ClusterNames.nodeID):1?filter_path=completed,response.updated",
+      "GET /_async_search/\(id)?filter_path=response.hits",
+    ]
+    try FamilyHarness.checkImage(
+      searchEngineFamily, after: ["PUT /i/_doc/1?refresh=true {}"] + starts, keeps: reads + starts)
+  }
+
   @Test func imageKeepsCursorsAndUnrefreshedWrites() throws {
     let id = Base64.text(of: Array("loupe-cursor-1".utf8))
     let search = "GET /i/_search?filter_path=hits"

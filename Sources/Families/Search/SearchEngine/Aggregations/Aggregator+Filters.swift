@@ -104,7 +104,23 @@ extension Aggregator {
         "Aggregation [\(parent.name)] cannot have a global sub-aggregation [\(definition.name)]. "
           + "Global aggregations can only be defined as top level aggregations")
     }
-    return { (_) throws(SearchError) in try singleBucketResult(allDocuments(), definition) }
+    return { (_) throws(SearchError) in try singleBucketResult(reachableDocuments(), definition) }
+  }
+
+  /// The documents that the aliases and the routing of the request select, regardless of the query.
+  private func reachableDocuments() throws(SearchError) -> [FoundDocuments] {
+    try allDocuments().map { (all) throws(SearchError) in
+      var part = all
+      let (target, segment) = (runner.targets[all.target], all.reader.segment)
+      if let plan = target.aliasPlan {
+        part.documents = try PlanRunner(reader: all.reader, budget: context.budget).roots(plan)
+          .documents
+      }
+      if let shards = target.shards {
+        part.documents.removeAll { !shards.contains(target.shard(of: $0, in: segment)) }
+      }
+      return part
+    }
   }
 
   /// The documents of the searched indices, regardless of the query.

@@ -126,7 +126,7 @@ struct ByQueryAction {
       throw .illegalArgument("[\(index.name)][_doc][\(document.id)] didn't store _source")
     }
     write.source = request.sourceFilter.apply(
-      to: (try? JSON(parsing: document.source)) ?? .object([]))
+      to: index.mapping.visibleSource(of: document) ?? .object([]))
     if let script = request.script { try run(script, on: &write, hit) }
     return write
   }

@@ -1,4 +1,5 @@
 import EngineAPI
+import UnicodeText
 
 /// A client's request on its coordinating node, with the responses of the shards so far.
 ///
@@ -165,7 +166,8 @@ package final class DistributedRequest {
     }
     guard let reply = replies.first else {
       let name = question.shard.index
-      throw .noShard("No shard available for [get [\(name)][\(id)]: routing [null]]", index: name)
+      throw .noShard(
+        "No shard available for [get [\(name)][\(id.text)]: routing [null]]", index: name)
     }
     return reply.document
   }

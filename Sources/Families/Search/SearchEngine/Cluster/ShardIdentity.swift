@@ -1,4 +1,5 @@
 import EngineAPI
+import UnicodeText
 
 /// The shard number of a ``SearchIndex``, and the primary term of each of its operations.
 ///
@@ -44,7 +45,7 @@ extension SearchIndex {
   {
     if let request = access?.request {
       let shard = shardID(shardNumber(of: routing ?? id))
-      return try request.document(ShardRequest(shard, .get(id, isRealtime: isRealtime)))
+      return try request.document(ShardRequest(shard, .get(ExactText(id), isRealtime: isRealtime)))
     }
     if isRealtime { return routedDocument(id, routing: routing) }
     return searchable(id, routing: routing).flatMap { $0.reader.segment.stored[Int($0.number)] }

@@ -1,10 +1,11 @@
 import EngineAPI
+import UnicodeText
 
 /// A coordinator's request to a shard, other than a document write.
 package struct ShardRequest: Hashable {
   package enum Kind: Hashable {
     case query, stats, refresh, merge
-    case get(String, isRealtime: Bool)
+    case get(ExactText, isRealtime: Bool)
   }
 
   package let shard: ShardID

@@ -1,5 +1,6 @@
 import Storage
 import EngineAPI
+import UnicodeText
 
 /// One copy of one shard: an engine with a single index, and its own translog.
 ///
@@ -93,12 +94,12 @@ package final class ShardStore {
     if request.kind == .merge { index.merge(range) }
     var document: StoredDocument?
     if case .get(let id, true) = request.kind {
-      document = index.documents[id]
+      document = index.documents[id.text]
     } else {
       engine.catalog.refreshDue(now: engine.now, isOnDemand: true, engine.environment.budget)
     }
     if case .get(let id, false) = request.kind {
-      document = try? index.document(id, routing: nil, isRealtime: false)
+      document = try? index.document(id.text, routing: nil, isRealtime: false)
     }
     if case .get = request.kind { index.operations.recordGet(isFound: document != nil) }
     var reply = ShardReply(index)

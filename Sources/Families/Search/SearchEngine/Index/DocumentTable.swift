@@ -1,7 +1,7 @@
 import EngineAPI
 import UnicodeText
 
-/// An open-addressing hash table of documents, keyed by ID.
+/// An open-addressing hash table of documents, keyed by the bytes of their IDs.
 ///
 /// Each slot caches the hash of its ID, so a lookup reads only the document that it finds, and
 /// resizing reads none. Documents on different shards can have the same ID, so a caller passes a
@@ -21,7 +21,9 @@ struct DocumentTable {
 
   /// All documents, ordered by ID and then by sequence number.
   var sorted: [StoredDocument] {
-    slots.compactMap(\.document).sorted { ($0.id, $0.sequenceNumber) < ($1.id, $1.sequenceNumber) }
+    slots.compactMap(\.document).sorted {
+      (ExactText($0.id), $0.sequenceNumber) < (ExactText($1.id), $1.sequenceNumber)
+    }
   }
 
   subscript(id: String) -> StoredDocument? { first(id) { _ in true } }
@@ -68,17 +70,15 @@ struct DocumentTable {
     return removed
   }
 
-  /// Hashes the normalized ID, because canonically equivalent strings compare equal.
-  private static func hash(_ id: String) -> Int {
-    Int(truncatingIfNeeded: StableHash.hash(NormalizationForm.nfd.normalize(id)))
-  }
+  private static func hash(_ id: String) -> Int { Int(truncatingIfNeeded: StableHash.hash(id)) }
 
   /// The slot that holds an ID, or the free slot where it would be inserted.
   private func slotIndex(of id: String, _ hash: Int, _ isWanted: (StoredDocument) -> Bool) -> Int {
     let mask = slots.count - 1
     var slot = hash & mask
     while slots[slot].document != nil {
-      if slots[slot].hash == hash, let found = slots[slot].document, found.id == id, isWanted(found)
+      if slots[slot].hash == hash, let found = slots[slot].document,
+        ExactText(found.id) == ExactText(id), isWanted(found)
       {
         break
       }

@@ -1,4 +1,5 @@
 import EngineAPI
+import UnicodeText
 
 /// An index: its documents, and the segments that make them searchable.
 ///
@@ -75,8 +76,8 @@ final class SearchIndex {
   var operations = OperationCounts()
   /// The number of documents indexed since the segments were last saved to disk.
   private(set) var unsavedCount = 0
-  /// Whether some documents were indexed before their fields were mapped. Reindexing them would
-  /// make those fields searchable.
+  /// Whether some documents were indexed under another mapping or other analyzers. Reindexing them
+  /// would change which queries they match.
   private(set) var hasOutdatedDocuments = false
   /// Whether some documents that predate the mapping are still buffered, and so in no segment file.
   var hasOutdatedBufferedDocuments = false
@@ -151,7 +152,12 @@ final class SearchIndex {
     let analysis = FieldAnalysis(registry)
     let changed = newMapping.changedFields(since: self.mapping)
     try Self.check(settings == nil ? changed : Array(newMapping.fields.values), analysis)
-    if !documents.isEmpty, newMapping.indexesMore(than: self.mapping, in: changed) {
+    let isAnalysisChanged =
+      settings.map { $0.nested["index"]?["analysis"] != self.settings.nested["index"]?["analysis"] }
+      ?? false
+    if !documents.isEmpty,
+      isAnalysisChanged || newMapping.indexesMore(than: self.mapping, in: changed)
+    {
       hasOutdatedDocuments = true
       hasOutdatedBufferedDocuments = builder.count > 0
     }
@@ -177,15 +183,15 @@ final class SearchIndex {
 
   // Documents.
 
-  /// The last version of a recently deleted document; 0 if there is none.
-  func lastVersion(ofDeleted id: String, routing: String?) -> Int64 {
-    deletions.isEmpty ? 0 : deletions[layout.key(id, routing: routing)]?.version ?? 0
+  /// The last version of a recently deleted document; nil if there is none.
+  func lastVersion(ofDeleted id: String, routing: String?) -> Int64? {
+    deletions.isEmpty ? nil : deletions[layout.key(id, routing: routing)]?.version
   }
 
   /// The last versions of all recently deleted documents, sorted by ID.
   var deletedVersions: [(id: String, routing: String?, version: Int64)] {
     deletions.sorted { ($0.key.id, $0.key.shard) < ($1.key.id, $1.key.shard) }
-      .map { ($0.key.id, $0.value.routing, $0.value.version) }
+      .map { ($0.key.id.text, $0.value.routing, $0.value.version) }
   }
 
   /// Ensures that future sequence numbers are at least `sequenceNumber`.

@@ -1,8 +1,10 @@
+import UnicodeText
+
 /// Assigns documents to the shards of an index. An ID is unique only within a shard.
 struct ShardLayout {
   /// An ID on one shard.
   struct Key: Hashable {
-    let id: String
+    let id: ExactText
     let shard: Int
   }
 
@@ -21,11 +23,13 @@ struct ShardLayout {
     return min(count - 1, Murmur3.shard(of: routing, count: count, routingCount: routingCount))
   }
 
-  func key(_ id: String, routing: String?) -> Key { Key(id: id, shard: shard(of: routing ?? id)) }
+  func key(_ id: String, routing: String?) -> Key {
+    Key(id: ExactText(id), shard: shard(of: routing ?? id))
+  }
 
   /// Whether a request for the document's ID with this routing value reaches the document.
   func isOnShard(_ document: StoredDocument, of routing: String?) -> Bool {
-    routing == document.routing
+    routing.map(ExactText.init) == document.routing.map(ExactText.init)
       || shard(of: routing ?? document.id) == shard(of: document.routing ?? document.id)
   }
 }

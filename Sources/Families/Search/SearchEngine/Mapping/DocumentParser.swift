@@ -56,6 +56,9 @@ struct DocumentParser {
   private mutating func read(_ object: JSON, path: String) throws(SearchError) {
     for member in object.members {
       let name = path.isEmpty ? member.name : path + "." + member.name
+      if !isStored, member.name.utf8.contains(UInt8(ascii: ".")) {
+        try checkNotNested(name, below: path)
+      }
       do throws(SearchError) { try readValue(member.value, name) } catch {
         guard isStored else { throw error }
         ignore(name)
@@ -89,6 +92,19 @@ struct DocumentParser {
       } else {
         try read(element, path: name)
       }
+    }
+  }
+
+  /// Rejects a dotted name that leads into a nested object, which needs a document of its own.
+  private func checkNotNested(_ name: String, below path: String) throws(SearchError) {
+    for dot in name.indices where name[dot] == "." {
+      let parent = String(name[..<dot])
+      guard parent.utf8.count > path.utf8.count, mapping.objects[parent]?.isNested == true else {
+        continue
+      }
+      throw MappingReader.mappingError(
+        "Cannot add a value for field [\(name)] since one of the intermediate objects is mapped as "
+          + "a nested object: [\(parent)]")
     }
   }
 

@@ -76,3 +76,13 @@ extension String {
     return parts + [String(decoding: text[start...], as: UTF8.self)]
   }
 }
+
+extension IPAddress {
+  /// The next or the previous address; nil at the end of the address space.
+  static func neighbor(of address: [UInt8], isNext: Bool) -> [UInt8]? {
+    guard let last = address.lastIndex(where: { $0 != (isNext ? 0xFF : 0) }) else { return nil }
+    var bytes = address
+    for index in last..<bytes.count { bytes[index] &+= isNext ? 1 : 0xFF }
+    return bytes
+  }
+}

@@ -26,6 +26,8 @@ extension ValueReader {
       }
     case .long where json.stringValue?.contains(where: \.isWhitespace) == true:
       throw .illegalArgument("For input string: \"\(json.javaText)\"")
+    case .long where isBeyondLong(json.text ?? ""):
+      throw .illegalArgument("Value [\(json.javaText)] is out of range for a long")
     case .tokenCount: return
     default:
       guard !coerces else { return }
@@ -35,6 +37,10 @@ extension ValueReader {
         try checkNumber(json, field.type)
       }
     }
+  }
+
+  private static func isBeyondLong(_ text: String) -> Bool {
+    Int64(text) == nil && wholePart(of: text) == nil && Double(text)?.magnitude ?? 0 >= 0x1p63
   }
 
   /// Without `coerce`, a number cannot be a string, and an integer cannot have a fraction.

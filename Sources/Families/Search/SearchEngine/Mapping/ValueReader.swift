@@ -84,7 +84,7 @@ enum ValueReader {
       throw rejection(json, "a number is expected")
     }
     if let bounds = field.type.bounds {
-      if let value = Int64(text) {
+      if let value = Int64(text) ?? wholePart(of: text) {
         guard bounds.contains(value) else { throw outOfRange(text, field) }
         return value
       }
@@ -103,6 +103,12 @@ enum ValueReader {
         "[\(field.type.rawValue)] supports only finite values, but got [\(text)]")
     }
     return field.stored(value)
+  }
+
+  /// The integer before a decimal point, which a `Double` could round.
+  static func wholePart(of text: String) -> Int64? {
+    let whole = text.prefix { $0 != "." }
+    return text.dropFirst(whole.count + 1).utf8.allSatisfy(ASCII.isDigit) ? Int64(whole) : nil
   }
 
   private static func rejection(_ json: JSON, _ reason: String) -> SearchError {
@@ -153,56 +159,68 @@ enum ValueReader {
   // Ranges.
 
   /// Converts a range such as `{"gte": 1, "lt": 5}` to its inclusive bounds.
-  static func range(of json: JSON, for field: Field, now: Int64? = nil) throws(SearchError)
-    -> FieldValue
-  {
+  static func range(of json: JSON, for field: Field) throws(SearchError) -> FieldValue {
     guard let element = field.type.rangeElement else { return .present }
-    if element == .ip {
-      if let text = json.text, let (first, last) = IPAddress.range(of: text) {
-        return .termRange(first, last)
+    if element == .ip, let text = json.text {
+      guard let (first, last) = IPAddress.range(of: text) else {
+        throw .illegalArgument("Expected [ip/prefix] but was [\(text)]")
       }
-      func bound(_ names: [String], _ standard: UInt8) throws(SearchError) -> [UInt8] {
-        guard let text = names.lazy.compactMap({ json[$0]?.text }).first else {
-          return [UInt8](repeating: standard, count: 16)
-        }
-        guard let bytes = IPAddress.bytes(of: text) else {
-          throw .illegalArgument("'\(text)' is not an IP string literal.")
-        }
-        return bytes
-      }
-      return .termRange(try bound(["gte", "gt", "from"], 0), try bound(["lte", "lt", "to"], 0xFF))
+      return .termRange(first, last)
     }
     guard json.isObject else {
       throw SearchError(
         "mapper_parsing_exception",
         "error parsing field [\(field.name)], expected an object but got \(field.name)")
     }
+    let bounds = json.members.filter { $0.value != .null }
+    for bound in bounds where !["gte", "gt", "from", "lte", "lt", "to"].contains(bound.name) {
+      throw SearchError(
+        "mapper_parsing_exception",
+        "error parsing field [\(field.name)], with unknown parameter [\(bound.name)]")
+    }
+    if element == .ip { return try addressRange(bounds) }
     let single = try Field(field.name, element, field.parameters)
     var (low, high) = (Int64.min, Int64.max)
-    for member in json.members {
-      if case .null = member.value { continue }
-      let roundsUp = member.name == "gt" || member.name == "lte"
+    for member in bounds {
       let value: Int64
       if element.isDate {
-        let instant = try date(member.value, single, roundsUp: roundsUp, now: now ?? 0)
-        value = instant.milliseconds
+        guard member.value.text?.hasPrefix("now") != true else {
+          throw .illegalArgument("now is not used at indexing time")
+        }
+        value = try date(member.value, single, roundsUp: false, now: 0).milliseconds
       } else {
         value = try number(of: member.value, for: single)
       }
       switch member.name {
       case "gte", "from": low = value
       case "gt": low = value == .max ? value : value + 1
-      case "lte", "to": high = value
       case "lt": high = value == .min ? value : value - 1
-      default:
-        throw SearchError(
-          "mapper_parsing_exception",
-          "error parsing field [\(field.name)], with unknown parameter [\(member.name)]")
+      default: high = value
       }
     }
     guard low <= high else {
       throw .illegalArgument("min value (\(low)) is greater than max value (\(high))")
     }
     return .range(low, high)
+  }
+
+  private static func addressRange(_ bounds: [JSON.Member]) throws(SearchError) -> FieldValue {
+    var (first, last) = ([UInt8](repeating: 0, count: 16), [UInt8](repeating: 0xFF, count: 16))
+    for bound in bounds {
+      guard let bytes = bound.value.text.flatMap({ IPAddress.bytes(of: $0) }) else {
+        throw .illegalArgument("'\(bound.value.javaText)' is not an IP string literal.")
+      }
+      switch bound.name {
+      case "gte", "from": first = bytes
+      case "gt": first = IPAddress.neighbor(of: bytes, isNext: true) ?? bytes
+      case "lt": last = IPAddress.neighbor(of: bytes, isNext: false) ?? bytes
+      default: last = bytes
+      }
+    }
+    guard !last.lexicographicallyPrecedes(first) else {
+      throw .illegalArgument(
+        "min value cannot be greater than max value for InetAddressRange field")
+    }
+    return .termRange(first, last)
   }
 }

@@ -78,14 +78,10 @@ enum SearchChange {
   }
 
   private init(_ reader: inout RecordReader) throws(RecordError) {
-    func json(_ reader: inout RecordReader) throws(RecordError) -> JSON {
-      let text = try reader.array()
-      guard let value = try? JSON(parsing: text) else { throw reader.makeError("no JSON") }
-      return value
-    }
+
     let kind = try reader.byte()
     switch kind {
-    case 1: self = .index(try reader.text(), try json(&reader))
+    case 1: self = .index(try reader.text(), try reader.json())
     case 2: self = .deleted(try reader.text())
     case 3:
       self = .document(
@@ -98,8 +94,8 @@ enum SearchChange {
         index: try reader.text(), id: try reader.text(),
         routing: kind == 7 ? try reader.text() : nil, version: try reader.signed(),
         sequenceNumber: try reader.signed())
-    case 5: self = .entry(kind: try reader.text(), name: try reader.text(), try json(&reader))
-    case 6: self = .fields(index: try reader.text(), try json(&reader))
+    case 5: self = .entry(kind: try reader.text(), name: try reader.text(), try reader.json())
+    case 6: self = .fields(index: try reader.text(), try reader.json())
     default: throw reader.makeError("unknown kind of change")
     }
   }
@@ -113,5 +109,14 @@ enum SearchChange {
     case .removed(let index, let id, _, _, _): "delete \(index)/\(id)"
     case .entry(let kind, let name, _): "\(kind) \(name)"
     }
+  }
+}
+
+extension RecordReader {
+  /// Reads JSON text that has a length prefix.
+  mutating func json() throws(RecordError) -> JSON {
+    let text = try array()
+    guard let value = try? JSON(parsing: text) else { throw makeError("no JSON") }
+    return value
   }
 }

@@ -1,9 +1,10 @@
 import EngineAPI
 
-/// The state that a disk image lacks: the cursors, and the writes that searches do not see yet.
+/// The state that a disk image lacks: the cursors, the writes that searches do not see yet, and the
+/// results of tasks and async searches.
 ///
-/// It is saved as one statement: a prefix, and then in Base64 the next cursor number, the cursors
-/// and the unrefreshed indices.
+/// It is saved as one statement: a prefix, and then in Base64 the next cursor number, the cursors,
+/// the unrefreshed indices and, if there are any, the results.
 package struct TransientState {
   private static let prefix = "POST /_loupe_state "
   /// The limit on the replaced documents that are saved for an index, and for all cursors together.
@@ -41,7 +42,8 @@ package struct TransientState {
 
   var statements: [String] {
     let indices = unrefreshed.filter(canSave)
-    guard engine.cursors.next > 1 || !indices.isEmpty else { return [] }
+    let hasResults = engine.nextTask > 1 || engine.asyncSearches.next > 1
+    guard engine.cursors.next > 1 || !indices.isEmpty || hasResults else { return [] }
     var bytes: [UInt8] = []
     bytes.append(count: engine.cursors.next)
     bytes.append(list: encodedCursors) { $0 += $1 }
@@ -51,7 +53,21 @@ package struct TransientState {
       Varint.append(signed: index.dirtySinceMilliseconds ?? 0, to: &bytes)
       Varint.append(signed: index.changedMilliseconds, to: &bytes)
     }
+    if hasResults { appendResults(to: &bytes) }
     return [Self.prefix + Base64.text(of: bytes)]
+  }
+
+  private func appendResults(to bytes: inout [UInt8]) {
+    bytes.append(count: engine.nextTask)
+    bytes.append(list: engine.tasks.sorted { $0.key < $1.key }) { bytes, task in
+      bytes.append(count: task.key)
+      bytes.append(sized: task.value.bytes)
+    }
+    bytes.append(count: engine.asyncSearches.next)
+    bytes.append(list: engine.asyncSearches.results) { bytes, result in
+      bytes.append(text: result.id)
+      bytes.append(sized: result.json.bytes)
+    }
   }
 
   /// An omitted cursor stays open in this engine. No write depends on it, so replays stay exact.
@@ -106,6 +122,20 @@ package struct TransientState {
       index.changedMilliseconds = min(max(0, last), engine.now)
       index.reportChange()
     }
+    if !reader.isAtEnd { try restoreResults(&reader) }
+  }
+
+  private func restoreResults(_ reader: inout RecordReader) throws(RecordError) {
+    engine.nextTask = Int(try reader.number(UInt32.self))
+    for _ in 0..<(try reader.count()) {
+      let number = Int(try reader.number(UInt32.self))
+      engine.tasks[number] = try reader.json()
+    }
+    let next = Int(try reader.number(UInt32.self))
+    let results = try reader.list { (reader) throws(RecordError) in
+      (id: try reader.text(), json: try reader.json())
+    }
+    engine.asyncSearches = AsyncSearchStore(results: results, next: next)
   }
 
   /// A restored scroll has no last hit, so it finds its next page by the offset.

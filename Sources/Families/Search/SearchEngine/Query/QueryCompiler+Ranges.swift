@@ -199,11 +199,8 @@ extension QueryCompiler {
       wanted = .range(range.lowerBound, range.upperBound)
     } else {
       func address(_ bound: JSON?, includes: Bool, end: UInt8) throws(SearchError) -> [UInt8]? {
-        guard var bytes = try term(bound, field) else { return Array(repeating: end, count: 16) }
-        if includes { return bytes }
-        guard let last = bytes.lastIndex(where: { $0 != ~end }) else { return nil }
-        for byteIndex in last..<16 { bytes[byteIndex] &+= end == 0 ? 1 : 0xFF }
-        return bytes
+        guard let bytes = try term(bound, field) else { return Array(repeating: end, count: 16) }
+        return includes ? bytes : IPAddress.neighbor(of: bytes, isNext: end == 0)
       }
       guard let first = try address(bounds.low, includes: bounds.includesLow, end: 0),
         let last = try address(bounds.high, includes: bounds.includesHigh, end: 0xFF)

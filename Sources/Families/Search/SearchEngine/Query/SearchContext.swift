@@ -81,6 +81,7 @@ final class SearchContext {
     guard let index = catalog.indices[name] ?? (aliased.count == 1 ? aliased.first : nil) else {
       throw .noIndex(name)
     }
+    let routing = try index.routing(routing, through: name)
     return try index.document(id, routing: routing).flatMap { try? JSON(parsing: $0.source) }
   }
 }

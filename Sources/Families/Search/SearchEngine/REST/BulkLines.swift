@@ -95,7 +95,9 @@ struct BulkLines {
         action.content = .document(range)
         if action.name == "update" {
           let body = try Self.parsed(Array(text[range]), line: number)
-          action.content = .update(try UpdateRequest(body, &action.options, source: filter))
+          var update = try UpdateRequest(body, &action.options, source: filter)
+          update.isInBulk = true
+          action.content = .update(update)
         }
       }
       guard !action.index.isEmpty else { throw .validation("index is missing") }

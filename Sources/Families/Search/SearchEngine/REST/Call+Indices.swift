@@ -185,4 +185,13 @@ struct ResolvedIndex {
   var filter: JSON?
   /// The `search_routing` values of the aliases; empty for all shards.
   var routings: [String] = []
+
+  /// Compiles the filter; nil if there is none.
+  /// - Parameter view: the index, which may have runtime fields.
+  func filterPlan(on view: SearchIndex, _ readers: [SegmentReader], _ context: SearchContext)
+    throws(SearchError) -> Plan?
+  {
+    guard let filter else { return nil }
+    return try QueryCompiler(view, readers, context).compile(stored: filter)
+  }
 }

@@ -1,4 +1,5 @@
 import EngineAPI
+import UnicodeText
 
 /// Partial and scripted updates.
 extension DocumentWriter {
@@ -27,13 +28,14 @@ extension DocumentWriter {
       (new, operation) = try scripted(script, old, id, current, index, operation: "index")
     } else if let part = update.document {
       new = Self.merged(old, part)
-      if update.detectsNoop, new == old { operation = "none" }
+      if update.detectsNoop, Self.isSame(new, old) { operation = "none" }
     }
     let outcome: WriteOutcome
     switch operation {
     case "delete": outcome = try delete(id, in: index.name, options)
     case "index":
       options.routing = options.routing ?? current.routing
+      options.usesPipelines = !update.isInBulk || update.isDocumentUpsert
       outcome = try put(new, id: id, in: index.name, options)
     // An unknown operation changes nothing, like "none" and "noop".
     default:
@@ -96,6 +98,24 @@ extension DocumentWriter {
       throw .illegalArgument("failed to execute script", cause: error)
     }
     return (try map["_source"]?.json(call.context.budget) ?? source, map["op"]?.text ?? operation)
+  }
+
+  /// Compares as Java compares parsed JSON: strings by their bytes, fractions by value, and objects
+  /// in any order.
+  private static func isSame(_ a: JSON, _ b: JSON) -> Bool {
+    switch (a, b) {
+    case (.string(let x), .string(let y)): ExactText(x) == ExactText(y)
+    case (.number(let x), .number(let y)):
+      x == y || [x, y].allSatisfy { $0.contains { ".eE".contains($0) } } && Double(x) == Double(y)
+    case (.array(let x), .array(let y)): x.elementsEqual(y, by: isSame)
+    case (.object(let x), .object(let y)):
+      x.count == y.count
+        && zip(x, y).allSatisfy { own, other in
+          (own.name == other.name ? other.value : b[own.name]).map { isSame(own.value, $0) }
+            ?? false
+        }
+    default: a == b
+    }
   }
 
   /// Merges objects recursively. Any other value is replaced.

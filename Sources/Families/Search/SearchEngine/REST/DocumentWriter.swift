@@ -46,7 +46,8 @@ struct DocumentWriter {
           index: index.name)
       }
     }
-    let last = current?.version ?? index.lastVersion(ofDeleted: id, routing: options.routing)
+    let known = current?.version ?? index.lastVersion(ofDeleted: id, routing: options.routing)
+    let last = known ?? 0
     guard let given = options.version else {
       guard last < .max else {
         throw .illegalArgument("version [\(last)] of [\(id)] cannot be incremented")
@@ -58,7 +59,7 @@ struct DocumentWriter {
         id, "current version [\(last)] is higher than the one provided [\(given)]",
         index: index.name)
     }
-    if options.versionType != .externalOrEqual, given <= last, current != nil || last > 0 {
+    if options.versionType != .externalOrEqual, given <= last, known != nil {
       throw .conflict(
         id, "current version [\(last)] is higher or equal to the one provided [\(given)]",
         index: index.name)
@@ -116,7 +117,7 @@ struct DocumentWriter {
     }
     // Fast path: most requests use no ingest pipeline.
     if options.pipeline != nil || call.catalog.entries[IngestPipelines.kind]?.isEmpty == false {
-      if pipelines.applies(to: name, options) {
+      if options.usesPipelines, pipelines.applies(to: name, options) {
         return try put(json, id: id, in: name, throughPipelines: options)
       }
     }

@@ -140,6 +140,14 @@ extension Router {
       status: 404)
   }
 
+  private static func checkNotBacking(_ index: SearchIndex, _ catalog: Catalog) throws(SearchError)
+  {
+    guard let stream = catalog.dataStream(ofIndex: index.name) else { return }
+    throw .illegalArgument(
+      "The provided expressions [\(index.name)] match a backing index belonging to data stream "
+        + "[\(stream.name)]. Data streams and their backing indices don't support aliases.")
+  }
+
   /// Applies all actions, or none.
   private static func apply(_ actions: [AliasAction], _ call: Call) throws(SearchError) -> Response
   {
@@ -159,6 +167,7 @@ extension Router {
       var isFound = action.kind != "remove"
       for index in indices {
         try index.checkBlocks(for: action.kind == "remove_index" ? .deleteIndex : .writeMetadata)
+        if action.kind == "remove_index" { try checkNotBacking(index, call.catalog) }
         for name in action.aliases where action.kind == "add" {
           let name = try DateMathName.resolved(name, now: call.now)
           try AliasDescription.check(

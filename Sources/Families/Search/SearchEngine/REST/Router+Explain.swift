@@ -99,8 +99,8 @@ extension Router {
 struct AsyncSearchStore {
   private static let countMax = 64
 
-  private var results: [(id: String, json: JSON)] = []
-  private var next = 1
+  private(set) var results: [(id: String, json: JSON)] = []
+  private(set) var next = 1
   /// See ``CursorTable/owner``.
   var owner = ""
 

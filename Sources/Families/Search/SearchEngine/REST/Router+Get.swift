@@ -1,4 +1,5 @@
 import EngineAPI
+import UnicodeText
 
 /// Reads documents by their IDs.
 extension Router {
@@ -48,7 +49,7 @@ extension Router {
       }
       let routing = try? index.routing(routing, through: name)
       let shard = index.shardID(index.shardNumber(of: routing ?? id))
-      return ShardRequest(shard, .get(id, isRealtime: isRealtime))
+      return ShardRequest(shard, .get(ExactText(id), isRealtime: isRealtime))
     }
 
     func find(_ call: Call) throws(SearchError) -> (SearchIndex, StoredDocument?) {
@@ -69,6 +70,13 @@ extension Router {
           index: index.name)
       }
       return (index, document)
+    }
+
+    /// A stored number or date has the field's type, whatever its form in the source.
+    private static func stored(_ values: [JSON], in field: Field) -> [JSON] {
+      guard field.type.isNumeric, field.type != .tokenCount else { return values }
+      return values.compactMap { try? ValueReader.number(of: $0, for: field) }
+        .map { DocumentValues.json(of: $0, field, format: nil) }
     }
 
     func response(_ call: Call) throws(SearchError) -> JSON {
@@ -95,7 +103,9 @@ extension Router {
       let fields = (storedFields ?? []).compactMap { name -> JSON.Member? in
         guard let field = index.mapping.field(name), field.isStored else { return nil }
         let path = index.mapping.sourcePath(of: field).joined(separator: ".")
-        return whole.value(at: path).map { JSON.Member(name, .array($0.list)) }
+        return whole.value(at: path).map {
+          JSON.Member(name, .array(Self.stored($0.list, in: field)))
+        }
       }
       if !fields.isEmpty { members.append(.init("fields", .object(fields))) }
       return .object(members)

@@ -194,7 +194,11 @@ extension Router {
     try call.url.hint(.text, "preference")
     try call.url.unsupported("stored_fields")
     let compiler = QueryCompiler(index, index.readers, call.context)
-    let plan = try compiler.compile(ranking: request.query, request.transport)
+    var plan = try compiler.compile(ranking: request.query, request.transport)
+    let resolved = try call.indices(name, Call.Expansion()).first
+    if let filter = try resolved?.filterPlan(on: index, index.readers, call.context) {
+      plan = .bool(.init(must: [plan], filter: [filter]))
+    }
     var members: [JSON.Member] = [
       .init("_index", .string(index.name)), .init("_type", "_doc"), .init("_id", .string(id)),
     ]

@@ -8,6 +8,8 @@ struct UpdateRequest {
   var isDocumentUpsert = false
   var isScriptedUpsert = false
   var detectsNoop = true
+  /// A bulk request runs pipelines before it reads any document, so they see only upserts.
+  var isInBulk = false
   /// The filter for the updated source in the response; nil to omit the source.
   var source: JSON?
 

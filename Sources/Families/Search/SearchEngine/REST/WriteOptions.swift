@@ -22,6 +22,8 @@ struct WriteOptions {
   var primaryTerm: Int64?
   var requiresAlias = false
   var pipeline: String?
+  /// False to skip the default and final pipelines of the index too.
+  var usesPipelines = true
   /// `wait_for_active_shards`: `all` or a number.
   var activeShards: String?
   var timeout = "1m"

@@ -1,5 +1,6 @@
 import EngineAPI
 import RegularExpressions
+import UnicodeText
 
 /// Runs a search over a set of indices.
 ///
@@ -83,10 +84,8 @@ final class SearchRunner {
     }?.boost
     let compiler = QueryCompiler(index, readers, context)
     var plan = try compiler.compile(ranking: request.query, boost: boost ?? 1, request.transport)
-    if let filter = resolved.filter {
-      let own = try QueryCompiler(index, readers, context).compile(stored: filter)
-      plan = .bool(.init(must: [plan], filter: [own]))
-    }
+    let aliasPlan = try resolved.filterPlan(on: index, readers, context)
+    if let aliasPlan { plan = .bool(.init(must: [plan], filter: [aliasPlan])) }
     if let name = request.collapse?.field { try check(collapsing: name, index.mapping) }
     if let name = request.slice?.field, name != "_id",
       index.mapping.field(name)?.type.isNumeric != true
@@ -95,7 +94,8 @@ final class SearchRunner {
     }
     return SearchTarget(
       index: index, readers: readers, compiler: compiler, plan: plan,
-      shards: request.transport.shards(of: resolved), aliasFilter: resolved.filter)
+      shards: request.transport.shards(of: resolved), aliasFilter: resolved.filter,
+      aliasPlan: aliasPlan)
   }
 
   /// A request is checked even if there is no index to search.
@@ -318,7 +318,7 @@ final class SearchRunner {
   }
 
   private func collapsed(_ hits: [Hit], _ name: String) throws(SearchError) -> [Hit] {
-    var seen: Set<String?> = []
+    var seen: Set<ExactText?> = []
     return try hits.typedFilter { (hit) throws(SearchError) in
       let values = groupValues(hit, name)
       guard values.count <= 1 else {
@@ -327,7 +327,7 @@ final class SearchRunner {
           "failed to collapse \(hit.document), the collapse field must be single valued",
           status: 500)
       }
-      return seen.insert(values.first?.text).inserted
+      return seen.insert((values.first?.text).map(ExactText.init)).inserted
     }
   }
 }

@@ -11,6 +11,7 @@ struct SearchTarget {
   let shards: Set<Int>?
   /// The filter of the alias through which the index is searched.
   var aliasFilter: JSON?
+  var aliasPlan: Plan?
 
   func shard(of document: UInt32, in segment: Segment) -> Int {
     guard index.shardCount > 1, let stored = segment.stored[Int(document)] else { return 0 }

@@ -42,7 +42,10 @@ struct TermVectors {
   }
 
   init(_ options: Request, _ call: Call) throws(SearchError) {
-    index = try call.singleIndex(options.index ?? call.arguments["index"] ?? "")
+    let name = options.index ?? call.arguments["index"] ?? ""
+    index = try call.singleIndex(name)
+    var options = options
+    options.routing = try index.routing(options.routing, through: name)
     (self.options, budget) = (options, call.context.budget)
   }
 

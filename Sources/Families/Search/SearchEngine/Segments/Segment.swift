@@ -1,4 +1,5 @@
 import EngineAPI
+import UnicodeText
 
 /// A document's original source, with its version and sequence number.
 final class StoredDocument {
@@ -79,17 +80,19 @@ final class Segment {
   var count: Int { stored.count }
 
   /// The last document with each ID, and links to earlier ones with that ID. Built on first use.
-  private lazy var numbersByID: (last: [String: UInt32], earlier: [UInt32: UInt32]) = {
-    var (last, earlier) = ([String: UInt32](), [UInt32: UInt32]())
+  private lazy var numbersByID: (last: [ExactText: UInt32], earlier: [UInt32: UInt32]) = {
+    var (last, earlier) = ([ExactText: UInt32](), [UInt32: UInt32]())
     for case (let number, let document?) in zip(UInt32(0)..., stored) {
-      if let old = last.updateValue(number, forKey: document.id) { earlier[number] = old }
+      if let old = last.updateValue(number, forKey: ExactText(document.id)) {
+        earlier[number] = old
+      }
     }
     return (last, earlier)
   }()
 
   /// The documents with an ID: its versions, and the documents of different shards.
   func numbers(of id: String) -> [UInt32] {
-    guard let last = numbersByID.last[id] else { return [] }
+    guard let last = numbersByID.last[ExactText(id)] else { return [] }
     return Array(sequence(first: last) { self.numbersByID.earlier[$0] })
   }
 
