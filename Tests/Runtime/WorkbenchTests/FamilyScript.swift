@@ -37,7 +37,7 @@ struct FamilyScript: Sendable {
     put: "INSERT INTO t (id, v) VALUES ($K, '$V') ON CONFLICT (id) DO UPDATE SET v = excluded.v;",
     delete: "DELETE FROM t WHERE id = $K;", reads: ["SELECT v FROM t;", "SELECT * FROM r;"],
     generate: ["INSERT INTO r (id) VALUES ($K);"], transaction: ["BEGIN;", "COMMIT;", "ROLLBACK;"],
-    topologies: ["cluster", "patroni", "raft", "replicas", "sharded by=id"])
+    topologies: ["cluster", "patroni", "raft", "replicas", "sharded by=id", "spanner"])
 
   static let doc = FamilyScript(
     family: documentFamily, setup: ["db.createCollection('t');"],

@@ -237,6 +237,13 @@ extension RandomSession {
   }
 
   func resize() throws {
+    if try currentFork() == "@spanner" {
+      let key = random.choice(Array(FamilyScript.keys))
+      try require("\\split t at \(key)")
+      // The node may have left the cluster.
+      try type("\\lead t at \(key) on n\(1 + random.below(3))")
+      try put()
+    }
     let changes = [
       ["\\join", "\\leave n\(1 + random.below(3))"], ["\\split n1", "\\merge n1 n2"],
     ]

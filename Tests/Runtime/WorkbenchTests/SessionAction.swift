@@ -35,7 +35,7 @@ struct SessionAction: Sendable {
     .init("fault", 2, "stop start pause partition slow lose duplicate align disk heal settle") {
       try $0.fault()
     },
-    .init("resize", 1, "join leave split merge") { try $0.resize() },
+    .init("resize", 1, "join leave split merge lead") { try $0.resize() },
     .init("load", 2, "load") { try $0.load() },
     .init("flow", 3, "flow") { try $0.flow() },
     .init("save", 1, "save open") { try $0.saveAndOpen() },
