@@ -11,7 +11,8 @@ import SQLSyntax
 ///
 /// Invariants:
 /// 1. The tables are created on first use, by a transaction of their own, so that two transactions
-///    that create a database's first objects do not wait for each other.
+///    that create a database's first objects do not wait for each other. A gateway has only
+///    one transaction at a time, so there they are part of the user's transaction.
 /// 2. A writer locks the object's row first, so no page outlives its object.
 ///
 /// **Source:** PostgreSQL 15, manual, "Large Objects". **Differs:** two transactions that write
@@ -235,30 +236,40 @@ struct LargeObjectStore {
   }
 
   private func createTables() throws(EngineError) {
+    guard session.gateway == nil else { return try Self.defineTables(in: session, for: session) }
     let creator = SQLSession(name: session.name, number: 0, engine: session.engine)
     defer { creator.tearDown() }
     creator.settings = session.settings
     creator.stack = session.stack
-    creator.security = SecurityContext(definers: [Role.superuserID], seesHiddenSchema: true)
     try creator.begin(isExplicit: false)
     guard let transaction = creator.transaction else { return }
     transaction.isReadOnly = false
     do throws(EngineError) {
-      let schema = SchemaDefinition(
-        id: session.database.newObjectID(), name: Catalog.largeObjectSchemaName,
-        database: session.databaseID)
-      creator.catalogEditor.put(.schema(schema))
-      for parsed in try SQLText.statements(Self.definitions, for: creator) {
-        _ = try creator.perform(parsed.statement, [])
-      }
-      // Default privileges must not expose the pages.
-      for case .entry(let entry)? in transaction.catalogChanges.map(\.after) {
-        creator.catalogEditor.remove(entry.id)
-      }
+      try Self.defineTables(in: creator, for: session)
       try creator.completeCommit(transaction)
     } catch {
       creator.rollBack()
       throw error
+    }
+  }
+
+  private static func defineTables(in creator: SQLSession, for session: SQLSession)
+    throws(EngineError)
+  {
+    guard let transaction = creator.transaction else { return }
+    let (security, first) = (creator.security, transaction.catalogChanges.count)
+    defer { creator.security = security }
+    creator.security = SecurityContext(definers: [Role.superuserID], seesHiddenSchema: true)
+    let schema = SchemaDefinition(
+      id: session.database.newObjectID(), name: Catalog.largeObjectSchemaName,
+      database: session.databaseID)
+    creator.catalogEditor.put(.schema(schema))
+    for parsed in try SQLText.statements(definitions, for: creator) {
+      _ = try creator.perform(parsed.statement, [])
+    }
+    // Default privileges must not expose the pages.
+    for case .entry(let entry)? in transaction.catalogChanges[first...].map(\.after) {
+      creator.catalogEditor.remove(entry.id)
     }
   }
 

@@ -128,6 +128,7 @@ extension SQLSession {
       }
     }
     self.transaction = nil
+    assert((gateway?.own ?? self) === self, "only a gateway's own session has transactions")
     gateway?.endTransaction()
 
     // The ID cannot be reused if anything may refer to it. Waiters, for example, check its status.
