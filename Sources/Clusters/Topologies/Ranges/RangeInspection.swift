@@ -81,11 +81,19 @@ extension RangeCluster {
     directory.ranges(of: relation).reduce(0) { $0 + ($1.newestState?.rows.liveCount ?? 0) }
   }
 
-  /// The newest applied rows, without messages, locks or a consistent snapshot.
+  /// The rows of all decided commits, without messages or locks.
   package func inspect(_ span: KeySpan = .all, of relation: Int) -> [RangeRow] {
     directory.ranges(of: relation, in: span).flatMap { range -> [RangeRow] in
-      guard let part = span.intersection(range.span) else { return [] }
-      return range.newestState?.rows.read(part, at: .max) ?? []
+      guard let part = span.intersection(range.span), let state = range.newestState else {
+        return []
+      }
+      // A participant applies a commit later than its coordinator. Prepared writes are disjoint.
+      var rows = state.rows
+      for (id, record) in state.prepared {
+        let decision = directory[record.coordinator]?.newestState?.decisions[id]
+        if let timestamp = decision?.timestamp { rows.apply(record.mutation.writes, at: timestamp) }
+      }
+      return rows.read(part, at: .max)
     }
   }
 
