@@ -159,6 +159,8 @@ package final class RangeCluster: FamilyClusterModel {
       transaction.abandon(.locksLost)
     }
     database?.stop(node)
+    // A disk error here says nothing about a commit, which the other replicas can finish.
+    if !cluster.isShutDown { cluster.dropConnections(to: node) }
   }
 
   package func connect(_ client: ClientIdentity) throws(EngineError) -> any ClusterConnection {
