@@ -61,6 +61,7 @@ final class ListDatabase: RangeDatabase {
   func bootstrap() {}
   func stop(_ node: Int) {}
   func engine(of node: Int) -> (any Engine)? { nil }
+  func catalogEngine() -> (any Engine)? { nil }
   func collectEvents() {}
   func code(for failure: RangeFailure) -> String { String("\(failure)".prefix { $0 != "(" }) }
   func name(of relation: Int) -> String? { "accounts" }

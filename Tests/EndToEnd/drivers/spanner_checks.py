@@ -3,12 +3,14 @@ r"""Runs an ORM and pgbench on `\topology sql spanner` while the leader of their
 python Tests/EndToEnd/drivers/spanner_checks.py PROGRAM
 """
 
+import contextlib
 import os
 import re
 import shutil
 import subprocess
 import sys
 import time
+from concurrent.futures import ThreadPoolExecutor
 from decimal import Decimal
 from pathlib import Path
 
@@ -73,6 +75,29 @@ def check_orm() -> None:
         assert spent == {"ann": "99.99", "bob": "99.99"}, spent
 
 
+def check_described_columns() -> None:
+    """A driver never gets rows with other columns than those that it was told to expect."""
+    with serve() as server:
+        old, first, second = (
+            psycopg.connect(url(server, slice(n, n + 1)), autocommit=True) for n in range(3)
+        )
+        first.execute("CREATE TABLE t (id int PRIMARY KEY, a int); INSERT INTO t VALUES (1, 1)")
+        server.control(r"\advance 60s")
+        first.execute("BEGIN; SELECT FROM t FOR UPDATE; ALTER TABLE t DROP a, ADD b int")
+        with ThreadPoolExecutor() as pool:
+            update = pool.submit(second.execute, "UPDATE t SET id = id + %s RETURNING *", [1])
+            while "waits for" not in server.control(r"\view requests"):
+                assert not update.done()
+            first.execute("COMMIT")
+            assert isinstance(update.exception(), psycopg.errors.SerializationFailure)
+        assert second.execute("TABLE t").fetchall() == [(1, None)]
+        old.execute("SET spanner.read_only_staleness = 'exact_staleness 50s'")
+        assert old.execute("SELECT id FROM t WHERE id = %s", [1]).fetchall() == [(1,)]
+        with contextlib.suppress(psycopg.errors.FeatureNotSupported):
+            row = old.execute("SELECT * FROM t WHERE id = %s", [1]).fetchone()
+            raise AssertionError(f"column a was returned as b: {row}")
+
+
 def check_pgbench() -> None:
     """Every acknowledged transfer is in all four tables, exactly once."""
     with serve() as server, psycopg.connect(url(server, slice(1, 2)), autocommit=True) as db:
@@ -97,8 +122,9 @@ def check_pgbench() -> None:
 
 
 if __name__ == "__main__":
-    check_orm()
-    print("ok        check_orm", flush=True)
+    for check in check_orm, check_described_columns:
+        check()
+        print(f"ok        {check.__name__}", flush=True)
     if shutil.which("pgbench") and not subprocess.run(["pgbench", "-V"], check=False).returncode:
         check_pgbench()
         print("ok        check_pgbench")

@@ -36,6 +36,8 @@ package protocol RangeDatabase: AnyObject {
   func connect(_ client: ClientIdentity) throws(EngineError) -> any ClusterConnection
   /// An engine for a node's views; nil while the node is stopped.
   func engine(of node: Int) -> (any Engine)?
+  /// An engine with the current catalog, and without rows.
+  func catalogEngine() throws(EngineError) -> (any Engine)?
   /// Passes on the events of the sessions' engines. It runs after every event of the network.
   func collectEvents()
   /// The family's error code for a failure.

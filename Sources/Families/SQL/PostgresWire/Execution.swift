@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLEngine
 import SQLSyntax
 import Server
 import Workbench
@@ -39,6 +40,8 @@ final class Execution {
   private var lastTag = "SELECT 0"
   /// The statement is the FETCH for an Execute, so it reports as the cursor's query.
   var isCursorPortal = false
+  /// The columns that the client expects, if the statement may run under another catalog.
+  var describedColumns: [Column]?
 
   init(
     _ statement: [UInt8], _ transfer: DataTransfer?, parameters: Parameters = .none,
@@ -115,6 +118,13 @@ final class Execution {
       stage = .ended
       complete(tag)
     case .rows(let source):
+      if let describedColumns, source.tag?.hasPrefix("SELECT") != false,
+        source.columns.map(ResultColumn.init) != describedColumns.map(ResultColumn.init)
+      {
+        var error = EngineError.changedResultType()
+        error.hint = "The snapshot has an earlier schema. Name the columns, or use a strong read."
+        return error
+      }
       stage = .sending(source)
       describe(source.columns)
     default:

@@ -87,6 +87,7 @@ final class PortalRun: Activity {
           formats: portal.formats,
           describesRows: false, of: handler)
       portal.execution = execution
+      if handler.preparer?.isGateway == true { execution.describedColumns = portal.outline.columns }
     }
     execution.resume(rowCountMax: rowCountMax)
   }

@@ -28,6 +28,8 @@ final class GatewayConnection: ClusterConnection {
   private(set) lazy var store = RangeStore(self)
   private let environment: Environment
   private var attempt: (start: Tick, count: Int, mayRepeat: Bool) = (0, 0, false)
+  /// The catalog when the statement was sent.
+  private var describedSchema = SQLGateways.Schema()
   /// Ends the request that the statement is waiting for.
   private var request: (isCommit: Bool, fail: (EngineError) -> Void)?
   private var requestCount = 0
@@ -61,7 +63,7 @@ final class GatewayConnection: ClusterConnection {
 
   func close() {
     gateway.session.close()
-    gateways.connections.removeAll { $0 === self }
+    gateways.remove(self)
   }
 
   /// Ends the statement and the transaction of a client whose node has stopped.
@@ -85,12 +87,12 @@ final class GatewayConnection: ClusterConnection {
       return pending.finish(try pending.statement.run(in: local))
     }
     if client.node == nil, gateway.isIdle { node = gateways.ranges.defaultNode }
-    let start = cluster.network.now
+    let (start, schema) = (cluster.network.now, gateways.currentSchema())
     cluster.deliver(pending, to: node, isRouter: true) { [self] () throws(EngineError) in
       if exchange(&hasLostTransaction, with: false) {
         throw ReplicationSupport.postgres.errors.lostTransaction()
       }
-      (current, attempt) = (pending, (start, 0, gateway.isIdle))
+      (current, attempt, describedSchema) = (pending, (start, 0, gateway.isIdle), schema)
       pending.onCancel = { [weak self] in self?.cancelStatement() }
       run(pending)
     }
@@ -104,10 +106,26 @@ final class GatewayConnection: ClusterConnection {
     }
     step {
       Result { () throws(EngineError) in
-        try store.refreshSchema()
+        try refreshSchema(for: pending.statement)
         return try pending.statement.run(in: gateway.session)
       }
     }
+  }
+
+  /// - Throws: 40001 if a driver would decode the result with the columns of an earlier catalog.
+  private func refreshSchema(for statement: ClientStatement) throws(EngineError) {
+    guard client.isDriver, attempt.mayRepeat, let text = statement.text,
+      gateways.currentSchema().version != describedSchema.version
+    else { return try store.refreshSchema() }
+    func columns() -> [ResultColumn]? {
+      let outline = try? gateway.session.statementPreparer?.outline(
+        of: text.span, parameterTypes: [])
+      return outline?.columns?.map(ResultColumn.init)
+    }
+    try store.install(describedSchema)
+    let described = columns()
+    try store.refreshSchema()
+    if described != nil, columns() != described { throw gateways.ranges.error(.schemaChanged) }
   }
 
   /// Lets the engine work until its statement ends or waits.
@@ -118,7 +136,6 @@ final class GatewayConnection: ClusterConnection {
     let wasDeferred = environment.interrupt.setDeferred(false)
     gateway.nextObjectID = gateways.nextObjectID
     var result = work()
-    gateways.nextObjectID = max(gateways.nextObjectID, gateway.nextObjectID)
     environment.interrupt.setDeferred(wasDeferred)
     environment.strictness.scope = scope
     if engine.changeCount != changeCount { cluster.changes += 1 }

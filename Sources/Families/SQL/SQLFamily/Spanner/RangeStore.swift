@@ -43,10 +43,10 @@ final class RangeStore: GatewayStore {
 
   // MARK: - The catalog
 
-  func refreshSchema() throws(EngineError) {
-    guard gateway.acceptsSchema, case let schema = connection.gateways.currentSchema(),
-      schema.version != schemaVersion
-    else { return }
+  func refreshSchema() throws(EngineError) { try install(connection.gateways.currentSchema()) }
+
+  func install(_ schema: SQLGateways.Schema) throws(EngineError) {
+    guard gateway.acceptsSchema, schema.version != schemaVersion else { return }
     try gateway.install(schema.entries)
     schemaVersion = schema.version
   }
@@ -54,7 +54,9 @@ final class RangeStore: GatewayStore {
   /// Installs the catalog of a snapshot that may be older than the last schema change.
   private func alignSchema(with snapshot: RangeTransaction, age: Tick) throws(EngineError) {
     let sinceChange = store.cluster.network.now - connection.gateways.currentSchema().seenAt
-    guard schemaVersion > 0, sinceChange <= age + 2 * store.epsilon else { return }
+    // The change's timestamp can be 2ε ahead of true time, and a stale reader's clock ε behind.
+    let margin = (snapshot.mode == .strong ? 2 : 3) * store.epsilon
+    guard schemaVersion > 0, sinceChange <= age + margin else { return }
     let version = SQLGateways.version(in: try read([Self.versionSpan], Self.system, snapshot))
     guard version != schemaVersion else { return }
     try gateway.install(try read([KeySpan(SystemKeyspace.schema)], Self.system, snapshot))

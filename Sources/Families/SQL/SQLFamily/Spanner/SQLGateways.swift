@@ -19,8 +19,8 @@ final class SQLGateways: RangeDatabase {
   }
 
   unowned let ranges: RangeCluster
-  var connections: [GatewayConnection] = []
-  var nextObjectID: UInt32 = 0
+  private var connections: [GatewayConnection] = []
+  private var nextObjectIDOfClosed: UInt32 = 0
   private var knownSchema = Schema()
   /// Has no rows, and resolves the names and keys of commands and views.
   private let catalog: GatewayEngine
@@ -40,7 +40,17 @@ final class SQLGateways: RangeDatabase {
     try GatewayEngine(cluster.environment(of: 0, disk: disk), session: "(catalog)", number: 1)
   }
 
+  func remove(_ connection: GatewayConnection) {
+    nextObjectIDOfClosed = nextObjectID
+    connections.removeAll { $0 === connection }
+  }
+
   // MARK: - The catalog
+
+  /// Above the IDs of every session's uncommitted and temporary objects.
+  var nextObjectID: UInt32 {
+    connections.reduce(nextObjectIDOfClosed) { max($0, $1.gateway.nextObjectID) }
+  }
 
   static func version(in entries: [StoredEntry]) -> Int {
     entries.first?.value.reduce(0) { $0 << 8 | Int($1) } ?? 0
@@ -108,6 +118,11 @@ final class SQLGateways: RangeDatabase {
 
   func engine(of node: Int) -> (any Engine)? {
     cluster.network.state(of: node) == .stopped ? nil : catalog.engine
+  }
+
+  func catalogEngine() throws(EngineError) -> (any Engine)? {
+    try refreshNames()
+    return catalog.engine
   }
 
   func collectEvents() {}

@@ -154,6 +154,9 @@ extension StatementPreparer {
       ?? setting("default_transaction_isolation")
   }
 
+  /// Whether a sql session belongs to a gateway, whose snapshots can have an earlier catalog.
+  package var isGateway: Bool { (self as? SQLSession)?.database.remote != nil }
+
   /// Whether a sql statement waits inside a PL/pgSQL block with exception handlers, or for a
   /// gateway's store, where it may be too late to cancel a commit.
   package var mayCatchCancel: Bool {
