@@ -102,13 +102,19 @@ struct TemporaryObjects {
       }
     }
     let database = session.database
+    // A gateway's engine knows neither the object IDs nor the transactions of the earlier engine.
+    let isNewEngine = session.gateway != nil
+    for object in TemporaryObjects(session).objects
+    where isNewEngine && object.id != session.temporarySchema {
+      database.catalog.numbers.skip(to: max(object.id, object.storageID ?? 0) + 1)
+    }
     for _ in 0..<(try reader.count()) {
       database.setSequence(
         try reader.number(), SequenceState(last: try reader.signed(), isCalled: try reader.flag()),
         isTemporary: true)
     }
     for _ in 0..<(try reader.count()) {
-      let heap = try heap(&reader, hasPages: hasPages)
+      let heap = try heap(&reader, hasPages: hasPages, isFrozen: isNewEngine)
       database.heaps[heap.id] = heap
       heap.recorder = database.itemRecorder
       heap.layout.file.cache = database.localBuffers
@@ -132,7 +138,8 @@ struct TemporaryObjects {
     }
   }
 
-  private static func heap(_ reader: inout RecordReader, hasPages: Bool) throws(RecordError) -> Heap
+  private static func heap(_ reader: inout RecordReader, hasPages: Bool, isFrozen: Bool)
+    throws(RecordError) -> Heap
   {
     let heap = Heap(id: try reader.number())
     let versionCount = try reader.index()
@@ -146,7 +153,8 @@ struct TemporaryObjects {
       heap.skip(to: index)
       let writer: TransactionID = try reader.number()
       heap.insert(
-        try reader.list { (reader) throws(RecordError) in try reader.value() }, by: writer,
+        try reader.list { (reader) throws(RecordError) in try reader.value() },
+        by: isFrozen ? TransactionManager.frozen : writer,
         command: 0)
     }
     heap.skip(to: versionCount)
