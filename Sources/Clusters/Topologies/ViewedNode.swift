@@ -35,6 +35,13 @@ package enum NodeViews {
     return try cluster.model.viewedNode(try cluster.takeNode(from: &arguments)).engine
   }
 
+  /// An engine that has a cluster's catalog; nil if `engine` is not a cluster.
+  package static func catalogEngine(in engine: any Engine) throws(EngineError) -> (any Engine)? {
+    guard let model = (engine as? ClusterEngine)?.model else { return nil }
+    if let ranges = model as? RangeCluster { return try ranges.database?.catalogEngine() }
+    return try model.viewedNode(nil).engine
+  }
+
   /// The views of one node. A cluster has default panes of its own, so these are not among them.
   static func topics(of engine: (any Engine)?) -> [Topic] {
     (engine?.topics ?? []).map { Topic($0.name, $0.summary, syntax: $0.syntax) }

@@ -32,7 +32,8 @@ extension RangeCluster {
 
   /// - Parameter relation: empty for all tables and indexes.
   private func rangesView(of relation: String) throws(EngineError) -> RangesViewModel {
-    let shown = summaries.filter { relation.isEmpty ? !$0.isSystem : $0.relation == relation }
+    let stored = (try? database?.relation(named: relation)).flatMap(name(of:)) ?? relation
+    let shown = summaries.filter { relation.isEmpty ? !$0.isSystem : $0.relation == stored }
     guard relation.isEmpty || !shown.isEmpty else {
       throw .cluster(
         "there is no table or index '\(relation)'", hint: "\\view ranges lists all of them.")

@@ -87,8 +87,7 @@ struct DataBrowser {
     -> [DataEntry]?
   {
     let engine: any Engine = try workbench.host(family).engine
-    var arguments: [String] = []
-    guard let node = try NodeViews.engine(in: engine, arguments: &arguments) else {
+    guard let node = try NodeViews.catalogEngine(in: engine) else {
       return (engine as? any DataListing)?.dataEntries
     }
     // One node may lag, or hold only a part of the data.
