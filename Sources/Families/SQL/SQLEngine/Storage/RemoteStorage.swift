@@ -10,8 +10,8 @@ protocol RemoteStorage: AnyObject {
   func fetch(_ intervals: [KeyInterval], in index: ObjectID, of heap: ObjectID) throws(EngineError)
   /// Fetches the state from which the rows of a sequence or a system table are computed.
   func fetchState(of relation: Relation) throws(EngineError)
-  /// Makes the statement's later fetches from these tables take exclusive locks.
-  func lockExclusively(_ tables: [ObjectID])
+  /// Makes the statement's later fetches from a table take locks, even in a lone query.
+  func lock(_ table: ObjectID, isExclusive: Bool) throws(EngineError)
   /// The approximate number of committed rows; nil if the heap itself has all of them.
   func rowCount(of heap: ObjectID) -> Int?
   /// - Throws: `0A000` if the feature would describe or affect only the cache.

@@ -55,13 +55,12 @@ extension EngineError {
 
 /// A value of `spanner.read_only_staleness`, which chooses the timestamp of a snapshot.
 struct Staleness {
-  static let settingName = "spanner.read_only_staleness"
+  static let settingName = GatewayEngine.stalenessSetting
 
   let mode: RangeTransaction.Mode
   /// How old the snapshot may be.
   let age: Tick
 
-  /// - Parameter text: empty after RESET.
   init(_ text: String) throws(EngineError) {
     let words = text.lowercased().split(whereSeparator: \.isWhitespace).map(String.init)
     switch (words.first, words.count, words.last.flatMap { Ticks.parse($0) }) {

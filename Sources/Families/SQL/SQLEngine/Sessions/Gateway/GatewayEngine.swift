@@ -16,6 +16,8 @@ import SQLSyntax
 /// **Differs:** no filter, limit or aggregate is pushed down, and writes are buffered until the
 /// commit, as in Spanner.
 package final class GatewayEngine {
+  package static let stalenessSetting = "spanner.read_only_staleness"
+
   let sql: SQLEngine
   let own: SQLSession
   /// Nil for an engine that only converts a database, or looks up names.
@@ -247,12 +249,10 @@ extension GatewayEngine: RemoteStorage {
     if relation.name == "pg_largeobject_metadata" { try fetchLargeObjectOwners() }
   }
 
-  func lockExclusively(_ tables: [ObjectID]) {
-    for id in tables {
-      for member in own.catalog.hierarchy(of: id) {
-        table(member.heap)?.statement.isExclusive = true
-      }
-    }
+  func lock(_ id: ObjectID, isExclusive: Bool) throws(EngineError) {
+    let members = own.catalog.hierarchy(of: id).compactMap { table($0.heap) }
+    if !members.isEmpty { try store?.beginStatement(.readWrite) }
+    for member in members where isExclusive { member.statement.isExclusive = true }
   }
 
   func rowCount(of heap: ObjectID) -> Int? {

@@ -6,7 +6,7 @@ import EngineAPI
 /// nodes suspends the statement with ``GatewayEngine/suspend()``.
 package protocol GatewayStore: AnyObject {
   /// Called before each statement that uses data or definitions. At the start of a transaction, it
-  /// may install the schema of an older snapshot.
+  /// may install the schema of an older snapshot. A query calls it again before it locks rows.
   func beginStatement(_ access: GatewayAccess) throws(EngineError)
   /// Reads committed entries for the current transaction.
   func read(_ intervals: [KeyInterval], in keyspace: UInt32, isExclusive: Bool)

@@ -41,7 +41,7 @@ struct LockRows: RowOperator {
     for lock in locks where lock.wait != .block {
       try remote.require(.command(lock.wait == .noWait ? "NOWAIT" : "SKIP LOCKED"))
     }
-    remote.lockExclusively(locks.filter { $0.strength >= .noKeyUpdate }.map(\.relation))
+    for lock in locks { try remote.lock(lock.relation, isExclusive: lock.strength >= .noKeyUpdate) }
   }
 
   /// - Parameter member: the partition or the shard that has the row.
