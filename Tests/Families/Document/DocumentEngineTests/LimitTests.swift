@@ -115,6 +115,47 @@ private final class Tripwire: MemoryGauge {
     #expect(try failure(of: text, Tripwire(), atReading: 3)?.category == .interrupted)
   }
 
+  @Test func `an interrupted update affects no open transaction or cursor`() throws {
+    let tripwire = Tripwire()
+    let budget = StatementBudget(interrupt: tripwire.interrupt, memory: tripwire, intervalBytes: 1)
+    let engine = try DocumentEngine(
+      Environment(time: VirtualClock(), disk: MemoryDisk(), budget: budget, seed: 1))
+    let (plain, other) = (engine.openClient(named: "plain"), engine.openClient(named: "other"))
+    func run(_ command: BSONDocument) throws(EngineError) -> BSONDocument {
+      try engine.run(command, in: "test", session: command["autocommit"] == nil ? plain : other)
+    }
+    func insert(_ id: BSONValue, into name: BSONValue) -> BSONDocument {
+      ["insert": name, "documents": [["_id": id]]]
+    }
+    for id: BSONValue in [1, 2] { _ = try run(insert(id, into: "c")) }
+    _ = try run(insert(3, into: "c").setting("autocommit", false).setting("startTransaction", true))
+    _ = try run(insert(4, into: "new").setting("autocommit", false))
+    let cursor = try #require(try run(["find": "c", "batchSize": 1]).value(at: "cursor.id"))
+
+    let slow: BSONValue = [
+      "$map": ["input": ["$range": [0, 500_000]], "in": ["$add": [1, "$$this"]]]
+    ]
+    let updates: BSONValue = [
+      ["q": ["_id": 2], "u": ["$set": ["x": 1]]], ["q": [:], "u": [["$set": ["x": slow]]]],
+    ]
+    tripwire.readingsLeft = 3
+    #expect(throws: EngineError.self) { try run(["update": "c", "updates": updates]) }
+    tripwire.readingsLeft = .max
+    tripwire.interrupt.clear()
+
+    _ = try run(insert(5, into: "c"))
+    _ = try run(insert(6, into: "later"))
+    let batch = try run(["getMore": cursor, "collection": "c"]).value(at: "cursor.nextBatch")
+    #expect(batch == [["_id": 2], ["_id": 5]])
+    _ = try run(["commitTransaction": 1, "autocommit": false, "$db": "admin"])
+    try engine.loadFromDisk()
+    for (name, ids): (BSONValue, [BSONValue]) in [
+      ("c", [1, 2, 3, 5]), ("new", [4]), ("later", [6]),
+    ] {
+      #expect(try run(["distinct": name, "key": "_id"])["values"] == .array(ids))
+    }
+  }
+
   @Test func `the TTL monitor skips idle minutes and misses none`() throws {
     let clock = VirtualClock()
     let engine = try DocumentEngine(

@@ -86,6 +86,27 @@ final class Catalog {
     add(collection)
   }
 
+  /// Reserves the collection and record IDs that a transaction has taken, which are not on disk.
+  func reserveIDs(of transaction: Transaction) {
+    reserve(nextID: transaction.catalog.nextID)
+    for copy in transaction.catalog.sorted {
+      collection(id: copy.id)?.records.reserve(nextRecord: copy.records.nextRecord)
+    }
+  }
+
+  /// Moves the contents into the collection objects of the catalog that this one replaces, because
+  /// cursors still read those.
+  func adoptCollections(of previous: Catalog) {
+    for recovered in sorted {
+      guard let live = previous.collection(id: recovered.id), live.uuid == recovered.uuid else {
+        continue
+      }
+      (live.itemRecorder, live.namespace) = (nil, recovered.namespace)
+      live.restore(recovered)
+      add(live)
+    }
+  }
+
   func copy() -> Catalog {
     let catalog = Catalog()
     catalog.collections = collections.mapValues { $0.copy() }

@@ -35,6 +35,8 @@ extension DocumentEngine {
     let recovery = Recovery(self)
     let log = try recovery.run()
     if let itemRecorder { catalog.reportReplacement(by: recovery.catalog, to: itemRecorder) }
+    recovery.catalog.adoptCollections(of: catalog)
+    for transaction in openTransactions { recovery.catalog.reserveIDs(of: transaction) }
     catalog = recovery.catalog
     catalog.itemRecorder = itemRecorder
     let clock = operations.clock
