@@ -82,6 +82,11 @@ extension DDLCommands {
     }
   }
 
+  /// Whether a collection can have both indexes.
+  static func canCoexist(_ one: IndexDefinition, _ other: IndexDefinition) -> Bool {
+    (try? contains(one, [other])) == false
+  }
+
   /// Whether an equal index exists.
   /// - Throws: if a different index has the same name, or an equivalent one has a different name or
   ///   options.

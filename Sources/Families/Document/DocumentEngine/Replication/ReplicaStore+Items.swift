@@ -99,13 +99,18 @@ extension ReplicaStore {
   /// Stores items, and removes those without a body. Validators do not apply.
   ///
   /// Documents take precedence over definitions: a collection with documents is neither dropped nor
-  /// replaced by a view, and an index that cannot hold a document is left out.
+  /// replaced by a view, and an index that cannot hold a document is left out. Of two indexes that
+  /// exclude each other, the one with the lower name stays.
   package func put(_ items: [(item: CollectionItem, body: BSONDocument?)]) throws(EngineError) {
     try documents.recoverFromWALFailure()
     let context = documents.context(for: "admin", documents.catalog)
     context.isInterruptible = false
     let writer = DocumentWriter(documents, nil, context)
     for kind in [CollectionItem.Kind.document, .index, .options] {
+      // An index that is about to be removed or changed excludes no other.
+      for (item, body) in items where kind == .index && item.kind == kind {
+        if let old = self.body(of: item), old != body { try writer.putIndex(item, nil) }
+      }
       for (item, body) in items where item.kind == kind && self.body(of: item) != body {
         switch kind {
         case .document: try writer.putDocument(item, body)
@@ -149,7 +154,10 @@ extension DocumentWriter {
       if let options, old.isView == (options["viewOn"] != nil) {
         return try define("collMod", namespace, ("options", .document(options)))
       }
-      guard old.records.count == 0, old.indexes.count <= 1 else { return }
+      guard old.records.count == 0, old.indexes.count <= 1 else {
+        // The nodes that have dropped the collection create it again without options.
+        return try define("collMod", namespace, ("options", .document([:])))
+      }
       try define("drop", namespace)
     }
     guard let options else { return }
@@ -163,6 +171,12 @@ extension DocumentWriter {
       try define("dropIndexes", item.namespace, ("index", [item.id]))
     }
     guard let body else { return }
+    let new = try IndexDefinition(body)
+    let rivals = collection.indexes.map(\.definition).filter { !DDLCommands.canCoexist(new, $0) }
+    guard rivals.allSatisfy({ new.name < $0.name && !$0.isID }) else { return }
+    for rival in rivals {
+      try define("dropIndexes", item.namespace, ("index", [.string(rival.name)]))
+    }
     do throws(EngineError) {
       try define("createIndexes", item.namespace, ("indexes", [.document(body)]))
     } catch {
