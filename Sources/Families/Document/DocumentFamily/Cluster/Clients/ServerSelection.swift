@@ -32,9 +32,8 @@ struct ServerSelection {
     request.allowsSecondary = preference != .primary
     let command = request.command
     let mayRetry = command.isRetryableWrite || command.isReadCommand && command["autocommit"] == nil
-    // A router counts its wait toward `maxTimeMS`. A driver does not.
-    let limit = router == nil ? 0 : min(command["maxTimeMS"]?.integer ?? 0, Int(Int32.max))
-    let deadline = limit > 0 ? network.now + limit * Ticks.millisecond : Tick.max
+    // Only a router's request has a deadline: a driver's wait does not count toward `maxTimeMS`.
+    let deadline = request.deadline ?? Tick.max
     func attempt(_ retryCount: Int, after earlier: MemberResponse?) {
       select(in: shard, preference, until: min(network.now + Self.timeout, deadline)) { member in
         guard let member else {

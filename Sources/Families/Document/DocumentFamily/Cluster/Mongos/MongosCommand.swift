@@ -23,6 +23,7 @@ final class MongosCommand {
   /// The times and the write concern error of the shards' responses.
   private var merged = MemberResponse(.success([:]))
   private var route: ShardRouteViewModel
+  private let startTime: Tick
 
   init(
     _ command: InterceptedCommand, _ session: DriverSession, on node: Int,
@@ -30,7 +31,7 @@ final class MongosCommand {
   ) {
     (self.command, self.session, self.node) = (command, session, node)
     (self.preference, self.statement) = (preference, statement)
-    self.model = model
+    (self.model, startTime) = (model, model.cluster.network.now)
     route = ShardRouteViewModel(command: command.name, router: node, shardCount: model.shards.count)
   }
 
@@ -129,6 +130,7 @@ final class MongosCommand {
     let own = command.document.value(at: "$clusterTime.clusterTime")?.asTimestamp
     request.clusterTime = max(request.clusterTime, own ?? BSONTimestamp(0), merged.clusterTime)
     request.pending = statement.pending
+    request.startTimer(at: startTime)
     return request
   }
 

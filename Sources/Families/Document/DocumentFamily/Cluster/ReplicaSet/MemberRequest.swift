@@ -1,5 +1,6 @@
 import DocumentEngine
 import EngineAPI
+import Simulation
 import Topologies
 
 /// A client's command to one member of a replica set.
@@ -22,6 +23,8 @@ struct MemberRequest {
   var check: DocumentShard.UpdateCheck?
   /// The client's statement, which is blocked while the command waits for a transaction.
   weak var pending: PendingStatement?
+  /// When `maxTimeMS` runs out. All waits of the command count toward it.
+  private(set) var deadline: Tick?
 
   init(_ command: BSONDocument, in database: String, from caller: ReplicaStore.Caller) {
     (self.command, self.database, self.caller) = (command, database, caller)
@@ -29,6 +32,12 @@ struct MemberRequest {
   }
 
   var name: String { command.firstName ?? "" }
+
+  /// Sets the deadline, unless a router already has.
+  mutating func startTimer(at now: Tick) {
+    guard deadline == nil, let limit = command["maxTimeMS"]?.integer, limit > 0 else { return }
+    deadline = now + min(limit, Int(Int32.max)) * Ticks.millisecond
+  }
 }
 
 /// The response of a member, or of a router that has merged several.

@@ -11,6 +11,8 @@ extension ReplicaMember {
   private static let clockDriftSecondsMax: Int64 = 365 * 86_400
 
   func run(_ request: MemberRequest, done: @escaping (MemberResponse) -> Void) {
+    var request = request
+    request.startTimer(at: network.now)
     do throws(EngineError) {
       try gossip(request.clusterTime)
       if let reply = try statusReply(to: request) { return done(response(.success(reply))) }
@@ -33,7 +35,7 @@ extension ReplicaMember {
       )
       try checkState(for: request, read)
       let prepare = request.name == "createIndexes" ? awaitCommitQuorum : awaitVisibility
-      try prepare(request, read) { [self] error in
+      try prepare(request, read) { [self, request] error in
         guard let error else { return execute(request, read, write, done: done) }
         var failure = response(.failure(error))
         // The build's abort is a write, whose wait for the write concern fails in the same way.
@@ -81,9 +83,10 @@ extension ReplicaMember {
     }
   }
 
-  private func timeLimits(of command: BSONDocument) -> [Limit] {
-    guard let limit = command["maxTimeMS"]?.integer, limit > 0 else { return [] }
-    return [(limit, .timeLimitExceeded)]
+  private func timeLimits(of request: MemberRequest) -> [Limit] {
+    guard let deadline = request.deadline else { return [] }
+    let remaining = max(0, deadline - network.now)
+    return [((remaining + Ticks.millisecond - 1) / Ticks.millisecond, .timeLimitExceeded)]
   }
 
   private func readsCommitted(_ request: MemberRequest, _ concern: ReadConcern) -> Bool {
@@ -117,7 +120,7 @@ extension ReplicaMember {
     let target = store.last
     wait(
       until: { [self] in 1 + positions.values.count { $0 >= target } >= needed() ?? 0 },
-      needsPrimary: true, limits: timeLimits(of: command), done: done)
+      needsPrimary: true, limits: timeLimits(of: request), done: done)
   }
 
   /// Waits until the member's data satisfies a read concern.
@@ -141,7 +144,7 @@ extension ReplicaMember {
       until: { [self] in
         let visible = isCommitted ? store.commitPoint : store.last
         return visible != .zero && visible.timestamp >= time
-      }, needsPrimary: false, limits: timeLimits(of: request.command), done: done)
+      }, needsPrimary: false, limits: timeLimits(of: request), done: done)
   }
 
   private func execute(
@@ -164,7 +167,7 @@ extension ReplicaMember {
     if let conflict = store.takeConflict(), case .failure = result, let pending = request.pending,
       pending.client.isDriver || conflict.sessionName != pending.client.name
     {
-      return awaitEnd(of: conflict, for: pending, limits: timeLimits(of: command)) { [self] error in
+      return awaitEnd(of: conflict, for: pending, limits: timeLimits(of: request)) { [self] error in
         if let error { return done(self.response(.failure(error))) }
         execute(request, read, write, done: done)
       }
@@ -182,7 +185,7 @@ extension ReplicaMember {
     guard response.error == nil, request.mode != .dryRun else { return done(response) }
     if isWrite, request.name != "abortTransaction" {
       let written = store.last
-      return awaitReplication(write, of: command) { [self] error in
+      return awaitReplication(write, of: request) { [self] error in
         // After an error, the client may retry the write on another primary.
         if error == nil, written != before { noteWrite(at: written, of: request) }
         response.concernError = error
@@ -192,7 +195,7 @@ extension ReplicaMember {
     guard read.level == .linearizable else { return done(response) }
     // Committing a new entry proves that no other primary was elected before the read.
     appendNoop("linearizable read")
-    awaitMajority(limits: timeLimits(of: command)) { error in
+    awaitMajority(limits: timeLimits(of: request)) { error in
       if let error { response.result = .failure(error) }
       done(response)
     }
@@ -242,9 +245,9 @@ extension ReplicaMember {
   }
 
   private func awaitReplication(
-    _ concern: WriteConcern, of command: BSONDocument, done: @escaping (EngineError?) -> Void
+    _ concern: WriteConcern, of request: MemberRequest, done: @escaping (EngineError?) -> Void
   ) {
-    var limits = timeLimits(of: command)
+    var limits = timeLimits(of: request)
     if concern.timeoutMilliseconds > 0 {
       let error = EngineError.server(.writeConcernFailed, "waiting for replication timed out")
       limits.append((concern.timeoutMilliseconds, error))
