@@ -14,9 +14,9 @@ final class Join {
   private let leading: [BSONValue]
   private let local: FieldPath
   private let foreign: MatchPath
-  private let index: Int?
+  private let index: IndexDefinition?
   /// A sparse or descending index on the field alone. It serves only scalars other than null.
-  private let scalarIndex: Int?
+  private let scalarIndex: IndexDefinition?
   private var lookupCount = 0
   private var encoder = KeyEncoder()
   /// Reusable buffers for building output documents.
@@ -44,12 +44,13 @@ final class Join {
     let found = parser.context.catalog.collection(namespace)
     collection = found.flatMap { $0.isView || !leading.isEmpty ? nil : $0 }
     let definitions = collection?.indexes.map(\.definition) ?? []
-    let usable = definitions.enumerated().filter { _, definition in
+    let usable = definitions.filter { definition in
       parser.context.collation == nil && definition.isPlain && definition.fields[0].path == foreign
         && definition.partialFilter == nil && definition.collation == nil && !definition.isHidden
+        && !definition.fields[0].hasPositionalComponent
     }
-    index = usable.first { !$1.fields[0].isDescending && !$1.isSparse }?.offset
-    scalarIndex = usable.first { $1.fields.count == 1 }?.offset
+    index = usable.first { !$0.fields[0].isDescending && !$0.isSparse }
+    scalarIndex = usable.first { $0.fields.count == 1 }
   }
 
   // MARK: - Hash table
@@ -87,14 +88,26 @@ final class Join {
 
   // MARK: - Lookups
 
+  /// The slot of an index whose entries for the key in `encoder` are exactly its matches. Indexes
+  /// can be dropped or become multikey between the batches of a cursor.
+  private func usableSlot(in collection: Collection) -> Int? {
+    let isArray = encoder.bytes.first == BSONType.array.order
+    let isNull = encoder.bytes.first == BSONType.null.order
+    guard let definition = index ?? (isArray || isNull ? nil : scalarIndex),
+      let slot = collection.indexes.firstIndex(where: { $0.definition === definition })
+    else { return nil }
+    // A whole array has no key, and a path through an array of scalars has the key null.
+    let isInexact = isArray || isNull && definition.fields[0].names.count > 1
+    return isInexact && collection.indexes[slot].isMultikey(0) ? nil : slot
+  }
+
   /// Calls `visit` for each foreign document that matches the key in `encoder`.
   private func visitMatches(_ visit: (UnsafeRawPointer) -> Void) throws(EngineError) {
     lookupCount += 1
     let metered = collection?.itemRecorder == nil ? nil : collection
     metered?.work.lookups += 1
     if table == nil {
-      let isScalar = ![BSONType.null, .array].contains { $0.order == encoder.bytes.first }
-      let index = index ?? (isScalar ? scalarIndex : nil)
+      let index = collection.flatMap(usableSlot)
       let isSmall =
         lookupCount < Self.tableMin
         || lookupCount < (collection?.records.count ?? 0) / 8
@@ -105,10 +118,17 @@ final class Join {
         let isDescending = collection.indexes[index].definition.fields[0].isDescending
         let range = KeyInterval.stored(point: encoder.bytes, isDescending: isDescending)
         var cursor = KeyCursor(collection.indexes[index].tree, from: range.lower)
+        // An array in a later field gives a document several entries for one key.
+        let hasDuplicates = collection.indexes[index].arrayDepths.dropFirst().contains { $0 != 0 }
+        var seen = Set<Int>()
         range.upper.withUnsafeBytes { upper in
           let end = KeyEntry(upper, record: 0)
           while let entry = cursor.entry, entry.isBefore(end) {
-            if let document = collection.records.document(entry.record) { visit(document) }
+            if !hasDuplicates || seen.insert(entry.record).inserted,
+              let document = collection.records.document(entry.record)
+            {
+              visit(document)
+            }
             metered?.work.read += 1
             cursor.next()
           }
