@@ -27,6 +27,7 @@ struct AutomaticBuckets {
     _ documents: [BSONDocument], _ next: any Stage,
     _ accumulators: () throws(EngineError) -> [(name: String, accumulator: any Accumulator)]
   ) throws(EngineError) {
+    try scope.context.check(.bucketAuto, documents: documents)
     for bucket in try buckets(documents) {
       let fields = try accumulators()
       for field in fields { try field.accumulator.begin(key: nil) }

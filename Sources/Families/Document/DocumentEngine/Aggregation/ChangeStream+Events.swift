@@ -29,6 +29,25 @@ extension ChangeStream {
     return event
   }
 
+  private func isMeasurement(_ change: Change, in source: Namespace) -> Bool {
+    let id = change.reader.collection
+    if let collection = engine.catalog.collection(id: id) { return collection.timeSeries != nil }
+    var found = droppedTimeSeries[id]
+    for entry in engine.operations.entries(after: change.timestamp) where found == nil {
+      OperationLog.visit(entry) { operation, _, timestamp in
+        guard found == nil, timestamp > change.timestamp,
+          case .command(source.database, let command) = operation,
+          [command["drop"], command["renameCollection"], command["to"]].contains(
+            .string(source.collection))
+        else { return }
+        // A time series has no UUID.
+        found = command["drop"] != nil && command.value(at: "event.collectionUUID")?.type == .null
+      }
+    }
+    droppedTimeSeries[id] = found ?? false
+    return found ?? false
+  }
+
   /// - Returns: nil for an operation that the stream does not report.
   func event(_ change: Change) throws(EngineError) -> BSONDocument? {
     if case .command(let database, let command) = change.operation {
@@ -38,11 +57,7 @@ extension ChangeStream {
       return nil
     }
     // MongoDB writes measurements to `system.buckets.NAME`, which no stream reports.
-    if let collection = engine.catalog.collection(source), collection.timeSeries != nil,
-      collection.uuid == change.reader.uuid
-    {
-      return nil
-    }
+    if isMeasurement(change, in: source) { return nil }
     func event(_ type: String, _ key: BSONValue, full: BSONValue?) -> BSONDocument {
       var event = eventHeader(type, change, uuid: change.reader.uuid)
       if let full { event.append("fullDocument", full) }

@@ -27,6 +27,8 @@ final class ChangeStream: BatchSource {
   /// Whether the stream was invalidated because the watched collection or database no longer
   /// exists.
   var isInvalidated = false
+  /// Whether each collection that no longer exists was a time series, by ID.
+  var droppedTimeSeries: [Int: Bool] = [:]
 
   init(_ stages: [BSONValue], _ parser: PipelineParser, _ command: Command) throws(EngineError) {
     engine = command.engine

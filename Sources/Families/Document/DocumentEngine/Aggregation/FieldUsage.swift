@@ -56,6 +56,10 @@ struct FieldUsage {
     case "$limit", "$skip", "$sample", "$unset": break
     case "$match": add(filter: options)
     case "$sort": for path in options.names { add(path: path) }
+    case "$setWindowFields":
+      add(expression: options["partitionBy"] ?? .null)
+      for path in options["sortBy"]?.document?.names ?? [] { add(path: path) }
+      add(assignments: options["output"]?.document ?? .empty)
     case "$unwind":
       add(expression: value)
       add(path: options["includeArrayIndex"]?.text)

@@ -37,6 +37,8 @@ struct GraphSearch {
       frontier = reached
       depth += 1
     }
+    try context.check(
+      .graphLookup, sizeBytes: found.reduce(0) { $0 + ($1.document?.sizeBytes ?? 0) })
     return found
   }
 }

@@ -77,7 +77,7 @@ extension PipelineParser {
     func attaching(_ found: [BSONDocument], to document: UnsafeRawPointer) throws(EngineError)
       -> BSONDocument
     {
-      if isLimited { try context.check(.lookup, sizeBytes: found.reduce(0) { $0 + $1.sizeBytes }) }
+      if isLimited { try context.check(.lookup, documents: found) }
       let matches = BSONValue.array(found.map { .document($0) })
       return try Unwinding.set(target, matches, in: BSONDocument(copying: document))
     }

@@ -17,9 +17,13 @@ extension PipelineParser {
       try parser.function(value, named: name)
     }
     let (projection, slots) = try assignment(to: output.names)
+    let sorts = needsSort(partitionBy: partitionBy ?? .null, sortBy)
+    let holdsPartition = output.contains { Self.readsToEnd($0.value.document ?? [:]) }
     return { [context, scope] (next) throws(EngineError) in
       CollectingStage(context, next) { (documents, next) throws(EngineError) in
+        if sorts { try context.check(.sort, documents: documents) }
         for partition in try Self.partitions(documents, key, order, scope) {
+          if holdsPartition { try context.check(.window, documents: partition.documents) }
           let columns = try functions.map { (function) throws(EngineError) in
             try function(partition)
           }
@@ -35,6 +39,26 @@ extension PipelineParser {
         }
       }
     }
+  }
+
+  /// Whether MongoDB sorts the input in memory, because no index starts with the first sort key.
+  private func needsSort(partitionBy: BSONValue, _ sortBy: BSONDocument?) -> Bool {
+    let isOnePartition = FieldUsage.isIndependent(partitionBy)
+    guard let path = isOnePartition ? sortBy?.firstName : PipelineOptimizer.fieldPath(partitionBy)
+    else { return !isOnePartition }
+    let indexes = context.catalog.collection(namespace)?.indexes ?? []
+    return !indexes.contains { $0.definition.fields.first?.path == path }
+  }
+
+  /// Whether a function needs the partition's last document for its first result.
+  private static func readsToEnd(_ function: BSONDocument) -> Bool {
+    if let bounds = function.value(at: "window.documents") ?? function.value(at: "window.range") {
+      return bounds.array?.last?.text == "unbounded"
+    }
+    let unwindowed = [
+      "$rank", "$denseRank", "$documentNumber", "$shift", "$locf", "$linearFill", "$expMovingAvg",
+    ]
+    return !function.names.contains(where: unwindowed.contains)
   }
 
   /// An `$addFields` that sets each path to the value of a variable.

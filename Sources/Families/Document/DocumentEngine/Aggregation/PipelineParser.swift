@@ -86,7 +86,8 @@ struct PipelineParser {
 
   /// Stages that copy their input. The first of them gets only the fields that the pipeline reads.
   private static let copyingNames = [
-    "$unwind", "$lookup", "$sort", "$sample", "$addFields", "$set",
+    "$unwind", "$lookup", "$sort", "$sample", "$addFields", "$set", "$bucketAuto",
+    "$setWindowFields",
   ]
 
   private func counting(_ entry: PipelineReport.Entry) -> StageFactory {

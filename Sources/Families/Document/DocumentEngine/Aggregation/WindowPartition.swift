@@ -23,10 +23,11 @@ struct WindowPartition {
   }
 
   func ranks(isDense: Bool) -> [BSONValue] {
-    let values = sortValues
+    // MongoDB 7.0 ranks null and a missing field separately, although they sort as equal.
+    let values = documents.map { $0.withView { sortPath?.value(in: $0.start) } }
     var rank = 0
     return values.indices.map { row in
-      if row == 0
+      if row == 0 || (values[row - 1] == nil) != (values[row] == nil)
         || ExpressionLibrary.compare(values[row - 1], values[row], scope.context.collation) != 0
       {
         rank = isDense ? rank + 1 : row + 1

@@ -109,6 +109,14 @@ final class IndexDefinition {
 
   var isID: Bool { name == "_id_" }
 
+  /// Whether this is the same index, which `collMod` may have changed since.
+  func hasSameEntries(as other: IndexDefinition) -> Bool {
+    self === other
+      || name == other.name && key == other.key && isSparse == other.isSparse
+        && partialFilter == other.partialFilter && collation == other.collation
+        && document["wildcardProjection"] == other.document["wildcardProjection"]
+  }
+
   static let id = BSONDocument([
     ("v", 2), ("key", ["_id": 1]), ("name", "_id_"),
   ])

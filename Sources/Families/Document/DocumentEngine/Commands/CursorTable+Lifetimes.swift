@@ -5,7 +5,7 @@ struct CursorSource {
   private let id: Int
   private let uuid: [UInt8]
   private let namespace: Namespace
-  private let indexNames: [String]
+  private let indexes: [IndexDefinition]
 
   /// - Returns: nil if the command reads no collection of this engine, or reads in a transaction.
   init?(_ command: Command) {
@@ -14,7 +14,8 @@ struct CursorSource {
       let collection = command.engine.catalog.collection(namespace)
     else { return nil }
     (id, uuid, self.namespace) = (collection.id, collection.uuid, namespace)
-    indexNames = plan.path.scans.map(\.name)
+    let names = plan.path.scans.map(\.name)
+    indexes = collection.indexes.map(\.definition).filter { names.contains($0.name) }
   }
 
   /// Why the plan cannot continue.
@@ -25,8 +26,9 @@ struct CursorSource {
     guard collection.namespace == namespace else {
       return "collection renamed from '\(namespace.text)' to '\(collection.name)'."
     }
-    return indexNames.first { collection.index(named: $0) == nil }.map {
-      "query plan killed :: index '\($0)' dropped"
+    let current = collection.indexes.map(\.definition)
+    return indexes.first { !current.contains(where: $0.hasSameEntries) }.map {
+      "query plan killed :: index '\($0.name)' dropped"
     }
   }
 }

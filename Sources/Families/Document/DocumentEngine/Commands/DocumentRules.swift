@@ -29,6 +29,28 @@ enum DocumentRules {
     }
   }
 
+  /// Replaces each top-level `Timestamp(0, 0)` except `_id`, as an insert or a replacement does.
+  /// - Returns: nil if there is none.
+  static func fillingTimestamps(
+    _ document: UnsafeRawPointer, _ now: @autoclosure () -> BSONTimestamp
+  )
+    -> BSONDocument?
+  {
+    let empty = BSONValue.timestamp(BSONTimestamp(0))
+    var elements = BSONElements(document)
+    while let element = elements.next() {
+      guard element.view.type == .timestamp, !element.isID, element.view.value == empty else {
+        continue
+      }
+      let filled = BSONValue.timestamp(now())
+      return BSONDocument(
+        BSONDocument(copying: document).map {
+          ($0.name, $0.name != "_id" && $0.value == empty ? filled : $0.value)
+        })
+    }
+    return nil
+  }
+
   private static func check(id: BSONView) throws(EngineError) {
     switch id.type {
     case .array, .regex, .undefined:

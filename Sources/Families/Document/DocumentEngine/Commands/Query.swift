@@ -108,7 +108,11 @@ struct PreparedQuery {
       }
       let found = try query.matcher?.search(
         collection, context, test, counts, others: others.records)
-      return RecordProducer(collection, found ?? [])
+      let version = collection.records.version
+      return RecordProducer(collection, found ?? []) { [test] (document) throws(EngineError) in
+        guard collection.records.version != version, let test else { return true }
+        return try test(document)
+      }
     case .near(let query, _): return try NearProducer(query, collection, context, test, counts)
     case .area(let records, let keysExamined, _):
       counts.keysExamined = keysExamined

@@ -181,10 +181,12 @@ extension WriteCommands {
   ) throws(EngineError) -> (old: BSONDocument, new: BSONDocument, isChanged: Bool) {
     guard let start = collection.records.document(record) else { return ([:], [:], false) }
     let old = BSONDocument(copying: start)
+    command.context.forcesModification = false
+    command.context.writeTimestamp = command.writer.nextTimestamp
     let new = try plan.apply(to: old, matched: element, command.context)
     // MongoDB counts a replacement as a change unless it is identical, including `_id`'s position.
     let given = new == old ? try plan.replacement(for: old, command.context) : nil
-    if given ?? new == old { return (old, old, false) }
+    if given ?? new == old, !command.context.forcesModification { return (old, old, false) }
     try DocumentRules.check(new)
     if collection.needsValidation {
       try DocumentRules.validate(new, collection, command.context, old: old)
@@ -216,6 +218,7 @@ extension WriteCommands {
       try walker.change(&draft, parts[...]) { (draft) throws(EngineError) in draft = .value(value) }
     }
     let base = draft?.value.document ?? [:]
+    command.context.writeTimestamp = command.writer.nextTimestamp
     let made = try plan.apply(to: base, isInsert: true, command.context)
     let document = withIDFirst(made, command)
     try command.engine.updateCheck?(nil, document)

@@ -88,6 +88,7 @@ enum WriteCommands {
       let type = options.withField("documents") { $0.type }
       if type != .array { _ = try options.requiredArray("documents") }
       command.context.bypassesValidation = try options.flag("bypassDocumentValidation") ?? false
+      command.context.keepsEmptyTimestamps = try options.flag("bypassEmptyTsReplacement") ?? false
       return try options.bool("ordered") ?? true
     }
     return try command.document.withView { (view) throws(EngineError) in
@@ -118,7 +119,7 @@ enum WriteCommands {
         guard element.view.type == .document else {
           throw .server(.typeMismatch, "BSON field 'insert.documents.\(index)' is the wrong type")
         }
-        try insert(element.view.start, into: collection, command)
+        try insert(given: element.view.start, into: collection, command)
         count += 1
       } catch {
         guard isPerWriteError(error, command) else { throw error }
@@ -132,6 +133,18 @@ enum WriteCommands {
     var reply: BSONDocument = ["n": .integer(count)]
     errors.append(to: &reply)
     return reply
+  }
+
+  /// Inserts a client's document, in which an empty timestamp stands for the current one.
+  static func insert(
+    given document: UnsafeRawPointer, into collection: Collection, _ command: Command
+  ) throws(EngineError) {
+    guard !command.context.keepsEmptyTimestamps,
+      let filled = DocumentRules.fillingTimestamps(document, command.writer.nextTimestamp)
+    else { return try insert(document, into: collection, command) }
+    try filled.withView { (view) throws(EngineError) in
+      try insert(view.start, into: collection, command)
+    }
   }
 
   /// Adds an `_id` if needed, then validates and inserts the document.

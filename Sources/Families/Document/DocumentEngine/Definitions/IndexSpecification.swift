@@ -81,6 +81,9 @@ struct IndexSpecification {
       else { continue }
       add(flag, .bool(isOn))
     }
+    if options.value("expireAfterSeconds")?.number?.isNaN == true {
+      throw .server(.cannotCreateIndex, "TTL index 'expireAfterSeconds' option must not be NaN")
+    }
     add(
       "expireAfterSeconds",
       try options.integer("expireAfterSeconds", wrongType: 67).map { .integer($0) })

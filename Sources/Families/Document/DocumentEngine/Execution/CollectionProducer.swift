@@ -62,11 +62,15 @@ final class ScanProducer: DocumentProducer {
 final class RecordProducer: DocumentProducer {
   private let collection: Collection
   private let records: [(record: Int, metadata: DocumentMetadata)]
+  private let recheck: DocumentTest?
   private var next = 0
 
-  init(_ collection: Collection, _ records: [(record: Int, metadata: DocumentMetadata)]) {
-    self.collection = collection
-    self.records = records
+  /// - Parameter recheck: whether a document, which may have changed since, still matches.
+  init(
+    _ collection: Collection, _ records: [(record: Int, metadata: DocumentMetadata)],
+    recheck: DocumentTest? = nil
+  ) {
+    (self.collection, self.records, self.recheck) = (collection, records, recheck)
   }
 
   func run(into stage: any Stage, until isEnough: () -> Bool) throws(EngineError) -> Bool {
@@ -74,7 +78,8 @@ final class RecordProducer: DocumentProducer {
       if isEnough() { return true }
       let (record, metadata) = records[next]
       next += 1
-      guard let document = collection.records.document(record) else { continue }
+      guard let document = collection.records.document(record), try recheck?(document) ?? true
+      else { continue }
       if try !stage.take(document, metadata) { return false }
     }
     return false

@@ -115,7 +115,7 @@ final class IndexProducer: DocumentProducer {
   /// so the scan keeps its old version.
   private func current(_ old: Index) -> Index {
     collection.indexes.first {
-      $0.definition === old.definition && $0.arrayDepths == old.arrayDepths
+      $0.definition.hasSameEntries(as: old.definition) && $0.arrayDepths == old.arrayDepths
     } ?? old
   }
 

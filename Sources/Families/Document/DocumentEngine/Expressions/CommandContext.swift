@@ -30,6 +30,12 @@ final class CommandContext {
   var batchNumber = 0
   /// The `bypassDocumentValidation` option, used by `$out` and `$merge`.
   var bypassesValidation = false
+  /// The `bypassEmptyTsReplacement` option of `insert`.
+  var keepsEmptyTimestamps = false
+  /// The timestamp of the document that is being updated, for `$currentDate`.
+  var writeTimestamp = BSONTimestamp(0)
+  /// Set by an update operator that counts as a modification even if the value stays the same.
+  var forcesModification = false
   /// False for `explain` and the TTL monitor, which `$indexStats` does not count.
   var countsIndexUse = true
   /// False for work that must not stop halfway, such as generating index keys.

@@ -47,7 +47,7 @@ struct DateReader {
     var year: Int?
     var month: Int?
     var day: Int?
-    /// The day of the year. January 1 is day 1, as in `$dateToString`.
+    /// The day of the year. As in MongoDB, January 1 is day 0, although `$dateToString` writes 1.
     var dayOfYear: Int?
     var isoYear: Int?
     var isoWeek: Int?
@@ -67,8 +67,8 @@ struct DateReader {
       guard let year else { return nil }
       if let dayOfYear {
         let first = CivilDate(year: year, month: 1, day: 1).daysSince1970
-        let date = CivilDate(daysSince1970: first + dayOfYear - 1)
-        return date.year == year ? LocalTime(date: date, milliseconds: milliseconds) : nil
+        return LocalTime(
+          date: CivilDate(daysSince1970: first + dayOfYear), milliseconds: milliseconds)
       }
       guard let month, let day else { return nil }
       let date = CivilDate(year: year, month: month, day: day)
@@ -157,7 +157,7 @@ struct DateReader {
       return keep(scanner.fraction(digits: 1...3), 0...999_000_000) {
         parts.milliseconds += $0 / 1_000_000
       }
-    case "j": return keep(number(3), 1...366) { parts.dayOfYear = $0 }
+    case "j": return keep(number(3), 0...999) { parts.dayOfYear = $0 }
     case "G": return keep(number(4), 0...9999) { parts.isoYear = $0 }
     case "V": return keep(number(2), 1...53) { parts.isoWeek = $0 }
     case "u": return keep(number(1), 1...7) { parts.isoDay = $0 }

@@ -59,6 +59,7 @@ final class NearProducer: DocumentProducer {
       if isEnough() { return true }
       _ = matches.popFirst()
       guard let document = collection.records.document(match.record) else { continue }
+      if collection.records.version != records.version, try test?(document) == false { continue }
       counts.returned += 1
       let metadata = DocumentMetadata(record: match.record, distance: match.distance)
       let wantsMore =

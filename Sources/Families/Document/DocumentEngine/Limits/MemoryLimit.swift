@@ -5,9 +5,14 @@ import EngineAPI
 /// **Source:** MongoDB 7.0 manual, "Aggregation Pipeline Limits". **Differs:** sizes are those of
 /// the BSON values, without MongoDB's overhead for each value in memory.
 enum MemoryLimit {
-  case sort, group, push, addToSet, facet, lookup, range
+  case sort, group, push, addToSet, facet, lookup, range, window, bucketAuto, graphLookup
 
-  fileprivate var parameter: ServerParameter {
+  fileprivate static let fixedSizeBytes = 100 << 20
+
+  fileprivate var canSpill: Bool { [.sort, .group, .window, .bucketAuto].contains(self) }
+
+  /// Nil if the limit is fixed.
+  fileprivate var parameter: ServerParameter? {
     switch self {
     case .sort: .sortSizeBytes
     case .group: .groupSizeBytes
@@ -16,13 +21,16 @@ enum MemoryLimit {
     case .facet: .facetSizeBytes
     case .lookup: .lookupSizeBytes
     case .range: .rangeSizeBytes
+    case .window: .windowSizeBytes
+    case .bucketAuto, .graphLookup: nil
     }
   }
 
   private var remedy: String {
     switch self {
     case .sort: "Sort by an index, add a limit, or pass allowDiskUse: true."
-    case .group: "Pass allowDiskUse: true."
+    case .group, .window, .bucketAuto: "Pass allowDiskUse: true."
+    case .graphLookup: "Set maxDepth or restrictSearchWithMatch."
     case .push, .addToSet: "Collect fewer fields, or use smaller groups."
     case .facet: "Add $limit or $project to each facet."
     case .range: "Use a shorter range."
@@ -31,9 +39,16 @@ enum MemoryLimit {
   }
 
   fileprivate func error(sizeBytes: Int, limit: Int) -> EngineError {
-    let hint = "\(parameter.rawValue) is \(limit). \(remedy)"
+    let hint = "\(parameter?.rawValue ?? "The limit") is \(limit). \(remedy)"
     switch self {
-    case .sort:
+    case .window:
+      return .server(
+        5_643_011,
+        "Exceeded max memory. Current memory: \(sizeBytes) bytes. Max allowed memory: \(limit)"
+          + " bytes. Set 'allowDiskUse: true' to spill to disk", hint: hint)
+    case .graphLookup:
+      return .server(40099, "$graphLookup reached maximum memory consumption", hint: hint)
+    case .sort, .bucketAuto:
       return .server(
         .queryExceededMemoryLimitNoDiskUseAllowed,
         "Sort exceeded memory limit of \(limit) bytes, but did not opt in to external sorting.",
@@ -71,12 +86,18 @@ extension CommandContext {
   /// Applies a limit under the rule of ``Strictness``. `sizeBytes` is not computed for a stage that
   /// MongoDB would let spill to disk.
   func check(_ memory: MemoryLimit, sizeBytes: @autoclosure () -> Int) throws(EngineError) {
-    if memory == .sort || memory == .group, allowsDiskUse ?? (parameters[.allowsDiskUse] == 1) {
+    if memory.canSpill, allowsDiskUse ?? (parameters[.allowsDiskUse] == 1) {
       return
     }
-    let (sizeBytes, limit) = (sizeBytes(), parameters[memory.parameter])
+    let sizeBytes = sizeBytes()
+    let limit = memory.parameter.map { parameters[$0] } ?? MemoryLimit.fixedSizeBytes
     guard sizeBytes > limit else { return }
     try budget.strictness.refuse(memory.error(sizeBytes: sizeBytes, limit: limit))
+  }
+
+  /// Applies a limit to the documents that a stage holds.
+  func check(_ memory: MemoryLimit, documents: [BSONDocument]) throws(EngineError) {
+    try check(memory, sizeBytes: documents.reduce(0) { $0 + $1.sizeBytes })
   }
 
   /// Applies a limit to the values that an accumulator has collected for one group.

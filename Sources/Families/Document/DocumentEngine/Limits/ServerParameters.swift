@@ -8,6 +8,7 @@ enum ServerParameter: String, CaseIterable {
   case cursorTimeoutMilliseconds = "cursorTimeoutMillis"
   case timesOutSessionCursors = "enableTimeoutOfInactiveSessionCursors"
   case groupSizeBytes = "internalDocumentSourceGroupMaxMemoryBytes"
+  case windowSizeBytes = "internalDocumentSourceSetWindowFieldsMaxMemoryBytes"
   case lookupSizeBytes = "internalLookupStageIntermediateDocumentMaxSizeBytes"
   case facetSizeBytes = "internalQueryFacetMaxOutputDocSizeBytes"
   case setSizeBytes = "internalQueryMaxAddToSetBytes"

@@ -167,7 +167,7 @@ final class DirectCalls {
     try write("insert", call) { (command) throws(EngineError) in
       command.trace.namespace = call.collection.name
       try document.withView { (view) throws(EngineError) in
-        try WriteCommands.insert(view.start, into: call.collection, command)
+        try WriteCommands.insert(given: view.start, into: call.collection, command)
       }
       command.trace.returned = 1
     }

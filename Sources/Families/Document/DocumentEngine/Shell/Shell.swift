@@ -36,6 +36,9 @@ final class Shell {
   var files: [String: [UInt8]] = [:]
   /// The `\import` that is in progress.
   var activeImport: CollectionImport?
+  /// Nil except in server-side JavaScript, whose numbers become doubles unless they are stored in
+  /// an integer field of an argument. It has the documents that the running function has opened.
+  var openedDocuments: [ObjectIdentifier: (object: ScriptObject, document: BSONDocument)]?
   /// The current nesting depth of the script value being converted to BSON.
   var nesting = 0
   /// The encoded size so far of the script value being converted to BSON.
@@ -235,5 +238,6 @@ extension Shell {
   convenience init(serverOf engine: DocumentEngine) {
     self.init(engine, engine.openClient(named: "server"), stackShare: 4)
     realm.setGlobal("db", .undefined)
+    openedDocuments = [:]
   }
 }

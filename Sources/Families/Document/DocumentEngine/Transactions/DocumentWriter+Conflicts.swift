@@ -53,14 +53,30 @@ extension DocumentWriter {
     guard let transaction else { return }
     // Changes that were committed after the transaction's snapshot.
     let main = engine.catalog.collection(id: collection.id)
+    // After the first write, definitions wait for the transaction.
+    if transaction.written[collection.id] == nil, collection.id < transaction.firstOwnCollectionID,
+      !transaction.isInternal, main?.hasSameDefinition(as: collection) != true
+    {
+      throw .server(
+        .writeConflict,
+        "Unable to write to collection '\(collection.name)' due to catalog changes; please retry"
+          + " the operation", hint: "Its definition changed after the transaction started.")
+    }
     let isTaken = try hasChangedKey(in: main) {
       !transaction.hasWritten($0, collection.id)
     }
     if isTaken { throw Self.conflict }
     guard let record, !transaction.hasWritten(record, collection.id) else { return }
-    guard let current = main?.records.document(record),
-      let seen = collection.records.document(record),
+    guard transaction.overwritten[collection.id]?.contains(record) != true,
+      let current = main?.records.document(record), let seen = collection.records.document(record),
       BSONOrder.compare(BSONView(.document, current).bytes, BSONView(.document, seen).bytes) == 0
     else { throw Self.conflict }
+  }
+}
+
+extension Collection {
+  fileprivate func hasSameDefinition(as other: Collection) -> Bool {
+    namespace == other.namespace && options == other.options
+      && indexes.map(\.definition.document) == other.indexes.map(\.definition.document)
   }
 }

@@ -15,6 +15,8 @@ final class DocumentWriter {
   var rollBack: (() -> Void)?
   /// The number of changes made so far.
   private(set) var changeCount = 0
+  /// The updated documents, which the open transactions can no longer write.
+  private var updated: [(collection: Int, record: Int)] = []
 
   init(_ engine: DocumentEngine, _ transaction: Transaction?, _ context: CommandContext) {
     self.engine = engine
@@ -31,10 +33,20 @@ final class DocumentWriter {
       term: engine.replica?.primaryTerm)
   }
 
+  /// The timestamp of the next change, which is later than those of all earlier changes.
+  var nextTimestamp: BSONTimestamp {
+    let first = engine.operations.next(atMilliseconds: context.nowMilliseconds)
+    return BSONTimestamp(first.word + UInt64(transaction?.changes.count ?? changeCount))
+  }
+
+  private func noteUpdate(of record: Int, in collection: Collection) {
+    if engine.oldestTransactionMilliseconds != nil { updated.append((collection.id, record)) }
+  }
+
   /// Undoes the command's changes, so that it can run again after a write conflict.
   func undoChanges() {
     rollBack?()
-    (batch, changeCount, rollBack) = (OperationBatch(), 0, nil)
+    (batch, changeCount, rollBack, updated) = (OperationBatch(), 0, nil, [])
   }
 
   /// Reserves journal buffer space for documents that are about to be inserted.
@@ -87,6 +99,7 @@ final class DocumentWriter {
       return
     }
     begin()
+    noteUpdate(of: record, in: collection)
     old.withView { old in
       document.withView { new in
         batch.update(
@@ -178,6 +191,12 @@ final class DocumentWriter {
     let count = batch.count
     batch.noteWrites(in: context.budget)
     try engine.log(batch.take(), timestamp, count: count, isDurable: isDurable)
+    guard !updated.isEmpty else { return }
+    for open in engine.openTransactions {
+      for (collection, record) in updated {
+        open.overwritten[collection, default: []].insert(record)
+      }
+    }
   }
 
   /// Applies a transaction's changes to the shared collections atomically.
@@ -245,7 +264,11 @@ final class DocumentWriter {
           try collection.insert(view.start, at: record)
           return batch.insert(view.start, at: record, into: collection)
         }
+        assert(
+          document["_id"].map { BSONOrder.compare($0, old["_id"] ?? $0) == 0 } != false,
+          "no other document has the record ID")
         try collection.replace(record, with: view.start)
+        noteUpdate(of: record, in: collection)
         old.withView {
           batch.update(
             record, from: $0.start, to: view.start, in: collection, kind)

@@ -20,6 +20,10 @@ final class Transaction {
   var changes: [Change] = []
   /// The record IDs that the transaction has written, by collection ID.
   private(set) var written: [Int: Set<Int>] = [:]
+  /// The record IDs that others have updated since the snapshot, by collection ID.
+  var overwritten: [Int: Set<Int>] = [:]
+  /// The collections with lower IDs are from the snapshot. The transaction created the others.
+  let firstOwnCollectionID: Int
 
   /// One write, which is replayed on the shared collections at commit.
   enum Change {
@@ -33,7 +37,7 @@ final class Transaction {
     readLevel = command["readConcern"].flatMap { $0.document?["level"] ?? $0 }?.text
     isInternal =
       command["txnNumber"] == nil || command["comment"]?.text == WriteCommands.importComment
-    self.catalog = catalog.copy()
+    (self.catalog, firstOwnCollectionID) = (catalog.copy(), catalog.nextID)
     self.startMilliseconds = startMilliseconds
   }
 

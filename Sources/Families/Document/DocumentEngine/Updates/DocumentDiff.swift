@@ -161,12 +161,13 @@ enum DocumentDiff {
   private static func applyFields(
     _ diff: BSONDocument, _ old: BSONView, _ writer: inout BSONWriter
   ) {
-    let deleted = Set(diff["d"]?.document?.names ?? [])
+    // Bytes are compared, because Swift treats canonically equivalent strings as equal.
+    let deleted = Set((diff["d"]?.document?.names ?? []).map { Array($0.utf8) })
     let updated = diff["u"]?.document
     var elements = old.elements
     while let element = elements.next() {
       let name = element.name
-      if deleted.contains(name) { continue }
+      if !deleted.isEmpty, deleted.contains(Array(name.utf8)) { continue }
       if let value = updated?[name] {
         writer.append(element.nameBytes, value)
       } else if let inner = diff["s" + name]?.document {

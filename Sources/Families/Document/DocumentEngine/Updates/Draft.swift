@@ -43,6 +43,11 @@ enum UpdatePart: Equatable {
   /// `$[]` or `$[x]`.
   var isArrayUpdate: Bool { !isName && self != .matched }
 
+  /// The array position that a name stands for. Unlike `Int.init`, it accepts no sign.
+  static func index(_ name: some StringProtocol) -> Int? {
+    name.utf8.allSatisfy { ASCII.isDigit($0) } ? Int(name) : nil
+  }
+
   init(_ text: String) {
     if text == "$" {
       self = .matched
@@ -130,7 +135,8 @@ struct DraftWalker {
     _ fields: inout [(name: String, draft: Draft)], _ name: String, _ rest: ArraySlice<UpdatePart>,
     _ original: BSONValue?, _ body: Body
   ) throws(EngineError) {
-    let index = fields.firstIndex { $0.name == name }
+    // Bytes are compared, because Swift treats canonically equivalent strings as equal.
+    let index = fields.firstIndex { $0.name.utf8.elementsEqual(name.utf8) }
     var inner = index.map { fields[$0].draft }
     try change(&inner, rest, original: original, body)
     switch (index, inner) {
@@ -165,7 +171,7 @@ struct DraftWalker {
       }
       indexes = [matchedElement]
     case .name(let name):
-      guard let index = Int(name), index >= 0 else {
+      guard let index = UpdatePart.index(name) else {
         guard createsMissingFields || requiresViablePath else { return try skip(rest) }
         throw .server(
           .pathNotViable,

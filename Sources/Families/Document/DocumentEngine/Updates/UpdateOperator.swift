@@ -65,24 +65,27 @@ enum UpdateOperator {
   {
     switch self {
     case .set(let value): draft = .value(value)
-    case .unset: draft = nil
+    case .unset:
+      if draft != nil { context.forcesModification = true }
+      draft = nil
     case .keep: break
     case .increment(let amount):
-      draft = .value(try sum(draft?.value, amount, "$inc", id, missing: amount, Arithmetic.add))
+      let value = try sum(draft?.value, amount, "$inc", id, missing: amount, Arithmetic.add)
+      if value.number?.isNaN == true { context.forcesModification = true }
+      draft = .value(value)
     case .multiply(let factor):
       let zero = Arithmetic.multiply(.int32(0), factor)
-      draft = .value(try sum(draft?.value, factor, "$mul", id, missing: zero, Arithmetic.multiply))
+      let value = try sum(draft?.value, factor, "$mul", id, missing: zero, Arithmetic.multiply)
+      if value.number?.isNaN == true { context.forcesModification = true }
+      draft = .value(value)
     case .least(let value):
       if draft.map({ context.compare(value, $0.value) < 0 }) ?? true { draft = .value(value) }
     case .greatest(let value):
       if draft.map({ context.compare(value, $0.value) > 0 }) ?? true { draft = .value(value) }
     case .now(let isTimestamp):
-      let now = context.nowMilliseconds
-      let seconds = UInt32(clamping: now / 1000)
       draft = .value(
-        isTimestamp
-          ? .timestamp(BSONTimestamp(seconds: seconds, increment: 1)) : .date(now))
-    case .push(let options): try push(&draft, options, context.collation, id)
+        isTimestamp ? .timestamp(context.writeTimestamp) : .date(context.nowMilliseconds))
+    case .push(let options): try push(&draft, options, context, id)
     case .addToSet(let values):
       var elements = try elements(draft, id, "must be an array but is of type")
       var set = values.count > 8 ? ValueSet(elements, context.collation) : nil
@@ -147,7 +150,7 @@ enum UpdateOperator {
   }
 
   private func push(
-    _ draft: inout Draft?, _ options: PushOptions, _ collation: Collation?, _ id: () -> String
+    _ draft: inout Draft?, _ options: PushOptions, _ context: CommandContext, _ id: () -> String
   )
     throws(EngineError)
   {
@@ -156,7 +159,10 @@ enum UpdateOperator {
       $0 < 0 ? max(0, elements.count + $0) : min($0, elements.count)
     }
     elements.insert(contentsOf: options.values, at: insertionIndex ?? elements.count)
-    if let order = options.order { elements = order.sorted(elements, collation) }
+    if let order = options.order { elements = order.sorted(elements, context.collation) }
+    if !options.values.isEmpty || options.order != nil && !elements.isEmpty {
+      context.forcesModification = true
+    }
     if let slice = options.slice {
       elements = slice < 0 ? elements.suffix(-max(slice, -Int.max)) : Array(elements.prefix(slice))
     }

@@ -67,7 +67,7 @@ struct UpdateParser {
   /// array.
   private static func pathsConflict(_ a: String, _ b: String) -> Bool {
     for (first, second) in zip(a.split(separator: "."), b.split(separator: "."))
-    where first != second {
+    where !first.utf8.elementsEqual(second.utf8) {
       return first.hasPrefix("$[") != second.hasPrefix("$[")
     }
     return true
@@ -81,7 +81,7 @@ struct UpdateParser {
           + ExtendedJSONWriter.text(of: value))
     }
     try check(target)
-    if target == path {
+    if target.utf8.elementsEqual(path.utf8) {
       throw .server(
         .badValue, "The source and target field for $rename must differ: \(path): \"\(target)\"")
     }

@@ -56,7 +56,7 @@ enum UpdatePaths {
       if let inner = value.document {
         guard let field = inner[String(part)] else { return nil }
         value = field
-      } else if let elements = value.array, let index = Int(part), index >= 0 {
+      } else if let elements = value.array, let index = UpdatePart.index(part) {
         guard index < elements.count else { return nil }
         value = elements[index]
       } else {

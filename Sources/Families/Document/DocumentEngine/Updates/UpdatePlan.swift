@@ -128,8 +128,12 @@ final class UpdatePlan {
   /// The order in which new fields are added: numeric components by value, names bytewise.
   static func isBefore(_ a: String, _ b: String) -> Bool {
     for (first, second) in zip(a.split(separator: "."), b.split(separator: ".")) {
-      if first == second { continue }
-      if let one = Int(first), let other = Int(second) { return one < other }
+      if first.utf8.elementsEqual(second.utf8) { continue }
+      if first.utf8.first != 0x30, second.utf8.first != 0x30,
+        let one = UpdatePart.index(first), let other = UpdatePart.index(second)
+      {
+        return one < other
+      }
       return BSONOrder.compare(String(first), String(second)) < 0
     }
     return a.utf8.count < b.utf8.count
@@ -181,14 +185,21 @@ final class UpdatePlan {
       }
       new = try change(old, paths: try adding(renames, to: active, old), matched, context, id)
     }
-    if let before = old["_id"], new["_id"].map({ BSONOrder.compare($0, before) != 0 }) ?? true {
-      throw .server(
-        .immutableField,
-        "Performing an update on the path '_id' would modify the immutable field"
-          + " '_id'")
-    }
+    try checkID(from: old["_id"], to: new["_id"], context)
     if !isInsert { try checkDollarFields(from: old, to: new) }
     return new
+  }
+
+  /// A replacement may give `_id` an equal value of another type, but an operator may not.
+  private func checkID(from old: BSONValue?, to new: BSONValue?, _ context: CommandContext)
+    throws(EngineError)
+  {
+    guard let old, new != old else { return }
+    let error = EngineError.server(
+      .immutableField,
+      "Performing an update on the path '_id' would modify the immutable field '_id'")
+    guard let new, BSONOrder.compare(new, old) == 0 else { throw error }
+    if case .steps = kind { try context.budget.strictness.refuse(error) }
   }
 
   /// Operators may change what is inside a top-level field that starts with `$`, or remove the
@@ -278,7 +289,10 @@ final class UpdatePlan {
   func replacement(for old: BSONDocument, _ context: CommandContext)
     throws(EngineError) -> BSONDocument?
   {
-    if case .replacement(let document) = kind { return document }
+    if case .replacement(let document) = kind {
+      return document.withView { DocumentRules.fillingTimestamps($0.start, context.writeTimestamp) }
+        ?? document
+    }
     guard case .pipeline(let stages) = kind else { return nil }
     let results = ResultList()
     let first = try Self.parser(lets, context).build(stages, into: results)

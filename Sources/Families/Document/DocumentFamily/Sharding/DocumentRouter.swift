@@ -99,6 +99,9 @@ final class DocumentRouter: ShardRouter {
 
   func prepare(_ cluster: ShardedCluster) throws(EngineError) {
     normalizesKeys = true
+    if cluster.cluster.budget.strictness.isEnabled, let notice = ignoredKeysNotice(of: cluster) {
+      throw .cluster(notice, hint: "Strict mode refuses a shard key field that has no effect.")
+    }
     let home = try cluster.homeShard()
     let shard = try cluster.documentShard(home)
     for (namespace, key, collection) in try collections(at: home, cluster) {

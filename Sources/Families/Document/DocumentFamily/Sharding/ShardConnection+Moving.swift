@@ -23,7 +23,7 @@ extension ShardConnection {
   {
     let command: BSONDocument = [
       "insert": .string(namespace.collection), "documents": .array(documents.map { .document($0) }),
-      "bypassDocumentValidation": true,
+      "bypassDocumentValidation": true, "bypassEmptyTsReplacement": true,
     ]
     try runStrictly(command, in: namespace.database)
   }

@@ -14,6 +14,7 @@ final class ServerScripts {
     let shell = shell
     let function = try compile(source, shell)
     return { this, arguments throws(EngineError) in
+      defer { shell.openedDocuments = [:] }
       do throws(ScriptError) {
         var values: [ScriptValue] = []
         for argument in arguments { values.append(try shell.script(argument)) }

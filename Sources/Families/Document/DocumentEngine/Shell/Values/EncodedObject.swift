@@ -68,6 +68,7 @@ final class EncodedObject: DeferredProperties {
   }
 
   func fill(_ object: ScriptObject) {
+    if !isArray { shell.openedDocuments?[ObjectIdentifier(object)] = (object, document) }
     withView { view in
       var elements = view.elements
       guard isArray else {
@@ -144,7 +145,8 @@ extension Shell {
   /// bytes.
   func encoded(_ object: ScriptObject) -> EncodedObject? {
     guard let deferred = object.deferred, let encoded = deferred as? EncodedObject,
-      let depth = encoded.plainDepth, nesting + depth <= BSONChecker.depthMax
+      let depth = encoded.plainDepth, nesting + depth <= BSONChecker.depthMax,
+      openedDocuments == nil || !encoded.isArray
     else { return nil }
     return encoded
   }

@@ -17,7 +17,7 @@ extension Shell {
     switch value {
     case .undefined, .null, .absent: return .null
     case .boolean(let flag): return .bool(flag)
-    case .number(let number): return Self.number(number)
+    case .number(let number): return openedDocuments == nil ? Self.number(number) : .double(number)
     case .string(let text):
       guard nesting == 0 || text.utf8.count <= Self.stringSizeBytesMax else { throw tooLarge }
       if nesting > 0 { try noteEncoded(bytes: text.utf8.count) }
@@ -127,6 +127,11 @@ extension Shell {
       return
     }
     try realm.forEachProperty(of: object) { name, value throws(ScriptError) in
+      if case .number(let number) = value,
+        openedDocuments?[ObjectIdentifier(object)]?.document[name]?.type == .int32
+      {
+        return writer.append(name, Self.number(number))
+      }
       try write(name, value, to: &writer)
     }
   }

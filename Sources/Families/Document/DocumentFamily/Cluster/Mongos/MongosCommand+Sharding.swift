@@ -384,6 +384,7 @@ extension MongosCommand {
       let list: [BSONValue] = moving.filter { $0.shard == shard }.map { .document($0.document) }
       let insert: BSONDocument = [
         "insert": .string(namespace.collection), "bypassDocumentValidation": true,
+        "bypassEmptyTsReplacement": true,
       ]
       try write(insert, "documents", list, to: shard, namespace, exchange)
     }
