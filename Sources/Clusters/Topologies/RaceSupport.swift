@@ -22,9 +22,16 @@ extension SteppingClient {
 package struct RaceSupport: Sendable {
   package typealias Stepper =
     @Sendable (String, any Session, any SteppingClient) throws(EngineError) -> Outcome
-  /// Its second argument limits the result to those names.
+  /// If its second argument has names, a long result may be limited to those.
   package typealias Listing =
     @Sendable (any Engine, [String]?) throws(EngineError) -> [DataEntry]
+
+  /// Its argument runs a statement and returns the values of the result.
+  package typealias Eviction =
+    @Sendable ((String) throws(EngineError) -> [String]) throws(EngineError) -> Void
+
+  /// The most rows that a query of ``dataQueries(of:named:)`` returns.
+  package static let rowCountMax = 100_000
 
   /// Runs a statement with a pause wherever the real system can run another client inside it.
   package var stepper: Stepper?
@@ -34,6 +41,13 @@ package struct RaceSupport: Sendable {
   package var retryableCodes: [String] = []
   /// Statements that discard data which Loupe recovers after a crash, and the real system does not.
   package var statementsAfterCrash: [String] = []
+  /// Removes the data that the database would evict once it reached its configured size limit.
+  package var eviction: Eviction?
+  /// Whether a session has a transaction that its prompt does not show.
+  package var hasHiddenTransaction: @Sendable (any Session) -> Bool = { _ in false }
+  /// The fields of a write's result that count the matches of its condition. A family needs them if
+  /// its sessions keep values in variables of their own, which a replay computes again.
+  package var matchCountFields: [String] = []
   /// The statements that give a new session the settings of this one, if its
   /// `restoreStatements` lack some.
   package var sessionSetup: (@Sendable (any Session) -> [String])?
@@ -42,9 +56,25 @@ package struct RaceSupport: Sendable {
   /// Fields of results that differ between equivalent orders.
   package var bookkeepingFields: [String] = []
   /// One node's data, with the queries that read it.
-  package var listing: Listing = { engine, _ in (engine as? any DataListing)?.dataEntries ?? [] }
+  package var listing: Listing = { engine, _ in
+    ((engine as? any DataListing)?.dataEntries ?? []).map(RaceSupport.raisingLimit)
+  }
 
   package init() {}
+
+  /// The limit of a catalog's query is the last number in its text.
+  private static func raisingLimit(of entry: DataEntry) -> DataEntry {
+    guard case .query(var text)? = entry.contents, let last = text.lastIndex(where: \.isNumber),
+      let before = text[..<last].lastIndex(where: { !$0.isNumber })
+    else { return entry }
+    assert(text[text.index(after: before)...last] == "\(DataEntry.rowCountMax)")
+    text.replaceSubrange(text.index(after: before)...last, with: "\(rowCountMax)")
+    return DataEntry(entry.name, detail: entry.detail, contents: .query(text))
+  }
+
+  package func isInHiddenTransaction(_ session: any Session) -> Bool {
+    hasHiddenTransaction((session as? ClusterSession)?.localSession ?? session)
+  }
 
   package func setupStatements(copying session: any Session) -> [String] {
     sessionSetup?((session as? ClusterSession)?.localSession ?? session)
@@ -71,6 +101,11 @@ package struct RaceSupport: Sendable {
     }
     return queries.map { (name: $0.value, text: $0.key) }.sorted { $0 < $1 }
   }
+}
+
+extension ClusterEngine {
+  /// Writes to replicated ranges bypass the engine's WAL, which computes the digest of writes.
+  package var bypassesWriteDigest: Bool { cluster.topology.kind == .spanner }
 }
 
 extension Family {

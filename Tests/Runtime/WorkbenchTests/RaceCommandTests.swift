@@ -137,6 +137,98 @@ import Workbench
     queue/A publish /q two
     queue/B queue.purge q
 
+    4 1500 rows; new or changed: (1400, 2) (1401, 1)
+    sql CREATE TABLE t AS SELECT generate_series(1, 1500) AS k, 0 AS n;
+    \race
+    sql/* UPDATE t SET n = % WHERE k = 1400;
+    sql/* UPDATE t SET n = % WHERE k = 1401;
+
+    4 2 of 6 orders: serialization anomaly
+    sql CREATE TABLE t AS SELECT 0 AS a, 0 AS b; CREATE VIEW v AS TABLE t;
+    \race
+    sql/* UPDATE v SET a = %;
+    sql/* UPDATE v SET b = %;
+
+    4 2 of 6 orders: serialization anomaly
+    \race
+    kv/* EVAL "redis.call('SET', 'a', %)" 0
+    kv/* EVAL "redis.call('SET', 'b', %)" 0
+
+    0 1 of 3 orders: a \gset that found nothing
+    sql CREATE TABLE t AS SELECT 0 AS n;
+    \race
+    sql/A DELETE FROM t; INSERT INTO t VALUES (1);
+    sql/B SELECT n FROM t \gset
+
+    4 orders: lost update
+    kv SET n 1
+    \race
+    kv/* GET n \gset n
+    kv/* SET n :{n}%
+    kv/* SET winner 1 NX \gset won
+
+    0 orders: a write that changed nothing
+    sql CREATE TABLE locks AS SELECT 0 AS owner;
+    \race
+    sql/* UPDATE locks SET owner = % WHERE owner = 0 RETURNING owner \gset
+    sql/* UPDATE locks SET owner = 0;
+
+    0 4 of 6 orders: error 23505
+    sql CREATE TABLE t (k int PRIMARY KEY);
+    \race
+    sql/* SELECT 1 AS free WHERE NOT EXISTS (SELECT FROM t) \gset
+    sql/* INSERT INTO t VALUES (1);
+
+    0 no anomaly in 6 orders
+    sql CREATE TABLE t (n int, id serial, at timestamptz DEFAULT clock_timestamp());
+    \race
+    sql/* INSERT INTO t VALUES (%) RETURNING txid_current();
+    sql/* INSERT INTO t VALUES (%0);
+
+    0 4 of 6 orders: a write that changed nothing
+    sql CREATE TABLE t (k int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 10);
+    \race spanner
+    sql/* SELECT n FROM t \gset
+    sql/* UPDATE t SET n = :n + % WHERE k = 1 AND n = :n;
+
+    0 no anomaly in 6 orders
+    \race
+    doc/* db.t.insertOne({n: %})
+    doc/* db.t.insertOne({n: %0})
+
+    0 no anomaly in 6 orders
+    doc db.t.insertOne({})
+    \race
+    doc/* db.t.updateOne({}, {$set: {a%: 1}})
+    doc/* db.t.updateOne({}, {$set: {b%: 1}})
+
+    0 4 of 6 orders: a write that changed nothing
+    doc db.t.insertOne({n: 10})
+    \race
+    doc/* var d = db.t.findOne()
+    doc/* db.t.updateOne({n: d.n}, {$set: {n: d.n + 1}})
+
+    4 4 of 6 orders: lost update
+    doc db.t.insertOne({n: 10})
+    \race
+    doc/* var d = db.t.findOne()
+    doc/* db.t.updateOne({}, {$set: {n: d.n + 1}})
+
+    1 does not end its transaction
+    \race
+    doc/* var s = db.getMongo().startSession(); s.startTransaction()
+
+    1 before the race
+    sql BEGIN;
+    \race
+    sql/* SELECT 1;
+
+    1 fails even without a race: it blocks
+    sql CREATE TABLE t AS SELECT 0 AS n;
+    sql/C BEGIN; UPDATE t SET n = 5;
+    \race
+    sql/* UPDATE t SET n = %;
+
     1 fails even without a race
     \race
     sql/* SELECT * FROM missing;
@@ -154,16 +246,30 @@ import Workbench
     \crash
     """#.split(separator: "\n\n").map(String.init)
 
-  @Test(arguments: cases)
-  func `a race gets its verdict`(text: String) {
-    let output = TextBuffer()
+  private func makeConsole(_ output: TextBuffer) -> Console {
     let workbench = Workbench(
       families: [
         sqlFamily, keyValueFamily, documentFamily, wideColumnFamily, graphFamily, searchFamily,
         streamFamily, queueFamily,
       ], disks: .memory, clock: WorkbenchClock(virtual: VirtualClock()), interrupt: InterruptFlag())
-    let console = Console(
+    return Console(
       workbench: workbench, presentation: Presentation(), output: output, errors: output)
+  }
+
+  @Test func `a race with an invalid setting does not run on the user's data`() {
+    let output = TextBuffer()
+    let console = makeConsole(output)
+    _ = console.runText(
+      "\\race \"kv nonsense\"\nkv/A SET a 1\nkv/B SET a 2\n\\race end", keepsGoing: true)
+    #expect(output.take().contains("cannot apply the setting"))
+    _ = console.runText("kv EXISTS a")
+    #expect(output.text.contains("0"), "\(output.text)")
+  }
+
+  @Test(arguments: cases)
+  func `a race gets its verdict`(text: String) {
+    let output = TextBuffer()
+    let console = makeConsole(output)
     let lines = text.split(separator: "\n")
     let script = lines.dropFirst().flatMap { line -> [Substring] in
       guard line.contains("/*") else { return [line] }

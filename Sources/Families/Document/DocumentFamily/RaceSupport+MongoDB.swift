@@ -3,6 +3,14 @@ import EngineAPI
 import Topologies
 
 extension RaceSupport {
+  /// A full capped collection overwrites its oldest documents, and in time all of today's.
+  private static let emptyingCappedCollections = """
+    db.adminCommand({listDatabases: 1}).databases.filter(d => d.name != 'local').forEach(d => { \
+    const own = db.getSiblingDB(d.name); \
+    own.getCollectionInfos().filter(c => c.options?.capped) \
+    .forEach(c => own.getCollection(c.name).deleteMany({})) })
+    """
+
   static let mongoDB: RaceSupport = {
     var support = RaceSupport()
     support.stepper = { (text, session, client) throws(EngineError) in
@@ -19,12 +27,20 @@ extension RaceSupport {
     }
     support.sessionSetup = { documentSetupStatements(of: $0) }
     support.retryableCodes = ["WriteConflict"]
+    support.hasHiddenTransaction = { hasShellTransaction(in: $0) }
+    support.matchCountFields = ["matchedCount", "deletedCount"]
+    support.eviction = { (run) throws(EngineError) in _ = try run(emptyingCappedCollections) }
     support.listing = { [all = support.listing] (engine, names) throws(EngineError) in
-      try all(engine, names).filter { entry in
-        guard case .query(let text)? = entry.contents else { return false }
-        return !["admin", "config", "local"].contains {
-          text.hasPrefix("db.getSiblingDB(\"\($0)\"")
-        }
+      try all(engine, names).compactMap { entry -> DataEntry? in
+        guard case .query(let text)? = entry.contents,
+          !["admin", "config", "local"].contains(where: {
+            text.hasPrefix("db.getSiblingDB(\"\($0)\"")
+          })
+        else { return nil }
+        // The order of an array would count, whereas that of a cursor's documents does not.
+        assert(text.hasSuffix(".toArray()"))
+        let query = String(text.dropLast(".toArray()".count))
+        return DataEntry(entry.name, detail: entry.detail, contents: .query(query))
       }
     }
     return support

@@ -8,14 +8,24 @@ extension RaceSupport {
     "hash": ("HMGET", ""), "zset": ("ZRANGE", " 0 -1 WITHSCORES"), "stream": ("XRANGE", " - +"),
   ]
 
+  /// In a larger keyspace, a race compares only the keys that its statements name.
+  private static let listedKeyCountMax = 1000
+
   static let redis: RaceSupport = {
     var support = RaceSupport()
     support.hasAtomicStatements = true
+    support.eviction = { (run) throws(EngineError) in
+      guard let limit = try run("CONFIG GET maxmemory").last, limit != "0" else { return }
+      // Redis evicts before it runs a command.
+      for text in ["CONFIG SET maxmemory 1", "DBSIZE", "CONFIG SET maxmemory \(limit)"] {
+        _ = try run(text)
+      }
+    }
     support.listing = { (engine, names) throws(EngineError) in
       let session = try engine.openSession(named: "listing")
       defer { session.close() }
       guard case .reply(.array(let keys)) = try session.execute("KEYS *") else { return [] }
-      let wanted = names.map { Set($0) }
+      let wanted = keys.count > listedKeyCountMax ? names.map { Set($0) } : nil
       var entries: [DataEntry] = []
       for case .bulk(let key) in keys {
         let (name, quoted) = (String(decoding: key, as: UTF8.self), QuotedBytes.text(of: key))

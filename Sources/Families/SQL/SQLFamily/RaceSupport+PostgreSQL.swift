@@ -13,7 +13,7 @@ extension RaceSupport {
     support.sessionSetup = { sqlSetupStatements(of: $0) }
     support.statementsThatSkipIDs = [
       "SELECT count(nextval(oid::regclass)) FROM pg_class, generate_series(1, 100) "
-        + "WHERE relkind = 'S'"
+        + "WHERE relkind = 'S'", "SELECT txid_current()",
     ]
     // A serialization failure and a deadlock.
     support.retryableCodes = ["40001", "40P01"]

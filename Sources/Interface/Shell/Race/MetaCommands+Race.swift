@@ -27,7 +27,7 @@ extension MetaCommand {
 
 /// A race whose statements are being typed.
 struct RaceDraft {
-  var sides: [ComparedSide]
+  var settings: [String]
   var script = RaceScript()
 }
 
@@ -78,7 +78,7 @@ extension Console {
     guard recorder == nil else {
       throw .usage("a race without a file cannot be recorded", hint: "Run \\record off first.")
     }
-    script.race = RaceDraft(sides: try sides(under: settings))
+    script.race = RaceDraft(settings: settings)
     guard printer.presentation.hasPrompt, script.runDepth == 0 else { return nil }
     let family = workbench.familyNames[currentAddress.family]
     return .message("Type statements for \(family)/A and \(family)/B, and then \\race end.")
@@ -90,31 +90,37 @@ extension Console {
       script.picksFamilyByExtension ? ScriptFamily(workbench).index(for: path) { bytes[...] } : nil
     let address = (implied ?? currentAddress.family, Workbench.mainSession)
     var parsed = RaceScript()
-    let lines = String(decoding: bytes, as: UTF8.self)
+    let lines = String(fileContents: bytes)
       .split(omittingEmptySubsequences: false) { $0 == "\n" || $0 == "\r\n" }
     for (number, line) in zip(1..., lines) {
       do throws(EngineError) { try parsed.add(String(line), at: address, workbench) } catch {
         throw .usage("\(path):\(number): \(error.message)", hint: error.hint)
       }
     }
-    try parsed.finish(workbench)
-    // The settings are those of the family that races.
-    let (family, session) = (workbench.currentFamilyIndex, workbench.currentSessionName)
-    defer { workbench.switchTo(family: family, session: session) }
-    if let first = parsed.racing.first { workbench.switchTo(family: first.family) }
-    return try run(RaceDraft(sides: try sides(under: settings), script: parsed))
+    return try run(RaceDraft(settings: settings, script: parsed))
   }
 
-  private func sides(under settings: [String]) throws(EngineError) -> [ComparedSide] {
+  /// The settings are applied only once the statements are known. If `\race` failed earlier, the
+  /// rest of a pasted race would run on the user's own data.
+  private func sides(under settings: [String], for race: RaceScript) throws(EngineError)
+    -> [ComparedSide]
+  {
     if let comparison { return comparison.sides }
+    // The settings are those of a family that races.
+    let (family, session) = (workbench.currentFamilyIndex, workbench.currentSessionName)
+    defer { workbench.switchTo(family: family, session: session) }
+    if let first = race.racing.first, !race.racing.contains(where: { $0.family == family }) {
+      workbench.switchTo(family: first.family)
+    }
     return try ComparedSide.all(try SideSetting.all(settings, in: workbench), of: self)
   }
 
   private func run(_ draft: RaceDraft) throws(EngineError) -> Outcome {
     var (whole, viewModel) = (draft.script, RaceViewModel(sides: []))
     try whole.finish(workbench)
-    let isMixed = draft.sides.contains { $0.family != draft.sides[0].family }
-    for side in draft.sides {
+    let sides = try sides(under: draft.settings, for: whole)
+    let isMixed = sides.contains { $0.family != sides[0].family }
+    for side in sides {
       let own = whole.keeping(family: side.family)
       guard side.setting == "default" || !own.racing.isEmpty || whole.racing.isEmpty else {
         throw .usage(

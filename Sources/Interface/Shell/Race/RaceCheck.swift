@@ -1,4 +1,6 @@
 import EngineAPI
+import EngineHost
+import Topologies
 import Workbench
 
 /// Decides whether one order of a race is serializable: whether running the clients one after
@@ -24,8 +26,12 @@ struct RaceCheck {
   init(_ play: RacePlay, clients: [String], origin: Console) {
     (self.origin, self.clients, self.play) = (origin, clients, play)
     context = SerialRun.Context(origin: origin)
-    context.exempt = Set(play.operations.filter { play.stopped.contains($0.session) }.map(\.time))
-    context.resetLimits()
+    // A client that has found nothing may have written before, so its earlier results count.
+    let empty = play.operations.filter { play.emptyTimes.contains($0.time) }
+    let failed = play.stopped.subtracting(empty.map(\.session))
+    context.exempt = play.emptyTimes.union(
+      play.operations.filter { failed.contains($0.session) }.map(\.time))
+    context.hasTimeLimit = false
     transactions = RecordedTransaction.all(in: play.operations)
   }
 
@@ -44,11 +50,15 @@ struct RaceCheck {
     let orders = Array(clients.indices).permutations.map { $0.map { clients[$0] } }
     for order in orders {
       mismatches.append(try self.mismatches(in: order))
-      if mismatches.last?.isEmpty == true { return refusal.map(Verdict.refused) ?? .serializable }
+      guard mismatches.last?.isEmpty == true else { continue }
+      let reason = refusal ?? (play.emptyTimes.isEmpty ? nil : "a \\gset that found nothing")
+      return reason.map(Verdict.refused) ?? .serializable
     }
+    let refused = Verdict.refused(refusal ?? "a write that changed nothing")
     for (order, wrong) in zip(orders, mismatches) where try areRefusals(wrong, in: order) {
-      return .refused("a write that changed nothing")
+      return refused
     }
+    if try isSerializableWithoutUnmatchedWrites() { return refused }
     if clients.allSatisfy({ client in transactions.count { $0.last.session == client } <= 1 }) {
       let check = HistoryCheck(origin: origin, isSharded: false)
       check.update(transactions.filter { clients.contains($0.last.session) })
@@ -96,13 +106,54 @@ struct RaceCheck {
   /// The clients that change data when they run in this order.
   private func writers(in order: [String]) throws(EngineError) -> [String] {
     let (engine, budget) = (try context.makeEngine(variant: 0), origin.workbench.budget)
+    let lacksDigest = origin.workbench.openHosts.contains {
+      ($0.engine as? ClusterEngine)?.bypassesWriteDigest == true
+    }
     var writers: [String] = []
     for client in order {
-      let digest = budget.writeDigest
+      let (digest, changeCount) = (budget.writeDigest, engine.changeCount)
       for transaction in unit(of: client) { _ = try engine.run(transaction) }
-      if budget.writeDigest != digest { writers.append(client) }
+      if budget.writeDigest != digest || lacksDigest && engine.changeCount != changeCount {
+        writers.append(client)
+      }
     }
     return writers
+  }
+
+  /// A failed attempt to take a lock would succeed on the reference. So would a script's optimistic
+  /// write, whose variables are computed again. The other clients must then explain the final data.
+  private func isSerializableWithoutUnmatchedWrites() throws(EngineError) -> Bool {
+    var winners: [Int] = []
+    for (index, client) in clients.enumerated() where try !hasUnmatchedWrite(client) {
+      winners.append(index)
+    }
+    guard winners.count < clients.count, !unit(of: Workbench.mainSession).isEmpty else {
+      return false
+    }
+    for order in winners.permutations where try mismatches(in: order.map { clients[$0] }).isEmpty {
+      return true
+    }
+    return false
+  }
+
+  /// Whether a client's last statement has matched nothing, although it writes if it runs alone.
+  private func hasUnmatchedWrite(_ client: String) throws(EngineError) -> Bool {
+    if let first = play.operations.first(where: { $0.session == client }),
+      play.emptyTimes.contains(first.time)
+    {
+      return try !writers(in: [client]).isEmpty
+    }
+    guard let last = unit(of: client).last?.last, let value = last.completion?.value else {
+      return false
+    }
+    let (fields, scalars) = (
+      origin.workbench.families[last.family].raceSupport.matchCountFields, value.scalars
+    )
+    let isUnmatched =
+      value == .scalar(nil) || value == .scalar("0")
+      || zip(scalars, scalars.dropFirst()).contains { fields.contains($0) && $1 == "0" }
+    guard !fields.isEmpty, isUnmatched, try !writers(in: [client]).isEmpty else { return false }
+    return try mismatches(in: [client]).contains { $0.time == last.time }
   }
 
   /// Whether the only wrong results are the stale reads of clients that then failed to write, as in

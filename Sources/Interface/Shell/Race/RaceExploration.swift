@@ -21,8 +21,10 @@ struct RaceExploration {
   /// The state before the race.
   private let origin: Console
   private var result: RaceViewModel.Side
-  /// The queries that read the tables or keys that the statements name.
+  /// The queries that read the tables or keys that the statements name or change.
   private var finalReads: [Statement] = []
+  /// The results of queries before the race.
+  private var initialData: [Statement: RecordedValue] = [:]
   private var verdicts: [RecordedValue: RaceCheck.Verdict] = [:]
   private var serialResults: [RecordedValue] = []
 
@@ -50,14 +52,16 @@ struct RaceExploration {
       throw Self.error(in: failed)
     }
     origin.script.variables = play.variables
-    for statement in script.racing + script.setup {
+    for statement in script.racing + script.setup + script.checks {
       let host = try origin.workbench.host(statement.family)
-      if let open = host.existingSession(named: statement.session),
-        open.isInTransaction || open.isWaiting
-      {
-        throw .usage("end the transaction or the wait in \(open.label) before the race")
+      // The main session reads the final data.
+      for name in [statement.session, Workbench.mainSession] {
+        if let open = host.existingSession(named: name), open.hasOpenTransaction || open.isWaiting {
+          throw .usage("end the transaction or the wait in \(open.label) before the race")
+        }
       }
     }
+    result.isOnCluster = script.racing.map(\.family).contains(where: origin.workbench.isReplicated)
     origin.workbench.prepareForCopies()
   }
 
@@ -74,18 +78,20 @@ struct RaceExploration {
         serialResults.append(
           play.results.generalized(with: try resultsWithOtherIDs(run.schedule, like: play)))
       }
-      result.add(try verdict(on: play), of: run, play.operations)
+      result.add(
+        try verdict(on: play), of: run, play, initialData: finalReads.map { initialData[$0] })
     }
     (result.isExhaustive, result.forcedSwitchBound) = (search.isExhaustive, search.completedBound)
     return result
   }
 
-  /// Repeats a serial order with other sequence values and random numbers. A value that differs
-  /// from the first run's is generated, and says nothing about a race.
+  /// Repeats a serial order with other sequence values, random numbers and timestamps. A value that
+  /// differs from the first run's is generated, and says nothing about a race.
   private func resultsWithOtherIDs(_ schedule: RaceSchedule, like first: RacePlay)
     throws(EngineError) -> RecordedValue
   {
     let copy = try origin.workbench.copied()
+    copy.clock.advance(byMilliseconds: 1)
     for family in Set(script.racing.map(\.family)).sorted() {
       try copy.host(family).engine.reseed(StableHash.hash(UInt64(family)))
       try RacePlay(on: copy, of: origin).play(
@@ -110,6 +116,7 @@ struct RaceExploration {
   private mutating func runSerialOrders() throws(EngineError) {
     var search = RaceSearch(forcedSwitchCountMax: 0)
     var failing: [RecordedOperation]?
+    let untouched = RacePlay(on: try origin.workbench.copied(), of: origin)
     while search.runCount < Self.orderCountMax, var run = search.nextRun() {
       let play = RacePlay(on: try origin.workbench.copied(), of: origin)
       try play.play(programs, &run)
@@ -118,38 +125,51 @@ struct RaceExploration {
         throw .usage(
           "\(session.label) does not end its transaction", hint: "Commit or roll it back.")
       }
-      try play.play(script.checks)
+      if !play.isStuck { try play.play(script.checks) }
       let failed = play.operations.filter { operation in
         let isLast =
           play.operations.last { $0.session == operation.session }?.time == operation.time
-        return operation.completion?.failure != nil
+        return operation.completion == nil || operation.completion?.failure != nil
           || isLast && play.stopped.contains(operation.session)
       }
       failing = (failing ?? failed).filter { old in
         failed.contains { $0.session == old.session && $0.text == old.text }
       }
-      if !play.isStuck { try findData(after: play) }
+      if !play.isStuck { try findData(after: play, untouched: untouched) }
     }
     if let operation = failing?.first { throw Self.error(in: operation) }
   }
 
-  private mutating func findData(after play: RacePlay) throws(EngineError) {
+  /// A statement can change data that it does not name, through a view, a routine or a trigger.
+  private mutating func findData(after play: RacePlay, untouched: RacePlay) throws(EngineError) {
     func identifiers(_ text: String) -> [Substring] {
       text.lowercased().split { !$0.isLetter && !$0.isNumber && $0 != "_" }
     }
-    let workbench = play.workbench
     for family in Set(script.racing.map(\.family)).sorted() {
       let texts = play.operations.filter { $0.family == family }.map(\.text)
       let named = Set(texts.flatMap(identifiers))
-      let queries = try workbench.families[family].raceSupport.dataQueries(
-        of: try workbench.host(family).engine, named: texts.flatMap { MetaCall.words(of: $0) })
-      for (name, text) in queries where named.contains(identifiers(name).last ?? "") {
+      var queries: [(name: String, text: String)] = []
+      for workbench in [play.workbench, untouched.workbench] {
+        let known = Set(queries.map(\.text))
+        queries += try workbench.families[family].raceSupport.dataQueries(
+          of: try workbench.host(family).engine, named: texts.flatMap { MetaCall.words(of: $0) }
+        ).filter { !known.contains($0.text) }
+      }
+      for (name, text) in queries {
         let read = Statement(family: family, session: Workbench.mainSession, text: text)
         guard !finalReads.contains(read) else { continue }
-        try play.play([read])
+        if initialData[read] == nil {
+          try untouched.play([read])
+          initialData[read] = untouched.operations.last?.completion?.value
+        }
         // A query with a limit may return any part of a larger table.
+        guard let initial = initialData[read], initial.rows.count < RaceSupport.rowCountMax else {
+          continue
+        }
+        try play.play([read])
         guard let completion = play.operations.last?.completion, completion.failure == nil,
-          completion.value.rows.count < DataEntry.rowCountMax
+          completion.value.rows.count < RaceSupport.rowCountMax,
+          named.contains(identifiers(name).last ?? "") || !initial.matches(completion.value)
         else { continue }
         finalReads.append(read)
         result.comparedData.append(name)
@@ -172,7 +192,9 @@ struct RaceExploration {
     }
     let reason =
       failure?.message ?? (operation.completion == nil ? "it blocks" : "it finds nothing")
-    return .usage(
-      "`\(operation.shownLine)` fails even without a race: \(reason)", hint: failure?.hint)
+    let hint =
+      operation.completion == nil
+      ? "A session outside the race may hold a lock. \\sessions lists them." : failure?.hint
+    return .usage("`\(operation.shownLine)` fails even without a race: \(reason)", hint: hint)
   }
 }

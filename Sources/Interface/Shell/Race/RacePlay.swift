@@ -16,6 +16,9 @@ final class RacePlay {
   private(set) var operations: [RecordedOperation] = []
   /// The clients that have given up.
   private(set) var stopped: Set<String> = []
+  /// By ``RecordedOperation/time``: the operations whose `\gset` has found nothing, and those that
+  /// have returned documents.
+  private(set) var emptyTimes: Set<Int> = [], documentTimes: Set<Int> = []
   /// The variables of the main session, with which the other clients start.
   private(set) var variables: Variables
   private var ownVariables: [String: Variables] = [:]
@@ -40,7 +43,7 @@ final class RacePlay {
 
   /// A session that has not ended its transaction.
   var unfinished: HostedSession? {
-    sessions.first { $0.isOpen && !$0.isWaiting && $0.isInTransaction }
+    sessions.first { $0.isOpen && !$0.isWaiting && $0.hasOpenTransaction }
   }
 
   /// - Parameter programs: each actor's statements.
@@ -109,6 +112,7 @@ final class RacePlay {
       time: time, step: operations.count,
       value: result.value.ignoring(session.host.family.raceSupport.bookkeepingFields),
       failure: result.failure, isInTransaction: session.isInTransaction)
+    if case .documents? = result.makeOutcome?() { documentTimes.insert(operations[index].time) }
     var continues = !operations[index].isIndeterminate
     if let prefix = statement.variablePrefix {
       let values = try result.namedValues(prefix: prefix)
@@ -117,6 +121,7 @@ final class RacePlay {
       ownVariables[statement.client] = own
       if statement.client == Workbench.mainSession { variables = own }
       continues = values != nil
+      if !continues, result.failure == nil { emptyTimes.insert(operations[index].time) }
     }
     guard !continues, statement.client != Workbench.mainSession else { return }
     stopped.insert(statement.client)

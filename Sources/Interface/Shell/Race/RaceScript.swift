@@ -7,7 +7,7 @@ import Workbench
 /// Each named session is an actor. The main session's statements run before the race if they
 /// precede those of the actors, and otherwise after it.
 struct RaceScript {
-  struct Statement: Equatable {
+  struct Statement: Hashable {
     var family: Int
     var session: String
     var text: String

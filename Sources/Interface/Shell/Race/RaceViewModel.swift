@@ -32,6 +32,7 @@ struct RaceViewModel: ViewModel {
     var sessions: [String]
     var orderCount = 0
     var isExhaustive = false
+    var isOnCluster = false
     /// Every order with at most this many forced switches has run.
     var forcedSwitchBound: Int?
     /// The tables or keys whose final contents were compared.
@@ -52,30 +53,37 @@ struct RaceViewModel: ViewModel {
   }
 
   var playback: Playback? {
+    // The steps come first, so that a short pane shows the newest one.
     let frames = witnesses.flatMap { side, anomaly in
       anomaly.steps.enumerated().map { index, step in
         Playback.Frame(
-          "\(step.session): \(step.statement)",
-          panel([witness(anomaly, on: side, stepCount: index + 1)]))
+          "\(side.sessions.contains(step.session) ? step.session : "finally"): \(step.statement)",
+          panel([witness(anomaly, on: side, stepCount: index + 1), .text(""), tallies]))
       }
     }
     return frames.isEmpty ? nil : Playback("race", frames: frames)
   }
 
-  func figure() -> Figure { panel(witnesses.map { witness($1, on: $0, stepCount: .max) }) }
+  func figure() -> Figure {
+    panel([tallies] + witnesses.flatMap { [.text(""), witness($1, on: $0, stepCount: .max)] })
+  }
 
-  private func panel(_ witnesses: [Figure]) -> Figure {
-    let tallies = sides.map { side in
+  private var tallies: Figure {
+    let columns = sides.map { side in
       Figure.notes(
         ((sides.count > 1 ? [FigureText(side.setting, .accent)] : []) + side.tally).map {
           FigureNote("", $0)
         })
     }
+    return sides.count > 1 ? .columns(columns) : columns[0]
+  }
+
+  private func panel(_ parts: [Figure]) -> Figure {
     let subject = sides.map(\.setting).joined(separator: " vs ")
     return .panel(
       Figure.Panel(
         title: "race", subject: subject == "default" ? "" : subject,
-        body: .stack([sides.count > 1 ? .columns(tallies) : tallies[0]] + witnesses), claim: nil))
+        body: .stack(parts), claim: nil))
   }
 
   private func witness(_ anomaly: Anomaly, on side: Side, stepCount: Int) -> Figure {
@@ -93,7 +101,7 @@ struct RaceViewModel: ViewModel {
       "Smallest example of \(anomaly.name)"
       + (sides.count > 1 ? " under \(side.setting):" : ":")
     return .stack([
-      .text(""), .notes([FigureNote("", FigureText(title))]), .stack([.columns(headings)] + rows),
+      .notes([FigureNote("", FigureText(title))]), .stack([.columns(headings)] + rows),
       .notes(notes),
     ])
   }
@@ -110,8 +118,9 @@ extension RaceViewModel.Step {
 
 extension RaceViewModel.Side {
   /// Counts one order, whose last operations read ``comparedData``.
+  /// - Parameter initialData: the results of those operations before the race.
   mutating func add(
-    _ verdict: RaceCheck.Verdict, of run: RaceRun, _ operations: [RecordedOperation]
+    _ verdict: RaceCheck.Verdict, of run: RaceRun, _ play: RacePlay, initialData: [RecordedValue?]
   ) {
     orderCount += 1
     switch verdict {
@@ -125,16 +134,17 @@ extension RaceViewModel.Side {
       if let index = anomalies.firstIndex(where: { $0.name == name }) {
         return anomalies[index].orderCount += 1
       }
-      var steps = operations.map { operation in
-        let (end, summary) = (operation.completion?.step, Self.summary(of: operation))
+      let firstFinal = play.operations.count - (play.isStuck ? 0 : comparedData.count)
+      let steps = play.operations.enumerated().map { index, operation -> RaceViewModel.Step in
+        let (end, isFinal) = (operation.completion?.step, index >= firstFinal)
+        let summary = Self.summary(
+          of: operation, separator: play.documentTimes.contains(operation.time) ? " " : ", ",
+          initial: isFinal ? initialData[index - firstFinal] : nil)
         return RaceViewModel.Step(
-          session: operation.session, statement: operation.shownLine,
+          session: operation.session,
+          statement: isFinal ? comparedData[index - firstFinal] : operation.shownLine,
           result: summary == operation.verb.uppercased() ? "" : summary,
           waitedUntilStep: end == operation.step ? nil : end)
-      }
-      for (index, name) in zip(steps.indices.suffix(comparedData.count), comparedData)
-      where steps[index].session == Workbench.mainSession {
-        steps[index].statement = name
       }
       anomalies.append(
         .init(
@@ -143,14 +153,25 @@ extension RaceViewModel.Side {
     }
   }
 
-  /// Shows the values of a few rows, because they are the evidence.
-  private static func summary(of operation: RecordedOperation) -> String {
+  /// Shows the values of a few rows, because they are the evidence. Of a larger table, it shows the
+  /// rows that `initial` lacks.
+  private static func summary(
+    of operation: RecordedOperation, separator: String, initial: RecordedValue?
+  ) -> String {
     guard case .multiset(let rows)? = operation.completion?.value, !rows.isEmpty else {
       return operation.summary
     }
-    let text = rows.map { $0.scalars.joined(separator: ", ") }
-      .map { rows.count > 1 ? "(\($0))" : $0 }.joined(separator: " ")
-    return text.isEmpty || text.count > 60 ? operation.summary : text
+    func text(of shown: ArraySlice<RecordedValue>) -> String {
+      shown.map { $0.scalars.joined(separator: separator) }
+        .map { rows.count > 1 ? "(\($0))" : $0 }.joined(separator: " ")
+    }
+    let whole = text(of: rows.prefix(60))
+    if !whole.isEmpty, whole.count <= 60 { return whole }
+    guard let old = initial.map({ Set($0.rows) }), rows.count > 1 else { return operation.summary }
+    let changed = text(of: rows.filter { !old.contains($0) }.prefix(60))
+    guard !changed.isEmpty else { return operation.summary }
+    return "\(operation.summary); new or changed: "
+      + Excerpt.line(of: Array(changed.utf8)[...], lengthMax: 120)
   }
 
   fileprivate var tally: [FigureText] {
@@ -171,6 +192,7 @@ extension RaceViewModel.Side {
         "overlap inside a statement",
         compared.isEmpty ? "final data that no statement reads" : "final data outside \(compared)",
       ]
+      if isOnCluster { gaps.append("replication lag and faults") }
     }
     guard !gaps.isEmpty else { return lines }
     return lines + [FigureText("not tested: " + gaps.joined(separator: "; "), .dim)]

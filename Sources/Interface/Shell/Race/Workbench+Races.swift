@@ -1,5 +1,6 @@
 import EngineAPI
 import EngineHost
+import Topologies
 import Workbench
 
 /// Lets time pass while every client is blocked, until a reply or a timeout ends a wait.
@@ -29,6 +30,21 @@ extension Workbench {
       return try moveClock(byMilliseconds: Int64(milliseconds))
     }
     _ = try runClusterCommand("advance \(milliseconds)ms", in: try host(family))
+  }
+}
+
+extension HostedSession {
+  /// Whether a transaction is open, even one that the prompt does not show.
+  var hasOpenTransaction: Bool {
+    isInTransaction || host.family.raceSupport.isInHiddenTransaction(session)
+  }
+}
+
+extension String {
+  /// A file's text, without a byte order mark.
+  init(fileContents bytes: [UInt8]) {
+    self.init(
+      decoding: bytes.dropFirst(bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? 3 : 0), as: UTF8.self)
   }
 }
 

@@ -59,3 +59,8 @@ package struct SteppedScript {
     return try result.get()
   }
 }
+
+/// Whether a shell has started a transaction, and has not ended it.
+package func hasShellTransaction(in session: any Session) -> Bool {
+  (session as? DocumentSession)?.shell.sessions.contains { $0.transaction != nil } == true
+}

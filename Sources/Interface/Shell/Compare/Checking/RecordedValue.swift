@@ -112,8 +112,13 @@ extension RecordedValue {
     case .array(let items): self = .sequence(items.map { RecordedValue($0) })
     case .encoded(let encoded): self.init(encoded.document.decoded)
     case .document(let fields):
-      self = .sequence(fields.flatMap { [.scalar($0.name), RecordedValue($0.value)] })
+      // The order of the fields only shows which client has set its field first.
+      self.init(fields: fields.sorted { $0.name < $1.name }.map { ($0.name, $0.value) })
     }
+  }
+
+  private init(fields: [(name: String, value: Value)]) {
+    self = .sequence(fields.flatMap { [.scalar($0.name), RecordedValue($0.value)] })
   }
 
   init(_ json: JSON) {
@@ -127,6 +132,6 @@ extension RecordedValue {
 
   init(_ record: Record) {
     let payload = record.payload.map { RecordedValue(bytes: $0) } ?? .scalar(nil)
-    self = .sequence([RecordedValue(Value.document(record.fields)), payload])
+    self = .sequence([RecordedValue(fields: record.fields.map { ($0.name, $0.value) }), payload])
   }
 }

@@ -16,6 +16,8 @@ final class SerialRun {
     var matched: Set<Int> = []
     /// Generated values that clients have seen, and that the reference cannot reproduce.
     var identifiers: Set<String> = []
+    /// Off for a check whose number of runs is fixed, and whose time depends only on the data.
+    var hasTimeLimit = true
     private var engineCount = 0
     private var startNanoseconds: UInt64 = 0
 
@@ -28,7 +30,8 @@ final class SerialRun {
     func makeEngine(variant: Int) throws(EngineError) -> ReferenceEngine {
       engineCount += 1
       guard engineCount <= Self.engineCountMax,
-        origin.stopwatch.monotonicNanoseconds - startNanoseconds <= Self.nanosecondsMax
+        !hasTimeLimit
+          || origin.stopwatch.monotonicNanoseconds - startNanoseconds <= Self.nanosecondsMax
       else { throw EngineError("limit", .limit, "there are too many possible orders to try") }
       return try ReferenceEngine(from: origin, variant: variant)
     }
