@@ -14,7 +14,7 @@ import Workbench
 @Suite struct DesignJudgeTests {
   private final class WorkloadFile: FileStore {
     var text = """
-      reference sql
+      \u{FEFF}reference sql
       setup CREATE TABLE t (k int PRIMARY KEY, v int)
       decision put INSERT INTO t VALUES ($k, $v) ON CONFLICT DO NOTHING
       list get SELECT v FROM t WHERE k = $k
@@ -76,7 +76,23 @@ import Workbench
     [read, "+get GET other / +get else GET $k", "+get ECHO 11", "returned 11 instead of 12"],
     [read, "+get KEYS $k / +get each GET $it", "+get LLEN $k", "failed:"],
     [read, sql, "+get then sql BEGIN", "left a transaction open"],
-    [read, "", "+get sql SELECT 1; SELECT 2", "must be one statement"],
+    [
+      read, "+get then sql SELECT $it; -- a comment", "+get sql SELECT 1; SELECT 2",
+      "must be one statement",
+    ],
+    [
+      read, doc, "+get then doc db.getMongo().startSession().startTransaction()",
+      "transaction open",
+    ],
+    [
+      "fault evict / \(read)", "CONFIG SET maxmemory 1gb",
+      "CONFIG SET maxmemory 1gb maxmemory-policy allkeys-lru", "returned nothing",
+    ],
+    [
+      "fault evict / \(read)", doc,
+      "\(doc) / doc db.createCollection('t', {capped: true, size: 1e9})", "returned nothing",
+    ],
+    ["wait 2 hours / \(read)", "+put SET $k $v EX 7300", "+put SET $k $v EX 7100", "nothing"],
     [read, "", "+get BLPOP empty 0", "no response within"],
     [
       "race put SELECT 9 AS k, generate_series(1, 2) AS v", "",

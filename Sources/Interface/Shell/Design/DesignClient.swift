@@ -74,17 +74,18 @@ final class DesignClient: SteppingClient {
       if exchange(&hasSent, with: true) { try pause() }
       let hosted = try clients.session(next.family, client: number)
       let bytes = Array(next.text.utf8)
-      if case .statement(let count) = hosted.session.extent(of: bytes.span, isAtEnd: true),
-        !bytes.dropFirst(count).allSatisfy(Whitespace.contains)
-      {
-        throw .usage("a step must be one statement; add the next with \\operation NAME then …")
+      if case .statement(let count) = hosted.session.extent(of: bytes.span, isAtEnd: true) {
+        let rest = Array(bytes.dropFirst(count))
+        guard hosted.session.extent(of: rest.span, isAtEnd: true) == .blank else {
+          throw .usage("a step must be one statement; add the next with \\operation NAME then …")
+        }
       }
       (session, position) = (hosted, "inside statement \(call.statementNumber)")
       let support = isStepwise ? hosted.host.family.raceSupport : RaceSupport()
       try call.receive(try support.runStepwise(next.text, in: hosted.session, as: self))
       position = "after statement \(call.statementNumber)"
     }
-    guard clients.sessions(of: number).contains(where: \.isInTransaction) else { return }
+    guard clients.sessions(of: number).contains(where: \.hasOpenTransaction) else { return }
     call.failure = "the operation left a transaction open"
     clients.disconnect(number)
   }

@@ -39,6 +39,8 @@ struct DesignCoverage {
       raced.isEmpty ? nil : listing("overlap inside the statements of", unstepped.map(\.name)),
       listing("client crashes in", writes.filter { !retried.contains($0) }),
       faults.contains(.crash) ? nil : "power failures",
+      faults.contains(.evict) || families.allSatisfy { $0.raceSupport.eviction == nil }
+        ? nil : "eviction",
       faults.contains(.stop) ? "the loss of other nodes" : "the loss of a node",
       "network partitions", hasCheckedRowSize ? nil : "the size of rows",
       "more than \(counted(writeCount, "write"))",

@@ -12,6 +12,9 @@ import Workbench
 /// 3. After a wrong result the two states may differ, so no later requirement is tested.
 /// 4. Races and retries run on further copies. The main run makes the same calls one at a time.
 final class DesignJudge {
+  /// A sudden lag can start an election, during which even a sound design fails some calls.
+  private static let lagSettlingSeconds = 5
+
   private let workload: DesignWorkload
   let operations: [String: [OperationStep]]
   private let families: [Int]
@@ -95,8 +98,12 @@ final class DesignJudge {
       if let seconds = rivals.waitSeconds { try wait(seconds) }
       hasDiverged = reason != nil
       return reason ?? found
+    case .fault(.evict):
+      try evict()
+      return nil
     case .fault(let fault):
       let reason = try inject(fault)
+      if fault == .lag, reason == nil { try wait(Self.lagSettlingSeconds) }
       hasDiverged = reason != nil
       return reason
     case .wait(let seconds):
@@ -143,6 +150,19 @@ final class DesignJudge {
       !LoadMeter.canMeasure(try? workbench.host($0).engine, of: workbench.families[$0])
     }
     return family.map { "The judge cannot count rows in this \(workbench.familyNames[$0]) setup" }
+  }
+
+  private func evict() throws(EngineError) {
+    var hasFailed = false
+    for family in families {
+      try design.workbench.families[family].raceSupport.eviction? { (text) throws(EngineError) in
+        let call = OperationCall([.init(condition: .then, family: family, text: text)], [])
+        try design.run(call)
+        hasFailed = hasFailed || call.failure != nil
+        return call.values
+      }
+    }
+    if !hasFailed { coverage.faults.insert(.evict) }
   }
 
   private func inject(_ fault: DesignWorkload.Fault) throws(EngineError) -> String? {

@@ -14,7 +14,7 @@ struct DesignWorkload {
   }
 
   enum Schedule: String { case run, measure, remeasure, race, retry }
-  enum Fault: String { case crash, lag, stop, start }
+  enum Fault: String { case crash, evict, lag, stop, start }
   enum Metric: String, CaseIterable { case read, written, nodes, messages }
 
   struct Operation {
@@ -145,11 +145,11 @@ struct DesignWorkload {
     return true
   }
 
-  /// Reads `45` or `30 days`.
+  /// Reads `45`, `12 hours` or `30 days`.
   private static func seconds(_ text: String) -> Int? {
     let (number, unit) = text.splitAtFirstWord
     guard let count = Int(number), (1...3600).contains(count) else { return nil }
-    return ["": count, "days": count * 86_400][unit]
+    return ["": count, "hours": count * 3600, "days": count * 86_400][unit]
   }
 
   private mutating func add(_ action: Action) {

@@ -36,7 +36,7 @@ extension MetaCommand {
         "FILE starts with `reference FAMILY`, `setup STATEMENT`, `write|decision|list|set NAME "
           + "STATEMENT`, `par NAME READ WRITTEN NODES MESSAGES` and `share PERCENT`. Each `require "
           + "TEXT` is followed by its tests: `run|measure|remeasure|race|retry|with NAME QUERY`, "
-          + "`fault crash|lag|stop|start`, `[with] wait SECONDS`, `wait N days`, `limit NAME "
+          + "`fault crash|evict|lag|stop|start`, `[with] wait N [hours|days]`, `limit NAME "
           + "read|written|nodes|messages N`, `nodes N`, `capacity ROWS`, `rowsize BYTES`, "
           + "`tolerate PERCENT` and `advice TEXT`.",
       ], argument: .file
@@ -47,7 +47,7 @@ extension MetaCommand {
         throw call.usageError()
       }
       let bytes = try call.files.contents(of: path, call.workbench.budget)
-      let workload = try DesignWorkload(parsing: String(decoding: bytes, as: UTF8.self), path: path)
+      let workload = try DesignWorkload(parsing: String(fileContents: bytes), path: path)
       let report = try DesignJudge(
         workload, operations: script.operations, on: call.workbench, seed: seed
       ).run()
