@@ -40,14 +40,21 @@ struct ModeTests {
     return testCase.steps.count <= 15
   }
 
+  /// Unlike a shuffle, an order by hash keeps the rest of the sample when a case is added.
+  private static func inSampleOrder(_ cases: [ModeCase]) -> [ModeCase] {
+    let seed = Effort.seeds(1).lowerBound
+    return cases.sorted {
+      StableHash.hash($0.name, seed: seed) < StableHash.hash($1.name, seed: seed)
+    }
+  }
+
   private static func run(_ subject: FamilyModes) throws -> (ModeReport, failures: [String]) {
     var modes = subject.modes.filter { chosenModes?.matches($0.name) ?? true }
     let known = try KnownDifferences()
-    var random = SeededRandom(seed: Effort.seeds(1).lowerBound)
     var (report, failures) = (ModeReport(), [String]())
     var cases = try subject.goldenCases() + (isSample ? [] : subject.conformanceCases())
     cases = cases.filter { chosenCases?.matches($0.name) ?? true }
-    if isSample { cases = cases.filter(isSmall).shuffled(using: &random) }
+    if isSample { cases = inSampleOrder(cases.filter(isSmall)) }
     for (index, testCase) in cases.enumerated() {
       // A sample goes on until each mode has applied to a case.
       if isSample, index >= subject.sampleCount { modes.removeAll { report.hasRun($0.name) } }
