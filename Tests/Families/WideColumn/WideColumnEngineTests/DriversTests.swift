@@ -9,7 +9,7 @@ import Testing
   /// Encodes a request's parameters, by default for protocol version 5.
   private static func request(
     _ values: [[UInt8]?] = [], pageSize: Int32? = nil, state: [UInt8]? = nil,
-    version: UInt8 = 5
+    version: UInt8 = 5, timestamp: Int64? = nil
   ) -> [UInt8] {
     var bytes: [UInt8] = [version, 0]
     bytes.append("ks".utf8, sizedBy: UInt16.self)
@@ -17,6 +17,7 @@ import Testing
     var flags: UInt32 = values.isEmpty ? 0 : 1
     if pageSize != nil { flags |= 4 }
     if state != nil { flags |= 8 }
+    if timestamp != nil { flags |= 0x20 }
     if version >= 5 { bytes.append(bigEndian: flags) } else { bytes.append(UInt8(flags)) }
     if !values.isEmpty { bytes.append(bigEndian: UInt16(values.count)) }
     for value in values {
@@ -28,6 +29,7 @@ import Testing
     }
     if let pageSize { bytes.append(bigEndian: pageSize) }
     if let state { bytes.append(state, sizedBy: Int32.self) }
+    if let timestamp { bytes.append(bigEndian: timestamp) }
     return bytes
   }
 
@@ -210,6 +212,17 @@ import Testing
       let type = try type(name)
       try type.validate(type.sample)
     }
+  }
+
+  @Test func `increments count in any order of client timestamps`() throws {
+    let harness = try Harness()
+    try harness.reset()
+    try harness.execute("CREATE TABLE t (k int PRIMARY KEY, n counter)")
+    let text = Array("UPDATE t SET n = n - 1 WHERE k = 1".utf8)
+    for timestamp: Int64 in [20, 10, 20, .max, .max, 30] {
+      _ = try harness.session().execute(words: [text, Self.request(timestamp: timestamp)])
+    }
+    #expect(try harness.rows("SELECT n FROM t") == [["-6"]])
   }
 
   @Test func `unset values leave their columns unchanged`() throws {

@@ -231,7 +231,8 @@ final class SelectRows: RowSource {
     guard a.partition.bytes == b.partition.bytes else { return false }
     return (0..<count).allSatisfy { index in
       let slot = plan.table.partitionCount + index
-      return a.value(ofSlot: slot) == b.value(ofSlot: slot)
+      let type = plan.table.columns[slot].type
+      return Self.compare(a.value(ofSlot: slot), b.value(ofSlot: slot), type) == 0
     }
   }
 

@@ -56,6 +56,19 @@ package struct Mutation: Equatable, Sendable {
     }
   }
 
+  /// Adds a change, or overwrites an earlier one of the same table.
+  /// - Returns: its index among the table's changes.
+  mutating func add(_ change: Change, to table: UInt32, replacing index: Int?) -> Int {
+    let part = parts.firstIndex { $0.table == table } ?? parts.count
+    guard let index else {
+      add(change, to: table)
+      return parts[part].changes.count - 1
+    }
+    sizeBytes += change.sizeBytes - parts[part].changes[index].sizeBytes
+    parts[part].changes[index] = change
+    return index
+  }
+
   mutating func put(_ key: [UInt8], _ cell: [UInt8], in table: UInt32) {
     add(.put(key: key, cell: cell), to: table)
   }

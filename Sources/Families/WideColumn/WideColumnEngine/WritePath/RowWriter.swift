@@ -5,8 +5,8 @@ struct RowWriter {
   private let partitionReader: PartitionReader
   private let clock: WriteClock
   private(set) var mutation = Mutation()
-  /// The current values of the counters that this mutation has already changed, by cell key.
-  private var counterValues: [[UInt8]: Int64] = [:]
+  /// The counters that this mutation has already changed, by table ID and cell key.
+  private var counters: [UInt32: [[UInt8]: (value: Int64, changeIndex: Int)]] = [:]
   /// The current row, including the statement's changes so far; nil if no change needs to read it.
   private var currentRow: Row?
   /// The clustering values of the row being written; empty for the static row.
@@ -15,7 +15,8 @@ struct RowWriter {
   /// A counter's tombstone hides all increments, even later ones (CASSANDRA-7346). A compaction
   /// would never purge a tombstone with the highest possible timestamp.
   private static let counterTombstoneTimestamp = Int64.max - 1
-
+  /// A cap on clients' timestamps, which leaves room for later increments.
+  private static let counterTimestampMax = Int64.max / 2
   /// The mutation size at which the memory budget is checked next.
   private var nextPollBytes = StatementBudget.batchSizeBytes
 
@@ -82,9 +83,13 @@ struct RowWriter {
   ) throws(EngineError) {
     let table = plan.table
     let changes = plan.changes.filter { !table.columns[$0.slot].isStatic }
-    for clustering in try plan.restrictions.clusteringKeys() {
+    let keys = try plan.restrictions.clusteringKeys()
+    var seen: Set<[UInt8]> = []
+    for clustering in keys {
       try poll()
       let row = table.rowPrefix(in: prefix, clustering: clustering)
+      // An IN list can repeat a row, and appends and increments are not idempotent.
+      guard keys.count == 1 || seen.insert(row).inserted else { continue }
       self.clustering = clustering
       if plan.writesMarker {
         put(StorageKey.column(StorageKey.markerID, in: row), [], table, at: time)
@@ -161,8 +166,8 @@ struct RowWriter {
       let path = try path(at: index, elements(change.slot, table), isDeletion: true)
       putElement(path, nil, key, column, table, at: time)
     case .increment(let amount):
-      incrementCounter(
-        amount, key, currentRow?.value(ofSlot: change.slot, in: table), table, at: time)
+      let present = currentRow?.contents(ofSlot: change.slot, in: table).parts.first?.cell
+      incrementCounter(amount, key, present, table, at: time)
     }
   }
 
@@ -243,16 +248,26 @@ struct RowWriter {
   }
 
   /// A standalone node stores a counter's total. A coordinator sends only the increment.
+  ///
+  /// The new total must supersede the old one, so it is newer even if the client's timestamp is
+  /// not, and a mutation has only one cell per counter.
   private mutating func incrementCounter(
-    _ amount: Int64, _ key: [UInt8], _ present: [UInt8]?, _ table: TableSchema,
+    _ amount: Int64, _ key: [UInt8], _ present: Cell?, _ table: TableSchema,
     at time: WriteTime
   ) {
-    let stored = present.map { $0.reduce(UInt64(0)) { $0 << 8 | UInt64($1) } } ?? 0
-    let sum = (counterValues[key] ?? Int64(bitPattern: stored)) &+ amount
-    counterValues[key] = sum
-    var bytes: [UInt8] = []
-    withUnsafeBytes(of: sum.bigEndian) { bytes.append(contentsOf: $0) }
-    put(key, bytes, table, at: time)
+    let stored = present.map { $0.value.reduce(UInt64(0)) { $0 << 8 | UInt64($1) } } ?? 0
+    let earlier = counters[table.id]?[key]
+    let sum = (earlier?.value ?? Int64(bitPattern: stored)) &+ amount
+    var timestamp = min(time.timestamp, Self.counterTimestampMax)
+    if let present, present.timestamp >= timestamp {
+      timestamp = min(present.timestamp, .max - 1) + 1
+      clock.observe(timestamp, nowMilliseconds: time.nowMilliseconds)
+    }
+    let cell = Cell(
+      timestamp: timestamp, value: BigEndian.bytes(sum), exactKey: table.exactKey(clustering))
+    let index = mutation.add(
+      .put(key: key, cell: cell.stored), to: table.id, replacing: earlier?.changeIndex)
+    counters[table.id, default: [:]][key] = (sum, index)
   }
 }
 

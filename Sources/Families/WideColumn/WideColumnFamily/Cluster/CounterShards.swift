@@ -19,7 +19,6 @@ enum CounterShards {
   {
     var update = request
     update.cells = []
-    // A batch lists the running total of each counter, so its last increment includes the others.
     var seen: Set<[UInt8]> = []
     for cell in request.cells.reversed() {
       guard let amount = value(of: cell) else {
@@ -28,7 +27,7 @@ enum CounterShards {
         update.cells.append(ReplicaCell(key: cell.key, value: cell.value, end: end))
         continue
       }
-      guard seen.insert(cell.key).inserted else { continue }
+      assert(seen.insert(cell.key).inserted, "a mutation has one increment per counter")
       let key = cell.key + [UInt8(leader.id)]
       let stored = try leader.cassandra.page(
         of: request.table, in: [KeyRange(prefix: key)], partition: request.key, limit: .rows(1))
