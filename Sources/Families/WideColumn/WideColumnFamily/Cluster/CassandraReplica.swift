@@ -159,13 +159,23 @@ private struct Scan {
     let (lower, upper) =
       isReversed ? (boundary ?? range.lower, range.upper) : (range.lower, boundary ?? range.upper)
     guard lower.lexicographicallyPrecedes(upper) else { return }
-    for delete in tree.rangeDeletes(from: lower, to: upper)
+    let deletes = tree.rangeDeletes(from: lower, to: upper).sorted {
+      $0.sequence == $1.sequence
+        ? $0.start.lexicographicallyPrecedes($1.start) : $0.sequence < $1.sequence
+    }
+    for (index, delete) in deletes.enumerated()
     where delete.deletedAtMilliseconds >= purgeBeforeMilliseconds {
       let range = KeyRange(delete.start, delete.end)
-      tombstones.append(
-        ReplicaCell(
-          .delete(range, timestamp: delete.timestamp, atMilliseconds: delete.deletedAtMilliseconds))
-      )
+      let cell = ReplicaCell(
+        .delete(range, timestamp: delete.timestamp, atMilliseconds: delete.deletedAtMilliseconds))
+      // Rejoin a tombstone that spans several SSTables, which differ between replicas.
+      if index > 0, deletes[index - 1].sequence == delete.sequence,
+        tombstones.last?.end == cell.key, tombstones.last?.value == cell.value
+      {
+        tombstones[tombstones.count - 1].end = cell.end
+      } else {
+        tombstones.append(cell)
+      }
     }
   }
 

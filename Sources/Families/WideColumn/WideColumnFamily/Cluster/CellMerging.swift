@@ -36,6 +36,7 @@ enum CellMerging {
   }
 
   /// Splits overlapping range tombstones, so that each key is covered only by the newest.
+  /// Adjacent ones stay separate, because each counts toward the tombstone thresholds.
   static func flattened(_ tombstones: ArraySlice<ReplicaCell>) -> [ReplicaCell] {
     guard tombstones.count > 1 else { return Array(tombstones) }
     let middle = tombstones.startIndex + tombstones.count / 2
@@ -52,7 +53,10 @@ enum CellMerging {
         }
         if newest.lexicographicallyPrecedes(cover.value) { newest = cover.value }
       }
-      if result.last?.end == lower, result.last?.value == newest {
+      let continues = halves.contains {
+        $0.first?.value == newest && $0.first?.key.lexicographicallyPrecedes(lower) == true
+      }
+      if continues, result.last?.end == lower, result.last?.value == newest {
         result[result.count - 1].end = upper
       } else if !newest.isEmpty {
         result.append(ReplicaCell(key: lower, value: newest, end: upper))
