@@ -60,6 +60,18 @@ import Testing
     }
   }
 
+  @Test func `an index does not inherit the entries of a canceled build`() throws {
+    let harness = try Harness()
+    try harness.reset()
+    try harness.execute("CREATE TABLE t (k int PRIMARY KEY, v int)")
+    try harness.execute("INSERT INTO t (k, v) VALUES (1, 1)")
+    harness.engine.environment.interrupt.set()
+    #expect(harness.run("CREATE INDEX ON t (v)").hasPrefix("interrupted"))
+    harness.engine.environment.interrupt.clear()
+    try harness.execute("CREATE INDEX ON t (v)")
+    #expect(harness.engine.schema.catalog.table("ks", "t")?.indexes.map(\.id) == [2])
+  }
+
   @Test func `opening the engine can be canceled and retried`() throws {
     let harness = try Self.filled()
     let before = try Self.contents(harness)

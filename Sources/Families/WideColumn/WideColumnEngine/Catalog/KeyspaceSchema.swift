@@ -7,7 +7,7 @@ struct KeyspaceSchema: Equatable, Sendable {
   var tables: [String: TableSchema] = [:]
   /// User-defined types, keyed by name.
   var types: [String: UserType] = [:]
-  /// Type names in creation order, so each type follows the types that it depends on.
+  /// Type names in creation order, except that each type follows the types that it depends on.
   var typeOrder: [String] = []
 
   /// The tables, excluding materialized views, sorted by name.

@@ -12,9 +12,11 @@ struct IndexDDL {
     _ definition: IndexDefinition, _ context: StatementContext
   ) throws(EngineError) {
     guard let (index, table) = try newIndex(definition, context) else { return }
-    try indexEntries.build(index, of: table)
+    // Reserve the ID first, or the next index would inherit the entries of a failed build.
     var indexed = table
     indexed.nextIndexID += 1
+    try schema.put(indexed)
+    try indexEntries.build(index, of: table)
     indexed.indexes.append(index)
     try schema.put(indexed)
   }

@@ -35,6 +35,7 @@ struct TableDDL {
     var properties = TableProperties()
     try TablePropertyReader.apply(options, to: &properties, isNew: true)
     let columns = try TableReader(definition, keyspace, schema.catalog).columns()
+    try SchemaCodec.checkReadable(columns.map(\.type), in: keyspace)
     var table = TableSchema(
       id: schema.catalog.nextTableID, keyspace: keyspace.name, name: name, columns: columns,
       uuid: uuid ?? context.evaluation.sources.tableUUID())
@@ -122,6 +123,7 @@ struct TableDDL {
       definition.type, keyspace: keyspace.name,
       userType: { catalog.userType($0, $1) },
       isColumn: false)
+    try SchemaCodec.checkReadable([type], in: keyspace)
     guard table.slot(of: name) == nil else {
       throw .invalidRequest(
         "Column with name '\(name)' already exists", at: definition.name.span)
@@ -146,7 +148,7 @@ struct TableDDL {
     var column = ColumnSchema(
       name: name, type: type, kind: definition.isStatic ? .static : .regular, id: id)
     if let dropped = table.dropped.last(where: { $0.column.name == name }) {
-      guard type.canRead(valuesOf: dropped.column.type) else {
+      guard type.expandingUserTypes.canRead(valuesOf: dropped.column.type.expandingUserTypes) else {
         throw .invalidRequest(
           "Cannot re-add previously dropped column '\(name)' of type \(type.name), incompatible"
             + " with previous type \(dropped.column.type.name)", at: definition.name.span)
@@ -183,12 +185,12 @@ struct TableDDL {
       "\(table.qualifiedName): Cannot have a \(column) column (\"\(new.name)\") in a \(kind) table")
   }
 
-  /// Adds new base table columns to the views that select `*`.
+  /// Adds new regular columns to the views that select `*`.
   private func addToViews(
     _ columns: [TableDefinition.Column], of base: TableSchema, _ keyspace: inout KeyspaceSchema
   ) throws(EngineError) {
     for var view in keyspace.views(of: base.name) where view.view?.includesAllColumns == true {
-      for definition in columns {
+      for definition in columns where !definition.isStatic {
         guard let slot = base.slot(of: definition.name.text) else { continue }
         var column = base.columns[slot]
         guard let id = view.nextColumnID else { throw TableReader.tooManyColumns(view.name) }
@@ -207,7 +209,7 @@ struct TableDDL {
       throw .invalidRequest(
         "Column \(name.text) was not found in table '\(table.qualifiedName)'", at: name.span)
     }
-    let column = table.columns[slot]
+    var column = table.columns[slot]
     guard !column.isPrimaryKey else {
       throw .invalidRequest("Cannot drop PRIMARY KEY column \(name.text)", at: name.span)
     }
@@ -235,6 +237,7 @@ struct TableDDL {
       time = clock.next(nowMilliseconds: context.nowMilliseconds)
     }
     table.dropped.removeAll { $0.column.id == column.id }
+    column.type = column.type.expandingUserTypes
     table.dropped.append(DroppedColumn(column: column, timestamp: time))
     table.setColumns(table.columns.filter { $0.name != name.text })
   }
@@ -284,9 +287,23 @@ extension CQLType {
       true
     case (.list(let new, let isFrozen), .list(let old, let wasFrozen)):
       isFrozen == wasFrozen && new.canRead(valuesOf: old)
-    case (.user(let new), .user(let old)):
-      new.keyspace == old.keyspace && new.name == old.name && new.isFrozen == old.isFrozen
+    case (.tuple(let new), .tuple(let old)):
+      new.count >= old.count && zip(new, old).allSatisfy { $0.canRead(valuesOf: $1) }
     default: self == old
+    }
+  }
+
+  /// Replaces frozen user types with tuples, so that a dropped column does not depend on them.
+  fileprivate var expandingUserTypes: CQLType {
+    switch self {
+    case .list(let element, let isFrozen): .list(element.expandingUserTypes, isFrozen: isFrozen)
+    case .set(let element, let isFrozen): .set(element.expandingUserTypes, isFrozen: isFrozen)
+    case .map(let key, let value, let isFrozen):
+      .map(key: key.expandingUserTypes, value: value.expandingUserTypes, isFrozen: isFrozen)
+    case .vector(let element, let dimension):
+      .vector(element.expandingUserTypes, dimension: dimension)
+    case .tuple, .user: isMultiCell ? self : .tuple(fieldTypes.map(\.expandingUserTypes))
+    default: self
     }
   }
 }

@@ -44,6 +44,7 @@ struct TypeDDL {
       throw .invalidRequest(
         "A user type cannot contain non-frozen UDTs", at: field.name.span)
     }
+    try SchemaCodec.checkReadable([type], in: keyspace)
     return UserType.Field(name: field.name.text, type: type)
   }
 
@@ -90,6 +91,7 @@ struct TypeDDL {
             + tables.map(\.qualifiedName).joined(separator: ", "), at: definition.name.span)
       }
       type.fields.append(field)
+      keyspace.order(name, after: field.type)
     case .rename(let renamings):
       for renaming in renamings where !isTolerant || type.index(of: renaming.old.text) != nil {
         try rename(renaming, in: &type)
@@ -152,6 +154,16 @@ struct TypeDDL {
 }
 
 extension KeyspaceSchema {
+  /// Moves a type and its dependents to the end if its new field uses a later type.
+  fileprivate mutating func order(_ altered: String, after field: CQLType) {
+    let later = typeOrder.drop { $0 != altered }
+    guard later.contains(where: { field.contains(userType: name, $0) }) else { return }
+    let moved = later.filter { other in
+      types[other].map(CQLType.user)?.contains(userType: name, altered) == true
+    }
+    typeOrder = typeOrder.filter { !moved.contains($0) } + moved
+  }
+
   /// Replaces an altered user type, including its uses in other types and in tables.
   mutating func replace(_ type: UserType) {
     types[type.name] = type

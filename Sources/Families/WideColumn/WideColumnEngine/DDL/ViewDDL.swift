@@ -25,6 +25,7 @@ struct ViewDDL {
       // In a cluster, every node builds its part afterward.
       if clock.source == nil {
         try derived.viewMaintenance(context).build(view, of: base, emit: mutationWriter.write)
+        try mutationWriter.sync()
       }
       try schema.put(view)
     } catch {

@@ -30,6 +30,7 @@ struct IndexEntryWriter {
       try cursor.next()
     }
     if !mutation.isEmpty { try mutationWriter.write(mutation) }
+    try mutationWriter.sync()
   }
 
   func removeEntries(of index: IndexSchema, in table: TableSchema) throws(EngineError) {

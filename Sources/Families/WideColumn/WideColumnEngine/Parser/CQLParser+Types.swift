@@ -42,6 +42,12 @@ extension CQLParser {
     "CAST", "COUNT", "DISTINCT", "JSON", "TTL", "WRITETIME",
   ]
 
+  static func isReserved(typeName name: String) -> Bool {
+    let keyword = name.uppercased()
+    return nativeTypes[keyword] != nil || nonTypeKeywords.contains(keyword)
+      || reservedTypeNames.contains(name)
+  }
+
   /// Parses a user type's name: `name` or `keyspace.name`.
   mutating func userTypeName() throws(EngineError) -> QualifiedName {
     let isQualified = isAt(symbol: ".", ahead: 1)

@@ -103,10 +103,21 @@ enum SchemaCodec {
       replication: Replication(
         strategy: try text("strategy", of: json), options: try entries("replication", of: json)))
     keyspace.hasDurableWrites = json["durable"] != .bool(false)
-    for type in elements(json["types"]) {
-      let type = try userType(type, keyspace)
-      keyspace.types[type.name] = type
-      keyspace.typeOrder.append(type.name)
+    // Earlier releases could store a type before one that it uses.
+    var pending = elements(json["types"])
+    while let first = pending.first {
+      var unresolved: [JSON] = []
+      for element in pending {
+        guard let type = try? userType(element, keyspace) else {
+          unresolved.append(element)
+          continue
+        }
+        keyspace.types[type.name] = type
+        keyspace.typeOrder.append(type.name)
+      }
+      // Without progress, this throws the reason.
+      if unresolved.count == pending.count { _ = try userType(first, keyspace) }
+      pending = unresolved
     }
     for element in elements(json["tables"]) {
       let table = try table(element, of: keyspace)
@@ -165,10 +176,22 @@ enum SchemaCodec {
   ) throws(SchemaDecodingError) -> CQLType {
     do throws(EngineError) {
       var parser = CQLParser(Array(text.utf8))
-      return try CQLType.resolved(try parser.typeName(), keyspace: keyspace.name) { _, name in
-        keyspace.types[name]
-      }
+      // ALTER TYPE can give a column a type that CREATE TABLE would refuse.
+      return try CQLType.resolved(
+        try parser.typeName(), keyspace: keyspace.name,
+        userType: { _, name in keyspace.types[name] }, isColumn: false)
     } catch { throw SchemaDecodingError("type \(text): \(error.message)") }
+  }
+
+  /// Refuses types whose stored names could not be read at the next startup.
+  static func checkReadable(_ types: [CQLType], in keyspace: KeyspaceSchema) throws(EngineError) {
+    var seen: Set<String> = []
+    for original in types where seen.insert(original.name).inserted {
+      guard let decoded = try? type(original.name, keyspace) else {
+        throw .invalidRequest("The type is nested too deeply to be stored")
+      }
+      assert(decoded == original, "a type is the same after a restart")
+    }
   }
 
   private static func userType(
@@ -184,8 +207,9 @@ enum SchemaCodec {
     return type
   }
 
+  /// - Parameter isDropped: its type may have been dropped too, and is then read as a blob.
   private static func column(
-    _ json: JSON, _ keyspace: KeyspaceSchema
+    _ json: JSON, _ keyspace: KeyspaceSchema, isDropped: Bool = false
   ) throws(SchemaDecodingError) -> ColumnSchema {
     let kind: ColumnSchema.Kind =
       switch json["kind"]?.stringValue {
@@ -195,8 +219,13 @@ enum SchemaCodec {
       case "static": .static
       default: .regular
       }
+    let typeName = try text("type", of: json)
+    var resolved = CQLType.blob
+    do throws(SchemaDecodingError) { resolved = try type(typeName, keyspace) } catch {
+      guard isDropped else { throw error }
+    }
     return ColumnSchema(
-      name: try text("name", of: json), type: try type(try text("type", of: json), keyspace),
+      name: try text("name", of: json), type: resolved,
       kind: kind, id: UInt16(clamping: try number("id", of: json)))
   }
 
@@ -216,7 +245,7 @@ enum SchemaCodec {
         throw SchemaDecodingError("a dropped column has no timestamp")
       }
       table.dropped.append(
-        DroppedColumn(column: try column(dropped, keyspace), timestamp: timestamp))
+        DroppedColumn(column: try column(dropped, keyspace, isDropped: true), timestamp: timestamp))
     }
     table.setColumns(columns)
     table.properties.defaultTimeToLiveSeconds = Int32(clamping: number(json["ttl"]) ?? 0)

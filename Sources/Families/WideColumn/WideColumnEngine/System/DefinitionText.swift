@@ -16,7 +16,7 @@ struct DefinitionText {
 
   func type(_ type: UserType) -> String {
     let fields = type.fields.map { "    \(quoted($0.name)) \($0.type.name)" }
-    return "CREATE TYPE \(quoted(type.keyspace)).\(quoted(type.name)) (\n"
+    return "CREATE TYPE \(quoted(type.keyspace)).\(CQLType.quotedTypeName(type.name)) (\n"
       + fields.joined(separator: ",\n") + "\n);"
   }
 

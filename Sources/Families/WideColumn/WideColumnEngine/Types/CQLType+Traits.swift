@@ -11,7 +11,7 @@ extension CQLType {
       Self.frozen("map<\(key.name), \(value.name)>", isFrozen)
     case .tuple(let fields):
       Self.frozen("tuple<\(fields.map(\.name).joined(separator: ", "))>", true)
-    case .user(let type): Self.frozen(Self.quotedIfNeeded(type.name), type.isFrozen)
+    case .user(let type): Self.frozen(Self.quotedTypeName(type.name), type.isFrozen)
     case .vector(let element, let dimension): "vector<\(element.name), \(dimension)>"
     default: nativeName
     }
@@ -39,6 +39,11 @@ extension CQLType {
       && bytes.allSatisfy { ASCII.isWord($0) && ASCII.lowercased($0) == $0 }
     if isPlain, !Keywords.reserved.contains(name.uppercased()) { return name }
     return QuotedText.quoted(name, with: UInt8(ascii: "\""))
+  }
+
+  /// Also quotes names such as `date`, which a column can have without quotes but a type cannot.
+  static func quotedTypeName(_ name: String) -> String {
+    CQLParser.isReserved(typeName: name) ? "\"\(name)\"" : quotedIfNeeded(name)
   }
 
   /// Whether this is a list, set or map, frozen or not.

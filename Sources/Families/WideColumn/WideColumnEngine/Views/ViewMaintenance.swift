@@ -205,7 +205,7 @@ private struct ViewRowWriter {
     guard var marker = row.marker else { return [:] }
     marker.exactKey = view.exactKey(row.clustering)
     var cells = [StorageKey.column(StorageKey.markerID, in: prefix): stored(marker, marker)]
-    for (contents, column) in zip(row.columns, view.regularColumns) {
+    for (contents, column) in zip(row.columns.dropFirst(view.staticCount), view.regularColumns) {
       for part in contents.parts {
         let element = CellPath.keyType(of: column.type).map { (part.key(of: $0), column.type) }
         var cell = part.cell

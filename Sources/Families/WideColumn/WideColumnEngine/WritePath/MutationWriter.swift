@@ -62,6 +62,13 @@ final class MutationWriter {
     }
   }
 
+  /// Makes all writes durable. A new index or view needs this before it joins the schema, because
+  /// nothing would rebuild the entries that a crash loses.
+  func sync() throws(EngineError) {
+    guard store.log.nextSyncMilliseconds != nil else { return }
+    try withStorageErrors { () throws(StorageError) in try store.log.sync() }
+  }
+
   private func checkSize(of mutation: Mutation) throws(EngineError) {
     let size = mutation.sizeBytes
     guard size <= Self.mutationSizeBytesMax else {

@@ -126,9 +126,21 @@ final class CassandraRing: RingDatabase {
   )
     throws(EngineError)
   {
-    try member.cassandra.node.buildViews(since: earlier) { mutation in
-      for update in mutation.partitions { cluster.forward(update, from: member.id) }
+    let reachesAll = cluster.present.allSatisfy {
+      $0.replica != nil && $0.status == .normal && agreeing.contains($0.id)
+        && cluster.network.areLinked(member.id, $0.id)
     }
+    var needsSync = false
+    try member.cassandra.node.buildViews(since: earlier) { (mutation) throws(EngineError) in
+      if reachesAll {
+        try cluster.distribute(mutation.partitions)
+        needsSync = true
+      } else {
+        for update in mutation.partitions { cluster.forward(update, from: member.id) }
+      }
+    }
+    // A build is not repeated after a crash.
+    for other in cluster.present where needsSync { try other.cassandra.sync() }
   }
 
   /// The coordinator gets the new epoch first, so its schema wins after a crash.
