@@ -140,10 +140,11 @@ enum Arithmetic {
     case (.multiply, .temporal(.duration(let duration)), _),
       (.divide, .temporal(.duration(let duration)), _):
       guard let factor = number(b) else { break }
-      return try scaled(duration, operation == .divide ? 1 / factor : factor)
+      return try checked(
+        operation == .divide ? duration.divided(by: factor) : duration.multiplied(by: factor))
     case (.multiply, _, .temporal(.duration(let duration))):
       guard let factor = number(a) else { break }
-      return try scaled(duration, factor)
+      return try checked(duration.multiplied(by: factor))
     default: break
     }
     throw .type("Cannot apply '\(operation.rawValue)' to \(a.typeName) and \(b.typeName)")
@@ -152,14 +153,13 @@ enum Arithmetic {
   private static func shifted(_ value: Temporal, _ duration: Duration) throws(EngineError)
     -> GraphValue
   {
+    if case .duration(let own) = value { return try checked(own.adding(duration)) }
     guard let result = value.adding(duration) else { throw .arithmetic("the date is out of range") }
     return .temporal(result)
   }
 
-  private static func scaled(_ duration: Duration, _ factor: Double) throws(EngineError)
-    -> GraphValue
-  {
-    guard let result = duration.multiplied(by: factor) else {
+  private static func checked(_ result: Duration?) throws(EngineError) -> GraphValue {
+    guard let result else {
       throw .arithmetic("the duration is out of range")
     }
     return .temporal(.duration(result))

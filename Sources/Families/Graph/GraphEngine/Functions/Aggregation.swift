@@ -149,7 +149,7 @@ struct Aggregation {
     case .sum: return state.total.isNull ? .integer(0) : state.total
     case .avg:
       if case .temporal(.duration(let duration)) = state.total {
-        return duration.multiplied(by: 1 / Double(state.count)).map { .temporal(.duration($0)) }
+        return duration.divided(by: Double(state.count)).map { .temporal(.duration($0)) }
           ?? .null
       }
       return Arithmetic.number(state.total).map { .float($0 / Double(state.count)) } ?? .null

@@ -49,10 +49,16 @@ struct Duration: Equatable, Sendable {
     months &* Self.averageMonthSeconds &+ days &* Temporal.secondsPerDay &+ seconds
   }
 
-  static func + (a: Duration, b: Duration) -> Duration {
-    Duration(
-      months: a.months &+ b.months, days: a.days &+ b.days, seconds: a.seconds &+ b.seconds,
-      nanoseconds: a.nanoseconds + b.nanoseconds)
+  /// - Returns: nil if a component overflows.
+  func adding(_ other: Duration) -> Duration? {
+    let nanos = nanoseconds + other.nanoseconds
+    let carry = Int128(nanos / 1_000_000_000)
+    guard let months = Int(exactly: Int128(months) + Int128(other.months)),
+      let days = Int(exactly: Int128(days) + Int128(other.days)),
+      let seconds = Int(exactly: Int128(seconds) + Int128(other.seconds) + carry)
+    else { return nil }
+    return Duration(
+      months: months, days: days, seconds: seconds, nanoseconds: nanos % 1_000_000_000)
   }
 
   static prefix func - (a: Duration) -> Duration {
@@ -66,6 +72,13 @@ struct Duration: Equatable, Sendable {
     Duration(
       months: Double(months) * factor, days: Double(days) * factor,
       seconds: Double(seconds) * factor, nanoseconds: Double(nanoseconds) * factor)
+  }
+
+  /// Multiplying by the reciprocal would be inexact: 49 × (1 / 49) is less than 1.
+  func divided(by divisor: Double) -> Duration? {
+    Duration(
+      months: Double(months) / divisor, days: Double(days) / divisor,
+      seconds: Double(seconds) / divisor, nanoseconds: Double(nanoseconds) / divisor)
   }
 
   /// The ISO 8601 form, such as `P1Y2M3DT4H5M6.5S`.

@@ -5,7 +5,6 @@ extension Temporal {
   /// have are ignored.
   /// - Returns: nil if the resulting date is out of range.
   func adding(_ duration: Duration) -> Temporal? {
-    if case .duration(let own) = self { return .duration(own + duration) }
     guard let kind, duration.months.magnitude < 1 << 34, duration.days.magnitude < 1 << 40,
       duration.seconds.magnitude < 1 << 55
     else { return nil }
@@ -25,21 +24,21 @@ extension Temporal {
     let (carry, rest) = Calendar.floorDivide(time, Self.nanosecondsPerDay)
     day += Int(fullDays + carry)
     guard abs(day) < Self.dayMax else { return nil }
-    guard let zone, let name = zone.name, kind.hasDay else {
+    guard let zone, zone.name != nil, kind.hasDay else {
       return Temporal(kind, day: day, nanoseconds: rest, zone: zone ?? .utc)
     }
-    return addingInZone(duration, name) ?? Temporal(kind, day: day, nanoseconds: rest, zone: zone)
+    return addingInZone(duration) ?? Temporal(kind, day: day, nanoseconds: rest, zone: zone)
   }
 
   /// The day limit, which corresponds to years of up to nine digits.
   private static let dayMax = 365_250_000_000
 
   /// Adds months and days in local time, but seconds as elapsed time, even across a DST change.
-  private func addingInZone(_ duration: Duration, _ name: String) -> Temporal? {
-    guard case .dateTime(let day, let time, _) = self else { return nil }
+  private func addingInZone(_ duration: Duration) -> Temporal? {
+    guard case .dateTime(let day, let time, let own) = self else { return nil }
     let later =
       CivilDate(daysSince1970: day).adding(months: duration.months).daysSince1970 + duration.days
-    guard let zone = Zone.named(name, day: later, nanoseconds: time) else { return nil }
+    let zone = own.at(day: later, nanoseconds: time)
     let (seconds, nanos) = Self.instant(later, time, zone)
     let (carry, rest) = Calendar.floorDivide(
       Int64(nanos + duration.nanoseconds), Self.nanosecondsPerSecond)
@@ -131,10 +130,7 @@ private struct ZonedDateTime {
     ZonedDateTime(day + days, nanoseconds, resolved(day + days))
   }
 
-  private func resolved(_ day: Int) -> Temporal.Zone {
-    guard let name = zone.name else { return zone }
-    return Temporal.Zone.named(name, day: day, nanoseconds: nanoseconds) ?? zone
-  }
+  private func resolved(_ day: Int) -> Temporal.Zone { zone.at(day: day, nanoseconds: nanoseconds) }
 
   func wholeMonths(until end: ZonedDateTime) -> Int {
     let (first, last) = (CivilDate(daysSince1970: day), CivilDate(daysSince1970: end.day))

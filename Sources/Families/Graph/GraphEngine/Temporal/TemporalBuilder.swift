@@ -135,7 +135,9 @@ struct TemporalBuilder {
   private mutating func finish() throws(EngineError) -> Temporal {
     if kind.hasDay { day = try composeDay() }
     if kind.hasTime { nanoseconds = try composeTime() }
-    if kind.hasZone, let name = zone.name {
+    if kind.hasZone, hasBaseTime {
+      zone = zone.at(day: day, nanoseconds: nanoseconds)
+    } else if kind.hasZone, let name = zone.name {
       zone = Temporal.Zone.named(name, day: day, nanoseconds: nanoseconds) ?? zone
     }
     return Temporal(kind, day: day, nanoseconds: nanoseconds, zone: zone).normalized

@@ -56,7 +56,19 @@ extension Temporal.Zone {
       name.utf8.contains(0x20) ? name.split(separator: " ").joined(separator: "_") : name
     guard let (name, rules) = TimeZoneTable.zone(named: spelled) else { return nil }
     let local = day * Temporal.secondsPerDay + Int(nanoseconds / Temporal.nanosecondsPerSecond)
-    return Temporal.Zone(name: name, offsetSeconds: rules.secondsEast(atLocalSeconds: local))
+    // As in Java, a time that occurs twice means its first occurrence.
+    let earlier = rules.localTimeType(atUnixSeconds: local - Temporal.secondsPerDay).secondsEast
+    let isValid = rules.localTimeType(atUnixSeconds: local - earlier).secondsEast == earlier
+    return Temporal.Zone(
+      name: name, offsetSeconds: isValid ? earlier : rules.secondsEast(atLocalSeconds: local))
+  }
+
+  /// This zone at a local time. If that time occurs twice, the zone keeps its offset.
+  func at(day: Int, nanoseconds: Int64) -> Temporal.Zone {
+    guard let name, at(unixSeconds: Temporal.instant(day, nanoseconds, self).seconds) != self else {
+      return self
+    }
+    return Self.named(name, day: day, nanoseconds: nanoseconds) ?? self
   }
 
   /// This zone with the offset that applies at the given Unix time.
