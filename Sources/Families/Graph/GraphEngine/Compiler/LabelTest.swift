@@ -8,7 +8,7 @@ struct LabelTest: Sendable {
 
   private static func matches(_ expression: LabelExpression, _ names: [String]) -> Bool {
     switch expression {
-    case .name(let name): names.contains(name)
+    case .name(let name): names.containsName(name)
     case .and(let a, let b): matches(a, names) && matches(b, names)
     case .or(let a, let b): matches(a, names) || matches(b, names)
     case .not(let inner): !matches(inner, names)

@@ -124,17 +124,15 @@ package struct PackStreamReader {
   }
 
   private mutating func map(_ count: Int, _ depth: Int) throws(EngineError) -> GraphValue {
-    var map = GraphMap()
-    map.entries.reserveCapacity(min(count, bytes.count - offset))
+    var pairs: [(String, GraphValue)] = []
+    pairs.reserveCapacity(min(count, bytes.count - offset))
     for _ in 0..<count {
       guard case .text(let name) = try value(depth: depth + 1) else {
         throw Self.protocolError("a map key is not a string")
       }
-      map.entries.append(
-        .init(
-          name: String(decoding: name, as: UTF8.self), value: try value(depth: depth + 1)))
+      pairs.append((String(decoding: name, as: UTF8.self), try value(depth: depth + 1)))
     }
-    return .map(map)
+    return .map(GraphMap(merging: pairs))
   }
 
   // Spatial and temporal structures.

@@ -1,3 +1,4 @@
+import UnicodeText
 import DataFormats
 import EngineAPI
 
@@ -58,7 +59,7 @@ struct GraphWriter {
         }
       types[property.key] = types[property.key].map { $0 == type ? type : "string" } ?? type
     }
-    return types.map { (store.keys[$0.key], $0.value) }.sorted { $0.name < $1.name }
+    return types.map { (store.keys[$0.key], $0.value) }.sorted { $0.name.precedesName($1.name) }
   }
 
   private mutating func writeGraphML() {
@@ -152,16 +153,16 @@ struct GraphWriter {
       "CREATE CONSTRAINT UNIQUE_IMPORT_NAME FOR (n:\(Self.importLabel)) REQUIRE "
         + "n.\(Self.key) IS UNIQUE;"
     )
-    let groups = Dictionary(grouping: nodes) { store.labelNames(of: $0) }
+    let groups = Dictionary(grouping: nodes) { store.labelNames(of: $0).map(ExactText.init) }
     for (labels, nodes) in groups.sorted(by: { $0.key.lexicographicallyPrecedes($1.key) }) {
-      let names = labels.map { ":" + ValueText.name($0) }.joined()
+      let names = labels.map { ":" + ValueText.name($0.text) }.joined()
       write(nodes.map { "{_id: \($0.number), properties: \(text(of: store.properties(of: $0)))}" })
       {
         "CREATE (n:\(Self.importLabel) {\(Self.key): row._id}) SET n += row.properties"
           + (names.isEmpty ? "" : " SET n\(names)")
       }
     }
-    for (type, links) in Dictionary(grouping: links, by: { store.type(of: $0.id) })
+    for (type, links) in Dictionary(grouping: links, by: { ExactText(store.type(of: $0.id)) })
       .sorted(by: { $0.key < $1.key })
     {
       write(
@@ -172,7 +173,7 @@ struct GraphWriter {
       ) {
         "MATCH (a:\(Self.importLabel) {\(Self.key): row.start}), "
           + "(b:\(Self.importLabel) {\(Self.key): row.end}) "
-          + "CREATE (a)-[r:\(ValueText.name(type))]->(b) SET r += row.properties"
+          + "CREATE (a)-[r:\(ValueText.name(type.text))]->(b) SET r += row.properties"
       }
     }
     line("MATCH (n:\(Self.importLabel)) REMOVE n:\(Self.importLabel), n.\(Self.key);")

@@ -229,7 +229,10 @@ extension GraphFunction {
     .many("apoc.map.removeKey", 2...2, .map) { (arguments, frame) throws(EngineError) in
       let name = ValueText.plain(arguments[1])
       return .map(
-        GraphMap(entries: try entries(of: arguments[0], frame).entries.filter { $0.name != name }))
+        GraphMap(
+          entries: try entries(of: arguments[0], frame).entries.filter {
+            !$0.name.isSameName(as: name)
+          }))
     },
     .one("apoc.convert.fromJsonMap", [.text], .map) { (value, _) throws(EngineError) in
       try json(value)

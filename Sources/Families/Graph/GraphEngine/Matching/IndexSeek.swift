@@ -63,6 +63,7 @@ struct IndexSeek {
     let (value, store) = (try frame.context.admit(try value(frame)), frame.store)
     if value.isNull { return true }
     if case .float(let number) = value, number.isNaN { return true }
+    if case .list = value, GraphValue.equals(value, value) != true { return true }
     let wanted = StoredValue(value)
     defer { wanted.release() }
     let found = store.indexes[index].entries.find(wanted.hash)
@@ -125,7 +126,7 @@ struct IndexSeek {
         return nil
       }
       // Keys of lists are not in the order of `<`, so the filter decides.
-      if case .list? = low ?? high { return ([kind], [kind + 1]) }
+      if case .list? = (low ?? high)?.unpacked { return ([kind], [kind + 1]) }
       // Appending a zero gives the next greater key.
       return (
         lowKey.map { lower?.isInclusive == true ? $0 : $0 + [0] } ?? [kind],

@@ -115,7 +115,7 @@ extension MatchPlanner {
       var (lower, upper): (IndexSeek.Bound?, IndexSeek.Bound?)
       for condition in graph.conditions {
         for limit in limits(in: condition.expression, of: variable)
-        where limit.key == found.key {
+        where limit.key.isSameName(as: found.key) {
           let bound = IndexSeek.Bound(
             value: try compile(limit.value, graph.scope),
             isInclusive: limit.operation == .greaterOrEqual || limit.operation == .lessOrEqual)

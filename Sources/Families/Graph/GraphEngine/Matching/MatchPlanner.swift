@@ -278,7 +278,8 @@ struct MatchPlanner {
   /// Drops the filter for a label that the scan or seek already guarantees.
   private mutating func skipTest(of label: String, on node: Int) {
     for (index, condition) in graph.conditions.enumerated() {
-      guard case .hasLabels(let owner, .name(label)) = condition.expression.kind,
+      guard case .hasLabels(let owner, .name(let tested)) = condition.expression.kind,
+        tested.isSameName(as: label),
         case .variable(graph.nodes[node].name) = owner.kind
       else { continue }
       doneConditions.insert(index)

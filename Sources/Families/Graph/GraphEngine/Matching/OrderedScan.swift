@@ -35,7 +35,7 @@ struct WantedOrder {
       extremes.append((property.variable, property.key, name.lowercased() == "max"))
     }
     guard !projection.includesStar, let first = extremes.first,
-      extremes.allSatisfy({ $0.variable == first.variable && $0.key == first.key })
+      extremes.allSatisfy({ $0.variable == first.variable && $0.key.isSameName(as: first.key) })
     else { return nil }
     (variable, key) = (first.variable, first.key)
     passes = [false, true].filter { isMax in extremes.contains { $0.isMax == isMax } }
@@ -174,12 +174,16 @@ extension QueryCompiler {
       case .seek(let seek) where seek.isOrdered: (seek.index, seek)
       default: (nil, nil)
       }
-    guard let index, store.indexes[index].definition.keys == [order.key] else { return nil }
+    guard let index, store.indexes[index].definition.keys.areSameNames(as: [order.key]) else {
+      return nil
+    }
     let rejectsNulls = graph.conditions.contains { condition in
       switch condition.expression.kind {
       case .isNull(_, isNegated: true), .comparison:
         condition.expression.parts.contains {
-          $0.variableProperty.map { $0 == (order.variable, order.key) } == true
+          $0.variableProperty.map {
+            $0.variable == order.variable && $0.key.isSameName(as: order.key)
+          } == true
         }
       default: false
       }

@@ -130,7 +130,7 @@ extension GraphProcedure {
     changingLabels("apoc.create.addLabels", "adds dynamic labels") { $0 + $1 },
     changingLabels("apoc.create.setLabels", "replaces all labels") { $1 },
     changingLabels("apoc.create.removeLabels", "removes dynamic labels") { old, gone in
-      old.filter { !gone.contains($0) }
+      old.filter { !gone.containsName($0) }
     },
     setOne("apoc.create.setProperty", ("node", .node)),
     setOne("apoc.create.setRelProperty", ("rel", .relationship)),

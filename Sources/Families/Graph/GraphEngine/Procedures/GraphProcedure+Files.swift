@@ -1,3 +1,4 @@
+import UnicodeText
 import DataFormats
 import EngineAPI
 
@@ -141,7 +142,7 @@ extension GraphProcedure {
       if line < skip { continue }
       let fields = cells.indices.filter { $0 >= allNames.count || !ignored.contains(allNames[$0]) }
         .map { nulls.contains(cells[$0].value) ? GraphValue.null : .text(cells[$0].value) }
-      let map = GraphMap(pairs: Array(zip(names, fields)))
+      let map = GraphMap(merging: Array(zip(names, fields)))
       guard try emit([.count(line), .list(fields), hasHeader ? .map(map) : .null]) else { return }
     }
   }
@@ -206,18 +207,19 @@ extension GraphProcedure {
     let file = try GraphMLReader(try frame.context.files.content(of: name))
     let transaction = frame.context.transaction
     let before = transaction.counts.propertiesSet
-    var nodes: [String: NodeID] = [:]
+    var nodes: [ExactText: NodeID] = [:]
     for element in file.nodes {
       try frame.context.step()
       var properties = element.properties
       if storesID(element.id), properties["id"] == nil { properties.set("id", .text(element.id)) }
-      nodes[element.id] = try transaction.createNode(
+      nodes[ExactText(element.id)] = try transaction.createNode(
         labelSet: frame.store.labelSet(readsLabels ? element.labels : []),
         properties: try QueryCompiler.properties(of: .map(properties), frame))
     }
     for element in file.edges {
       try frame.context.step()
-      guard let start = nodes[element.source], let end = nodes[element.target] else {
+      guard let start = nodes[ExactText(element.source)], let end = nodes[ExactText(element.target)]
+      else {
         throw .argument(
           "The edge from \(element.source) to \(element.target) refers to a missing node")
       }

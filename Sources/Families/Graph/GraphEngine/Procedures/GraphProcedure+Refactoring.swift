@@ -149,6 +149,9 @@ extension GraphProcedure {
     for id in ids where !frame.store.contains(id) {
       throw .deleted("Relationship with id \(id.number)")
     }
+    guard ids.allSatisfy({ frame.store.ends(of: $0) == frame.store.ends(of: first) }) else {
+      throw .argument("All Relationships must have the same start and end nodes.")
+    }
     let properties = try merge.merged(
       ids.map { frame.store.properties(of: $0) }, fallback: .combine, frame.store)
     try frame.context.transaction.setAll(

@@ -72,9 +72,9 @@ extension GraphProcedure {
       (entity, old, new, frame) throws(EngineError) in
       guard case .node(let id) = entity else { throw .type("Only nodes have labels") }
       let names = frame.store.labelNames(of: id)
-      guard names.contains(old) else { return false }
+      guard names.containsName(old) else { return false }
       try frame.context.transaction.setLabels(
-        of: id, to: frame.store.labelSet(names.filter { $0 != old } + [new]))
+        of: id, to: frame.store.labelSet(names.filter { !$0.isSameName(as: old) } + [new]))
       return true
     },
     renaming("type", "renames a relationship type", allRelationships) {
@@ -82,7 +82,7 @@ extension GraphProcedure {
       guard case .relationship(let id) = entity else {
         throw .type("Only relationships have types")
       }
-      guard frame.store.type(of: id) == old else { return false }
+      guard frame.store.type(of: id).isSameName(as: old) else { return false }
       _ = try replace(id, type: new, frame)
       return true
     },

@@ -169,7 +169,7 @@ extension GraphValue {
     case .array(let values): self = .list(values.map { GraphValue($0) })
     case .object(let members):
       self = .map(
-        GraphMap(entries: members.map { .init(name: $0.name, value: GraphValue($0.value)) }))
+        GraphMap(merging: members.map { ($0.name, GraphValue($0.value)) }))
     }
   }
 }

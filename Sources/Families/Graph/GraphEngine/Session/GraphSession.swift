@@ -174,6 +174,7 @@ final class GraphSession: Session {
     let transaction = try openTransaction()
     defer { end(transaction) }
     do throws(EngineError) {
+      try transaction.checkDeferredConstraints()
       try database.commit(transaction)
       if !schemaChanges.isEmpty { try database.commit(schemaChanges) }
     } catch {
@@ -325,7 +326,7 @@ final class GraphSession: Session {
     do throws(EngineError) {
       let result = try GraphQueryResult(of: plan, context, packing: packedForm)
       if transaction.hasChanges {
-        try transaction.checkConstraints()
+        try transaction.checkConstraints(defersExistence: !isAutoCommit)
         try transaction.checkIndexKeys(database.environment.strictness)
         if isAutoCommit {
           try database.commit(transaction)

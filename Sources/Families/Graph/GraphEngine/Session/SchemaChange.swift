@@ -195,7 +195,7 @@ struct SchemaChange {
     }
     if index.isForRelationships {
       for number in store.relationshipNumbers
-      where store.type(of: RelationshipID(number: UInt32(number))) == label {
+      where store.type(of: RelationshipID(number: UInt32(number))).isSameName(as: label) {
         measure(store.relationshipProperties[number])
       }
     } else {
@@ -218,7 +218,7 @@ struct SchemaChange {
     if constraint.isForRelationships {
       for number in store.relationshipNumbers {
         let id = RelationshipID(number: UInt32(number))
-        guard store.type(of: id) == constraint.label else { continue }
+        guard store.type(of: id).isSameName(as: constraint.label) else { continue }
         try store.check(
           store.relationshipProperties[number], id.number, constraint, "Relationship(\(number))")
       }
@@ -233,7 +233,7 @@ struct SchemaChange {
 extension IndexDefinition {
   /// Whether both are of the same kind and on the same labels and keys.
   fileprivate func covers(sameAs other: IndexDefinition) -> Bool {
-    labels == other.labels && keys == other.keys && kind == other.kind
+    labels.areSameNames(as: other.labels) && keys.areSameNames(as: other.keys) && kind == other.kind
       && isForRelationships == other.isForRelationships
   }
 

@@ -49,8 +49,8 @@ struct ConstraintDefinition: Equatable, Sendable {
 
   /// Whether two constraints are identical apart from their names.
   func isEquivalent(_ other: ConstraintDefinition) -> Bool {
-    kind == other.kind && isForRelationships == other.isForRelationships && label == other.label
-      && keys == other.keys
+    kind == other.kind && isForRelationships == other.isForRelationships
+      && label.isSameName(as: other.label) && keys.areSameNames(as: other.keys)
   }
 }
 

@@ -1,3 +1,4 @@
+import UnicodeText
 import EngineAPI
 
 /// A property of a node or a relationship.
@@ -98,7 +99,7 @@ final class GraphStore {
 
   /// Interns a set of labels and returns its ID.
   func labelSet(_ names: [String]) -> UInt32 {
-    let numbers = Set(names).sorted().map { labels.intern($0) }
+    let numbers = Set(names.map(ExactText.init)).sorted().map { labels.intern($0.text) }
     while scans.count < labels.names.count {
       scans.append(NumberList())
       schemaVersion += 1

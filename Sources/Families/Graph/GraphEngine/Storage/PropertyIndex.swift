@@ -148,8 +148,9 @@ extension GraphStore {
   /// The position of the range index on a single property of a label, if there is one.
   func index(onLabel label: String, key: String, isForRelationships: Bool = false) -> Int? {
     indexes.firstIndex {
-      $0.definition.isForRelationships == isForRelationships && $0.definition.labels == [label]
-        && $0.definition.keys == [key] && $0.definition.kind == .range
+      $0.definition.isForRelationships == isForRelationships
+        && $0.definition.labels.areSameNames(as: [label])
+        && $0.definition.keys.areSameNames(as: [key]) && $0.definition.kind == .range
     }
   }
 
@@ -184,6 +185,6 @@ extension PropertyIndex {
   func covers(type: UInt32, _ store: GraphStore) -> Bool {
     guard definition.isForRelationships else { return false }
     return label == type
-      || definition.labels.count > 1 && definition.labels.contains(store.types[type])
+      || definition.labels.count > 1 && definition.labels.containsName(store.types[type])
   }
 }

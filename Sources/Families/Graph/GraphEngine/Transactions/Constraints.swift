@@ -2,14 +2,20 @@ import EngineAPI
 
 extension GraphTransaction {
   /// Checks the entities that were written since the last check.
-  func checkConstraints() throws(EngineError) {
+  /// - Parameter defersExistence: true in an explicit transaction, where a later statement may
+  ///   still set a required property.
+  func checkConstraints(defersExistence: Bool = false) throws(EngineError) {
     let (nodes, relationships) = (unchecked.nodes.sorted(), unchecked.relationships.sorted())
     unchecked = ([], [])
-    for constraint in store.constraints {
+    for var constraint in store.constraints {
+      if defersExistence, constraint.kind == .exists { continue }
+      if defersExistence, constraint.kind == .isKey { constraint.kind = .isUnique }
       if constraint.isForRelationships {
         for number in relationships {
           let id = RelationshipID(number: number)
-          guard store.contains(id), store.type(of: id) == constraint.label else { continue }
+          guard store.contains(id), store.type(of: id).isSameName(as: constraint.label) else {
+            continue
+          }
           try store.check(
             store.relationshipProperties[Int(number)], number, constraint, "Relationship(\(number))"
           )
@@ -22,6 +28,15 @@ extension GraphTransaction {
         }
       }
     }
+  }
+
+  /// Checks the required properties when an explicit transaction commits.
+  func checkDeferredConstraints() throws(EngineError) {
+    guard store.constraints.contains(where: { $0.kind == .exists || $0.kind == .isKey }) else {
+      return
+    }
+    unchecked = (changedNodes, changedRelationships)
+    try checkConstraints()
   }
 }
 

@@ -143,12 +143,12 @@ final class GraphTransaction {
   }
 
   /// The IDs of all modified, created and deleted nodes, in ascending order.
-  private var changedNodes: [UInt32] {
+  var changedNodes: [UInt32] {
     nodesBefore.keys.sorted()
       + (firstNew.map { ($0.node..<store.nextNode).map { UInt32($0) } } ?? [])
   }
 
-  private var changedRelationships: [UInt32] {
+  var changedRelationships: [UInt32] {
     relationshipsBefore.keys.sorted()
       + (firstNew.map { ($0.relationship..<store.nextRelationship).map { UInt32($0) } } ?? [])
   }
@@ -331,20 +331,22 @@ final class GraphTransaction {
     let (before, after) = (store.labelSets[Int(old)], store.labelSets[Int(labelSet)])
     counts.labelsAdded += after.count { !before.contains($0) }
     counts.labelsRemoved += before.count { !after.contains($0) }
-    store.put(id, labelSet: labelSet, properties: store.properties(of: id))
+    let properties = store.properties(of: id)
+    noteLargeValues(properties)
+    store.put(id, labelSet: labelSet, properties: properties)
   }
 
   func set(_ key: UInt32, of entity: GraphValue, to value: GraphValue) throws(EngineError) {
     try change(entity) { properties in
       if value.isNull {
-        guard let index = properties.firstIndex(where: { $0.key == key }) else { return false }
+        guard let index = properties.firstIndex(where: { $0.key == key }) else { return 0 }
         properties.remove(at: index)
       } else if let index = properties.firstIndex(where: { $0.key == key }) {
         properties[index].value = value
       } else {
         properties.append(Property(key: key, value: value))
       }
-      return true
+      return 1
     }
   }
 
@@ -352,16 +354,20 @@ final class GraphTransaction {
     of entity: GraphValue, keepsOthers: Bool, _ entries: [(key: UInt32, value: GraphValue)]
   ) throws(EngineError) {
     try change(entity) { properties in
+      let removedCount = properties.count { old in
+        entries.first { $0.key == old.key }?.value.isNull ?? !keepsOthers
+      }
       if !keepsOthers { properties = [] }
       for (key, value) in entries {
         properties.removeAll { $0.key == key }
         if !value.isNull { properties.append(Property(key: key, value: value)) }
       }
-      return true
+      return removedCount + entries.count { !$0.value.isNull }
     }
   }
 
-  private func change(_ entity: GraphValue, _ change: (inout [Property]) -> Bool)
+  /// - Parameter change: returns the number of properties that it has set or removed.
+  private func change(_ entity: GraphValue, _ change: (inout [Property]) -> Int)
     throws(EngineError)
   {
     switch entity {
@@ -370,20 +376,22 @@ final class GraphTransaction {
         throw id.isVirtual ? .virtualEntity() : .deleted("Node with id \(id.number)")
       }
       var properties = store.properties(of: id)
-      guard change(&properties) else { return }
+      let count = change(&properties)
+      guard count > 0 else { return }
       noteLargeValues(properties)
       saveBeforeImage(id)
-      counts.propertiesSet += 1
+      counts.propertiesSet += count
       store.put(id, labelSet: store.labelSetOfNode[Int(id.number)], properties: properties)
     case .relationship(let id):
       guard store.contains(id) else {
         throw id.isVirtual ? .virtualEntity() : .deleted("Relationship with id \(id.number)")
       }
       var properties = store.properties(of: id)
-      guard change(&properties) else { return }
+      let count = change(&properties)
+      guard count > 0 else { return }
       noteLargeValues(properties)
       saveBeforeImage(id)
-      counts.propertiesSet += 1
+      counts.propertiesSet += count
       let (start, end) = store.ends(of: id)
       store.put(
         id, type: store.relationships[Int(id.number)].type, from: start, to: end,

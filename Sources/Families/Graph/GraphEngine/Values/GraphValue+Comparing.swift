@@ -169,10 +169,10 @@ extension GraphValue {
   }
 
   private static func compare(_ a: GraphMap, _ b: GraphMap) -> Int {
-    let first = a.entries.sorted { $0.name < $1.name }
-    let second = b.entries.sorted { $0.name < $1.name }
+    let first = a.entries.sorted { $0.name.precedesName($1.name) }
+    let second = b.entries.sorted { $0.name.precedesName($1.name) }
     for (one, other) in zip(first, second) {
-      if one.name != other.name { return one.name < other.name ? -1 : 1 }
+      if !one.name.isSameName(as: other.name) { return one.name.precedesName(other.name) ? -1 : 1 }
       let order = compare(one.value, other.value)
       if order != 0 { return order }
     }

@@ -39,7 +39,7 @@ extension GraphValue {
     case .bytes: unpacked.appendKey(to: &bytes)
     case .map(let map):
       bytes.append(Tag.map.rawValue)
-      for entry in map.entries.sorted(by: { $0.name < $1.name }) {
+      for entry in map.entries.sorted(by: { $0.name.precedesName($1.name) }) {
         OrderedEncoding.append(entry.name.utf8, to: &bytes)
         entry.value.appendKey(to: &bytes)
       }

@@ -75,11 +75,11 @@ struct GraphMap: Sendable {
 
   var entries: [Entry] = []
 
-  subscript(name: String) -> GraphValue? { entries.first { $0.name == name }?.value }
+  subscript(name: String) -> GraphValue? { entries.first { $0.name.isSameName(as: name) }?.value }
 
   /// Sets the value for a key, replacing any existing value.
   mutating func set(_ name: String, _ value: GraphValue) {
-    if let index = entries.firstIndex(where: { $0.name == name }) {
+    if let index = entries.firstIndex(where: { $0.name.isSameName(as: name) }) {
       entries[index].value = value
     } else {
       entries.append(Entry(name: name, value: value))

@@ -1,3 +1,4 @@
+import UnicodeText
 import EngineAPI
 
 /// Compiles CREATE, which creates the nodes and relationships of a pattern.
@@ -150,8 +151,10 @@ extension QueryCompiler {
     guard let expression else { return { (_) throws(EngineError) in [] } }
     if case .map(let items) = expression.kind {
       // If a key is repeated, the last value wins.
-      let lastIndexes = Dictionary(zip(items.map(\.name), 0...)) { $1 }
-      let kept = items.indices.filter { lastIndexes[items[$0].name] == $0 }.map { items[$0] }
+      let lastIndexes = Dictionary(zip(items.map { ExactText($0.name) }, 0...)) { $1 }
+      let kept = items.indices.filter { lastIndexes[ExactText(items[$0].name)] == $0 }.map {
+        items[$0]
+      }
       let fields = try kept.map { (item) throws(EngineError) in
         (key: store.keys.intern(item.name), evaluate: try compile(item.value, in: scope).evaluate)
       }
@@ -179,6 +182,7 @@ extension QueryCompiler {
       properties.append(
         Property(key: frame.store.keys.intern(entry.name), value: try storable(entry.value)))
     }
+    assert(Set(properties.map(\.key)).count == properties.count, "a map has distinct keys")
     return properties
   }
 

@@ -78,7 +78,7 @@ extension QueryCompiler {
     }
   }
 
-  /// Rejects null property values: null never matches, so the pattern would be created every time.
+  /// Rejects null and NaN values: they never match, so the pattern would be created every time.
   /// - Parameter isChecked: selects values by the variables that they use.
   private func nullCheck(
     of pattern: PathPattern, in scope: Scope, isChecked: (Set<String>) -> Bool
@@ -96,10 +96,13 @@ extension QueryCompiler {
       }
     }
     return { (frame) throws(EngineError) in
-      for value in values where try value.evaluate(frame).isNull {
+      for value in values {
+        let found = try value.evaluate(frame)
+        guard found.isNull || Arithmetic.number(found)?.isNaN == true else { continue }
+        let kind = found.isNull ? "null" : "NaN"
         throw EngineError(
           "SemanticError", .usage,
-          "Cannot merge the pattern because of null property value for '\(value.name)'")
+          "Cannot merge the pattern because of \(kind) property value for '\(value.name)'")
       }
     }
   }

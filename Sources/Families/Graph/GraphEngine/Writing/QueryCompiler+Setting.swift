@@ -44,8 +44,7 @@ extension QueryCompiler {
         let entity = frame.slots[variable.slot]
         if entity.isNull { return }
         let map = try value.evaluate(frame)
-        if map.isNull, keepsOthers { return }
-        let entries = map.isNull ? [] : try Entities.properties(of: map, frame).entries
+        let entries = try Entities.properties(of: map, frame).entries
         try frame.context.transaction.setAll(
           of: entity, keepsOthers: keepsOthers,
           try entries.map { (entry) throws(EngineError) in
@@ -106,7 +105,7 @@ extension QueryCompiler {
         return try set(item.assignment, in: scope)
       }
       return try changeLabels(name, labels, span, in: scope) { names, labels in
-        names.filter { !labels.contains($0) }
+        names.filter { !labels.containsName($0) }
       }
     }
     return { (frame) throws(EngineError) in for change in changes { try change(frame) } }
