@@ -30,6 +30,11 @@ struct AggregateDefinition: Sendable {
   /// Whether the aggregate calls user-defined functions; see
   /// ``ExecutionContext/withEvaluation(for:_:)``.
   var runsRoutines: Bool { routine != nil }
+
+  /// Whether ``emptyResult`` applies. Other aggregates compute that result when they run.
+  var hasKnownEmptyResult: Bool {
+    if case .hypothetical = kind { false } else { routine == nil }
+  }
 }
 
 /// The transition states of one aggregate for all groups of an execution, updated a batch at a

@@ -9,11 +9,17 @@ extension WriteBinder {
     var changed = try changedRows(
       target, update.table, from: update.from, filter: update.filter,
       policies: reads ? [.update, .select] : [.update])
-    let assignments = try bindAssignments(update.assignments, target)
+    var shared: [LogicalPlan.Computed] = []
+    let assignments = try bindAssignments(update.assignments, target) { value in
+      let id = newColumn()
+      shared.append(LogicalPlan.Computed(id: id, expression: value))
+      return .column(id, value.type)
+    }
     binder.access.requestWrite(target, .update, assignments.map(\.attribute))
     var items = changed.plan.outputs.map { id in
       LogicalPlan.Computed(id: id, expression: .column(id, changed.type(of: id)))
     }
+    if !shared.isEmpty { changed.plan = .project(changed.plan, items + shared) }
     var values: [(attribute: Int, value: ColumnID)] = []
     // Evaluate in column order, which is observable when calls have side effects.
     for assignment in assignments.sorted(by: { $0.attribute < $1.attribute }) {

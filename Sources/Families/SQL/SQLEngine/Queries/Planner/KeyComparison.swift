@@ -55,7 +55,9 @@ struct KeyComparison {
     if [type, key].allSatisfy([TypeID.name, .text, .varchar].contains) { return value }
     guard Self.converts(type, to: key) else { return nil }
     return converted(to: key, by: "exact") { values, context in
-      let limit = values[0].integer > 0 ? DateTimeRange.infinity : DateTimeRange.negativeInfinity
+      // A value beyond the key's range is still finite.
+      let limit =
+        values[0].integer > 0 ? DateTimeRange.infinity - 1 : DateTimeRange.negativeInfinity + 1
       return (try? TemporalCasts.convert(values[0], from: type, to: key, &context)) ?? .int(limit)
     }
   }

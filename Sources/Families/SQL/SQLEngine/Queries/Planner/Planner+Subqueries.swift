@@ -82,6 +82,7 @@ extension Planner {
     let produced = Set(left.outputs)
     guard let found, case .project(.aggregate(var node), let items) = found.plan.plan,
       items.count == 1, node.keys.isEmpty, node.sets == nil, node.groupings.isEmpty,
+      node.calls.allSatisfy(\.definition.hasKnownEmptyResult),
       !found.plan.plan.isVolatile, case .filter(let source, let filter) = node.input
     else { return nil }
     guard source.freeColumns.allSatisfy({ !produced.contains($0) }) else { return nil }

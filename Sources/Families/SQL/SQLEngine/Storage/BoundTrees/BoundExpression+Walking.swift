@@ -138,8 +138,11 @@ extension BoundExpression {
 
   var isVolatile: Bool {
     contains { part in
-      if case .call(let call) = part { return call.volatility == .volatile }
-      return false
+      switch part {
+      case .call(let call): call.volatility == .volatile
+      case .subquery(let subquery): subquery.plan.plan.isVolatile
+      default: false
+      }
     }
   }
 
@@ -183,8 +186,9 @@ extension BoundExpression {
       guard a.map(\.form) == b.map(\.form) else { return false }
     case (.quantified(let a), .quantified(let b)):
       guard a.isAll == b.isAll, a.call.hasFunction(of: b.call) else { return false }
-    // Within one query level, identical syntax means an identical subquery.
-    case (.subquery(let a), .subquery(let b)): return a.syntax != nil && a.syntax == b.syntax
+    // At another query level, the same text can refer to other columns.
+    case (.subquery(let a), .subquery(let b)):
+      return a.syntax != nil && a.syntax == b.syntax && columns == other.columns
     default: return false
     }
     let mine = children

@@ -101,8 +101,8 @@ struct BoundSubquery: Sendable {
   /// The original syntax, used to recognize identical subqueries.
   var syntax: Expression?
 
-  /// Whether the subquery is uncorrelated and not volatile, so every run returns the same rows.
-  var isClosed: Bool { plan.plan.freeColumns.isEmpty && !plan.plan.isVolatile }
+  /// Whether the subquery is uncorrelated. It then runs only once, even if it is volatile.
+  var isClosed: Bool { plan.plan.freeColumns.isEmpty }
 
   /// Whether it is computed once for a statement, like PostgreSQL's InitPlan.
   var isInitPlan: Bool { test == nil && isClosed }

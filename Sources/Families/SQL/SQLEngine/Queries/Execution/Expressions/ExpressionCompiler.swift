@@ -3,7 +3,7 @@ import EngineAPI
 /// Compiles bound expressions into evaluators for one row layout. A column missing from the layout
 /// is an outer reference.
 struct ExpressionCompiler {
-  let layout: [ColumnID: Int]
+  private(set) var layout: [ColumnID: Int]
   let planner: Planner
   /// True inside an expression that is evaluated only once, so its subexpressions need no caching.
   private var isWithinConstant = false
@@ -39,7 +39,22 @@ struct ExpressionCompiler {
       default: break
       }
     }
+    if let (operand, body) = expression.extractingOperand(as: operandID) {
+      return try compile(body, sharing: operand)
+    }
     return try compileKind(expression)
+  }
+
+  /// A column ID that neither the plan nor an enclosing expression uses.
+  private var operandID: ColumnID { ColumnID.max - layout.count }
+
+  private func compile(_ body: BoundExpression, sharing operand: BoundExpression)
+    throws(EngineError) -> any Evaluator
+  {
+    var inner = self
+    inner.layout = layout.mapValues { $0 + 1 }
+    inner.layout[operandID] = 0
+    return SharedOperandEvaluator(operand: try compile(operand), body: try inner.compile(body))
   }
 
   private func compileKind(_ expression: BoundExpression) throws(EngineError) -> any Evaluator {
@@ -218,7 +233,8 @@ struct ExpressionCompiler {
     }
     return SubqueryEvaluator(
       subquery, plan, test: test, outerReferences: free.sorted().map { ($0, layout[$0]) },
-      isVolatile: subquery.plan.plan.isVolatile, isUncorrelated: isClosed && test == nil,
+      isVolatile: BoundExpression.subquery(subquery).isVolatile,
+      isUncorrelated: isClosed && test == nil,
       access: planner.session.typeCatalog)
   }
 }

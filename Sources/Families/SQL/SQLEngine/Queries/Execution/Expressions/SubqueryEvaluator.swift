@@ -14,6 +14,8 @@ final class SubqueryEvaluator: Evaluator {
   /// it belongs to a query further out.
   let outerReferences: [(id: ColumnID, position: Int?)]
   let isVolatile: Bool
+  /// Whether every test must see the rows of the first run.
+  private let keepsRows: Bool
   /// True if the subquery has no outer references, so one result is valid for the whole execution.
   let isUncorrelated: Bool
   let elementType: TypeID
@@ -27,7 +29,8 @@ final class SubqueryEvaluator: Evaluator {
     self.plan = plan
     self.test = test
     self.outerReferences = outerReferences
-    self.isVolatile = isVolatile
+    self.isVolatile = isVolatile && !isUncorrelated
+    keepsRows = self.isVolatile && subquery.isClosed
     self.isUncorrelated = isUncorrelated
     elementType = access.typeInfo(subquery.type.id)?.elementID ?? .text
   }
@@ -35,6 +38,7 @@ final class SubqueryEvaluator: Evaluator {
   /// The cached result of a subquery.
   enum CachedResult {
     case value(SQLValue)
+    case rows(Batch)
     /// The set of values in the subquery's output column.
     case set(KeyTable, hasNull: Bool)
   }
@@ -90,10 +94,26 @@ final class SubqueryEvaluator: Evaluator {
     }
   }
 
+  private func keptRows(_ context: ExecutionContext) throws(EngineError) -> BatchStream? {
+    guard keepsRows else { return nil }
+    let key = ObjectIdentifier(plan)
+    if case .rows(let rows)? = context.operatorState.subqueryResults[key] { return .over(rows) }
+    let rows = try plan.collect(context)
+    context.operatorState.subqueryResults[key] = .rows(rows)
+    return .over(rows)
+  }
+
+  private func forEachRow(_ context: ExecutionContext, _ take: RowConsumer) throws(EngineError) {
+    guard let kept = try keptRows(context) else { return try plan.forEachRow(context, take) }
+    try kept.push(to: take)
+  }
+
   private func run(_ context: ExecutionContext) throws(EngineError) -> SQLValue {
     var values: [SQLValue] = []
     switch subquery.kind {
-    case .any, .all: return try quantify(plan.open(context), context)
+    case .any, .all:
+      if let kept = try keptRows(context) { return try quantify(kept, context) }
+      return try quantify(plan.open(context), context)
     case .exists:
       var exists = false
       try plan.forEachRow(context) { _ in
@@ -103,7 +123,7 @@ final class SubqueryEvaluator: Evaluator {
       return .bool(exists)
     case .scalar, .row, .array:
       let position = subquery.columns.first.flatMap(plan.outputs.firstIndex)
-      try plan.forEachRow(context) { (row) throws(EngineError) in
+      try forEachRow(context) { (row) throws(EngineError) in
         guard values.isEmpty || subquery.kind == .array else {
           throw .sql(
             .cardinalityViolation, "more than one row returned by a subquery used as an expression")
