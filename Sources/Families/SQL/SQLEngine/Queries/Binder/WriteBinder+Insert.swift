@@ -44,6 +44,7 @@ extension WriteBinder {
       }
       node.action = .insert(given, conflict: action)
     }
+    if !plan.readsOnlyCopyData { try addRules(of: target, over: row, to: &node) }
     level.source = Source(table)
     return try returning(insert.returning, node)
   }

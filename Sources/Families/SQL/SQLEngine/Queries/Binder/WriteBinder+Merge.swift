@@ -15,6 +15,11 @@ extension WriteBinder {
         detail: "This operation is not supported for "
           + "\(relation.kind.objectKind.rawValue)s.")
     }
+    if relation.triggers.contains(where: { $0.rule != nil && $0.isEnabled(in: session) }) {
+      throw .sql(
+        .featureNotSupported, "cannot execute MERGE on relation \"\(relation.name)\"",
+        detail: "MERGE is not supported for relations with rules.")
+    }
     try rejectUnreachableClauses(merge)
     let target = try writeTarget(merge.table.name, .update)
     let rows = try scanned(target, merge.table, policies: [.select])

@@ -33,6 +33,7 @@ extension WriteBinder {
     node.joined = JoinedRows(Array(changed.source.tables.dropFirst()))
     node.viewRow = changed.viewRow
     let row = rowTable(target.relation, alias: target.relation.name, &node)
+    try addRules(of: target, over: row, old: changed.columns, to: &node)
     node.viewChecks = try viewChecks(target, over: row)
     node.policyChecks = try binder.access.policyChecks(target, [.updated], over: row, reads: reads)
     changed.source.replaceFirst(
@@ -53,6 +54,7 @@ extension WriteBinder {
     node.joined = JoinedRows(Array(changed.source.tables.dropFirst()))
     node.viewRow = changed.viewRow
     let row = rowTable(target.relation, alias: target.relation.name, &node)
+    try addRules(of: target, over: row, old: changed.columns, to: &node)
     changed.source.replaceFirst(
       with: try projectThroughViews(target, over: row, alias: changed.alias))
     level.source = changed.source
@@ -70,6 +72,8 @@ extension WriteBinder {
     var types: [ColumnID: SQLType]
     /// See ``ModifyNode/viewRow``.
     var viewRow: [ColumnID]?
+    /// The columns of the base relation.
+    var columns: [SourceColumn] = []
 
     func type(of id: ColumnID) -> SQLType {
       types[id] ?? source.allColumns.first { $0.id == id }?.type ?? .unknown
@@ -87,7 +91,8 @@ extension WriteBinder {
     if reference.sample != nil {
       throw .sql(.syntaxError, "TABLESAMPLE is not allowed here", at: reference.span)
     }
-    let baseReference = target.levels.isEmpty ? reference : TableReference(reference.name)
+    var baseReference = target.levels.isEmpty ? reference : TableReference(reference.name)
+    if let innermost = target.levels.last { baseReference.isOnly = innermost.reference.isOnly }
     let item = try binder.access.asViewOwner(target) { () throws(EngineError) in
       target.usesInsteadTrigger
         ? try binder.from.bindView(target.relation, baseReference)
@@ -98,7 +103,7 @@ extension WriteBinder {
     }
     var rows = ChangedRows(
       plan: item.plan, source: item.source, alias: table.alias, version: table.version ?? 0,
-      types: [:])
+      types: [:], columns: table.columns)
     for column in table.columns + table.systemColumns {
       if case .column(let id, let type) = column.expression { rows.types[id] = type }
     }

@@ -58,9 +58,13 @@ struct WriteBinder: BindingJob {
     -> BoundExpression
   {
     let column = target.relation.columns[attribute]
-    if let position = target.attributes.firstIndex(of: attribute), !target.levels.isEmpty,
-      let viewDefault = target.columns[position].defaultValue
-    {
+    for (index, level) in target.levels.enumerated()
+    where level.view.columns.contains(where: { $0.defaultValue != nil }) {
+      let attributes =
+        index == 0 ? target.attributes : try viewAttributes(target.narrowed(toLevel: index))
+      guard let position = attributes.firstIndex(of: attribute),
+        let viewDefault = level.view.columns[position].defaultValue
+      else { continue }
       return try binder.coercion.assigned(
         viewDefault.bound, to: column.name, column.type, at: .none)
     }

@@ -31,6 +31,13 @@ struct WriteTarget {
   /// Whether the target is a view with INSTEAD OF triggers.
   var usesInsteadTrigger: Bool { relation.kind == .view }
 
+  /// The target without its outer views, for projecting a row to an inner one.
+  func narrowed(toLevel index: Int) -> WriteTarget {
+    var inner = self
+    (inner.levels, inner.readRequestIndex) = (Array(levels[index...]), nil)
+    return inner
+  }
+
   /// The kind of modifying statement.
   enum Kind: String {
     case insert = "INSERT"
@@ -131,9 +138,7 @@ extension WriteBinder {
     var result: [(level: WriteTarget.Level, condition: BoundExpression)] = []
     for (levelIndex, level) in target.levels.enumerated().reversed() {
       guard let filter = level.core.filter else { continue }
-      var inner = target
-      inner.levels = Array(target.levels[(levelIndex + 1)...])
-      inner.readRequestIndex = nil
+      let inner = target.narrowed(toLevel: levelIndex + 1)
       let table = try projectThroughViews(inner, over: base, alias: nil)
       let condition = try inView(level, over: table) { () throws(EngineError) in
         try inClause(.whereClause) { () throws(EngineError) in
@@ -184,7 +189,7 @@ extension WriteBinder {
   }
 
   /// Maps each view column to its base table attribute.
-  private func viewAttributes(_ target: WriteTarget) throws(EngineError) -> [Int?] {
+  func viewAttributes(_ target: WriteTarget) throws(EngineError) -> [Int?] {
     var base = SourceTable(alias: "", columns: [])
     base.relation = target.relation.id
     var attributeByColumn: [ColumnID: Int] = [:]

@@ -40,11 +40,8 @@ protocol RoutineCaller: AnyObject {
   func rows(
     of id: ObjectID, _ types: CallTypes, _ arguments: [SQLValue], _ caller: ExecutionContext
   ) throws(EngineError) -> [[SQLValue]]
-  func fire(
-    _ routine: Routine, _ call: TriggerCall, _ tables: TransitionTables?, ruleOwner: ObjectID?
-  ) throws(EngineError) -> SQLValue
-  /// The trigger function that runs a rule's statements.
-  func routine(ofRule rule: Trigger) throws(EngineError) -> Routine
+  func fire(_ routine: Routine, _ call: TriggerCall, _ tables: TransitionTables?)
+    throws(EngineError) -> SQLValue
 }
 
 extension RunContext {

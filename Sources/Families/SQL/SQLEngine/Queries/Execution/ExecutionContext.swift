@@ -67,6 +67,8 @@ final class ExecutionContext {
     var runtimeFilters: [JoinRuntimeFilter] = []
     /// The rows of each uncorrelated ``Gather`` that has run.
     var gatheredRows: [ObjectIdentifier: [Batch]] = [:]
+    /// The rules whose actions have led to this statement.
+    var enclosingRules: [ObjectID] = []
     /// The system tables that have been read.
     var systemRows: [ObjectID: any SystemRowSource] = [:]
   }

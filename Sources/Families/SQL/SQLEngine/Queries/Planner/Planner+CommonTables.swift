@@ -13,14 +13,11 @@ extension Planner {
     }
     pullsRows = isPulled
     let main = try plan(body)
-    let hasRules = locks.contains { lock in
-      session.catalog.relation(lock.relation)?.triggers.contains { $0.rule != nil } == true
-    }
     let inputs = definitions.flatMap { [$0.base, $0.step].compactMap { $0 } } + [main]
     let result = PlanNode(
       "CTE", main.outputs, inputs: inputs,
       running: CommonTableDefinitions(
-        definitions: definitions, body: main, types: columnTypes, hasRules: hasRules,
+        definitions: definitions, body: main, types: columnTypes,
         dependentSubqueries: cacheKeys(of: subplans[first...], dependingOn: tables)))
     result.facts = main.facts
     result.detail.commonTables = tables.map {

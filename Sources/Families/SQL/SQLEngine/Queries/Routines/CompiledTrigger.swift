@@ -9,19 +9,20 @@ final class CompiledTrigger {
   /// Whether it fires before a row's foreign keys are handled. PostgreSQL does that in triggers,
   /// which take part in the order by name.
   let precedesForeignKeys: Bool
-  private let routine: Routine
-  private let rowType: TypeID
+  /// A rule has actions instead of a function.
+  let actions: [Statement]
+  private let routine: Routine?
+  let rowType: TypeID
   private let liveColumns: [Int]
   private let template: TriggerCall
 
   init(_ trigger: Trigger, of relation: Relation, _ session: any RunContext) throws(EngineError) {
-    let routine =
-      trigger.rule == nil
-      ? session.catalog.routine(trigger.routine) : try session.routineCalls.routine(ofRule: trigger)
-    guard let routine else {
+    let routine = session.catalog.routine(trigger.routine)
+    guard routine != nil || trigger.rule != nil else {
       throw .sql(.undefinedFunction, "function with OID \(trigger.routine) does not exist")
     }
     (definition, self.routine) = (trigger, routine)
+    actions = trigger.rule == nil ? [] : try SQLParser.parse(trigger.rule ?? "").map(\.statement)
     precedesForeignKeys = trigger.name.utf8.lexicographicallyPrecedes("RI_ConstraintTrigger".utf8)
     rowType = session.names.rowType(of: relation).id
     let live = relation.liveColumns
@@ -43,14 +44,18 @@ final class CompiledTrigger {
   func fire(_ event: TriggerEvent, _ tables: TransitionTables?, _ session: any RunContext)
     throws(EngineError) -> SQLValue
   {
+    guard let routine else { throw .internalError("a rule was fired as a trigger") }
     var call = template
     (call.values[0], call.values[1]) = (record(event.new), record(event.old))
     call.values[2] = .text(event.operation.rawValue)
-    let owner = definition.rule == nil ? nil : session.privileges.owner(of: event.relation)
-    return try session.routineCalls.fire(routine, call, tables, ruleOwner: owner)
+    return try session.routineCalls.fire(routine, call, tables)
   }
 
-  private func record(_ row: [SQLValue]?) -> SQLValue {
+  var isRule: Bool { definition.rule != nil }
+
+  var fields: [TypeInfo.Field] { template.fields }
+
+  func record(_ row: [SQLValue]?) -> SQLValue {
     guard let row else { return .null }
     let values = liveColumns.count == row.count ? row : liveColumns.map { row[$0] }
     return .record(SQLRecord(type: rowType, fields: template.fields, values: values))
@@ -63,9 +68,7 @@ struct TriggerCompiler {
 
   /// The enabled triggers of a table, in name order.
   func compile(_ relation: Relation) throws(EngineError) -> [CompiledTrigger] {
-    let isReplica = session.setting("session_replication_role") == "replica"
-    return try relation.triggers
-      .filter { $0.state == .always || $0.state == (isReplica ? .replica : .enabled) }
+    try relation.triggers.filter { $0.isEnabled(in: session) }
       .sorted { $0.name.utf8.lexicographicallyPrecedes($1.name.utf8) }
       .map { (trigger) throws(EngineError) in
         let compiled = try CompiledTrigger(trigger, of: relation, session)
@@ -95,5 +98,12 @@ struct TriggerCompiler {
     binder.level.clause = Clause(name: "trigger WHEN conditions")
     binder.level.source = Source(tables: [table("old", from: 0), table("new", from: count)])
     return try binder.asBoolean(try binder.bind(condition), of: "WHEN", at: condition.span)
+  }
+}
+
+extension Trigger {
+  func isEnabled(in session: any BindingContext) -> Bool {
+    let isReplica = session.setting("session_replication_role") == "replica"
+    return state == .always || state == (isReplica ? .replica : .enabled)
   }
 }

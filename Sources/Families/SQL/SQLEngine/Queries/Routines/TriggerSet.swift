@@ -21,7 +21,9 @@ final class TriggerSet {
     throws(EngineError)
   {
     guard !relation.triggers.isEmpty else { return nil }
-    triggers = try context.session.writePlans.triggers(of: relation, context.session)
+    var enabled = try context.session.writePlans.triggers(of: relation, context.session)
+    if enabled.contains(where: \.isRule) { enabled.removeAll(where: \.isRule) }
+    triggers = enabled
     guard !triggers.isEmpty else { return nil }
     (self.relation, self.context, self.changed) = (relation, context, changed)
     guard !changed.isEmpty, triggers.contains(where: { !$0.definition.columns.isEmpty }) else {

@@ -10,7 +10,7 @@ import SQLSyntax
 ///    non-volatile routine uses its caller's snapshot.
 /// 3. An error loses its source position when it leaves a routine, because the position does not
 ///    refer to the caller's text.
-final class RoutineRunner {
+final class RoutineRunner: RoutineCaller {
   /// The maximum number of context lines in an error.
   static let contextMax = 120
   /// The maximum number of cached compiled bodies.
@@ -74,10 +74,7 @@ final class RoutineRunner {
   }
 
   /// Runs a trigger function. The EXECUTE privilege was checked when the trigger was created.
-  /// - Parameter owner: for a rule, the table's owner, whose privileges its statements use.
-  func fire(
-    _ routine: Routine, _ call: TriggerCall, _ tables: TransitionTables?, ruleOwner owner: ObjectID?
-  )
+  func fire(_ routine: Routine, _ call: TriggerCall, _ tables: TransitionTables?)
     throws(EngineError) -> SQLValue
   {
     let before = (mayEndTransaction, transitionTables)
@@ -89,7 +86,7 @@ final class RoutineRunner {
     }
     if case .builtin(let trigger) = routine.body { return try trigger.fire(call, session) }
     if routine.isNative { return try LargeObjectExtension.fire(call, session) }
-    return try running(routine, ruleOwner: owner) { () throws(EngineError) in
+    return try running(routine) { () throws(EngineError) in
       let types = CallTypes(arguments: [], result: routine.result)
       guard let body = try compile(routine, types) as? CompiledPLpgSQL else {
         throw .sql(.featureNotSupported, "trigger functions in this language")
@@ -129,12 +126,12 @@ final class RoutineRunner {
   }
 
   private func running<T>(
-    _ routine: Routine, ruleOwner: ObjectID? = nil, _ work: () throws(EngineError) -> T
+    _ routine: Routine, _ work: () throws(EngineError) -> T
   ) throws(EngineError) -> T {
     try checkDepth()
     depth += 1
     let outer = (session.security.ruleOwner, session.security.isValidatingOnly)
-    (session.security.ruleOwner, session.security.isValidatingOnly) = (ruleOwner, false)
+    (session.security.ruleOwner, session.security.isValidatingOnly) = (nil, false)
     defer {
       (session.security.ruleOwner, session.security.isValidatingOnly) = outer
       depth -= 1

@@ -27,6 +27,7 @@ extension LogicalPlan {
       columns.formUnion(node.inputColumns)
       columns.formUnion(node.joined.versions)
       columns.formUnion(node.viewRow ?? [])
+      columns.formUnion(node.oldRow.map(\.value))
       columns.formUnion(node.returning?.map(\.id) ?? [])
     default: break
     }

@@ -119,6 +119,7 @@ extension ModifyNode {
   var expressions: [BoundExpression] {
     var found = returning?.map(\.expression) ?? []
     found += viewChecks.map(\.condition) + policyChecks.map(\.condition)
+    found += ruleTargets.flatMap { $0.columns ?? [] }
     switch action {
     case .insert(_, let conflict?):
       found += conflict.update?.assignments.map(\.value) ?? []

@@ -29,10 +29,20 @@ struct ModifyNode: Sendable {
   /// For a view with INSTEAD OF triggers, the columns of the old row (empty for INSERT). Nil for a
   /// table.
   var viewRow: [ColumnID]?
+  /// The relations whose rules apply, from the one that the statement names down to the table.
+  var ruleTargets: [RuleTarget] = []
+  /// The input columns of OLD, if an UPDATE or DELETE has rules.
+  var oldRow: [(attribute: Int, value: ColumnID)] = []
   /// The WITH CHECK OPTION conditions of the views that the statement writes through.
   var viewChecks: [ViewCheck] = []
   /// The table's row security checks, evaluated over ``rowColumns``.
   var policyChecks: [PolicyCheck] = []
+
+  struct RuleTarget: Sendable {
+    var relation: ObjectID
+    /// For a view that the statement writes through: its columns, over ``ModifyNode/rowColumns``.
+    var columns: [BoundExpression]?
+  }
 
   struct ViewCheck: Sendable {
     var view: String

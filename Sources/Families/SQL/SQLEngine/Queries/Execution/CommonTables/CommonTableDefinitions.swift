@@ -17,8 +17,6 @@ struct CommonTableDefinitions: RowOperator {
   let body: PlanNode
   /// The types of the columns that are compared by value.
   let types: [ColumnID: TypeID]
-  /// A rule's action checks its constraints at once, so it needs the writes of WITH before it.
-  let hasRules: Bool
   /// The keys of the cached subquery results that are valid for only one run.
   let dependentSubqueries: [ObjectIdentifier]
 
@@ -35,14 +33,11 @@ struct CommonTableDefinitions: RowOperator {
   private func runWithWrites(_ context: ExecutionContext) throws(EngineError) -> Batch {
     let wasHeld = context.afterTriggers.isHeld
     context.afterTriggers.isHeld = true
-    func completeWrites() throws(EngineError) {
-      for definition in definitions.reversed() where definition.table.isModifying {
-        try context.operatorState.commonTables[definition.table.index]?.complete(context)
-      }
-    }
-    if hasRules { try completeWrites() }
+    context.afterTriggers.hasWritesInWith = true
     let rows = try body.collect(context)
-    try completeWrites()
+    for definition in definitions.reversed() where definition.table.isModifying {
+      try context.operatorState.commonTables[definition.table.index]?.complete(context)
+    }
     context.afterTriggers.isHeld = wasHeld
     try context.endWrite()
     return rows

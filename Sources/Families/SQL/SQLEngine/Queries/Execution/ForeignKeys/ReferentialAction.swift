@@ -30,6 +30,7 @@ struct ReferentialAction {
 
   func run() throws(EngineError) {
     if action != .noAction, action != .restrict {
+      if check.child.triggers.contains(where: { $0.rule != nil }) { try runRules() }
       try changeReferencingRows()
       // A row whose default equals the removed key still references it.
       guard action == .setDefault else { return }
@@ -45,6 +46,35 @@ struct ReferentialAction {
         detail: "\(try check.describe(old, check.key.targetColumns, check.target)) is still "
           + "referenced from table \"\(check.child.name)\".", session)
     }
+  }
+
+  /// Runs the referencing table's ALSO rules. An INSTEAD rule would leave dangling references.
+  private func runRules() throws(EngineError) {
+    let context = ExecutionContext(
+      session: session, visibility: check.visibility(keepingSnapshot: false), parameters: [])
+    session.transaction?.commandID += 1
+    let (child, assignments) = (check.child, try assignments())
+    let rules = try RuleSet([(child.id, nil)], assignments.isEmpty ? .delete : .update, context)
+    var changes: [RuleSet.Change] = []
+    for search in try check.searches(in: child, check.constraint.columns, for: old) {
+      let attributes = (session.catalog.relation(search.table) ?? child).attributes(matching: child)
+      for version in try search.versions(with: old, context.visibility) {
+        let before: [SQLValue] = attributes.map { attribute in
+          attribute.map { search.heap.value(version, $0) } ?? .null
+        }
+        var after = before
+        for item in assignments { after[item.attribute] = try item.value.value([], context) }
+        changes.append((before, assignments.isEmpty ? nil : after))
+      }
+    }
+    for change in changes where try rules.diverts(change, context) {
+      throw .sql(
+        .internalError,
+        "referential integrity query on \"\(check.target.name)\" from constraint "
+          + "\"\(check.constraint.name)\" on \"\(child.name)\" gave unexpected result",
+        hint: "This is most likely due to a rule having rewritten the query.")
+    }
+    try rules.runActions { _ in changes }
   }
 
   private func changeReferencingRows() throws(EngineError) {

@@ -39,6 +39,10 @@ final class AfterTriggerQueue {
   private var openChanges: [TableChanges] = []
   /// Whether the write that ends next is only a part of the statement.
   var isHeld = false
+  var hasWritesInWith = false
+  /// The later command IDs under which the statement has changed rows. Each function call that
+  /// runs a statement advances the ID.
+  var commandIDs: Set<UInt32> = []
 
   func append(_ event: Event) { events.append(event) }
 

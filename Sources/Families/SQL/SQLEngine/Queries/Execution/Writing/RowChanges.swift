@@ -17,6 +17,10 @@ final class RowChanges: RowOperator {
   private let merge: CompiledMerge?
   private let checks: CompiledChecks?
   private let policies: CompiledPolicies?
+  private let ruleTargets: [RuleSet.Target]
+
+  /// Decides whether an input row is written.
+  private typealias RowGate = (ModifiedRow) throws(EngineError) -> Bool
 
   init(_ node: ModifyNode, _ input: PlanNode, isInterleaved: Bool, _ planner: Planner)
     throws(EngineError)
@@ -36,6 +40,10 @@ final class RowChanges: RowOperator {
     merge = try CompiledMerge(node, input.outputs, planner)
     checks = try CompiledChecks(node, planner)
     policies = try CompiledPolicies(node, planner)
+    ruleTargets = try node.ruleTargets.map { (target) throws(EngineError) -> RuleSet.Target in
+      guard let columns = target.columns else { return (target.relation, nil) }
+      return (target.relation, try ExpressionCompiler(node.rowColumns, planner).compile(columns))
+    }
   }
 
   /// True if the statement has no RETURNING, ON CONFLICT, MERGE actions, view checks, or row
@@ -54,13 +62,69 @@ final class RowChanges: RowOperator {
 
   /// - Returns: the rows of RETURNING.
   private func run(_ context: ExecutionContext) throws(EngineError) -> [[SQLValue]] {
-    if let columns = node.viewRow { return try runOnView(columns, context) }
+    guard ruleTargets.isEmpty else { return try runWithRules(context) }
+    return try write(context) { _ in true }
+  }
+
+  private func runWithRules(_ context: ExecutionContext) throws(EngineError) -> [[SQLValue]] {
+    let rules = try RuleSet(ruleTargets, operations[0], context)
+    try rules.validate(hasReturning: node.returning != nil)
+    let isInsert = operations[0] == .insert
+    var (sources, isRead) = ([ModifiedRow](), false)
+    func writeRemainder() throws(EngineError) -> [[SQLValue]] {
+      guard !rules.replacesWrite else { return [] }
+      let command = rules.nextCommand()
+      (command.meter, isRead) = (context.meter, true)
+      defer { if command !== context { context.affectedCount += command.affectedCount } }
+      return try write(command) { (source) throws(EngineError) in
+        if isInsert { sources.append(source) }
+        return try !rules.diverts(proposedChange(source), command)
+      }
+    }
+    var rows = isInsert ? try writeRemainder() : []
+    let wantsRows = rules.replacesWrite && node.returning != nil
+    var returningSources: [ModifiedRow] = []
+    try rules.runActions(wantsRows: wantsRows) { (command) throws(EngineError) in
+      if !isInsert || !isRead {
+        (sources, isRead) = ([], true)
+        try forEachSource(command, isInterleaved: false) { sources.append($0) }
+      }
+      if rules.returned.isEmpty { returningSources = sources }
+      return sources.map(proposedChange)
+    }
+    guard rules.replacesWrite else { return isInsert ? rows : try writeRemainder() }
+    if node.isCounted { context.affectedCount += rules.affectedCount }
+    let system = [SQLValue](repeating: .null, count: node.systemColumns.count)
+    for (number, values) in rules.returned {
+      let row = returningInput(values, returningSources[number], system)
+      rows.append(try returning.values(row, context))
+    }
+    return rows
+  }
+
+  /// A row before and after the statement's own assignments.
+  private func proposedChange(_ source: ModifiedRow) -> RuleSet.Change {
+    var old = [SQLValue](repeating: .null, count: node.rowColumns.count)
+    for item in node.oldRow { old[item.attribute] = source[item.value] }
+    switch node.action {
+    case .insert(let items, _), .update(_, let items):
+      var new = old
+      for item in items { new[item.attribute] = source[item.value] }
+      return (operations[0] == .insert ? nil : old, new)
+    case .delete, .merge: return (old, nil)
+    }
+  }
+
+  private func write(_ context: ExecutionContext, where accepts: RowGate) throws(EngineError)
+    -> [[SQLValue]]
+  {
+    if let columns = node.viewRow { return try runOnView(columns, context, accepts) }
     let writer = try TableWriter(
       node.relation, operations, changed: changedColumns, policies, context)
     var (touched, written, number) = (Set<Int>(), [[SQLValue]](), 0)
     try forEachSource(context, isInterleaved: isInterleaved) { (source) throws(EngineError) in
       context.writtenRow = number
-      if let values = try change(source, writer, &touched) {
+      if try accepts(source), let values = try change(source, writer, &touched) {
         if let checks, !values.isEmpty { try checks.run(values, writer) }
         if node.returning != nil {
           let row = returningInput(values, source, returnsSystemColumns ? writer.systemValues : [])
@@ -114,15 +178,23 @@ final class RowChanges: RowOperator {
   }
 
   /// Passes each row to a view's INSTEAD OF triggers.
-  private func runOnView(_ columns: [ColumnID], _ context: ExecutionContext) throws(EngineError)
+  private func runOnView(_ columns: [ColumnID], _ context: ExecutionContext, _ accepts: RowGate)
+    throws(EngineError)
     -> [[SQLValue]]
   {
     guard let view = context.session.catalog.relation(node.relation),
-      let triggers = try TriggerSet(view, changed: changedColumns, context)
-    else { throw .internalError("a view without triggers") }
+      let triggers = try TriggerSet(view, changed: changedColumns, context),
+      triggers.has(.insteadOf, operations[0])
+    else {
+      let name = context.session.catalog.relation(node.relation)?.name ?? ""
+      throw .sql(
+        .objectNotInPrerequisiteState, "cannot change view \"\(name)\"",
+        hint: "Provide an INSTEAD OF trigger or an unconditional DO INSTEAD rule.")
+    }
     try triggers.begin(operations)
     var written: [[SQLValue]] = []
     try forEachSource(context, isInterleaved: false) { (source) throws(EngineError) in
+      guard try accepts(source) else { return }
       let old = columns.isEmpty ? nil : columns.map { source[$0] }
       var new = old ?? [SQLValue](repeating: .null, count: view.columns.count)
       switch node.action {

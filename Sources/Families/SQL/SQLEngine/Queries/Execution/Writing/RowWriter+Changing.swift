@@ -27,7 +27,9 @@ extension RowWriter {
     let (row, claims) = (try complete(after, from: before), claims)
     let strength = claims.strength(of: before, row)
     switch try claims.claim(version, strength, keepsLock: false) {
-    case .gone: return nil
+    case .gone:
+      try rejectTriggeredChange(of: version, "updated")
+      return nil
     case .current:
       return try claims.holding(version, strength) { () throws(EngineError) in
         try replace(VersionedRow(index: version, row: before), row, moves: moves)
@@ -49,7 +51,9 @@ extension RowWriter {
     var changes = changes
     let strength = claims.strength(of: before, Self.merged(before, changes))
     switch try claims.claim(version, strength, keepsLock: true) {
-    case .gone: return nil
+    case .gone:
+      try rejectTriggeredChange(of: version, "updated")
+      return nil
     case .current: break
     case .changed(let newest):
       guard let again = try recheck(newest) else { return nil }
@@ -87,6 +91,25 @@ extension RowWriter {
       "tuple to be \(word) was already modified by an operation triggered by the current command",
       hint: "Consider using an AFTER trigger instead of a BEFORE trigger to propagate changes to "
         + "other rows.")
+  }
+
+  /// A statement skips a row that it has already changed itself. If one of its triggers or
+  /// functions made that change, skipping would lose the statement's own.
+  private func rejectTriggeredChange(of index: Int, _ word: String) throws(EngineError) {
+    let version = heap.version(index)
+    guard !version.isRemoved, version.xmax != TransactionManager.none,
+      database.transactions.topLevelID(of: version.xmax) == transaction.id,
+      version.cmax > statement.visibility.command,
+      !statement.afterTriggers.commandIDs.contains(version.cmax)
+    else { return }
+    try requireUntouched(index, word)
+  }
+
+  /// Call when a row is updated or deleted.
+  @inline(__always)
+  func noteCommandID() {
+    guard transaction.commandID != statement.visibility.command else { return }
+    statement.afterTriggers.commandIDs.insert(transaction.commandID)
   }
 
   private static func merged(_ row: [SQLValue], _ changes: [(Int, SQLValue)]) -> [SQLValue] {
@@ -130,6 +153,7 @@ extension RowWriter {
     let strength = changes.map { claims.strength(of: before, Self.merged(before, $0)) }
     // A function in a constraint or a policy could wait before the row is written.
     let keepsLock = !plan.checks.isEmpty || !plan.generated.isEmpty || policies != nil
+    try rejectTriggeredChange(of: version, "updated or deleted")
     return try claims.claim(version, strength ?? .update, keepsLock: keepsLock)
   }
 
@@ -142,7 +166,9 @@ extension RowWriter {
   {
     var version = version
     switch try claims.claim(version, .update, keepsLock: false) {
-    case .gone: return nil
+    case .gone:
+      try rejectTriggeredChange(of: version, "deleted")
+      return nil
     case .current: break
     case .changed(let newest):
       guard try recheck(newest) else { return nil }

@@ -134,6 +134,7 @@ final class RowWriter {
     try refreshPlan()
     assert(isIndexed(version), "each index has a row that is deleted")
     try tracker?.change(version)
+    noteCommandID()
     heap.usage.deleteCount += 1
     heap.layout.wal?.add(WALModel.RecordSize.delete)
     if isMove {
@@ -246,6 +247,7 @@ final class RowWriter {
       heap.usage.insertCount += 1
       return (index, false)
     }
+    noteCommandID()
     let index = heap.supersede(old.index, old.row, with: row, by: writer, command: command)
     let isHot = heap.layout.update(old.index, old.row, to: index, row, by: writer)
     heap.usage.updateCount += 1

@@ -10,7 +10,8 @@ enum WriteFastPath {
   static func operation(
     for node: ModifyNode, _ input: PlanNode, otherwise general: RowChanges, _ planner: Planner
   ) throws(EngineError) -> (any PlanOperator)? {
-    guard general.isPlain, node.viewRow == nil, planner.session.shardMap == nil,
+    guard general.isPlain, node.viewRow == nil, node.ruleTargets.isEmpty,
+      planner.session.shardMap == nil,
       !planner.session.database.environment.budget.forces(.general)
     else { return nil }
     if case .insert(let given, _) = node.action {

@@ -197,7 +197,7 @@ struct PartitionCommands {
       copy.isInitiallyDeferred = constraint.isInitiallyDeferred
       partition.constraints.append(copy)
     }
-    for trigger in parent.triggers where trigger.isForEachRow {
+    for trigger in parent.triggers where trigger.isForEachRow && trigger.rule == nil {
       guard !partition.triggers.contains(where: { $0.parent == trigger.id }) else { continue }
       partition.triggers.append(copy(of: trigger, attributeMap))
     }

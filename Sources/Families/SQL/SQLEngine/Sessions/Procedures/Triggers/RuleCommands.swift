@@ -42,12 +42,11 @@ struct RuleCommands {
         try resolver.resolved(action, context)
       })
     trigger.dependencies = resolver.needs
-    _ = try RuleDefinition.routine(of: trigger)
     if operation == .insert, !statement.isInstead,
       relation.columns.contains(where: { $0.defaultValue?.bound.isVolatile == true })
     {
       session.warn(
-        "in Loupe, NEW in rule \"\(name)\" is the stored row; PostgreSQL would evaluate a "
+        "in Loupe, NEW in rule \"\(name)\" has the inserted values; PostgreSQL would evaluate a "
           + "volatile default, such as nextval(), a second time")
     }
     if let existing {

@@ -1,0 +1,242 @@
+import EngineAPI
+import SQLSyntax
+
+/// The rules that one write applies, and the series of commands that they turn it into.
+///
+///     INSERT            the write itself ─► each action
+///     UPDATE, DELETE    each action ─► the write itself
+///
+/// Each command sees the earlier ones, and has its own ``AfterTriggerQueue``. The write skips the
+/// rows that an INSTEAD rule takes.
+///
+/// **Source:** PostgreSQL 15, `RewriteQuery`. **Differs:** an action is not joined with the write's
+/// rows, but runs for each of them, within one command. An INSERT computes its rows only once.
+final class RuleSet {
+  /// OLD and NEW, as rows of the base relation.
+  typealias Change = (old: [SQLValue]?, new: [SQLValue]?)
+  /// See ``ModifyNode/RuleTarget``.
+  typealias Target = (relation: ObjectID, columns: [any Evaluator]?)
+
+  private struct Rule {
+    let compiled: CompiledTrigger
+    let relation: Relation
+    let columns: [any Evaluator]?
+
+    var isInstead: Bool { compiled.definition.timing != .after }
+  }
+
+  private let rules: [Rule]
+  private let operation: Trigger.Operation
+  private let statement: ExecutionContext
+  private var commandCount = 0
+  /// The row count of the last INSTEAD action that has the write's own kind.
+  private(set) var affectedCount = 0
+  /// The rows that an action's RETURNING has supplied, as rows of the relation.
+  private(set) var returned: [(change: Int, row: [SQLValue])] = []
+
+  init(_ targets: [Target], _ operation: Trigger.Operation, _ statement: ExecutionContext)
+    throws(EngineError)
+  {
+    let session = statement.session
+    var rules: [Rule] = []
+    for target in targets {
+      guard let relation = session.catalog.relation(target.relation) else { continue }
+      rules += try session.writePlans.triggers(of: relation, session)
+        .filter { $0.isRule && $0.definition.operations == [operation] }
+        .map { Rule(compiled: $0, relation: relation, columns: target.columns) }
+    }
+    (self.rules, self.operation, self.statement) = (rules, operation, statement)
+  }
+
+  /// Whether an unconditional INSTEAD rule leaves nothing of the write.
+  var replacesWrite: Bool { rules.contains { $0.isInstead && $0.compiled.condition == nil } }
+
+  /// Refuses the statements that PostgreSQL cannot rewrite.
+  func validate(hasReturning: Bool) throws(EngineError) {
+    let enclosing = statement.operatorState.enclosingRules
+    if let rule = rules.first(where: { enclosing.contains($0.compiled.definition.id) }) {
+      throw .sql(
+        .invalidObjectDefinition,
+        "infinite recursion detected in rules for relation \"\(rule.relation.name)\"")
+    }
+    let actions = rules.flatMap(\.compiled.actions)
+    if statement.afterTriggers.hasWritesInWith, actions.count + (replacesWrite ? 0 : 1) > 1 {
+      throw .sql(
+        .featureNotSupported,
+        "WITH cannot be used in a query that is rewritten by rules into multiple queries")
+    }
+    guard hasReturning, let rule = rules.first(where: \.isInstead),
+      !replacesWrite || actions.count(where: \.hasReturning) != 1
+    else { return }
+    let word = operation.rawValue
+    throw .sql(
+      .featureNotSupported,
+      "cannot perform \(word) RETURNING on relation \"\(rule.relation.name)\"",
+      hint: "You need an unconditional ON \(word) DO INSTEAD rule with a RETURNING clause.")
+  }
+
+  /// Starts the next command. The first one is the statement itself.
+  func nextCommand() -> ExecutionContext {
+    commandCount += 1
+    guard commandCount > 1, let transaction = statement.session.transaction else {
+      return statement
+    }
+    transaction.commandID += 1
+    let seen = statement.visibility
+    let visibility = Visibility(
+      manager: seen.manager, snapshot: seen.snapshot, transactionID: seen.transactionID,
+      command: transaction.commandID)
+    let context = ExecutionContext(
+      session: statement.session, visibility: visibility, parameters: statement.parameters)
+    context.operatorState.commonTables = statement.operatorState.commonTables
+    return context
+  }
+
+  /// Whether an INSTEAD rule takes a row away from the write.
+  func diverts(_ change: Change, _ context: ExecutionContext) throws(EngineError) -> Bool {
+    for rule in rules where rule.isInstead {
+      if try arguments(of: rule, change, context) != nil { return true }
+    }
+    return false
+  }
+
+  /// - Parameter read: gives the write's rows, as one command sees them.
+  func runActions(
+    wantsRows: Bool = false, _ read: (ExecutionContext) throws(EngineError) -> [Change]
+  ) throws(EngineError) {
+    for rule in rules {
+      for action in rule.compiled.actions {
+        let command = nextCommand()
+        let wasHeld = command.afterTriggers.isHeld
+        command.afterTriggers.isHeld = true
+        let changes = try read(command)
+        do throws(EngineError) {
+          let count = try run(wantsRows ? action : action.withoutReturning, rule, changes, command)
+          if rule.isInstead, action.commandName == operation.rawValue { affectedCount = count }
+        } catch {
+          throw error.withoutPosition
+        }
+        command.afterTriggers.isHeld = wasHeld
+        try command.endWrite()
+      }
+    }
+  }
+
+  /// - Returns: the number of affected rows.
+  private func run(
+    _ action: Statement, _ rule: Rule, _ changes: [Change], _ command: ExecutionContext
+  ) throws(EngineError) -> Int {
+    var (prepared, count) = (PreparedPlan?.none, 0)
+    let enclosing = statement.operatorState.enclosingRules + [rule.compiled.definition.id]
+    for (number, change) in changes.enumerated() {
+      try command.checkInterrupt()
+      guard let values = try arguments(of: rule, change, command) else { continue }
+      let plan = if let prepared { prepared } else { try prepare(action, rule) }
+      prepared = plan
+      let context = plan.context(values, command.session, command.visibility)
+      context.afterTriggers = command.afterTriggers
+      context.operatorState.enclosingRules = enclosing
+      let rows = try plan.node.collect(context)
+      count += context.affectedCount
+      guard action.hasReturning else { continue }
+      for index in 0..<rows.count {
+        returned.append((number, try converted(rows.row(index), of: plan, to: rule.relation)))
+      }
+    }
+    return count
+  }
+
+  /// Plans an action with the privileges of the relation's owner.
+  private func prepare(_ action: Statement, _ rule: Rule) throws(EngineError) -> PreparedPlan {
+    let session = statement.session
+    let (outer, owner) = (
+      session.security.ruleOwner, session.privileges.owner(of: rule.relation.id)
+    )
+    session.security.ruleOwner = owner
+    defer { session.security.ruleOwner = outer }
+    let scope = RuleScope(rule.compiled)
+    let binder = Binder(session: session, parameterTypes: [scope.rowType, scope.rowType])
+    binder.variables = scope
+    let bound = try BoundStatement(action, binder)
+    let plan = try PreparedPlan(bound, bound.planner(session))
+    try plan.authorize(session)
+    return plan
+  }
+
+  /// The values of OLD and NEW; nil if they fail the rule's condition.
+  private func arguments(of rule: Rule, _ change: Change, _ context: ExecutionContext)
+    throws(EngineError) -> [SQLValue]?
+  {
+    var (old, new) = change
+    if let columns = rule.columns {
+      if let row = old { old = try columns.values(row, context) }
+      if let row = new { new = try columns.values(row, context) }
+    }
+    if let condition = rule.compiled.condition {
+      let nulls = [SQLValue](repeating: .null, count: rule.relation.columns.count)
+      guard try condition.isTrue((old ?? nulls) + (new ?? nulls), context) else { return nil }
+    }
+    return [rule.compiled.record(old), rule.compiled.record(new)]
+  }
+
+  private func converted(_ values: [SQLValue], of plan: PreparedPlan, to relation: Relation)
+    throws(EngineError) -> [SQLValue]
+  {
+    let live = relation.liveColumns
+    guard plan.columns.count == live.count else {
+      let word = plan.columns.count < live.count ? "few" : "many"
+      throw .sql(.invalidObjectDefinition, "RETURNING list has too \(word) entries")
+    }
+    var row = [SQLValue](repeating: .null, count: relation.columns.count)
+    for (position, (index, column)) in live.enumerated() {
+      row[index] = try statement.session.converter.converted(
+        values[plan.outputPositions[position]], from: plan.columns[position].type, to: column.type)
+    }
+    return row
+  }
+}
+
+/// Resolves OLD and NEW to the two parameters of a rule's action.
+private final class RuleScope: VariableScope {
+  let conflict = VariableConflict.useColumn
+  let rowType: SQLType
+  private let rowFields: [TypeInfo.Field]
+
+  init(_ rule: CompiledTrigger) { (rowType, rowFields) = (SQLType(rule.rowType), rule.fields) }
+
+  func variable(_ name: String) -> BoundExpression? {
+    ["old", "new"].firstIndex(of: name).map { .parameter($0 + 1, rowType) }
+  }
+
+  func variable(_ qualifiers: [String], _ name: String) throws(EngineError) -> BoundExpression? {
+    nil
+  }
+
+  func fields(ofParameter number: Int) -> [TypeInfo.Field]? { rowFields }
+}
+
+extension Statement {
+  fileprivate var hasReturning: Bool {
+    switch self {
+    case .insert(let insert): !insert.returning.isEmpty
+    case .update(let update): !update.returning.isEmpty
+    case .delete(let delete): !delete.returning.isEmpty
+    default: false
+    }
+  }
+
+  fileprivate var withoutReturning: Statement {
+    switch self {
+    case .insert(var insert):
+      insert.returning = []
+      return .insert(insert)
+    case .update(var update):
+      update.returning = []
+      return .update(update)
+    case .delete(var delete):
+      delete.returning = []
+      return .delete(delete)
+    default: return self
+    }
+  }
+}
