@@ -55,6 +55,18 @@ struct OperatorClassResolver {
     return classes.first { !$0.isDefault && accepted.contains($0.type) }
   }
 
+  /// Checks that an index can still store a key whose type has changed.
+  func requireClass(of key: IndexDefinition.Key, in index: IndexDefinition) throws(EngineError) {
+    let type = key.bound.type
+    guard let found = operatorClass(of: key, in: index) else {
+      throw missingDefault(type, IndexMethod.of(index))
+    }
+    guard !acceptedTypes(of: type).contains(found.type) else { return }
+    throw .mismatch(
+      "operator class \"\(found.name)\" does not accept data type "
+        + session.typeCatalog.displayName(of: SQLType(type.id)))
+  }
+
   func defaultClass(of type: SQLType, method: String) -> OperatorClass? {
     let classes = Self.byMethod[method] ?? []
     for accepted in acceptedTypes(of: type) {

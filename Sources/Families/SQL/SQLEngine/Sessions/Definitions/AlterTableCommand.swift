@@ -24,12 +24,7 @@ struct AlterTableCommand {
       try session.names.rejectSystemRelation(relation)
       for action in statement.actions { try rejectUnsupported(action, on: relation) }
       try session.inheritance.rejectInheritedChanges(statement, relation)
-      session.inheritance.markLocalDefinitions(below: relation, statement.actions)
-      let alteration = TableAlteration(session: session, relation: relation)
-      try alteration.run(statement.actions)
-      if !statement.table.isOnly {
-        try session.inheritance.alterChildren(of: relation, statement.actions)
-      }
+      try session.inheritance.alter(relation, statement.actions, isOnly: statement.table.isOnly)
     default: break
     }
     return session.tag(tagText)

@@ -42,7 +42,7 @@ extension TableAlteration {
       }
       session.catalogEditor.put(.index(index))
     }
-    try validateForeignKeys()
+    if !defersForeignKeys { try validateForeignKeys() }
   }
 
   /// Whether PostgreSQL would change only its catalog.
@@ -52,6 +52,7 @@ extension TableAlteration {
   /// PostgreSQL, the table then looks empty to older snapshots.
   private func rewrite() throws(EngineError) {
     let rows = try readRows()
+    notNullColumns.formUnion(retyped.filter { builder.relation.columns[$0].isNotNull })
     try validateConstraints(rows)
     let heap = session.database.newHeap(isTemporary: before.isTemporary)
     builder.relation.heap = heap
@@ -166,7 +167,7 @@ extension TableAlteration {
   }
 
   /// Validates the new foreign keys against their referenced tables.
-  private func validateForeignKeys() throws(EngineError) {
+  func validateForeignKeys() throws(EngineError) {
     let holders = Set(unvalidated.flatMap { session.catalog.objects(with: .part($0)) })
     for relation in holders.sorted().compactMap(session.catalog.relation) {
       for constraint in relation.constraints where unvalidated.contains(constraint.id) {

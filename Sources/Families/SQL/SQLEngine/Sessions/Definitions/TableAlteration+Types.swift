@@ -102,7 +102,12 @@ extension TableAlteration {
     let column = builder.relation.columns[index]
     guard let value = column.defaultValue, !value.isGenerated else { return }
     let binder = Binder(session: session)
-    guard let converted = try binder.coercion.coerced(value.bound, to: type, in: .assignment) else {
+    // The conversion to the old type may round or truncate, as for `date DEFAULT now()`.
+    var written = value.bound
+    while case .cast(let operand, _, isExplicit: false) = written, operand.type.id != .unknown {
+      written = operand
+    }
+    guard let converted = try binder.coercion.coerced(written, to: type, in: .assignment) else {
       throw .mismatch(
         "default for column \"\(column.name)\" cannot be cast automatically to type "
           + session.access.displayName(of: type))
@@ -124,7 +129,7 @@ extension TableAlteration {
         let condition = try binder.asBoolean(
           try builder.bindOverColumns(syntax, .check), of: "CHECK", at: .none)
         builder.relation.constraints[position].kind = .check(syntax, condition)
-        unvalidated.insert(builder.relation.constraints[position].id)
+        revalidate(builder.relation.constraints[position])
       case .foreignKey(let key):
         try recheck(
           key, builder.relation, builder.relation.constraints[position],
@@ -156,7 +161,11 @@ extension TableAlteration {
     let other = RelationBuilder(session: session, relation: relation)
     try other.checkTypes(
       constraint.columns, key.targetColumns, target, constraint.name, at: .none)
-    unvalidated.insert(constraint.id)
+    revalidate(constraint)
+  }
+
+  private func revalidate(_ constraint: Constraint) {
+    if constraint.isValidated { unvalidated.insert(constraint.id) }
   }
 
   private func rebindIndexes() throws(EngineError) {
@@ -165,12 +174,16 @@ extension TableAlteration {
       guard var index = session.catalog.index(id) else { continue }
       for position in index.keys.indices {
         let collation = index.keys[position].bound.outerCollation
+        let oldType = index.keys[position].bound.type.id
         if let attribute = index.keys[position].attribute {
           index.keys[position].bound = .column(attribute, builder.relation.columns[attribute].type)
         } else if let syntax = index.keys[position].syntax {
           index.keys[position].bound = try builder.bindOverColumns(syntax, .index)
         }
         let bound = index.keys[position].bound
+        if bound.type.id != oldType {
+          try session.operatorClasses.requireClass(of: index.keys[position], in: index)
+        }
         guard let collation, bound.outerCollation != collation else { continue }
         try session.collations.requireCollatable(bound.type, at: .none)
         index.keys[position].bound = .cast(

@@ -25,6 +25,8 @@ final class TableAlteration {
   var unvalidated: Set<ObjectID> = []
   /// Columns whose type has changed.
   var retyped: Set<Int> = []
+  /// Whether the caller validates foreign keys, once all partitions have their new rows.
+  var defersForeignKeys = false
 
   init(session: SQLSession, relation: Relation) {
     self.session = session
@@ -41,14 +43,27 @@ final class TableAlteration {
 
   private static func pass(of action: AlterTableAction) -> Pass {
     switch action {
-    case .dropColumn, .dropConstraint, .dropNotNull, .dropExpression, .dropIdentity: .drop
+    case .dropColumn, .dropConstraint, .dropNotNull, .dropExpression, .dropIdentity, .dropDefault:
+      .drop
     case .alterType: .retype
     case .addColumn: .addColumn
     case .addConstraint: .addConstraint
-    case .setDefault, .dropDefault, .setNotNull, .setStatistics, .setColumnOptions,
+    case .setDefault, .setNotNull, .setStatistics, .setColumnOptions,
       .resetColumnOptions, .setStorage, .setCompression, .addIdentity, .setIdentity:
       .column
     default: .other
+    }
+  }
+
+  /// Splits actions that drop and add, so that a child table loses an old column or constraint
+  /// before it inherits a new one with the same name.
+  static func phases(of actions: [AlterTableAction]) -> [[AlterTableAction]] {
+    let passes = Set(actions.map(pass))
+    guard passes.contains(.drop), !passes.isDisjoint(with: [.addColumn, .addConstraint]) else {
+      return [actions]
+    }
+    return [true, false].map { isEarly in
+      actions.filter { (pass(of: $0).rawValue < Pass.addColumn.rawValue) == isEarly }
     }
   }
 

@@ -29,11 +29,9 @@ struct InheritanceAlteration {
         throw .sql(
           .invalidTableDefinition, "column \"\(name.text)\" is marked NOT NULL in parent table")
       case .dropConstraint(let name, _, _):
-        let isInherited = parents.contains { parent in
-          parent.constraints.contains { constraint in
-            if case .check = constraint.kind { return constraint.name == name.text }
-            return false
-          }
+        let isInherited = relation.constraints.contains {
+          $0.name == name.text && $0.index == nil
+            && !session.catalog.parents(of: $0, in: relation).isEmpty
         }
         guard isInherited else { continue }
         throw .sql(
@@ -56,7 +54,44 @@ struct InheritanceAlteration {
       default: continue
       }
     }
-    try rejectPartitionKeyChanges(statement, relation)
+    try rejectPartialChanges(statement, session.catalog.hierarchy(of: relation.id))
+  }
+
+  /// Rejects changes after which a descendant would no longer match one of its parents.
+  /// - Parameter members: the altered table, followed by its descendants.
+  private func rejectPartialChanges(_ statement: AlterTableStatement, _ members: [Relation])
+    throws(EngineError)
+  {
+    for member in members { try rejectPartitionKeyChanges(statement, member) }
+    for action in statement.actions where members.count > 1 {
+      switch action {
+      case .alterType(let name, _, _, _) where statement.table.isOnly:
+        throw .sql(
+          .invalidTableDefinition,
+          "type of inherited column \"\(name.text)\" must be changed in child tables too")
+      case .alterType(let name, _, _, _):
+        guard let child = otherHeir(of: name, among: members) else { continue }
+        throw .sql(
+          .invalidTableDefinition,
+          "cannot alter inherited column \"\(name.text)\" of relation \"\(child.name)\"")
+      case .setNotNull(let name) where statement.table.isOnly && members[0].isPartitioned:
+        let columns = members.dropFirst().flatMap(\.columns).filter { $0.name == name.text }
+        if !columns.allSatisfy(\.isNotNull) { throw Self.missingInChildren }
+      default: continue
+      }
+    }
+  }
+
+  private static let missingInChildren = EngineError.sql(
+    .invalidTableDefinition, "constraint must be added to child tables too")
+
+  /// A member of a hierarchy that also inherits a column from a table outside it.
+  private func otherHeir(of column: Identifier, among members: [Relation]) -> Relation? {
+    let ids = Set(members.map(\.id))
+    return members.first { member in
+      member.parents.filter { !ids.contains($0) }.compactMap { session.catalog.relation($0) }
+        .contains(named: column.text)
+    }
   }
 
   /// Rejects dropping a partition key column or changing its type.
@@ -86,7 +121,7 @@ struct InheritanceAlteration {
   func rejectInheritedRename(_ column: Identifier, _ relation: Relation, isOnly: Bool)
     throws(EngineError)
   {
-    if relation.parents.compactMap({ session.catalog.relation($0) }).contains(named: column.text) {
+    if otherHeir(of: column, among: session.catalog.hierarchy(of: relation.id)) != nil {
       throw .sql(
         .invalidTableDefinition, "cannot rename inherited column \"\(column.text)\"",
         at: column.span)
@@ -99,7 +134,7 @@ struct InheritanceAlteration {
   }
 
   /// Call before a table gets columns or checks, which may merge with those of its descendants.
-  func markLocalDefinitions(below relation: Relation, _ actions: [AlterTableAction]) {
+  private func markLocalDefinitions(below relation: Relation, _ actions: [AlterTableAction]) {
     let adds = actions.contains { action in
       switch action {
       case .addColumn, .addConstraint: true
@@ -113,25 +148,100 @@ struct InheritanceAlteration {
     }
   }
 
-  func alterChildren(of relation: Relation, _ actions: [AlterTableAction]) throws(EngineError) {
+  /// Alters a table and, without ONLY, its descendants.
+  func alter(_ table: Relation, _ actions: [AlterTableAction], isOnly: Bool) throws(EngineError) {
+    guard session.catalog.hasChildren(table.id) else {
+      return try TableAlteration(session: session, relation: table).run(actions)
+    }
+    for phase in TableAlteration.phases(of: actions) {
+      let relation = session.catalog.relation(table.id) ?? table
+      markLocalDefinitions(below: relation, phase)
+      let root = try alterOne(relation, phase)
+      if isOnly {
+        let old = relation.constraints.map(\.id)
+        let added = root.builder.relation.constraints.filter { !old.contains($0.id) }
+        if added.contains(where: { $0.additionForChildren != nil }) { throw Self.missingInChildren }
+      } else {
+        var visited: Set<ObjectID> = []
+        try alterChildren(of: relation, phase, root, &visited)
+      }
+      try root.validateForeignKeys()
+    }
+  }
+
+  private func alterOne(_ table: Relation, _ actions: [AlterTableAction]) throws(EngineError)
+    -> TableAlteration
+  {
+    let alteration = TableAlteration(session: session, relation: table)
+    alteration.defersForeignKeys = true
+    try alteration.run(actions)
+    return alteration
+  }
+
+  /// Checks that a parent's new columns and checks agree with those that a child already has.
+  private func checkMerges(into child: Relation, from parent: Relation, old: Relation)
+    throws(EngineError)
+  {
+    for column in parent.columns.dropFirst(old.columns.count) {
+      if column.identity != nil {
+        throw .sql(
+          .invalidTableDefinition,
+          "cannot recursively add identity column to table that has child tables")
+      }
+      guard let own = child.attribute(named: column.name).map({ child.columns[$0].type }),
+        own != column.type || own.collation != column.type.collation
+      else { continue }
+      throw .mismatch(
+        "child table \"\(child.name)\" has different type for column \"\(column.name)\"")
+    }
+    for check in parent.constraints
+    where check.additionForChildren != nil
+      && !old.constraints.contains(where: { $0.id == check.id })
+      && conflicts(check, of: parent, with: child)
+    {
+      throw .sql(
+        .duplicateObject,
+        "constraint \"\(check.name)\" for relation \"\(child.name)\" already exists")
+    }
+  }
+
+  /// Whether a child has another constraint under the name of its parent's check.
+  func conflicts(_ check: Constraint, of parent: Relation, with child: Relation) -> Bool {
+    guard var own = child.constraints.first(where: { $0.name == check.name }) else { return false }
+    own.isValidated = check.isValidated
+    return session.printer.constraintDefinition(of: own, in: child)
+      != session.printer.constraintDefinition(of: check, in: parent)
+  }
+
+  /// - Parameter relation: the parent's definition before the actions.
+  private func alterChildren(
+    of relation: Relation, _ actions: [AlterTableAction], _ root: TableAlteration,
+    _ visited: inout Set<ObjectID>
+  ) throws(EngineError) {
     let children = session.catalog.children(of: relation.id)
     guard !children.isEmpty, let parent = session.catalog.relation(relation.id) else { return }
     let inherited =
-      actions.compactMap { $0.forChildren(of: parent) }
+      actions.compactMap { $0.forChildren(of: parent, old: relation) }
       + parent.constraints.filter { new in !relation.constraints.contains { $0.id == new.id } }
       .compactMap(\.additionForChildren)
     for id in children {
       guard let child = session.catalog.relation(id) else { continue }
-      let own = inherited.filter { $0.affects(child, session.catalog) }
+      try checkMerges(into: child, from: parent, old: relation)
+      var own = inherited.filter { $0.affects(child, session.catalog) }
+      // A table with two parents is reached twice, but its values are converted once.
+      if !visited.insert(id).inserted {
+        own.removeAll { if case .alterType = $0 { true } else { false } }
+      }
       if !own.isEmpty {
         try session.lock(id, own.map(\.lockMode).max() ?? .accessExclusive)
-        try TableAlteration(session: session, relation: child).run(own)
+        let unvalidated = try alterOne(child, own).unvalidated
+        root.unvalidated.formUnion(unvalidated)
       }
       if parent.isPartitioned {
         let added = parent.indexes.filter { !relation.indexes.contains($0) }
         try session.partitions.cloneDefinitions(id, from: parent.id, indexes: added)
       }
-      try alterChildren(of: child, own)
+      try alterChildren(of: child, own, root, &visited)
     }
   }
 }
@@ -144,7 +254,7 @@ extension [Relation] {
 
 extension AlterTableAction {
   /// The action to apply to child tables; nil if it does not propagate.
-  fileprivate func forChildren(of parent: Relation) -> AlterTableAction? {
+  fileprivate func forChildren(of parent: Relation, old: Relation) -> AlterTableAction? {
     switch self {
     case .addColumn(let column, _): .addColumn(column.forChildren(of: parent), ifNotExists: true)
     case .dropColumn(let name, _, let behavior):
@@ -153,7 +263,10 @@ extension AlterTableAction {
       .setTriggers, .setStatistics, .setStorage:
       self
     case .dropConstraint(let name, _, let behavior):
-      .dropConstraint(name, ifExists: true, behavior)
+      old.constraints.contains {
+        $0.name == name.text && (old.isPartitioned || $0.additionForChildren != nil)
+      } ? .dropConstraint(name, ifExists: true, behavior) : nil
+    case .alterConstraint: parent.isPartitioned ? self : nil
     case .validateConstraint: self
     default: nil
     }
@@ -170,7 +283,8 @@ extension AlterTableAction {
       !child.constraints.contains { $0.name == constraint.name?.text }
     case .dropConstraint(let name, _, _):
       child.constraints.contains { $0.name == name.text && !$0.isAlsoLocal }
-    case .validateConstraint(let name): child.constraints.contains { $0.name == name.text }
+    case .validateConstraint(let name), .alterConstraint(let name, _):
+      child.constraints.contains { $0.name == name.text }
     default: true
     }
   }

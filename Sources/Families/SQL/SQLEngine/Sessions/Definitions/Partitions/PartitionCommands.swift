@@ -246,8 +246,7 @@ struct PartitionCommands {
       session.catalogEditor.put(.index(index))
       return
     }
-    var isPrimary = false
-    if case .primaryKey? = carried?.kind { isPrimary = true }
+    let isPrimary = if case .primaryKey? = carried?.kind { true } else { false }
     let parts =
       isPrimary
       ? ["pkey"] : model.attributeNames(of: parent) + [carried == nil ? "idx" : "key"]
@@ -264,11 +263,10 @@ struct PartitionCommands {
     index.predicate = model.predicate.map { ($0.syntax, $0.bound.renumbering(attributeMap)) }
     index.included = model.included.compactMap { attributeMap[$0] }
     (index.method, index.buildSettings) = (model.method, model.buildSettings)
-    index.options = model.options
-    index.isConstraint = carried != nil
-    index.parent = indexID
+    (index.options, index.isConstraint, index.parent) = (model.options, carried != nil, indexID)
     session.database.makeIndex(&index)
     if !partition.isPartitioned { try session.indexBuilder.fill(index, partition) }
+    if index.isUnique { try checkKey(index, of: partition, isPrimary: isPrimary) }
     session.catalogEditor.put(.index(index))
     partition.indexes.append(index.id)
     if let carried {
@@ -284,6 +282,29 @@ struct PartitionCommands {
     session.catalogEditor.put(.relation(partition))
     for child in session.catalog.children(of: id) {
       try cloneIndex(child, withIndex: index.id, of: partition)
+    }
+  }
+
+  /// Checks what a unique index cannot: that equal keys are in the same subpartition, and that a
+  /// primary key has no NULLs.
+  private func checkKey(_ index: IndexDefinition, of table: Relation, isPrimary: Bool)
+    throws(EngineError)
+  {
+    guard !table.isPartitioned else {
+      let columns = index.keys.filter { table.isPartitioned(likeKey: $0) }.compactMap(\.attribute)
+      return try RelationBuilder(session: session, relation: table)
+        .checkPartitionKey(columns, isPrimary: isPrimary)
+    }
+    for attribute in index.attributes ?? [] where isPrimary && !table.columns[attribute].isNotNull {
+      let name = table.columns[attribute].name
+      for store in try session.stores(of: table) {
+        try store.forEachBatch(of: table) { (rows, _) throws(EngineError) in
+          guard (0..<rows.count).contains(where: rows.columns[attribute].isNull) else { return }
+          throw .sql(
+            .notNullViolation,
+            "column \"\(name)\" of relation \"\(table.name)\" contains null values")
+        }
+      }
     }
   }
 

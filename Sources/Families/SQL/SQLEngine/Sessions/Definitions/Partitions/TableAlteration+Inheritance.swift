@@ -81,6 +81,11 @@ extension TableAlteration {
       if !hasSame {
         throw .mismatch("child table is missing constraint \"\(constraint.name)\"")
       }
+      if session.inheritance.conflicts(constraint, of: parent, with: child) {
+        throw .mismatch(
+          "child table \"\(child.name)\" has different definition for check constraint "
+            + "\"\(constraint.name)\"")
+      }
     }
   }
 
