@@ -120,5 +120,25 @@ extension Recovery {
       pages?.restoreUnstored()
     }
     report.indexCount += 1
+    checkUniqueness(of: index, relation, session)
+  }
+
+  /// Keys can have become equal: a function may have been replaced, and earlier releases did not
+  /// compare the elements of an array of a domain as their base type.
+  private func checkUniqueness(of index: IndexDefinition, _ table: Relation, _ session: SQLSession)
+  {
+    guard index.state == .valid,
+      index.callsRoutines || index.keys.contains(where: { $0.bound.type.id >= .firstUserDefined })
+    else { return }
+    do throws(EngineError) {
+      try session.indexBuilder.withSettings(of: index) { () throws(EngineError) in
+        try session.indexBuilder.rejectDuplicates(in: index, table)
+      }
+    } catch {
+      guard error.sqlState == .uniqueViolation else { return }
+      report.warnings.append(
+        "unique index \"\(index.name)\" has duplicate keys. Run REINDEX to see one, and then "
+          + "change or delete those rows")
+    }
   }
 }

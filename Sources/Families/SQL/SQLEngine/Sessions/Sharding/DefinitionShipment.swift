@@ -158,11 +158,10 @@ struct DefinitionShipment {
         shard.database.indexes[index.storage]?.failure = tree.failure
         guard tree.failure == nil else { continue }
         // A concurrent build checks for duplicates before its index becomes ready.
-        if index.state == .ready, earlier.index(index.id)?.state == .unbuilt {
-          index.state = .valid
-        }
+        let isConcurrent = index.state == .ready && earlier.index(index.id)?.state == .unbuilt
+        if isConcurrent { index.state = .valid }
         try shard.indexBuilder.withSettings(of: index) { () throws(EngineError) in
-          try shard.indexBuilder.fill(index, table)
+          try IndexBuilder(session: shard, isConcurrent: isConcurrent).fill(index, table)
         }
       default: break
       }

@@ -1,3 +1,5 @@
+import EngineAPI
+
 /// A B+tree index, which maps keys to row versions in key order.
 ///
 ///                      [ m… ]
@@ -60,6 +62,8 @@ final class BTreeIndex {
   var vectorCache: VectorIndexCache?
   /// Empty unless this is a GiST index on ranges that has been searched.
   var intervalSets: [IntervalSet] = []
+  /// The row versions whose keys a concurrent build could not compute.
+  var rejectedVersions: [(version: Int, error: EngineError)] = []
   /// The contents of a GIN or BRIN index. Its tree stays empty, and passes removals on.
   var lossy: (any LossyIndex)?
 

@@ -85,7 +85,7 @@ struct RangeSource: CandidateSource {
           .init(lower: Self.key(start, lower), upper: Self.key(start, upper), version: version))
       } catch {
         // A row without a valid key was rejected, or deleted before the index was built.
-        guard error.code.hasPrefix("22") else { throw error }
+        guard error.code.hasPrefix("22") || error.code.hasPrefix("23") else { throw error }
       }
     }
     // Another statement may have added some while this one was paused.

@@ -57,7 +57,7 @@ struct ConcurrentIndexChange {
     try commit(awaitingConflictsWith: .share)
     try step { (index, table) throws(EngineError) in
       for store in try session.stores(of: table) {
-        try store.indexBuilder.rejectDuplicates(in: index, table)
+        try store.indexBuilder.validate(index, table)
       }
     }
     try awaitOlderSnapshots()
@@ -104,7 +104,7 @@ struct ConcurrentIndexChange {
   /// Writers do not maintain the new tree before the commit, so no wait may come in between.
   private func build(as state: IndexDefinition.State) throws(EngineError) {
     try step { (index, table) throws(EngineError) in
-      try session.indexBuilder.rebuild(&index, table)
+      try IndexBuilder(session: session, isConcurrent: state == .ready).rebuild(&index, table)
       index.state = state
       session.catalogEditor.put(.index(index))
     }

@@ -4,6 +4,9 @@ import SQLSyntax
 /// Builds an index from a table's rows, and checks its unique or exclusion constraint.
 struct IndexBuilder {
   let session: SQLSession
+  /// Whether a row that is uncommitted or deleted may lack a valid key. A concurrent build outlasts
+  /// the snapshots that see such a row, and ``validate(_:_:)`` fails if it has become live.
+  var isConcurrent = false
 
   /// Bulk-loads an index: sorts the keys of all rows, then builds the tree in one pass. A GIN or
   /// BRIN index takes the rows one by one.
@@ -46,10 +49,15 @@ struct IndexBuilder {
       let entryCount = entries.count
       do throws(EngineError) { try add(slots, ofPage: number) } catch {
         guard error.category != .interrupted else { throw error }
-        // The row on which an expression fails may have been deleted.
-        var dead = DeadVersions(session.engine)
         entries.removeLast(entries.count - entryCount)
-        try add(slots.filter { !dead.contains(page.versions[$0]) }, ofPage: number)
+        var dead = DeadVersions(session.engine)
+        for slot in slots where !dead.contains(page.versions[slot]) {
+          do throws(EngineError) { try add([slot], ofPage: number) } catch {
+            let state = context.visibility.state(of: page.versions[slot], index: first + slot)
+            guard isConcurrent, state != .live, error.category != .interrupted else { throw error }
+            tree.rejectedVersions.append((first + slot, error))
+          }
+        }
       }
     }
     try entries.sortEntries(polling: context.budget)
@@ -146,6 +154,18 @@ struct IndexBuilder {
         "search_path", names.map { Deparser.quoted($0) }.joined(separator: ", "), isLocal: false)
       try work()
     }
+  }
+
+  /// Checks the rows that were uncommitted during a concurrent build.
+  func validate(_ index: IndexDefinition, _ relation: Relation) throws(EngineError) {
+    let (heap, visibility) = (try session.database.heap(relation.heap), session.visibility())
+    for (version, error) in try session.database.tree(index.storage).rejectedVersions {
+      switch visibility.state(of: heap.version(version), index: version) {
+      case .live, .inProgress: throw error
+      default: continue
+      }
+    }
+    try rejectDuplicates(in: index, relation)
   }
 
   /// Checks the rows that are in a unique index.
