@@ -65,7 +65,7 @@ enum ComparisonOperators {
     return table
   }
 
-  /// Converts an operand to the common timestamp type. An out-of-range date compares as infinity.
+  /// Converts an operand to the common timestamp type. An out-of-range date stays finite.
   private static func timestamp(
     _ value: SQLValue, _ type: TypeID, _ common: TypeID, _ context: inout EvaluationContext
   ) throws(EngineError) -> Int64 {
@@ -73,7 +73,7 @@ enum ComparisonOperators {
     do throws(EngineError) {
       return try TemporalCasts.convert(value, from: type, to: common, &context).integer
     } catch {
-      return value.integer > 0 ? DateTimeRange.infinity : DateTimeRange.negativeInfinity
+      return value.integer > 0 ? DateTimeRange.infinity - 1 : DateTimeRange.negativeInfinity + 1
     }
   }
 

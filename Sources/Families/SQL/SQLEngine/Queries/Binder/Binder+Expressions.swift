@@ -264,20 +264,19 @@ extension Binder {
       }
       && (list.count > (inputs.infersParameters ? 1 : 2)
         || list.contains { $0 != $0.withoutCollation })
-    if isSimple {
+    func asArray() throws(EngineError) -> BoundExpression? {
       let left = try bind(operand)
       let elements = try bindAll(list)
-      if let (unified, type) = try? coercion.unify([left] + elements, context: "IN"),
+      guard let (unified, type) = try? coercion.unify([left] + elements, context: "IN"),
         let arrayID = typeInfo(type)?.arrayID, arrayID != .none
-      {
-        let array = BoundExpression.array(
-          Array(unified.dropFirst()), SQLType(arrayID).collated(type.collation), isNested: false)
-        let result = try calls.quantified(
-          left, OperatorName(isNegated ? "<>" : "=", span: operand.span), array,
-          isAll: isNegated, element: type)
-        return result
-      }
+      else { return nil }
+      let array = BoundExpression.array(
+        Array(unified.dropFirst()), SQLType(arrayID).collated(type.collation), isNested: false)
+      return try calls.quantified(
+        left, OperatorName(isNegated ? "<>" : "=", span: operand.span), array,
+        isAll: isNegated, element: type)
     }
+    if isSimple, let result = try asArray() { return result }
     if list.count == 1, operand.isRowConstructor, list[0].isRowConstructor {
       let name = OperatorName(isNegated ? "<>" : "=", span: list[0].span)
       return try calls.bindRowComparison(
@@ -290,6 +289,10 @@ extension Binder {
           OperatorName(isNegated ? "<>" : "=", span: element.span), operand, element))
     }
     if parts.count == 1, let only = parts.first { return only }
+    // Separate comparisons would each evaluate a volatile operand.
+    if !operand.isRowConstructor, parts.allSatisfy(\.isVolatile), let result = try asArray() {
+      return result
+    }
     return isNegated ? .and(parts) : .or(parts)
   }
 

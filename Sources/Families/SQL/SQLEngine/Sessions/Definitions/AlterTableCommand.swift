@@ -101,7 +101,7 @@ struct AlterTableCommand {
             type: try session.collations.declared(
               try session.names.resolve(column.type), column.collation)))
         type.info.kind = .composite(fields: fields)
-        try CompositeChange(session: session, type: type, droppedIndex: nil).apply()
+        try CompositeChange(session: session, type: type).apply()
       case .dropAttribute(let column, let ifExists, let behavior):
         if ifExists, !fields.contains(where: { $0.name == column.text }) {
           session.notice(
@@ -111,7 +111,7 @@ struct AlterTableCommand {
         let index = try fieldIndex(column)
         type.partComments[fields.remove(at: index).name] = nil
         type.info.kind = .composite(fields: fields)
-        try CompositeChange(session: session, type: type, droppedIndex: index).apply(
+        try CompositeChange(session: session, type: type, droppedIndexes: [index]).apply(
           isCascade: behavior == .cascade)
       case .alterAttribute(let column, let typeName, let collation, _):
         let index = try fieldIndex(column)

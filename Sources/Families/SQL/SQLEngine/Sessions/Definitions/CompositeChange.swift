@@ -10,8 +10,8 @@ struct CompositeChange {
   let session: SQLSession
   /// The type after the change.
   let type: UserType
-  /// The former index of the dropped attribute; nil if an attribute was appended.
-  let droppedIndex: Int?
+  /// The former indexes of the dropped attributes, in ascending order.
+  var droppedIndexes: [Int] = []
 
   /// - Parameter isCascade: whether to drop the views that need the old attributes.
   func apply(isCascade: Bool = false) throws(EngineError) {
@@ -60,8 +60,8 @@ struct CompositeChange {
       guard record.type == type.info.id, case .composite(let fields) = type.info.kind else {
         return .record(record)
       }
-      if let droppedIndex, droppedIndex < record.values.count {
-        record.values.remove(at: droppedIndex)
+      for index in droppedIndexes.reversed() where index < record.values.count {
+        record.values.remove(at: index)
       }
       while record.values.count < fields.count { record.values.append(.null) }
       record.fields = fields
@@ -144,7 +144,8 @@ struct CompositeChange {
   private func dependsOnFields(_ expression: BoundExpression) -> Bool {
     switch expression {
     case .column: false
-    case .field(let operand, let index, _): holdsType(operand.type) && index >= droppedIndex ?? .max
+    case .field(let operand, let index, _):
+      holdsType(operand.type) && index >= droppedIndexes.first ?? .max
     default: holdsType(expression.type)
     }
   }

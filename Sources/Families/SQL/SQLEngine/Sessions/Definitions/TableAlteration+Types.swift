@@ -33,7 +33,7 @@ extension TableAlteration {
     }
   }
 
-  /// Rejects a type change if a view, a policy or a generated column depends on the column.
+  /// Rejects a type change if a view, policy, trigger or generated column depends on the column.
   private func rejectDependents(of index: Int, _ name: Identifier) throws(EngineError) {
     let address = ColumnAddress(relation: before.id, attribute: index)
     for other in session.catalog.relations {
@@ -53,6 +53,13 @@ extension TableAlteration {
         at: name.span,
         detail:
           "\(session.describer.describe(.object(policy.id))) depends on column \"\(name.text)\"")
+    }
+    for trigger in builder.relation.triggers where trigger.dependencies.columns.contains(address) {
+      let user = trigger.rule == nil ? "in a trigger definition" : "by a view or rule"
+      throw .sql(
+        .featureNotSupported, "cannot alter type of a column used \(user)", at: name.span,
+        detail: "\(session.describer.describe(.trigger(of: before.id, trigger.id))) depends on "
+          + "column \"\(name.text)\"")
     }
     for (position, other) in builder.relation.liveColumns
     where position != index && other.isGenerated {
@@ -104,6 +111,12 @@ extension TableAlteration {
     let binder = Binder(session: session)
     // The conversion to the old type may round or truncate, as for `date DEFAULT now()`.
     var written = value.bound
+    if case .constant = written,
+      case .literal = value.syntax.kind
+    {
+      let literal = try binder.bind(value.syntax)
+      if literal.type.id == .numeric { written = literal }
+    }
     while case .cast(let operand, _, isExplicit: false) = written, operand.type.id != .unknown {
       written = operand
     }

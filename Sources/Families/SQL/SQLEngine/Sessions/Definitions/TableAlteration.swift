@@ -72,6 +72,25 @@ final class TableAlteration {
       for action in actions where Self.pass(of: action) == pass { try perform(action) }
     }
     try finish()
+    try convertRowTypeValues()
+  }
+
+  /// Adds and drops the fields of this table's rows where other tables store them in a column.
+  private func convertRowTypeValues() throws(EngineError) {
+    let (old, new) = (before.liveColumns, builder.relation.columns)
+    let dropped = old.indices.filter { new[old[$0].index].isDropped }
+    guard !dropped.isEmpty || new.count > before.columns.count,
+      let type = session.catalog.rowType(of: before.id)
+    else { return }
+    let own = [type.id, type.info.arrayID.rawValue]
+    let isUsed = own.flatMap { session.catalog.objects(with: .reference($0)) }.contains {
+      $0 != before.id && !own.contains($0) && session.catalog.routine($0) == nil
+    }
+    guard isUsed else { return }
+    if new.dropFirst(before.columns.count).contains(where: { $0.defaultValue != nil }) {
+      try session.types.rejectRowTypeUsers(of: before)
+    }
+    try CompositeChange(session: session, type: type, droppedIndexes: dropped).apply()
   }
 
   private func perform(_ action: AlterTableAction) throws(EngineError) {

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 import Storage
 
 /// The last phase of recovery: decodes the committed catalog and rebuilds the indexes.

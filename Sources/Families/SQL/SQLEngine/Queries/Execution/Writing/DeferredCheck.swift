@@ -73,6 +73,8 @@ struct DeferredCheck {
       guard heap == table.heap, !isReplaced(version, in: table, own.session) else { return }
       try RowWriter(.locking(relation, own.session), own).checkExclusion(index, version)
     case .released(let constraint, let key, let child, let old, let new):
+      // The transaction may have dropped the constraint since.
+      guard session.catalog.holder(ofPart: constraint.id) != nil else { return }
       try ReferentialAction(constraint, key, child: child, old: old, new: new, context)?.run()
     case .trigger(let trigger, let event):
       _ = try CompiledTrigger(trigger, of: table, session).fire(event, nil, session)

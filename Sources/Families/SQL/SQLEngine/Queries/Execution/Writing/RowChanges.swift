@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Executes INSERT, UPDATE, DELETE, or MERGE row by row. This is the general path that handles
 /// every table and transaction.
