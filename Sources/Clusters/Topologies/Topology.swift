@@ -110,7 +110,10 @@ public struct Topology: Equatable, Sendable {
     }
     if kind == .spanner { familySettings.removeAll(where: RangeSettings.defaults.contains) }
     if let count = sharding.shardCount, count != nodeCount || !Self.nodeCounts.contains(count) {
-      throw .cluster("these ranges or lists need \(counted(count, "shard")), not \(nodeCount)")
+      let limit =
+        Self.nodeCounts.contains(count)
+        ? "not \(nodeCount)" : "but the limit is \(Self.nodeCounts.upperBound)"
+      throw .cluster("these ranges or lists need \(counted(count, "shard")), \(limit)")
     }
   }
 

@@ -15,15 +15,37 @@ struct PersistedLog: Equatable, Sendable {
 /// Persists the cluster's data on the environment's disk, from which every node starts on open.
 ///
 ///     members   the numbers of the nodes, from 1: `[1,3,4]`; missing until one joins or leaves
+///     elapsed   how far `\advance` has moved the nodes' clocks; missing until it has
 ///     …         the engine's files, with all committed and all acknowledged writes
 extension LogShippingCluster {
   static let membersName = "members"
+  private static let elapsedName = "elapsed"
+
+  static func storedElapsed(on disk: any Disk) throws(EngineError) -> Tick {
+    let bytes: [UInt8]?
+    do throws(DiskError) { bytes = try disk.bytes(of: elapsedName) } catch { throw .device(error) }
+    guard let bytes else { return 0 }
+    guard let elapsed = Int(String(decoding: bytes, as: UTF8.self)) else {
+      throw EngineError("corruption", .corruption, "the file '\(elapsedName)' is damaged")
+    }
+    return elapsed
+  }
+
+  /// After a disk error, the next full copy stores the time.
+  func save() { if persisted.failure == nil { persist(writeElapsed) } }
+
+  private func writeElapsed(to disk: any Disk) throws(DiskError) {
+    guard network.elapsed > 0 else { return }
+    try disk.replace(Self.elapsedName, with: Array(String(network.elapsed).utf8))
+  }
 
   /// - Returns: the engine's files, and the nodes unless they are those of the topology.
   static func stored(on disk: any Disk) throws(EngineError) -> (DiskImage, NodeSet?) {
     var image: DiskImage
     do throws(DiskError) { image = try disk.contents() } catch { throw .device(error) }
-    image.files[membersName + ".new"] = nil
+    for name in [membersName + ".new", elapsedName, elapsedName + ".new"] {
+      image.files[name] = nil
+    }
     guard let file = image.files.removeValue(forKey: membersName) else { return (image, nil) }
     guard case .array(let elements)? = try? JSON(parsing: file.read(at: 0, count: file.count)),
       case let numbers = elements.map({ $0.intValue ?? 0 }), !numbers.isEmpty,
@@ -106,6 +128,7 @@ extension LogShippingCluster {
         }
       }
       try copy.replace(Self.membersName, with: membersFile)
+      try writeElapsed(to: copy)
       try disk.restore(try copy.image())
       persisted = copied
     }

@@ -12,7 +12,8 @@ import Simulation
 /// 3. The environment's disk holds all committed and all acknowledged writes. It is synced, as a
 ///    Raft log is before a node responds, so it survives `\crash`.
 /// 4. A client's session is on one node at a time.
-final class LogShippingCluster: ClusterModel, EngineHosting, LogReplicating, RaftBased {
+final class LogShippingCluster: ClusterModel, EngineHosting, LogReplicating, RaftBased, StateSaving
+{
   unowned let cluster: Cluster
   let family: Family
   let replication: ReplicationSupport
@@ -41,6 +42,7 @@ final class LogShippingCluster: ClusterModel, EngineHosting, LogReplicating, Raf
     (self.cluster, family, topology) = (cluster, cluster.family, cluster.topology)
     (environment, network, replication) = (cluster.environment, cluster.network, family.replication)
     let (image, members) = try Self.stored(on: environment.disk)
+    network.elapsed = try Self.storedElapsed(on: environment.disk)
     let voters = members ?? NodeSet(count: topology.nodeCount)
     let options = try topology.options(for: replication, cluster.settings)
     raft = ProtocolGroup(on: network) { RaftNode(id: $0, voters: voters, options: options) }

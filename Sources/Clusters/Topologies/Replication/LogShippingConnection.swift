@@ -154,6 +154,7 @@ final class LogShippingConnection: ClusterConnection {
     nodes.isFollower = true
     (last.session as? any Replicable)?.replicaNodes = nodes
     _ = last.running.disk.takeOperations()
+    let changeCount = last.running.engine.changeCount
     let result = result(of: statement)
     if case .success(.blocked) = result {
       last.session.cancelWait()
@@ -162,7 +163,10 @@ final class LogShippingConnection: ClusterConnection {
         hint: raft.leader.map { "Run it on the leader, n\($0 + 1)." })
     }
     try last.running.engine.flushBuffers()
-    guard last.running.disk.hasChanged else { return try result.get() }
+    // Some writes, such as a transient message, change only memory.
+    guard last.running.disk.hasChanged || last.running.engine.changeCount != changeCount else {
+      return try result.get()
+    }
     model.dropEngine(node)
     _ = try result.get()
     model.clients.setups[client.name]?.hasLostTransaction = false

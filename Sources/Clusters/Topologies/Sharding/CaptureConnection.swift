@@ -13,8 +13,8 @@ package enum CaptureCommand: String {
   /// `TABLE [POSITION]`: syncs, and then stores or removes a table's position.
   case save
 
-  /// The only session that can send these commands.
-  package static let sessionName = "flow"
+  /// The only session that can send these commands. A line's prefix cannot contain its name.
+  package static let sessionName = "(flow)"
   fileprivate static let marker = Array("(capture)".utf8)
 
   package func words(_ arguments: [String]) -> [[UInt8]] {
@@ -64,7 +64,7 @@ final class CaptureConnection: ClusterConnection {
   }
 
   private func run(_ text: String, at node: Int) throws(EngineError) -> Outcome {
-    let session = try cluster.session(of: ShardClient(name: "(flow)", node: node), at: node)
+    let session = try cluster.session(of: ShardClient(name: "(capture)", node: node), at: node)
     let outcome = try session.execute(text).materialized()
     if case .blocked(let holder) = outcome {
       session.cancelWait()

@@ -3,7 +3,7 @@ import Simulation
 
 /// Persists the cluster's metadata on the environment's disk, next to the shards' files.
 ///
-///     cluster   the map, the shards, unfinished commits, and the target of an unfinished move
+///     cluster   the map, the shards, unfinished commits and moves, and the elapsed time
 ///     n1.…      the files of the first shard
 extension ShardedCluster {
   private static let fileName = "cluster"
@@ -17,6 +17,7 @@ extension ShardedCluster {
     /// What that format stored instead. See ``EarlierShards``.
     var unappliedCommits: [JSON] = []
     var movingTo: Int?
+    var elapsed: Tick = 0
 
     static func unreadable(_ problem: String) -> EngineError {
       EngineError("corruption", .corruption, "the file '\(fileName)' is \(problem)")
@@ -26,7 +27,7 @@ extension ShardedCluster {
       let json = JSON.object([
         .init("shards", .array(serving.map { .int($0) })), .init("map", map.json),
         .init("committed", .array((committed ?? []).map { .int($0) })),
-        .init("moving", movingTo.map { .int($0) } ?? .null),
+        .init("moving", movingTo.map { .int($0) } ?? .null), .init("elapsed", .int(elapsed)),
       ])
       try disk.replace(fileName, with: Array(json.serialized().utf8))
     }
@@ -50,6 +51,7 @@ extension ShardedCluster {
       map.shards.allSatisfy(serving.contains)
     else { throw PersistedState.unreadable(bytes == nil ? "missing" : "damaged") }
     var state = PersistedState(map: map, serving: serving, movingTo: json["moving"]?.intValue)
+    state.elapsed = json["elapsed"]?.intValue ?? 0
     if json["committed"] == nil {
       state.unappliedCommits = owed
     } else {
@@ -58,9 +60,13 @@ extension ShardedCluster {
     return state
   }
 
+  package func save() throws(EngineError) { try saveState() }
+
   package func saveState() throws(EngineError) {
     let committed = unfinishedCommits
-    let state = PersistedState(map: map, serving: serving, committed: committed, movingTo: movingTo)
+    let state = PersistedState(
+      map: map, serving: serving, committed: committed, movingTo: movingTo, elapsed: network.elapsed
+    )
     do throws(DiskError) { try state.write(to: environment.disk) } catch { throw .device(error) }
     savedCommits = committed
   }

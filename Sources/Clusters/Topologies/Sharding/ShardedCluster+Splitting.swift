@@ -222,9 +222,20 @@ extension ShardedCluster {
     }
     try saveState()
     self.split = nil
-    for node in [split.source, split.target] {
-      try router.removeForeignRows(at: node, of: self)
-      try flush(node)
+    for node in [split.source, split.target] { removeForeignRowsOrCrash(node) }
+  }
+
+  /// Queries would count such rows twice, so a shard that cannot delete them stops. It deletes them
+  /// when it starts again.
+  private func removeForeignRowsOrCrash(_ node: Int) {
+    do throws(EngineError) {
+      try cluster.uninterrupted { () throws(EngineError) in try removeMovedRows(from: node) }
+    } catch {
+      // Only the process ends, so the operating system still writes its files.
+      try? cluster.nodes[node].sync()
+      cluster.keepsPageCache = true
+      cluster.crash(node, because: error)
+      cluster.keepsPageCache = false
     }
   }
 
@@ -240,7 +251,10 @@ extension ShardedCluster {
       _ = try running(at: split.target).engine.perform(.checkpoint)
       try flush(split.target)
     } catch {
-      try router.removeForeignRows(at: split.target, of: self)
+      abortSplit(error.message)
+      // From its second epoch on, a map makes each starting shard look for foreign rows.
+      map.move([], to: split.target)
+      removeForeignRowsOrCrash(split.target)
       throw error
     }
     map.moveAll(of: split.source, to: split.target)

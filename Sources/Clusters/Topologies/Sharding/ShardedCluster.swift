@@ -14,7 +14,9 @@ import Simulation
 /// 2. All files are on the environment's disk, with one name prefix per shard. That disk is what
 ///    survives a crash of the whole cluster.
 /// 3. A prepared transaction keeps its locks until it learns the outcome.
-package final class ShardedCluster: ClusterModel, CommandHandling, EngineHosting, FaultHandling {
+package final class ShardedCluster: ClusterModel, CommandHandling, EngineHosting, FaultHandling,
+  StateSaving
+{
   /// The client timeout, in simulated time.
   static let clientTimeout = 5 * Ticks.second
   package static let shardSlotCount = 16
@@ -83,7 +85,7 @@ package final class ShardedCluster: ClusterModel, CommandHandling, EngineHosting
   package func open() throws(EngineError) {
     if var kept = try loadState() {
       if kept.committed == nil, let transactional { try migrate(&kept, with: transactional) }
-      map = kept.map
+      (map, network.elapsed) = (kept.map, kept.elapsed)
       try addShards(kept.serving)
       try recover(kept)
     } else {
