@@ -135,14 +135,25 @@ public struct ChangeFlow: Sendable {
     if !startsOver, let schema = newest?.schema { shape.version = schema }
   }
 
-  /// Whether the topic has changes that the source has not acknowledged. They may come from other
-  /// data, such as a cluster that is gone, so resuming would leave them in the targets.
-  package func isBehindTopic(_ databases: any Databases) -> Bool {
+  /// Whether the topic is gone, or ends before the offset of a target.
+  package func hasLostTopic(_ databases: any Databases) -> Bool {
+    let end: Int
+    do throws(EngineError) { end = try topic.newest(databases).map { $0.offset + 1 } ?? 0 } catch {
+      return error.category == .reference
+    }
+    guard end == 0 || deliveredOffsets.contains(where: { $0 > end }) else { return false }
+    return targets.contains { ((try? $0.storedOffset(shape, databases)) ?? 0) > end }
+  }
+
+  /// Whether an active capture cannot be resumed, because the topic is empty or has changes that
+  /// the source has not acknowledged. Those may come from other data, such as a cluster that is
+  /// gone, and would stay in the targets.
+  package func needsNewSnapshot(_ databases: any Databases) -> Bool {
     guard ShardRelay(sources, shape, topic, databases) == nil,
       let active = sources.first(where: { (try? $0.isCapturing(databases)) == true }),
-      let newest = try? topic.newest(databases)?.change,
       let number = try? active.acknowledgedNumber(databases)
     else { return false }
+    guard let newest = try? topic.newest(databases)?.change else { return true }
     return newest.number - newest.shift > number
   }
 

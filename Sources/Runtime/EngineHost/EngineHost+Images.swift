@@ -38,6 +38,7 @@ extension EngineHost {
     guard isWorthImage(sizeBytes), restorableSessions() != nil else { return try work() }
     takeImageBeforeStep()
     journal.isPaused = true
+    let changeCount = engine.changeCount
     var cause = UndoHistory.Cause(description: name, step: configuration.steps.next())
     do throws(EngineError) {
       let result = try work()
@@ -46,7 +47,8 @@ extension EngineHost {
       return result
     } catch {
       journal.isPaused = false
-      cause.isIdle = true
+      // A failed load can keep the rows before the error.
+      cause.isIdle = changeCount != nil && engine.changeCount == changeCount
       takeImage(after: cause)
       throw error
     }

@@ -36,6 +36,8 @@ extension EngineHost {
     package var nextStep: UInt64
     /// The lineages that can only be redone together.
     package var partners: Set<Int> = []
+    /// The partners that are redone even if they are not the current fork.
+    package var forks: [Int] = []
 
     /// Identifies the undo operation. Entries that were undone together on different hosts share
     /// it.
@@ -55,6 +57,7 @@ extension EngineHost {
   /// restoring it repeats no statement. A cluster restarts from it.
   package func snapshotOfFiles(reseeds: Bool = true) throws(EngineError) -> Snapshot {
     var journal = UndoHistory()
+    journal.samples = self.journal.samples.suffix(1).map { (step: 0, indexes: $0.indexes) }
     journal.begin(try segmentFromFiles(seed: reseeds ? seeds.next() : seeds.base))
     if family.support(CopySupport.self) == .filesOnly { journal.segments[0].engineStatements = [] }
     guard !journal.endsAfterRestartImage || engine.restartFidelity != .unneeded else {
@@ -105,12 +108,18 @@ extension EngineHost.Snapshot {
     }
     redoStack[redoStack.count - 1].nextStep = step
     redoStack[redoStack.count - 1].partners.formUnion(partners)
-    truncate(at: position)
+    truncate(at: position, before: step)
+  }
+
+  /// Makes the newest redo entry one that is reapplied in all of these forks at once.
+  package mutating func linkRedo(to forks: [Int]) {
+    redoStack[redoStack.count - 1].forks = forks
+    redoStack[redoStack.count - 1].partners.formUnion(forks)
   }
 
   /// Undoes `step` and all later steps, without creating a redo entry.
   package mutating func dropSteps(from step: UInt64) {
-    truncate(at: journal.position(undoing: step))
+    truncate(at: journal.position(undoing: step), before: step)
   }
 
   /// Reapplies the most recent redo entry, up to but not including `step`.
@@ -125,7 +134,8 @@ extension EngineHost.Snapshot {
     redoStack.append(entry)
   }
 
-  private mutating func truncate(at position: UndoHistory.Position) {
+  private mutating func truncate(at position: UndoHistory.Position, before step: UInt64) {
+    journal.samples.removeAll { $0.step >= step }
     if !journal.hasOnlyCommands(from: position) { isMoved = true }
     journal.truncate(at: position)
   }

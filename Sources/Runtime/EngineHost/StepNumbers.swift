@@ -56,11 +56,8 @@ public final class StepNumbers {
   }
 
   /// The finished script that a step was part of.
-  package func script(containing step: UInt64) -> (firstStep: UInt64, name: String)? {
-    guard let script = scripts.last(where: { $0.steps.lowerBound <= step }),
-      script.steps.contains(step)
-    else { return nil }
-    return (script.steps.lowerBound, script.name)
+  package func script(containing step: UInt64) -> (steps: ClosedRange<UInt64>, name: String)? {
+    scripts.last { $0.steps.lowerBound <= step }.flatMap { $0.steps.contains(step) ? $0 : nil }
   }
 
   /// Names a step that has grown since it began.

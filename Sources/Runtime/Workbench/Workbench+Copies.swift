@@ -19,7 +19,6 @@ extension Workbench {
     // The copied journals continue the same step numbering.
     copy.steps = steps.copied()
     (copy.strictMode.isOn, copy.strictMode.isSilent) = (strictMode.isOn, strictMode.isSilent)
-    copy.addedSamples = addedSamples
     var snapshot = try snapshot(taking: snapshotForCopy)
     snapshot.clockMovedMilliseconds = 0
     try copy.restore(snapshot, starting: copy.start)
@@ -58,6 +57,7 @@ extension Workbench {
       fork = try makeFork(of: source, in: familyIndex)
     }
     slots[familyIndex].add(fork, named: name)
+    forkLinks.append((steps.next(), [source.lineage, fork.lineage]))
     if flowHistory.staleLineages.contains(source.lineage) {
       flowHistory.staleLineages.insert(fork.lineage)
     }
@@ -81,7 +81,9 @@ extension Workbench {
     try flushBeforeLeaving(familyIndex)
     cachedSession = nil
     let before = slots[familyIndex].hosts.values
+    let left = slots[familyIndex].layout.selection.current
     guard slots[familyIndex].select(name) else { return false }
+    forkLinks.append((steps.next(), [left, slots[familyIndex].layout.selection.current]))
     if before.contains(where: { $0.holdsChanges && host(ofLineage: $0.lineage) == nil }) {
       notices.append(
         Notice("\\undo can no longer restore the earlier \(families[familyIndex].name) clusters"))

@@ -55,6 +55,9 @@ extension Workbench {
       folder.discard()
       throw error
     }
+    for host in slots.flatMap(\.savedHosts) where host.loadRunner?.isRunning == true {
+      notices.append(Notice("the \(host.family.name) load has stopped; \\load starts a new one"))
+    }
     for index in moved.indices { moved[index].forgetChanges() }
     for host in moved.flatMap(\.savedHosts) { host.journal.barrier = (steps.last, nil) }
     try resume(in: folder, with: moved)

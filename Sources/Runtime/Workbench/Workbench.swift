@@ -82,9 +82,9 @@ public final class Workbench {
   /// What the running command has discarded or restarted. The shell shows and removes them.
   package var notices: [Notice] = []
   /// The number of times that `\open` has run.
-  var openCount: UInt64 = 0 { didSet { addedSamples = [:] } }
-  /// By family: the samples that `\sample` has added.
-  var addedSamples: [Int: Set<Int>] = [:]
+  var openCount: UInt64 = 0
+  /// The steps that concern two forks, by lineage: a switch, or a command for another fork's flow.
+  var forkLinks: [(step: UInt64, lineages: [Int])] = []
   private var isClosed = false
   /// External clients, in the order in which they connected.
   public internal(set) var clients: [Client] = []

@@ -126,6 +126,103 @@ struct TimelineTests {
     #expect(run(#"\undo"#, #"\undo"#, "UPDATE t SET v = 'b';", "kv HGET t:1 v") == "b")
   }
 
+  @Test func `a flow stops when its topic is deleted`() {
+    startFlow()
+    run("stream topic delete t", "UPDATE t SET v = 'b';")
+    #expect(run(#"\flow"#).contains("its topic has lost changes"))
+    #expect(run(#"\undo"#, #"\undo"#, "UPDATE t SET v = 'c';", "kv HGET t:1 v") == "c")
+    #expect(
+      run("stream topic delete t", #"\reset kv"#, #"\flow sql t to kv"#, "kv HGET t:1 v") == "c")
+  }
+
+  @Test func `a flow continues when its target's cluster has recovered`() {
+    startFlow()
+    run(#"\topology kv raft"#, #"\stop n1"#, #"\stop n2"#, "sql UPDATE t SET v = 'b';", "PING")
+    #expect(run(#"\start n1"#, #"\start n2"#, #"\settle"#, "HGET t:1 v") == "b")
+  }
+
+  @Test func `a pause holds back only later changes`() {
+    startFlow()
+    run("UPDATE t SET v = 'b';", #"\flow pause"#, "UPDATE t SET v = 'c';")
+    #expect(run("kv HGET t:1 v") == "b")
+  }
+
+  @Test func `a flow does not share a user's session`() {
+    startFlow()
+    #expect(run("kv/flow SELECT 3", "sql/flow UPDATE t SET v = 'b';", "kv HGET t:1 v") == "b")
+    #expect(run(#"\undo"#, "kv HGET t:1 v") == "a")
+  }
+
+  @Test func `flows cannot be chained`() {
+    startFlow(to: "doc")
+    #expect(run(#"\flow doc t to kv"#).contains("under the same names"))
+  }
+
+  @Test func `a flow that ends on a cluster leaves no slot behind`() {
+    startFlow()
+    let slots = "SELECT count(*) FROM pg_replication_slots;"
+    #expect(run(#"\topology raft"#, #"\flow off"#, #"\topology standalone"#, slots) == "count\n0")
+    #expect(run(#"\undo"#, #"\undo"#, #"\undo"#, "UPDATE t SET v = 'b';", "kv HGET t:1 v") == "b")
+  }
+
+  @Test func `the end of a flow is undone from another fork`() {
+    startFlow()
+    run(#"\fork x"#, "UPDATE t SET v = 'x';", #"\flow off"#)
+    #expect(run(#"\undo"#, "SELECT v FROM t;") == "v\nx")
+    #expect(run(#"\fork main"#, "UPDATE t SET v = 'b';", "kv HGET t:1 v") == "b")
+  }
+
+  @Test(arguments: [#"\redo"#, #"\forward 9"#], ["SET k 2", "PING"])
+  func `a script is undone in every fork that it changed`(redo: String, first: String) {
+    run.files.texts["s"] = "\(first)\n\\fork x\nSET k 3\n\\fork main\n"
+    #expect(run("kv", "SET k 1", #"\run s"#, #"\undo"#).contains("also undone in the fork x"))
+    #expect(run("GET k") == "1")
+    #expect(run(#"\fork x"#, "GET k") == "1")
+    #expect(run(#"\fork main"#, redo, #"\fork x"#, "GET k") == "3")
+  }
+
+  @Test func `undoing a script spares forks that it did not use or that changed since`() {
+    run.files.texts["s"] = "INCR k\n\\fork x\nINCR k\n"
+    run("kv", #"\run s"#, #"\fork y"#, #"\undo"#)
+    #expect(run(#"\fork x"#, "INCR k") == "3")
+    #expect(run(#"\fork main"#, #"\undo"#).contains("the fork x of kv keeps its changes"))
+    #expect(run(#"\fork x"#, "GET k") == "3")
+  }
+
+  @Test func `a large copy that fails halfway is a step`() {
+    let value = String(repeating: "a", count: 100_000)
+    run.files.texts["f"] = (1...11).map { "\($0),\(value)\n" }.joined() + "x,y\n"
+    run(
+      "cql",
+      "CREATE KEYSPACE k WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1};",
+      "CREATE TABLE k.t (id int PRIMARY KEY, v text);", "INSERT INTO k.t (id) VALUES (0);")
+    #expect(run("COPY k.t FROM 'f';").contains("the 11 rows before it"))
+    #expect(run(#"\undo"#, "SELECT id FROM k.t;") == "id\n0")
+  }
+
+  @Test(arguments: [#"\undo"#, #"\fork main"#, #"\baseline restore"#])
+  func `a load leaves tables alone that only look like a sample`(command: String) {
+    run("sql", #"\fork x"#, #"\baseline save"#, #"\sample shop"#, #"\undo"#, #"\redo"#)
+    #expect(run.workbench.sampleLoad() != nil)
+    run(
+      command, "CREATE TABLE products (id int, name text, category text, price int, stock int);",
+      "INSERT INTO products VALUES (1, 'a', 'b', 1, 1);")
+    #expect(run.workbench.sampleLoad() == nil)
+  }
+
+  @Test func `a load quotes variables in its family's language, and keeps its own`() {
+    run("kv", #"\set v "it's""#, #"\set n 2"#, #"\load :n/s SET :n :'v'"#, #"\advance 1s"#)
+    #expect(run("MGET 1 2") == "it's\nit's")
+    #expect(run(#"\save data"#).contains("the kv load has stopped"))
+  }
+
+  @Test(arguments: [#"\undo"#, #"\restart"#])
+  func `autocommit follows its variable`(command: String) {
+    run("sql", "CREATE TABLE t (n int);", "CREATE TABLE u ();", #"\set AUTOCOMMIT off"#, command)
+    run("INSERT INTO t VALUES (1);", #"\set AUTOCOMMIT on"#, "ROLLBACK;")
+    #expect(run("INSERT INTO t VALUES (2);", "sql/B TABLE t;") == "n\n2")
+  }
+
   @Test func `a flow stops when its stream is reset`() {
     startFlow()
     #expect(run(#"\reset stream"#).contains("has stopped, because stream was reset"))

@@ -45,6 +45,14 @@ import Testing
     #expect(terminal.output.allSatisfy { $0 < 0x80 } == (variables == "LANG=C"))
   }
 
+  @Test func `a screenshot hides an error that quotes a password`() throws {
+    let terminal = try start("--panes --family sql")
+    try terminal.type("CREATE ROLE a PASSWORD 'x' 'tiger';\r", until: "syntax error")
+    try terminal.type("\\screenshot p.svg\r", until: "saved p.svg")
+    let svg = try #require(home.text(of: "p.svg"))
+    #expect(!svg.contains("tiger") && svg.contains("an error of a statement"))
+  }
+
   @Test func `a server shows its requests at full width, and a flow beside them`() throws {
     let ports = ["sql", "doc", "kv", "cql", "cypher", "search", "stream", "queue"]
       .map { "--port \($0)=0" }.joined(separator: " ")

@@ -8,6 +8,7 @@ public final class Scrollback: TextOutput {
   private struct Line {
     var text: String
     var session: String
+    var isPrivate = false
   }
 
   /// Lines of the last statement that are drawn as one note, because they are shown elsewhere.
@@ -39,6 +40,8 @@ public final class Scrollback: TextOutput {
   public var session = ""
   /// Affects only the drawing; the lines are kept.
   public var fold: Fold? { didSet { if fold != oldValue { cache = nil } } }
+  /// If it is set, it is drawn in place of each run of private lines.
+  public var privateLinesNote: String? { didSet { cache = nil } }
   /// Rows wrapped to the width `columns`, newest first.
   private var cache: (columns: Int, lineCount: Int, rows: [(cells: [Cell], column: Int)])?
 
@@ -88,6 +91,13 @@ public final class Scrollback: TextOutput {
 
   /// The current end.
   public var mark: Mark { Mark(lineCount: droppedCount + lines.count, entryStart: entryStart) }
+
+  /// Marks the lines that were added after a mark; see ``privateLinesNote``.
+  public func makePrivate(after mark: Mark) {
+    for index in lines.indices.dropFirst(max(0, mark.lineCount - droppedCount)) {
+      lines[index].isPrivate = true
+    }
+  }
 
   /// Removes the lines that were added after a mark.
   public func truncate(to mark: Mark) {
@@ -162,6 +172,10 @@ public final class Scrollback: TextOutput {
     while known.rows.count < count, known.lineCount < lines.count {
       known.lineCount += 1
       var line = lines[lines.count - known.lineCount]
+      if line.isPrivate, let privateLinesNote {
+        if lines.dropLast(known.lineCount).last?.isPrivate == true { continue }
+        line.text = privateLinesNote
+      }
       if let fold, fold.lines.contains(droppedCount + lines.count - known.lineCount) {
         line.text = fold.note
         known.lineCount = lines.count - max(0, fold.lines.lowerBound - droppedCount)

@@ -3,6 +3,32 @@ import EngineHost
 import Rendering
 import Workbench
 
+/// `\set AUTOCOMMIT`, which psql keeps in the client and Loupe passes to the session.
+struct AutocommitSetting {
+  let isOn: Bool
+  /// The session that has the setting for good; nil if it was made in a transaction.
+  weak var session: HostedSession?
+
+  init(isOn: Bool, ranIn hosted: HostedSession) {
+    self.isOn = isOn
+    session = hosted.session.restoreStatements == nil ? nil : hosted
+  }
+
+  var statement: String { "SET loupe.autocommit = \(isOn ? "on" : "off")" }
+
+  /// Whether psql sends a statement without a BEGIN. **Source:** `command_no_begin` in `common.c`.
+  static func needsNoBegin(_ text: String) -> Bool {
+    let lines = text.lowercased().split(whereSeparator: \.isNewline).drop { $0.hasPrefix("--") }
+    let words = lines.joined(separator: " ").split { !$0.isLetter && $0 != "_" }
+    let start = words.prefix(4).joined(separator: " ") + " "
+    return [
+      "abort", "begin", "start", "commit", "end", "rollback", "prepare transaction", "vacuum",
+      "discard all", "alter system", "create database", "drop database", "create tablespace",
+      "drop tablespace", "reindex database", "reindex system",
+    ].contains { start.hasPrefix($0 + " ") } || start.contains(" index concurrently ")
+  }
+}
+
 /// Variables in statements and commands, and the variables that change how a script runs.
 extension Console {
   func psqlDialect(of session: HostedSession) -> (any PsqlDialect)? {
@@ -47,6 +73,7 @@ extension Console {
 
   /// The arguments of `\export` and `\copy` begin in the family's language.
   private func sites(in text: [UInt8], of command: String) -> [VariableSite] {
+    if command == "load" { return loadSites(in: text) }
     let words = WordSyntax(.doubled)
     guard command == "export" || command == "copy", let session = try? workbench.currentSession()
     else { return words.sites(in: text[...]) }
@@ -55,6 +82,25 @@ extension Console {
     let end = command == "export" ? file ?? text.count : text.count
     return session.host.family.shellSupport.variableSites(Array(text[..<end]), session.session)
       + words.sites(in: text[end...])
+  }
+
+  /// After its rate and options, `\load` has a statement, in which `:n` and `:key` are its own.
+  private func loadSites(in text: [UInt8]) -> [VariableSite] {
+    let first = text.split(whereSeparator: ASCII.isSpace).dropFirst().first { word in
+      word.drop(while: ASCII.isWord).first != UInt8(ascii: "=")
+    }
+    let start = first?.startIndex ?? text.count
+    var sites = WordSyntax(.doubled).sites(in: text[..<start])
+    guard start < text.count, let session = try? workbench.currentSession() else { return sites }
+    let statement = Array(text[start...])
+    for site in session.host.family.shellSupport.variableSites(statement, session.session) {
+      guard
+        let found = script.variables.reference(in: statement.span, at: site.offset, isPsql: false),
+        found.isQuoted || !["n", "key"].contains(found.name)
+      else { continue }
+      sites.append(VariableSite(start + site.offset, site.quoting))
+    }
+    return sites
   }
 
   /// Sets or deletes a variable, and applies it if it is a setting.
@@ -69,10 +115,29 @@ extension Console {
       throw .usage("unrecognized value \"\(value)\" for \"\(name)\": Boolean expected")
     }
     if name == "AUTOCOMMIT" {
-      let statement = Array("SET loupe.autocommit = \(isOn == true ? "on" : "off")".utf8)
-      _ = try workbench.execute(statement.span, in: try workbench.currentSession())
+      let session = try workbench.currentSession()
+      let setting = AutocommitSetting(isOn: isOn == true, ranIn: session)
+      let statement = Array(setting.statement.utf8)
+      _ = try workbench.execute(statement.span, in: session)
+      script.autocommits[session.label] = setting
     }
     script.variables[name] = value
+  }
+
+  /// Repeats `\set AUTOCOMMIT` if a restart, an undo or a rollback may have reverted it. A real
+  /// server ignores the setting, and gets a BEGIN.
+  func applyAutocommit(in session: HostedSession, before statement: String) {
+    guard !session.isWaiting,
+      let setting = script.autocommits[session.label]
+    else { return }
+    if setting.session !== session, runSilently(setting.statement, in: session) {
+      script.autocommits[session.label] = AutocommitSetting(isOn: setting.isOn, ranIn: session)
+    }
+    guard !setting.isOn, !workbench.openHosts.contains(where: { $0 === session.host }),
+      session.session.promptSupport?.promptMark.hasSuffix("(TX)") != true,
+      !AutocommitSetting.needsNoBegin(statement)
+    else { return }
+    _ = runSilently("BEGIN", in: session)
   }
 
   /// Any other value stays an ordinary variable, which a script may have used under this name.

@@ -183,6 +183,7 @@ public final class Console {
       return nil
     }
     recorder?.record(statement, in: hostedSession, of: self)
+    if !script.autocommits.isEmpty { applyAutocommit(in: hostedSession, before: text(statement)) }
     let stepBefore = setSavepoint(in: hostedSession)
     let isLogged = copy == nil && recoveryLog.append(statement, in: hostedSession)
     if isLogged { recoveryLog.statementLog?.note(isRunning: true) }
@@ -248,8 +249,11 @@ public final class Console {
     if let recorder, recorder.form == .lesson {
       printer.renderer.render(error, in: statement, to: recorder.transcript)
     }
-    if let hidden = screen?.hidingPassword(in: error, of: statement) {
+    if let screen, let hidden = screen.hidingPassword(in: error, of: statement) {
+      printer.output.flush()
+      let start = screen.scrollback.mark
       printer.render(hidden, in: "", at: location)
+      if !screen.isPicture { screen.scrollback.makePrivate(after: start) }
     } else {
       printer.render(
         hints.adding(to: error, of: statement, in: workbench), in: statement, at: location)

@@ -32,6 +32,7 @@ extension MetaCommand {
       throw .usage("'\\copy' needs a family with COPY, such as sql")
     }
     let (console, name) = (call.console, "\\copy \(call.rest)")
+    console?.applyAutocommit(in: hostedSession, before: "COPY")
     let stepBefore = console?.setSavepoint(in: hostedSession)
     defer {
       if let stepBefore {

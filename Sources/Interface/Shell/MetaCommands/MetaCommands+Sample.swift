@@ -65,7 +65,9 @@ extension Workbench {
         throw error
       }
     }
-    if let index = Sample.allCases.firstIndex(of: sample) { noteSample(at: index) }
+    if let index = Sample.allCases.firstIndex(of: sample) {
+      noteSample(at: index, in: session.host)
+    }
     return script
   }
 

@@ -94,6 +94,8 @@ extension Screen {
     console.printer.output.flush()
     console.printer.errors.flush()
     refresh()
+    scrollback.privateLinesNote = "(an error of a statement with a password)"
+    defer { scrollback.privateLinesNote = nil }
     var canvas: Canvas
     if isOpen {
       canvas = draw(PromptRows([console.prompt], cursorRow: 0, cursorColumn: 0))

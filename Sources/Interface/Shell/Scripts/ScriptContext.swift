@@ -23,6 +23,8 @@ public final class ScriptContext {
   var previous = PreviousStatement()
   /// The labels of the sessions that hold a savepoint for `ON_ERROR_ROLLBACK`.
   var guardedSessions: Set<String> = []
+  /// By session label.
+  var autocommits: [String: AutocommitSetting] = [:]
   /// The entry that is running, if the user typed it at a terminal.
   public var typedEntry: String?
   /// Whether a script's file extension selects its family; `--family` turns that off.

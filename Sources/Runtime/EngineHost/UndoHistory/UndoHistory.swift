@@ -96,6 +96,8 @@ public struct UndoHistory {
   /// The step before which the data cannot return, although its events may still be here. Without
   /// a reason, the history simply starts there.
   package var barrier: (step: UInt64, reason: String?) = (0, nil)
+  /// The samples that `\sample` has added to this data, after each step that changed them.
+  package var samples: [(step: UInt64, indexes: Set<Int>)] = []
   /// The digest of the writes since the last image; nil if a replay cannot be checked.
   var digest: UInt64? = 0
   private var lastMilliseconds: Int64 = 0

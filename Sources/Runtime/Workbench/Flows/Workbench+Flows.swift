@@ -25,6 +25,10 @@ package struct LiveFlow {
   package var lastSourceVersion: SourceVersion?
   /// Whether its last advance applied all changes.
   var isComplete = false
+  /// Whether it has stalled during a fault in a cluster, and is retried once that has settled.
+  var awaitsCluster = false
+  /// The stream's engine and change count when the flow last used its topic.
+  var lastStreamVersion: [Int?] = []
   /// The view of a flow that is behind, and the state for which its backlog was counted.
   var backlog: (version: SourceVersion, viewModel: FlowViewModel)?
 
@@ -53,6 +57,7 @@ extension Workbench {
         "\(flow.table) would be written under the same names as \(other.table) of "
           + other.sourceFamily, hint: "Rename one of the two.")
     }
+    for index in flows.indices { stopIfTopicIsLost(index) }
     advanceFlows()
     let hosts = try flow.families.map { (name) throws(EngineError) in
       try localHost(familyIndex(named: name))
@@ -65,7 +70,7 @@ extension Workbench {
     let hasMoved = earlier.map { $0.stopReason != nil || $0.upstream != live.upstream } ?? false
     let databases = HostedDatabases(self, live)
     try live.flow.begin(
-      databases, startsOver: hasMoved || earlier == nil && flow.isBehindTopic(databases),
+      databases, startsOver: hasMoved || earlier == nil && flow.needsNewSnapshot(databases),
       staleTargets: hosts.filter { flowHistory.staleLineages.contains($0.lineage) }.map(
         \.family.name))
     flowHistory.staleLineages.subtract(live.lineages)
@@ -75,6 +80,7 @@ extension Workbench {
 
   /// Pauses or resumes all flows.
   package func setFlowsPaused(_ isPaused: Bool) throws(EngineError) {
+    if isPaused { advanceFlows() }
     steps.hold(as: isPaused ? "\\flow pause" : "\\flow resume")
     defer { steps.release() }
     while let live = flows.first(where: { $0.isPaused != isPaused }) {
@@ -107,6 +113,11 @@ extension Workbench {
 
   private func record(_ action: FlowHistory.Action, on host: EngineHost) {
     apply(.init(step: host.record(command: "\\flow"), lineage: host.lineage, action: action))
+    if let current = openHosts.first(where: { $0.family.name == host.family.name }),
+      current !== host
+    {
+      forkLinks.append((steps.last, [current.lineage, host.lineage]))
+    }
   }
 
   private func apply(_ entry: FlowHistory.Entry) {
@@ -124,7 +135,7 @@ extension Workbench {
     let host = try host(familyIndex)
     advanceFlows()
     try host.reset()
-    addedSamples[familyIndex] = nil
+    if !host.addedSamples.isEmpty { host.journal.samples.append((steps.last, [])) }
     for live in flows where live.stopReason == nil && live.upstream.contains(host.lineage) {
       let stop = FlowHistory.Action.stop(live.number, reason: "\(host.family.name) was reset")
       apply(.init(step: steps.last, lineage: host.lineage, action: stop))
@@ -148,7 +159,19 @@ extension Workbench {
       }
       flows[index].flow = live.flow
     }
+    if !isCopy { endStaleCaptures(on: new) }
     apply(entry(.move(to: new.lineage)))
+  }
+
+  /// Removes the slots and triggers of flows that were ended while a cluster replaced this data.
+  private func endStaleCaptures(on host: EngineHost) {
+    for entry in flowHistory.entries where entry.isApplied {
+      guard case .begin(let number) = entry.action, case let live = flowHistory.started[number],
+        live.flow.sourceFamily == host.family.name, !flows.contains(where: { $0.name == live.name })
+      else { continue }
+      // This data may never have had the table.
+      try? live.flow.end(HostedDatabases(self, live, only: host))
+    }
   }
 
   /// Propagates pending changes, as part of the undo step that made them.
@@ -159,20 +182,52 @@ extension Workbench {
     for index in flows.indices where !flows[index].isPaused {
       let family = flows[index].flow.sourceFamily
       if let host, host.family.name == family, flows[index].canDefer(on: host) { continue }
-      if sourceVersion(of: family) != flows[index].lastSourceVersion { _ = advanceFlow(index) }
+      let hasRecovered = flows[index].awaitsCluster && areClustersSettled(of: flows[index])
+      if hasRecovered || sourceVersion(of: family) != flows[index].lastSourceVersion {
+        _ = advanceFlow(index)
+      }
     }
   }
 
   /// Propagates one flow's pending changes.
   /// - Returns: whether all changes have been applied.
   private func advanceFlow(_ index: Int) -> Bool {
+    stopIfTopicIsLost(index)
     steps.holdLast()
     let databases = HostedDatabases(self, flows[index])
     let isComplete = flows[index].flow.advance(databases)
     steps.release()
     flows[index].lastSourceVersion = sourceVersion(of: flows[index].flow.sourceFamily)
     (flows[index].isComplete, flows[index].backlog) = (isComplete, nil)
+    flows[index].awaitsCluster = !isComplete && !areClustersSettled(of: flows[index])
+    flows[index].lastStreamVersion = isComplete ? streamVersion(of: flows[index]) : []
     return isComplete
+  }
+
+  private func areClustersSettled(of live: LiveFlow) -> Bool {
+    live.lineages.allSatisfy {
+      (host(ofLineage: $0)?.engine as? ClusterEngine)?.model.isSettled != false
+    }
+  }
+
+  private func streamVersion(of live: LiveFlow) -> [Int?] {
+    let stream = host(ofLineage: live.lineages[1])
+    return [stream?.engineNumber, stream?.engine.changeCount]
+  }
+
+  /// Targets would skip the changes that a new topic stores below their offsets.
+  private func stopIfTopicIsLost(_ index: Int) {
+    let live = flows[index]
+    guard live.stopReason == nil, streamVersion(of: live) != live.lastStreamVersion,
+      let stream = host(ofLineage: live.lineages[1])
+    else { return }
+    steps.holdLast()
+    defer { steps.release() }
+    guard live.flow.hasLostTopic(HostedDatabases(self, live)) else { return }
+    // Undoing the stream's last change lets the flow try again.
+    let step = stream.journal.newestChange ?? 0
+    let stop = FlowHistory.Action.stop(live.number, reason: "its topic has lost changes")
+    apply(.init(step: step, lineage: stream.lineage, action: stop))
   }
 
   private func sourceVersion(of family: String) -> LiveFlow.SourceVersion {

@@ -28,13 +28,18 @@ package struct SampleLoad: Sendable {
   }
 }
 
+extension EngineHost {
+  var addedSamples: Set<Int> { journal.samples.last?.indexes ?? [] }
+}
+
 extension Workbench {
   package var activitySupport: ActivitySupport? { currentFamily?.support(ActivitySupport.self) }
 
-  /// Lets `\load` write to a sample that was just added to the current family.
+  /// Lets `\load` write to a sample that was just added to a host.
   /// - Parameter index: its position in ``ActivitySupport/sampleLoads``.
-  package func noteSample(at index: Int) {
-    addedSamples[currentFamilyIndex, default: []].insert(index)
+  package func noteSample(at index: Int, in host: EngineHost) {
+    let indexes = host.addedSamples.union([index])
+    host.journal.samples.append((steps.last, indexes))
   }
 
   /// The mix of the first sample that `\sample` has added and the current family still holds. Names
@@ -42,7 +47,8 @@ extension Workbench {
   package func sampleLoad() -> LoadMix? {
     // One shard may hold the object, and any node may be down.
     let nodes = [[]] + nodeNames(of: currentFamilyIndex).map { ["@\($0)"] }
-    let added = addedSamples[currentFamilyIndex] ?? []
+    let added: Set<Int> =
+      families.isEmpty ? [] : slots[currentFamilyIndex].current?.addedSamples ?? []
     let loads = (activitySupport?.sampleLoads ?? []).enumerated().filter {
       added.contains($0.offset)
     }

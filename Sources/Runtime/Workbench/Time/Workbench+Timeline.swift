@@ -96,7 +96,9 @@ extension Workbench {
   /// The undone step sequences that can still be redone, nearest first.
   private var futures: [Future] {
     dropBrokenRedos()
-    let hosts = tracks
+    var hosts = tracks
+    let forks = Set(hosts.flatMap { $0.host.redoStack.flatMap(\.forks) })
+    if !forks.isEmpty { hosts += otherForks(in: nil).filter { forks.contains($0.host.lineage) } }
     var earlier = hosts.map(\.host.journal)
     var futures: [Future] = []
     for number in Set(hosts.flatMap { $0.host.redoStack.map(\.number) }).sorted(by: >) {

@@ -15,21 +15,26 @@ extension Workbench {
   package func undo(in familyIndex: Int?) throws(EngineError) -> [Undone] {
     let (tracks, present) = try prepareToGoBack(in: familyIndex)
     let changes = tracks.map(\.host.journal.newestChange)
-    guard let newest = changes.compactMap(\.self).max() else {
+    let linked = linkedChanges(in: familyIndex)
+    guard let newest = (changes.compactMap(\.self) + linked.map(\.step)).max() else {
       let reason = tracks.compactMap(\.host.journal.unavailableReason).first
       throw .noHistory(reason ?? "nothing has been changed yet")
     }
     let script = steps.script(containing: newest)
     // A script may have restored a baseline or saved its data, where the history starts.
     let start = (tracks.map(\.host.journal.barrier.step).max() ?? 0) + 1
-    let step = min(newest, max(script?.firstStep ?? newest, start))
-    if let script, step > script.firstStep {
+    let step = min(newest, max(script?.steps.lowerBound ?? newest, start))
+    if let script, step > script.steps.lowerBound {
       notices.append(
         Notice("the history starts inside the script, so its first part is not undone"))
     }
-    let changed = zip(tracks, changes).filter { $1 ?? 0 >= step }.map(\.0.host)
+    let forks: [EngineHost] = linked.filter { $0.step >= step }.flatMap { [$0.fork, $0.current] }
+    let changed = zip(tracks, changes).filter { $1 ?? 0 >= step }.map(\.0.host) + forks
     var past = present
+    for fork in forks { past.hosts[fork.lineage] = fork.snapshot() }
     let moved = try rewind(&past, changed, before: step, nextUndoStart())
+    for fork in forks { past.hosts[fork.lineage]?.linkRedo(to: forks.map(\.lineage)) }
+    let remarks = forkNotices(for: script?.steps ?? step...step, in: familyIndex, moved: moved)
     var (undone, copies): ([Undone], [Undone]) = ([], [])
     for (index, host) in self.tracks
     where moved.contains(host.lineage) && undone.last?.familyIndex != index {
@@ -43,6 +48,7 @@ extension Workbench {
       }
     }
     try move(to: past)
+    notices += remarks
     return undone + copies
   }
 
@@ -182,6 +188,10 @@ extension Workbench {
       try expectCurrent(host, in: snapshot, verb: "redo")
       guard let entry = host.redoStack.last, entry.number == hosts[0].redoStack.last?.number else {
         throw .noHistory("\(host.family.name) has to be redone first", verb: "redo")
+      }
+      for fork in entry.forks.compactMap(self.host(ofLineage:))
+      where snapshot.hosts[fork.lineage] == nil {
+        snapshot.hosts[fork.lineage] = fork.snapshot()
       }
       pending += entry.partners.sorted().compactMap(self.host(ofLineage:))
       snapshot.hosts[host.lineage]?.redo(before: step)
