@@ -94,6 +94,15 @@ final class RangeStore: GatewayStore {
     try alignSchema(with: snapshot, age: staleness.age)
   }
 
+  /// A strong snapshot can continue: if the write finds no rows there, that result is correct.
+  func willWrite() throws(EngineError) {
+    guard snapshotReads != nil, transaction?.mode != .strong else { return }
+    _ = try lockingTransaction()
+    guard schemaVersion == connection.gateways.currentSchema().version else {
+      throw lose(store.error(.schemaChanged))
+    }
+  }
+
   /// The current transaction, after it has locked everything that it has read.
   private func lockingTransaction() throws(EngineError) -> RangeTransaction {
     if let conflict { throw conflict }

@@ -8,6 +8,8 @@ package protocol GatewayStore: AnyObject {
   /// Called before each statement that uses data or definitions. At the start of a transaction, it
   /// may install the schema of an older snapshot. A query calls it again before it locks rows.
   func beginStatement(_ access: GatewayAccess) throws(EngineError)
+  /// Called before anything that a read-only transaction would refuse, even if it finds no rows.
+  func willWrite() throws(EngineError)
   /// Reads committed entries for the current transaction.
   func read(_ intervals: [KeyInterval], in keyspace: UInt32, isExclusive: Bool)
     throws(EngineError) -> [StoredEntry]

@@ -246,7 +246,10 @@ extension SQLSession {
 
   /// - Throws: 25006 in a read-only transaction.
   func requireReadWrite(_ command: String) throws(EngineError) {
-    guard isReadOnly else { return }
+    guard isReadOnly else {
+      try gateway?.store?.willWrite()
+      return
+    }
     if bypassesRouter { throw .writeOnShard }
     throw .sql(.readOnlySQLTransaction, "cannot execute \(command) in a read-only transaction")
   }
