@@ -117,11 +117,14 @@ extension WriteSet {
         case nil: break
         case .index(let index)?: found.insert(index.relation)
         case .relation(let table)? where table.kind == .table || table.kind == .materializedView:
+          // A query that pruned all partitions has read no range that could refuse it.
+          if table.isPartition, old.relation(id)?.parents != table.parents { affectsAll = true }
           let related: [ObjectID] = catalog.ancestors(of: table).map(\.id) + table.parents + [id]
           for other in table.referenceTargets.union(related) {
             found.formUnion(catalog.hierarchy(of: other).map(\.id))
           }
         case .type(let type)? where type.relation != nil: break
+        case .entry(let entry)? where catalog.isTemporary(relation: entry.container): break
         // Even a new entry, such as a policy, can change an existing table.
         case .entry?: affectsAll = true
         default: if old.objects[id] != nil { affectsAll = true }
