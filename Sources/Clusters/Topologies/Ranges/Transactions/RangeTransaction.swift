@@ -19,7 +19,7 @@ package final class RangeTransaction {
   package let mode: Mode
   /// The running statement. The prompt shows it as blocked while it waits for another session.
   package var statement: PendingStatement?
-  /// The timestamp of a snapshot, from its first read on.
+  /// The timestamp of a snapshot, once it is taken.
   package private(set) var readTimestamp: Tick?
   /// A failure ends the transaction, except for `schemaChanged` in a read.
   package private(set) var failure: RangeFailure?
@@ -65,8 +65,7 @@ package final class RangeTransaction {
     if mode == .readWrite {
       requested[relation, default: KeySpanSet()].formUnion(part.keys)
     } else {
-      let timestamp = readTimestamp ?? chooseTimestamp()
-      readTimestamp = timestamp
+      let timestamp = takeSnapshot()
       guard store.clock.reading(on: node) - timestamp <= RangeSettings.retention else {
         end(.snapshotTooOld)
         return done(.failure(store.error(.snapshotTooOld)))
@@ -74,6 +73,14 @@ package final class RangeTransaction {
       operation = .snapshot(timestamp, isStale: mode != .strong)
     }
     send(operation, [part], orFail: done) { done(.success($0.flatMap { $0.result.rows })) }
+  }
+
+  /// Chooses the snapshot's timestamp, unless it has one. The first read also does this.
+  @discardableResult
+  package func takeSnapshot() -> Tick {
+    let timestamp = readTimestamp ?? chooseTimestamp()
+    readTimestamp = timestamp
+    return timestamp
   }
 
   private func chooseTimestamp() -> Tick {

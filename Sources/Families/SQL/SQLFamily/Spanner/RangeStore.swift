@@ -91,6 +91,8 @@ final class RangeStore: GatewayStore {
     let staleness = try Staleness(setting ?? "")
     let snapshot = begin(staleness.mode)
     (transaction, snapshotReads) = (snapshot, [])
+    // The catalog is fixed from here on, so the rows must be of the same time.
+    snapshot.takeSnapshot()
     try alignSchema(with: snapshot, age: staleness.age)
   }
 
