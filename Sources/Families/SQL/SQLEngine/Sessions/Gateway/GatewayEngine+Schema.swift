@@ -34,11 +34,20 @@ extension GatewayEngine {
       if let storage = old.objects[id]?.storageID { database.release([storage: id]) }
     }
     sql.rebaseCatalogs()
+    for object in TemporaryObjects(own).objects {
+      let assumptions = brokenAssumptions[object.id] ?? TemporaryAssumptions(of: object, in: old)
+      brokenAssumptions[object.id] = assumptions.hold(in: database.catalog) ? nil : assumptions
+    }
     let tables = Set(ids.map { database.catalog.index($0)?.relation ?? $0 })
     for table in tables.sorted().compactMap(database.catalog.relation)
     where table.kind == .table || table.kind == .materializedView {
       openStorage(of: table)
     }
+  }
+
+  /// A temporary object that does not fit the installed catalog.
+  var outdatedTemporaryObject: CatalogObject? {
+    brokenAssumptions.keys.sorted().compactMap { own.catalog.objects[$0] }.first
   }
 
   /// The contents of a store that has the database from the engine's disk.

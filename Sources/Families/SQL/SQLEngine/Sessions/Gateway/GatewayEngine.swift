@@ -34,6 +34,8 @@ package final class GatewayEngine {
   private(set) var hasResponse = false
   /// The last catalog in which the temporary objects had everything that they need.
   private var checkedCatalogVersion = -1
+  /// By temporary object. They can hold again when the catalog of a stale read is replaced.
+  var brokenAssumptions: [ObjectID: TemporaryAssumptions] = [:]
 
   package var engine: any Engine { sql }
   package var session: any Session { own }
@@ -119,6 +121,12 @@ package final class GatewayEngine {
         .undefinedObject,
         "temporary object \"\(orphan.name)\" depends on an object that does not exist",
         hint: "Another session has dropped it, or the snapshot is older. Run DISCARD TEMP.")
+    }
+    if let outdated = outdatedTemporaryObject {
+      throw .sql(
+        .objectNotInPrerequisiteState,
+        "temporary object \"\(outdated.name)\" depends on a definition that has changed",
+        hint: "Another session has altered it, or the snapshot is older. Run DISCARD TEMP.")
     }
     checkedCatalogVersion = own.catalogVersion
   }

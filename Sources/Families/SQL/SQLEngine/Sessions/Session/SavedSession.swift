@@ -26,6 +26,7 @@ struct SavedSession {
   /// Empty, because ``encoded`` holds all the state; nil if the session cannot be saved.
   var restoreStatements: [String]? {
     guard session.transaction == nil, session.run == nil,
+      session.gateway?.outdatedTemporaryObject == nil,
       session.database.locks.held(by: session.number).isEmpty,
       session.prepared.sorted.allSatisfy({ !$0.value.text.isEmpty })
     else { return nil }

@@ -7,7 +7,7 @@ import EngineAPI
 /// and pages; and the pages of each index.
 struct TemporaryObjects {
   private let session: SQLSession
-  private let objects: [CatalogObject]
+  let objects: [CatalogObject]
 
   init(_ session: SQLSession) {
     self.session = session
