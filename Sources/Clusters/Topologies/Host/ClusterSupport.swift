@@ -73,7 +73,9 @@ extension FamilyClusterModel {
     try bootstrap()
   }
 
-  package func save() throws(EngineError) {
+  package func save() throws(EngineError) { try saveClusterFile() }
+
+  func saveClusterFile() throws(EngineError) {
     try ClusterFile(
       elapsed: cluster.network.elapsed, nodeCount: cluster.nodes.count,
       left: cluster.nodes.filter(\.hasLeft).map(\.id)

@@ -94,6 +94,11 @@ package final class RangeCluster: FamilyClusterModel {
     lastTransaction = max(lastTransaction, state.lastTransaction)
   }
 
+  package func save() throws(EngineError) {
+    try clock.save(to: cluster.sharedDisk)
+    try saveClusterFile()
+  }
+
   func didCommit(_ id: Int, at timestamp: Tick, by leader: RangeLeader) {
     trace(id) { $0.timestamp = timestamp }
     guard let receipt = transactions[id]?.statement?.receipt else { return }
@@ -134,6 +139,7 @@ package final class RangeCluster: FamilyClusterModel {
       directory.all.allSatisfy { $0.leader.map { $0.isServing && $0.holders.isEmpty } ?? false }
     }
     for range in directory.all { clock.skip(past: range.leader?.bound ?? 0) }
+    try clock.restore(from: cluster.sharedDisk)
     isOpening = false
     for node in processes.keys.sorted() { sendHeartbeats(from: node) }
     cluster.wait(atMost: Ticks.millisecond) { false }

@@ -1,3 +1,4 @@
+import EngineAPI
 import Simulation
 
 /// The nodes' clocks as intervals. A node's interval contains true time if its clock is within ε.
@@ -7,6 +8,8 @@ import Simulation
 /// It follows the network's time, because the clocks of the nodes' engines do not advance while a
 /// statement waits.
 struct TrueTime {
+  private static let fileName = "truetime"
+
   let network: ClusterNetwork
   let epsilon: Tick
   /// The true time at which the network started. A reopened cluster moves it past all stored
@@ -28,4 +31,32 @@ struct TrueTime {
   func latest(on node: Int) -> Tick { reading(on: node) + epsilon }
 
   mutating func skip(past timestamp: Tick) { origin += max(0, timestamp + epsilon + 1 - now) }
+
+  /// The logs have only the times of commits, but stale reads also depend on the time since then.
+  func save(to disk: any Disk) throws(EngineError) {
+    var bytes: [UInt8] = []
+    bytes.append(number: now)
+    bytes.append(number: network.microseconds)
+    do throws(DiskError) { try disk.replace(Self.fileName, with: bytes) } catch {
+      throw .device(error)
+    }
+  }
+
+  /// Continues from the saved time, plus the time that has passed on the workbench's clock.
+  /// - Precondition: it is past all stored timestamps.
+  mutating func restore(from disk: any Disk) throws(EngineError) {
+    let bytes: [UInt8]?
+    do throws(DiskError) { bytes = try disk.bytes(of: Self.fileName) } catch {
+      throw .device(error)
+    }
+    guard let bytes else { return }
+    let (saved, microseconds) = try RecordReader.decode(bytes, of: "the cluster's clock") {
+      (reader) throws(RecordError) -> (Tick, Int64) in (try reader.number(), try reader.signed())
+    }
+    let start = max(now, saved)
+    let passed = (Int128(network.microseconds) - Int128(microseconds)) * Int128(Ticks.microsecond)
+    // No snapshot is older than the retention period, so a longer gap would make no difference.
+    let gap = min(max(0, Int(clamping: passed - Int128(start - saved))), RangeSettings.retention)
+    origin += start + gap - now
+  }
 }
