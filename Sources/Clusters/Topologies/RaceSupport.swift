@@ -53,6 +53,9 @@ package struct RaceSupport: Sendable {
   package var sessionSetup: (@Sendable (any Session) -> [String])?
   /// Statements that make the database generate other IDs than it would have.
   package var statementsThatSkipIDs: [String] = []
+  /// Statements that give each sequence its own part of ``markedIDs``.
+  package var statementsThatMarkIDs: [String] = []
+  package static let markedIDs = 1_000_000_000..<1_500_000_000
   /// Fields of results that differ between equivalent orders.
   package var bookkeepingFields: [String] = []
   /// One node's data, with the queries that read it.

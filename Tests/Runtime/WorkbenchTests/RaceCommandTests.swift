@@ -64,6 +64,18 @@ import Workbench
     kv/* HSET h a% 1
     kv/* HSET h b% 1
 
+    4 4 of 6 orders: serialization anomaly
+    sql CREATE TABLE p (id serial, n int); CREATE TABLE c (id serial, n int, p int);
+    \race
+    sql/* INSERT INTO p (n) VALUES (%);
+    sql/* INSERT INTO c (n, p) SELECT %, max(id) FROM p;
+
+    0 no anomaly in 6 orders
+    sql CREATE TABLE p (id serial, n int); CREATE TABLE c (id serial, n int, p int);
+    \race
+    sql/* INSERT INTO p (n) VALUES (%) RETURNING id \gset
+    sql/* INSERT INTO c (n, p) SELECT %, :id FROM generate_series(1, %);
+
     0 orders: an aborted transaction
     kv SET n 1
     \race

@@ -15,6 +15,13 @@ extension RaceSupport {
       "SELECT count(nextval(oid::regclass)) FROM pg_class, generate_series(1, 100) "
         + "WHERE relkind = 'S'", "SELECT txid_current()",
     ]
+    support.statementsThatMarkIDs = [
+      """
+      SELECT setval(seqrelid::regclass,
+        \(RaceSupport.markedIDs.lowerBound) + 100000 * row_number() OVER (ORDER BY seqrelid))
+      FROM pg_sequence WHERE seqmax > \(RaceSupport.markedIDs.upperBound)
+      """
+    ]
     // A serialization failure and a deadlock.
     support.retryableCodes = ["40001", "40P01"]
     support.statementsAfterCrash = [

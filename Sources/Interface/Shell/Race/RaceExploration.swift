@@ -26,7 +26,8 @@ struct RaceExploration {
   /// The results of queries before the race.
   private var initialData: [Statement: RecordedValue] = [:]
   private var verdicts: [RecordedValue: RaceCheck.Verdict] = [:]
-  private var serialResults: [RecordedValue] = []
+  /// A pattern of each serial order's results, and its ``references(in:like:)``.
+  private var serialResults: [(pattern: RecordedValue, references: [[Int]]?)] = []
 
   init(_ script: RaceScript, on side: ComparedSide, variables: Variables) throws(EngineError) {
     (self.script, clients) = (script, script.clients)
@@ -75,11 +76,13 @@ struct RaceExploration {
       search.finish(run)
       if run.forcedSwitchCount == 0, play.operations.allSatisfy({ $0.completion?.step == $0.step })
       {
-        serialResults.append(
-          play.results.generalized(with: try resultsWithOtherIDs(run.schedule, like: play)))
+        let other = try resultsWithOtherIDs(run.schedule, like: play)
+        let found = try other == play.results ? nil : references(in: run.schedule, like: play)
+        serialResults.append((play.results.generalized(with: other), found))
       }
       result.add(
-        try verdict(on: play), of: run, play, initialData: finalReads.map { initialData[$0] })
+        try verdict(on: play, of: run), of: run, play,
+        initialData: finalReads.map { initialData[$0] })
     }
     (result.isExhaustive, result.forcedSwitchBound) = (search.isExhaustive, search.completedBound)
     return result
@@ -94,8 +97,37 @@ struct RaceExploration {
     copy.clock.advance(byMilliseconds: 1)
     for family in Set(script.racing.map(\.family)).sorted() {
       try copy.host(family).engine.reseed(StableHash.hash(UInt64(family)))
+    }
+    return try replay(schedule, on: copy, like: first) { $0.statementsThatSkipIDs } ?? first.results
+  }
+
+  /// For each sequence value, the indexes of the results that contain it. Equivalent orders may
+  /// draw other values, but they refer to them in the same way.
+  /// - Returns: nil if there is none, or the script depends on particular values.
+  private func references(in schedule: RaceSchedule, like first: RacePlay) throws(EngineError)
+    -> [[Int]]?
+  {
+    let copy = try origin.workbench.copied()
+    let marked = try replay(schedule, on: copy, like: first) { $0.statementsThatMarkIDs }
+    let unmarked = Set(first.results.scalars)
+    var indexes: [Int: [Int]] = [:]
+    for (index, value) in (marked?.rows ?? []).enumerated() {
+      for text in value.scalars where !unmarked.contains(text) {
+        guard let number = Int(text), RaceSupport.markedIDs.contains(number) else { continue }
+        indexes[number, default: []].append(index)
+      }
+    }
+    return indexes.isEmpty ? nil : indexes.values.sorted { $0.lexicographicallyPrecedes($1) }
+  }
+
+  /// - Returns: nil if the order takes another course after the setup than it did at first.
+  private func replay(
+    _ schedule: RaceSchedule, on copy: Workbench, like first: RacePlay,
+    setup: (RaceSupport) -> [String]
+  ) throws(EngineError) -> RecordedValue? {
+    for family in Set(script.racing.map(\.family)).sorted() {
       try RacePlay(on: copy, of: origin).play(
-        copy.families[family].raceSupport.statementsThatSkipIDs.map {
+        setup(copy.families[family].raceSupport).map {
           Statement(family: family, session: Workbench.mainSession, text: $0)
         })
     }
@@ -109,7 +141,7 @@ struct RaceExploration {
         $0.completion?.failure == nil ? $0.completion?.value.scalars.count : nil
       }
     }
-    return shapes[0] == shapes[1] ? play.results : first.results
+    return shapes[0] == shapes[1] ? play.results : nil
   }
 
   /// Finds the data that the race uses, and refuses a script that would test nothing.
@@ -177,11 +209,22 @@ struct RaceExploration {
     }
   }
 
-  private mutating func verdict(on play: RacePlay) throws(EngineError) -> RaceCheck.Verdict {
+  private mutating func verdict(on play: RacePlay, of run: RaceRun) throws(EngineError)
+    -> RaceCheck.Verdict
+  {
     let key = play.results
     if let known = verdicts[key] { return known }
-    let verdict = try RaceCheck(play, clients: clients, origin: origin).verdict(
-      given: serialResults)
+    var verdict = try RaceCheck(play, clients: clients, origin: origin).verdict(
+      given: serialResults.map(\.pattern))
+    let expected = serialResults.filter { $0.pattern.matches(key) }.map(\.references)
+    if case .serializable = verdict, run.forcedSwitchCount > 0, !expected.isEmpty,
+      !expected.contains(nil), let found = try references(in: run.schedule, like: play),
+      !expected.contains(found)
+    {
+      verdict = .anomaly(
+        name: "serialization anomaly",
+        explanation: "a statement uses the generated ID of another row than in any serial order")
+    }
     verdicts[key] = verdict
     return verdict
   }
