@@ -57,6 +57,13 @@ import Testing
         """#,
       output: "4 Run 1 failed with 1 fault: kv del 1 crash\n0\nThe worker was started 2 times\n"),
     Case(
+      rule: "a search in which no worker gets a job does not pass",
+      script: #"""
+        script work 'while sleep 0.1; do ./kv LPOP jobs; done'
+        serve --shake 2 --worker ./work --check '! ./two' -- ./kv RPUSH other 1
+        """#,
+      output: "1 No worker was tested, because the workers sent only routine requests.\n"),
+    Case(
       rule: "the check gets the status and the output",
       script: #"""
         script show 'echo "$LOUPE_PROGRAM_STATUS $(cat "$LOUPE_PROGRAM_OUTPUT")" >seen'

@@ -140,7 +140,7 @@ final class TrialRun {
   /// Serves for one tick, and then starts, kills or restarts processes.
   private func supervise() throws(EngineError) {
     try tick()
-    switch trial.poll(busy: busy) {
+    switch try trial.poll(busy: busy) {
     case .launch(let index)?: try programs[index].start(variables: gateway.variables)
     case .crash?: try crash()
     case nil: break

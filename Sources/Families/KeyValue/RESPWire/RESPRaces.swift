@@ -2,7 +2,7 @@ import Workbench
 
 /// How a search for an application's races reads Redis commands.
 package var respRaces: ProgramRaceSupport {
-  ProgramRaceSupport { words in
+  ProgramRaceSupport { words, _ in
     func expiry(at index: Int, isInSeconds: Bool) -> ProgramRaceSupport.Role {
       guard index < words.count, let count = Int32(words[index]), count > 0 else { return .shared }
       return .setsExpiry(key: words[1], milliseconds: Int64(count) * (isInSeconds ? 1000 : 1))

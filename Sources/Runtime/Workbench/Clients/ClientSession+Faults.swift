@@ -31,6 +31,7 @@ extension ClientSession {
       return
     }
     if canWait, let gate = log?.gate {
+      entry.isolation = host.family.support(FaultSupport.self)?.isolation?(session)
       let earlier = exchange(&pendingCompletion, with: take)
       if gate(client, entry, resume) { return }
       pendingCompletion = earlier

@@ -3,14 +3,17 @@ import Simulation
 
 /// Searches for an order of requests in which an application fails. The caller runs it.
 ///
-///     warm-up ─► serial orders ─► one forced switch ─► two … ─► a failure is repeated ─► verdict
+///     warm-up ─► serial orders ─► one forced switch ─► two … ─► control ─► repeat ─► verdict
 ///
 /// The warm-up fills the application's caches and pools, whose first use sends extra requests, and
-/// provides the ``ProgramProfile``.
+/// provides the ``ProgramProfile``. After a failure, the control runs the first order again, which
+/// shows whether the application now fails in any order.
 final class ApplicationRace {
   typealias Verdict = ApplicationShake.Verdict
 
   private static let repeatCountMax = 3
+  private static let stateAdvice =
+    "Look for a timer, or for state that outlives a run, such as a file, a mock or a variable."
 
   private unowned let workbench: Workbench
   private let baseline: Baseline
@@ -26,6 +29,8 @@ final class ApplicationRace {
   private var failure: (gate: RequestGate, repeatCount: Int)?
   private var failedWarmUp: RequestLog?
   private var (interleavedCount, divergedCount, timedCount, toleratedCount) = (0, 0, 0, 0)
+  private var (polledCount, concurrentCount) = (0, 0)
+  private var isControlRun = false
   private var hasSeenTwoActors = false
   private var succeededProcesses: Set<Int> = []
 
@@ -54,13 +59,21 @@ final class ApplicationRace {
     workbench.requestLog = nil
     if let error = gate.failure { throw error }
     if gate.isWarmUp {
+      for (shape, streak) in gate.actors.flatMap({ $0.loops }) {
+        profile.loops[shape, default: .init()].raise(to: streak)
+      }
       if !hasPassed { failedWarmUp = gate.log }
       if hasPassed, processes.actorCount == 0, gate.connections.count < 2 { return conclude() }
       return try begin(replay.map { RaceRun(following: $0) } ?? search.nextRun() ?? RaceRun())
     }
     profile.threadCounts = profile.threadCounts ?? gate.gathering.threadCounts
     if replay != nil { return hasPassed ? concludeReplay() : blame(gate) }
-    if let (first, count) = failure {
+    if exchange(&isControlRun, with: false) {
+      guard hasPassed else {
+        let headline = "Order \(runCount) failed, but so did a repeat of order 1, which had passed."
+        return end(.failedWithoutFaults, headline + "\n" + Self.stateAdvice, gate.log)
+      }
+    } else if let (first, count) = failure {
       guard hasPassed else { return blame(gate) }
       guard count < Self.repeatCountMax else {
         let repeats = "\(count) repeats of it (\(schedule)) passed"
@@ -68,7 +81,8 @@ final class ApplicationRace {
       }
       failure = (first, count + 1)
     } else if !hasPassed {
-      failure = (gate, 1)
+      (failure, isControlRun) = ((gate, 1), runCount > 1)
+      if isControlRun { return try begin(RaceRun()) }
     }
     if let failure { return try begin(RaceRun(following: failure.gate.run.schedule)) }
     countPass(failed: failed)
@@ -83,6 +97,8 @@ final class ApplicationRace {
     if gate.isInterleaved { interleavedCount += 1 }
     if gate.run.hasDiverged { divergedCount += 1 }
     if gate.dependsOnTiming { timedCount += 1 }
+    if gate.hasSkippedPoller { polledCount += 1 }
+    if gate.hasConcurrentActor { concurrentCount += 1 }
     if !failed.isEmpty { toleratedCount += 1 }
   }
 
@@ -99,7 +115,11 @@ final class ApplicationRace {
     guard gate.isInterleaved || !canBeSerial && (runCount > 1 || replay != nil) else {
       let cause = canBeSerial ? "a race, in a serial order" : "a forced switch"
       let order = schedule.isEmpty ? "" : " (\(schedule))"
-      return end(.failedWithoutFaults, "\(subject) failed without \(cause)\(order).", gate.log)
+      var headline = "\(subject) failed without \(cause)\(order)."
+      if canBeSerial, runCount == 1, replay == nil, failedWarmUp == nil {
+        headline += " The warm-up run passed.\n" + Self.stateAdvice
+      }
+      return end(.failedWithoutFaults, headline, gate.log)
     }
     let switches = Self.switches(gate.run.forcedSwitchCount)
     let verdict = end(.failed, "\(subject) failed with \(switches): \(schedule)", gate.log)
@@ -134,13 +154,23 @@ final class ApplicationRace {
       case _ where divergedCount > 0:
         "\(divergedCount) of them left their schedule, because the requests change from run to "
           + "run. Orders may have been missed."
-      case _ where search.isExhaustive: "No other order was possible."
+      case _ where search.isExhaustive:
+        polledCount + concurrentCount == 0
+          ? "No other order was possible." : "The search found no other order."
       case 0: "Some orders with 1 forced switch were not tried. Allow more runs."
       case let bound: "They include every order with at most \(Self.switches(bound))."
       }
     report = ["\(counted(runCount, "order")) passed. \(coverage)"]
     if timedCount > 0 {
       report.append("In \(timedCount) of them a silent actor lost its turn, so timing mattered.")
+    }
+    if polledCount > 0 {
+      report.append("In \(polledCount) of them an actor seemed to poll, and lost its turn.")
+    }
+    if concurrentCount > 0 {
+      report.append(
+        "In \(concurrentCount) of them one actor sent concurrent requests, which were not "
+          + "reordered.")
     }
     if toleratedCount > 0 {
       report.append("In \(toleratedCount) of them an actor failed, and the check passed.")

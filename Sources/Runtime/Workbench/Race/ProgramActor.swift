@@ -22,14 +22,29 @@ final class ProgramActor {
   struct Step {
     let client: Client
     let entry: RequestLog.Entry
-    let role: ProgramRaceSupport.Role
     /// The local requests that came before it on its connection.
     let leadingEntries: [RequestLog.Entry]
   }
 
-  /// An actor is polling after this many reads in a row that it has sent before.
+  /// How many requests in a row the actor has sent before, exactly or with other values.
+  struct Streak {
+    private(set) var repeatCount = 0
+    private(set) var similarCount = 0
+
+    mutating func add(isRepeat: Bool, isSimilar: Bool) {
+      repeatCount = isRepeat ? repeatCount + 1 : 0
+      similarCount = isSimilar ? similarCount + 1 : 0
+    }
+
+    mutating func raise(to other: Streak) {
+      repeatCount = max(repeatCount, other.repeatCount)
+      similarCount = max(similarCount, other.similarCount)
+    }
+  }
+
+  /// An actor is polling after this many requests in a row that it has sent before.
   private static let repeatCountMax = 5
-  /// The same for reads that differ in their values, which a loop over rows also sends.
+  /// The same for requests that differ in their values, which a loop over rows also sends.
   private static let similarCountMax = 200
 
   let kind: Kind
@@ -52,8 +67,15 @@ final class ProgramActor {
   var expiries: [String: Int64] = [:]
   private(set) var stepCount = 0
   private var texts: Set<String> = []
-  private var shapes: Set<UInt64> = []
-  private var (repeatCount, similarCount) = (0, 0)
+  /// The text and the result of each write.
+  private var writes: Set<[String]> = []
+  /// The streak since another actor's last step, and the one that disregards other actors.
+  private var streak = Streak(), wholeStreak = Streak()
+  /// The longest whole streak at each shape of request.
+  private(set) var loops: [UInt64: Streak] = [:]
+  /// The ``loops`` of the warm-up. A streak that is no longer may end by itself, as an ORM's
+  /// repeated queries do, so it is not polling.
+  var knownLoops: [UInt64: Streak] = [:]
 
   init(_ kind: Kind, process: Int, index: Int?) {
     (self.kind, self.process, self.index) = (kind, process, index)
@@ -73,17 +95,23 @@ final class ProgramActor {
 
   var isPolling: Bool {
     guard let next = heldSteps.first?.entry else { return false }
-    return repeatCount >= Self.repeatCountMax && texts.contains(next.requestText)
-      || similarCount >= Self.similarCountMax
+    let loop = knownLoops[next.shape.hash] ?? Streak()
+    return streak.repeatCount >= max(Self.repeatCountMax, loop.repeatCount)
+      && texts.contains(next.requestText)
+      || streak.similarCount >= max(Self.similarCountMax, loop.similarCount)
   }
 
   func noteCompletion(of entry: RequestLog.Entry) {
     stepCount += 1
-    repeatCount = texts.insert(entry.requestText).inserted ? 0 : repeatCount + 1
-    similarCount = shapes.insert(entry.shape.hash).inserted ? 0 : similarCount + 1
-    if entry.isWrite { endPolling() }
+    let (text, shape) = (entry.requestText, entry.shape.hash)
+    // An attempt to take a lock can be a write, which has the same result until it succeeds.
+    let isNewWrite = entry.isWrite && writes.insert([text, entry.resultText]).inserted
+    let isRepeat = !texts.insert(text).inserted && !isNewWrite
+    streak.add(isRepeat: isRepeat, isSimilar: loops[shape] != nil)
+    wholeStreak.add(isRepeat: isRepeat, isSimilar: loops[shape] != nil)
+    loops[shape, default: Streak()].raise(to: wholeStreak)
   }
 
   /// Called when the data that it polls may have changed.
-  func endPolling() { (repeatCount, similarCount) = (0, 0) }
+  func endPolling() { streak = Streak() }
 }

@@ -8,6 +8,8 @@ final class ProgramProfile {
   var pauseMilliseconds: [ProgramActor.Kind: Int64] = [:]
   /// The keys that an actor gave a TTL and then deleted, with that TTL.
   var leases: [String: Int64] = [:]
+  /// The ``ProgramActor/loops`` of all actors. Any worker may get a job, and any actor may win.
+  var loops: [UInt64: ProgramActor.Streak] = [:]
   /// For each step before which an unchanged program's threads start, how many then have a request.
   /// Nil until a run has looked for them.
   var threadCounts: [Int: Int]?

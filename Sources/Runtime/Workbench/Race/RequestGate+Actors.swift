@@ -39,7 +39,7 @@ extension RequestGate {
     wake(member)
     gathering.activeMilliseconds? = now
     guard holdsRequests else {
-      noteLeases(role, of: member)
+      noteLeases(in: entry, of: member)
       return false
     }
     if member.index == nil { member.index = actors.count { $0.index != nil } }
@@ -49,16 +49,21 @@ extension RequestGate {
       return false
     }
     let leading = exchange(&connections[client.number, default: .init()].leadingEntries, with: [])
+    if member.heldSteps.contains(where: { $0.client !== client }) { hasConcurrentActor = true }
     member.heldSteps.append(
-      .init(client: client, entry: entry, role: role, leadingEntries: leading))
+      .init(client: client, entry: entry, leadingEntries: leading))
     client.heldRequest = (client.nowMilliseconds + Self.holdMilliseconds, run)
     return true
   }
 
+  func roleOutsideBatch(of entry: RequestLog.Entry) -> ProgramRaceSupport.Role {
+    let support = workbench.families[entry.familyIndex].support(ProgramRaceSupport.self)
+    return support?.role(entry.unredactedWords, entry.isolation) ?? .shared
+  }
+
   /// Classifies a request, and notes whether its connection is now inside a batch.
   func classify(_ entry: RequestLog.Entry, on client: Client) -> ProgramRaceSupport.Role {
-    let support = workbench.families[client.familyIndex].support(ProgramRaceSupport.self)
-    let role = support?.role(entry.requestText.split(separator: " ").map(String.init)) ?? .shared
+    let role = roleOutsideBatch(of: entry)
     let isInBatch =
       role == .beginsBatch || role != .commits && connections[client.number]?.isInBatch == true
     connections[client.number, default: .init()].isInBatch = isInBatch

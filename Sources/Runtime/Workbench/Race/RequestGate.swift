@@ -38,6 +38,10 @@ final class RequestGate {
   var dueLaunch: Int?
   /// Whether a grace period, and not the actor's own request or end, ended a turn.
   private(set) var dependsOnTiming = false
+  /// Whether an actor could not be chosen for a step, because it was polling.
+  private(set) var hasSkippedPoller = false
+  /// Whether an actor had requests on two connections at once. They run in their order of arrival.
+  var hasConcurrentActor = false
   private(set) var failure: EngineError?
   private(set) var previous: ProgramActor?
   /// False until the first poll, while the caller starts the workers.
@@ -57,6 +61,7 @@ final class RequestGate {
       ProgramActor(processes.actorCount > 0 ? .launched : .inferred, process: $0, index: $0)
     }
     actors += processes.workers.map { ProgramActor(.worker, process: $0, index: nil) }
+    for member in actors { member.knownLoops = profile.loops }
     log.gate = { [weak self] in self?.hold($1, of: $0, run: $2) ?? false }
     workbench.requestLog = log
   }
@@ -148,6 +153,7 @@ final class RequestGate {
     } else if ready.count > 1 {
       ready.removeAll { $0 === previous }
     }
+    if ready.count < actors.count(where: \.isReady) { hasSkippedPoller = true }
     var indexes = ready.compactMap(\.index).sorted()
     let lease = ready.count > 1 && ready.contains { $0 === previous } ? expirableLease : nil
     if lease != nil { indexes.append(Self.clockIndex) }
@@ -155,7 +161,7 @@ final class RequestGate {
       return false
     }
     if index == Self.clockIndex, let lease {
-      expire(lease.key, after: lease.value)
+      expire(RedactedText(lease.key).line, after: lease.value)
       index = run.choose(from: indexes.dropLast().filter { $0 != previous?.index }) ?? index
     }
     guard let member = ready.first(where: { $0.index == index }) else { return false }
@@ -194,7 +200,9 @@ final class RequestGate {
     guard let step = member.runningStep.take() else { return }
     step.client.isResponseHeld = false
     member.noteCompletion(of: step.entry)
-    if step.entry.isWrite { noteLeases(step.role, of: member) }
+    if step.entry.isWrite {
+      for entry in step.leadingEntries + [step.entry] { noteLeases(in: entry, of: member) }
+    }
     wake(member)
     for worker in actors where worker.kind == .worker && worker.phase == .silent {
       wake(worker)
@@ -216,7 +224,8 @@ final class RequestGate {
 
   // MARK: - Leases
 
-  func noteLeases(_ role: ProgramRaceSupport.Role, of member: ProgramActor) {
+  func noteLeases(in entry: RequestLog.Entry, of member: ProgramActor) {
+    let role = roleOutsideBatch(of: entry)
     if case .setsExpiry(let key, let milliseconds) = role { member.expiries[key] = milliseconds }
     guard case .mayDelete(let keys) = role else { return }
     for key in keys {

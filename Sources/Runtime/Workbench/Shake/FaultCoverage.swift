@@ -67,6 +67,9 @@ struct FaultCoverage {
     if missedRunCount > 0 {
       lines.append("\(counted(missedRunCount, "run")) sent other requests, and missed a fault.")
     }
+    if triedKinds.contains(.crash), areWrites.last == true {
+      lines.append("Not tried: a crash after the last write. To test that, do the work twice.")
+    }
     var groups: [(reason: String, names: [String])] = hasRaces ? [] : [("not selected", ["race"])]
     for name in FaultKind.Name.allCases where !triedKinds.contains(name) {
       let reason =

@@ -104,6 +104,13 @@ extension RequestLog {
       return RedactedText(readable.text, isCut: readable.hasSecret)
     }
 
+    /// For classifying the request. They may include a secret, so no report may show them.
+    var unredactedWords: [String] {
+      support.readable(text, nil).text.split(whereSeparator: ASCII.isSpace).map {
+        String(decoding: $0, as: UTF8.self)
+      }
+    }
+
     /// The statement and its values, without secrets.
     var requestText: String { requestText(lengthMax: .max) }
 

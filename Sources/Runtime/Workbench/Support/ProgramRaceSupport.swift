@@ -13,8 +13,8 @@ package struct ProgramRaceSupport: Sendable {
     case mayDelete(keys: [String])
   }
 
-  /// Classifies a request by the words of its readable text.
-  let role: @Sendable (_ words: [String]) -> Role
+  /// Classifies a request by the words of its readable text, and its session's isolation level.
+  let role: @Sendable (_ words: [String], _ isolation: String?) -> Role
 
-  package init(role: @escaping @Sendable (_ words: [String]) -> Role) { self.role = role }
+  package init(role: @escaping @Sendable ([String], String?) -> Role) { self.role = role }
 }

@@ -133,9 +133,14 @@ package final class ApplicationTrial {
   package func advance() -> Bool { race?.gate.advance() ?? false }
 
   /// - Parameter busy: the processes that use the processor, or wait for it.
-  package func poll(busy: Set<Int>) -> Instruction? {
+  package func poll(busy: Set<Int>) throws(EngineError) -> Instruction? {
     for family in familiesInOutage { workerTraffic.noteOutage(of: family) }
     guard let gate = race?.gate else { return shake?.isCrashDue == true ? .crash : nil }
+    guard workbench.requestLog != nil else {
+      throw .usage(
+        "the data was reset during a run of the race",
+        hint: "Leave out \\baseline reset, because the search resets the data before each run.")
+    }
     gate.poll(busy: busy)
     _ = gate.advance()
     return gate.dueLaunch.take().map { .launch(actorIndex: $0) }
@@ -177,7 +182,7 @@ package final class ApplicationTrial {
   /// - Returns: nil if the next run has begun.
   package func finishRun(hasPassed: Bool) throws(EngineError) -> Verdict? {
     _ = endRun()
-    return try beginningRun { () throws(EngineError) -> Verdict? in
+    let verdict = try beginningRun { () throws(EngineError) -> Verdict? in
       guard let shake else { return try finishOrder(hasPassed: hasPassed) }
       shakeVerdict = try shake.finishRun(hasPassed: hasPassed)
       isReportedRun = shake.isReportedRun
@@ -188,6 +193,18 @@ package final class ApplicationTrial {
       try startRace(nil)
       return nil
     }
+    guard verdict == .passed, !processes.workers.isEmpty, settings.replay == nil else {
+      return verdict
+    }
+    guard workerTraffic.hasSeenJob else {
+      report = [
+        "No worker was tested, because the workers sent only routine requests.",
+        "Enqueue jobs in the program instead of the setup, and on a queue that a worker reads.",
+      ]
+      return .untested
+    }
+    report.append("Not tried: the workers' routine requests, including the polls that fetch jobs.")
+    return verdict
   }
 
   private func finishOrder(hasPassed: Bool) throws(EngineError) -> Verdict? {

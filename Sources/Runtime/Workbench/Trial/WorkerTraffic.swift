@@ -25,6 +25,8 @@ package final class WorkerTraffic {
   package private(set) var progress = 0
   /// The workers that have sent no request since their start, or since an outage.
   package var unconnected: Set<Int> = []
+  /// Whether a worker has sent a job's request in any run.
+  private(set) var hasSeenJob = false
   private let processes: ApplicationProcesses
   private var routine: Set<Signature> = []
   /// The routine requests of the current startup.
@@ -58,10 +60,10 @@ package final class WorkerTraffic {
     }
     // A job's transaction ends with the same request as a poll's.
     let support = client.workbench.families[client.familyIndex].support(ProgramRaceSupport.self)
-    let role = support?.role(words.map(String.init))
+    let role = support?.role(words.map(String.init), nil)
     if role == .commits, working.remove(client.number) != nil { return false }
     guard !routine.contains(signature), entry.shape.kind != .background else { return true }
-    if entry.shape.kind == .application { progress += 1 }
+    if entry.shape.kind == .application { (progress, hasSeenJob) = (progress + 1, true) }
     working.insert(client.number)
     return false
   }
