@@ -6,6 +6,7 @@ import asyncio
 import contextlib
 import ctypes
 import inspect
+import sys
 import threading
 import traceback
 from collections.abc import Awaitable, Callable
@@ -51,6 +52,15 @@ class BackgroundLoop:
             loop.run_forever()
 
 
+def _is_pytest_failure(error: BaseException | None) -> bool:
+    pytest = sys.modules.get("pytest")
+    return pytest is not None and isinstance(error, pytest.fail.Exception)
+
+
+def is_failed_assertion(error: BaseException | None) -> bool:
+    return isinstance(error, AssertionError) or _is_pytest_failure(error)
+
+
 def _raise_crash_in(thread: threading.Thread) -> None:
     """The exception is raised when the thread next runs Python code."""
     identifier = ctypes.c_ulong(thread.ident or 0)
@@ -82,8 +92,11 @@ class Call:
                 value = self._wait_for(value)
         except KeyboardInterrupt:
             raise
-        except BaseException as error:  # noqa: BLE001 - `pytest.fail` raises no Exception
+        except BaseException as error:  # `pytest.fail` raises no Exception
             self._thread = None
+            # pytest-timeout ends a test this way. A check must not excuse a function that hangs.
+            if _is_pytest_failure(error) and str(error).startswith(("Timeout >", "Timeout (>")):
+                raise
             # Its frames would keep connections open, and with them their locks.
             traceback.clear_frames(error.__traceback__)
             return Result() if type(error) is SystemExit and not error.code else Result(error=error)

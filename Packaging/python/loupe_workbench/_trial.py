@@ -8,14 +8,16 @@ import inspect
 import queue
 import shlex
 import threading
+import warnings
 from collections.abc import Callable, Sequence
 from pathlib import Path
 
 from loupe_workbench import _django
-from loupe_workbench._calls import Call, Result
+from loupe_workbench._calls import Call, Result, is_failed_assertion
 
 _POLL_SECONDS = 0.02
 _CRASH_REPEAT_SECONDS = 1
+_INCOMPLETE_RACE = ("Allow more runs.", "Orders may have been missed.")
 
 
 class ShakeError(AssertionError):
@@ -37,10 +39,6 @@ def _is_computing() -> bool:
             if state in (b"R", b"D") and int(number) != threading.get_native_id():
                 return True
     return False
-
-
-def _failure(function: object, result: Result) -> BaseException | None:
-    return AssertionError(f"{function} returned False") if result.value is False else result.error
 
 
 def _takes_results(check: Callable[..., object], count: int) -> bool:
@@ -90,7 +88,7 @@ class Trial:
                 results = self._run_actors() if is_race else [self._run_program(is_watched)]
             finally:
                 has_failed = self._send("end") == "failed"
-            errors = map(_failure, self._functions, results)
+            errors = map(self._failure, self._functions, results)
             function_error = next((each for each in errors if each is not None), None)
             error = function_error if has_failed else self._run_check(results)
             cause = cause if error is None else error
@@ -100,6 +98,9 @@ class Trial:
             raise ShakeError(report + "\n", "race" if is_race else "shake") from (
                 cause or function_error
             )
+        if report.partition("\n")[0].endswith(_INCOMPLETE_RACE):
+            # A test that passes shows no report.
+            warnings.warn(report, stacklevel=4)
         return report + "\n"
 
     def _send(self, words: str) -> str:
@@ -108,15 +109,26 @@ class Trial:
     def _poll(self) -> str:
         return self._send("busy" if _is_computing() else "poll")
 
+    def _failure(self, function: object, result: Result) -> BaseException | None:
+        if result.value is False and not self._takes_results:
+            return AssertionError(f"{function} returned False")
+        return result.error
+
     def _report_exit(self, index: int, result: Result) -> str:
-        has_failed = _failure(self._functions[index], result) is not None
+        has_failed = self._failure(self._functions[index], result) is not None
         return self._send(f"exit {index} {int(has_failed)}")
 
     def _run_check(self, results: list[Result]) -> BaseException | None:
         check, arguments = self._check, results if self._takes_results else []
         if check is None:
             return None
+        if len(results) > 1 and not self._takes_results:
+            for each in results:
+                if is_failed_assertion(each.error):
+                    return each.error
         result = Call(lambda: check(*arguments), self._loop).run()
+        if inspect.isroutine(result.value):
+            raise TypeError(f"the check returned {result.value!r} without calling it")
         if result.value is not None and not result.value:
             return AssertionError(f"the check returned {result.value!r}")
         return result.error

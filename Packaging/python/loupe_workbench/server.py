@@ -7,6 +7,7 @@ import importlib.metadata
 import json
 import os
 import shlex
+import shutil
 import socket
 import struct
 import subprocess
@@ -52,8 +53,16 @@ class Address:
 
 
 def find_program() -> Path:
-    """Returns the `loupe` program of this package, even if it is not in PATH."""
-    files = importlib.metadata.files("loupe-workbench") or []
+    """Returns the `loupe` program of this package, even if it is not in PATH.
+
+    A package that is imported from a source tree has no program, and uses the one in PATH.
+    """
+    try:
+        files = importlib.metadata.files("loupe-workbench") or []
+    except importlib.metadata.PackageNotFoundError:
+        if found := shutil.which("loupe"):
+            return Path(found).resolve()
+        raise ServerError("loupe is not in PATH; install the loupe-workbench package") from None
     candidates = [Path(str(file.locate())) for file in files if file.name == "loupe"]
     # `pip install --target` moves the program without recording that.
     candidates.append(Path(__file__).parent.parent / "bin" / "loupe")
@@ -155,7 +164,8 @@ class Server:
         """Calls the functions concurrently, with their requests in another order in each run.
 
         Each gets a thread, or a task if it is async. `check` may take one `Result` per function.
-        Runs are judged as in `shake`.
+        Runs are judged as in `shake`. A function's failed assertion also fails the run, unless
+        `check` takes the results.
         """
         __tracebackhide__ = True
         trial = Trial(self.run, self._loop.get, [first, second, *others], check)

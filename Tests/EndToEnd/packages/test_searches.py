@@ -7,13 +7,14 @@ import subprocess
 import sys
 import threading
 import time
+from concurrent.futures import ThreadPoolExecutor
 
 import asyncpg
 import psycopg
 import pytest
 import redis
 import sqlalchemy
-from loupe_workbench import ShakeError, find_program
+from loupe_workbench import CommandError, ShakeError, find_program
 
 
 def load(server):
@@ -88,6 +89,122 @@ def test_a_mutex_or_a_spin_lock_prevents_the_race_until_a_lease_expires(loupe, k
     assert "timing mattered" in race(lambda: mutex)
     assert "longer than a minute" in race(lambda: kv.lock("L", timeout=600, sleep=0.001))
     assert schedule(race, lambda: kv.lock("L", timeout=30, sleep=0.001)) == "A2 T B A"
+
+
+def test_repeated_reads_do_not_hide_a_race(loupe, kv):
+    def write():
+        for _ in range(8):
+            kv.get("setting")
+        kv.set("draft", 1)
+        kv.delete("draft")
+
+    found = schedule(loupe.race, write, lambda: kv.get("draft"), check=lambda a, b: not b.value)
+    assert found == "A9 B A"
+
+
+def test_a_spin_lock_that_writes_gives_up_its_turn(loupe):
+    def add():
+        with psycopg.connect(os.environ["DATABASE_URL"], autocommit=True) as db:
+            attempt = "SELECT pg_try_advisory_lock(1)"
+            assert any(db.execute(attempt).fetchone()[0] for _ in range(50))
+            db.execute("UPDATE t SET n = %s + 1", db.execute("TABLE t").fetchone())
+            db.execute("SELECT pg_advisory_unlock(1)")
+
+    assert "seemed to poll" in loupe.race(add, add, check=lambda: total(loupe) == 2, runs=8)
+
+
+@pytest.mark.parametrize("key", ["batched", "password-reset:hunter2"])
+def test_other_leases_expire_too(loupe, kv, key):
+    def add():
+        if kv.pipeline(transaction=key == "batched").set(key, 1, nx=True, ex=10).execute()[0]:
+            kv.set("n", int(kv.get("n") or 0) + 1)
+            kv.delete(key)
+            return 1
+        return 0
+
+    with pytest.raises(ShakeError, match="A2 T B A") as failure:
+        loupe.race(add, add, check=lambda a, b: int(kv.get("n")) == a.value + b.value)
+    assert "hunter2" not in str(failure.value)
+
+
+def test_a_default_isolation_level_does_not_hide_a_race(loupe):
+    def write_and_read():
+        options = "-c default_transaction_isolation=serializable"
+        with psycopg.connect(os.environ["DATABASE_URL"], options=options) as db:
+            db.execute("UPDATE t SET n = 1")
+            db.commit()
+            assert db.execute("TABLE t", prepare=True).fetchone() == (1,)
+
+    def overwrite():
+        with psycopg.connect(os.environ["DATABASE_URL"], autocommit=True) as db:
+            db.execute("UPDATE t SET n = 2 WHERE n = 1")
+
+    assert schedule(loupe.race, write_and_read, overwrite) == "A3 B A"
+
+
+@pytest.mark.parametrize("limit", [2, 6])
+def test_state_that_outlives_a_run_is_not_a_race(loupe, kv, limit):
+    mails = []
+
+    def send():
+        mails.append((kv.incr("a"), kv.incr("b")))
+
+    with pytest.raises(ShakeError, match="state that outlives a run") as failure:
+        loupe.race(send, send, check=lambda: len(mails) <= limit)
+    assert not failure.value.schedule
+
+
+def test_an_assertion_in_a_racing_function_counts(loupe, kv):
+    def read():
+        assert not kv.get("draft")
+
+    def write():
+        kv.set("draft", 1)
+        kv.delete("draft")
+
+    assert schedule(loupe.race, write, read, check=lambda: not kv.get("draft")) == "A1 B A"
+    loupe.race(write, read, check=lambda a, b: not a.error)
+
+
+def test_a_check_that_takes_results_judges_false(loupe, kv):
+    loupe.race(lambda: kv.incr("n"), lambda: kv.get("n") == "2", check=lambda a, b: not b.value)
+
+
+def test_a_check_must_call_its_method(loupe, kv):
+    with pytest.raises(TypeError, match="without calling it"):
+        loupe.shake(lambda: kv.incr("n"), check=lambda: kv.dbsize)
+
+
+def test_a_timeout_of_the_test_ends_the_search(loupe, kv):
+    def work():
+        try:
+            kv.incr("n")
+        except redis.RedisError:
+            pytest.fail("Timeout (>5.0s) from pytest-timeout.")
+
+    with pytest.raises(pytest.fail.Exception, match="Timeout"):
+        loupe.shake(work, check=lambda: True)
+
+
+def test_an_incomplete_race_warns(loupe, kv):
+    with pytest.warns(UserWarning, match="Allow more runs"):
+        loupe.race(*[lambda: (kv.incr("a"), kv.incr("b"))] * 2, runs=3)
+
+
+def test_a_pass_names_its_gaps(loupe, kv):
+    def both():
+        with ThreadPoolExecutor() as pool:
+            kv.get("n")
+            list(pool.map(kv.incr, "ab"))
+
+    assert "were not reordered" in loupe.race(both, lambda: (time.sleep(0.2), kv.get("a")))
+    assert "after the last write" in loupe.shake(lambda: kv.incr("n"), faults="crash")
+
+
+def test_a_reset_during_a_race_is_refused(loupe, kv):
+    loupe.run(r"\baseline save mine")
+    with pytest.raises(CommandError, match="was reset during"):
+        loupe.race(lambda: loupe.run(r"\baseline reset mine"), lambda: kv.incr("n"))
 
 
 def test_a_serial_failure_is_not_a_race(loupe, kv):
