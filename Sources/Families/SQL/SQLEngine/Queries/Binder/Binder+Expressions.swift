@@ -92,8 +92,7 @@ extension Binder {
       return try bindQueryExpression(expression)
     case .star(let table?):
       // Outside a select list, `t.*` is a whole-row reference.
-      guard let found = try findTable(table) else { throw missingTable(table) }
-      return rowValue(of: found)
+      return try bindWholeRow(table)
     case .star(nil):
       throw .syntax("syntax error at or near \"*\"", at: expression.span)
     case .fields(let base): return try bind(base)

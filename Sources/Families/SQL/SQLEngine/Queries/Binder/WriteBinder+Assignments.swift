@@ -5,10 +5,10 @@ import SQLSyntax
 extension WriteBinder {
   typealias BoundAssignment = (attribute: Int, value: BoundExpression)
 
-  /// Has a value computed once for each row, and returns a reference to it.
-  typealias Sharing = (BoundExpression) -> BoundExpression
-
-  func bindAssignments(_ assignments: [Assignment], _ target: WriteTarget, sharing: Sharing? = nil)
+  /// - Parameter shared: receives the values that must be computed before the assignments.
+  func bindAssignments(
+    _ assignments: [Assignment], _ target: WriteTarget, shared: inout [LogicalPlan.Computed]
+  )
     throws(EngineError) -> [BoundAssignment]
   {
     var result: [BoundAssignment] = []
@@ -44,7 +44,7 @@ extension WriteBinder {
         let (index, bound) = try bindAssignment(destination, value, target)
         try add(destination, index, bound, at: value.span)
       case .multiple(let destinations, let source):
-        for (destination, bound) in try bindMultiple(destinations, source, target, sharing) {
+        for (destination, bound) in try bindMultiple(destinations, source, target, &shared) {
           let index = try attribute(destination.column, target, .update)
           try add(destination, index, bound, at: source.span)
         }
@@ -91,7 +91,7 @@ extension WriteBinder {
   /// Binds a multiple-column assignment, `(a, b) = …`.
   private func bindMultiple(
     _ destinations: [AssignmentTarget], _ source: Expression, _ target: WriteTarget,
-    _ sharing: Sharing?
+    _ shared: inout [LogicalPlan.Computed]
   ) throws(EngineError) -> [(AssignmentTarget, BoundExpression)] {
     func mismatch() -> EngineError {
       .syntax("number of columns does not match number of values", at: source.span)
@@ -120,7 +120,7 @@ extension WriteBinder {
     case .subquery(let query):
       let bound = try binder.queries.bindQuery(query, parent: level)
       guard bound.columns.count == destinations.count else { throw mismatch() }
-      for (destination, value) in zip(destinations, columnValues(of: bound, sharing)) {
+      for (destination, value) in zip(destinations, columnValues(of: bound, &shared)) {
         let index = try attribute(destination.column, target, .update)
         let relation = target.relation.columns[index]
         try rejectGeneratedColumn(relation, at: destination.span)
@@ -142,18 +142,21 @@ extension WriteBinder {
   }
 
   /// The columns of a subquery's only row. A volatile subquery must supply them all in one run.
-  private func columnValues(of query: BoundQuery, _ sharing: Sharing?) -> [BoundExpression] {
+  private func columnValues(of query: BoundQuery, _ shared: inout [LogicalPlan.Computed])
+    -> [BoundExpression]
+  {
     func scalar(_ plan: LogicalPlan, _ id: ColumnID, _ type: SQLType) -> BoundExpression {
       .subquery(BoundSubquery(kind: .scalar, plan: PlanBox(plan), columns: [id], type: type))
     }
-    guard let sharing, query.plan.isVolatile else {
+    guard query.plan.isVolatile else {
       return query.columns.map { scalar(query.plan, $0.id, $0.type) }
     }
     let fields = query.columns.map { TypeInfo.Field(name: $0.name, type: $0.type) }
     let row = BoundExpression.row(query.columns.map { .column($0.id, $0.type) }, fields, .record)
     let item = LogicalPlan.Computed(id: newColumn(), expression: row)
-    let shared = sharing(scalar(.project(query.plan, [item]), item.id, .record))
-    return fields.indices.map { .field(shared, $0, fields[$0].type) }
+    let id = newColumn()
+    shared.append(.init(id: id, expression: scalar(.project(query.plan, [item]), item.id, .record)))
+    return fields.indices.map { .field(.column(id, .record), $0, fields[$0].type) }
   }
 
   /// The current value of a column of the target table.

@@ -21,7 +21,8 @@ extension WriteBinder {
     let current = try projectThroughViews(target, over: existing, alias: alias)
     let excluded = try projectThroughViews(target, over: proposed, alias: "excluded")
     level.source = Source(tables: [current, excluded], columns: current.columns)
-    let bound = try bindAssignments(assignments, target)
+    var shared: [LogicalPlan.Computed] = []
+    let bound = try bindAssignments(assignments, target, shared: &shared)
     binder.access.requestWrite(target, .update, bound.map(\.attribute))
     let condition = try filter.map { (syntax) throws(EngineError) in
       try inClause(.whereClause) { () throws(EngineError) in
@@ -32,7 +33,7 @@ extension WriteBinder {
       indexes: indexes,
       update: ConflictAction.Update(
         existing: existingIDs, proposed: proposedIDs, assignments: bound,
-        filter: condition))
+        filter: condition, shared: shared))
   }
 
   /// Builds a source table for one row of the relation, with new column IDs.

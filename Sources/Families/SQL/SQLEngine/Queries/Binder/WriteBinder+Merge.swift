@@ -87,10 +87,11 @@ extension WriteBinder {
       binder.access.requestWrite(target, .delete)
       return MergeBranch(isMatched: branch.isMatched, condition: condition, action: .delete)
     case .update(let assignments):
-      let bound = try bindAssignments(assignments, target)
+      var shared: [LogicalPlan.Computed] = []
+      let bound = try bindAssignments(assignments, target, shared: &shared)
       binder.access.requestWrite(target, .update, bound.map(\.attribute))
       return MergeBranch(
-        isMatched: branch.isMatched, condition: condition, action: .update(bound))
+        isMatched: branch.isMatched, condition: condition, action: .update(bound), shared: shared)
     case .insert(let columns, let overriding, let values):
       return MergeBranch(
         isMatched: branch.isMatched, condition: condition,

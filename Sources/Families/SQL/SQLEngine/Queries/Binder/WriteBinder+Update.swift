@@ -10,11 +10,7 @@ extension WriteBinder {
       target, update.table, from: update.from, filter: update.filter,
       policies: reads ? [.update, .select] : [.update])
     var shared: [LogicalPlan.Computed] = []
-    let assignments = try bindAssignments(update.assignments, target) { value in
-      let id = newColumn()
-      shared.append(LogicalPlan.Computed(id: id, expression: value))
-      return .column(id, value.type)
-    }
+    let assignments = try bindAssignments(update.assignments, target, shared: &shared)
     binder.access.requestWrite(target, .update, assignments.map(\.attribute))
     var items = changed.plan.outputs.map { id in
       LogicalPlan.Computed(id: id, expression: .column(id, changed.type(of: id)))

@@ -58,7 +58,8 @@ struct OperatorClassResolver {
   /// Checks that an index can still store a key whose type has changed.
   func requireClass(of key: IndexDefinition.Key, in index: IndexDefinition) throws(EngineError) {
     let type = key.bound.type
-    guard let found = operatorClass(of: key, in: index) else {
+    guard let found = operatorClass(of: key, in: index), found.isDefault || key.operatorClass != nil
+    else {
       throw missingDefault(type, IndexMethod.of(index))
     }
     guard !acceptedTypes(of: type).contains(found.type) else { return }

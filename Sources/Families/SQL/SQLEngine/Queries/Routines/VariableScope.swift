@@ -68,6 +68,14 @@ extension Binder {
     return .field(row, index, fields[index].type)
   }
 
+  /// Binds `r.*` as one value, where `r` is a table or a row variable such as NEW.
+  func bindWholeRow(_ name: QualifiedName) throws(EngineError) -> BoundExpression {
+    if let table = try findTable(name) { return rowValue(of: table) }
+    guard name.schema == nil, let row = variables?.variable(name.name.text), fields(of: row) != nil
+    else { throw missingTable(name) }
+    return row
+  }
+
   /// Expands `r.*` to the fields of a row variable; nil if the name is not a variable.
   func variableColumns(_ name: QualifiedName) throws(EngineError) -> [SourceColumn]? {
     let reference = ColumnReference(

@@ -119,6 +119,7 @@ extension ModifyNode {
   var expressions: [BoundExpression] {
     var found = returning?.map(\.expression) ?? []
     found += viewChecks.map(\.condition) + policyChecks.map(\.condition)
+    found += sharedValues.map(\.expression)
     found += ruleTargets.flatMap { $0.columns ?? [] }
     switch action {
     case .insert(_, let conflict?):
@@ -138,6 +139,14 @@ extension ModifyNode {
     return found
   }
 
+  private var sharedValues: [LogicalPlan.Computed] {
+    switch action {
+    case .insert(_, let conflict): conflict?.update?.shared ?? []
+    case .merge(_, let branches): branches.flatMap(\.shared)
+    case .update, .delete: []
+    }
+  }
+
   /// The input columns that supply the target row version and the new values.
   var inputColumns: [ColumnID] {
     switch action {
@@ -149,9 +158,10 @@ extension ModifyNode {
 
   /// The column IDs that the node itself defines for the rows it writes.
   var definedColumns: [ColumnID] {
+    let own = rowColumns + systemColumns + sharedValues.map(\.id)
     if case .insert(_, let conflict?) = action, let update = conflict.update {
-      return rowColumns + systemColumns + update.existing + update.proposed
+      return own + update.existing + update.proposed
     }
-    return rowColumns + systemColumns
+    return own
   }
 }

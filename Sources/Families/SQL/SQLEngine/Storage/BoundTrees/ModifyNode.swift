@@ -64,6 +64,8 @@ struct ConflictAction: Sendable {
     var proposed: [ColumnID]
     var assignments: [(attribute: Int, value: BoundExpression)]
     var filter: BoundExpression?
+    /// Values that several assignments read, as outer references.
+    var shared: [LogicalPlan.Computed] = []
   }
 }
 
@@ -78,6 +80,8 @@ struct MergeBranch: Sendable {
   var isMatched: Bool
   var condition: BoundExpression?
   var action: Action
+  /// Values that several assignments read, as outer references.
+  var shared: [LogicalPlan.Computed] = []
 
   /// The row security checks that the action requires.
   var policyEvents: [PolicyCheck.Event] {

@@ -4,6 +4,7 @@ import EngineAPI
 struct CompiledConflict {
   var action: ConflictAction
   var values: [(attribute: Int, value: any Evaluator)] = []
+  private(set) var shared = SharedValues()
   private(set) var filter: (any Evaluator)?
   /// The attribute number of each column in the existing and proposed rows.
   var attributes: [Int] = []
@@ -15,6 +16,7 @@ struct CompiledConflict {
     guard let update = action.update else { return }
     let compiler = ExpressionCompiler(update.existing + update.proposed, planner)
     values = try compiler.compile(update.assignments)
+    shared = try SharedValues(update.shared, compiler)
     filter = try compiler.compile(ifAny: update.filter)
     attributes =
       planner.session.catalog.relation(node.relation)?.liveColumns.map(\.index) ?? []

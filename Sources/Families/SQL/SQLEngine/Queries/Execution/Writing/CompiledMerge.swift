@@ -13,6 +13,7 @@ struct CompiledMerge {
     var isMatched: Bool
     var condition: (any Evaluator)?
     var action: Action
+    var shared: SharedValues
   }
 
   private let version: ColumnID
@@ -33,7 +34,9 @@ struct CompiledMerge {
         }
       let condition = try compiler.compile(ifAny: branch.condition)
       self.branches.append(
-        Branch(isMatched: branch.isMatched, condition: condition, action: action))
+        Branch(
+          isMatched: branch.isMatched, condition: condition, action: action,
+          shared: try SharedValues(branch.shared, compiler)))
     }
   }
 
@@ -55,6 +58,7 @@ struct CompiledMerge {
       case .nothing, .insert: return nil
       case .update(let assignments):
         try writer.checkPolicies(of: current, .mergeUpdate)
+        try branch.shared.compute(for: source.row, writer.context)
         changes = try evaluated(assignments, source, writer)
       case .delete: try writer.checkPolicies(of: current, .mergeDelete)
       }

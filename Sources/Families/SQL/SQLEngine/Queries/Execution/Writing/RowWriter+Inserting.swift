@@ -102,6 +102,7 @@ extension RowWriter {
       guard case .bool(true) = try filter.value(input, statement) else { return nil }
     }
     try policies?.check(before, .conflicting, statement)
+    try conflict.shared.compute(for: input, statement)
     var row = before
     for (attribute, value) in conflict.values {
       row[attribute] = try value.value(input, statement)

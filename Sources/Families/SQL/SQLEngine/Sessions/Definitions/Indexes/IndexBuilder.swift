@@ -67,13 +67,20 @@ struct IndexBuilder {
     tree.build(sorted: entries)
     tree.lossy = lossy
     session.buildPages(of: index, tree, relation, heap, entries)
-    if isNew, !isRecovery, heap.versionCount > 0 {
-      tree.pages?.logBuild()
-      try refuseOversized(entries, keys, index, relation, context)
-      let own = session.transaction?.id
-      heap.layout.storeStatistics(heap.layout.census(session.database.transactions, own: own))
-    }
+    if isNew, !isRecovery, heap.versionCount > 0 { try finishNew(entries, keys, relation, heap) }
     if !index.exclusion.isEmpty, !isRecovery { try requireExclusion(index, relation, heap) }
+  }
+
+  /// Logs the build, checks the sizes of the keys, and counts the table's rows.
+  private func finishNew(
+    _ entries: [TreeKey], _ keys: IndexKeys, _ relation: Relation, _ heap: Heap
+  )
+    throws(EngineError)
+  {
+    session.database.indexes[keys.definition.storage]?.pages?.logBuild()
+    try refuseOversized(entries, keys, keys.definition, relation, session.plainContext())
+    let own = session.transaction?.id
+    heap.layout.storeStatistics(heap.layout.census(session.database.transactions, own: own))
   }
 
   private func refuseOversized(

@@ -30,8 +30,7 @@ struct InheritanceAlteration {
           .invalidTableDefinition, "column \"\(name.text)\" is marked NOT NULL in parent table")
       case .dropConstraint(let name, _, _):
         let isInherited = relation.constraints.contains {
-          $0.name == name.text && $0.index == nil
-            && !session.catalog.parents(of: $0, in: relation).isEmpty
+          $0.name == name.text && !session.catalog.parents(of: $0, in: relation).isEmpty
         }
         guard isInherited else { continue }
         throw .sql(
@@ -161,11 +160,26 @@ struct InheritanceAlteration {
         let old = relation.constraints.map(\.id)
         let added = root.builder.relation.constraints.filter { !old.contains($0.id) }
         if added.contains(where: { $0.additionForChildren != nil }) { throw Self.missingInChildren }
+        if relation.isPartitioned, added.contains(where: { $0.sqlName == "FOREIGN KEY" }) {
+          throw .sql(
+            .wrongObjectType,
+            "cannot use ONLY for foreign key on partitioned table \"\(relation.name)\"")
+        }
       } else {
         var visited: Set<ObjectID> = []
         try alterChildren(of: relation, phase, root, &visited)
       }
       try root.validateForeignKeys()
+    }
+    assert(descendantsMatch(table.id), "every descendant has the table's columns and types")
+  }
+
+  private func descendantsMatch(_ id: ObjectID) -> Bool {
+    let members = session.catalog.hierarchy(of: id)
+    return members.allSatisfy { member in
+      members[0].liveColumns.allSatisfy { _, column in
+        member.attribute(named: column.name).map { member.columns[$0].type } == column.type
+      }
     }
   }
 
@@ -220,10 +234,14 @@ struct InheritanceAlteration {
   ) throws(EngineError) {
     let children = session.catalog.children(of: relation.id)
     guard !children.isEmpty, let parent = session.catalog.relation(relation.id) else { return }
-    let inherited =
+    var inherited =
       actions.compactMap { $0.forChildren(of: parent, old: relation) }
       + parent.constraints.filter { new in !relation.constraints.contains { $0.id == new.id } }
       .compactMap(\.additionForChildren)
+    // A new primary key makes its columns NOT NULL in every descendant.
+    for (old, new) in zip(relation.columns, parent.columns) where new.isNotNull && !old.isNotNull {
+      inherited.append(.setNotNull(Identifier(new.name)))
+    }
     for id in children {
       guard let child = session.catalog.relation(id) else { continue }
       try checkMerges(into: child, from: parent, old: relation)

@@ -186,9 +186,12 @@ struct PartitionCommands {
     let partCount = partition.constraints.count + partition.triggers.count
     let attributeMap = partition.attributes(matching: parent)
     for constraint in parent.constraints {
-      guard case .foreignKey(var key) = constraint.kind,
-        !partition.constraints.contains(where: { $0.name == constraint.name })
-      else { continue }
+      guard case .foreignKey(var key) = constraint.kind else { continue }
+      if let own = partition.constraints.first(where: { $0.name == constraint.name }) {
+        let columns = constraint.columns.compactMap { attributeMap[$0] }
+        try requireSame(own, as: key, on: columns, partition)
+        continue
+      }
       key.setColumns = key.setColumns.compactMap { attributeMap[$0] }
       var copy = Constraint(
         id: session.database.newObjectID(), name: constraint.name, kind: .foreignKey(key),
@@ -285,27 +288,30 @@ struct PartitionCommands {
     }
   }
 
-  /// Checks what a unique index cannot: that equal keys are in the same subpartition, and that a
-  /// primary key has no NULLs.
+  /// Checks that equal keys of a unique index are in the same subpartition.
   private func checkKey(_ index: IndexDefinition, of table: Relation, isPrimary: Bool)
     throws(EngineError)
   {
-    guard !table.isPartitioned else {
-      let columns = index.keys.filter { table.isPartitioned(likeKey: $0) }.compactMap(\.attribute)
-      return try RelationBuilder(session: session, relation: table)
-        .checkPartitionKey(columns, isPrimary: isPrimary)
+    let columns = index.keys.filter { table.isPartitioned(likeKey: $0) }.compactMap(\.attribute)
+    try RelationBuilder(session: session, relation: table)
+      .checkPartitionKey(columns, isPrimary: isPrimary)
+  }
+
+  /// A partition inherits a foreign key by name, so its own constraint of that name must agree.
+  private func requireSame(
+    _ own: Constraint, as key: ForeignKey, on columns: [Int], _ table: Relation
+  )
+    throws(EngineError)
+  {
+    if case .foreignKey(let other) = own.kind, own.columns == columns, other.target == key.target,
+      other.targetColumns == key.targetColumns, other.onDelete == key.onDelete,
+      other.onUpdate == key.onUpdate, other.isFull == key.isFull
+    {
+      return
     }
-    for attribute in index.attributes ?? [] where isPrimary && !table.columns[attribute].isNotNull {
-      let name = table.columns[attribute].name
-      for store in try session.stores(of: table) {
-        try store.forEachBatch(of: table) { (rows, _) throws(EngineError) in
-          guard (0..<rows.count).contains(where: rows.columns[attribute].isNull) else { return }
-          throw .sql(
-            .notNullViolation,
-            "column \"\(name)\" of relation \"\(table.name)\" contains null values")
-        }
-      }
-    }
+    throw .sql(
+      .duplicateObject, "constraint \"\(own.name)\" for relation \"\(table.name)\" already exists",
+      hint: "It differs from the partitioned table's foreign key. Rename or drop it.")
   }
 
   /// Checks that all rows of a table and its descendants satisfy their partition constraints.

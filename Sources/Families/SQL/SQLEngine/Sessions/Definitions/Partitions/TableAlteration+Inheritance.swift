@@ -48,7 +48,9 @@ extension TableAlteration {
     try session.partitions.checkDefault(of: parent, except: child.id)
     try session.partitions.cloneDefinitions(child.id, from: parent.id)
     for constraint in session.catalog.relation(child.id)?.constraints ?? []
-    where !child.constraints.contains(where: { $0.id == constraint.id }) {
+    where !child.constraints.contains(where: { $0.id == constraint.id })
+      || !constraint.isValidated && !session.catalog.parents(of: constraint, in: child).isEmpty
+    {
       unvalidated.insert(constraint.id)
     }
     if let relation = session.catalog.relation(before.id) { builder.relation = relation }
@@ -80,6 +82,14 @@ extension TableAlteration {
       }
       if !hasSame {
         throw .mismatch("child table is missing constraint \"\(constraint.name)\"")
+      }
+      if constraint.isValidated,
+        child.constraints.contains(where: { $0.name == constraint.name && !$0.isValidated })
+      {
+        throw .sql(
+          .invalidObjectDefinition,
+          "constraint \"\(constraint.name)\" conflicts with NOT VALID constraint on child table "
+            + "\"\(child.name)\"")
       }
       if session.inheritance.conflicts(constraint, of: parent, with: child) {
         throw .mismatch(
