@@ -185,13 +185,12 @@ extension Workbench {
     var (moved, pending) = (Set<Int>(), hosts)
     while let host = pending.popLast() {
       guard moved.insert(host.lineage).inserted else { continue }
+      if snapshot.hosts[host.lineage] == nil, host.redoStack.last?.forks.isEmpty == false {
+        snapshot.hosts[host.lineage] = host.snapshot()
+      }
       try expectCurrent(host, in: snapshot, verb: "redo")
       guard let entry = host.redoStack.last, entry.number == hosts[0].redoStack.last?.number else {
         throw .noHistory("\(host.family.name) has to be redone first", verb: "redo")
-      }
-      for fork in entry.forks.compactMap(self.host(ofLineage:))
-      where snapshot.hosts[fork.lineage] == nil {
-        snapshot.hosts[fork.lineage] = fork.snapshot()
       }
       pending += entry.partners.sorted().compactMap(self.host(ofLineage:))
       snapshot.hosts[host.lineage]?.redo(before: step)
