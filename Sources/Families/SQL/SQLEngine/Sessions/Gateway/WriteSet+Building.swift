@@ -112,7 +112,7 @@ extension WriteSet {
     var found: Set<ObjectID> = []
     var affectsAll = false
     for catalog in [old, new] {
-      for id in ids {
+      for id in ids where catalog.objects[id]?.isLogged == true {
         switch catalog.objects[id] {
         case nil: break
         case .index(let index)?: found.insert(index.relation)
