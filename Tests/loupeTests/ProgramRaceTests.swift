@@ -64,6 +64,13 @@ import Testing
         """#,
       output: "1 No worker was tested, because the workers sent only routine requests.\n"),
     Case(
+      rule: "a pass says that one command's concurrent requests were not reordered",
+      script: #"""
+        serve --shake 3 --race './kv GET n; ./kv INCR a & ./kv INCR b; wait' \
+          --race 'sleep 0.4; ./kv GET a' >&2
+        grep -o 'were not reordered' out
+        """#, output: "were not reordered\n"),
+    Case(
       rule: "the check gets the status and the output",
       script: #"""
         script show 'echo "$LOUPE_PROGRAM_STATUS $(cat "$LOUPE_PROGRAM_OUTPUT")" >seen'

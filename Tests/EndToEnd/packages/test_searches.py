@@ -7,7 +7,6 @@ import subprocess
 import sys
 import threading
 import time
-from concurrent.futures import ThreadPoolExecutor
 
 import asyncpg
 import psycopg
@@ -192,12 +191,7 @@ def test_an_incomplete_race_warns(loupe, kv):
 
 
 def test_a_pass_names_its_gaps(loupe, kv):
-    def both():
-        with ThreadPoolExecutor() as pool:
-            kv.get("n")
-            list(pool.map(kv.incr, "ab"))
-
-    assert "were not reordered" in loupe.race(both, lambda: (time.sleep(0.2), kv.get("a")))
+    assert "one actor's threads" in loupe.race(lambda: kv.incr("a"), lambda: kv.incr("b"))
     assert "after the last write" in loupe.shake(lambda: kv.incr("n"), faults="crash")
 
 

@@ -176,8 +176,10 @@ final class ApplicationRace {
       report.append("In \(toleratedCount) of them an actor failed, and the check passed.")
     }
     let hasLongLease = profile.leases.values.contains { $0 > ProgramProfile.leaseMillisecondsMax }
+    // The gate cannot always tell a function's second thread from another function.
+    let threads = processes.actorCount > 0 ? " or between one actor's threads" : ""
     report.append(
-      "Not tried: switches inside a request, races together with faults"
+      "Not tried: switches inside a request\(threads), races together with faults"
         + (hasLongLease ? ", the expiry of leases longer than a minute." : "."))
     return .passed
   }
