@@ -255,11 +255,12 @@ struct InheritanceAlteration {
         let unvalidated = try alterOne(child, own).unvalidated
         root.unvalidated.formUnion(unvalidated)
       }
+      // Keys are cloned to all levels at once, so every level needs its checked columns first.
+      try alterChildren(of: child, own, root, &visited)
       if parent.isPartitioned {
         let added = parent.indexes.filter { !relation.indexes.contains($0) }
         try session.partitions.cloneDefinitions(id, from: parent.id, indexes: added)
       }
-      try alterChildren(of: child, own, root, &visited)
     }
   }
 }
