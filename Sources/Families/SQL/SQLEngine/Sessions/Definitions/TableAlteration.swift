@@ -87,7 +87,8 @@ final class TableAlteration {
       $0 != before.id && !own.contains($0) && session.catalog.routine($0) == nil
     }
     guard isUsed else { return }
-    if new.dropFirst(before.columns.count).contains(where: { $0.defaultValue != nil }) {
+    for value in new.dropFirst(before.columns.count).compactMap(\.defaultValue) {
+      if case .constant(.null, _) = value.bound { continue }
       try session.types.rejectRowTypeUsers(of: before)
     }
     try CompositeChange(session: session, type: type, droppedIndexes: dropped).apply()
