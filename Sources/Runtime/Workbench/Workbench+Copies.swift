@@ -10,6 +10,10 @@ extension Workbench {
   /// - Throws: a `history` error if a journal cannot reproduce its engine's state.
   package func copied() throws(EngineError) -> Workbench {
     try expectLocalEngine(currentFamilyIndex)
+    // In a folder, families that have not been opened yet can have data too.
+    for index in families.indices where !isOpen(index) {
+      if disks.subfolders?.contains(families[index].name) == true { _ = try openedHost(index) }
+    }
     let now = VirtualClock(startMilliseconds: clock.nowMilliseconds)
     var options = options
     options.keepsJournal = true
