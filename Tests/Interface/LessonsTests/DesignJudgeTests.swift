@@ -50,6 +50,15 @@ import Workbench
     return (status, output.take().split(whereSeparator: \.isWhitespace).joined(separator: " "))
   }
 
+  @Test func `an open transaction in any session is refused`() {
+    let text = judge("\(Self.sql) / sql/B BEGIN;", Self.read).text
+    #expect(text.contains("end the transaction in sql/B"), "\(text)")
+  }
+
+  @Test func `an operation can start with a product name`() {
+    #expect(judge("+get redis GET $k", Self.read).status == .ok)
+  }
+
   private static let read = "run get SELECT k FROM t"
   private static let sharded = "\\topology kv sharded"
   private static let oneKey = "\(sharded) / +put HSETNX h $k $v / +get HGET h $k"

@@ -24,7 +24,9 @@ final class DesignClients {
     (self.workbench, fibers) = (workbench, FiberGroup(callDepthMax: workbench.callDepthMax))
     for family in families {
       let own = try workbench.hostedSession(family: family, session: Workbench.mainSession)
-      if own.isInTransaction { throw .usage("end the transaction in \(own.label) before \\judge") }
+      if let open = own.host.hostedSessions.first(where: { $0.isInTransaction }) {
+        throw .usage("end the transaction in \(open.label) before \\judge")
+      }
       let support = workbench.families[family].support(MeterSupport.self)
       let setup = own.host.family.raceSupport.setupStatements(copying: own.session)
       settings[family] = setup + (support?.sessionStatements ?? [])

@@ -70,7 +70,7 @@ extension MetaCommand {
     var (name, text) = call.rest.splitAtFirstWord
     let condition = OperationStep.Condition(rawValue: text.splitAtFirstWord.word)
     if condition != nil { text = text.splitAtFirstWord.rest }
-    let named = families.firstIndex(of: text.splitAtFirstWord.word)
+    let named = call.workbench.families.index(named: text.splitAtFirstWord.word)
     if named != nil { text = text.splitAtFirstWord.rest }
     guard Variables.isName(name), !text.isEmpty else { throw call.usageError() }
     guard let earlier = condition == nil ? [] : script.operations[name] else {
