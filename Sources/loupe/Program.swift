@@ -172,11 +172,14 @@ struct Program {
     // The undo journal of an on-disk workspace copies its files, so keep one only if the user can
     // type \undo.
     let keepsJournal = options.directory == nil || isInteractive
+    // One student's answer must not exhaust the teacher's machine.
+    let isGrading = options.command == .test && options.handInPath != nil
+    let memoryBytes: Int? = options.memoryBytes ?? (isGrading ? 1 << 30 : nil)
     let workbench = Workbench(
       families: families, disks: disks, folderPath: options.directory.map(Workspace.expanded),
       clock: clock,
       budget: StatementBudget(
-        interrupt: Signals.interrupt, memory: ProcessMemory(userLimitBytes: options.memoryBytes),
+        interrupt: Signals.interrupt, memory: ProcessMemory(userLimitBytes: memoryBytes),
         timer: statementTimer, secondCore: SecondThread()),
       options: Workbench.Options(
         seed: options.seed ?? (options.hasVirtualClock ? 0 : Self.randomSeed()),

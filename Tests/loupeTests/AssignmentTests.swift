@@ -101,6 +101,57 @@ import Testing
     }
   }
 
+  @Test(arguments: ["Text. <!-- secret -->", "  <!-- secret -->"])
+  func `a comment inside text is not published`(line: String) throws {
+    let shown = try run(
+      "printf '\\n\(line)\\n' >>lab.md; loupe test lab.md --publish h.md; cat h.md")
+    #expect(shown.contains("would see this comment") && !shown.contains("secret"), "\(shown)")
+  }
+
+  @Test func `grading finds nested and hidden files, and limits memory`() throws {
+    let report = try run(
+      "mkdir -p c/bob; sed 's/++count/id/' start.js | tee c/.al.js >c/bob/ids.js;"
+        + " sed 's/++count/new ArrayBuffer(1.2e9).byteLength/' start.js >c/big.js;"
+        + " printf '\\377\\376a' >c/wide.txt; loupe test lab.md --hand-in c")
+    for text in [".al.js: 2 of 2", "bob/ids.js: 2 of 2", "UTF-16", "ExceededMemoryLimit"] {
+      #expect(report.contains(text), "\(report)")
+    }
+  }
+
+  @Test func `a mistyped setting stops the grading`() throws {
+    let report = try run(
+      "sed s/schedules=8/sead=7/ lab.md >b.md; loupe test b.md --hand-in start.js")
+    #expect(report.contains("sead") && !report.contains("stages passed"), "\(report)")
+  }
+
+  @Test func `a program and its harness each keep their own check`() throws {
+    let report = try run(
+      """
+      sed 's/faults=.* /harness=h.js /' lab.md >b.md; mkdir c
+      echo 'const base = 1
+      function setup() {}
+      function main() { setup() }
+      function check() { if (answer() != 2) return "wrong" }' >h.js
+      echo 'const check = () => base + 1, answer = () => check()' >c/a.js
+      echo 'function check() { return 2 }; function answer() { return check() }' >c/b.js
+      echo 'check = () => {}; function answer() {}' >c/c.js
+      loupe test b.md --hand-in c
+      """)
+    for text in ["a.js: 2 of 2", "b.js: 2 of 2", "c.js: 0 of 2"] {
+      #expect(report.contains(text), "\(report)")
+    }
+  }
+
+  @Test func `a design is judged on the data of a reopened folder`() throws {
+    let report = try run(
+      #"""
+      printf '%s\n' 'reference sql' 'list get SELECT 7' 'require Data.' 'run get SELECT 1 AS k' >w
+      loupe ./db -c 'kv SET k 7'
+      loupe ./db -c '\operation get kv GET k' -c '\judge w'
+      """#)
+    #expect(report.contains("PASSED"), "\(report)")
+  }
+
   @Test func `a hand-in cannot use files or stop the grading`() throws {
     let report = try run("loupe test a.lesson.md --hand-in in --timeout 3; cat solution.sql")
     for text in [

@@ -51,6 +51,9 @@ extension HandIn {
       self.init(assignment: lesson.name, seed: 0, programs: [lesson.exercises.count: program.lines])
       return
     }
+    if bytes.starts(with: [0xFF, 0xFE]) || bytes.starts(with: [0xFE, 0xFF]) {
+      throw .usage("\(path): the file is in UTF-16; save it as UTF-8")
+    }
     let untrimmed = LessonParser.lines(of: String(decoding: bytes, as: UTF8.self))
     let lines = untrimmed.map(\.trimmedRight)
     guard lines.count > 1, lines[0] == "assignment: \(lesson.name)",

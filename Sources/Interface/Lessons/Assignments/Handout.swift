@@ -24,6 +24,11 @@ enum Handout {
     for variant in 1...lesson.variantCount {
       var parser = LessonParser(lines.joined(separator: "\n"), path: lesson.path, variant: variant)
       do throws(LessonMistakes) { _ = try parser.parse() } catch { throw error.error }
+      if let index = parser.embeddedCommentLines.subtracting(parser.secretLines).min() {
+        throw .usage(
+          "line \(index + 1): students would see this comment; "
+            + "move it to the start of a line, outside any hint")
+      }
       secret.formUnion(parser.secretLines)
       for stage in parser.lesson.exercises.compactMap(\.stage) {
         replacements[stage.starter.line - 1] = try block(

@@ -57,10 +57,11 @@ extension LessonRunner {
     _ handInPath: String, against path: String, _ options: Options, within limit: TimeLimit
   ) -> ExitStatus {
     let folder = handInPath.hasSuffix("/") ? handInPath : handInPath + "/"
-    let found = configuration.files.paths(startingWith: folder).filter { !$0.hasSuffix("/") }
+    let found = handIns(in: folder)
     var (testReport, hasFailed) = (TestReport(), false)
     do throws(EngineError) {
       let lesson = try openAssignment(path).lesson
+      try checkStages(of: lesson)
       let unit = lesson.isLab ? "stage" : "exercise"
       for file in found.isEmpty ? [handInPath] : found {
         let (title, verdicts) = grade(file, against: lesson, options, within: limit)
@@ -91,6 +92,27 @@ extension LessonRunner {
     return finish(testReport, options, hasFailed: hasFailed)
   }
 
+  /// The files in a folder and its subfolders. Most hidden files belong to tools, so they count
+  /// only if they are named like a hand-in.
+  private func handIns(in folder: String) -> [String] {
+    let hidden = configuration.files.paths(startingWith: folder + ".").filter {
+      !$0.hasPrefix(folder + "._") && (NodeProgram.isPath($0) || $0.hasSuffix(".txt"))
+    }
+    return Set(hidden + configuration.files.paths(startingWith: folder)).sorted().flatMap {
+      $0.hasSuffix("/") ? handIns(in: $0) : [$0]
+    }
+  }
+
+  /// A mistake in the teacher's copy must not count against the students.
+  private func checkStages(of lesson: Lesson) throws(EngineError) {
+    let sandbox = LessonSandbox(for: lesson, with: configuration)
+    for number in 1...lesson.variantCount {
+      for stage in lesson.variant(number).exercises.compactMap(\.stage) {
+        try stage.checkSettings(in: sandbox)
+      }
+    }
+  }
+
   private func grade(
     _ file: String, against assignment: Lesson, _ options: Options, within limit: TimeLimit
   )
@@ -99,7 +121,9 @@ extension LessonRunner {
     do throws(EngineError) {
       // A device or a named pipe has no size, and reading it might never end.
       guard configuration.files.hasContent(file) else {
-        throw .usage("The file is missing or empty.")
+        throw .usage(
+          file.contains("\u{FFFD}")
+            ? "The file's name is not in UTF-8. Rename the file." : "The file is missing or empty.")
       }
       if NodeProgram.isPath(file) { try checkProgram(file, for: assignment, options) }
       let handIn = try HandIn(reading: file, from: configuration.files, for: assignment)

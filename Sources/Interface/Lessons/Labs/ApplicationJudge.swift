@@ -13,13 +13,31 @@ final class ApplicationJudge {
   private let workbench: Workbench
   private let program: NodeProgram
   private let process: ScriptProcess
+  /// The harness's entry points are renamed, so that the program can use their names.
+  private let entryNames: [String: String]
   private var requestCount = 0
 
   init(_ program: NodeProgram, harness: NodeProgram, on workbench: Workbench)
     throws(EngineError)
   {
     (self.workbench, self.program) = (try workbench.copied(), program)
-    process = ScriptProcess(Array("\(program.text)\n;\(harness.text)".utf8), tracesCalls: true)
+    var (lines, names) = (harness.lines, [String: String]())
+    for name in ["setup", "main", "check"] {
+      let unique = "\(name)_\(StableHash.hash(program.text, seed: 0))"
+      for index in lines.indices where Self.declares(name, in: lines[index]) {
+        lines[index].replace(name, with: unique, maxReplacements: 1)
+        names[name] = unique
+      }
+    }
+    entryNames = names
+    let text = program.text + "\n;" + lines.joined(separator: "\n")
+    process = ScriptProcess(Array(text.utf8), tracesCalls: true)
+  }
+
+  private static func declares(_ name: String, in line: String) -> Bool {
+    ["function", "async function", "const", "let", "var"].contains { keyword in
+      ["(", " (", "=", " ="].contains { line.hasPrefix("\(keyword) \(name)\($0)") }
+    }
   }
 
   func report(isBrief: Bool) throws(EngineError) -> LabReport {
@@ -50,7 +68,15 @@ final class ApplicationJudge {
     }
     realm.hostNames = workbench.familyNames
     realm.makeGlobal = { [unowned realm, unowned self] name in
-      workbench.familyNames.firstIndex(of: name).map { family in
+      // The original name still leads to an entry point, unless the program defines it.
+      if let entry = entryNames[name] {
+        return .object(
+          realm.function(name) { call throws(ScriptError) in
+            try call.realm.call(
+              try call.realm.global(entry) ?? .undefined, this: .undefined, call.arguments)
+          })
+      }
+      return workbench.familyNames.firstIndex(of: name).map { family in
         .object(
           realm.function(name) { [unowned self] call throws(ScriptError) in
             try run(call, in: family)
@@ -61,11 +87,12 @@ final class ApplicationJudge {
       process.stop()
       for client in workbench.clients { client.leave() }
     }
+    let entry = entryNames[name] ?? name
     var problem: String?
     do throws(ScriptProcess.Failure) {
       try process.start(in: realm)
       try process.enter { realm throws(ScriptError) in
-        let result = try realm.call(try realm.global(name) ?? .undefined, this: .undefined, [])
+        let result = try realm.call(try realm.global(entry) ?? .undefined, this: .undefined, [])
         problem = try realm.settled(result).string
       }
     } catch {

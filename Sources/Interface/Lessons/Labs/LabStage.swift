@@ -71,6 +71,12 @@ struct LabStage: Equatable, Sendable {
       on: program(source, in: sandbox.console.files), adding: extra, shrinks: shrinks, in: sandbox)
   }
 
+  /// - Throws: if a setting is invalid, or a file that the judge needs cannot be read.
+  func checkSettings(in sandbox: LessonSandbox) throws(EngineError) {
+    guard try harness(in: sandbox.console.files) == nil else { return }
+    _ = try judge(program(starter, in: sandbox.console.files), adding: [], on: sandbox)
+  }
+
   /// The file of the setting `harness=FILE`, which makes the program an application.
   var harnessPath: String? {
     settings.count == 1 && settings[0].hasPrefix("harness=")

@@ -36,6 +36,8 @@ struct LessonParser {
   private(set) var namedVariants: Set<Int> = []
   /// The lines that the students' copy of an assignment omits.
   private(set) var secretLines: Set<Int> = []
+  /// The lines on which a comment starts inside text, where it is read as part of the text.
+  private(set) var embeddedCommentLines: Set<Int> = []
   /// The student's seed, which selects the front matter's `values`.
   private let seed: UInt64
 
@@ -101,7 +103,10 @@ struct LessonParser {
   }
 
   private mutating func readPart() {
-    let line = lines[index]
+    let (first, line) = (index, lines[index])
+    defer {
+      if !line.hasPrefix("```"), !line.hasPrefix("<!--") { findComments(in: first..<index) }
+    }
     if line.hasPrefix("## "), lesson.steps.count > 1, lesson.steps.last?.title == Self.closingTitle
     {
       appendProse(line)
@@ -134,6 +139,17 @@ struct LessonParser {
     } else {
       appendProse(line)
       index += 1
+    }
+  }
+
+  private mutating func findComments(in range: Range<Int>) {
+    for number in range where lines[number].utf8.contains(UInt8(ascii: "!")) {
+      // Every second piece is inline code, unless a code span continues on another line.
+      let pieces = lines[number].split(separator: "`", omittingEmptySubsequences: false)
+      for position in stride(from: 0, to: pieces.count, by: pieces.count % 2 + 1)
+      where pieces[position].contains("<!--") {
+        embeddedCommentLines.insert(number)
+      }
     }
   }
 
