@@ -8,7 +8,7 @@ package final class LabJudge {
   /// The ``LabRun/work`` after which shrinking stops.
   private static let shrinkingWorkMax = 6_000_000
   /// The work that the default number of schedules may take, so that no file holds up a class.
-  private static let totalWorkMax = 300_000_000
+  private static let totalWorkMax = 400_000_000
   /// A program that is over budget after this many schedules does not wait for the others.
   private static let scheduleCountBeforeCosts = 40
   /// If a shrunk failure has more events, the judge looks for a simpler one.

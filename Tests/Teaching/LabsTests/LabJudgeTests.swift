@@ -119,6 +119,19 @@ import Testing
     #expect(try judge("ordered", code).summary.contains(reason))
   }
 
+  @Test(arguments: [
+    ("let index = message.prev", "votedFor = null; let index = message.prev", "logs diverge"),
+    ("snapshot.index > commitIndex", "snapshot.index > snapshot.index", "applied out of order"),
+  ])
+  func `a withheld message exposes a mistake`(old: String, new: String, reason: String) throws {
+    let judge = try LabJudge(
+      NodeProgram(path: "a.js", text: Self.labFile("raft-snapshots.js").replacing(old, with: new)),
+      settings: ["down=1", "retries=on", "saved=4000", "seed=601", "schedules=30"],
+      budget: StatementBudget(interrupt: InterruptFlag()),
+      callDepthMax: Environment.smallCallDepthMax)
+    #expect(try judge.report(shrinks: false).violation?.name == reason)
+  }
+
   @Test func `a partial read counts characters as slice does`() throws {
     let code = """
       function start({disk}) {

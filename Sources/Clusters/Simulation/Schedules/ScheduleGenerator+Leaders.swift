@@ -2,7 +2,7 @@ import EngineAPI
 
 /// Patterns for protocols that elect a leader.
 extension ScheduleGenerator {
-  private mutating func awaitLeader() { add(.wait(.nextPhase, milliseconds: 1500)) }
+  mutating func awaitLeader() { add(.wait(.nextPhase, milliseconds: 1500)) }
 
   /// Makes a node the next candidate, by keeping all others down until its timer has expired.
   private mutating func nominate(_ role: Int) {

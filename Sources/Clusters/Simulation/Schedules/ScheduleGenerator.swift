@@ -22,6 +22,7 @@ package struct ScheduleGenerator {
   private enum Pattern {
     case mixture, longMixture, outage, partialWrites, takeovers, succession, forgetfulVoter
     case splitElection, comeback, laggingFollower
+    case unnoticedElection, lateCandidate, lateAcknowledgments
 
     /// Most quorum bugs need the fewest faults on three nodes. Four nodes test the size of a
     /// majority, and only five have a minority with a follower.
@@ -29,6 +30,7 @@ package struct ScheduleGenerator {
       switch self {
       case .takeovers, .forgetfulVoter, .laggingFollower: [3, 3, 3, 3, 3, 3, 3, 3, 4, 5]
       case .comeback: [3, 3, 5, 5, 5]
+      case .unnoticedElection, .lateCandidate, .lateAcknowledgments: [3]
       default: [3, 3, 3, 4, 5, 5]
       }
     }
@@ -44,7 +46,7 @@ package struct ScheduleGenerator {
     seed: UInt64, for design: Design, faults: Set<FaultKind> = FaultKind.standard,
     nodeCount: Int? = nil
   ) -> ReactiveSchedule {
-    let patterns = patterns(for: design)
+    let patterns = patterns(for: design, seed: seed)
     let pattern = patterns[Int(seed % UInt64(patterns.count))]
     let sizes = seed < 8 ? [3] : pattern.nodeCounts
     var random = SeededRandom(seed: seed)
@@ -57,9 +59,12 @@ package struct ScheduleGenerator {
     return generator.schedule
   }
 
-  /// Short patterns come first, so that a simple bug gets a simple report.
-  private static func patterns(for design: Design) -> [Pattern] {
+  /// Short patterns come first, so that a simple bug gets a simple report. Those for the
+  /// rarest bugs of a log take the last hundred of every 700 seeds.
+  private static func patterns(for design: Design, seed: UInt64) -> [Pattern] {
     switch design {
+    case .log where seed % 700 > 600, .compactedLog where seed % 700 > 600:
+      [.unnoticedElection, .lateCandidate, .lateAcknowledgments]
     case .available:
       [
         .mixture, .mixture, .partialWrites, .mixture, .mixture, .mixture, .mixture, .mixture,
@@ -108,6 +113,9 @@ package struct ScheduleGenerator {
     case .splitElection: addSplitElection()
     case .comeback: addComeback()
     case .laggingFollower: addLaggingFollower()
+    case .unnoticedElection: addUnnoticedElection()
+    case .lateCandidate: addLateCandidate()
+    case .lateAcknowledgments: addLateAcknowledgments()
     }
   }
 

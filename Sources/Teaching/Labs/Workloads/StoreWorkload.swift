@@ -34,9 +34,11 @@ struct StoreWorkload: LabWorkload {
     var (schedule, random) = (ReactiveSchedule(seed: seed, nodeCount: 1), SeededRandom(seed: seed))
     func pick(_ values: Int...) -> Int { values[random.below(values.count)] }
     let isLong = seed >= 20 && seed % (isOrdered ? 4 : 8) == 3
-    let length = seed < 12 ? 10 : isLong ? pick(250, 400, 700) : pick(20, 40, 80, 120)
-    let keyCount = isLong ? pick(24, 60, 120, 300) : pick(3, 10, 20, 30, 60)
-    let padding = seed < 12 ? 0 : isOrdered ? pick(0, 40, 100, 300) : pick(0, 0, 36)
+    var length = seed < 12 ? 10 : isLong ? pick(250, 400, 700) : pick(20, 40, 80, 120)
+    var keyCount = isLong ? pick(24, 60, 120, 300) : pick(3, 10, 20, 30, 60)
+    var padding = seed < 12 ? 0 : isOrdered ? pick(0, 40, 100, 300) : pick(0, 0, 36)
+    // A tree is tuned for the run that measures its costs, and only as much data fills its levels.
+    if isOrdered, seed % 120 > 116 { (length, keyCount, padding) = (1500, 600, 100) }
     let failureCount = settings.faults.contains(.crashes) ? isLong ? pick(2, 12, 30) : 5 : 0
     var deletes = pick(5, 20, 20, 20, 50)
     // From here on, all keys are deleted in turn, so that files and whole levels become empty.
