@@ -64,6 +64,20 @@ extension ScheduleGenerator {
     }
   }
 
+  /// Figure 8 of the Raft paper for a leader that begins its term with a no-op. Its older entries
+  /// reach a majority without the no-op only if they fill a whole batch.
+  mutating func addBacklog() {
+    for count in [pick(20, 40, 70), 1] {
+      awaitLeader()
+      add(.isolate([0]))
+      addRequest(at: 0, writes: 100, count: count)
+    }
+    add(.wait([.reply, .apply], milliseconds: 5000))
+    add(.isolate([0]))
+    awaitLeader()
+    addOperations(1, writes: 0)
+  }
+
   /// Two nodes that never hear of each other rely on a third, which restarts between them.
   mutating func addForgetfulVoter() {
     add(.isolate(minority))

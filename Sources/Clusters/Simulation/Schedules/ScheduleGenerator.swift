@@ -22,7 +22,7 @@ package struct ScheduleGenerator {
   private enum Pattern {
     case mixture, longMixture, outage, partialWrites, takeovers, succession, forgetfulVoter
     case splitElection, comeback, laggingFollower
-    case unnoticedElection, lateCandidate, lateAcknowledgments
+    case unnoticedElection, lateCandidate, lateAcknowledgments, backlog
 
     /// Most quorum bugs need the fewest faults on three nodes. Four nodes test the size of a
     /// majority, and only five have a minority with a follower.
@@ -30,7 +30,7 @@ package struct ScheduleGenerator {
       switch self {
       case .takeovers, .forgetfulVoter, .laggingFollower: [3, 3, 3, 3, 3, 3, 3, 3, 4, 5]
       case .comeback: [3, 3, 5, 5, 5]
-      case .unnoticedElection, .lateCandidate, .lateAcknowledgments: [3]
+      case .unnoticedElection, .lateCandidate, .lateAcknowledgments, .backlog: [3]
       default: [3, 3, 3, 4, 5, 5]
       }
     }
@@ -63,6 +63,7 @@ package struct ScheduleGenerator {
   /// rarest bugs of a log take the last hundred of every 700 seeds.
   private static func patterns(for design: Design, seed: UInt64) -> [Pattern] {
     switch design {
+    case .log where seed % 700 > 690: [.backlog]
     case .log where seed % 700 > 600, .compactedLog where seed % 700 > 600:
       [.unnoticedElection, .lateCandidate, .lateAcknowledgments]
     case .available:
@@ -116,6 +117,7 @@ package struct ScheduleGenerator {
     case .unnoticedElection: addUnnoticedElection()
     case .lateCandidate: addLateCandidate()
     case .lateAcknowledgments: addLateAcknowledgments()
+    case .backlog: addBacklog()
     }
   }
 
