@@ -17,6 +17,11 @@ from loupe_workbench._calls import Call, Result, is_failed_assertion
 
 _POLL_SECONDS = 0.02
 _CRASH_REPEAT_SECONDS = 1
+_CRASH_REPEAT_COUNT = 15
+_INCOMPLETE_CRASH = (
+    "Not tried: a crash inside a driver's native call, which Python cannot interrupt. "
+    "That call and the cleanup after it ran. Use loupe serve --shake to kill a process."
+)
 _INCOMPLETE_RACE = ("Allow more runs.", "Orders may have been missed.")
 
 
@@ -69,6 +74,7 @@ class Trial:
                 raise TypeError(f"{function!r} is not callable; pass a function, not its result")
         self._run, self._loop, self._functions, self._check = run, loop, functions, check
         self._takes_results = check is not None and _takes_results(check, len(functions))
+        self._has_incomplete_crash = False
 
     def search(self, runs: int, **settings: object) -> str:
         """Returns the report of a pass, or raises `ShakeError`."""
@@ -94,11 +100,13 @@ class Trial:
             cause = cause if error is None else error
             reply = self._send("passed" if error is None else "failed")
         verdict, _, report = reply.partition("\n")
+        if self._has_incomplete_crash:
+            report += "\n" + _INCOMPLETE_CRASH
         if verdict != "passed":
             raise ShakeError(report + "\n", "race" if is_race else "shake") from (
                 cause or function_error
             )
-        if report.partition("\n")[0].endswith(_INCOMPLETE_RACE):
+        if self._has_incomplete_crash or report.partition("\n")[0].endswith(_INCOMPLETE_RACE):
             # A test that passes shows no report.
             warnings.warn(report, stacklevel=4)
         return report + "\n"
@@ -136,7 +144,8 @@ class Trial:
     def _run_program(self, is_watched: bool) -> Result:
         while True:
             call, done = Call(self._functions[0], self._loop), threading.Event()
-            watcher = threading.Thread(target=self._watch, args=[call, done], daemon=True)
+            released = threading.Event()
+            watcher = threading.Thread(target=self._watch, args=[call, done, released], daemon=True)
             if is_watched:
                 watcher.start()
             try:
@@ -145,17 +154,24 @@ class Trial:
                 done.set()
                 if is_watched:
                     watcher.join()
-            if self._report_exit(0, result) != "restart":
+            if not released.is_set() and self._report_exit(0, result) != "restart":
                 return result
 
-    def _watch(self, call: Call, done: threading.Event) -> None:
+    def _watch(self, call: Call, done: threading.Event, released: threading.Event) -> None:
         while not done.wait(_POLL_SECONDS):
             if self._poll() == "crash":
                 call.crash()
                 # This wakes the function, and keeps its cleanup code from reaching a database.
                 self._send("disconnect")
-                while not done.wait(_CRASH_REPEAT_SECONDS):
+                for _ in range(_CRASH_REPEAT_COUNT):
+                    if done.wait(_CRASH_REPEAT_SECONDS):
+                        return
                     call.crash()
+                # Native code, such as a Kafka consumer's close(), may wait for its server forever.
+                # Reporting the exit early lets its requests through.
+                self._has_incomplete_crash = True
+                released.set()
+                self._send("exit 0 1")
 
     def _run_actors(self) -> list[Result]:
         ended: queue.SimpleQueue[tuple[int, Result | BaseException]] = queue.SimpleQueue()

@@ -245,6 +245,21 @@ def test_a_crash_skips_retries_and_cleanup(loupe, kv):
     assert found == "kv incrby 1 crash"
 
 
+def test_a_crash_that_cannot_interrupt_a_call_warns(loupe, kv, monkeypatch):
+    monkeypatch.setattr("loupe_workbench._trial._CRASH_REPEAT_COUNT", 1)
+    # As in native code, the exception does not arrive.
+    monkeypatch.setattr("loupe_workbench._calls._raise_crash_in", lambda _: None)
+
+    def work():
+        while True:
+            with contextlib.suppress(Exception):
+                return kv.set("n", 1)
+            time.sleep(0.01)
+
+    with pytest.warns(UserWarning, match="native call"):
+        loupe.shake(work, replay="kv set 1 crash")
+
+
 def test_a_crash_cancels_a_coroutine(loupe):
     async def work():
         db = await asyncpg.connect(os.environ["DATABASE_URL"])
