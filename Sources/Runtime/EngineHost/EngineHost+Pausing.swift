@@ -5,7 +5,7 @@ extension EngineHost {
   /// Whether a statement is paused. The engine may then be called only as ``admission(of:)`` says.
   public var isBusy: Bool { !pausedSessions.isEmpty }
 
-  /// False inside ``runStep(named:sizeBytes:_:)``, where no other statement would be journaled.
+  /// False inside `runStep`, where no other statement would be journaled.
   package var allowsPauses: Bool { !journal.isPaused }
 
   /// Whether sessions that are not paused may be read, as wire protocols and the prompt do.

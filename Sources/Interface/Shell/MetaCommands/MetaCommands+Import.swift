@@ -106,7 +106,8 @@ private struct ImportRun {
     let name = "\\import \(path)"
     workbench.steps.hold(as: name)
     defer { workbench.steps.release() }
-    let reply = try hostedSession.host.runStep(named: name, sizeBytes: file.sizeBytes) {
+    let host: EngineHost = hostedSession.host
+    let reply = try host.runStep(named: name, sizeBytes: file.sizeBytes, rollsBack: true) {
       () throws(EngineError) in try load(rows, intake)
     }
     var assumptions = file.inferredSettings + rows.inferredSettings + intake.inferredSettings
