@@ -32,9 +32,9 @@ extension EngineHost {
   /// - Parameters:
   ///   - name: the step's display name.
   ///   - sizeBytes: the approximate total size of the statements.
-  ///   - rollsBack: whether `work` removes its own writes when it fails.
+  ///   - isRolledBack: whether `work` has removed its own writes; evaluated after a failure.
   public func runStep<Result>(
-    named name: String, sizeBytes: Int, rollsBack: Bool = false,
+    named name: String, sizeBytes: Int, isRolledBack: @autoclosure () -> Bool = false,
     _ work: () throws(EngineError) -> Result
   ) throws(EngineError) -> Result {
     guard isWorthImage(sizeBytes), restorableSessions() != nil else { return try work() }
@@ -50,7 +50,7 @@ extension EngineHost {
     } catch {
       journal.isPaused = false
       // A failed load can keep the rows before the error.
-      cause.isIdle = rollsBack || (changeCount != nil && engine.changeCount == changeCount)
+      cause.isIdle = isRolledBack() || (changeCount != nil && engine.changeCount == changeCount)
       takeImage(after: cause)
       throw error
     }

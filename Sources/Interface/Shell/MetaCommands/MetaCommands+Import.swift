@@ -106,9 +106,10 @@ private struct ImportRun {
     let name = "\\import \(path)"
     workbench.steps.hold(as: name)
     defer { workbench.steps.release() }
-    let host: EngineHost = hostedSession.host
-    let reply = try host.runStep(named: name, sizeBytes: file.sizeBytes, rollsBack: true) {
-      () throws(EngineError) in try load(rows, intake)
+    let reply = try hostedSession.host.runStep(
+      named: name, sizeBytes: file.sizeBytes,
+      isRolledBack: (intake as? any DetailedLoader)?.remainder == nil
+    ) { () throws(EngineError) in try load(rows, intake)
     }
     var assumptions = file.inferredSettings + rows.inferredSettings + intake.inferredSettings
     if options.key != nil, !findsKey {

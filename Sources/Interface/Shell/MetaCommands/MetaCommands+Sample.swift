@@ -53,8 +53,9 @@ extension Workbench {
     steps.hold(as: name)
     defer { steps.release() }
     let sizeBytes = script.statements.reduce(0) { $0 + $1.utf8.count }
-    try session.host.runStep(named: name, sizeBytes: sizeBytes, rollsBack: script.rollback != nil) {
-      () throws(EngineError) in
+    try session.host.runStep(
+      named: name, sizeBytes: sizeBytes, isRolledBack: script.rollback != nil
+    ) { () throws(EngineError) in
       do throws(EngineError) {
         for statement in script.statements {
           _ = try execute(Array(statement.utf8).span, in: session)
