@@ -53,12 +53,16 @@ extension Gateway {
       cluster.ports.isEmpty
       ? service.variables(advertisedHost, family.advertised(family.ports[0]))
       : service.variables(of: cluster)
+    if TerminalState.variable("LOUPE_PRIMARY_ONLY") == "1", service.primaryURL != nil,
+      let firstPort = cluster.ports.first
+    {
+      // A cluster without a primary takes writes through any node.
+      let port = family.primaryPort.map { family.advertised($0) } ?? firstPort
+      let single = service.variables(advertisedHost, port)
+      variables = single + variables.filter { own in !single.contains { $0.name == own.name } }
+    }
     if let port = family.primaryPort, let url = service.primaryURL {
       let address = Service.address(advertisedHost, family.advertised(port))
-      if TerminalState.variable("LOUPE_PRIMARY_ONLY") == "1", !cluster.ports.isEmpty {
-        let single = service.variables(advertisedHost, family.advertised(port))
-        variables = single + variables.filter { own in !single.contains { $0.name == own.name } }
-      }
       variables.append(("LOUPE_\(service.family.uppercased())_PRIMARY_URL", url(address)))
     }
     return variables
