@@ -142,6 +142,24 @@ import Testing
     }
   }
 
+  @Test func `an application has timers, output and the results of every family`() throws {
+    let report = try run(
+      """
+      sed 's/faults=.* /harness=h.js /' lab.md >b.md; mkdir c
+      echo 'function setup() { kv("SET a x"); doc("db.t.insertOne({n: 2})") }
+      function main() {}
+      async function check() { const a = await answer(); if (a !== "x2") return `got ${a}` }' >h.js
+      echo 'async function answer() { print("hi"); await new Promise(r => setTimeout(r, 5000))
+        return kv("GET a") + doc("db.t.find()")[0].n }' >c/a.js
+      echo 'function answer() { setInterval(() => {}, 1) }' >c/b.js
+      echo 'function answer() { print("hello", 7) }' >ids.js
+      loupe test b.md --hand-in c; printf '\\ncheck\\n' | loupe learn b.md
+      """)
+    for text in ["a.js: 2 of 2", "timers never end", "printed: hello 7"] {
+      #expect(report.contains(text), "\(report)")
+    }
+  }
+
   @Test func `a design is judged on the data of a reopened folder`() throws {
     let report = try run(
       #"""

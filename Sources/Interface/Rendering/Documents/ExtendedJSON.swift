@@ -7,7 +7,7 @@ import EngineAPI
 public enum ExtendedJSON {
   /// Converts canonical to relaxed format: numbers are unwrapped, and dates from 1970 to 9999
   /// become ISO 8601 strings.
-  static func relaxed(_ value: JSON) -> JSON {
+  package static func relaxed(_ value: JSON) -> JSON {
     switch value {
     case .array(let elements): return .array(elements.map(relaxed))
     case .object(let members):

@@ -67,7 +67,7 @@ package struct LabViolation: Error, Equatable, Sendable {
   /// The indexes of the operations that show the violation.
   var operations: [Int] = []
   /// The call stack of an error, with its source lines.
-  var stack: [String] = []
+  package var stack: [String] = []
 
   init(_ name: String, _ explanation: String, _ operations: [LabOperation?] = []) {
     (self.name, self.explanation) = (name, explanation)
