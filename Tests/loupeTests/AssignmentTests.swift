@@ -118,6 +118,13 @@ import Testing
     }
   }
 
+  @Test func `grading lists every file of a large class`() throws {
+    let count = try run(
+      "mkdir c; seq -f c/%g.txt 1100 | xargs touch;"
+        + " loupe test lab.md --hand-in c | grep -o 'c/[0-9]*.txt' | sort -u | wc -l")
+    #expect(count == "1100\n")
+  }
+
   @Test func `a mistyped setting stops the grading`() throws {
     let report = try run(
       "sed s/schedules=8/sead=7/ lab.md >b.md; loupe test b.md --hand-in start.js")

@@ -9,9 +9,6 @@ import Workbench
 
 /// Access to files that the user names, relative to the working directory.
 final class DirectoryFiles: FileStore {
-  /// The maximum number of paths that completion examines.
-  static let pathCountMax = 1000
-
   private let interrupt: InterruptFlag
   private let readsStandardInput: Bool
   /// The directory that `\cd` chose, with a trailing `/`. The process keeps its own, because the
@@ -97,7 +94,7 @@ final class DirectoryFiles: FileStore {
     defer { closedir(stream) }
     let start = prefix.dropFirst(folder.count)
     var paths: [String] = []
-    while paths.count < Self.pathCountMax, let entry = readdir(stream) {
+    while let entry = readdir(stream) {
       let name = DirectoryEntry.name(of: entry)
       guard name.hasPrefix(start), !name.hasPrefix(".") || start.hasPrefix(".") else { continue }
       let isFolder = entry.pointee.d_type == UInt8(DT_DIR)

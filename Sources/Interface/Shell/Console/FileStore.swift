@@ -14,7 +14,7 @@ public protocol FileStore: AnyObject {
   func hasContent(_ path: String) -> Bool
   /// The absolute path of a file, without symbolic links; nil if there is no such file.
   func realPath(_ path: String) -> String?
-  /// A bounded list of the paths that start with `prefix`. Directories end with `/`.
+  /// The paths that start with `prefix`. Directories end with `/`.
   func paths(startingWith prefix: String) -> [String]
   /// Starts creating a data directory, which gets its final name only when it is finished.
   /// - Throws: if the path already exists or is not writable.
