@@ -283,13 +283,14 @@ struct Program {
       previous = input
       let status = play(input, options, console)
       if status != .ok {
-        worst = status
-        guard options.keepsGoing, status == .statementFailed else { return status }
+        worst.record(status)
+        guard options.keepsGoing, status.allowsContinuing else { return status }
       }
     }
     // The SVG shows blocked statements, so do not wait for them to finish.
     let waiting = options.picturePath == nil ? console.awaitAll() : .ok
-    return waiting == .ok ? worst : waiting
+    worst.record(waiting)
+    return worst
   }
 
   private func play(_ input: Arguments.Input, _ options: Arguments, _ console: Console)

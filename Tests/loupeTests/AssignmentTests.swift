@@ -167,6 +167,17 @@ import Testing
     }
   }
 
+  @Test(arguments: ["run s", "-f s", "serve -- '\(ProgramTests.program.path)' control '\\run s'"])
+  func `a failed verdict does not stop a script that keeps going`(command: String) throws {
+    let report = try run(
+      #"""
+      printf '%s\n' 'reference sql' 'list get SELECT 7' 'require Data.' 'run get SELECT 1 AS k' >w
+      printf '%s\n' '\operation get kv GET k' '\judge w' 'kv GET' '\echo reached' >s
+      loupe \#(command) --keep-going; echo "status $?"
+      """#)
+    #expect(report.contains("reached\n") && report.hasSuffix("status 4\n"), "\(report)")
+  }
+
   @Test func `a design is judged on the data of a reopened folder`() throws {
     let report = try run(
       #"""

@@ -216,7 +216,7 @@ public final class ControlServer {
   private func runNextCommand(of call: Call, in console: Console) {
     showEndedWaits(of: call, in: console)
     let status = call.response.status
-    guard status == .ok || console.script.keepsGoing && status == .statementFailed,
+    guard status == .ok || console.script.keepsGoing && status.allowsContinuing,
       let command = call.request?.commands.first
     else {
       // An unclosed `\if` must not skip the commands of later requests.
@@ -230,7 +230,7 @@ public final class ControlServer {
     call.request?.commands.removeFirst()
     let earlier = waitingSessions
     let result = console.runText(command)
-    if result != .ok { call.response.status = result }
+    call.response.status.record(result)
     if console.isQuitting {
       call.request?.commands = []
       console.isQuitting = false

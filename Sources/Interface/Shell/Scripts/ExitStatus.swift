@@ -6,8 +6,16 @@ public enum ExitStatus: Int32, Sendable {
   case usage = 2
   /// A family or a file could not be opened.
   case cannotOpen = 3
-  /// A lesson's check failed.
+  /// A check failed, as in a lesson, `\judge` or `\race`.
   case checkFailed = 4
   case timeLimit = 5
   case interrupted = 130
+
+  /// Whether `--keep-going` continues after this status.
+  public var allowsContinuing: Bool { self == .statementFailed || self == .checkFailed }
+
+  /// Adds the status of a later step. A failed statement hides no other kind of failure.
+  public mutating func record(_ later: ExitStatus) {
+    if self == .ok || later != .ok && later != .statementFailed { self = later }
+  }
 }

@@ -428,9 +428,9 @@ public struct ScriptRunner {
 
   /// - Returns: whether the script continues.
   private mutating func recordFailure(_ failure: ExitStatus) -> Bool {
-    if status == .ok || failure != .statementFailed { status = failure }
+    status.record(failure)
     let continues = console.script.stopsOnError.map { !$0 } ?? keepsGoing
-    return continues && failure == .statementFailed
+    return continues && failure.allowsContinuing
   }
 }
 
