@@ -208,7 +208,7 @@ struct AssignmentReader {
   func deletion(_ target: DeleteStatement.Target) throws(EngineError) -> SlotChange {
     switch target {
     case .column(let name):
-      return SlotChange(slot: try deletedSlot(name), change: .set(nil))
+      return SlotChange(slot: try deletedSlot(name), change: .delete)
     case .element(let name, let key):
       let slot = try deletedSlot(name)
       return SlotChange(slot: slot, change: try elementDeletion(key, table.columns[slot]))
@@ -255,7 +255,7 @@ struct AssignmentReader {
         throw .invalidRequest("Invalid null value for set element deletion", at: key.span)
       }
       return .removeParts([bytes])
-    default: return .set(nil)
+    default: return .delete
     }
   }
 }

@@ -4,6 +4,8 @@ enum ColumnChange {
   case none
   /// Replaces the whole value; nil deletes it.
   case set([UInt8]?)
+  /// `DELETE column`. Unlike setting null, it also removes elements with the same timestamp.
+  case delete
   /// Adds elements, overwriting any that have the same cell path.
   case addParts(of: [UInt8])
   case prependElements(of: [UInt8])

@@ -130,15 +130,19 @@ struct RowWriter {
     let key = StorageKey.column(column.id, in: row)
     switch change.change {
     case .none: break
-    case .set(nil) where column.type == .counter:
+    case .delete where column.type == .counter:
       var time = time
       time.timestamp = Self.counterTombstoneTimestamp
       put(key, nil, table, at: time)
+    case .delete where !column.type.isMultiCell: put(key, nil, table, at: time)
+    case .delete:
+      delete(KeyRange(prefix: key), in: table, at: time)
+      currentRow?.columns[change.slot - table.firstValueSlot] = .absent
     case .set(let value) where !column.type.isMultiCell:
       put(key, value, table, at: time)
     case .set(let value):
       var before = time
-      if value != nil { before.timestamp -= 1 }
+      before.timestamp = max(time.timestamp, .min + 1) - 1
       delete(KeyRange(prefix: key), in: table, at: before)
       currentRow?.columns[change.slot - table.firstValueSlot] = .absent
       if let value { putParts(of: value, key, column, table, at: time, isPrepending: false) }
