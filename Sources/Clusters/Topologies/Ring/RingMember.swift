@@ -40,7 +40,7 @@ package final class RingMember {
 
   /// The engine's log is synced first, so the node store never refers to data that a crash can
   /// lose.
-  func sync() throws(EngineError) {
+  package func sync() throws(EngineError) {
     try process?.replica.sync()
     try process?.store.sync()
   }

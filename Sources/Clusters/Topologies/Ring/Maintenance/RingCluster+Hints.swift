@@ -74,6 +74,30 @@ extension RingCluster {
     }
   }
 
+  /// Stores an update on the reachable replicas at once, and as a hint for each of the others.
+  /// Nothing stays in flight, so a sync of the nodes makes the update durable.
+  /// - Parameters:
+  ///   - rank: the position of the one replica that gets it; nil for all of them.
+  ///   - ready: the nodes that have the update's table.
+  package func storeOrHint(
+    _ update: PartitionData, from member: RingMember, toReplicaAt rank: Int?, ready: NodeSet
+  ) throws(EngineError) {
+    guard let table = database.table(update.table) else { return }
+    try environment.budget.checkLimits(taking: update.sizeBytes)
+    let plan = plan(table, token: update.token, at: .any, from: member.id, isWrite: true)
+    let paired = rank.flatMap { plan.replicas.indices.contains($0) ? [plan.replicas[$0]] : nil }
+    for target in (paired ?? plan.replicas) + plan.pending {
+      if let replica = members[target].replica, ready.contains(target),
+        network.areLinked(member.id, target)
+      {
+        _ = try replica.apply(update, isBulkLoad: true)
+      } else {
+        try member.process?.store.addHint(
+          update, for: target, createdMilliseconds: member.time.nowMilliseconds)
+      }
+    }
+  }
+
   // MARK: - Delivery
 
   func deliverHints(from member: RingMember) {

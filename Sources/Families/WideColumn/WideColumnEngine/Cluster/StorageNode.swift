@@ -114,7 +114,9 @@ package final class StorageNode {
 
   /// Computes the rows of the materialized views that an earlier schema lacked, from this node's
   /// base rows. They belong on the views' own replicas.
-  package func buildViews(since earlier: Schema, emit: (Mutation) throws(EngineError) -> Void)
+  package func buildViews(
+    since earlier: Schema, emit: (Mutation, _ baseToken: Int64) throws(EngineError) -> Void
+  )
     throws(EngineError)
   {
     for view in schema.tables where earlier.catalog.nextTableID <= view.id {

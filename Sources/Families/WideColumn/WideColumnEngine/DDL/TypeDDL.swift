@@ -95,11 +95,28 @@ struct TypeDDL {
     case .rename(let renamings):
       for renaming in renamings where !isTolerant || type.index(of: renaming.old.text) != nil {
         try rename(renaming, in: &type)
+        try checkUnused(renaming.old, of: type, in: keyspace)
       }
     }
     keyspace.replace(type)
     for name in keyspace.typeOrder { try keyspace.types[name]?.checkSize() }
     try schema.replace(keyspace)
+  }
+
+  /// A view stores its WHERE clause as text, whose meaning would change with a field's name.
+  private func checkUnused(_ field: Identifier, of type: UserType, in keyspace: KeyspaceSchema)
+    throws(EngineError)
+  {
+    for view in keyspace.sortedViews {
+      let columns = view.columns.filter { $0.type.contains(userType: type.keyspace, type.name) }
+      guard try view.view?.mayUse(field: field.text, of: columns.map(\.name)) == true else {
+        continue
+      }
+      throw .invalidRequest(
+        "Cannot rename field \(field.text) of type \(type.keyspace).\(type.name), because the WHERE"
+          + " clause of materialized view \(view.name) depends on it",
+        hint: "Drop the view, rename the field, and create the view again.")
+    }
   }
 
   private func rename(

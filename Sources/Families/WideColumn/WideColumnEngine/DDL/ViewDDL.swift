@@ -24,7 +24,10 @@ struct ViewDDL {
     do throws(EngineError) {
       // In a cluster, every node builds its part afterward.
       if clock.source == nil {
-        try derived.viewMaintenance(context).build(view, of: base, emit: mutationWriter.write)
+        try derived.viewMaintenance(context).build(view, of: base) {
+          (rows, _) throws(EngineError) in
+          try mutationWriter.write(rows)
+        }
         try mutationWriter.sync()
       }
       try schema.put(view)

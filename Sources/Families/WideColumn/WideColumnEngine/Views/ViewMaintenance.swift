@@ -38,8 +38,9 @@ struct ViewMaintenance {
   }
 
   /// Populates a view from the existing rows of its base table.
+  /// - Parameter emit: receives view rows, and the token of their base partition.
   func build(
-    _ view: TableSchema, of base: TableSchema, emit: (Mutation) throws(EngineError) -> Void
+    _ view: TableSchema, of base: TableSchema, emit: (Mutation, Int64) throws(EngineError) -> Void
   ) throws(EngineError) {
     let plan = try ViewPlan(base: base, view: view, context: context)
     let scanner = try partitionReader.store.cursor(
@@ -61,11 +62,11 @@ struct ViewMaintenance {
         if partitionReader.budget.interrupt.isSet { throw .interrupted() }
         try insert(row, partition, plan, to: &mutation)
         if mutation.sizeBytes >= MutationWriter.buildBatchSizeBytes {
-          try emit(mutation)
+          try emit(mutation, partition.token)
           mutation = Mutation()
         }
       }
-      try emit(mutation)
+      try emit(mutation, partition.token)
       try scanner.seek(to: StorageKey.successor(of: prefix))
     }
   }
@@ -75,7 +76,7 @@ struct ViewMaintenance {
     _ row: Row, _ partition: PartitionKey, _ plan: ViewPlan, to result: inout Mutation
   ) throws(EngineError) {
     guard let new = plan.row(of: view(plan.base, partition, row)) else { return }
-    try add(nil, new, plan.view, to: &result)
+    try add(nil, new, plan.view, isBackdated: clock.source != nil, to: &result)
   }
 
   private func view(_ base: TableSchema, _ partition: PartitionKey, _ row: Row) -> RowView {
@@ -140,7 +141,7 @@ struct ViewMaintenance {
 
   private func add(
     _ old: ViewPlan.ViewRow?, _ new: ViewPlan.ViewRow?, _ view: TableSchema,
-    to result: inout Mutation
+    isBackdated: Bool = false, to result: inout Mutation
   ) throws(EngineError) {
     if let new {
       // A regular column of the base table can be a key column in the view, so check the key sizes.
@@ -161,7 +162,7 @@ struct ViewMaintenance {
     }
     guard let new, let newPrefix else { return }
     let before = oldPrefix == newPrefix ? old?.row : nil
-    let writer = ViewRowWriter(view: view, timestamp: timestamp, now: now)
+    let writer = ViewRowWriter(view: view, timestamp: timestamp, now: now, isBackdated: isBackdated)
     writer.write(new.row, replacing: before, prefix: newPrefix, to: &result)
   }
 }
@@ -191,6 +192,9 @@ private struct ViewRowWriter {
   let view: TableSchema
   let timestamp: Int64
   let now: Int64
+  /// Whether cells keep their base timestamps. A replica that builds a view may have missed writes,
+  /// so its rows must not supersede those from other replicas.
+  let isBackdated: Bool
 
   func write(_ row: Row, replacing old: Row?, prefix: [UInt8], to result: inout Mutation) {
     let (before, after) = (old.map { cells(of: $0, prefix) } ?? [:], cells(of: row, prefix))
@@ -217,6 +221,7 @@ private struct ViewRowWriter {
   }
 
   private func stored(_ cell: Cell, _ marker: Cell) -> [UInt8] {
+    let timestamp = isBackdated ? min(cell.timestamp, self.timestamp) : self.timestamp
     guard cell.endMilliseconds <= marker.endMilliseconds else {
       return Cell(timestamp: timestamp, expiry: marker.expiry, value: [])
         .stored(cell.stored, flags: Cell.Flag.wrapsBaseCell)

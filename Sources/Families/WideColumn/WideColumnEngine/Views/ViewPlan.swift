@@ -77,19 +77,54 @@ extension ViewSchema {
     return (text, select.relations)
   }
 
+  /// Whether the WHERE clause compares one of the columns with a value that may name a field.
+  func mayUse(field: String, of columns: [String]) throws(EngineError) -> Bool {
+    try relations().relations.contains { relation in
+      guard relation.comparedColumns.contains(where: { columns.contains($0.text) }) else {
+        return false
+      }
+      if case .mapEntry(_, let key) = relation.left, key.mayUse(field: field) { return true }
+      switch relation.value {
+      case .term(let term), .marker(let term): return term.mayUse(field: field)
+      case .list(let terms): return terms.contains { $0.mayUse(field: field) }
+      }
+    }
+  }
+
   mutating func renameColumn(_ old: String, to new: String) throws(EngineError) {
     let parsed = try relations()
     var text = parsed.text
-    let names = parsed.relations.flatMap { relation -> [Identifier] in
-      switch relation.left {
-      case .column(let name), .mapEntry(let name, _): [name]
-      case .tuple(let names): names
-      case .token, .index: []
-      }
-    }
+    let names = parsed.relations.flatMap(\.comparedColumns)
     for name in names.reversed() where name.text == old {
       text.replaceSubrange(name.span.start..<name.span.end, with: CQLType.quotedIfNeeded(new).utf8)
     }
     whereClause = String(decoding: text.dropFirst(Self.statementPrefix.utf8.count), as: UTF8.self)
+  }
+}
+
+extension Relation {
+  fileprivate var comparedColumns: [Identifier] {
+    switch left {
+    case .column(let name), .mapEntry(let name, _): [name]
+    case .tuple(let names): names
+    case .token, .index: []
+    }
+  }
+}
+
+extension Term {
+  fileprivate func mayUse(field: String) -> Bool {
+    switch kind {
+    case .null, .constant, .marker, .arithmetic, .negation: false
+    // The argument of `fromJson` names fields inside a string.
+    case .call: true
+    case .hint(_, let term): term.mayUse(field: field)
+    case .list(let terms), .set(let terms), .tuple(let terms):
+      terms.contains { $0.mayUse(field: field) }
+    case .map(let entries):
+      entries.contains { $0.key.mayUse(field: field) || $0.value.mayUse(field: field) }
+    case .userValue(let entries):
+      entries.contains { $0.name.text == field || $0.value.mayUse(field: field) }
+    }
   }
 }

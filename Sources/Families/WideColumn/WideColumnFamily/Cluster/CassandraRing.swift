@@ -93,11 +93,13 @@ final class CassandraRing: RingDatabase {
       if own == epoch { agreeing.insert(member.id) } else { agreeing.remove(member.id) }
       if own > 0, isBatch == nil { isBatch = node.syncsEveryWrite }
     }
-    try synchronize(cluster, isBatch: isBatch ?? false)
+    try synchronize(cluster, isBatch: isBatch ?? false, isLate: true)
   }
 
   /// - Parameter isBatch: the commit log setting of nodes that are new.
-  private func synchronize(_ cluster: RingCluster, isBatch: Bool) throws(EngineError) {
+  private func synchronize(_ cluster: RingCluster, isBatch: Bool, isLate: Bool = false)
+    throws(EngineError)
+  {
     guard let schema else { return }
     var updated: [(member: RingMember, earlier: StorageNode.Schema)] = []
     while let member = nextToAdopt(in: cluster) {
@@ -109,7 +111,9 @@ final class CassandraRing: RingDatabase {
       agreeing.insert(member.id)
       updated.append((member, earlier))
     }
-    for (member, earlier) in updated { try buildViews(on: member, since: earlier, cluster) }
+    for (member, earlier) in updated {
+      try buildViews(on: member, since: earlier, isLate: isLate, cluster)
+    }
   }
 
   private func nextToAdopt(in cluster: RingCluster) -> RingMember? {
@@ -121,26 +125,26 @@ final class CassandraRing: RingDatabase {
     }
   }
 
+  /// - Parameter isLate: the node missed the schema change, so it may have missed deletions too. It
+  ///   then writes only to its paired view replicas, which those deletions will reach.
   private func buildViews(
-    on member: RingMember, since earlier: StorageNode.Schema, _ cluster: RingCluster
-  )
-    throws(EngineError)
-  {
-    let reachesAll = cluster.present.allSatisfy {
-      $0.replica != nil && $0.status == .normal && agreeing.contains($0.id)
-        && cluster.network.areLinked(member.id, $0.id)
-    }
+    on member: RingMember, since earlier: StorageNode.Schema, isLate: Bool, _ cluster: RingCluster
+  ) throws(EngineError) {
     var needsSync = false
-    try member.cassandra.node.buildViews(since: earlier) { (mutation) throws(EngineError) in
-      if reachesAll {
-        try cluster.distribute(mutation.partitions)
+    try member.cassandra.node.buildViews(since: earlier) {
+      (mutation, baseToken) throws(EngineError) in
+      for update in mutation.partitions {
+        // Until a cleanup, a node keeps outdated rows of the tokens that it has given up.
+        guard let strategy = table(update.table)?.strategy,
+          let rank = cluster.placement.replicas(of: baseToken, strategy).firstIndex(of: member.id)
+        else { continue }
+        try cluster.storeOrHint(
+          update, from: member, toReplicaAt: isLate ? rank : nil, ready: agreeing)
         needsSync = true
-      } else {
-        for update in mutation.partitions { cluster.forward(update, from: member.id) }
       }
     }
     // A build is not repeated after a crash.
-    for other in cluster.present where needsSync { try other.cassandra.sync() }
+    for other in cluster.present where needsSync { try other.sync() }
   }
 
   /// The coordinator gets the new epoch first, so its schema wins after a crash.
@@ -169,7 +173,7 @@ final class CassandraRing: RingDatabase {
     agreeing.insert(coordinator)
     if earlier != node.schema { cluster.changes += 1 }
     try synchronize(cluster, isBatch: node.syncsEveryWrite)
-    try buildViews(on: member, since: earlier, cluster)
+    try buildViews(on: member, since: earlier, isLate: false, cluster)
     try result.get()
   }
 
