@@ -20,7 +20,7 @@ struct GraphProjection {
     var properties: [(name: String, values: [Double])] = []
 
     func values(of name: String) throws(EngineError) -> [Double] {
-      guard let property = properties.first(where: { $0.name == name }) else {
+      guard let property = properties.first(where: { $0.name.isSameName(as: name) }) else {
         throw .procedure(
           "Relationship property `\(name)` not found in relationship types ['\(type)']. "
             + "Properties existing on the type: "
@@ -44,7 +44,7 @@ struct GraphProjection {
   var relationshipCount: Int { relationships.reduce(0) { $0 + $1.links.count } }
 
   func values(of name: String) throws(EngineError) -> [GraphValue] {
-    guard let property = properties.first(where: { $0.name == name }) else {
+    guard let property = properties.first(where: { $0.name.isSameName(as: name) }) else {
       throw .procedure(
         "Node property `\(name)` not found in graph with node properties: "
           + ValueText.text(of: .texts(properties.map(\.name))),
@@ -69,26 +69,37 @@ struct GraphProjection {
   private static func select<Item>(
     _ names: [String], from items: [Item], _ name: (Item) -> String, _ key: String, _ noun: String
   ) throws(EngineError) -> [Item] {
-    if let missing = names.first(where: { !items.map(name).contains($0) }) {
+    if let missing = names.first(where: { !items.map(name).containsName($0) }) {
       throw .procedure(
         "Could not find the specified `\(key)` of ['\(missing)']. Available \(noun) are "
           + ValueText.text(of: .texts(items.map(name))) + ".")
     }
-    return items.filter { names.contains(name($0)) }
+    return items.filter { names.containsName(name($0)) }
   }
 }
 
 /// The catalog of named graphs. It is kept in memory only.
 final class Projections {
-  var graphs: [String: GraphProjection] = [:] {
+  /// Keyed by the bytes of their names.
+  private var graphs: [[UInt8]: GraphProjection] = [:] {
     didSet { (changeCount, encodedGraphs) = (changeCount + 1, [:]) }
   }
   private(set) var changeCount = 0
   /// Cached restore statements, by graph name, which successive images share.
-  private var encodedGraphs: [String: String] = [:]
+  private var encodedGraphs: [[UInt8]: String] = [:]
+
+  subscript(name: String) -> GraphProjection? {
+    get { graphs[Array(name.utf8)] }
+    set { graphs[Array(name.utf8)] = newValue }
+  }
+
+  var sorted: [(name: String, graph: GraphProjection)] {
+    graphs.sorted { $0.key.lexicographicallyPrecedes($1.key) }
+      .map { (String(decoding: $0.key, as: UTF8.self), $0.value) }
+  }
 
   func graph(named name: GraphValue) throws(EngineError) -> GraphProjection {
-    guard let graph = graphs[ValueText.plain(name)] else {
+    guard let graph = self[ValueText.plain(name)] else {
       throw .procedure(
         "Graph with name `\(ValueText.plain(name))` does not exist",
         hint: "CALL gds.graph.project('name', 'Label', 'TYPE') creates it.")
@@ -98,14 +109,14 @@ final class Projections {
 
   /// The statements that restore the graphs. A graph that cannot be projected again is encoded.
   func statements(atStoreVersion version: Int) -> [String] {
-    graphs.sorted { $0.key < $1.key }.map { name, graph in
+    sorted.map { name, graph in
       if let origin = graph.origin, origin.storeVersion == version { return origin.statement }
-      if let statement = encodedGraphs[name] { return statement }
+      if let statement = encodedGraphs[Array(name.utf8)] { return statement }
       var bytes: [UInt8] = []
       bytes.append(text: name)
       graph.append(to: &bytes)
       let statement = ":restore-projection \(Base64.text(of: bytes))"
-      encodedGraphs[name] = statement
+      encodedGraphs[Array(name.utf8)] = statement
       return statement
     }
   }
@@ -117,7 +128,7 @@ final class Projections {
       return try? (name: reader.text(), graph: GraphProjection(reading: &reader))
     }
     guard let saved else { throw .syntax("Invalid input: a saved projection was expected") }
-    graphs[saved.name] = saved.graph
+    self[saved.name] = saved.graph
   }
 }
 

@@ -178,7 +178,9 @@ struct NativeProjection {
     let store = context.store
     let key = try Self.number(of: property.source, in: store.keys, "node projection, properties")
     try context.charge(members.count * GraphValue.strideBytes)
-    let offset = graph.properties.firstIndex { $0.name == property.name } ?? graph.properties.count
+    let offset =
+      graph.properties.firstIndex { $0.name.isSameName(as: property.name) }
+      ?? graph.properties.count
     if offset == graph.properties.count {
       graph.properties.append((property.name, members.map { _ in .null }))
     }

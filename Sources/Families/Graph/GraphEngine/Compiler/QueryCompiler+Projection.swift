@@ -68,6 +68,14 @@ extension QueryCompiler {
     }
   }
 
+  /// Unlike `==`, this distinguishes keys and labels that differ only in their Unicode spelling.
+  private func areSame(_ one: Expression, _ other: Expression) -> Bool {
+    guard one == other else { return false }
+    if case .variable = one.kind { return true }
+    func spelling(_ span: CypherSpan) -> [UInt8] { sourceText(of: span).utf8.filter { $0 >= 0x80 } }
+    return spelling(one.span) == spelling(other.span)
+  }
+
   // MARK: - Projection without aggregation
 
   private func plain(_ items: [Projection.Item], _ projection: Projection, in scope: Scope)
@@ -88,6 +96,10 @@ extension QueryCompiler {
       columns.append(.init(name: item.name, slot: slot))
       next.addColumn(item.name, slot: slot, type: compiled.type)
       both.addColumn(item.name, slot: slot, type: compiled.type)
+      // A loop variable can shadow the column's own name, but not this one.
+      if projection.isDistinct {
+        both.add("\u{0}column \(item.name)", slot: slot, type: compiled.type)
+      }
       // After `DISTINCT a AS b`, a pattern or subquery may still refer to `a`.
       if case .variable(let old) = item.expression.kind, both[old] == nil {
         both.add(old, slot: slot, type: compiled.type)
@@ -108,8 +120,8 @@ extension QueryCompiler {
     let replace: (Expression) -> Expression? = { expression in
       // In `RETURN DISTINCT n.name ORDER BY n.name`, the sort key refers to the projected column.
       projection.isDistinct
-        ? items.first { $0.expression == expression }.map {
-          Expression(.variable($0.name), at: expression.span)
+        ? items.first { self.areSame($0.expression, expression) }.map {
+          Expression(.variable("\u{0}column \($0.name)"), at: expression.span)
         } : nil
     }
     let kept = columns.map(\.slot) + position.map(\.slot)
@@ -153,10 +165,13 @@ extension QueryCompiler {
   {
     let (keys, keyScope) = try groupKeys(items, in: scope)
     let (aggregates, groupScope) = try groupAggregates(
-      items.map(\.expression) + projection.order.map(\.expression), in: scope, beside: keyScope)
+      items.map(\.expression), sortKeys: projection.order.map(\.expression), in: scope,
+      beside: keyScope)
     let hidden = aggregates.map(\.hidden) + keys.map(\.hidden)
     func replacement(of expression: Expression, _ parts: [HiddenColumn]) -> Expression? {
-      parts.first { $0.expression == expression }.map {
+      // Two calls of `rand()` look the same, but each has its own column.
+      let same = parts.filter { areSame($0.expression, expression) }
+      return (same.first { $0.expression.span.start == expression.span.start } ?? same.first).map {
         Expression(.variable($0.name), at: expression.span)
       }
     }
@@ -236,16 +251,21 @@ extension QueryCompiler {
     return (keys, groupScope)
   }
 
-  /// Compiles the aggregates. Identical aggregate calls are computed only once.
-  private func groupAggregates(_ expressions: [Expression], in scope: Scope, beside keys: Scope)
+  /// Compiles the aggregates. Identical aggregate calls are computed only once, unless they are
+  /// random.
+  private func groupAggregates(
+    _ items: [Expression], sortKeys: [Expression], in scope: Scope, beside keys: Scope
+  )
     throws(EngineError) -> (
       aggregates: [(hidden: HiddenColumn, function: Aggregation)], scope: Scope
     )
   {
     var aggregates: [(hidden: HiddenColumn, function: Aggregation)] = []
     var groupScope = keys
-    for part in expressions.flatMap(\.aggregates)
-    where !aggregates.contains(where: { $0.hidden.expression == part }) {
+    let projected = items.flatMap(\.aggregates)
+    for (index, part) in (projected + sortKeys.flatMap(\.aggregates)).enumerated() {
+      let mayShare = index >= projected.count || part.isRepeatable
+      if mayShare, aggregates.contains(where: { areSame($0.hidden.expression, part) }) { continue }
       let slot = makeSlot()
       let name = "\u{0}all \(slot)"
       aggregates.append(

@@ -98,6 +98,7 @@ private final class TransactionBatchRunner {
     var (results, message): (RowStore?, String?) = (nil, nil)
     let isStarted = !hasStopped
     if isStarted {
+      try frame.context.transaction.checkBeforeBatches("CALL { ... } IN TRANSACTIONS")
       startedCount += 1
       do throws(EngineError) { results = try run(rows, frame) } catch {
         guard parts.onError != .failQuery, error.category != .interrupted,
@@ -123,5 +124,15 @@ private final class TransactionBatchRunner {
       guard try next(frame) else { return false }
     }
     return true
+  }
+}
+
+extension GraphTransaction {
+  /// Refuses batches that would commit or roll back their caller's writes along with their own.
+  func checkBeforeBatches(_ construct: String) throws(EngineError) {
+    guard canCommitBatches, hasChanges else { return }
+    throw EngineError(
+      "unsupported", .unsupported, "\(construct) after a write clause is not supported",
+      hint: "Run the write as a separate query first.")
   }
 }

@@ -37,7 +37,7 @@ extension Listing {
     return schema.indexes.enumerated().filter { kind.isEmpty || $1.kind.rawValue == kind }
       .sorted { $0.element.name < $1.element.name }
       .map { offset, index in
-        (offset + 1, index, schema.constraints.first { $0.name == index.constraint })
+        (offset + 1, index, schema.constraints.first { $0.name.isSameName(as: index.constraint) })
       }
   }
 
@@ -88,7 +88,7 @@ extension Listing {
       .map { offset, rule in
         (
           schema.indexes.count + offset + 1, rule,
-          schema.indexes.first { $0.constraint == rule.name }
+          schema.indexes.first { rule.name.isSameName(as: $0.constraint) }
         )
       }
   }

@@ -31,7 +31,7 @@ extension CypherParser {
       let name = CypherText.name(text(of: token).dropFirst())
       guard !name.isEmpty else { throw .syntax("a parameter needs a name", at: token.span) }
       return .parameter(name)
-    case .quotedName: return .variable(try expectName())
+    case .quotedName: return .variable(try expectVariable())
     case .name: return try nameExpression()
     case .symbol:
       if isAtSymbol("[") { return try bracketed() }
@@ -70,7 +70,7 @@ extension CypherParser {
     try expectSymbol("[")
     if takeSymbol("]") { return .list([]) }
     if isAtComprehension {
-      let variable = try expectName()
+      let variable = try expectVariable()
       index += 1
       let (list, condition, result) = try comprehensionParts()
       return .comprehension(
@@ -143,7 +143,7 @@ extension CypherParser {
     if isAtSymbol("{", ahead: 1), let subquery = try subquery() { return subquery }
     if isAtSymbol("(", ahead: 1), let special = try specialCall() { return special }
     if let name = functionName() { return try call(name) }
-    return .variable(try expectName())
+    return .variable(try expectVariable())
   }
 
   /// `EXISTS { … }`, `COUNT { … }`, `COLLECT { … }`
@@ -182,7 +182,7 @@ extension CypherParser {
       isWord(token(ahead: 3), "IN")
     {
       index += 2
-      let variable = try expectName()
+      let variable = try expectVariable()
       index += 1
       let list = try inBrackets()
       guard take("WHERE") else {
@@ -204,11 +204,11 @@ extension CypherParser {
 
   private mutating func reduction() throws(EngineError) -> Expression.Kind {
     index += 2
-    let accumulator = try expectName()
+    let accumulator = try expectVariable()
     try expectSymbol("=")
     let initial = try inBrackets()
     try expectSymbol(",")
-    let variable = try expectName()
+    let variable = try expectVariable()
     try expect("IN")
     let list = try beforeBar()
     try expectSymbol("|")

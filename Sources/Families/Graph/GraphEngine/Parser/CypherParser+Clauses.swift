@@ -53,7 +53,7 @@ extension CypherParser {
       let list = try expression()
       try expect("AS")
       let span = token.span
-      return .unwind(list, variable: try expectName(), span)
+      return .unwind(list, variable: try expectVariable(), span)
     }
     if take("WITH") { return .project(try projection(from: start, isReturn: false)) }
     if take("RETURN") { return .project(try projection(from: start, isReturn: true)) }
@@ -122,7 +122,7 @@ extension CypherParser {
       // Loupe uses an index only for seeks.
       if !isAtSymbol(":", ahead: 1) { try expect("SEEK") }
     }
-    let variable = try expectName()
+    let variable = try expectVariable()
     try expectSymbol(":")
     let label = try expectName()
     var access = PlannerHint.Access.scan(label: label)
@@ -154,7 +154,7 @@ extension CypherParser {
   private mutating func forEach() throws(EngineError) -> Clause {
     try checkDepth()
     try expectSymbol("(")
-    let variable = try expectName()
+    let variable = try expectVariable()
     try expect("IN")
     let list = try beforeBar()
     try expectSymbol("|")
@@ -171,12 +171,12 @@ extension CypherParser {
     let start = index
     if token.kind == .name || token.kind == .quotedName {
       if isAtSymbol(":", ahead: 1) || isWord(token(ahead: 1), "IS") {
-        let variable = try expectName()
+        let variable = try expectVariable()
         return .labels(variable, try labelNames(), span(from: start))
       }
       let keepsOthers = isAtSymbol("+=", ahead: 1)
       if keepsOthers || isAtSymbol("=", ahead: 1) {
-        let variable = try expectName()
+        let variable = try expectVariable()
         index += 1
         return .properties(
           variable, try expression(), keepsOthers: keepsOthers, span(from: start))
@@ -219,7 +219,7 @@ extension CypherParser {
   private mutating func removeItem() throws(EngineError) -> RemoveItem {
     let start = index
     if isAtSymbol(":", ahead: 1) || isWord(token(ahead: 1), "IS") {
-      let variable = try expectName()
+      let variable = try expectVariable()
       return .labels(variable, try labelNames(), span(from: start))
     }
     let target = try postfixExpression()
@@ -269,7 +269,7 @@ extension CypherParser {
       let expression = try parser.expression()
       let span = parser.span(from: start)
       if parser.take("AS") {
-        return .init(expression: expression, name: try parser.expectName(), isAliased: true)
+        return .init(expression: expression, name: try parser.expectVariable(), isAliased: true)
       }
       switch expression.kind {
       case .variable(let name): return .init(expression: expression, name: name, isAliased: false)
@@ -312,7 +312,7 @@ extension CypherParser {
           let span = parser.token.span
           let column = try parser.expectName()
           return .init(
-            column: column, variable: parser.take("AS") ? try parser.expectName() : column,
+            column: column, variable: parser.take("AS") ? try parser.expectVariable() : column,
             span: span)
         }
       }
@@ -329,7 +329,7 @@ extension CypherParser {
       if takeSymbol("*") {
         imports = ["*"]
       } else if !isAtSymbol(")") {
-        imports = try names()
+        imports = try list { (parser) throws(EngineError) in try parser.expectVariable() }
       }
       try expectSymbol(")")
     }
@@ -365,7 +365,7 @@ extension CypherParser {
       } else if parts.statusVariable == nil, isAt("REPORT", "STATUS") {
         index += 2
         try expect("AS")
-        parts.statusVariable = try expectName()
+        parts.statusVariable = try expectVariable()
       } else {
         break
       }
@@ -388,7 +388,7 @@ extension CypherParser {
     let address = try expression()
     try expect("AS")
     var clause = LoadCSV(
-      hasHeaders: hasHeaders, address: address, variable: try expectName(),
+      hasHeaders: hasHeaders, address: address, variable: try expectVariable(),
       separator: UInt8(ascii: ","), span: span(from: start))
     if take("FIELDTERMINATOR") {
       guard case .text(let separator) = try expression().kind, separator.count == 1 else {

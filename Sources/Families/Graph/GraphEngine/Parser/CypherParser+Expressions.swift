@@ -259,7 +259,8 @@ extension CypherParser {
         return parser.takeSymbol("*") ? .allProperties : .property(try parser.expectName())
       }
       let span = parser.token.span
-      let name = try parser.expectName()
+      let name =
+        try parser.isAtSymbol(":", ahead: 1) ? parser.expectName() : parser.expectVariable()
       return parser.takeSymbol(":") ? .value(name, try parser.inBrackets()) : .variable(name, span)
     }
     try expectSymbol("}")

@@ -6,7 +6,7 @@ extension CypherParser {
     let start = index
     var variable: String?
     if token.kind != .symbol, isAtSymbol("=", ahead: 1) {
-      variable = try expectName()
+      variable = try expectVariable()
       index += 1
     }
     var pattern = try selectedPattern()
@@ -105,7 +105,7 @@ extension CypherParser {
   /// Parses a parenthesized path pattern: `((a)-[r]->(b) WHERE …)`.
   private mutating func group() throws(EngineError) -> (PathPattern, Expression?) {
     index += 1
-    let variable = isAtSymbol("(") ? nil : try expectName()
+    let variable = isAtSymbol("(") ? nil : try expectVariable()
     if variable != nil { index += 1 }
     let start = index
     var pattern: PathPattern
@@ -153,7 +153,7 @@ extension CypherParser {
     if token.kind == .quotedName || token.kind == .name && !isAt("WHERE") && !isAt("IS")
       || token.kind == .name && isAtSymbol(")", ahead: 1)
     {
-      node.variable = try expectName()
+      node.variable = try expectVariable()
     }
     if takeSymbol(":") || take("IS") { node.labels = try labelExpression() }
     node.properties = try patternProperties()
@@ -174,7 +174,7 @@ extension CypherParser {
     var link = RelationshipPattern(direction: .either, span: token.span)
     if takeSymbol("[") {
       if token.kind == .quotedName || token.kind == .name && !isAt("WHERE") && !isAt("IS") {
-        link.variable = try expectName()
+        link.variable = try expectVariable()
       }
       if takeSymbol(":") || take("IS") { link.types = try labelExpression() }
       let colonCount = (start..<index).count { isAtSymbol(":", ahead: $0 - index) }

@@ -81,7 +81,7 @@ extension CypherParser {
       while takeSymbol("<") || takeSymbol("-") {}
       try expectSymbol("[")
     }
-    let variable = try expectName()
+    let variable = try expectVariable()
     var labels: [String] = []
     if takeSymbol(":") {
       repeat { labels.append(try expectName()) } while takeSymbol("|")
@@ -101,7 +101,7 @@ extension CypherParser {
     let closing: StaticString? = takeSymbol("(") ? ")" : takeSymbol("[") ? "]" : nil
     let keys = try list { (parser) throws(EngineError) in
       let span = parser.token.span
-      let name = try parser.expectName()
+      let name = try parser.expectVariable()
       guard name == variable else { throw .undefined(name, at: span, nearest: variable) }
       try parser.expectSymbol(".")
       return try parser.expectName()

@@ -9,6 +9,7 @@ extension CypherParser {
     let statement = try anyStatement()
     _ = takeSymbol(";")
     guard isAtEnd else { throw unexpected("the end of the statement") }
+    try checkVariableSpellings()
     noteRemovedTokens()
     return statement
   }

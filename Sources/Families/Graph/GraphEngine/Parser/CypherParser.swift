@@ -18,6 +18,7 @@ struct CypherParser {
   var ineffectiveSettings: [String] = []
   /// The errors for the statement's ``RemovedSyntax``.
   var removedSyntax: [EngineError] = []
+  private var nonASCIIVariables: [String] = []
 
   init(_ text: [UInt8], _ meter: StackMeter) throws(EngineError) {
     self.text = text
@@ -90,6 +91,20 @@ struct CypherParser {
     return CypherText.name(text(of: token))
   }
 
+  mutating func expectVariable() throws(EngineError) -> String {
+    let name = try expectName()
+    if name.utf8.contains(where: { $0 >= 0x80 }) { nonASCIIVariables.append(name) }
+    return name
+  }
+
+  /// The compiler compares variables as Swift strings, so it would confuse equivalent spellings.
+  func checkVariableSpellings() throws(EngineError) {
+    var seen: Set<String> = []
+    for name in nonASCIIVariables where !seen.insert(name).memberAfterInsert.isSameName(as: name) {
+      throw .unsupported("using two Unicode spellings of the variable `\(name)` in one query")
+    }
+  }
+
   /// Parses a comma-separated list: `a, b, c`.
   mutating func list<Item>(
     _ item: (inout CypherParser) throws(EngineError) -> Item
@@ -126,6 +141,7 @@ struct CypherParser {
       let pattern = try probe.pathPattern()
       if !pattern.hops.isEmpty, isFollowed(probe) {
         (index, removedSyntax) = (probe.index, probe.removedSyntax)
+        nonASCIIVariables = probe.nonASCIIVariables
         return pattern
       }
     } catch {}

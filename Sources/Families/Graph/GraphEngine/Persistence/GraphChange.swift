@@ -204,10 +204,10 @@ extension GraphStore {
       constraints.append(definition)
       schemaVersion += 1
     case .indexDropped(let name):
-      indexes.removeAll { $0.definition.name == name }
+      indexes.removeAll { $0.definition.name.isSameName(as: name) }
       schemaVersion += 1
     case .constraintDropped(let name):
-      constraints.removeAll { $0.name == name }
+      constraints.removeAll { $0.name.isSameName(as: name) }
       schemaVersion += 1
     case .numbers(let nodes, let relationships):
       reserve(nodes: nodes)

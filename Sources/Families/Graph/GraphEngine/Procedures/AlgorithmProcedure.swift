@@ -170,7 +170,7 @@ struct AlgorithmProcedure: Sendable {
         properties: [(settings.property, result.rows.map { Arithmetic.number($0[2]) ?? .nan })])
       graph.relationships.append(set)
     } else {
-      guard !graph.properties.contains(where: { $0.name == settings.property }) else {
+      guard !graph.properties.contains(where: { $0.name.isSameName(as: settings.property) }) else {
         throw .procedure(
           "Node property `\(settings.property)` already exists in the in-memory graph.")
       }
@@ -179,7 +179,7 @@ struct AlgorithmProcedure: Sendable {
       graph.properties.append((settings.property, values))
     }
     graph.origin = nil
-    catalog.graphs[ValueText.plain(name)] = graph
+    catalog[ValueText.plain(name)] = graph
   }
 
   private func write(_ result: Result, _ settings: Settings, _ context: QueryContext)

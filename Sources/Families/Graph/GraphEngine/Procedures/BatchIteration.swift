@@ -45,6 +45,7 @@ struct BatchIteration {
   mutating func run(_ source: GraphValue, action: String, _ context: QueryContext)
     throws(EngineError)
   {
+    try context.transaction.checkBeforeBatches("apoc.periodic.iterate")
     let query = try NestedQuery(source, mayWrite: true, context)
     let head =
       switch mode {
@@ -57,7 +58,7 @@ struct BatchIteration {
     let work = try NestedQuery(
       .text(unwindsBatch ? action : head + action), mayWrite: true, context)
     var rest = try query.maps(parameters, context)[...]
-    // A failed batch is rolled back, and earlier changes must survive that.
+    // A failed batch is rolled back, and the first query's changes must survive that.
     try context.transaction.commitBatchIfAutoCommit()
     let start = context.elapsedMilliseconds
     defer { seconds = (context.elapsedMilliseconds - start) / 1000 }

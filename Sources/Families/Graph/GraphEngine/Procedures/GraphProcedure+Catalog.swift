@@ -83,7 +83,7 @@ extension GraphProcedure {
       columns: []
     ) { (arguments, frame, _) throws(EngineError) in
       let name = ValueText.plain(arguments[0])
-      guard frame.store.indexes.contains(where: { $0.definition.name == name }) else {
+      guard frame.store.indexes.contains(where: { $0.definition.name.isSameName(as: name) }) else {
         throw .procedure("No such index '\(name)'")
       }
     },

@@ -6,7 +6,9 @@ extension GraphProcedure {
     _ name: GraphValue, _ kind: IndexDefinition.Kind, isForRelationships: Bool, _ store: GraphStore
   ) throws(EngineError) -> Int {
     let text = ValueText.plain(name)
-    guard let position = store.indexes.firstIndex(where: { $0.definition.name == text }) else {
+    guard
+      let position = store.indexes.firstIndex(where: { $0.definition.name.isSameName(as: text) })
+    else {
       throw .procedure(
         "There is no such \(kind.rawValue) schema index: \(text)",
         hint: NearestName.hint(text, among: store.indexes.map(\.definition.name)))

@@ -19,7 +19,7 @@ extension GraphProcedure {
     ]
   ) { (arguments, frame, emit) throws(EngineError) in
     let name = ValueText.plain(arguments[0])
-    guard frame.context.projections.graphs[name] == nil else {
+    guard frame.context.projections[name] == nil else {
       throw .procedure(
         "A graph with name '\(name)' already exists.",
         hint: "CALL gds.graph.drop(\(ValueText.text(of: arguments[0]))) removes it.")
@@ -31,7 +31,7 @@ extension GraphProcedure {
     let duration = GraphValue.integer(frame.context.elapsedMilliseconds - start)
     let literals = arguments.map(GraphWriter.literal).joined(separator: ", ")
     graph.origin = ("CALL gds.graph.project(\(literals));", frame.store.version)
-    frame.context.projections.graphs[name] = graph
+    frame.context.projections[name] = graph
     _ = try emit(
       projection.description
         + [arguments[0], .count(graph.nodes.count), .count(graph.relationshipCount), duration])
@@ -57,8 +57,8 @@ extension GraphProcedure {
   ) { (arguments, frame, emit) throws(EngineError) in
     let (name, catalog) = (ValueText.plain(arguments[0]), frame.context.projections)
     if arguments[1].isTrue { _ = try catalog.graph(named: arguments[0]) }
-    guard let graph = catalog.graphs[name] else { return }
-    catalog.graphs[name] = nil
+    guard let graph = catalog[name] else { return }
+    catalog[name] = nil
     _ = try emit(row(name, graph))
   }
 
@@ -66,8 +66,8 @@ extension GraphProcedure {
     name: "gds.graph.list", summary: "lists the projected graphs",
     parameters: [.init("graphName", .text, or: .null)], columns: graphColumns
   ) { (arguments, frame, emit) throws(EngineError) in
-    for (name, graph) in frame.context.projections.graphs.sorted(by: { $0.key < $1.key })
-    where arguments[0].isNull || name == ValueText.plain(arguments[0]) {
+    for (name, graph) in frame.context.projections.sorted
+    where arguments[0].isNull || name.isSameName(as: ValueText.plain(arguments[0])) {
       guard try emit(row(name, graph)) else { return }
     }
   }
@@ -194,12 +194,15 @@ extension GraphFunction {
         throw .procedure("Node id \(ValueText.excerpt(of: arguments[1])) does not exist.")
       }
       guard arguments.count > 3, ValueText.plain(arguments[3]) != "*" else { return values[index] }
-      guard let label = graph.labels.first(where: { $0.name == ValueText.plain(arguments[3]) })
+      guard
+        let label = graph.labels.first(where: {
+          $0.name.isSameName(as: ValueText.plain(arguments[3]))
+        })
       else { throw .procedure("The graph has no label \(ValueText.excerpt(of: arguments[3]))") }
       return label.members[index] ? values[index] : .null
     },
     .many("gds.graph.exists", 1...1, .boolean) { (arguments, frame) throws(EngineError) in
-      .boolean(frame.context.projections.graphs[ValueText.plain(arguments[0])] != nil)
+      .boolean(frame.context.projections[ValueText.plain(arguments[0])] != nil)
     },
   ]
 }

@@ -88,12 +88,18 @@ extension GraphProcedure {
     isWriting: true
   ) { (arguments, frame, emit) throws(EngineError) in
     let query = try NestedQuery(arguments[0], mayWrite: true, frame.context)
+    guard query.columns.count <= 1 else {
+      throw .procedure("The query must return one column, with the number of updates")
+    }
+    try frame.context.transaction.checkBeforeBatches("apoc.periodic.commit")
     var (updateCount, runCount): (Int64, Int64) = (0, 0)
     while true {
       try frame.context.poll()
       let rows = try query.rows(GraphMap(arguments[1]), frame.context)
       try frame.context.transaction.commitBatchIfAutoCommit()
-      guard case .integer(let count)? = rows.first?.first, count > 0 else { break }
+      var count: Int64 = 0
+      for case .integer(let part) in rows.joined() { count &+= part }
+      guard count > 0 else { break }
       runCount += 1
       updateCount &+= count
     }

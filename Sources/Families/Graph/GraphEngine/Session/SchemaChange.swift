@@ -43,7 +43,7 @@ struct SchemaChange {
     case .createIndex(let index): return try add(index)
     case .createConstraint(let constraint): return try add(constraint)
     case .dropIndex(let like):
-      let found = schema.indexes.first { like?.covers(sameAs: $0) ?? ($0.name == name) }
+      let found = schema.indexes.first { like?.covers(sameAs: $0) ?? $0.name.isSameName(as: name) }
       guard let found else { return try missing("index", schema.indexes.map(\.name)) }
       if let constraint = found.constraint {
         throw EngineError(
@@ -54,9 +54,11 @@ struct SchemaChange {
       return ([.indexDropped(found.name)], .indexRemoved)
     case .dropConstraint(let like):
       guard
-        let found = schema.constraints.first(where: { like?.isEquivalent($0) ?? ($0.name == name) })
+        let found = schema.constraints.first(where: {
+          like?.isEquivalent($0) ?? $0.name.isSameName(as: name)
+        })
       else { return try missing("constraint", schema.constraints.map(\.name)) }
-      let owned = schema.indexes.filter { $0.constraint == found.name }
+      let owned = schema.indexes.filter { found.name.isSameName(as: $0.constraint) }
       return (
         [.constraintDropped(found.name)] + owned.map { .indexDropped($0.name) }, .constraintRemoved
       )
@@ -104,15 +106,15 @@ struct SchemaChange {
             + "created that matches this.")
       }
       return try duplicate(
-        name == nil || other.name == name
+        name == nil || other.name.isSameName(as: name)
           ? "EquivalentSchemaRuleAlreadyExists" : "IndexAlreadyExists",
         "There already exists an index \(index.schemaText): '\(other.name)'.")
     }
-    if schema.indexes.contains(where: { $0.name == name && $0.constraint == nil }) {
+    if schema.indexes.contains(where: { $0.name.isSameName(as: name) && $0.constraint == nil }) {
       return try duplicate(
         "IndexWithNameAlreadyExists", "There already exists an index called '\(index.name)'.")
     }
-    guard !schema.constraints.contains(where: { $0.name == name }) else {
+    guard !schema.constraints.contains(where: { $0.name.isSameName(as: name) }) else {
       throw EngineError(
         "ConstraintWithNameAlreadyExists", .conflict,
         "There already exists a constraint called '\(index.name)'.")
@@ -133,11 +135,11 @@ struct SchemaChange {
     }
     if let other = schema.constraints.first(where: constraint.isEquivalent) {
       return try duplicate(
-        name == nil || other.name == name
+        name == nil || other.name.isSameName(as: name)
           ? "EquivalentSchemaRuleAlreadyExists" : "ConstraintAlreadyExists",
         "Constraint already exists: '\(other.name)'.")
     }
-    if schema.constraints.contains(where: { $0.name == name }) {
+    if schema.constraints.contains(where: { $0.name.isSameName(as: name) }) {
       return try duplicate(
         "ConstraintWithNameAlreadyExists",
         "There already exists a constraint called '\(constraint.name)'.")
@@ -153,7 +155,7 @@ struct SchemaChange {
   private func checkConflicts(of constraint: ConstraintDefinition, _ index: IndexDefinition)
     throws(EngineError)
   {
-    if schema.indexes.contains(where: { $0.name == constraint.name }) {
+    if schema.indexes.contains(where: { $0.name.isSameName(as: constraint.name) }) {
       throw EngineError(
         "IndexWithNameAlreadyExists", .conflict,
         "There already exists an index called '\(constraint.name)'.")
@@ -214,7 +216,7 @@ struct SchemaChange {
     constraint.name = "\u{0}"
     (index.name, index.constraint) = (constraint.name, constraint.name)
     if constraint.kind.needsIndex { store.add(index) }
-    defer { store.indexes.removeAll { $0.definition.constraint == constraint.name } }
+    defer { store.indexes.removeAll { constraint.name.isSameName(as: $0.definition.constraint) } }
     if constraint.isForRelationships {
       for number in store.relationshipNumbers {
         let id = RelationshipID(number: UInt32(number))

@@ -78,7 +78,7 @@ extension GraphSession {
     case .schema: return Self.rows(["kind", "name", "on"], schemaRows)
     case .parameters(let name):
       if let name, parameters[name] == nil { throw .missingParameter(name) }
-      let entries = parameters.entries.filter { name == nil || $0.name == name }
+      let entries = parameters.entries.filter { name == nil || $0.name.isSameName(as: name) }
       return Self.rows(["name", "value"], entries.map { [$0.name, ValueText.text(of: $0.value)] })
     case .clearParameters:
       parameters = GraphMap()

@@ -66,8 +66,8 @@ struct Schema {
       switch change {
       case .index(let index): indexes.append(index)
       case .constraint(let constraint): constraints.append(constraint)
-      case .indexDropped(let name): indexes.removeAll { $0.name == name }
-      case .constraintDropped(let name): constraints.removeAll { $0.name == name }
+      case .indexDropped(let name): indexes.removeAll { $0.name.isSameName(as: name) }
+      case .constraintDropped(let name): constraints.removeAll { $0.name.isSameName(as: name) }
       default: break
       }
     }

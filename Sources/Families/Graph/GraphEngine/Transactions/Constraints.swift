@@ -66,7 +66,8 @@ extension GraphStore {
       )
     }
     guard constraint.kind == .isUnique || constraint.kind == .isKey,
-      let index = indexes.first(where: { $0.definition.constraint == constraint.name }),
+      let index = indexes.first(where: { constraint.name.isSameName(as: $0.definition.constraint) }
+      ),
       let hash = index.hash(of: properties)
     else { return }
     let same = index.entries.find(hash).numbers.first { other in
