@@ -204,27 +204,34 @@ extension String {
 
 extension StreamEngine {
   /// - Throws: unless a client may delete a topic.
-  func checkDeletion(of topic: StreamTopic) throws(EngineError) {
+  func checkDeletion(of topic: StreamTopic, ending query: RunningQuery? = nil) throws(EngineError) {
     guard broker.configuration.flag(BrokerKeys.topicDeletion) else {
       throw .kafka(
         "TopicDeletionDisabledException", .constraint, "Topic deletion is disabled.",
         hint: "`broker delete.topic.enable=true` enables it.")
     }
     guard !topic.isInternal else { throw .readOnlyInternalTopic }
-    try queries.checkUnused(topic.name)
+    try queries.checkUnused(topic.name, except: query)
   }
 
   /// Deletes a topic and the groups' committed offsets for it.
   func delete(_ topic: StreamTopic) throws(EngineError) {
     var set = ChangeSet()
+    try stageDeletion(of: topic, in: &set)
+    try broker.commit(set)
+    try handleTopicChange(of: topic.name)
+  }
+
+  /// - Parameter offsetRecords: other records for `__consumer_offsets`, to write in the same batch.
+  func stageDeletion(
+    of topic: StreamTopic, with offsetRecords: [Message] = [], in set: inout ChangeSet
+  ) throws(EngineError) {
     set.add(.topicDeleted(number: topic.number))
     let pending = broker.groups.pendingPartitions.filter { $0.partition.topic == topic.name }
     let forgotten = (broker.groups.committedPartitions(of: topic.name) + pending).map {
       OffsetRecord.offset(group: $0.group, $0.partition, nil).message(now: now)
     }
-    try broker.stage(forgotten, for: broker.offsetsLog, in: &set)
-    try broker.commit(set)
-    try handleTopicChange(of: topic.name)
+    try broker.stage(offsetRecords + forgotten, for: broker.offsetsLog, in: &set)
   }
 
   /// Rebalances the groups subscribed to a topic whose partitions changed. Groups of drivers do

@@ -8,7 +8,8 @@ import EngineAPI
 /// | `SUM`, `MIN`, `MAX`, `LATEST_BY_OFFSET`, `EARLIEST_BY_OFFSET` | the value |
 /// | `AVG` | sum, count |
 /// | `HISTOGRAM` | alternating values and their counts |
-/// | `COLLECT_LIST`, `COLLECT_SET`, `COUNT_DISTINCT`, `TOPK`, `TOPKDISTINCT` | the values |
+/// | `COLLECT_LIST`, `COLLECT_SET`, `TOPK`, `TOPKDISTINCT` | the values |
+/// | `COUNT_DISTINCT` | the values, sorted |
 struct Aggregate: Equatable, Sendable {
   static let names: Set<String> = [
     "COUNT", "COUNT_DISTINCT", "SUM", "AVG", "MIN", "MAX", "LATEST_BY_OFFSET",
@@ -24,8 +25,20 @@ struct Aggregate: Equatable, Sendable {
   var argument: QueryExpression?
   /// The number of values that `TOPK` keeps.
   var countMax = 0
+  /// The sum of no values.
+  var zero = QueryValue.integer(0)
 
   var initial: State { name == "COUNT" ? [.integer(0)] : [] }
+
+  /// Adapts a state from the changelog. Earlier releases did not sort distinct values.
+  func restored(_ state: State) -> State {
+    name == "COUNT_DISTINCT" ? state.sorted(by: Self.precedes) : state
+  }
+
+  private static func precedes(_ a: QueryValue, _ b: QueryValue) -> Bool {
+    a.compare(b).map { $0 < 0 }
+      ?? (a.plainText ?? "").utf8.lexicographicallyPrecedes((b.plainText ?? "").utf8)
+  }
 
   func add(_ row: [QueryValue], to state: inout State, _ meter: QueryMeter) {
     guard let argument else { return Self.add(.integer(1), to: &state) }
@@ -44,7 +57,10 @@ struct Aggregate: Equatable, Sendable {
       if name == "MIN" ? order < 0 : order > 0 { state = [value] }
     case "LATEST_BY_OFFSET": state = [value]
     case "EARLIEST_BY_OFFSET": if state.isEmpty { state = [value] }
-    case "COLLECT_SET", "COUNT_DISTINCT": insert(value, into: &state)
+    case "COUNT_DISTINCT":
+      let index = state.partitionPoint { Self.precedes($0, value) }
+      if index == state.count || state[index] != value { state.insert(value, at: index) }
+    case "COLLECT_SET": insert(value, into: &state)
     case "HISTOGRAM": count(.text(value.plainText ?? ""), .integer(1), &state)
     case "TOPK", "TOPKDISTINCT": insertTop(value, into: &state)
     default: if state.count < Self.listCountMax { state.append(value) }
@@ -105,6 +121,7 @@ struct Aggregate: Equatable, Sendable {
         return .null
       }
       return .double(sum / count)
+    case "SUM": return state.first ?? zero
     case "COUNT_DISTINCT": return .integer(Int64(state.count))
     case "HISTOGRAM":
       return .nested(
@@ -146,6 +163,7 @@ extension Aggregate {
     }
     self.init(name: name)
     argument = try arguments.first.map { (e) throws(EngineError) in try scope.bind(e) }
+    if argument.map(scope.type) == .double { zero = .double(0) }
     if isTop {
       guard case .literal(.integer(let count)) = arguments[1], (1...1000).contains(count) else {
         throw .query("\(name) keeps 1 to 1000 values")

@@ -18,9 +18,8 @@ extension QueryExpression {
       return .boolean(list.contains { $0.value(row, meter).compare(value) == 0 } != isNegated)
     case .between(let inner, let low, let high, let isNegated):
       let value = inner.value(row, meter)
-      guard let below = value.compare(low.value(row, meter)),
-        let above = value.compare(high.value(row, meter))
-      else { return .null }
+      let below = value.compare(low.value(row, meter)) ?? -1
+      let above = value.compare(high.value(row, meter)) ?? 1
       return .boolean((below >= 0 && above <= 0) != isNegated)
     case .choice(let cases, let otherwise):
       for item in cases where item.condition.value(row, meter).isTrue {
@@ -48,7 +47,9 @@ extension QueryExpression {
         return .null
       }
       return QueryValue(elements[Int(elementIndex)])
-    case (.nested(.object), .text(let name)): return field(name, of: value)
+    case (.nested(.object(let members)), .text(let name)):
+      return members.first { $0.name.utf8.elementsEqual(name.utf8) }.map { QueryValue($0.value) }
+        ?? .null
     default: return .null
     }
   }
@@ -58,6 +59,7 @@ extension QueryExpression {
     case ("NOT", .boolean(let flag)): return .boolean(!flag)
     case ("-", .integer(let number)):
       return number == .min ? .null : .integer(-number)
+    case (wrapSign, .integer(let number)): return .integer(Int64(Int32(truncatingIfNeeded: number)))
     case ("-", .double(let number)): return .double(-number)
     default: return .null
     }
@@ -83,7 +85,10 @@ extension QueryExpression {
       return .boolean(LikePattern.matches(Array(text.utf8), Array(pattern.utf8), meter))
     case "+", "-", "*", "/", "%": return arithmetic(sign, a, b)
     default:
-      guard let order = a.compare(b) else { return .null }
+      // Unlike in standard SQL, a comparison with NULL is false. Collections have no order.
+      guard let order = a.compare(b) else {
+        return .boolean(sign == "<>" && !a.isNull && !b.isNull)
+      }
       let isSo =
         switch sign {
         case "=": order == 0
@@ -135,8 +140,11 @@ enum LikePattern {
       } else if next < pattern.count,
         pattern[next] == text[textIndex] || pattern[next] == UInt8(ascii: "_")
       {
-        next += 1
         textIndex += 1
+        while pattern[next] == UInt8(ascii: "_"), textIndex < text.count,
+          UTF8.isContinuation(text[textIndex])
+        { textIndex += 1 }
+        next += 1
       } else if let start = back {
         if start.text & 0xFF == 0xFF, !meter.allows() { return false }
         back = (start.pattern, start.text + 1)

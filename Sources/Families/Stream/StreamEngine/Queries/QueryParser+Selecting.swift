@@ -71,17 +71,17 @@ extension QueryParser {
   /// record.
   private mutating func span() throws(EngineError) -> QuerySelect.Span {
     let isPair = take(symbol: "(")
-    let before = try duration()
+    let before = try duration(allowsZero: true)
     var after = before
     if isPair {
       try expect(symbol: ",")
-      after = try duration()
+      after = try duration(allowsZero: true)
       try expect(symbol: ")")
     }
     var span = QuerySelect.Span(beforeMilliseconds: before, afterMilliseconds: after)
     if take("GRACE") {
       try expect("PERIOD")
-      span.graceMilliseconds = try duration()
+      span.graceMilliseconds = try duration(allowsZero: true)
     }
     return span
   }
@@ -111,7 +111,7 @@ extension QueryParser {
     while take(symbol: ",") {
       if take("GRACE") {
         try expect("PERIOD")
-        select.graceMilliseconds = try duration()
+        select.graceMilliseconds = try duration(allowsZero: true)
       } else {
         try expect("RETENTION")
         _ = try duration()
@@ -121,7 +121,7 @@ extension QueryParser {
   }
 
   /// Parses a duration such as `30 SECONDS` into milliseconds.
-  mutating func duration() throws(EngineError) -> Int64 {
+  mutating func duration(allowsZero: Bool = false) throws(EngineError) -> Int64 {
     let number = Int64(try count())
     let units: [String: Int64] = [
       "MILLISECOND": 1, "SECOND": 1000, "MINUTE": 60_000, "HOUR": 3_600_000, "DAY": 86_400_000,
@@ -131,7 +131,7 @@ extension QueryParser {
       throw .query("a duration must be in SECONDS, MINUTES, HOURS or DAYS")
     }
     let (product, isBeyond) = number.multipliedReportingOverflow(by: size)
-    guard !isBeyond, product > 0, product < 1 << 50 else {
+    guard !isBeyond, product > 0 || allowsZero && product == 0, product < 1 << 50 else {
       throw .query("the duration must be positive, and at most a few thousand years")
     }
     return product

@@ -18,7 +18,7 @@ final class QueryPipeline {
     var timestamp: Int64
     /// The partition of the input record that produced the row.
     var partition: Int
-    /// The key in the source table, which identifies the row even if the query does not select it.
+    /// The key of the table row or group, which identifies it even if the query does not select it.
     var sourceKeys: [QueryValue] = []
   }
 
@@ -26,6 +26,20 @@ final class QueryPipeline {
   struct GroupKey: Hashable, Comparable {
     var text: ExactText
     var start: Int64
+
+    static func text(of keys: [QueryValue]) -> ExactText {
+      quotedText(of: keys)
+        ?? ExactText(keys.map { $0.plainText ?? "null" }.joined(separator: "|+|"))
+    }
+
+    /// The text of keys that look like a null or a separator; nil for other keys.
+    static func quotedText(of keys: [QueryValue]) -> ExactText? {
+      func isAmbiguous(_ key: QueryValue) -> Bool {
+        key.plainText.map { $0 == "null" || $0.utf8.contains(UInt8(ascii: "|")) } ?? false
+      }
+      guard keys.count > 1, keys.contains(where: isAmbiguous) else { return nil }
+      return ExactText("|" + JSON.array(keys.map(\.json)).serialized())
+    }
 
     static func < (a: GroupKey, b: GroupKey) -> Bool { (a.text, a.start) < (b.text, b.start) }
   }
@@ -98,7 +112,13 @@ final class QueryPipeline {
   }
 
   /// Restores a group from the changelog.
-  func restore(_ key: GroupKey, _ group: Group?) { store(group, at: key) }
+  func restore(_ key: GroupKey, _ group: Group?) {
+    var group = group
+    if let states = group?.states, let aggregates = plan.grouping?.aggregates {
+      group?.states = zip(aggregates, states).map { $0.restored($1) }
+    }
+    store(group, at: key)
+  }
 
   /// Discards all join state.
   func resetJoins() {
@@ -158,7 +178,9 @@ final class QueryPipeline {
       plan.condition.map { $0.value(row, meter).isTrue } ?? true ? row : nil
     }
     return Row(
-      keys: plan.outputs.compactMap(\.keyIndex).map { change.keys[$0] },
+      keys: plan.outputs.compactMap(\.keyIndex).map {
+        plan.source.keyColumns[$0].type.convert(change.keys[$0])
+      },
       values: row.map { row in plan.outputs.map { $0.expression.value(row, meter) } },
       window: window, timestamp: time, partition: partition, sourceKeys: change.keys)
   }
@@ -184,7 +206,7 @@ final class QueryPipeline {
     let keys = grouping.keys.map { $0.value(row, meter) }
     // Drop a record whose grouping keys are all null.
     guard keys.contains(where: { !$0.isNull }) else { return [] }
-    let text = ExactText(keys.map { $0.plainText ?? "null" }.joined(separator: "|+|"))
+    let text = GroupKey.text(of: keys)
     streamTime = max(streamTime, time)
     let rows: [(GroupKey, Group?)]
     switch grouping.window {
@@ -222,8 +244,11 @@ final class QueryPipeline {
     _ row: [QueryValue], to key: GroupKey, _ keys: [QueryValue], end: Int64,
     _ grouping: QueryPlan.Grouping
   ) -> (GroupKey, Group?) {
+    // Taking the group out avoids a copy of its state for each record.
+    if changedGroups[key] == nil { changedGroups[key] = .some(groups[key]) }
     var group =
-      groups[key] ?? Group(keys: keys, states: grouping.aggregates.map(\.initial), end: end)
+      groups.removeValue(forKey: key)
+      ?? Group(keys: keys, states: grouping.aggregates.map(\.initial), end: end)
     group.end = max(group.end, end)
     for (index, aggregate) in grouping.aggregates.enumerated() {
       aggregate.add(row, to: &group.states[index], meter)
@@ -239,11 +264,16 @@ final class QueryPipeline {
     _ row: [QueryValue], _ text: ExactText, _ keys: [QueryValue], _ gap: Int64,
     _ grouping: QueryPlan.Grouping, _ time: Int64
   ) -> [(GroupKey, Group?)] {
-    guard time.later(by: gap + grouping.graceMilliseconds) > streamTime else { return [] }
     var joined = GroupKey(text: text, start: time)
     var group = Group(keys: keys, states: grouping.aggregates.map(\.initial), end: time)
     var gone: [(GroupKey, Group?)] = []
-    for start in sessionStarts(of: text, within: gap, of: time) {
+    // A closed session may not have been removed yet.
+    let starts = sessionStarts(of: text, within: gap, of: time).filter {
+      groups[GroupKey(text: text, start: $0)].map { closingTime(of: $0, grouping) > streamTime }
+        ?? false
+    }
+    guard !starts.isEmpty || closingTime(of: group, grouping) > streamTime else { return [] }
+    for start in starts {
       let key = GroupKey(text: text, start: start)
       guard let other = groups[key] else { continue }
       for (index, aggregate) in grouping.aggregates.enumerated() {
@@ -298,7 +328,8 @@ final class QueryPipeline {
 
   /// Returns the stream time from which a window accepts no more records.
   private func closingTime(of group: Group, _ grouping: QueryPlan.Grouping) -> Int64 {
-    let gap: Int64 = if case .session(let gap)? = grouping.window { gap } else { 0 }
+    // The end of a session is inclusive.
+    let gap: Int64 = if case .session(let gap)? = grouping.window { gap + 1 } else { 0 }
     return group.end.later(by: gap + grouping.graceMilliseconds)
   }
 
@@ -316,6 +347,6 @@ final class QueryPipeline {
       keys: plan.outputs.filter(\.isKey).map { $0.expression.value(keys, meter) },
       values: isIn ? plan.outputs.map { $0.expression.value(row, meter) } : nil,
       window: grouping.window == nil ? nil : QueryKey.Span(start: key.start, end: end),
-      timestamp: time, partition: partition)
+      timestamp: time, partition: partition, sourceKeys: keys)
   }
 }

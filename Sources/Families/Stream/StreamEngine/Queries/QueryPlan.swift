@@ -32,6 +32,8 @@ struct QueryPlan {
   var outputs: [Output] = []
   var partitionBy: QueryExpression?
   var limit: Int?
+  /// The reasons to refuse a new statement. A query that an earlier release stored keeps running.
+  var mistakes: [String] = []
 
   /// All inputs: the source, followed by the joined sources.
   var sources: [QuerySource] { [source] + joins.map(\.source) }
@@ -83,11 +85,21 @@ extension QueryPlan {
       guard !source.isTable else { throw .query("GROUP BY of a table is not supported") }
       try addGroupedOutputs(select, scope)
     }
+    if select.partitionBy != nil, isTable {
+      mistakes.append("PARTITION BY cannot be used with a table or with GROUP BY.")
+    }
+    let evaluated =
+      grouping.map { $0.keys + $0.aggregates.compactMap(\.argument) } ?? outputs.map(\.expression)
+    mistakes += (evaluated + [condition].compactMap { $0 }).flatMap { $0.mistakes(scope.type) }
     let names = outputs.map(\.name)
     if let twice = names.first(where: { name in names.count { $0 == name } > 1 }) {
       throw .query(
         "The projection contains the column \(twice) more than once", hint: "Rename one with AS.")
     }
+  }
+
+  func check() throws(EngineError) {
+    if let mistake = mistakes.first { throw .query(mistake) }
   }
 
   // MARK: - Without GROUP BY
@@ -171,6 +183,12 @@ extension QueryPlan {
       keys: keys, aggregates: aggregates, window: select.window,
       graceMilliseconds: select.graceMilliseconds, emitsFinal: select.emitsFinal,
       having: try select.having.map { (e) throws(EngineError) in try results.bind(e) })
+    let evaluated = outputs.map(\.expression) + [grouping?.having].compactMap { $0 }
+    mistakes += evaluated.flatMap { $0.mistakes(results.type) }
+    for aggregate in aggregates where aggregate.name == "SUM" || aggregate.name == "AVG" {
+      guard let type = aggregate.argument.map(scope.type), !type.isNumber else { continue }
+      mistakes.append("Function '\(aggregate.name)' does not accept parameters (\(type.name)).")
+    }
   }
 }
 
@@ -201,7 +219,8 @@ private struct GroupedScope {
     if case .call(let name, let arguments) = expression {
       try QueryScope.check(name, arguments.count)
     }
-    return try expression.mapped { (part) throws(EngineError) in try bind(part) }
+    return try expression.mapped { (part) throws(EngineError) in try bind(part) }.withConversions(
+      type)
   }
 
   func type(of expression: QueryExpression) -> QueryType {

@@ -44,7 +44,8 @@ extension QueryRunner {
         continue
       }
       let converted = column.type.convert(value)
-      guard converted.isNull == value.isNull else {
+      let isTruncated = converted.integerValue != nil && (converted.compare(value) ?? 0) != 0
+      guard converted.isNull == value.isNull, !isTruncated else {
         throw .query(
           "Expected type \(column.type.name) for field '\(name)' but got "
             + (value.plainText ?? "NULL")

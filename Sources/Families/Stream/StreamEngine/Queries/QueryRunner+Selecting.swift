@@ -7,6 +7,7 @@ extension QueryRunner {
   /// Runs a one-time query over all existing records.
   func select(_ select: QuerySelect) throws(EngineError) -> Outcome {
     let plan = try QueryPlan(select) { (name) throws(EngineError) in try source(name) }
+    try plan.check()
     let pipeline = QueryPipeline(plan, budget: engine.environment.budget)
     var indexed = try (select.emitsChanges ? nil : indexedRecords(for: plan))?[...]
     var reader = SourceReader()
@@ -61,7 +62,8 @@ extension QueryRunner {
     private var rows: [Key: [QueryValue]] = [:]
 
     mutating func add(_ row: QueryPipeline.Row) {
-      let text = (row.keys + row.sourceKeys).map { $0.plainText ?? "" }.joined(separator: "\u{0}")
+      let text = (row.keys + row.sourceKeys).map { $0.plainText.map { "=" + $0 } ?? "" }.joined(
+        separator: "\u{0}")
       rows[Key(text: ExactText(text), window: row.window ?? .init(start: 0, end: 0))] = row.values
     }
 

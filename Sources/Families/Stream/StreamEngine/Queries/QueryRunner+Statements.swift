@@ -80,7 +80,8 @@ extension QueryRunner {
       }
       _ = try broker.newTopic(
         source.topic, partitionCount: partitions,
-        configuration: definition.isTable ? [.init(name: "cleanup.policy", value: "compact")] : [],
+        configuration: (definition.isTable ? [.init(name: "cleanup.policy", value: "compact")] : [])
+          + retention(definition.properties),
         in: &set)
     }
     source = try registering(source, in: &set)
@@ -89,6 +90,10 @@ extension QueryRunner {
     try broker.commit(set)
     add(source)
     return .tag("\(what) created", notices: [])
+  }
+
+  private func retention(_ properties: [String: String]) -> [ConfigurationChange] {
+    properties["RETENTION_MS"].map { [.init(name: "retention.ms", value: $0)] } ?? []
   }
 
   /// Infers the columns of an Avro source from the schema registry if the statement lists none.
@@ -136,6 +141,7 @@ extension QueryRunner {
     _ query: RunningQuery, _ set: ChangeSet, _ session: StreamSession
   ) throws(EngineError) -> Outcome {
     try checkForCycle(query)
+    try query.check()
     var set = set
     let isFromStart = session.configuration.text(ClientKeys.offsetReset) == "earliest"
     try stageStart(of: query, isFromStart: isFromStart, in: &set)
@@ -167,8 +173,9 @@ extension QueryRunner {
       let count = own ?? broker.topics[query.plan.source.topic]?.partitions.count ?? 1
       _ = try broker.newTopic(
         query.sink.topic, partitionCount: count,
-        configuration: query.sink.isTable && !query.sink.isWindowed
-          ? [.init(name: "cleanup.policy", value: "compact")] : [], in: &set)
+        configuration: (query.sink.isTable && !query.sink.isWindowed
+          ? [.init(name: "cleanup.policy", value: "compact")] : [])
+          + retention(definition.properties), in: &set)
     }
     guard query.plan.grouping != nil else { return }
     _ = try broker.newTopic(
@@ -188,9 +195,11 @@ extension QueryRunner {
     let logs = streams.flatMap { broker.topics[$0.topic]?.partitions ?? [] }
     for log in logs { _ = try log.readableEnd() }
     let messages = logs.map { log in
-      OffsetRecord.offset(
+      let progress = QueryProgress(joinStartOffset: streams.count > 1 ? log.highWatermark : 0)
+      return OffsetRecord.offset(
         group: query.group, log.name,
-        CommittedOffset(offset: log.highWatermark, commitMilliseconds: now)
+        CommittedOffset(
+          offset: log.highWatermark, metadata: progress.metadata, commitMilliseconds: now)
       ).message(now: now)
     }
     try broker.stage(messages, for: broker.offsetsLog, in: &set)
@@ -198,8 +207,9 @@ extension QueryRunner {
 
   // MARK: - Terminating and dropping
 
-  /// Stages the removal of a query's definition, offsets and changelog.
-  private func stageEnd(of query: RunningQuery, in set: inout ChangeSet) throws(EngineError) {
+  /// Stages the removal of a query's definition and changelog.
+  /// - Returns: the records that delete its offsets.
+  private func stageEnd(of query: RunningQuery, in set: inout ChangeSet) -> [Message] {
     if let topic = broker.topics[query.changelog] { set.add(.topicDeleted(number: topic.number)) }
     set.add(.defined(name: query.id, statement: nil))
     let now = broker.now
@@ -210,7 +220,7 @@ extension QueryRunner {
       messages.append(
         OffsetRecord.group(query.group, generation: nil, assignor: "").message(now: now))
     }
-    try broker.stage(messages, for: broker.offsetsLog, in: &set)
+    return messages
   }
 
   private func terminate(_ id: String) throws(EngineError) -> Outcome {
@@ -220,7 +230,8 @@ extension QueryRunner {
         hint: NearestName.hint(id, among: running.map(\.id)) ?? "SHOW QUERIES;")
     }
     var set = ChangeSet()
-    try stageEnd(of: query, in: &set)
+    let offsetRecords = stageEnd(of: query, in: &set)
+    try broker.stage(offsetRecords, for: broker.offsetsLog, in: &set)
     // The query's sink remains as an ordinary stream or table.
     var source = query.sink
     if query.insertedOutputs == nil {
@@ -258,14 +269,18 @@ extension QueryRunner {
     }
     var set = ChangeSet()
     let writer = running.first { $0.sink.name == name }
-    if let writer { try stageEnd(of: writer, in: &set) }
+    let offsetRecords = writer.map { stageEnd(of: $0, in: &set) } ?? []
     set.add(.defined(name: name, statement: nil))
-    if deletesTopic, let topic = broker.topics[source.topic], !topic.isInternal {
-      set.add(.topicDeleted(number: topic.number))
+    if deletesTopic, let topic = broker.topics[source.topic] {
+      try engine.checkDeletion(of: topic, ending: writer)
+      try engine.stageDeletion(of: topic, with: offsetRecords, in: &set)
+    } else {
+      try broker.stage(offsetRecords, for: broker.offsetsLog, in: &set)
     }
     try broker.commit(set)
     if let writer { remove(writer) }
     remove(name)
+    if deletesTopic { try engine.handleTopicChange(of: source.topic) }
     return .tag("Source `\(name)` (topic: \(source.topic)) was dropped.", notices: [])
   }
 }

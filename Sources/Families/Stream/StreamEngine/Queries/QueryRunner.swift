@@ -23,7 +23,14 @@ final class QueryRunner {
   /// - Parameter old: the queries that these replace.
   init(_ engine: StreamEngine, replacing old: [RunningQuery] = []) {
     self.engine = engine
-    for (name, statement) in engine.broker.definitions {
+    // TERMINATE redefines a sink as a source, which then follows the queries that read it.
+    func isSource(_ statement: String) -> Bool {
+      if case .createSource? = try? QueryParser.statement(Array(statement.utf8)) { return true }
+      return false
+    }
+    let all = engine.broker.definitions
+    let ordered = all.filter { isSource($0.statement) } + all.filter { !isSource($0.statement) }
+    for (name, statement) in ordered {
       do throws(EngineError) { try load(definition: name, statement) } catch {
         failures[name] = error
       }
@@ -184,10 +191,10 @@ final class QueryRunner {
   }
 
   /// - Throws: if a persistent query reads or writes the topic.
-  func checkUnused(_ topic: String) throws(EngineError) {
+  func checkUnused(_ topic: String, except ending: RunningQuery? = nil) throws(EngineError) {
     guard
       let query = running.first(where: {
-        $0.sourceTopics.contains(topic) || $0.sink.topic == topic || $0.changelog == topic
+        $0 !== ending && ($0.sourceTopics + [$0.sink.topic, $0.changelog]).contains(topic)
       })
     else { return }
     throw .kafka(
@@ -213,6 +220,14 @@ final class QueryRunner {
     var source = source
     source.registry = schemas
     if source.format == .avro {
+      // An earlier release may have inferred other types for the results of a query.
+      if source.queryID != nil, schemas.schemaID(of: schema(of: source), topic: source.topic) == nil
+      {
+        let members = schemas.columns(of: source.topic) ?? []
+        for (index, column) in source.columns.enumerated() where !column.isKey {
+          source.columns[index].type = members.first { $0.name == column.name }?.type ?? column.type
+        }
+      }
       source.schemaID = schemas.schemaID(of: schema(of: source), topic: source.topic) ?? 0
     }
     return source

@@ -53,7 +53,8 @@ struct QueryScope {
       try Self.check(name, arguments.count)
     default: break
     }
-    return try expression.mapped { (part) throws(EngineError) in try bind(part) }
+    return try expression.mapped { (part) throws(EngineError) in try bind(part) }.withConversions(
+      type)
   }
 
   /// - Throws: `KsqlStatementException` for an unknown scalar function or a wrong argument count.

@@ -47,6 +47,24 @@ final class RunningQuery {
   var plan: QueryPlan { pipeline.plan }
   var sourceTopics: [String] { plan.sources.map(\.topic) }
 
+  /// Checks a new query.
+  func check() throws(EngineError) {
+    try plan.check()
+    guard !plan.source.isTable || !plan.source.isWindowed else {
+      throw .query("KSQL does not support persistent queries on windowed tables.")
+    }
+    for (column, index) in zip(sink.columns, insertedOutputs ?? []) {
+      let output = plan.outputs[index]
+      let isWider = output.type == .integer && [.bigint, .double].contains(column.type)
+      guard output.type != column.type, !isWider, output.expression != .literal(.null) else {
+        continue
+      }
+      throw .query(
+        "Incompatible schema between results and sink. `\(column.name)` is \(output.type.name) "
+          + "in the result, and \(column.type.name) in the sink.", hint: "Convert it with CAST.")
+    }
+  }
+
   /// Takes over from the instance that this one replaces after a change of coordinator.
   func takeOver(_ old: RunningQuery) {
     (outbox, isPaused, processedCount) = (old.outbox, old.isPaused, old.processedCount)
@@ -117,11 +135,13 @@ final class RunningQuery {
       }
       if !messages.isEmpty { writes.append((log, messages)) }
     }
-    let metadata = pipeline.streamTime == .min ? "" : "\(pipeline.streamTime)"
+    let before = offsets(broker)
     let offsets = source.positions.map { partition, offset in
-      (
+      var progress = QueryProgress(before[partition])
+      progress.streamTime = pipeline.streamTime
+      return (
         partition,
-        CommittedOffset(offset: offset, metadata: metadata, commitMilliseconds: broker.now)
+        CommittedOffset(offset: offset, metadata: progress.metadata, commitMilliseconds: broker.now)
       )
     }
     let records = offsets.map { OffsetRecord.offset(group: group, $0, $1).message(now: broker.now) }
@@ -172,11 +192,18 @@ final class RunningQuery {
   /// topics.
   private func restore(_ broker: Broker) throws(EngineError) {
     let offsets = offsets(broker)
-    pipeline.streamTime = offsets.values.compactMap { Int64($0.metadata) }.max() ?? .min
+    pipeline.streamTime = offsets.values.map { QueryProgress($0).streamTime }.max() ?? .min
     if let log = broker.topics[changelog]?.partitions.first {
       try log.checkLeader()
+      // Earlier releases did not quote ambiguous keys.
+      var renamed: [QueryPipeline.GroupKey: ExactText] = [:]
       try log.visitRecords { record in
-        if let record = GroupRecord(record) { pipeline.restore(record.key, record.group) }
+        guard var record = GroupRecord(record) else { return }
+        if let keys = record.group?.keys {
+          renamed[record.key] = QueryPipeline.GroupKey.quotedText(of: keys)
+        }
+        record.key.text = renamed[record.key] ?? record.key.text
+        pipeline.restore(record.key, record.group)
       }
     }
     try restoreJoins(broker)
@@ -192,9 +219,10 @@ final class RunningQuery {
       guard index > 0 || source.isTable || plan.joins[0].kind != .table else { continue }
       for log in broker.topics[source.topic]?.partitions ?? [] {
         try log.checkLeader()
+        let start = QueryProgress(offsets[log.name]).joinStartOffset
         let end = offsets[log.name]?.offset ?? 0
         try log.visitRecords { record in
-          guard record.offset < end else { return }
+          guard start <= record.offset, record.offset < end else { return }
           pipeline.addToJoinState(record.message, partition: log.id.partition, input: index)
         }
       }
@@ -204,10 +232,11 @@ final class RunningQuery {
 }
 
 extension PartitionLog {
-  /// Calls `body` with every record from the log start offset, skipping control batches.
+  /// Calls `body` with every record from the log start offset, except markers and aborted records.
   func visitRecords(_ body: (RecordCursor.View) -> Void) throws(EngineError) {
+    var aborted = AbortedFilter(self, from: startOffset)
     try visitBatches(from: startOffset) { (batch, header) throws(EngineError) in
-      if header.isControl { return true }
+      if header.isControl || aborted.isAborted(header) { return true }
       try RecordCursor.withRecords(of: batch, header) { (cursor) throws(EngineError) in
         while let record = try cursor.next() { body(record) }
       }

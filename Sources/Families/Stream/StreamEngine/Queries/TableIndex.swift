@@ -80,6 +80,7 @@ final class TableIndex {
     while let message = try reader.next()?.message {
       try budget.charge(256)
       partitions[number].position = message.offset + 1
+      guard message.key != nil else { continue }
       // A record that cannot be deserialized leaves the row unchanged.
       guard message.value == nil || source.row(message, partition: number) != nil else { continue }
       let values = source.keyValues(message.key)

@@ -44,14 +44,28 @@ extension QueryFunction {
 
   private static let roundedType: TypeRule = { $0.count > 1 ? .double : .bigint }
 
+  /// A half is rounded toward positive infinity, as in Java's `Math.round`.
+  private static func halfUp(_ number: Double) -> Double {
+    let floor = number.rounded(.down)
+    return number - floor >= 0.5 ? floor + 1 : floor
+  }
+
+  /// Moves the decimal point without the error of a multiplication, so 1.005 becomes 100.5.
+  private static func shifted(_ number: Double, by digits: Int64) -> Double {
+    let parts = "\(number)".split(separator: "e")
+    let exponent = parts.dropFirst().first.flatMap { Int64($0) } ?? 0
+    return Double("\(parts[0])e\(exponent + digits)") ?? number
+  }
+
   private static let rounded: Body = { values in
     guard let number = values[0].number else { return .null }
     guard values.count > 1 else {
-      return Int64(exactly: number.rounded()).map { .integer($0) } ?? .null
+      return (values[0].integerValue ?? Int64(exactly: halfUp(number))).map { .integer($0) }
+        ?? .null
     }
-    guard let digits = values[1].integerValue, (0...15).contains(digits) else { return .null }
-    let scale = (0..<digits).reduce(1.0) { scale, _ in scale * 10 }
-    return .double((number * scale).rounded() / scale)
+    guard let digits = values[1].integerValue.map({ max(-400, min($0, 400)) }) else { return .null }
+    let scaled = shifted(number, by: digits)
+    return .double(scaled.magnitude < 0x1p52 ? shifted(halfUp(scaled), by: -digits) : number)
   }
 
   /// Computes the great-circle distance between two points on a spherical Earth.

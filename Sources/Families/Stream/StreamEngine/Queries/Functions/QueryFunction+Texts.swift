@@ -80,7 +80,8 @@ extension QueryFunction {
     guard let text = values[0].plainText, let part = values[1].plainText,
       let found = meter.positions(of: Array(part.utf8), in: Array(text.utf8), limit: 1)
     else { return .null }
-    return .integer(Int64(found.first ?? -1) + 1)
+    guard let offset = found.first else { return .integer(0) }
+    return .integer(Int64(String(decoding: text.utf8.prefix(offset), as: UTF8.self).count) + 1)
   }
 
   /// Splits a string at a separator; nil if the budget is exceeded.
@@ -124,12 +125,17 @@ extension QueryFunction {
     }
   }
 
-  /// Extracts the value at a path such as `$.user.name` from JSON text.
+  /// Extracts the value at a path such as `$.users[0].name` from JSON text.
   private static func extract(_ path: String, from text: String) -> QueryValue {
     guard var json = try? JSON(parsing: text) else { return .null }
-    for part in path.split(separator: ".").drop(while: { $0 == "$" }) {
-      guard let member = json[String(part)] else { return .null }
-      json = member
+    for part in path.split(whereSeparator: ".[]".contains).drop(while: { $0 == "$" }) {
+      if case .array(let items) = json, let index = Int(part), items.indices.contains(index) {
+        json = items[index]
+      } else if let member = json[String(part)] {
+        json = member
+      } else {
+        return .null
+      }
     }
     return QueryValue(json).plainText.map { .text($0) } ?? .null
   }

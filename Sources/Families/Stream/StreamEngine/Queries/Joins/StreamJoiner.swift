@@ -25,7 +25,9 @@ struct StreamJoiner {
   mutating func update(_ message: Message, partition: Int, join index: Int) {
     let source = plan.joins[index].source
     guard let key = source.keyValues(message.key).first?.plainText else { return }
-    tables[index][key] = source.row(message, partition: partition)
+    let row = source.row(message, partition: partition)
+    // A record that cannot be deserialized leaves the row unchanged.
+    if row != nil || message.value == nil { tables[index][key] = row }
   }
 
   /// Returns the joined rows that a record produces.

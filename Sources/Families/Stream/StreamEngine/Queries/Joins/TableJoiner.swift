@@ -34,6 +34,7 @@ struct TableJoiner {
   /// - Parameter input: 0 for the `FROM` table, followed by the joined tables.
   /// - Returns: nil for a record that cannot be deserialized.
   mutating func update(_ message: Message, partition: Int, input: Int) -> [Change]? {
+    guard message.key != nil else { return [] }
     let source = plan.sources[input]
     let keys = source.keyValues(message.key)
     let name = ExactText(keys.map { $0.plainText ?? "" }.joined(separator: "\u{0}"))
