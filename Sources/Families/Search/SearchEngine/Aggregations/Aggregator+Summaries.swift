@@ -124,7 +124,7 @@ extension Aggregator {
     let needsScore = map.source.components(separatedBy: "_score").count > 1
     return { (found) throws(SearchError) in
       var parameters: ScriptMap?
-      if case .map(let own) = ScriptValue(given) { parameters = own }
+      if case .map(let own) = ScriptValue(given, order: .hashed) { parameters = own }
       let state = ScriptValue.map(ScriptMap(order: .hashed))
       try scripts[0]?.run(["state": state], parameters: parameters)
       for part in found {

@@ -160,7 +160,7 @@ struct ByQueryAction {
   private func run(_ script: Script, on write: inout Write, _ hit: Found) throws(SearchError) {
     let metadata: [(name: String, value: ScriptValue)] = [
       ("_index", .string(hit.index.name)), ("_id", .string(hit.document.id)),
-      ("_version", .int(hit.document.version)),
+      ("_version", .long(hit.document.version)),
       ("_routing", hit.document.routing.map { .string($0) } ?? .null),
     ]
     let map = ScriptMap(

@@ -88,7 +88,7 @@ extension DocumentWriter {
   ) throws(SearchError) -> (source: JSON, operation: String) {
     let map = ScriptMap([
       ("_source", ScriptValue(source)), ("_index", .string(index.name)), ("_id", .string(id)),
-      ("_version", current.map { .int($0.version) } ?? .null),
+      ("_version", current.map { .long($0.version) } ?? .null),
       ("_routing", current?.routing.map { .string($0) } ?? .null), ("op", .string(operation)),
       ("_now", .int(call.now)),
     ])

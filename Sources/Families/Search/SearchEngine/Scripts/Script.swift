@@ -60,7 +60,7 @@ final class Script {
           + "[\(source.utf8.count)]")
     }
     self.source = source
-    parameters = ScriptValue(json["params"] ?? .object([]))
+    parameters = ScriptValue(json["params"] ?? .object([]), order: .hashed)
     var parser = try ScriptParser(source)
     node = try parser.script()
     functions = parser.functions

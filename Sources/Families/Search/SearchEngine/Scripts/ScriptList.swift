@@ -16,7 +16,7 @@ final class ScriptList {
     /// Views of a map: removing an element removes the map's entry.
     case keys, values, entries
     /// Other objects that hold values. An entry has a key and a value, and an iterator has a
-    /// collection and an index.
+    /// collection, an index, and whether it can remove an element.
     case stream, optional, entry, iterator
   }
 
@@ -32,7 +32,7 @@ final class ScriptList {
   let kind: Kind
   /// The map that this collection is a view of.
   var backingMap: ScriptMap?
-  /// The declared type of the elements of an array.
+  /// The declared type of the elements of an array, or of a stream of numbers.
   var elementType: String?
   private var bucketCount = 16
 
@@ -102,17 +102,6 @@ final class ScriptList {
     }
   }
 
-  /// `1` and `1L` are two elements, and in a set, so are `1` and `1.0`.
-  private func isSame(_ a: ScriptValue, _ b: ScriptValue) -> Bool {
-    if a.integer != nil, b.integer != nil, a.isLong != b.isLong { return false }
-    return switch (a.plain, b.plain) {
-    case (.int, .double), (.double, .int): !isSet && a == b
-    case (.bool(let x), .bool(let y)): x == y
-    case (.bool, _), (_, .bool): false
-    default: a == b
-    }
-  }
-
   /// - Parameter poll: called before a comparison that may take long.
   func firstIndex(of value: ScriptValue, _ poll: () throws(SearchError) -> Void) throws(SearchError)
     -> Int?
@@ -126,7 +115,7 @@ final class ScriptList {
     }
     for index in start..<end {
       if value.isContainer || index & 0x3FF == 0x3FF { try poll() }
-      if isSame(values[index], value) { return index }
+      if values[index].equals(value) { return index }
     }
     return nil
   }

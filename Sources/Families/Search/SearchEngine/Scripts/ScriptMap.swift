@@ -1,4 +1,5 @@
-import Core
+import EngineAPI
+import UnicodeText
 
 /// A map in a script. It stores each key as a string, its *name*.
 final class ScriptMap {
@@ -16,7 +17,7 @@ final class ScriptMap {
 
   private var storage: [(name: String, value: ScriptValue)]
   /// The position of each key; nil while lookups scan the entries.
-  private var positions: [String: Int]?
+  private var positions: [ExactText: Int]?
   private var scanCount = 0
   private let order: Order
   private var bucketCount = 16
@@ -38,14 +39,32 @@ final class ScriptMap {
   var isSorted: Bool { order == .sorted }
   var count: Int { storage.count }
 
-  /// The name of a number or a boolean, which a leading NUL distinguishes from a string key.
-  static func name(of key: ScriptValue) -> String? { key.number == nil ? nil : "\0" + key.text }
+  /// The name of a key that is not a string: NUL, a letter for its type, and its value.
+  /// - Returns: nil for a key, such as a date, that is stored as its text.
+  static func name(of key: ScriptValue, _ budget: StatementBudget?) throws(SearchError) -> String? {
+    switch key {
+    case .int, .long: (key.isLong ? "\0L" : "\0J") + key.text
+    case .float: "\0F" + key.text
+    case .double: "\0D" + key.text
+    case .char: "\0C" + key.text
+    case .null, .bool, .large, .list, .map: "\0J" + (try key.json(budget).serialized())
+    default: nil
+    }
+  }
 
   static func key(named name: String) -> ScriptValue {
-    guard name.utf8.first == 0, let json = try? JSON(parsing: Array(name.utf8.dropFirst())) else {
-      return .string(name)
-    }
-    return ScriptValue(json)
+    guard name.utf8.first == 0 else { return .string(name) }
+    let text = String(name.unicodeScalars.dropFirst(2))
+    let key: ScriptValue? =
+      switch name.unicodeScalars.dropFirst().first {
+      case "L": Int64(text).map { .long($0) }
+      case "F": Float(text).map { .float($0) }
+      case "D": Double(text).map { .double($0) }
+      case "C": text.unicodeScalars.first.map { .char($0) }
+      case "J": (try? JSON(parsing: text)).map { ScriptValue($0) }
+      default: nil
+      }
+    return key ?? .string(name)
   }
 
   var entries: [(name: String, value: ScriptValue)] {
@@ -111,16 +130,18 @@ final class ScriptMap {
     if positions == nil, storage.count > 16 {
       scanCount += 1
       if scanCount > Self.scanCountMax {
-        positions = Dictionary(zip(storage.map(\.name), 0...)) { first, _ in first }
+        positions = Dictionary(zip(storage.map { ExactText($0.name) }, 0...)) { first, _ in first }
       }
     }
-    guard let positions else { return storage.firstIndex { $0.name == name } }
-    return positions[name]
+    guard let positions else {
+      return storage.firstIndex { $0.name == name && ExactText($0.name) == ExactText(name) }
+    }
+    return positions[ExactText(name)]
   }
 
   private func insert(_ name: String, _ value: ScriptValue, at index: Int) {
     if index == storage.count {
-      positions?[name] = index
+      positions?[ExactText(name)] = index
     } else {
       (positions, scanCount) = (nil, 0)
     }

@@ -9,7 +9,7 @@ enum ScriptMethods {
   /// An estimate of the size of a string method's result, in bytes.
   static func size(of name: String, on text: String, _ arguments: [ScriptValue]) -> Int {
     switch name {
-    case "replace": text.utf8.count * max(1, arguments.last?.text.utf8.count ?? 1)
+    case "replace": (text.utf8.count + 1) * max(1, arguments.last?.text.utf8.count ?? 1)
     default: text.utf8.count
     }
   }
@@ -29,9 +29,9 @@ enum ScriptMethods {
       guard let number = Int64(first.text, radix: Int(radix)) else { return nil }
       return type == "Long" ? .long(number) : Int32(exactly: number).map { .int(Int64($0)) }
     case ("Float", "parseFloat", 1), ("Float", "valueOf", 1):
-      return Float(first.text.trimmed).map { .float($0) }
+      return Float(numeral(first.text)).map { .float($0) }
     case ("Double", "parseDouble", 1), ("Double", "valueOf", 1):
-      return Double(first.text.trimmed).map { .double($0) }
+      return Double(numeral(first.text)).map { .double($0) }
     case ("String", "valueOf", 1), ("Integer", "toString", 1), ("Long", "toString", 1):
       return .string(first.text)
     case ("Double", "toString", 1): return first.number.map { .string(JavaNumber.text($0)) }
@@ -50,10 +50,20 @@ enum ScriptMethods {
     }
   }
 
+  /// A floating-point number without its type suffix; empty for words that only Swift accepts.
+  private static func numeral(_ text: String) -> String {
+    var text = text.trimmed
+    if text.hasSuffix("NaN") || text.hasSuffix("Infinity") { return text }
+    if let last = text.last, "dDfF".contains(last) { text.removeLast() }
+    return text.last?.isNumber == true || text.last == "." ? text : ""
+  }
+
   private static func mathFunction(_ name: String, _ numbers: [Double]) -> ScriptValue? {
     guard let x = numbers.first, let y = numbers.last else { return nil }
     switch (name, numbers.count) {
     case ("abs", 1): return .double(x.magnitude)
+    case ("max", 2) where x.isNaN || y.isNaN, ("min", 2) where x.isNaN || y.isNaN:
+      return .double(.nan)
     case ("max", 2): return .double(max(x, y))
     case ("min", 2): return .double(min(x, y))
     case ("sqrt", 1): return .double(x.squareRoot())
@@ -64,14 +74,19 @@ enum ScriptMethods {
     case ("floor", 1): return .double(x.rounded(.down))
     case ("ceil", 1): return .double(x.rounded(.up))
     case ("cbrt", 1): return .double(Math.cubeRoot(x))
-    case ("log1p", 1): return .double(Math.log(1 + x))
+    case ("log1p", 1):
+      // The second term corrects the rounding of the sum.
+      let sum = 1 + x
+      return .double(Math.log(sum) + (x.magnitude < 1 ? (x - (sum - 1)) / sum : 0))
     case ("sin", 1): return .double(Math.sin(x))
     case ("cos", 1): return .double(Math.cos(x))
     case ("tan", 1): return .double(Math.tan(x))
     case ("toRadians", 1): return .double(x / 180 * .pi)
     case ("signum", 1): return .double(x > 0 ? 1 : x < 0 ? -1 : x)
     case ("rint", 1): return .double(x.rounded(.toNearestOrEven))
-    case ("round", 1): return .long(Int64(clampedTo: (x + 0.5).rounded(.down)))
+    case ("round", 1):
+      let floor = x.rounded(.down)
+      return .long(Int64(clampedTo: x - floor >= 0.5 ? floor + 1 : floor))
     default: return nil
     }
   }
@@ -81,22 +96,27 @@ enum ScriptMethods {
     switch (name, arguments.count) {
     case ("length", 0): return .int(Int64(text.utf16.count))
     case ("isEmpty", 0): return .bool(text.isEmpty)
-    case ("contains", 1): return .bool(text.contains(first))
-    case ("startsWith", 1): return .bool(text.hasPrefix(first))
-    case ("endsWith", 1): return .bool(text.hasSuffix(first))
+    case ("contains", 1):
+      return .bool(first.isEmpty || text.components(separatedBy: first).count > 1)
+    case ("startsWith", 1): return .bool(text.utf8.starts(with: first.utf8))
+    case ("endsWith", 1): return .bool(text.utf8.reversed().starts(with: first.utf8.reversed()))
     case ("toLowerCase", 0...1), ("toUpperCase", 0...1):
       guard arguments.isEmpty || ScriptTime.englishLocales.contains(first) else { return nil }
       return .string(name == "toLowerCase" ? text.lowercased() : text.uppercased())
     case ("trim", 0): return .string(text.trimmed)
     case ("equalsIgnoreCase", 1): return .bool(text.lowercased() == first.lowercased())
     case ("replace", 2):
-      return .string(text.components(separatedBy: first).joined(separator: arguments[1].text))
+      let parts: [String] =
+        first.isEmpty
+        ? [""] + text.unicodeScalars.map { String($0) } + [""] : text.components(separatedBy: first)
+      return .string(parts.joined(separator: arguments[1].text))
     case ("concat", 1): return .string(text + first)
     case ("hashCode", 0): return .int(Int64(text.utf16.reduce(Int32(0)) { $0 &* 31 &+ Int32($1) }))
     case ("toCharArray", 0):
-      return .list(ScriptList(text.unicodeScalars.map { .char($0) }))
+      return .array(text.unicodeScalars.map { .char($0) }, of: "char")
     case ("lastIndexOf", 1):
-      let parts = String(text.reversed()).components(separatedBy: String(first.reversed()))
+      let parts = String(String.UnicodeScalarView(text.unicodeScalars.reversed())).components(
+        separatedBy: String(String.UnicodeScalarView(first.unicodeScalars.reversed())))
       let distance = first.isEmpty ? 0 : parts[0].utf16.count + first.utf16.count
       return .int(parts.count > 1 || first.isEmpty ? Int64(text.utf16.count - distance) : -1)
     default: return callWithPositions(name, on: text, arguments)
@@ -119,7 +139,7 @@ enum ScriptMethods {
     switch (name, arguments.count) {
     case ("startsWith", 2):
       return integer(1, or: 0).map {
-        .bool(0...text.utf16.count ~= $0 && suffix(from: $0).hasPrefix(first))
+        .bool(0...text.utf16.count ~= $0 && suffix(from: $0).utf8.starts(with: first.utf8))
       }
     case ("splitOnToken", 1...2), ("split", 1...2):
       guard let limit = integer(1, or: 0) else { return nil }
@@ -127,7 +147,7 @@ enum ScriptMethods {
       if limit > 0, parts.count > limit {
         parts = parts[..<(limit - 1)] + [parts[(limit - 1)...].joined(separator: first)]
       }
-      return .list(ScriptList(parts.map { .string($0) }))
+      return .array(parts.map { .string($0) }, of: "String")
     case ("indexOf", 1...2):
       guard let start = integer(1, or: 0).map({ min(max(0, $0), text.utf16.count) }) else {
         return nil

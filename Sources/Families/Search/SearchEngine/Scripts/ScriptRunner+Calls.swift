@@ -10,6 +10,7 @@ extension ScriptRunner {
     case numberFormat = "number_format_exception", dateTimeParse = "date_time_parse_exception"
     case indexOutOfBounds = "index_out_of_bounds_exception"
     case noSuchElement = "no_such_element_exception", illegalState = "illegal_state_exception"
+    case concurrentModification = "concurrent_modification_exception"
     /// A limit of the interpreter, which a script cannot catch.
     case limit = "painless_error"
   }
@@ -134,7 +135,7 @@ extension ScriptRunner {
       throw runtimeError(
         "cannot access method/field [\(name)] from a null def reference", .nullPointer)
     }
-    if name == "equals", values.count == 1 { return .bool(target == values[0]) }
+    if name == "equals", values.count == 1 { return .bool(target.equals(values[0])) }
     if name == "toString", values.isEmpty { return .string(try text(of: target)) }
     if name == "compareTo", values.count == 1 {
       return .int(Int64(try compare(target, values[0], by: .null)))
@@ -192,10 +193,14 @@ extension ScriptRunner {
     case ("String", "valueOf", 1), ("Objects", "toString", 1): return .string(try text(of: first))
     case ("String", "join", 2): return try joined(elements(values[1], name), [first.text])
     case ("String", "format", 2): return try formatted(first.text, elements(values[1], name))
-    case ("Objects", "equals", 2): return .bool(first == values[1])
+    case ("Objects", "equals", 2): return .bool(first.equals(values[1]))
     case ("Objects", "isNull", 1), ("Objects", "nonNull", 1):
       return .bool(first.isNull == (name == "isNull"))
-    case ("Arrays", "asList", 1): return first
+    case ("Arrays", "asList", 1):
+      guard case .list(let array) = first else { return nil }
+      array.update()
+      try charge(sizeBytes: array.values.count * MemoryLayout<ScriptValue>.stride)
+      return .list(ScriptList(array.values.indices, of: array))
     case ("Collections", _, _): return try collections(name, values)
     case ("Comparator", "naturalOrder", 0), ("Comparator", "reverseOrder", 0):
       return .object(.comparator([(nil, name == "reverseOrder")]))
@@ -211,6 +216,7 @@ extension ScriptRunner {
       let functions = values.compactMap(\.function)
       return functions.count == values.count ? .object(.collector(name, [], functions)) : nil
     default:
+      if name.hasPrefix("parse") { _ = try checked(first, as: "String") }
       if let result = ScriptMethods.call(name, ofClass: type, values.map(\.plainNumber)) {
         return result
       }

@@ -42,6 +42,23 @@ extension ScriptRunner {
       to: type)
   }
 
+  func checkArguments(_ values: [ScriptValue], ofStringMethod name: String) throws(SearchError) {
+    let types: [String] =
+      switch name {
+      case "substring", "charAt": ["int", "int"]
+      case "contains", "endsWith", "concat", "equalsIgnoreCase", "replace": ["String", "String"]
+      case "startsWith", "indexOf", "lastIndexOf", "splitOnToken": ["String", "int"]
+      default: []
+      }
+    for (value, type) in zip(values, types) {
+      switch value {
+      case .null: throw runtimeError("an argument of [\(name)] is null", .nullPointer)
+      case .builder where name == "contains" || name == "replace": break
+      default: _ = try checked(value, as: type)
+      }
+    }
+  }
+
   /// No operator takes a boolean and a number.
   func checkOperands(_ a: ScriptValue, _ b: ScriptValue) throws(SearchError) {
     switch (a, b) {

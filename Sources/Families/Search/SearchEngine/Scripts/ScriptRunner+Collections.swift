@@ -92,11 +92,11 @@ extension ScriptRunner {
 
   /// The name under which a map stores a key.
   func key(_ value: ScriptValue, in map: ScriptMap) throws(SearchError) -> String {
-    if case .string(let text) = value.plain { return text }
+    if case .string(let text) = map.isSorted ? value.plain : value { return text }
     guard !map.isSorted else {
       throw runtimeError("only strings are supported as keys of a TreeMap")
     }
-    if let name = ScriptMap.name(of: value) { return name }
+    if let name = try ScriptMap.name(of: value, budget) { return name }
     return try text(of: value)
   }
 
@@ -118,7 +118,14 @@ extension ScriptRunner {
   mutating func call(_ name: String, on list: ScriptList, _ arguments: [ScriptValue])
     throws(SearchError) -> ScriptValue?
   {
-    if list.kind == .stream { return try iterate(name, list, arguments) }
+    if list.kind == .stream {
+      let result = try iterate(name, list, arguments)
+      if case .list(let next)? = result, next.kind == .stream {
+        next.elementType =
+          name.hasPrefix("mapTo") ? name.dropFirst(5).lowercased() : list.elementType
+      }
+      return result
+    }
     guard list.isCollection else { return try call(name, onWrapper: list, arguments) }
     if let result = try call(name, onValues: list, arguments) { return result }
     list.update()
@@ -155,6 +162,8 @@ extension ScriptRunner {
       if case .int = first, list.kind == .list {
         return list.values.remove(at: try position(first, in: list, below: count))
       }
+      // Painless has no overloads, so a list removes only by index.
+      if list.kind == .list { _ = try checked(first, as: "int") }
       guard let index = try list.firstIndex(of: first, poll) else { return .bool(false) }
       list.remove(at: index)
       return .bool(true)
@@ -180,7 +189,7 @@ extension ScriptRunner {
     case ("size", 0): return .int(Int64(map.count))
     case ("isEmpty", 0): return .bool(map.count == 0)
     case ("containsKey", 1): return .bool(map[key] != nil)
-    case ("containsValue", 1): return .bool(map.values.contains { $0 == arguments[0] })
+    case ("containsValue", 1): return .bool(map.values.contains { $0.equals(arguments[0]) })
     case ("get", 1): return try self.value(of: key, in: map)
     case ("putIfAbsent", 2):
       let old = map[key] ?? .null
@@ -195,7 +204,7 @@ extension ScriptRunner {
       map[key] = name == "put" ? arguments[1] : nil
       return old
     case ("remove", 2):
-      guard let old = map[key], old == arguments[1] else { return .bool(false) }
+      guard let old = map[key], old.equals(arguments[1]) else { return .bool(false) }
       map[key] = nil
       return .bool(true)
     case ("keySet", 0), ("values", 0), ("entrySet", 0):

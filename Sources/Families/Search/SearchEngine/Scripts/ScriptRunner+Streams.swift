@@ -76,7 +76,7 @@ extension ScriptRunner {
     switch (name, arguments.count) {
     case ("stream", 0), ("boxed", 0): return Self.wrap(.stream, values)
     case ("toArray", 0), ("asList", 0): return Self.wrap(.list, values)
-    case ("iterator", 0): return Self.wrap(.iterator, [.list(list), .int(0)])
+    case ("iterator", 0): return Self.wrap(.iterator, [.list(list), .int(0), .bool(false)])
     case ("forEach", 1), ("each", 1):
       _ = try mapped(values, first)
       return .null
@@ -89,7 +89,12 @@ extension ScriptRunner {
     case ("every", 1), ("allMatch", 1): return .bool(try search(values, first, for: false) == nil)
     case ("join", 1): return try joined(values, [first.text])
     case ("sum", 0...1):
-      var sum = list.kind == .stream ? ScriptValue.int(0) : .double(0)
+      if list.kind == .stream, list.elementType == "double", values.allSatisfy({ $0.number != nil })
+      {
+        return .double(Aggregator.sum(values.compactMap(\.number)))
+      }
+      var sum =
+        list.kind == .stream ? ScriptValue.int(0).cast(to: list.elementType ?? "int") : .double(0)
       for value in arguments.isEmpty ? values : try mapped(values, first) {
         sum = try arithmetic("+", sum, value)
       }
@@ -229,7 +234,7 @@ extension ScriptRunner {
     case ("reverse", 1) where list.kind == .list:
       list.values.reverse()
       return .null
-    case ("frequency", 2): return .int(Int64(list.values.count { $0 == second }))
+    case ("frequency", 2): return .int(Int64(list.values.count { $0.equals(second) }))
     case ("min", 1...2), ("max", 1...2):
       guard let best = try extreme(list.values, by: second, isMax: name == "max") else {
         throw runtimeError("the collection is empty", .noSuchElement)
@@ -266,6 +271,10 @@ extension ScriptRunner {
       else { return nil }
       if name == "hasNext" { return .bool(next < source.values.count) }
       guard name == "next" || name == "remove" else { return nil }
+      guard name == "next" || list.values[2].isTrue else {
+        throw runtimeError("remove() must follow next()", .illegalState)
+      }
+      list.values[2] = .bool(name == "next")
       let index = name == "next" ? next : next - 1
       guard source.values.indices.contains(index), index < source.backingMap?.entries.count ?? .max
       else {
@@ -299,6 +308,7 @@ extension ScriptRunner {
       return .null
     default: return nil
     }
+    if name.hasPrefix("computeIf"), old.isNull, new.isNull { return .null }
     map[key] = new.isNull ? nil : new
     return new
   }

@@ -23,12 +23,15 @@ extension ScriptRunner {
       }
       return .string(String(decoding: result + bytes[end...], as: UTF8.self))
     }
+    if name == "equalsIgnoreCase", values.count == 1, values[0].isNull { return .bool(false) }
+    try checkArguments(values, ofStringMethod: name)
     let plain = try values.map { (value) throws(SearchError) -> ScriptValue in
       value.isContainer ? .string(try self.text(of: value)) : value.plainNumber
     }
     try charge(sizeBytes: ScriptMethods.size(of: name, on: text, plain))
     // Parts of a string take more memory than the string.
-    if ["split", "splitOnToken", "indexOf", "lastIndexOf", "replace", "toCharArray"].contains(name)
+    if ["contains", "split", "splitOnToken", "indexOf", "lastIndexOf", "replace", "toCharArray"]
+      .contains(name)
     {
       try poll(taking: 64 * text.utf8.count)
     }
@@ -51,7 +54,7 @@ extension ScriptRunner {
     var parts = try patterns.pattern(source, flags)
       .split(text, budget ?? StatementBudget(interrupt: InterruptFlag()))
     while parts.last == "", !text.isEmpty { parts.removeLast() }
-    return .list(ScriptList(parts.map { .string($0) }))
+    return .array(parts.map { .string($0) }, of: "String")
   }
 
   mutating func call(_ name: String, on matcher: ScriptMatcher, _ values: [ScriptValue])
@@ -66,6 +69,7 @@ extension ScriptRunner {
         matcher.remaining = try pattern.matches(in: matcher.text, budget)[...]
       }
       matcher.current = matcher.remaining?.popFirst()
+      if name == "matches", matcher.current == nil { matcher.remaining = nil }
       return .bool(matcher.current != nil)
     case ("group", 0...1), ("namedGroup", 1):
       guard let match = matcher.current else { throw runtimeError("No match found", .illegalState) }

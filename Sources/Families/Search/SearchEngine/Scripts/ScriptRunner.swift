@@ -58,7 +58,8 @@ struct ScriptRunner {
 
   /// Converts a value to a string, which for a collection may be far larger than the collection.
   func text(of value: ScriptValue) throws(SearchError) -> String {
-    value.isContainer ? try value.json(budget).javaText : value.text
+    if value.isContainer { _ = try value.json(budget) }
+    return value.finiteText
   }
 
   /// Without a `return`, the result is the value of the last statement.
@@ -112,12 +113,7 @@ struct ScriptRunner {
         if shouldBreak() { break }
       } while try truth(run(condition))
     case .forEach(let name, let type, let values, let body):
-      for value in try elements(of: try run(values)) {
-        variables[name] = type.map(value.cast) ?? value
-        let result = try run(body)
-        if controlFlow == .returning { return result }
-        if shouldBreak() { break }
-      }
+      return try forEach(name, type, in: run(values), body)
     case .returnStatement(let value):
       let value = try run(optional: value)
       controlFlow = .returning
@@ -130,6 +126,33 @@ struct ScriptRunner {
       }
       throw runtimeError(SearchError(type, message ?? ""))
     default: break
+    }
+    return .null
+  }
+
+  /// Java fails if a collection changes its size during a loop. Outside strict mode, the loop
+  /// continues over the original elements with a warning.
+  private mutating func forEach(
+    _ name: String, _ type: String?, in collection: ScriptValue, _ body: ScriptNode
+  ) throws(SearchError) -> ScriptValue {
+    let original = try elements(of: collection)
+    var watched: ScriptList?
+    if case .list(let list) = collection { watched = list }
+    for index in original.indices {
+      let value = watched.flatMap { $0.kind == .list ? $0.values[index] : nil } ?? original[index]
+      variables[name] = type.map(value.cast) ?? value
+      let result = try run(body)
+      if controlFlow == .returning { return result }
+      if shouldBreak() { break }
+      guard let list = watched else { continue }
+      let count = list.backingMap?.count ?? list.values.count
+      guard count != original.count else { continue }
+      // An iterator that has reached its end does not notice the change.
+      if index + 1 == (list.kind == .list ? count : original.count) { break }
+      try budget?.strictness.refuse(
+        request: runtimeError(
+          "a collection was modified during a loop over it", .concurrentModification))
+      watched = nil
     }
     return .null
   }
@@ -223,18 +246,14 @@ struct ScriptRunner {
       throw runtimeError("the size of an array must be an int that is not negative")
     }
     try charge(sizeBytes: Int(count) * MemoryLayout<ScriptValue>.stride)
-    let list = ScriptList(Array(repeating: ScriptParser.initialValue(type), count: Int(count)))
-    list.elementType = type
-    return .list(list)
+    return .array(Array(repeating: ScriptParser.initialValue(type), count: Int(count)), of: type)
   }
 
   private mutating func array(of nodes: [ScriptNode], _ type: String) throws(SearchError)
     -> ScriptValue
   {
-    let list = ScriptList(
-      try nodes.map { (node) throws(SearchError) in try converted(run(node), to: type) })
-    list.elementType = type
-    return .list(list)
+    .array(
+      try nodes.map { (node) throws(SearchError) in try converted(run(node), to: type) }, of: type)
   }
 
   /// A negative index counts from the end.

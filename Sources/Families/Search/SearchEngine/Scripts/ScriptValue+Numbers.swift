@@ -40,7 +40,7 @@ extension ScriptValue {
       switch self {
       case .string, .char: text.utf16.reduce(0) { $0 &* 31 &+ UInt32($1) }
       case .int(let number), .long(let number):
-        Int32(exactly: number).map { UInt32(bitPattern: $0) } ?? folded(UInt64(bitPattern: number))
+        isLong ? folded(UInt64(bitPattern: number)) : UInt32(truncatingIfNeeded: number)
       case .float(let number): number.bitPattern
       case .double(let number): folded(number.bitPattern)
       case .bool(let flag): flag ? 1231 : 1237
@@ -78,6 +78,7 @@ extension ScriptValue {
     switch type {
     case "long": return .long(integer ?? Int64(clampedTo: number))
     case "int": return .int(Int64(Int32(truncatingIfNeeded: whole)))
+    case "char": return ScriptValue.int(whole).cast(to: type)
     case "short": return .int(Int64(Int16(truncatingIfNeeded: whole)))
     case "byte": return .int(Int64(Int8(truncatingIfNeeded: whole)))
     case "float": return .float(integer.map { Float($0) } ?? Float(number))
@@ -104,6 +105,7 @@ extension ScriptValue {
     case .object: []
     case .list(let list):
       switch list.kind {
+      case .list where list.elementType != nil: []
       case .list: ["ArrayList", "List", "Collection", "Iterable"]
       case .treeSet: ["TreeSet", "SortedSet", "Set", "Collection", "Iterable"]
       case .hashSet, .linkedSet: ["HashSet", "Set", "Collection", "Iterable"]
@@ -126,7 +128,9 @@ extension ScriptValue {
         ?? x.utf16.count - y.utf16.count
     }
     guard let x = a.number, let y = b.number else { return nil }
-    return sign(x, y)
+    // NaN is the greatest number, and -0.0 is less than 0.0.
+    if x.isNaN || y.isNaN { return sign(x.isNaN ? 1 : 0, y.isNaN ? 1 : 0) }
+    return x == y ? sign(y.sign.rawValue, x.sign.rawValue) : sign(x, y)
   }
 }
 
@@ -164,8 +168,9 @@ extension ScriptRunner {
     let second = try run(right)
     try checkOperands(first, second)
     switch sign {
-    case "==", "===": return .bool(first == second)
-    case "!=", "!==": return .bool(!(first == second))
+    case "===", "!==": return .bool(first.isIdentical(to: second) == (sign == "==="))
+    case "==": return .bool(first == second)
+    case "!=": return .bool(!(first == second))
     case "<", ">", "<=", ">=":
       if let a = first.integer, let b = second.integer {
         return .bool(sign == "<" ? a < b : sign == ">" ? a > b : sign == "<=" ? a <= b : a >= b)

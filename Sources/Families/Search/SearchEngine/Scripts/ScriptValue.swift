@@ -24,7 +24,7 @@ enum ScriptValue {
   case builder(ScriptText)
   case object(ScriptObject)
 
-  init(_ json: JSON) {
+  init(_ json: JSON, order: ScriptMap.Order = .insertion) {
     switch json {
     case .null: self = .null
     case .bool(let value): self = .bool(value)
@@ -39,9 +39,10 @@ enum ScriptValue {
         self = .large(text)
       }
     case .string(let text): self = .string(text)
-    case .array(let values): self = .list(ScriptList(values.map { ScriptValue($0) }))
+    case .array(let values): self = .list(ScriptList(values.map { ScriptValue($0, order: order) }))
     case .object(let members):
-      self = .map(ScriptMap(members.map { ($0.name, ScriptValue($0.value)) }))
+      self = .map(
+        ScriptMap(members.map { ($0.name, ScriptValue($0.value, order: order)) }, order: order))
     }
   }
 
@@ -103,6 +104,12 @@ enum ScriptValue {
     }
   }
 
+  static func array(_ values: [ScriptValue], of type: String) -> ScriptValue {
+    let list = ScriptList(values)
+    list.elementType = type
+    return .list(list)
+  }
+
   var isTrue: Bool { if case .bool(true) = self { true } else { false } }
 
   var isString: Bool { if case .string = self { true } else { false } }
@@ -131,7 +138,22 @@ enum ScriptValue {
     case .object(.time(let time)): time.text
     case .object(.point(let latitude, let longitude)): "\(latitude), \(longitude)"
     case .object(.exception(let type, let message)): type + (message.map { ": " + $0 } ?? "")
+    case .list, .map: (try? json()) == nil ? "(this Collection)" : finiteText
     default: (try? json())?.javaText ?? "(this Collection)"
+    }
+  }
+
+  /// The text of a value that ``json(_:)`` has accepted, which therefore does not contain itself.
+  var finiteText: String {
+    switch self {
+    case .list(let list):
+      let parts = list.values.map(\.finiteText)
+      return list.kind == .entry
+        ? parts.joined(separator: "=") : "[" + parts.joined(separator: ", ") + "]"
+    case .map(let map):
+      let parts = map.entries.map { ScriptMap.key(named: $0.name).text + "=" + $0.value.finiteText }
+      return "{" + parts.joined(separator: ", ") + "}"
+    default: return text
     }
   }
 
@@ -142,9 +164,27 @@ enum ScriptValue {
     }
   }
 
+  /// The operator `==`, which converts two numbers to a common type.
   static func == (a: ScriptValue, b: ScriptValue) -> Bool {
-    var left = partCountMax
-    return equal(a, b, depth: 0, &left)
+    if let x = a.integer, let y = b.integer { return x == y }
+    if case .large = a, case .large = b { return a.equals(b) }
+    if let (x, y) = promoted(a, b) { return x == y }
+    return a.equals(b)
+  }
+
+  /// The operator `===`.
+  func isIdentical(to other: ScriptValue) -> Bool {
+    switch (self, other) {
+    case (.list(let x), .list(let y)): x === y
+    case (.map(let x), .map(let y)): x === y
+    default: self == other
+    }
+  }
+
+  /// Java's `equals`, which collections use too. `1`, `1L` and `1.0` are three values.
+  func equals(_ other: ScriptValue) -> Bool {
+    var left = Self.partCountMax
+    return Self.equal(self, other, depth: 0, &left)
   }
 
   /// Compares two values, ignoring the order of map entries and set elements.
@@ -153,7 +193,6 @@ enum ScriptValue {
   {
     left -= 1
     guard depth < 200, left > 0 else { return false }
-    if let x = a.integer, let y = b.integer { return x == y }
     if let x = a.time, let y = b.time { return x.instant == y.instant && x.zone == y.zone }
     switch (a, b) {
     case (.null, .null): return true
@@ -162,6 +201,7 @@ enum ScriptValue {
     case (.builder(let x), .builder(let y)): return x === y
     case (.list(let x), .list(let y)):
       if x === y { return true }
+      guard x.elementType == nil, y.elementType == nil else { return false }
       for list in [x, y] { list.update() }
       guard x.values.count == y.values.count, x.isSet == y.isSet else { return false }
       if x.isSet {
@@ -176,11 +216,12 @@ enum ScriptValue {
         && x.entries.allSatisfy { entry in
           y[entry.name].map { equal(entry.value, $0, depth: depth + 1, &left) } ?? false
         }
-    case (.date, .string), (.string, .date), (.char, .string), (.string, .char):
-      return a.text == b.text
-    default:
-      guard let (x, y) = promoted(a, b) else { return false }
-      return x == y
+    case (.bool(let x), .bool(let y)): return x == y
+    case (.char(let x), .char(let y)): return x == y
+    case (.int, .int), (.int, .long), (.long, .int), (.long, .long):
+      return a.integer == b.integer && a.isLong == b.isLong
+    case (.float, .float), (.double, .double): return compare(a, b) == 0
+    default: return false
     }
   }
 }
