@@ -33,7 +33,7 @@ struct IngestDocument {
       ].compactMap { $0 })
   }
 
-  /// Splits a field path into its steps, ignoring a leading `_source.` or `ctx.`.
+  /// Splits a field path into its steps, ignoring a leading `_source.`.
   private func parsePath(_ path: String) throws(SearchError) -> (isMetadata: Bool, steps: [String])
   {
     var steps = path.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
@@ -45,7 +45,7 @@ struct IngestDocument {
       throw .illegalArgument(
         "path [\(path.prefix(100))…] has more than \(Self.stepCountMax) steps")
     }
-    if steps.count > 1, steps[0] == "_source" || steps[0] == "ctx" { steps.removeFirst() }
+    if steps.count > 1, steps[0] == "_source" { steps.removeFirst() }
     return (Self.metadataNames.contains(steps[0]), steps)
   }
 
@@ -66,6 +66,30 @@ struct IngestDocument {
 
   /// Removes a top-level member by its literal name, which may contain dots.
   mutating func removeLiteralKey(_ name: String) { source = source.without(name) }
+
+  /// Removes all fields except those at some paths, and their parents.
+  mutating func keep(_ paths: [String]) {
+    func kept(_ json: JSON, prefix: String) -> JSON {
+      guard json.isObject else { return json }
+      return .object(
+        json.members.compactMap { member -> JSON.Member? in
+          let path = prefix + member.name
+          if paths.contains(path) { return member }
+          guard paths.contains(where: { $0.hasPrefix(path + ".") }) else { return nil }
+          return JSON.Member(member.name, kept(member.value, prefix: path + "."))
+        })
+    }
+    source = kept(source, prefix: "")
+  }
+
+  /// Undoes the changes of `body` if it fails, because the pipeline may continue.
+  mutating func atomically(_ body: (inout IngestDocument) throws(SearchError) -> Void)
+    throws(SearchError)
+  {
+    var copy = self
+    try body(&copy)
+    self = copy
+  }
 
   func has(_ path: String) -> Bool { (try? value(at: path)) != nil }
 

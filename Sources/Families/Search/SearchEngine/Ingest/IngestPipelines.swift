@@ -132,7 +132,15 @@ final class IngestPipelines {
   @discardableResult
   func run(_ processor: Processor, _ document: inout IngestDocument) throws(SearchError) -> Bool {
     if let condition = processor.condition {
-      guard try condition.run(["ctx": .map(document.context)]).isTrue else { return false }
+      let result = try condition.run(["ctx": .map(document.context)])
+      // A script that ends without a value is false.
+      guard result.isNull || result.classes.contains("Boolean") else {
+        throw SearchError(
+          "script_exception", "runtime error",
+          cause: SearchError(
+            "class_cast_exception", "the condition [\(condition.source)] is not a boolean"))
+      }
+      guard result.isTrue else { return false }
     }
     try processor.action(&document, self)
     try document.checkSize()

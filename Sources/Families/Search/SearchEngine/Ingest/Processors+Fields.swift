@@ -1,3 +1,4 @@
+import DataFormats
 import EngineAPI
 
 /// Processors that set, move and remove fields.
@@ -50,8 +51,11 @@ extension Processor {
     return { (document, _) throws(SearchError) in
       let added = try document.rendered(value, escapes: escapes).list
       try document.change(document.rendered(field)) { old in
-        let own = old?.list ?? []
-        return .array(own + added.filter { allowsDuplicates || !own.contains($0) })
+        var all: [JSON] = old.map { $0 == .null ? [$0] : $0.list } ?? []
+        let count = all.count
+        for value in added where allowsDuplicates || !all.contains(value) { all.append(value) }
+        if let old, !allowsDuplicates, all.count == count { return old }
+        return .array(all)
       }
     }
   }
@@ -63,11 +67,7 @@ extension Processor {
     let fields = kept == nil ? try options.requiredTexts("field") : []
     let ignoresMissing = try options.flag("ignore_missing") ?? false
     return { (document, _) throws(SearchError) in
-      if let kept {
-        for member in document.source.members where !kept.contains(member.name) {
-          document.removeLiteralKey(member.name)
-        }
-      }
+      if let kept { document.keep(kept) }
       for field in fields {
         let path = try document.rendered(field)
         if ignoresMissing, !document.has(path) { continue }
@@ -94,8 +94,10 @@ extension Processor {
         throw .illegalArgument("field [\(new)] already exists")
       }
       let value = try document.value(at: path)
-      try document.remove(path)
-      try document.set(new, value)
+      try document.atomically { (document) throws(SearchError) in
+        try document.remove(path)
+        try document.set(new, value)
+      }
     }
   }
 
@@ -142,7 +144,7 @@ extension Processor {
       return .int(number)
     case "float", "double":
       guard let number = Double(text), number.isFinite else { throw refusal }
-      return type == "float" ? .float(Float(number)) : .double(number)
+      return try ScriptValue.double(number).cast(to: type).json()
     case "boolean":
       switch text.lowercased() {
       case "true": return true
@@ -155,11 +157,18 @@ extension Processor {
       }
       return .string(text)
     case "auto":
-      if let number = Int64(text) { return .int(number) }
-      if let number = Double(text), number.isFinite { return .double(number) }
+      guard value.stringValue != nil else { return value }
+      if let number = text.hasPrefix("0x") ? Int64(text.dropFirst(2), radix: 16) : Int64(text) {
+        return .int(number)
+      }
+      if let number = Float(text), number.isFinite { return .float(number) }
       return ["true", "false"].contains(text.lowercased())
         ? .bool(text.lowercased() == "true") : value
-    default: return .string(text)
+    default:
+      if case .number = value, case .double(let number) = ScriptValue(value) {
+        return .string(JavaNumber.text(number))
+      }
+      return .string(text)
     }
   }
 
@@ -175,17 +184,20 @@ extension Processor {
     return { (document, pipelines) throws(SearchError) in
       if ignoresMissing, !document.has(field) { return }
       let value = try document.value(at: field)
+      if ignoresMissing, value == .null { return }
       guard case .array(let values) = value else {
         throw .illegalArgument(
           "field [\(field)] of type [\(value.javaType)] cannot be cast to [java.util.List]")
       }
       var results: [JSON] = []
+      // An enclosing `foreach` has its own current element.
+      let outer = try? document.value(at: "_ingest._value")
       for value in values {
+        defer { try? document.change("_ingest._value") { _ in outer } }
         try document.set("_ingest._value", value)
         try pipelines.run(inner, &document)
-        if let result = try? document.value(at: "_ingest._value") { results.append(result) }
+        results.append((try? document.value(at: "_ingest._value")) ?? .null)
       }
-      try? document.remove("_ingest._value")
       try document.set(field, .array(results))
     }
   }
@@ -246,10 +258,11 @@ extension Processor {
         throw .illegalArgument(
           "field [\(field)] of type [\(value.javaType)] cannot be cast to [java.util.List]")
       }
-      let sorted = values.sorted { a, b in
-        if let x = a.double, let y = b.double, a.stringValue == nil { return x < y }
-        return (a.text ?? "") < (b.text ?? "")
+      let keys = values.map { ScriptValue($0) }
+      guard keys.dropFirst().allSatisfy({ ScriptValue.compare(keys[0], $0) != nil }) else {
+        throw SearchError("class_cast_exception", "the values of [\(field)] cannot be compared")
       }
+      let sorted = zip(keys, values).sorted { (ScriptValue.compare($0.0, $1.0) ?? 0) < 0 }.map(\.1)
       try document.set(target, .array(isDescending ? sorted.reversed() : sorted))
     }
   }
@@ -284,14 +297,16 @@ extension Processor {
       let owner = path.isEmpty ? document.source : try document.value(at: String(path.dropLast()))
       for member in owner.members
       where field == "*" ? member.name.contains(".") : member.name == field {
-        if path.isEmpty {
-          document.removeLiteralKey(member.name)
-        } else {
-          try document.change(String(path.dropLast())) { $0?.without(member.name) }
-        }
-        try document.change(path + member.name) { old in
-          guard let old, !overrides else { return member.value }
-          return .array(old.list + member.value.list)
+        try document.atomically { (document) throws(SearchError) in
+          if path.isEmpty {
+            document.removeLiteralKey(member.name)
+          } else {
+            try document.change(String(path.dropLast())) { $0?.without(member.name) }
+          }
+          try document.change(path + member.name) { old in
+            guard let old, !overrides else { return member.value }
+            return .array(old.list + member.value.list)
+          }
         }
       }
     }

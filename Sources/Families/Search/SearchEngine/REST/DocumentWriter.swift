@@ -104,9 +104,7 @@ struct DocumentWriter {
   func put(
     _ json: JSON, _ source: [UInt8]? = nil, id: String?, in name: String, _ options: WriteOptions
   ) throws(SearchError) -> WriteOutcome {
-    guard id?.isEmpty != true else {
-      throw .illegalArgument("if _id is specified it must not be empty")
-    }
+    try Self.check(id: id)
     guard json.isObject else {
       throw SearchError(
         "mapper_parsing_exception", "failed to parse",
@@ -122,6 +120,12 @@ struct DocumentWriter {
       }
     }
     return try write(json, source, id: id, in: name, options)
+  }
+
+  private static func check(id: String?) throws(SearchError) {
+    guard id?.isEmpty != true else {
+      throw .illegalArgument("if _id is specified it must not be empty")
+    }
   }
 
   /// Runs a document through its pipelines and stores the result.
@@ -141,6 +145,7 @@ struct DocumentWriter {
     options.routing = metadata["_routing"]?.text
     options.version = metadata["_version"]?.int.map { Int64($0) }
     if let type = metadata["_version_type"]?.text { options.versionType = try .init(name: type) }
+    try Self.check(id: metadata["_id"]?.text)
     try options.validate(id: metadata["_id"]?.text)
     return try write(
       document.source, nil, id: metadata["_id"]?.text, in: metadata["_index"]?.text ?? name, options

@@ -75,8 +75,8 @@ enum ScriptValue {
       let isLocal = time.kind == .date || time.kind == .dateTime
       return .string(isLocal ? time.text : DateFormat.standard.text(time.instant, in: time.zone))
     case .object: throw .illegalArgument("cannot write this kind of object as JSON")
-    case .float(let value): return value.isFinite ? .float(value) : .double(Double(value))
-    case .double(let value): return .double(value)
+    case .float(let value): return value.isFinite ? .float(value) : .string(text)
+    case .double(let value): return value.isFinite ? .double(value) : .string(text)
     case .large(let digits): return .number(digits)
     case .string, .char: return .string(text)
     case .date(let instant): return .string(DateFormat.standard.text(instant))
