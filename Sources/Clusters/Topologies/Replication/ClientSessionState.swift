@@ -106,19 +106,19 @@ extension LogShippingCluster {
   }
 
   private func makeSetup(for session: any Session) -> ClientSessionState.SessionSetup {
-    if let restoreStatements = session.restoreStatements {
-      return ClientSessionState.SessionSetup(
-        restoreStatements: restoreStatements, savedState: session.savedState)
-    }
+    let scope = exchange(&cluster.strictness.scope, with: .exempt)
+    defer { cluster.strictness.scope = scope }
+    let hasTransaction = session.restoreStatements == nil
     // Roll back to recover the settings from before the transaction.
-    for statement in replication.rollbackStatements {
+    let rollback = hasTransaction ? replication.rollbackStatements : []
+    for statement in rollback + replication.discardStatements {
       _ = try? session.execute(statement)
     }
     let restoreStatements = session.restoreStatements
     return ClientSessionState.SessionSetup(
       restoreStatements: restoreStatements ?? [],
       savedState: restoreStatements == nil ? [] : session.savedState,
-      hasLostTransaction: true)
+      hasLostTransaction: hasTransaction)
   }
 
   /// Discards a node's engine. Its sessions are saved for another engine, and their waits fail.

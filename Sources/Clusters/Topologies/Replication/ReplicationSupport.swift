@@ -14,6 +14,8 @@ package struct ReplicationSupport: Sendable {
   package var modeSummary: String?
   /// Statements that abort a session's open transaction.
   package var rollbackStatements: [String] = []
+  /// Statements that discard the session state that is valid only in the engine that created it.
+  package var discardStatements: [String] = []
   /// Tags of statements that begin or roll back a transaction. Their log records are replicated
   /// with the next write.
   package var localTags: Set<String> = []

@@ -21,6 +21,8 @@ extension ReplicationSupport {
       SQLState.serializationFailure.rawValue, SQLState.statementCompletionUnknown.rawValue
     )
     support.rollbackStatements = ["ROLLBACK;"]
+    // A new leader may have reused the IDs of temporary objects, or dropped their types.
+    support.discardStatements = ["DISCARD TEMP;"]
     support.localTags = ["BEGIN", "START TRANSACTION", "ROLLBACK"]
     support.changedSetting = { statement, outcome in
       guard case .tag("SET", _) = outcome, let text = statement.text else { return nil }
