@@ -42,7 +42,7 @@ extension ShardedCluster {
   }
 
   package var isSettled: Bool {
-    !shards.contains { $0.status == .staging }
+    split == nil && !shards.contains { $0.status == .staging }
       && serving.allSatisfy { cluster.isRunning($0) && commitNodes[$0].inDoubt.isEmpty }
   }
 

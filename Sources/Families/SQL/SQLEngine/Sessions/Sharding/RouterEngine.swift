@@ -114,10 +114,11 @@ package final class RouterEngine {
     return lost
   }
 
-  /// The sessions that have a branch on a shard, or a cursor that may still read it.
+  /// The sessions that have a branch on a shard, or a cursor or snapshot that may still read it.
   package func sessions(using shard: Int) -> [String] {
     sql.sessions.filter { session in
       session.transaction?.heldSnapshots.isEmpty == false
+        || session.transaction?.snapshot?.shards?.contains(shard) == true
         || session.branches?.enlisted.contains { $0.shard == shard } == true
     }.map(\.name)
   }

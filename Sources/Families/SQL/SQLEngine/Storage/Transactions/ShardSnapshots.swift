@@ -27,6 +27,8 @@ final class ShardSnapshots: Equatable {
     return snapshot
   }
 
+  func contains(_ shard: Int) -> Bool { parts.contains { $0.shard == shard } }
+
   func forget(_ shard: Int) { parts.removeAll { $0.shard == shard } }
 
   func hasLost(_ shard: Int, _ database: Database) -> Bool {
