@@ -54,6 +54,12 @@ import Testing
           + "1 ok txn [[:r :x nil]]"), #""serializable":true,"strict_serializable":false"#
     ),
     (edn("0 invoke add :a / 0 ok add :a / 0 invoke read nil / 0 ok read #{}"), #"_lost":false"#),
+    (edn(write + #"1 invoke read nil / 1 ok read "?""#), invalid),
+    (
+      edn("0 invoke dequeue nil / 0 ok dequeue nil / 0 invoke enqueue 1 / 0 ok enqueue 1"),
+      #"_lost":null"#
+    ),
+    (edn("0 invoke drain nil / 0 info drain nil"), "a drain did not complete"),
     (edn("0 invoke launch 1"), "no checker for a history with the operations launch"),
     (edn("0 ok read 1"), "event 1 completes a read that was not invoked"),
     (stale + "{:type :ok", "invalid EDN in line 7"),

@@ -8,6 +8,9 @@ extension JepsenHistory {
     }
     let calls = withKeys().filter { $0.type != "fail" }
     let model = try model(of: calls)
+    guard !calls.contains(where: { $0.function == "drain" && $0.end == nil }) else {
+      throw .history("a drain did not complete, so it may have removed any number of elements")
+    }
     var elements = Numbering()
     let hasNumbers = calls.allSatisfy {
       !["add", "enqueue"].contains($0.function) || Int($0.argument.serialized()) != nil
@@ -40,7 +43,7 @@ extension JepsenHistory {
         .int(call.start), call.end.map { .int($0) } ?? .null,
       ]
     }
-    return ["model": .string(model), "ops": .array(operations)]
+    return ["model": .string(model), "ops": .array(operations), "jepsen": true]
   }
 
   private func model(of calls: [Call]) throws(EngineError) -> String {

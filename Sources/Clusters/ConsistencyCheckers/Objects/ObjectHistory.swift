@@ -33,7 +33,9 @@ struct ObjectHistory {
       guard case .array(let parts) = entry, parts.count == 7, let action = parts[1].stringValue
       else { throw .malformedOperation }
       let end: Int? = parts[6] == .null ? nil : try HistoryValue(parts[6]).asNumber()
-      var result: HistoryValue? = parts[4] == "?" ? nil : try HistoryValue(parts[4])
+      // In a Jepsen history, a completed read can return the string "?".
+      let isUnknown = parts[4] == "?" && (end == nil || record["jepsen"] != true)
+      var result: HistoryValue? = isUnknown ? nil : try HistoryValue(parts[4])
       if case .list(let list)? = result, model == .set { result = .list(list.sorted()) }
       let operation = Operation(
         client: clients.number(of: parts[0]), key: keys.number(of: parts[2]),

@@ -88,7 +88,7 @@ enum Tally {
   }
 
   /// A missing message counts as lost only if a dequeue found the queue empty after the last
-  /// enqueue.
+  /// acknowledged enqueue.
   private static func queueVerdicts(_ operations: [Operation]) -> [JSON.Member] {
     /// For each message, the number of attempted enqueues, acknowledged enqueues and dequeues.
     var counts: [Int: (sent: Int, acknowledged: Int, received: Int)] = [:]
@@ -97,8 +97,9 @@ enum Tally {
       switch (operation.action, operation.result) {
       case (.enqueue(let message), let result):
         counts[message, default: (0, 0, 0)].sent += 1
-        if result != nil { counts[message]?.acknowledged += 1 }
-        lastEnd = max(lastEnd, operation.end ?? .max)
+        guard result != nil else { continue }
+        counts[message]?.acknowledged += 1
+        (lastEnd, isDrained) = (max(lastEnd, operation.end ?? .max), false)
       case (.dequeue, .number(let message)?): counts[message, default: (0, 0, 0)].received += 1
       case (.dequeue, nil): unknownCount += 1
       case (.dequeue, _): isDrained = isDrained || operation.call > lastEnd
