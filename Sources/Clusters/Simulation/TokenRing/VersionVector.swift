@@ -40,7 +40,13 @@ package struct VersionVector: Hashable, Sendable {
     return dot
   }
 
-  /// The nonzero counters, each formatted as `n1:2`.
-  var labels: [String] { counters.enumerated().filter { $1 > 0 }.map { "n\($0 + 1):\($1)" } }
+  /// The nonzero counters, each formatted as `n1:2`, or as `n1':2` after n1 has lost its disk.
+  var labels: [String] {
+    counters.enumerated().filter { $1 > 0 }.map { writer, counter in
+      let (wipeCount, node) = writer.quotientAndRemainder(dividingBy: ClusterNetwork.nodeCountMax)
+      return "n\(node + 1)\(String(repeating: "'", count: wipeCount)):\(counter)"
+    }
+  }
+
   package var text: String { "[\(labels.joined(separator: " "))]" }
 }

@@ -4,6 +4,7 @@ import Simulation
 /// The machine of one node in a ``Cluster``: its disk and its clock.
 package final class NodeMachine: TimeSource {
   private static let generationName = "generation"
+  private static let writerName = "writer"
 
   /// The zero-based node number.
   package let id: Int
@@ -82,13 +83,25 @@ package final class NodeMachine: TimeSource {
     } catch { throw .device(error) }
   }
 
-  private func generation() throws(EngineError) -> Int {
-    guard let bytes = try read(Self.generationName) else { return 0 }
-    guard let number = Int(String(decoding: bytes, as: UTF8.self)) else {
-      throw EngineError(
-        "corruption", .corruption, "the file '\(Self.generationName)' of \(name) is damaged")
+  private func generation() throws(EngineError) -> Int { try number(in: Self.generationName) ?? 0 }
+
+  /// Identifies the node in version vectors and counters: ``id``, plus ``Cluster/nodeCountMax`` for
+  /// each time that it has lost its disk.
+  package func writerID() throws(EngineError) -> Int { try number(in: Self.writerName) ?? id }
+
+  /// A node that loses its disk needs a new ID, because other nodes still have its earlier writes.
+  package func renewWriterID(after erase: () throws(EngineError) -> Void = {}) throws(EngineError) {
+    let next = try writerID() + Cluster.nodeCountMax
+    try erase()
+    try write(Array("\(next)".utf8), to: Self.writerName)
+  }
+
+  private func number(in file: String) throws(EngineError) -> Int? {
+    guard let bytes = try read(file) else { return nil }
+    guard let number = UInt32(String(decoding: bytes, as: UTF8.self)) else {
+      throw EngineError("corruption", .corruption, "the file '\(file)' of \(name) is damaged")
     }
-    return number
+    return Int(number)
   }
 
   /// The contents of a small file; nil if there is none.

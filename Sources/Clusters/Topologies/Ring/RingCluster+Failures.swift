@@ -26,8 +26,10 @@ extension RingCluster {
 
   /// The node keeps its tokens, and serves them without data until a repair.
   package func wipe(_ node: Int) throws(EngineError) {
-    do throws(DiskError) { try members[node].disk.restore(DiskImage()) } catch {
-      throw .device(error)
+    try cluster.nodes[node].renewWriterID { () throws(EngineError) in
+      do throws(DiskError) { try members[node].disk.restore(DiskImage()) } catch {
+        throw .device(error)
+      }
     }
   }
 }

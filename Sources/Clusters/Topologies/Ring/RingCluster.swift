@@ -169,6 +169,7 @@ package final class RingCluster: ClusterModel, FaultHandling, ShakeConfiguring, 
 
   package func start(_ node: Int) throws(EngineError) {
     let member = members[node]
+    member.writerID = try cluster.nodes[node].writerID()
     // Each node must generate different UUIDs, also across restarts.
     let salt =
       "\(member.name) \(network.life(of: member.id)) \(network.microseconds) \(reference.last)"

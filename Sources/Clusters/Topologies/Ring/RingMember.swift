@@ -19,6 +19,8 @@ package final class RingMember {
   package let time: NodeTime
   /// The number of acknowledged commit log records that the node's last crash lost.
   package internal(set) var lostRecordCount = 0
+  /// The ``NodeMachine/writerID()`` at the node's last start.
+  package internal(set) var writerID = 0
   let disk: FolderDisk
   var process: Process?
   /// The targets to which hints are being delivered now.

@@ -18,7 +18,6 @@ import Topologies
 /// revisions. Here they follow from the checkpoint in a heartbeat.
 final class LeaderNode {
   static let heartbeatInterval = Ticks.second
-  private static let writerFileName = "writer"
 
   let id: Int
   let writer: Int
@@ -35,25 +34,14 @@ final class LeaderNode {
 
   init(_ id: Int, of model: MultiLeaderCluster) throws(EngineError) {
     let machine = model.cluster.nodes[id]
-    (self.id, writer) = (id, try Self.writer(of: machine))
+    (self.id, writer) = (id, try machine.writerID())
     self.model = model
     store = try ReplicaMember.openStore(id, of: model.cluster)
     (trees, captured) = (try RevisionStore(on: machine), store.clusterTime)
   }
 
-  private static func writer(of machine: NodeMachine) throws(EngineError) -> Int {
-    guard let bytes = try machine.read(writerFileName) else { return machine.id }
-    guard let writer = UInt32(String(decoding: bytes, as: UTF8.self)) else {
-      throw EngineError(
-        "corruption", .corruption, "the file '\(writerFileName)' of \(machine.name) is damaged")
-    }
-    return Int(writer)
-  }
-
-  /// Erases a node. It becomes a new writer, because others may have revisions that it has lost.
   static func wipe(_ machine: NodeMachine) throws(EngineError) {
-    let next = try writer(of: machine) + Cluster.nodeCountMax
-    try machine.write(Array("\(next)".utf8), to: writerFileName)
+    try machine.renewWriterID()
     try RevisionStore.erase(on: machine)
     try machine.replaceData(with: DiskImage())
   }

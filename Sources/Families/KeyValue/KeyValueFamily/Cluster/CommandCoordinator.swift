@@ -214,10 +214,10 @@ struct CommandCoordinator {
         address.partition, at: level, run,
         resolve: { (leader) throws(EngineError) in
           let own = try leader.replica?.dynamo.state(at: address) ?? KeyState()
-          let state = update.applied(to: own, at: leader.id, timestamp: timestamp)
+          let state = update.applied(to: own, at: leader.writerID, timestamp: timestamp)
           if resolver.merging == .siblings, !update.additions.isEmpty {
             contexts.noteWrite(
-              by: leader.id, resultingIn: state, at: address, now: time.nowMilliseconds)
+              by: leader.writerID, resultingIn: state, at: address, now: time.nowMilliseconds)
           }
           return address.partition(state)
         }, done: each)

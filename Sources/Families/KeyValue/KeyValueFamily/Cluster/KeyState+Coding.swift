@@ -11,7 +11,7 @@ extension KeyState {
     bytes.append(list: versions) { bytes, version in
       version.content.append(to: &bytes)
       bytes.append(number: version.timestamp)
-      bytes.append(number: UInt8(version.dot.node))
+      bytes.append(number: UInt32(version.dot.node))
       bytes.append(number: version.dot.counter)
       version.history.append(to: &bytes)
     }
@@ -35,7 +35,7 @@ extension KeyState {
       versions: try reader.list { (reader) throws(RecordError) in
         Version(
           content: try .read(&reader), timestamp: try reader.number(),
-          dot: Dot(node: Int(try reader.number(UInt8.self)), counter: try reader.number()),
+          dot: Dot(node: Int(try reader.number(UInt32.self)), counter: try reader.number()),
           history: try .read(&reader))
       }, increments: try .read(&reader), canceledIncrements: try .read(&reader))
   }

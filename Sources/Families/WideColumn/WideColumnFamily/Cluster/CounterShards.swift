@@ -7,8 +7,8 @@ import WideColumnEngine
 /// only it writes, with the sum of the increments that it led. A counter's value is the sum of its
 /// shards, so replicas can merge them like any other cells.
 ///
-/// A shard's key is the column's key followed by the node's number. The sum of a standalone engine
-/// has no number, and counts as one more shard.
+/// A shard's key is the column's key followed by the node's writer ID. The sum of a standalone
+/// engine has no ID, and counts as one more shard.
 ///
 /// **Source:** Cassandra 4.0, `CounterMutation`. **Differs:** Cassandra keeps all shards in one
 /// cell.
@@ -28,7 +28,8 @@ enum CounterShards {
         continue
       }
       assert(seen.insert(cell.key).inserted, "a mutation has one increment per counter")
-      let key = cell.key + [UInt8(leader.id)]
+      var key = cell.key
+      key.append(number: UInt32(leader.writerID))
       let stored = try leader.cassandra.page(
         of: request.table, in: [KeyRange(prefix: key)], partition: request.key, limit: .rows(1))
       let old = stored.partitions.first?.cells.first { $0.end == nil }
