@@ -111,7 +111,7 @@ package final class GatewayEngine {
 
   func beginStatement(_ statement: Statement, in transaction: Transaction) throws(EngineError) {
     guard statement.requiresSnapshot else { return }
-    let isQuery = statement.returnsQueryRows && !statement.isDefinition && !transaction.isExplicit
+    let isQuery = !transaction.isExplicit && isPlainQuery(statement)
     try store?.beginStatement(transaction.isReadOnly ? .readOnly : isQuery ? .query : .readWrite)
     try requireDatabase()
     if case .drop = statement { return }
@@ -129,6 +129,21 @@ package final class GatewayEngine {
         hint: "Another session has altered it, or the snapshot is older. Run DISCARD TEMP.")
     }
     checkedCatalogVersion = own.catalogVersion
+  }
+
+  /// Whether the syntax shows no write or row lock. Those must not be bound with a stale catalog.
+  private func isPlainQuery(_ statement: Statement) -> Bool {
+    guard statement.returnsQueryRows, !statement.isDefinition else { return false }
+    switch statement {
+    case .query(let query):
+      return query.locking.isEmpty && (query.with?.items ?? []).allSatisfy(\.statement.isQuery)
+    case .execute(let execute):
+      return own.prepared[execute.name.text].map { isPlainQuery($0.statement) } ?? true
+    case .copy(let copy):
+      guard case .statement(let source) = copy.source else { return true }
+      return isPlainQuery(source)
+    default: return true
+    }
   }
 
   /// The gateway that has dropped or renamed the database could not see this session.

@@ -38,7 +38,7 @@ package protocol GatewayStore: AnyObject {
 package enum GatewayAccess {
   /// It is in a read-only transaction.
   case readOnly
-  /// A query outside a transaction block. It can still write, through a function or `WITH`.
+  /// A query outside a transaction block. It can still write, through a function.
   case query
   case readWrite
 }

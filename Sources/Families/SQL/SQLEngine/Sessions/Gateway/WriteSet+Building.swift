@@ -79,7 +79,7 @@ extension WriteSet {
   /// - Parameter old: the catalog that the store has; nil for an empty store.
   mutating func addDefinitions(_ ids: [ObjectID], since old: Catalog?, _ session: SQLSession) {
     let (new, system) = (session.catalog, SystemKeyspace.id)
-    for id in ids where (new.objects[id] ?? old?.objects[id])?.isLogged == true {
+    for id in ids where new.isShared(id) || old?.isShared(id) == true {
       changesSchema = true
       writes.append(
         (system, SystemKeyspace.key(ofObject: id), new.objects[id].map(ObjectCodec.encoded)))
@@ -112,7 +112,7 @@ extension WriteSet {
     var found: Set<ObjectID> = []
     var affectsAll = false
     for catalog in [old, new] {
-      for id in ids where catalog.objects[id]?.isLogged == true {
+      for id in ids where catalog.isShared(id) {
         switch catalog.objects[id] {
         case nil: break
         case .index(let index)?: found.insert(index.relation)
@@ -133,5 +133,12 @@ extension WriteSet {
     }
     if affectsAll { found.formUnion(new.userRelations.map(\.id)) }
     return found.sorted()
+  }
+}
+
+extension Catalog {
+  /// Whether an object belongs in the store. The privileges of a temporary object do not.
+  fileprivate func isShared(_ id: ObjectID) -> Bool {
+    objects[id].map { $0.isLogged && !isTemporaryAccess($0) } ?? false
   }
 }

@@ -11,11 +11,15 @@ struct TemporaryObjects {
 
   init(_ session: SQLSession) {
     self.session = session
-    let schema = session.temporarySchema
+    let (schema, catalog) = (session.temporarySchema, session.catalog)
+    // A gateway has one session, and stores the privileges of its temporary objects nowhere else.
+    let isGateway = session.gateway != nil
     objects =
-      session.catalog.objects[schema] == nil
+      catalog.objects[schema] == nil
       ? []
-      : session.catalog.sorted.filter { $0.id == schema || $0.schemaID == schema }
+      : catalog.sorted.filter {
+        $0.id == schema || $0.schemaID == schema || isGateway && catalog.isTemporaryAccess($0)
+      }
   }
 
   private var storageIDs: [ObjectID] {
@@ -30,9 +34,10 @@ struct TemporaryObjects {
   var firstOrphan: CatalogObject? {
     let catalog = session.catalog
     return objects.first { object in
-      catalog.dependencies(of: object).map(\.referenced.object).contains {
-        $0 >= Catalog.firstUserID && catalog.objects[$0] == nil
-      }
+      !catalog.isTemporaryAccess(object)
+        && catalog.dependencies(of: object).map(\.referenced.object).contains {
+          $0 >= Catalog.firstUserID && catalog.objects[$0] == nil
+        }
     }
   }
 
@@ -161,5 +166,13 @@ struct TemporaryObjects {
     heap.restore(deletedCount: endedCount, mark)
     if hasPages, try reader.flag() { heap.layout.restore(try reader.array()) }
     return heap
+  }
+}
+
+extension Catalog {
+  /// Whether an entry holds the owner and privileges of a temporary object.
+  func isTemporaryAccess(_ object: CatalogObject) -> Bool {
+    guard case .entry(let entry) = object, entry.kind == .access else { return false }
+    return objects[entry.container].map { Self.isTemporary($0.schemaID) } ?? false
   }
 }
