@@ -2,6 +2,9 @@ import EngineAPI
 
 /// The `createIndexes`, `dropIndexes` and `listIndexes` commands.
 extension DDLCommands {
+  /// Per collection, including the `_id` index.
+  static let indexCountMax = 64
+
   @Sendable
   static func createIndexes(_ command: Command) throws(EngineError) -> BSONDocument {
     let given = try command.read { (options) throws(EngineError) in
@@ -40,7 +43,7 @@ extension DDLCommands {
       let definition = try IndexDefinition(specification.document)
       try check(definition, on: collection, command.context)
       if try !contains(definition, all) { all.append(definition) }
-      guard all.count <= 64 else {
+      guard all.count <= indexCountMax else {
         throw .server(
           .cannotCreateIndex, "add index fails, too many indexes for \(collection.name)")
       }

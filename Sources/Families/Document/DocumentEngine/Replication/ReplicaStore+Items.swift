@@ -100,7 +100,7 @@ extension ReplicaStore {
   ///
   /// Documents take precedence over definitions: a collection with documents is neither dropped nor
   /// replaced by a view, and an index that cannot hold a document is left out. Of two indexes that
-  /// exclude each other, the one with the lower name stays.
+  /// exclude each other, the one with the lower name stays, and the same holds for views.
   package func put(_ items: [(item: CollectionItem, body: BSONDocument?)]) throws(EngineError) {
     try documents.recoverFromWALFailure()
     let context = documents.context(for: "admin", documents.catalog)
@@ -119,6 +119,7 @@ extension ReplicaStore {
         }
       }
     }
+    if items.contains(where: { $0.item.kind == .options }) { try writer.dropCyclicViews() }
     try writer.finish(isDurable: true)
   }
 }
@@ -165,6 +166,19 @@ extension DocumentWriter {
       DDLCommands.creation(of: namespace, options: options, engine), in: namespace.database)
   }
 
+  /// Drops the view with the highest name in each cycle.
+  fileprivate func dropCyclicViews() throws(EngineError) {
+    for view in engine.catalog.sorted.reversed() where view.isView {
+      var (pending, seen) = (view.options.sourceNames, Set<String>())
+      while let name = pending.popLast() {
+        guard seen.insert(name).inserted else { continue }
+        let source = Namespace(database: view.namespace.database, collection: name)
+        pending += engine.catalog.collection(source)?.options.sourceNames ?? []
+      }
+      if seen.contains(view.namespace.collection) { try define("drop", view.namespace) }
+    }
+  }
+
   fileprivate func putIndex(_ item: CollectionItem, _ body: BSONDocument?) throws(EngineError) {
     let collection = try writableCollection(item.namespace)
     if collection.index(named: item.id.text ?? "") != nil {
@@ -172,7 +186,11 @@ extension DocumentWriter {
     }
     guard let body else { return }
     let new = try IndexDefinition(body)
-    let rivals = collection.indexes.map(\.definition).filter { !DDLCommands.canCoexist(new, $0) }
+    let existing = collection.indexes.map(\.definition)
+    var rivals = existing.filter { !DDLCommands.canCoexist(new, $0) }
+    if rivals.isEmpty, existing.count >= DDLCommands.indexCountMax {
+      rivals += existing.dropFirst().sorted { $0.name < $1.name }.suffix(1)
+    }
     guard rivals.allSatisfy({ new.name < $0.name && !$0.isID }) else { return }
     for rival in rivals {
       try define("dropIndexes", item.namespace, ("index", [.string(rival.name)]))
