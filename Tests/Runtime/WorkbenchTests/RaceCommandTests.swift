@@ -76,6 +76,48 @@ import Workbench
     sql/* INSERT INTO p (n) VALUES (%) RETURNING id \gset
     sql/* INSERT INTO c (n, p) SELECT %, :id FROM generate_series(1, %);
 
+    4 4 of 6 orders: serialization anomaly
+    sql CREATE TABLE t AS SELECT '[]'::jsonb AS j;
+    \race
+    sql/* SELECT j FROM t \gset
+    sql/* UPDATE t SET j = :'j'::jsonb || to_jsonb(now());
+
+    4 4 of 6 orders: serialization anomaly
+    sql CREATE SEQUENCE s; CREATE TABLE t AS SELECT '{}'::bigint[] AS a;
+    \race
+    sql/* SELECT a FROM t \gset
+    sql/* UPDATE t SET a = :'a'::bigint[] || nextval('s');
+
+    4 4 of 6 orders: serialization anomaly
+    sql CREATE TABLE p (id serial, u uuid DEFAULT gen_random_uuid()); CREATE TABLE c (u uuid);
+    \race
+    sql/* INSERT INTO p DEFAULT VALUES;
+    sql/* INSERT INTO c SELECT u FROM p ORDER BY id DESC LIMIT 1;
+
+    0 no anomaly in 6 orders
+    sql CREATE TABLE p (u uuid, at timestamptz); CREATE TABLE c (u uuid, n int);
+    \race
+    sql/* INSERT INTO p VALUES (gen_random_uuid(), now()) RETURNING * \gset
+    sql/* INSERT INTO c SELECT :'u', generate_series(1, %);
+
+    0 4 of 6 orders: a write that changed nothing
+    \race
+    sql CREATE TABLE t AS SELECT 1 AS n, now() AS at;
+    sql/* SELECT * FROM t \gset
+    sql/* UPDATE t SET n = :n + 1, at = now() WHERE at = :'at';
+
+    4 orders:
+    doc db.t.insertOne({token: null})
+    \race
+    doc/* a = db.t.findOne().token
+    doc/* if (!a) { a = ObjectId(); db.t.updateOne({}, {$set: {token: a}}) }; a
+
+    0 4 of 6 orders: a write that changed nothing
+    sql CREATE TABLE t AS SELECT NULL::timestamptz AS at;
+    \race
+    sql/* SELECT at FROM t;
+    sql/* UPDATE t SET at = now() WHERE at IS NULL;
+
     0 orders: an aborted transaction
     kv SET n 1
     \race

@@ -47,18 +47,16 @@ struct RaceCheck {
     }
     // The transactions that have taken effect may still be serializable by themselves.
     var mismatches: [[RecordedOperation]] = []
-    let orders = Array(clients.indices).permutations.map { $0.map { clients[$0] } }
     for order in orders {
       mismatches.append(try self.mismatches(in: order))
       guard mismatches.last?.isEmpty == true else { continue }
       let reason = refusal ?? (play.emptyTimes.isEmpty ? nil : "a \\gset that found nothing")
       return reason.map(Verdict.refused) ?? .serializable
     }
-    let refused = Verdict.refused(refusal ?? "a write that changed nothing")
     for (order, wrong) in zip(orders, mismatches) where try areRefusals(wrong, in: order) {
-      return refused
+      return refusedWrite
     }
-    if try isSerializableWithoutUnmatchedWrites() { return refused }
+    if try isSerializableWithoutUnmatchedWrites() { return refusedWrite }
     if clients.allSatisfy({ client in transactions.count { $0.last.session == client } <= 1 }) {
       let check = HistoryCheck(origin: origin, isSharded: false)
       check.update(transactions.filter { clients.contains($0.last.session) })
@@ -73,6 +71,25 @@ struct RaceCheck {
       name: try name(of: mismatches.map { $0[0] }),
       explanation: "no serial order gives these results: " + reasons.joined(separator: "; "))
   }
+
+  /// - Parameter candidates: for each serial order, the indexes in ``RacePlay/results`` that
+  ///   lack one of its generated values.
+  /// - Returns: nil unless those are the reads of clients that then failed to write.
+  func refusal(withStaleResults candidates: [[Int]]) throws(EngineError) -> Verdict? {
+    let operations = play.operationsBySession
+    for indexes in candidates where !indexes.isEmpty {
+      for order in orders where try areRefusals(indexes.map { operations[$0] }, in: order) {
+        return refusedWrite
+      }
+    }
+    return nil
+  }
+
+  private var orders: [[String]] {
+    Array(clients.indices).permutations.map { $0.map { clients[$0] } }
+  }
+
+  private var refusedWrite: Verdict { .refused(refusal ?? "a write that changed nothing") }
 
   private var refusal: String? {
     if let failure = play.operations.compactMap(\.completion?.failure).first {
@@ -162,7 +179,10 @@ struct RaceCheck {
     -> Bool
   {
     let losers = Set(wrong.map(\.session))
-    guard losers.isSubset(of: clients), losers.isDisjoint(with: try writers(in: order)) else {
+    // A script may have written because of its stale read, although it does not on the reference.
+    guard losers.isSubset(of: clients), losers.isDisjoint(with: play.writers),
+      losers.isDisjoint(with: try writers(in: order))
+    else {
       return false
     }
     for client in losers.sorted() {

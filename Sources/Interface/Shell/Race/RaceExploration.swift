@@ -26,8 +26,7 @@ struct RaceExploration {
   /// The results of queries before the race.
   private var initialData: [Statement: RecordedValue] = [:]
   private var verdicts: [RecordedValue: RaceCheck.Verdict] = [:]
-  /// A pattern of each serial order's results, and its ``references(in:like:)``.
-  private var serialResults: [(pattern: RecordedValue, references: [[Int]]?)] = []
+  private var serialResults: [(pattern: RecordedValue, generated: GeneratedValues)] = []
 
   init(_ script: RaceScript, on side: ComparedSide, variables: Variables) throws(EngineError) {
     (self.script, clients) = (script, script.clients)
@@ -63,6 +62,8 @@ struct RaceExploration {
       }
     }
     result.isOnCluster = script.racing.map(\.family).contains(where: origin.workbench.isReplicated)
+    // A timestamp from the race must differ from the setup's, because it may serve as a version.
+    origin.workbench.clock.advance(byMilliseconds: 1)
     origin.workbench.prepareForCopies()
   }
 
@@ -76,9 +77,9 @@ struct RaceExploration {
       search.finish(run)
       if run.forcedSwitchCount == 0, play.operations.allSatisfy({ $0.completion?.step == $0.step })
       {
-        let other = try resultsWithOtherIDs(run.schedule, like: play)
-        let found = try other == play.results ? nil : references(in: run.schedule, like: play)
-        serialResults.append((play.results.generalized(with: other), found))
+        let other = try resultsWithOtherIDs(run.schedule, like: play) ?? play.results
+        let generated = try generatedValues(in: run.schedule, like: play, other: other)
+        serialResults.append((play.results.generalized(with: other), generated))
       }
       result.add(
         try verdict(on: play, of: run), of: run, play,
@@ -88,36 +89,28 @@ struct RaceExploration {
     return result
   }
 
-  /// Repeats a serial order with other sequence values, random numbers and timestamps. A value that
-  /// differs from the first run's is generated, and says nothing about a race.
+  /// Repeats an order with other sequence values, random numbers and timestamps. A value that
+  /// differs from the first run's is generated, and is left to ``GeneratedValues``.
   private func resultsWithOtherIDs(_ schedule: RaceSchedule, like first: RacePlay)
-    throws(EngineError) -> RecordedValue
+    throws(EngineError) -> RecordedValue?
   {
     let copy = try origin.workbench.copied()
     copy.clock.advance(byMilliseconds: 1)
     for family in Set(script.racing.map(\.family)).sorted() {
       try copy.host(family).engine.reseed(StableHash.hash(UInt64(family)))
     }
-    return try replay(schedule, on: copy, like: first) { $0.statementsThatSkipIDs } ?? first.results
+    return try replay(schedule, on: copy, like: first) { $0.statementsThatSkipIDs }
   }
 
-  /// For each sequence value, the indexes of the results that contain it. Equivalent orders may
-  /// draw other values, but they refer to them in the same way.
-  /// - Returns: nil if there is none, or the script depends on particular values.
-  private func references(in schedule: RaceSchedule, like first: RacePlay) throws(EngineError)
-    -> [[Int]]?
+  /// - Parameter other: the order's ``resultsWithOtherIDs(_:like:)``.
+  private func generatedValues(in schedule: RaceSchedule, like play: RacePlay, other: RecordedValue)
+    throws(EngineError) -> GeneratedValues
   {
+    guard other != play.results else { return GeneratedValues() }
     let copy = try origin.workbench.copied()
-    let marked = try replay(schedule, on: copy, like: first) { $0.statementsThatMarkIDs }
-    let unmarked = Set(first.results.scalars)
-    var indexes: [Int: [Int]] = [:]
-    for (index, value) in (marked?.rows ?? []).enumerated() {
-      for text in value.scalars where !unmarked.contains(text) {
-        guard let number = Int(text), RaceSupport.markedIDs.contains(number) else { continue }
-        indexes[number, default: []].append(index)
-      }
-    }
-    return indexes.isEmpty ? nil : indexes.values.sorted { $0.lexicographicallyPrecedes($1) }
+    let marked = try replay(schedule, on: copy, like: play) { $0.statementsThatMarkIDs }
+    return GeneratedValues(
+      in: play.results, other: other, marked: marked, stored: initialData.values.flatMap(\.scalars))
   }
 
   /// - Returns: nil if the order takes another course after the setup than it did at first.
@@ -214,16 +207,20 @@ struct RaceExploration {
   {
     let key = play.results
     if let known = verdicts[key] { return known }
-    var verdict = try RaceCheck(play, clients: clients, origin: origin).verdict(
-      given: serialResults.map(\.pattern))
-    let expected = serialResults.filter { $0.pattern.matches(key) }.map(\.references)
-    if case .serializable = verdict, run.forcedSwitchCount > 0, !expected.isEmpty,
-      !expected.contains(nil), let found = try references(in: run.schedule, like: play),
-      !expected.contains(found)
+    let check = RaceCheck(play, clients: clients, origin: origin)
+    var verdict = try check.verdict(given: serialResults.map(\.pattern))
+    let expected = serialResults.filter { $0.pattern.matches(key) }.map(\.generated)
+    if !play.isStuck, run.forcedSwitchCount > 0, !expected.isEmpty,
+      !expected.contains(where: \.isEmpty),
+      let other = try resultsWithOtherIDs(run.schedule, like: play)
     {
-      verdict = .anomaly(
-        name: "serialization anomaly",
-        explanation: "a statement uses the generated ID of another row than in any serial order")
+      let found = try generatedValues(in: run.schedule, like: play, other: other)
+      let reasons = expected.compactMap(found.difference)
+      if reasons.count == expected.count {
+        verdict =
+          try check.refusal(withStaleResults: expected.map(found.staleResults))
+          ?? .anomaly(name: "serialization anomaly", explanation: reasons[0])
+      }
     }
     verdicts[key] = verdict
     return verdict

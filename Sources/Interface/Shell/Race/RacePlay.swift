@@ -19,6 +19,8 @@ final class RacePlay {
   /// By ``RecordedOperation/time``: the operations whose `\gset` has found nothing, and those that
   /// have returned documents.
   private(set) var emptyTimes: Set<Int> = [], documentTimes: Set<Int> = []
+  /// The clients that are known to have written outside a transaction.
+  private(set) var writers: Set<String> = []
   /// The variables of the main session, with which the other clients start.
   private(set) var variables: Variables
   private var ownVariables: [String: Variables] = [:]
@@ -33,10 +35,14 @@ final class RacePlay {
   /// Whether a statement is still blocked, although no other client can run.
   var isStuck: Bool { !blocked.isEmpty }
 
+  var operationsBySession: [RecordedOperation] {
+    operations.sorted { ($0.session, $0.time) < ($1.session, $1.time) }
+  }
+
   /// Each session's results, without the order in which the sessions took turns.
   var results: RecordedValue {
     .sequence(
-      operations.sorted { ($0.session, $0.time) < ($1.session, $1.time) }.map {
+      operationsBySession.map {
         .sequence([.scalar($0.session), $0.completion?.value ?? .scalar("blocked")])
       })
   }
@@ -95,11 +101,18 @@ final class RacePlay {
         time: time, step: operations.count + 1, clockMilliseconds: workbench.clock.nowMilliseconds,
         hasPassword: session.session.hasPassword(in: text),
         wasInTransaction: session.isInTransaction))
+    let (digest, wasInTransaction) = (workbench.budget.writeDigest, session.hasOpenTransaction)
     let result = RecordedResult { () throws(EngineError) in
       try workbench.execute(bytes.span, in: session, files)
     }
     guard !result.isBlocked else {
       return blocked.append((session, operations.count - 1, statement))
+    }
+    // Replicas and unblocked statements change the digest too.
+    if workbench.budget.writeDigest != digest, result.failure == nil, blocked.isEmpty,
+      !wasInTransaction, !session.hasOpenTransaction, !workbench.isReplicated(statement.family)
+    {
+      writers.insert(statement.client)
     }
     try complete(operations.count - 1, statement, in: session, with: result)
   }
