@@ -297,12 +297,16 @@ public final class EngineHost {
       clock: clock, isStep: isStep, isStrict: strictMode.isOn)
   }
 
-  /// Puts a command of the workbench on this host's timeline, as a change.
+  /// Puts a command of the workbench on this host's timeline, as a change unless it is idle.
   /// - Returns: its step.
-  package func record(command: String) -> UInt64 {
+  package func record(command: String, isIdle: Bool = false) -> UInt64 {
     takeImageBeforeStep()
     let origin = origin(0, isStep: true)
     journal.record(command: command, by: origin)
+    guard !isIdle else {
+      journal.markLastIdle()
+      return origin.step
+    }
     redoStack.removeAll()
     if !journal.isRecording { journal.noteUnrecorded(origin.step) }
     return origin.step

@@ -18,6 +18,36 @@ import Testing
     "CREATE KEYSPACE k WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1};"
 
   @Test(arguments: [
+    "DELETE FROM t;\n\\sample shop\nINSERT INTO t SELECT 4701 + count(*) FROM products;",
+    "\\flow sql t to kv\n\\undo", "\\checkpoint\n\\back", "CREATE ROLE a PASSWORD 'x';\n\\undo",
+    "\\topology raft\nDELETE FROM t;\n\\topology standalone",
+    "\\topology raft\n\\stop n1\n\\undo\n\\undo", "\\topology cluster\nsql@n2 DELETE FROM t;",
+    "\\export t to g.csv\n\\back", "DELETE FROM t;\n\\export t to g.csv\n\\undo",
+  ])
+  func `a replay has the same steps`(script: String) {
+    let (first, second, log) = (ImportHarness(), ImportHarness(), MemoryLog())
+    first.console.recoveryLog.statementLog = log
+    _ = first.reply("CREATE TABLE t (n int PRIMARY KEY);\nINSERT INTO t VALUES (4711);\n\(script)")
+    #expect(second.console.replay(log.entries))
+    #expect(second.reply("TABLE t;").contains("4711"))
+  }
+
+  @Test(arguments: ["\\import f.csv", "cypher LOAD CSV FROM 'file:///f.csv' AS r CREATE ();"])
+  func `a replay warns of a file that has changed`(line: String) {
+    let (first, log) = (ImportHarness(), MemoryLog())
+    first.console.recoveryLog.statementLog = log
+    first.files.contents["f.csv"] = Array("n\n1\n".utf8)
+    _ = first.reply(line)
+    for (text, warning) in [("n\n1\n", ""), ("n\n2\n", "has changed"), ("", "is missing")] {
+      let second = ImportHarness()
+      second.files.contents["f.csv"] = Array(text.utf8)
+      #expect(second.console.replay(log.entries))
+      let output = second.output.take() + second.errors.take()
+      #expect(warning.isEmpty ? output.isEmpty : output.contains(warning))
+    }
+  }
+
+  @Test(arguments: [
     ("\\copy t from f", "TABLE t;"), ("COPY t FROM 'f';", "TABLE t;"),
     ("\\copy t from f\n\\copy (DELETE FROM t WHERE n = 1 RETURNING n) to g", "TABLE t;"),
     ("\\set ON_ERROR_ROLLBACK\nBEGIN;\n\\copy t from f\n\\copy t from f\nCOMMIT;", "TABLE t;"),

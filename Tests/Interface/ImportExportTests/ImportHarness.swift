@@ -97,6 +97,8 @@ final class MemoryFiles: FileStore {
 
   func create(_ path: String) throws(EngineError) -> any TextOutput { WrittenFile(path, self) }
 
+  func hasContent(_ path: String) -> Bool { contents[path]?.isEmpty == false }
+
   func paths(startingWith prefix: String) -> [String] {
     contents.keys.sorted().filter { $0.hasPrefix(prefix) }
   }

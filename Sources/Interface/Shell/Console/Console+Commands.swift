@@ -19,6 +19,8 @@ extension Console {
       recording?.record(command: line, call, of: self)
       let label = workbench.currentLabel
       defer { if workbench.currentLabel != label { recording?.forgetCurrentSession() } }
+      let logPosition = recoveryLog.position
+      defer { recoveryLog.appendOmissions(since: logPosition) }
       let isLogged = !player.isControl(call) && recoveryLog.append(call)
       if isLogged { recoveryLog.statementLog?.note(isRunning: true) }
       defer { if isLogged { recoveryLog.statementLog?.note(isRunning: false) } }

@@ -62,7 +62,7 @@ public final class Console {
     printer = ResultPrinter(
       presentation, output: output, errors: errors, interrupt: workbench.interrupt)
     player = Player(workbench, stopwatch: stopwatch)
-    recoveryLog = RecoveryLog(workbench)
+    recoveryLog = RecoveryLog(workbench, files)
   }
 
   // Statement execution.
@@ -185,6 +185,7 @@ public final class Console {
     recorder?.record(statement, in: hostedSession, of: self)
     if !script.autocommits.isEmpty { applyAutocommit(in: hostedSession, before: text(statement)) }
     let stepBefore = setSavepoint(in: hostedSession)
+    let logPosition = recoveryLog.position
     let isLogged = copy == nil && recoveryLog.append(statement, in: hostedSession)
     if isLogged { recoveryLog.statementLog?.note(isRunning: true) }
     let start = printer.showsTiming ? stopwatch.monotonicNanoseconds : 0
@@ -216,6 +217,7 @@ public final class Console {
       failure = report(error, in: text(statement), at: location)
     }
     if isLogged { recoveryLog.statementLog?.note(isRunning: false) }
+    recoveryLog.appendOmissions(since: logPosition)
     if let stepBefore {
       endGuardedStep(named: text(statement), after: stepBefore, in: hostedSession)
     }

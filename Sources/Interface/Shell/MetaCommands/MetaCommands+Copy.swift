@@ -80,7 +80,7 @@ extension Workbench {
         guard let log else { return }
         isLogged =
           transfer.direction == .intoSession
-          ? log.append(copy: text, or: step, in: hostedSession)
+          ? log.append(copy: text, of: transfer.path, or: step, in: hostedSession)
           : log.append(text.span, in: hostedSession)
         if isLogged { log.statementLog?.note(isRunning: true) }
       }

@@ -7,6 +7,7 @@ extension Console {
   /// Replays the statements logged by another process, without showing results.
   /// - Returns: false if Ctrl-C interrupted the replay.
   public func replay(_ entries: [LoggedStatement]) -> Bool {
+    recoveryLog.noteReplay()
     let discarded = TextBuffer()
     let quiet = Console(
       workbench: workbench, presentation: Presentation(), output: discarded, errors: discarded,
@@ -35,6 +36,11 @@ extension Console {
     switchToSession(labelled: entry.session)
     if entry.text.isEmpty {
       quiet.cancelCurrentWait()
+    } else if entry.text.hasPrefix(LoggedStatement.omissionMark) {
+      workbench.addPlaceholderStep(
+        named: "(not recovered)", isIdle: entry.text == LoggedStatement.omissionMark)
+    } else if entry.text.hasPrefix(LoggedStatement.fileMark) {
+      warnIfChanged(entry.text.dropFirst(LoggedStatement.fileMark.count))
     } else if entry.wasInterrupted || entry.text.hasPrefix(LoggedStatement.copyMark) {
       replayInOnePiece(entry)
     } else if entry.text.hasPrefix("\\set ") || entry.text.hasPrefix("\\unset ") {
@@ -43,6 +49,19 @@ extension Console {
     } else {
       _ = quiet.runText(entry.text, keepsGoing: true)
     }
+  }
+
+  /// - Parameter file: a checksum, a space and a path.
+  private func warnIfChanged(_ file: Substring) {
+    let checksum = file.prefix { $0 != " " }
+    let path = String(file.dropFirst(checksum.count + 1))
+    let current = files.checksum(of: path)
+    guard current != UInt64(checksum) else { return }
+    let problem =
+      current == nil
+      ? "is missing or empty, so its data is not recovered"
+      : "has changed, so the recovered data has its new content"
+    printer.warn([.warning("'\(path)' \(problem)")])
   }
 
   /// An interrupted statement stops at its first cancellation check, as in journal replay.
@@ -59,8 +78,9 @@ extension Console {
   }
 
   private func switchToSession(labelled label: String) {
-    let parts = label.split(separator: "/", maxSplits: 1).map(String.init)
-    guard let index = workbench.familyNames.firstIndex(of: parts.first ?? "") else { return }
-    workbench.switchTo(family: index, session: parts.count > 1 ? parts[1] : Workbench.mainSession)
+    let family = label.prefix { $0 != "/" && $0 != "@" }
+    guard let index = workbench.familyNames.firstIndex(of: String(family)) else { return }
+    let name = label.dropFirst(family.count).drop { $0 == "/" }
+    workbench.returnTo(family: index, session: name.isEmpty ? Workbench.mainSession : String(name))
   }
 }

@@ -1,5 +1,6 @@
 import EngineAPI
 import EngineHost
+import Topologies
 import Workbench
 
 /// Decides which statements and commands of an in-memory session are logged, so that `\recover`
@@ -11,7 +12,13 @@ public final class RecoveryLog {
   /// Set in interactive sessions while data is only in memory.
   public var statementLog: (any StatementLog)?
 
-  init(_ workbench: Workbench) { self.workbench = workbench }
+  private let files: any FileStore
+  /// Grows whenever the log has accounted for a statement or a command.
+  private var changeCount = 0
+
+  init(_ workbench: Workbench, _ files: any FileStore) {
+    (self.workbench, self.files) = (workbench, files)
+  }
 
   var isOn: Bool { statementLog != nil }
 
@@ -19,7 +26,8 @@ public final class RecoveryLog {
   /// statements are logged individually, and so is \copy, which logs its rows.
   private static let loggedCommands: Set = [
     "import", "undo", "redo", "rewind", "fork", "reset", "clock", "restart", "crash",
-    "close", "set", "unset", "back", "forward", "baseline", "operation", "cd",
+    "close", "set", "unset", "back", "forward", "baseline", "operation", "cd", "sample", "flow",
+    "checkpoint", "flush", "compact", "topology", "load",
   ]
 
   /// Logs a statement for recovery, unless it contains a password or is sent to a real server.
@@ -28,6 +36,10 @@ public final class RecoveryLog {
     guard let statementLog, !workbench.isAtServer(hostedSession) else { return false }
     let text = statement.withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
     guard !hostedSession.session.hasPassword(in: text) else { return false }
+    for path in hostedSession.session.importExport?.filesRead(by: statement) ?? [] {
+      appendChecksum(of: path)
+    }
+    changeCount += 1
     statementLog.append([LoggedStatement(session: hostedSession.label, text: text)])
     return true
   }
@@ -36,11 +48,17 @@ public final class RecoveryLog {
   /// - Parameter original: the text that names the file. It is logged instead if the content is
   ///   too large, is not text or has a password.
   /// - Returns: whether anything was logged.
-  func append(copy bytes: [UInt8], or original: String, in hostedSession: HostedSession) -> Bool {
+  func append(
+    copy bytes: [UInt8], of path: String, or original: String, in hostedSession: HostedSession
+  ) -> Bool {
     guard let statementLog, !workbench.isAtServer(hostedSession) else { return false }
     guard bytes.count <= Self.copySizeBytesMax, let text = String(validating: bytes, as: UTF8.self),
       !hostedSession.session.hasPassword(in: text)
-    else { return append(Array(original.utf8).span, in: hostedSession) }
+    else {
+      appendChecksum(of: path)
+      return append(Array(original.utf8).span, in: hostedSession)
+    }
+    changeCount += 1
     statementLog.append([
       LoggedStatement(session: hostedSession.label, text: LoggedStatement.copyMark + text)
     ])
@@ -54,10 +72,11 @@ public final class RecoveryLog {
     let isAtServer = workbench.chosenServer(of: workbench.currentFamilyIndex) != nil
     let isAboutHere = call.namesLocalEngine ?? (!isAtServer || name == "set" || name == "unset")
     guard isAboutHere, !PasswordText.isIn("\\\(name) \(call.rest)") else { return false }
-    // Clusters are not recovered, and neither is their time.
-    let movesClock = (name == "advance" || name == "load") && workbench.advancesClock
-    guard Self.loggedCommands.contains(name) || movesClock
+    guard
+      Self.loggedCommands.contains(name) || ClusterCommand.all.contains(where: { $0.name == name })
     else { return false }
+    if name == "import", let path = call.arguments.first { appendChecksum(of: path) }
+    changeCount += 1
     let session = workbench.currentSessionName
     statementLog.append([
       LoggedStatement(
@@ -66,6 +85,33 @@ public final class RecoveryLog {
         text: "\\\(name == "crash" ? "restart" : name) \(call.rest)")
     ])
     return true
+  }
+
+  private func appendChecksum(of path: String) {
+    guard let family = workbench.currentFamily, !PasswordText.isIn(path),
+      let checksum = files.checksum(of: path)
+    else { return }
+    statementLog?.append([
+      LoggedStatement(session: family.name, text: "\(LoggedStatement.fileMark)\(checksum) \(path)")
+    ])
+  }
+
+  typealias Position = (step: UInt64, changeCount: Int)
+
+  var position: Position { (workbench.steps.last, changeCount) }
+
+  /// The entries of a recovered session are copied to this log as they are.
+  func noteReplay() { changeCount += 1 }
+
+  /// Logs a placeholder for each step of a statement or command that has logged nothing. Without
+  /// one, a replayed `\undo` or `\back` would revert the step before it.
+  func appendOmissions(since start: Position) {
+    guard let statementLog, changeCount == start.changeCount, changeCount > 0 else { return }
+    for (family, isIdle) in workbench.laterSteps(after: start.step) {
+      changeCount += 1
+      let text = LoggedStatement.omissionMark + (isIdle ? "" : "change")
+      statementLog.append([LoggedStatement(session: family, text: text)])
+    }
   }
 
   /// Logs the end of a wait. Otherwise a statement that had timed out could succeed on replay.
@@ -79,6 +125,19 @@ public final class RecoveryLog {
     guard let log = statementLog, !workbench.isInMemory else { return }
     log.end()
     statementLog = nil
+  }
+}
+
+extension FileStore {
+  /// - Returns: nil for a missing or empty file, and for a pipe, which can be read only once.
+  func checksum(of path: String) -> UInt64? {
+    guard path != "-", hasContent(path), let input = try? open(path) else { return nil }
+    var (sum, buffer) = (UInt64(0), [UInt8](repeating: 0, count: 64 << 10))
+    while true {
+      let count = buffer.withUnsafeMutableBytes { input.read(into: $0) }
+      guard count > 0 else { return sum }
+      sum = StableHash.hash(Array(buffer[..<count]), seed: sum)
+    }
   }
 }
 

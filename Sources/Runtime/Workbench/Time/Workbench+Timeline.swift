@@ -63,6 +63,26 @@ extension Workbench {
     return window
   }
 
+  /// The family of each step after this one, in order, and whether the step changed no data.
+  package func laterSteps(after step: UInt64) -> [(family: String, isIdle: Bool)] {
+    guard steps.last > step else { return [] }
+    let hosts = tracks.map(\.host)
+    var found: [(family: String, isIdle: Bool)] = []
+    for number in step + 1...steps.last {
+      for host in hosts {
+        guard let start = host.journal.start(ofStep: number) else { continue }
+        found.append((host.family.name, start.isIdle))
+        break
+      }
+    }
+    return found
+  }
+
+  /// Adds a step without any effect to the current family's timeline.
+  package func addPlaceholderStep(named name: String, isIdle: Bool) {
+    _ = try? localHost(currentFamilyIndex).record(command: name, isIdle: isIdle)
+  }
+
   /// The steps that `\forward` would apply.
   package func futureSteps(countMax: Int) -> StepWindow {
     var window = StepWindow()
