@@ -61,6 +61,7 @@ extension Workbench {
     for index in moved.indices { moved[index].forgetChanges() }
     for host in moved.flatMap(\.savedHosts) { host.journal.barrier = (steps.last, nil) }
     try resume(in: folder, with: moved)
+    try endCapturesBelowSavedClusters()
     let restarts = slots.compactMap(\.mainCluster).map { host in
       "The \(host.family.name) cluster restarted from its saved files, without faults or "
         + "unfinished moves.\n"

@@ -83,6 +83,7 @@ public final class Workbench {
   package var notices: [Notice] = []
   /// The number of times that `\open` has run.
   var openCount: UInt64 = 0
+  var hasHadSample = false
   /// The steps that concern two forks, by lineage: a switch, or a command for another fork's flow.
   var forkLinks: [(step: UInt64, lineages: [Int])] = []
   private var isClosed = false
@@ -326,6 +327,7 @@ public final class Workbench {
     if case .some = lastFailure { lastFailure = nil }
     if !flows.isEmpty { advanceFlows(before: hosted.host) }
     defer { if options.servesClients { continueShellStatements(at: hosted.host) } }
+    defer { if hasHadSample { forgetSamples(removedBy: submission, in: hosted) } }
     do throws(EngineError) {
       if hosted.host.isContended,
         let outcome = try admit(submission.makePendingWork()(hosted.session), in: hosted)

@@ -37,6 +37,19 @@ import Testing
     ("cql", "select text from imported.big where id = 7", "select * from imported.before"),
   ]
 
+  @Test func `a canceled import into a queue with a consumer is a step`() {
+    let harness = ImportHarness()
+    harness.files.contents["big.csv"] = Self.file(rowCount: 3_000)
+    _ = harness.reply("queue\nqueue.declare big\nbasic.consume big")
+    var readCount = 0
+    harness.files.willRead = {
+      readCount += 1
+      if readCount == 45 { harness.interrupt.set() }
+    }
+    #expect(harness.reply("\\import big.csv").contains("its consumers keep the messages"))
+    #expect(harness.reply("\\undo") == "undone: \\import big.csv")
+  }
+
   @Test(arguments: families.indices)
   func `a large import is one undo step, and Ctrl-C rolls it back`(index: Int) {
     let (family, question, earlier) = Self.families[index]

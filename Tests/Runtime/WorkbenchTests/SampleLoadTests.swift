@@ -53,6 +53,18 @@ struct SampleLoadTests {
     #expect(run(#"\load 1/s"#).contains("new messages"))
   }
 
+  @Test(arguments: [
+    ["stream", "topic delete orders", "topic create orders"],
+    ["kv", "FLUSHALL", "ZADD shop:sold 1 a"],
+    ["sql", "ALTER TABLE products RENAME TO p;", "CREATE TABLE products AS TABLE p;"],
+  ])
+  func `a sample that a statement has removed gets no load`(lines: [String]) {
+    run(lines[0], #"\sample shop"#, lines[1], lines[2])
+    #expect(run.workbench.sampleLoad() == nil)
+    run(#"\undo"#, #"\undo"#)
+    #expect(run.workbench.sampleLoad() != nil)
+  }
+
   @Test func `a table that only shares a sample's name gets no sample load`() {
     run("sql", "CREATE TABLE products (id integer PRIMARY KEY, stock integer);")
     #expect(run.workbench.sampleLoad() == nil)

@@ -4,9 +4,9 @@ import Rendering
 import Shell
 import TestKit
 import Testing
-import Workbench
 
 @testable import EngineHost
+@testable import Workbench
 
 /// Undo, forks and folders where they meet clusters, flows and scripts.
 struct TimelineTests {
@@ -187,6 +187,41 @@ struct TimelineTests {
     #expect(run(#"\fork x"#, "INCR k") == "3")
     #expect(run(#"\fork main"#, #"\undo"#).contains("the fork x of kv keeps its changes"))
     #expect(run(#"\fork x"#, "GET k") == "3")
+  }
+
+  @Test(arguments: [[#"\save data"#, #"\flow off"#], [#"\flow off"#, #"\save data"#]])
+  func `a flow that ends on a saved cluster leaves no slot behind`(lines: [String]) {
+    startFlow()
+    run(#"\topology raft"#, lines[0], lines[1], #"\open other"#, #"\open data"#)
+    #expect(
+      run(#"\topology standalone"#, "SELECT count(*) FROM pg_replication_slots;") == "count\n0")
+  }
+
+  @Test func `a failed import into an existing topic is a step`() {
+    let rows = String(repeating: "1,x\n", count: 4096)
+    run.files.texts["f.csv"] = "a,b\n\(rows)2,\(String(repeating: "y", count: 1_100_000))\n"
+    run("stream", "topic create t", #"\import parts.csv into t"#)
+    #expect(run(#"\import f.csv into t"#).contains("remain in the log"))
+    #expect(run(#"\undo"#, "kafka-get-offsets.sh --topic t") == "t:0:3")
+  }
+
+  @Test func `the images of a load have a bounded total size`() {
+    var (journal, log) = (UndoHistory(), BlockedBytes())
+    log.resize(to: 1 << 20)
+    let files = Dictionary(uniqueKeysWithValues: (0..<32).map { ("\($0)", log) })
+    for _ in 0..<40 {
+      journal.begin(
+        .init(image: DiskImage(files: files), seed: 0, nowMilliseconds: 0, load: (0, 0)))
+    }
+    #expect(journal.imageCount == 8)
+    #expect(journal.segments.count == 40)
+  }
+
+  @Test func `a driver's request keeps its words on the timeline`() throws {
+    let family = try #require(run.workbench.families.first { $0.name == "kv" })
+    let step = UndoHistory.StepStart(
+      text: "*3\r\n$3\r\nSET\r\n$4\r\na\r\nb\r\n$1\r\n1\r\n", session: "A", isIdle: false)
+    #expect(step.typedText(in: family) == #"SET "a\r\nb" 1"#)
   }
 
   @Test func `a large copy that fails halfway is a step`() {

@@ -37,6 +37,8 @@ public struct UndoHistory {
   /// For images above this size, only ``largeImageCountMax`` are kept.
   static let largeImageSizeBytes = 64 << 20
   static let largeImageCountMax = 6
+  /// A load adds few events, so it can rewrite the files many times within ``sizeBytesMax``.
+  private static let loadImagesSizeBytesMax = 256 << 20
 
   /// The kind of operation on the engine.
   public enum Kind: UInt8, Sendable {
@@ -355,7 +357,14 @@ public struct UndoHistory {
   private mutating func trimHistory() {
     let isLarge = imageSizeBytes > Self.largeImageSizeBytes
     while imageCount > (isLarge ? Self.largeImageCountMax : Self.imageCountMax) { dropImage() }
+    while imageCount > Self.largeImageCountMax, loadImagesSizeBytes > Self.loadImagesSizeBytesMax {
+      dropImage()
+    }
     while imageCount > 1, sizeBytes(of: segments.indices) > Self.sizeBytesMax { dropFirst() }
+  }
+
+  private var loadImagesSizeBytes: Int {
+    segments.reduce(0) { $0 + ($1.load == nil ? 0 : $1.image?.sizeBytes ?? 0) }
   }
 
   /// Discards the oldest image and the events up to the next image.

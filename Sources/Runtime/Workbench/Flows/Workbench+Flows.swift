@@ -102,6 +102,16 @@ extension Workbench {
       }
       record(.end(family: first.flow.sourceFamily), on: try source(of: first))
     }
+    try endCapturesBelowSavedClusters()
+  }
+
+  /// A later process that returns to the standalone data cannot know which flows have ended.
+  func endCapturesBelowSavedClusters() throws(EngineError) {
+    for slot in slots where !isInMemory && slot.mainCluster != nil {
+      guard let main = slot.main else { continue }
+      endStaleCaptures(on: main)
+      try main.flushBuffers()
+    }
   }
 
   /// The fork that a flow reads, or the current one if that is gone.

@@ -22,6 +22,9 @@ package struct SampleLoad: Sendable {
   let view: [String]
   let words: [Substring]
 
+  /// The objects that the view looks for.
+  var names: [String] { view.count > 1 ? [view[1]] : words.map { $0.lowercased() } }
+
   /// - Parameter words: the names, separated by spaces, that the view's JSON must contain.
   package init(_ mix: LoadMix, ifView view: String..., mentions words: String = "") {
     (self.mix, self.view, self.words) = (mix, view, words.split(separator: " "))
@@ -40,25 +43,55 @@ extension Workbench {
   package func noteSample(at index: Int, in host: EngineHost) {
     let indexes = host.addedSamples.union([index])
     host.journal.samples.append((steps.last, indexes))
+    hasHadSample = true
+  }
+
+  /// Forgets a sample that a statement has removed, because the user may then reuse its names. A
+  /// view is too slow for every write, so the statement's words select the samples to check.
+  func forgetSamples(removedBy submission: Submission, in hosted: HostedSession) {
+    guard hosted.hasChangedData, case let added = hosted.host.addedSamples, !added.isEmpty,
+      case .text(let bytes, _) = submission, !hosted.host.isBusy,
+      let familyIndex = slots.firstIndex(where: { $0.current === hosted.host }),
+      let loads = families[familyIndex].support(ActivitySupport.self)?.sampleLoads
+    else { return }
+    let text = bytes.prefix(256).map(ASCII.lowercased)
+    func mentions(_ words: [String]) -> Bool {
+      words.contains { word in
+        let start = Array(word.utf8)
+        return text.indices.contains { text[$0] == start.first && text[$0...].starts(with: start) }
+      }
+    }
+    let mayRemoveAny = mentions(["drop", "flush", "detach"])
+    guard mayRemoveAny || mentions(["del", "unlink", "rename"]) else { return }
+    let removed = added.filter { index in
+      (mayRemoveAny || mentions(loads[index].names)) && !holds(loads[index], in: familyIndex)
+    }
+    if !removed.isEmpty {
+      hosted.host.journal.samples.append((steps.last, added.subtracting(removed)))
+    }
+  }
+
+  private func holds(_ load: SampleLoad, in familyIndex: Int) -> Bool {
+    // One shard may hold the object, and any node may be down.
+    let nodes = [[]] + nodeNames(of: familyIndex).map { ["@\($0)"] }
+    return nodes.contains { node in
+      guard let text = json(ofView: load.view + node, in: familyIndex)?.serialized() else {
+        return false
+      }
+      let words = text.split { !$0.isLetter && !$0.isNumber && $0 != "_" }
+      return Set(words).isSuperset(of: load.words)
+    }
   }
 
   /// The mix of the first sample that `\sample` has added and the current family still holds. Names
   /// are not enough, because the user's own data can have the same ones.
   package func sampleLoad() -> LoadMix? {
-    // One shard may hold the object, and any node may be down.
-    let nodes = [[]] + nodeNames(of: currentFamilyIndex).map { ["@\($0)"] }
     let added: Set<Int> =
       families.isEmpty ? [] : slots[currentFamilyIndex].current?.addedSamples ?? []
     let loads = (activitySupport?.sampleLoads ?? []).enumerated().filter {
       added.contains($0.offset)
     }
-    let found = loads.map(\.element).first { load in
-      nodes.contains { node in
-        guard let text = json(ofView: load.view + node)?.serialized() else { return false }
-        let words = text.split { !$0.isLetter && !$0.isNumber && $0 != "_" }
-        return Set(words).isSuperset(of: load.words)
-      }
-    }
+    let found = loads.map(\.element).first { holds($0, in: currentFamilyIndex) }
     guard var mix = found?.mix else { return nil }
     mix.note = "The requests change the sample's data." + (mix.note.map { "\n\($0)" } ?? "")
     return mix
@@ -69,7 +102,7 @@ extension Workbench {
     var views: [[String]: JSON?] = [:]
     func view(_ words: [String]) -> JSON? {
       if let known = views[words] { return known }
-      let read = json(ofView: words)
+      let read = json(ofView: words, in: currentFamilyIndex)
       views.updateValue(read, forKey: words)
       return read
     }
@@ -79,8 +112,8 @@ extension Workbench {
   }
 
   /// - Parameter words: a view's short name and its arguments.
-  private func json(ofView words: [String]) -> JSON? {
-    guard let host = try? localHost(currentFamilyIndex), !host.isBusy else { return nil }
+  private func json(ofView words: [String], in familyIndex: Int) -> JSON? {
+    guard let host = try? localHost(familyIndex), !host.isBusy else { return nil }
     let topic = "\(host.family.name).\(words[0])"
     guard host.engine.topics.contains(where: { $0.name == topic }),
       let model = try? host.engine.viewModel(of: topic, arguments: Array(words.dropFirst()))

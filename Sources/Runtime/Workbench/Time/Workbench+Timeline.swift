@@ -144,7 +144,9 @@ extension Workbench {
       let needsPrefix = !isHere && !start.text.hasPrefix("\\")
       let prefix = needsPrefix ? "\(families[familyIndex].name)\(suffix) " : ""
       return Step(
-        number: number, text: shownText(name ?? prefix + start.typedText), session: start.session,
+        number: number,
+        text: shownText(name ?? prefix + start.typedText(in: families[familyIndex])),
+        session: start.session,
         isIdle: start.isIdle)
     }
     return clockMoves.milliseconds(of: number).map { duration in
@@ -253,10 +255,12 @@ extension Workbench {
 }
 
 extension UndoHistory.StepStart {
-  /// The text as words, if a driver sent it with a length before each word.
-  var typedText: String {
-    guard text.hasPrefix("*"), text.contains("\r\n$") else { return text }
-    let lines = text.split(separator: "\r\n", omittingEmptySubsequences: false)
-    return stride(from: 2, to: lines.count, by: 2).map { lines[$0] }.joined(separator: " ")
+  /// The text as a user would type it, also if a driver sent it in the format of its protocol.
+  func typedText(in family: Family) -> String {
+    guard session != nil, text.contains("\r\n"),
+      let readable = family.support(MonitorSupport.self)?.readable(Array(text.utf8), nil)
+    else { return text }
+    return readable.hasSecret
+      ? PasswordText.placeholder : String(decoding: readable.text, as: UTF8.self)
   }
 }

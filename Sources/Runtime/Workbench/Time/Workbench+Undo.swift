@@ -94,7 +94,9 @@ extension Workbench {
 
   private func text(ofStep step: UInt64, in hosts: [EngineHost]) -> String {
     shownText(
-      steps.name(of: step) ?? hosts.compactMap { $0.journal.start(ofStep: step) }.first?.typedText
+      steps.name(of: step) ?? hosts.compactMap {
+        $0.journal.start(ofStep: step)?.typedText(in: $0.family)
+      }.first
         ?? "")
   }
 
