@@ -58,6 +58,10 @@ def _is_pytest_failure(error: BaseException | None) -> bool:
 
 
 def is_failed_assertion(error: BaseException | None) -> bool:
+    # A TaskGroup wraps its tasks' errors in an ExceptionGroup, which is new in Python 3.11.
+    members = getattr(error, "exceptions", None)
+    if isinstance(members, tuple) and any(map(is_failed_assertion, members)):
+        return True
     return isinstance(error, AssertionError) or _is_pytest_failure(error)
 
 

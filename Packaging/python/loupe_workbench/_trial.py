@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import functools
 import inspect
 import queue
 import shlex
 import threading
 import warnings
 from collections.abc import Callable, Sequence
+from concurrent.futures import Future
 from pathlib import Path
 
 from loupe_workbench import _django
@@ -57,6 +59,13 @@ def _takes_results(check: Callable[..., object], count: int) -> bool:
             signature.bind(*range(size))
             return size > 0
     raise TypeError(f"the check must take no arguments, or one result for each function ({count})")
+
+
+def _is_false(value: object) -> bool:
+    """Python counts the row `(False,)` as true, but it is the result of a failed condition."""
+    if isinstance(value, Sequence) and len(value) == 1 and value[0] is False:
+        return True
+    return value is not None and not value
 
 
 class Trial:
@@ -135,9 +144,11 @@ class Trial:
                 if is_failed_assertion(each.error):
                     return each.error
         result = Call(lambda: check(*arguments), self._loop).run()
-        if inspect.isroutine(result.value):
+        if inspect.isroutine(result.value) or isinstance(result.value, functools.partial):
             raise TypeError(f"the check returned {result.value!r} without calling it")
-        if result.value is not None and not result.value:
+        if isinstance(result.value, Future):
+            raise TypeError("the check returned a future; return its result() instead")
+        if _is_false(result.value):
             return AssertionError(f"the check returned {result.value!r}")
         return result.error
 

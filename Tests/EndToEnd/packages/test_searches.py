@@ -7,6 +7,8 @@ import subprocess
 import sys
 import threading
 import time
+from concurrent.futures import Future
+from functools import partial
 
 import asyncpg
 import psycopg
@@ -172,6 +174,26 @@ def test_a_check_that_takes_results_judges_false(loupe, kv):
 def test_a_check_must_call_its_method(loupe, kv):
     with pytest.raises(TypeError, match="without calling it"):
         loupe.shake(lambda: kv.incr("n"), check=lambda: kv.dbsize)
+
+
+@pytest.mark.parametrize(
+    ("value", "error"), [((False,), ShakeError), (partial(bool), TypeError), (Future(), TypeError)]
+)
+def test_a_wrapped_verdict_does_not_pass(loupe, kv, value, error):
+    with pytest.raises(error):
+        loupe.shake(lambda: kv.incr("n"), check=lambda: value)
+
+
+@pytest.mark.skipif(sys.version_info < (3, 11), reason="needs TaskGroup")
+def test_an_assertion_in_a_task_group_counts(loupe, kv):
+    def enter():
+        assert (kv.incr("n"), kv.decr("n")) == (1, 0)
+
+    async def work():
+        async with asyncio.TaskGroup() as group:
+            group.create_task(asyncio.to_thread(enter))
+
+    assert schedule(loupe.race, work, work, check=lambda: True) == "A1 B A"
 
 
 def test_a_timeout_of_the_test_ends_the_search(loupe, kv):
