@@ -29,7 +29,10 @@ extension Arguments {
     case .addresses: printsAddresses = true
     case .certificate: certificatePath = value
     case .key: keyPath = value
-    case .checkCommand: checkCommand = value
+    case .checkCommand:
+      // An unset shell variable would otherwise give a check that passes every run.
+      guard !value.isEmpty else { throw UsageError(message: "\(name) needs a COMMAND") }
+      checkCommand = checkCommand.map { "(\n\($0)\n) && (\n\(value)\n)" } ?? value
     case .setup: setupCommands.append(value)
     case .worker: workerCommands.append(value)
     case .race: raceCommands.append(value)
