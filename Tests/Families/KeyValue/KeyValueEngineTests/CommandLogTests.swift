@@ -9,6 +9,8 @@ import Testing
     #"HYLL\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x80\x7f\x00"#
 
   @Test(arguments: [
+    ["XADD s LIMIT 10 MAXLEN ~ 5 * f v", "XADD s LIMIT 9 NOMKSTREAM MINID ~ 1 LIMIT 8 * f v"],
+    ["XADD s 1 f v", "XTRIM s LIMIT 10 MAXLEN ~ 0"],
     ["MULTI", "INCR a", "BGSAVE", "INCR a", "EXEC"],
     ["MULTI", "RPUSH a 1", "BGREWRITEAOF", "EXEC"],
     ["MULTI", "INCR a", "DEBUG RELOAD", "INCR a", "EXEC"],

@@ -69,22 +69,14 @@ enum StreamWriteCommands {
 
   /// Approximate trimming (`~`) depends on the node layout, so log the equivalent exact trim.
   private static func logExactly(_ call: Call, _ options: StreamTrimOptions, _ stream: Stream) {
-    var words = (0..<options.boundIndex - 1).map { call[$0].copied }
-    words.append([UInt8(ascii: "=")])
+    var words = [call[0].copied, call[1].copied]
     switch options.bound {
-    case .length: words.append(Array(String(stream.length).utf8))
-    case .firstID, nil: words.append((stream.length > 0 ? stream.firstID : .highest).bytes)
+    case .length: words += ["MAXLEN", "=", String(stream.length)].map(\.commandBytes)
+    case .firstID, nil:
+      words += ["MINID", "="].map(\.commandBytes)
+      words.append((stream.length > 0 ? stream.firstID : .highest).bytes)
     }
-    var index = options.boundIndex + 1
-    while index < call.count {
-      if index < options.idIndex, call.isWord(index, "limit") {
-        index += 2
-        continue
-      }
-      words.append(call[index].copied)
-      index += 1
-    }
-    call.logInstead(words)
+    call.logInstead(words + (options.idIndex..<call.count).map { call[$0].copied })
   }
 
   static func delete(_ call: Call) throws(EngineError) -> Reply {

@@ -16,8 +16,6 @@ struct StreamTrimOptions {
   private(set) var idIndex: Int
   private(set) var isOnlyPresent = false
   private(set) var bound: Stream.TrimThreshold?
-  /// The index of the MAXLEN or MINID threshold.
-  private(set) var boundIndex = 0
   private(set) var isApproximate = false
   private(set) var limit: Int64 = 0
 
@@ -71,7 +69,6 @@ struct StreamTrimOptions {
     } else {
       bound = .firstID(try call.streamID(at: index))
     }
-    boundIndex = index
     return index + 1
   }
 
@@ -99,7 +96,10 @@ struct StreamTrimOptions {
       throw .reply(
         "ERR syntax error, XTRIM must be called with a trimming strategy", .syntax)
     }
-    if hasLimit {
+    if hasLimit, !isApproximate, call.keyspace.isReplaying {
+      // Earlier releases kept a leading LIMIT when they logged a trim in its exact form.
+      limit = 0
+    } else if hasLimit {
       guard isApproximate else {
         throw .reply(
           "ERR syntax error, LIMIT cannot be used without the special ~ option", .syntax)
