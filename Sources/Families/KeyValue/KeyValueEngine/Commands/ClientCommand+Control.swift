@@ -174,7 +174,7 @@ extension KeyValueEngine {
 
   /// Whether a command has to wait until the pause is over.
   func isPaused(_ words: Words, for session: KeyValueSession) -> Bool {
-    guard let pause else { return false }
+    guard let pause, !session.ignoresPause else { return false }
     guard environment.time.nowMilliseconds < pause.end else {
       self.pause = nil
       return false

@@ -139,6 +139,11 @@ extension KeyValueNode {
     setting.value(in: base.keyspace.settings.pointee)
   }
 
+  package func copySettings(from other: KeyValueNode) {
+    base.keyspace.settings.pointee = other.base.keyspace.settings.pointee
+    base.keyspace.slowlog.lengthMax = other.base.keyspace.slowlog.lengthMax
+  }
+
   /// The CONFIG SET commands that restore the current settings.
   package var settingCommands: [String] {
     let settings = base.keyspace.settings.pointee

@@ -94,6 +94,8 @@ package protocol ClusterNodeSession: Session {
   var isBlocked: Bool { get }
   /// Whether the session accepts only the commands of pub/sub.
   var isSubscriber: Bool { get }
+  /// Whether the session runs its commands even during CLIENT PAUSE.
+  var ignoresPause: Bool { get set }
   /// Subjects the session to ``ServerDelegate/admit(_:)``.
   func requireAdmission()
   /// - Parameter text: a line as typed, or a RESP array.

@@ -44,6 +44,7 @@ final class KeyValueSession: Session, PromptSupport, ImportExportSupport {
   var replyMode = ReplySuppression.none
   /// Whether the server's role restricts this session. The experiments of `\prove` are exempt.
   var needsAdmission = false
+  var ignoresPause = false
   /// Set by ASKING, for the next command.
   var isAsking = false
   /// Set by READONLY.

@@ -68,7 +68,19 @@ final class KeyValueRouter: ShardRouter {
     guard let session = try cluster.maintenanceSession(at: node) as? any ClusterNodeSession else {
       throw EngineError("ERR", .unsupported, "this engine has no cluster mode")
     }
+    session.ignoresPause = true
     return session
+  }
+
+  /// Runs one of the router's own commands. A missing reply must not pass for an empty shard.
+  private func reply(
+    to name: String, _ arguments: [[UInt8]] = [], at node: Int, _ cluster: ShardedCluster
+  ) throws(EngineError) -> Reply {
+    let session = try maintenanceSession(at: node, cluster)
+    guard case .reply(let reply) = try session.execute(words: [Array(name.utf8)] + arguments) else {
+      throw EngineError("ERR", .conflict, "n\(node + 1) did not reply to \(name)")
+    }
+    return reply
   }
 
   /// Sets a shard's key ownership. Called again after a split, which changes it, and after a
@@ -99,12 +111,18 @@ final class KeyValueRouter: ShardRouter {
       guard let cluster else { return nil }
       return try Self.mergedShards(of: cluster)
     }
+    // A shard that a split adds has missed the CONFIG SET commands that all others ran.
+    if !cluster.serving.contains(node), let home = try? cluster.running(at: cluster.homeShard()),
+      let other = KeyValueNode(wrapping: home.engine)
+    {
+      KeyValueNode(wrapping: engine)?.copySettings(from: other)
+    }
     guard let engine = engine as? any PublishingEngine else { return }
     engine.relay = { [weak cluster] message, channel in
       guard let cluster, let home = try? cluster.homeShard(), home != node else { return }
       Self.engine(at: home, cluster)?.deliver(message, to: channel)
     }
-    // CONFIG SET is not persisted, so a new or restarted shard copies the setting from another one.
+    // CONFIG SET is not persisted, so a restarted shard copies this setting from another one.
     let others = cluster.serving.lazy.filter { $0 != node }.compactMap {
       Self.engine(at: $0, cluster)
     }
@@ -130,13 +148,14 @@ final class KeyValueRouter: ShardRouter {
   }
 
   /// Runs a command that moves keys. To clients they have not changed, so it sends no notification.
-  private func move(_ words: [[UInt8]], at node: Int, _ cluster: ShardedCluster) throws(EngineError)
-  {
+  private func move(
+    with name: String, _ arguments: [[UInt8]], at node: Int, _ cluster: ShardedCluster
+  ) throws(EngineError) {
     let engine = Self.engine(at: node, cluster)
     let mask = engine?.notificationMask ?? 0
     engine?.notificationMask = 0
     defer { engine?.notificationMask = mask }
-    _ = try cluster.maintenanceSession(at: node).execute(words: words)
+    _ = try reply(to: name, arguments, at: node, cluster)
   }
 
   /// - Returns: nil for a command that one shard runs.
@@ -271,17 +290,12 @@ final class KeyValueRouter: ShardRouter {
   }
 
   private func keyNames(at node: Int, _ cluster: ShardedCluster) throws(EngineError) -> [[UInt8]] {
-    guard case .reply(let reply) = try cluster.maintenanceSession(at: node).execute("KEYS *") else {
-      return []
-    }
-    return reply.elements.compactMap { if case .bulk(let name) = $0 { name } else { nil } }
+    try reply(to: "KEYS", [Array("*".utf8)], at: node, cluster).elements
+      .compactMap { if case .bulk(let name) = $0 { name } else { nil } }
   }
 
   func rowCount(at node: Int, of cluster: ShardedCluster) throws(EngineError) -> Int {
-    guard case .reply(let reply) = try cluster.maintenanceSession(at: node).execute("DBSIZE") else {
-      return 0
-    }
-    return Int(reply.count ?? 0)
+    Int(try reply(to: "DBSIZE", at: node, cluster).count ?? 0)
   }
 
   func removeForeignRows(at node: Int, of cluster: ShardedCluster) throws(EngineError) -> Bool {
@@ -290,24 +304,22 @@ final class KeyValueRouter: ShardRouter {
     }
     for start in stride(from: 0, to: foreign.count, by: Self.countPerDeletion) {
       let names = foreign[start..<min(foreign.count, start + Self.countPerDeletion)]
-      try move([Array("DEL".utf8)] + names, at: node, cluster)
+      try move(with: "DEL", Array(names), at: node, cluster)
     }
     return !foreign.isEmpty
   }
 
   func addRows(of source: Int, to target: Int, of cluster: ShardedCluster) throws(EngineError) {
-    let old = try cluster.maintenanceSession(at: source)
     for name in try keyNames(at: source, cluster) {
-      guard case .reply(.bulk(let value)) = try old.execute(words: [Array("DUMP".utf8), name]),
-        case .reply(let end) = try old.execute(words: [Array("PEXPIRETIME".utf8), name])
-      else { continue }
+      guard case .bulk(let value) = try reply(to: "DUMP", [name], at: source, cluster) else {
+        continue
+      }
+      let end = try reply(to: "PEXPIRETIME", [name], at: source, cluster)
       // A TTL of 0 means no expiry.
       let milliseconds = Array("\(max(0, end.count ?? 0))".utf8)
       try move(
-        [
-          Array("RESTORE".utf8), name, milliseconds, value, Array("REPLACE".utf8),
-          Array("ABSTTL".utf8),
-        ], at: target, cluster)
+        with: "RESTORE", [name, milliseconds, value, Array("REPLACE".utf8), Array("ABSTTL".utf8)],
+        at: target, cluster)
     }
   }
 }
