@@ -77,13 +77,9 @@ enum BitField {
         start > maximum || delta > 0 && UInt64(delta) > maximum - start
       isUnder = !(start > maximum) && delta < 0 && delta.magnitude > start
     } else {
-      let limit = Int64(maximum)
-      isOver =
-        value > limit || width == 64 && delta > 0 && value > limit - delta
-        || width < 64 && value &+ delta > limit
-      isUnder =
-        value < minimum || width == 64 && delta < 0 && value < minimum - delta
-        || width < 64 && value &+ delta < minimum
+      let (sum, overflow) = value.addingReportingOverflow(delta)
+      isOver = overflow ? delta > 0 : sum > Int64(maximum)
+      isUnder = overflow ? delta < 0 : sum < minimum
     }
     guard isOver || isUnder else { return value &+ delta }
     switch operation.overflow {

@@ -166,10 +166,12 @@ enum HyperLogLogCommands {
       return outcome
     }
     densify(&blob, call)
+    guard HyperLogLog.isDense(blob.bytes) else { throw damaged }
     return raiseDense(index, to: value, blob)
   }
 
   private static func raiseDense(_ index: Int, to value: UInt8, _ blob: Blob) -> Bool {
+    assert(HyperLogLog.isDense(blob.bytes), "only a dense value has room for every register")
     guard HyperLogLog.denseRegister(blob.bytes, index) < value else { return false }
     HyperLogLog.setDenseRegister(blob.start, index, value)
     return true

@@ -47,8 +47,8 @@ enum SetCommand {
         options.returnsOld = true
       } else if call.isWord(index, "keepttl"), timed == nil {
         options.keepsExpiry = true
-      } else if index + 1 < call.count, timed == nil, !options.keepsExpiry,
-        let unit = ExpiryUnit(call[index])
+      } else if index + 1 < call.count, !options.keepsExpiry, let unit = ExpiryUnit(call[index]),
+        unit == timed?.unit ?? unit
       {
         timed = (unit, call[index + 1])
         index += 1

@@ -116,7 +116,8 @@ enum StringCommands {
     while index < call.count {
       if call.isWord(index, "persist"), timed == nil {
         persists = true
-      } else if index + 1 < call.count, timed == nil, !persists, let unit = ExpiryUnit(call[index])
+      } else if index + 1 < call.count, !persists, let unit = ExpiryUnit(call[index]),
+        unit == timed?.unit ?? unit
       {
         timed = (unit, call[index + 1])
         index += 1

@@ -34,6 +34,7 @@ enum StreamDump {
     var commands: [[[UInt8]]] = []
     fileprivate var type: UInt8
     fileprivate var consumers: [ConsumerTimes] = []
+    fileprivate var maxDeletedID = StreamID.zero
 
     /// Completes the stream that ``commands`` have created.
     func complete(_ stream: UnsafeMutablePointer<Stream>) {
@@ -43,9 +44,9 @@ enum StreamDump {
         consumer?.pointee.seenTime = times.seen
         consumer?.pointee.activeTime = times.active
       }
+      stream.pointee.maxDeletedID = maxDeletedID
       guard type < 19 else { return }
       // These payloads have no counters, so Redis estimates them.
-      stream.pointee.maxDeletedID = .zero
       for index in 0..<stream.pointee.groups.count {
         let group = stream.pointee.groups[index]
         group.pointee.entriesRead = stream.pointee.entryCount(upTo: group.pointee.lastID)
@@ -148,15 +149,16 @@ enum StreamDump {
       entries += own
     }
     guard reader.length() != nil, let lastID = reader.id() else { return nil }
+    var contents = Contents(type: type)
     var end = words("XSETID", key, lastID.bytes)
     if type >= 19 {
       guard reader.id() != nil, let deletedID = reader.id(), let added = reader.length() else {
         return nil
       }
-      end += words("ENTRIESADDED", String(added), "MAXDELETEDID", deletedID.bytes)
+      end += words("ENTRIESADDED", String(added), "MAXDELETEDID", min(deletedID, lastID).bytes)
+      contents.maxDeletedID = deletedID
     }
     var pendingIDs: Set<StreamID> = []
-    var contents = Contents(type: type)
     guard let groups = groups(&reader, key: key, &contents, &pendingIDs),
       type < 26 || skipProducers(&reader), reader.isAtEnd
     else { return nil }
@@ -170,7 +172,8 @@ enum StreamDump {
     }
     var commands = entries.map { [Array("XADD".utf8), key, $0.id.bytes] + $0.pairs }
     if commands.isEmpty { commands = empty(key, lastID) }
-    if lastID > .zero { commands.append(end) }
+    // XSETID checks its arguments against the entries, so the placeholders must be gone first.
+    if lastID > .zero, deleted.isEmpty { commands.append(end) }
     commands += groups
     if type < 19 { end += words("ENTRIESADDED", String(length)) }
     // Unlike XDEL, a trim leaves the highest deleted ID alone.
