@@ -24,7 +24,8 @@ final class AMQPChannel {
   /// until then.
   var isClosing = false
   private var isConfirming = false
-  private var publicationCount = 0
+  /// The number of publishes since `confirm.select`, which is the tag of the latest confirm.
+  private var confirmCount = 0
   private var sentCount = 0
 
   init(_ number: Int, _ session: ClientSession, _ handler: AMQPHandler) {
@@ -54,16 +55,16 @@ final class AMQPChannel {
 
   /// Publishes a message whose frames have all arrived.
   func publish(_ request: QueueRequest) {
-    publicationCount += 1
-    let (tag, isMandatory) = (publicationCount, request.has(.mandatory))
+    let isMandatory = request.has(.mandatory)
     session.run(request) { [unowned self] response in
       switch response {
       case .success(.records(let records)) where isConfirming:
         // A `basic.return` must be sent before the message's confirm.
         if isMandatory { session.takePushes() }
         let isAcked = records.first?[field: "confirm"] == .text("ack")
+        confirmCount += 1
         handler.sendBasic(isAcked ? 80 : 120, on: number) { writer in
-          writer.number(tag, 8)
+          writer.number(confirmCount, 8)
           writer.number(0, 1)
         }
       case .success where isConfirming:

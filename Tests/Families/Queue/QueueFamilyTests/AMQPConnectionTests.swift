@@ -223,6 +223,23 @@ struct AMQPConnectionTests {
     #expect(send(publish("one", to: "ann.q"), from: id) == ["channel 406"])
   }
 
+  @Test func `confirms are numbered from the first publish in confirm mode`() {
+    let id = connect()
+    _ = send(publish("one", to: "ann.q") + frame(1, [0, 85, 0, 10, 0]), from: id)
+    let firstAck = frame(1, [0, 60, 0, 80, 0, 0, 0, 0, 0, 0, 0, 1, 0])
+    #expect(harness.send(publish("two", to: "ann.q"), from: id) == firstAck)
+  }
+
+  @Test(arguments: ["queue.declare q durable arguments=", "rabbitmqctl set_policy p q "])
+  func `a definition that recovery could not parse is refused`(command: String) {
+    let depth = JSON.depthMax - 1
+    let value = String(repeating: "[", count: depth) + String(repeating: "]", count: depth)
+    let error = #expect(throws: EngineError.self) {
+      try admin("\(command)'{\"ha-params\":\(value)}'")
+    }
+    #expect(error?.message.contains("nested too deeply") == true)
+  }
+
   @Test func `the list of clients does not show a password`() {
     _ = connect()
     let shown = harness.workbench.clients.map(\.lastStatementText)

@@ -138,7 +138,9 @@ extension Definition {
   func flag(_ name: String) -> Bool { json[name] == true }
 
   func table(_ name: String) throws(EngineError) -> FieldTable {
-    if let text = json[name + ".typed"]?.stringValue { return try FieldTable(typedText: text) }
+    if let text = json[name + ".typed"]?.stringValue {
+      return try Self.storable(try FieldTable(typedText: text))
+    }
     switch json[name] {
     case nil, .null, .array([]): return []
     case .some(let member):
@@ -146,8 +148,17 @@ extension Definition {
         throw .usage(
           "'\(name)' of a \(kind.displayName) is not an object: \(member.serialized().prefix(200))")
       }
-      return fields
+      return try Self.storable(fields)
     }
+  }
+
+  /// - Throws: `usage` if recovery could not parse a definition that has this table as a member.
+  @discardableResult
+  static func storable(_ table: FieldTable) throws(EngineError) -> FieldTable {
+    guard table.isEmpty || (try? JSON(parsing: JSON.array([table.json]).serialized())) != nil else {
+      throw .usage("a field table is nested too deeply; use fewer than \(JSON.depthMax - 1) levels")
+    }
+    return table
   }
 
   func number(_ name: String) -> Int? {

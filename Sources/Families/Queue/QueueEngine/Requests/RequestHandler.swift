@@ -18,6 +18,7 @@ struct RequestHandler {
   func execute(_ request: QueueRequest, isBrief: Bool = false) throws(EngineError) -> Outcome {
     let connection = channel.connection
     let request = Self.removingLineBreaks(from: request, in: connection.host)
+    try Definition.storable(request.arguments)
     switch request.method {
     case .connectionOpen: try logIn(request, as: connection.name)
     case .connectionClose: try broker.close(connection)
