@@ -46,6 +46,8 @@ extension Broker {
     // A replay lacks the transient bindings that may have kept the exchange, so only the journal's
     // own entry deletes it.
     guard deletesSource, !wal.isReplaying else { return }
+    // A deletion that the catalog does not record would remove the exchange from this node only.
+    guard cluster?.recording != .nothing else { return }
     if source.isAutoDelete, source.bindings.isEmpty { delete(source, of: host) }
   }
 }

@@ -11,10 +11,10 @@ extension Broker {
     for queue in host.sortedQueues {
       let before = queue.settings
       host.applyPolicies(to: queue)
-      // Skip enforcement during replay, because the policy's effects were journaled separately.
-      guard queue.settings != before, !wal.isReplaying else { continue }
+      guard queue.settings != before else { continue }
       clock.touch(queue)
-      changed.append(queue)
+      // Skip enforcement during replay, because the policy's effects were journaled separately.
+      if !wal.isReplaying { changed.append(queue) }
     }
     for queue in changed { try enforceSettings(of: queue, isInterruptible: true) }
   }

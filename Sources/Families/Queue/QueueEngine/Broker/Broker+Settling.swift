@@ -12,7 +12,15 @@ extension Broker {
     for group in Self.byQueue(deliveries) {
       let queue = group[0].queue
       memory.noteReleased(group, of: queue)
-      guard !queue.isDeleted else { continue }
+      guard !queue.isDeleted else {
+        // The messages are gone, but they still counted against the channel's prefetch limit.
+        if queue.remote == nil {
+          channel.sharedCount -= group.count { $0.consumer != nil }
+        } else if channel.sharedPrefetchCount > 0 {
+          RemoteQueueClient(self)?.giveCredit(to: channel, isLimitNew: true)
+        }
+        continue
+      }
       queues.noteUse(of: queue)
       guard queue.remote == nil else {
         RemoteQueueClient(self)?.settle(group, of: queue, as: disposition, on: channel)

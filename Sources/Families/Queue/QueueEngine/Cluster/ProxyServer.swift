@@ -27,6 +27,10 @@ struct ProxyServer {
     case .enqueue(let message, let isAwaited):
       result.isAccepted = try broker.deliver(message, by: Route(queues: [queue]), in: queue.host)
       if isAwaited { broker.wal.requireSync() }
+    case .deadLetter(let message):
+      broker.deadLetters.beginPublishing()
+      defer { broker.deadLetters.endPublishing() }
+      _ = try broker.deliver(message, by: Route(queues: [queue]), in: queue.host)
     case .get(let isAutomatic):
       let fetched = try broker.takeDelivery(from: queue, isAutoAck: isAutomatic, on: channel)
       result.entries = fetched.map { [$0] } ?? []
@@ -36,6 +40,7 @@ struct ProxyServer {
       request[.queue] = queue.name
       channel.prefetchCount = subscription.prefetchCount
       channel.sharedPrefetchCount = subscription.sharedPrefetchCount
+      try settleDeletedMessages(on: channel)
       result.tag = try ConsumeHandler(broker: broker, channel: channel).subscribe(
         request, isBrief: false)
     case .cancel(let tag): try broker.cancel(tag, on: channel)
@@ -44,6 +49,7 @@ struct ProxyServer {
       try broker.settle(tags.compactMap { channel.unacked.take($0) }, as: verdict, on: channel)
     case .credit(let count):
       (channel.sharedPrefetchCount, channel.sentCount) = (count, 0)
+      try settleDeletedMessages(on: channel)
       try broker.resume(channel)
     case .closeChannel: try broker.close(channel.connection)
     case .count(let isUse):
@@ -69,6 +75,15 @@ struct ProxyServer {
       }
       try broker.dispatch(queue)
     }
+  }
+
+  /// Frees the channel-wide prefetch slots of deleted queues, which no acknowledgment can reach.
+  private func settleDeletedMessages(on channel: Channel) throws(EngineError) {
+    guard channel.sharedPrefetchCount > 0 else { return }
+    let held = channel.unacked.all.filter(\.queue.isDeleted).compactMap {
+      channel.unacked.take($0.tag)
+    }
+    if !held.isEmpty { try broker.settle(held, as: .acknowledge, on: channel) }
   }
 
   private func proxy(named name: String, from node: Int, in host: VirtualHost) -> Channel {

@@ -26,10 +26,12 @@ enum QueueOperation {
   case take(count: Int, Transaction.Disposition)
   /// The sending node has started, or is connected again.
   case resume
+  /// Enqueues a dead letter in a quorum queue, which accepts it even with `reject-publish`.
+  case deadLetter(Message)
 
   var name: String {
     switch self {
-    case .enqueue: "enqueue"
+    case .enqueue, .deadLetter: "enqueue"
     case .get: "basic_get"
     case .consume: "basic_consume"
     case .cancel: "basic_cancel"
@@ -97,6 +99,9 @@ package struct QueueCommand {
       bytes.append(number: count)
       bytes.append(UInt8(Self.dispositions.firstIndex(of: verdict) ?? 0))
     case .resume: bytes.append(10)
+    case .deadLetter(let message):
+      bytes.append(11)
+      bytes.append(message: message)
     }
   }
 
@@ -134,6 +139,7 @@ package struct QueueCommand {
     case 8: return .purge
     case 9: return .take(count: try reader.number(), try readDisposition(&reader))
     case 10: return .resume
+    case 11: return .deadLetter(try reader.message())
     default: throw reader.makeError("a queue command has an unknown kind")
     }
   }

@@ -16,10 +16,12 @@ struct RemoteQueueClient {
   private static let creditBatchCount = 1000
 
   func forward(_ message: Message, to queue: Queue) {
-    let isAwaited = !broker.deadLetters.isPublishing && cluster.run?.awaitsConfirms == true
-    cluster.send(
-      .enqueue(message, isAwaited: isAwaited), to: queue,
-      isPartOfStatement: !broker.deadLetters.isPublishing)
+    let isDeadLetter = broker.deadLetters.isPublishing
+    let isAwaited = !isDeadLetter && cluster.run?.awaitsConfirms == true
+    let operation: QueueOperation =
+      isDeadLetter && queue.kind == .quorum
+      ? .deadLetter(message) : .enqueue(message, isAwaited: isAwaited)
+    cluster.send(operation, to: queue, isPartOfStatement: !isDeadLetter)
     noteForwarding(to: queue)
   }
 

@@ -30,7 +30,8 @@ struct CheckpointWriter {
     var pages: [Page] = []
     let held = Dictionary(grouping: broker.connections.allDeliveries, by: \.queue.number)
     for host in broker.metadata.sortedHosts {
-      for queue in host.sortedQueues where queue.isDurable {
+      // A remote queue stores its own messages, including those that this node's channels hold.
+      for queue in host.sortedQueues where queue.isDurable && queue.remote == nil {
         try write(queue, held[queue.number] ?? [], &writer, &file, &pages)
       }
     }
