@@ -21,6 +21,8 @@ final class RuleSet {
     let compiled: CompiledTrigger
     let relation: Relation
     let columns: [any Evaluator]?
+    /// The generated columns that it reads. The write computes them only after its triggers.
+    let generated: [(attribute: Int, value: any Evaluator)]
 
     var isInstead: Bool { compiled.definition.timing != .after }
   }
@@ -41,9 +43,20 @@ final class RuleSet {
     var rules: [Rule] = []
     for target in targets {
       guard let relation = session.catalog.relation(target.relation) else { continue }
-      rules += try session.writePlans.triggers(of: relation, session)
-        .filter { $0.isRule && $0.definition.operations == [operation] }
-        .map { Rule(compiled: $0, relation: relation, columns: target.columns) }
+      let compiler = ExpressionCompiler(Array(relation.columns.indices), session.plainPlanner())
+      for rule in try session.writePlans.triggers(of: relation, session)
+      where rule.isRule && rule.definition.operations == [operation] {
+        var generated: [(attribute: Int, value: any Evaluator)] = []
+        for (index, column) in relation.liveColumns where column.isGenerated {
+          let address = ColumnAddress(relation: relation.id, attribute: index)
+          guard rule.definition.dependencies.columns.contains(address),
+            let value = column.defaultValue
+          else { continue }
+          generated.append((index, try compiler.compile(value.bound)))
+        }
+        rules.append(
+          Rule(compiled: rule, relation: relation, columns: target.columns, generated: generated))
+      }
     }
     (self.rules, self.operation, self.statement) = (rules, operation, statement)
   }
@@ -60,7 +73,11 @@ final class RuleSet {
         "infinite recursion detected in rules for relation \"\(rule.relation.name)\"")
     }
     let actions = rules.flatMap(\.compiled.actions)
-    if statement.afterTriggers.hasWritesInWith, actions.count + (replacesWrite ? 0 : 1) > 1 {
+    // An action with WITH runs row by row, so its commands would be interleaved.
+    let hasWith =
+      statement.afterTriggers.hasWritesInWith
+      || !enclosing.isEmpty && !statement.operatorState.commonTables.isEmpty
+    if hasWith, actions.count + (replacesWrite ? 0 : 1) > 1 {
       throw .sql(
         .featureNotSupported,
         "WITH cannot be used in a query that is rewritten by rules into multiple queries")
@@ -92,6 +109,16 @@ final class RuleSet {
     return context
   }
 
+  /// The context in which one call of a nested action takes part in a command.
+  func context(of call: ExecutionContext, in command: ExecutionContext) -> ExecutionContext {
+    if command === statement { return call }
+    if call === statement { return command }
+    let context = ExecutionContext(
+      session: call.session, visibility: command.visibility, parameters: call.parameters)
+    context.afterTriggers = command.afterTriggers
+    return context
+  }
+
   /// Whether an INSTEAD rule takes a row away from the write.
   func diverts(_ change: Change, _ context: ExecutionContext) throws(EngineError) -> Bool {
     for rule in rules where rule.isInstead {
@@ -106,9 +133,11 @@ final class RuleSet {
   ) throws(EngineError) {
     for rule in rules {
       for action in rule.compiled.actions {
+        if case .notify(let channel, let payload) = action {
+          try notify(channel.text, payload ?? "")
+          continue
+        }
         let command = nextCommand()
-        let wasHeld = command.afterTriggers.isHeld
-        command.afterTriggers.isHeld = true
         let changes = try read(command)
         do throws(EngineError) {
           let count = try run(wantsRows ? action : action.withoutReturning, rule, changes, command)
@@ -116,9 +145,17 @@ final class RuleSet {
         } catch {
           throw error.withoutPosition
         }
-        command.afterTriggers.isHeld = wasHeld
-        try command.endWrite()
       }
+    }
+  }
+
+  /// NOTIFY runs once, even if the write has no rows.
+  private func notify(_ channel: String, _ payload: String) throws(EngineError) {
+    let session = statement.session
+    for query in try SQLParser.parse("SELECT pg_catalog.pg_notify($1, $2)") {
+      let plan = try PreparedPlan(query.statement, session, parameterTypes: [.text, .text])
+      _ = try plan.node.collect(
+        plan.context([.text(channel), .text(payload)], session, statement.visibility))
     }
   }
 
@@ -126,21 +163,38 @@ final class RuleSet {
   private func run(
     _ action: Statement, _ rule: Rule, _ changes: [Change], _ command: ExecutionContext
   ) throws(EngineError) -> Int {
-    var (prepared, count) = (PreparedPlan?.none, 0)
-    let enclosing = statement.operatorState.enclosingRules + [rule.compiled.definition.id]
+    var matches: [(change: Int, values: [SQLValue])] = []
     for (number, change) in changes.enumerated() {
       try command.checkInterrupt()
-      guard let values = try arguments(of: rule, change, command) else { continue }
-      let plan = if let prepared { prepared } else { try prepare(action, rule) }
-      prepared = plan
+      if let values = try arguments(of: rule, change, command) { matches.append((number, values)) }
+    }
+    guard !matches.isEmpty else { return 0 }
+    let plan = try prepare(action, rule)
+    let enclosing = statement.operatorState.enclosingRules + [rule.compiled.definition.id]
+    func call(_ values: [SQLValue]) -> ExecutionContext {
       let context = plan.context(values, command.session, command.visibility)
       context.afterTriggers = command.afterTriggers
       context.operatorState.enclosingRules = enclosing
-      let rows = try plan.node.collect(context)
-      count += context.affectedCount
-      guard action.hasReturning else { continue }
-      for index in 0..<rows.count {
-        returned.append((number, try converted(rows.row(index), of: plan, to: rule.relation)))
+      return context
+    }
+    func keep(_ rows: [[SQLValue]], of change: Int) throws(EngineError) {
+      for row in rows { returned.append((change, try converted(row, of: plan, to: rule.relation))) }
+    }
+    if let nested = plan.node.rowOperator as? RowChanges, nested.hasRules {
+      let calls = matches.map { call($0.values) }
+      for (match, rows) in zip(matches, try nested.runWithRules(calls)) {
+        try keep(rows, of: match.change)
+      }
+      return calls.reduce(0) { $0 + $1.affectedCount }
+    }
+    var count = 0
+    try command.asOneWrite { () throws(EngineError) in
+      for match in matches {
+        try command.checkInterrupt()
+        let context = call(match.values)
+        let rows = try plan.node.collect(context)
+        count += context.affectedCount
+        if action.hasReturning { try keep((0..<rows.count).map { rows.row($0) }, of: match.change) }
       }
     }
     return count
@@ -168,6 +222,9 @@ final class RuleSet {
     throws(EngineError) -> [SQLValue]?
   {
     var (old, new) = change
+    if let row = new {
+      for item in rule.generated { new?[item.attribute] = try item.value.value(row, context) }
+    }
     if let columns = rule.columns {
       if let row = old { old = try columns.values(row, context) }
       if let row = new { new = try columns.values(row, context) }

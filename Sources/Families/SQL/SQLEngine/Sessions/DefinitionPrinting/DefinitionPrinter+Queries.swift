@@ -40,9 +40,10 @@ extension DefinitionPrinter {
         DefinitionContext(triggerOn: relation), session, style: style)
       let use = DefinitionAnalyzer.OutputUse(areNamesVisible: true, reserved: ["old", "new"])
       return (try? analyzer.statement(parsed.statement, use)).map { analyzer.text(of: $0.layout) }
-        ?? Deparser.text(parsed.statement) ?? ""
+        ?? (try? RuleDefinition.text(of: [parsed.statement])) ?? ""
     }
     if actions.count > 1 { return text + "(\(actions.map { $0 + ";\n" }.joined()));" }
+    if actions.first?.first == "\n" { text.removeLast() }
     return text + (actions.first ?? "NOTHING") + ";"
   }
 

@@ -99,3 +99,14 @@ final class AfterTriggerQueue {
     _ = try trigger.fire(event, tables, context.session)
   }
 }
+
+extension ExecutionContext {
+  /// Holds the events of several writes until the last one has ended.
+  func asOneWrite(_ writes: () throws(EngineError) -> Void) throws(EngineError) {
+    let wasHeld = afterTriggers.isHeld
+    afterTriggers.isHeld = true
+    try writes()
+    afterTriggers.isHeld = wasHeld
+    try endWrite()
+  }
+}

@@ -63,42 +63,59 @@ final class RowChanges: RowOperator {
 
   /// - Returns: the rows of RETURNING.
   private func run(_ context: ExecutionContext) throws(EngineError) -> [[SQLValue]] {
-    guard ruleTargets.isEmpty else { return try runWithRules(context) }
+    guard ruleTargets.isEmpty else { return try runWithRules([context])[0] }
     return try write(context) { _ in true }
   }
 
-  private func runWithRules(_ context: ExecutionContext) throws(EngineError) -> [[SQLValue]] {
-    let rules = try RuleSet(ruleTargets, operations[0], context)
+  var hasRules: Bool { !ruleTargets.isEmpty }
+
+  /// - Parameter calls: one context for a statement. A rule's action has one for each row of its
+  ///   own write, and each command runs for all of them before the next one starts.
+  /// - Returns: the rows of RETURNING for each call.
+  func runWithRules(_ calls: [ExecutionContext]) throws(EngineError) -> [[[SQLValue]]] {
+    let statement = calls[0]
+    let rules = try RuleSet(ruleTargets, operations[0], statement)
     try rules.validate(hasReturning: node.returning != nil)
     let isInsert = operations[0] == .insert
-    var (sources, isRead) = ([ModifiedRow](), false)
-    func writeRemainder() throws(EngineError) -> [[SQLValue]] {
-      guard !rules.replacesWrite else { return [] }
+    var (sources, isRead) = ([(call: Int, row: ModifiedRow)](), false)
+    var rows = calls.map { _ in [[SQLValue]]() }
+    func writeRemainder() throws(EngineError) {
+      guard !rules.replacesWrite else { return }
       let command = rules.nextCommand()
-      (command.meter, isRead) = (context.meter, true)
-      defer { if command !== context { context.affectedCount += command.affectedCount } }
-      return try write(command) { (source) throws(EngineError) in
-        if isInsert { sources.append(source) }
-        return try !rules.diverts(proposedChange(source), command)
+      (command.meter, isRead) = (statement.meter, true)
+      try command.asOneWrite { () throws(EngineError) in
+        for (number, call) in calls.enumerated() {
+          let context = rules.context(of: call, in: command)
+          rows[number] = try write(context) { (source) throws(EngineError) in
+            if isInsert { sources.append((number, source)) }
+            return try !rules.diverts(proposedChange(source), context)
+          }
+          if context !== call { call.affectedCount += context.affectedCount }
+        }
       }
     }
-    var rows = isInsert ? try writeRemainder() : []
+    if isInsert { try writeRemainder() }
     let wantsRows = rules.replacesWrite && node.returning != nil
-    var returningSources: [ModifiedRow] = []
+    var returningSources = sources
     try rules.runActions(wantsRows: wantsRows) { (command) throws(EngineError) in
       if !isInsert || !isRead {
         (sources, isRead) = ([], true)
-        try forEachSource(command, isInterleaved: false) { sources.append($0) }
+        for (number, call) in calls.enumerated() {
+          try forEachSource(rules.context(of: call, in: command), isInterleaved: false) {
+            sources.append((number, $0))
+          }
+        }
       }
       if rules.returned.isEmpty { returningSources = sources }
-      return sources.map(proposedChange)
+      return sources.map { proposedChange($0.row) }
     }
-    guard rules.replacesWrite else { return isInsert ? rows : try writeRemainder() }
-    if node.isCounted { context.affectedCount += rules.affectedCount }
+    if !isInsert { try writeRemainder() }
+    guard rules.replacesWrite else { return rows }
+    if node.isCounted { statement.affectedCount += rules.affectedCount }
     let system = [SQLValue](repeating: .null, count: node.systemColumns.count)
     for (number, values) in rules.returned {
-      let row = returningInput(values, returningSources[number], system)
-      rows.append(try returning.values(row, context))
+      let (call, source) = returningSources[number]
+      rows[call].append(try returning.values(returningInput(values, source, system), calls[call]))
     }
     return rows
   }

@@ -26,6 +26,7 @@ struct RuleCommands {
         .duplicateObject, "rule \"\(name)\" for relation \"\(relation.name)\" already exists",
         at: statement.name.span)
     }
+    try checkActions(of: statement)
     let isView = relation.kind == .view
     var trigger = Trigger(
       id: existing.map { relation.triggers[$0].id } ?? session.database.newObjectID(), name: name,
@@ -58,6 +59,18 @@ struct RuleCommands {
     return session.tag("CREATE RULE")
   }
 
+  private func checkActions(of statement: CreateRuleStatement) throws(EngineError) {
+    for case .notify in statement.actions where statement.condition != nil {
+      throw .sql(
+        .invalidObjectDefinition,
+        "rules with WHERE conditions can only have SELECT, INSERT, UPDATE, or DELETE actions")
+    }
+    guard statement.actions.contains(where: \.isQuery) else { return }
+    session.warn(
+      "in Loupe, the SELECT in rule \"\(statement.name.text)\" runs but returns no rows to the "
+        + "client; use RETURNING to get rows from a write")
+  }
+
   func dropRules(_ statement: DropStatement) throws(EngineError) -> Outcome {
     for case .on(let name, let table) in statement.objects {
       guard case .relation(let relation)? = session.names.findRelation(table) else {
@@ -80,6 +93,15 @@ struct RuleCommands {
 }
 
 extension Relation {
+  /// - Parameter kind: a trigger or a rule, which have separate names.
+  func requireUnusedName(_ new: String, for kind: ObjectKind) throws(EngineError) {
+    guard triggers.contains(where: { $0.name == new && ($0.rule != nil) == (kind == .rule) }) else {
+      return
+    }
+    throw .sql(
+      .duplicateObject, "\(kind.rawValue) \"\(new)\" for relation \"\(name)\" already exists")
+  }
+
   /// The index in ``triggers`` of a trigger or a rule.
   func position(of kind: ObjectKind, named name: Identifier) throws(EngineError) -> Int {
     let found = triggers.firstIndex { $0.name == name.text && ($0.rule != nil) == (kind == .rule) }

@@ -17,6 +17,10 @@ enum RuleDefinition {
   }
 
   private static func text(of action: Statement) throws(EngineError) -> String {
+    if case .notify(let channel, let payload) = action {
+      return "\n NOTIFY " + Deparser.quoted(channel.text)
+        + (payload.map { ", " + Deparser.literal($0) } ?? "")
+    }
     guard let text = Deparser.text(action) else {
       throw .unsupported("this statement in a rule")
     }
