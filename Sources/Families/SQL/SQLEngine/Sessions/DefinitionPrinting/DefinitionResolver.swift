@@ -39,12 +39,13 @@ struct DefinitionResolver {
     in context: DefinitionContext, _ analyze: (DefinitionAnalyzer) throws(EngineError) -> Layout
   ) throws(EngineError) -> String? {
     let analyzer = DefinitionAnalyzer(context, session, style: .catalog)
-    (analyzer.isForStorage, analyzer.isNew) = (true, true)
+    (analyzer.isForStorage, analyzer.isNew) = (true, context.bound == nil)
     let layout: Layout
     do throws(EngineError) { layout = try analyze(analyzer) } catch {
       if [.undefinedTable, .undefinedFunction].contains(error.sqlState) { throw error }
       return nil
     }
+    if context.bound != nil { analyzer.references.correct(analyzer.literals) }
     var objects = analyzer.namedObjects
     for literal in analyzer.literals {
       objects.insert(literal.type.id.rawValue)

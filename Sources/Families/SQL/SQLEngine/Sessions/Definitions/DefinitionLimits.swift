@@ -22,9 +22,6 @@ struct DefinitionLimits {
       var old: Relation?
       if case .relation(let before)? = change.before { old = before }
       try session.access.refuse(persistenceError(from: old, to: new))
-      for target in old?.referencedTables ?? [] where !new.referencedTables.contains(target) {
-        try session.access.requireNoPendingEvents(on: target, by: "ALTER TABLE")
-      }
     }
   }
 

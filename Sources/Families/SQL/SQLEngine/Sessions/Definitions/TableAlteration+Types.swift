@@ -54,12 +54,14 @@ extension TableAlteration {
         detail:
           "\(session.describer.describe(.object(policy.id))) depends on column \"\(name.text)\"")
     }
-    for trigger in builder.relation.triggers where trigger.dependencies.columns.contains(address) {
-      let user = trigger.rule == nil ? "in a trigger definition" : "by a view or rule"
-      throw .sql(
-        .featureNotSupported, "cannot alter type of a column used \(user)", at: name.span,
-        detail: "\(session.describer.describe(.trigger(of: before.id, trigger.id))) depends on "
-          + "column \"\(name.text)\"")
+    for table in session.catalog.relations {
+      for trigger in table.triggers where trigger.dependencies.columns.contains(address) {
+        let user = trigger.rule == nil ? "in a trigger definition" : "by a view or rule"
+        throw .sql(
+          .featureNotSupported, "cannot alter type of a column used \(user)", at: name.span,
+          detail: "\(session.describer.describe(.trigger(of: table.id, trigger.id))) depends on "
+            + "column \"\(name.text)\"")
+      }
     }
     for (position, other) in builder.relation.liveColumns
     where position != index && other.isGenerated {
@@ -116,6 +118,7 @@ extension TableAlteration {
     {
       let literal = try binder.bind(value.syntax)
       if literal.type.id == .numeric { written = literal }
+      if literal.type.id == .unknown { written = unrounded(literal, stored: written) ?? written }
     }
     while case .cast(let operand, _, isExplicit: false) = written, operand.type.id != .unknown {
       written = operand
@@ -128,17 +131,38 @@ extension TableAlteration {
     builder.relation.columns[index].defaultValue?.bound = converted
   }
 
+  /// A quoted default before the column's precision or length was applied.
+  /// - Returns: nil if the text now means another value, as `'now'` does.
+  private func unrounded(_ literal: BoundExpression, stored: BoundExpression) -> BoundExpression? {
+    let binder = Binder(session: session)
+    // PostgreSQL applies the modifier of an interval while it parses the text.
+    guard stored.type.modifier != SQLType.noModifier, stored.type.id != .interval,
+      let again = try? binder.coercion.coerced(literal, to: stored.type, in: .assignment),
+      again.matches(stored)
+    else { return nil }
+    return try? binder.coercion.coerced(literal, to: SQLType(stored.type.id), in: .assignment)
+  }
+
+  /// A stored expression in a form that keeps its meaning under any search path and time zone.
+  private func resolved(_ syntax: Expression, _ bound: BoundExpression) throws(EngineError)
+    -> Expression
+  {
+    var resolver = DefinitionResolver(session)
+    return try resolver.resolved(syntax, DefinitionContext(table: before, bound))
+  }
+
   /// Rebinds the expressions that reference a column whose type has changed.
   func rebindExpressions() throws(EngineError) {
     guard !retyped.isEmpty else { return }
     for (index, column) in builder.relation.liveColumns where column.isGenerated {
-      guard let value = column.defaultValue else { continue }
-      try builder.bindGenerated(value.syntax, index)
+      guard retyped.contains(index), let value = column.defaultValue else { continue }
+      try builder.bindGenerated(resolved(value.syntax, value.bound), index)
     }
     let binder = Binder(session: session)
     for position in builder.relation.constraints.indices {
       switch builder.relation.constraints[position].kind {
-      case .check(let syntax, let bound) where !bound.columns.isDisjoint(with: retyped):
+      case .check(let written, let bound) where !bound.columns.isDisjoint(with: retyped):
+        let syntax = try resolved(written, bound)
         let condition = try binder.asBoolean(
           try builder.bindOverColumns(syntax, .check), of: "CHECK", at: .none)
         builder.relation.constraints[position].kind = .check(syntax, condition)
@@ -190,7 +214,11 @@ extension TableAlteration {
         let oldType = index.keys[position].bound.type.id
         if let attribute = index.keys[position].attribute {
           index.keys[position].bound = .column(attribute, builder.relation.columns[attribute].type)
-        } else if let syntax = index.keys[position].syntax {
+        } else if let written = index.keys[position].syntax,
+          !index.keys[position].bound.columns.isDisjoint(with: retyped)
+        {
+          let syntax = try resolved(written, index.keys[position].bound)
+          index.keys[position].syntax = syntax
           index.keys[position].bound = try builder.bindOverColumns(syntax, .index)
         }
         let bound = index.keys[position].bound
@@ -202,11 +230,10 @@ extension TableAlteration {
         index.keys[position].bound = .cast(
           bound, to: bound.type.collated(collation), isExplicit: false)
       }
-      if let predicate = index.predicate {
-        let bound = try builder.bindOverColumns(predicate.syntax, .index)
-        index.predicate = (
-          predicate.syntax, try binder.asBoolean(bound, of: "WHERE", at: .none)
-        )
+      if let predicate = index.predicate, !predicate.bound.columns.isDisjoint(with: retyped) {
+        let syntax = try resolved(predicate.syntax, predicate.bound)
+        let bound = try builder.bindOverColumns(syntax, .index)
+        index.predicate = (syntax, try binder.asBoolean(bound, of: "WHERE", at: .none))
       }
       session.catalogEditor.put(.index(index))
     }

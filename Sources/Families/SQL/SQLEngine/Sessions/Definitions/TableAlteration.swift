@@ -256,10 +256,13 @@ final class TableAlteration {
         "constraint \"\(name.text)\" of relation \"\(self.name)\" does not exist, skipping")
       return
     }
-    let id = builder.relation.constraints[try constraint(name)].id
+    let dropped = builder.relation.constraints[try constraint(name)]
+    if case .foreignKey(let key) = dropped.kind, key.target != before.id {
+      try session.access.requireNoPendingEvents(on: key.target, by: "ALTER TABLE")
+    }
     try inCatalog { () throws(EngineError) in
       try session.dropper.drop(
-        [.constraint(of: before.id, id)], isCascade: behavior == .cascade)
+        [.constraint(of: before.id, dropped.id)], isCascade: behavior == .cascade)
     }
   }
 

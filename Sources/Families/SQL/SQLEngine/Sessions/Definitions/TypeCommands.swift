@@ -129,7 +129,7 @@ struct TypeCommands {
       kind: .composite(fields: fields), category: .composite, relation: relation.id)
   }
 
-  /// Updates a relation's row type to match its current name, schema and columns.
+  /// Updates a relation's row type and whole-row references to match its current definition.
   func refreshRowType(of id: ObjectID) {
     guard let relation = session.catalog.relation(id), var type = session.catalog.rowType(of: id)
     else { return }
@@ -138,6 +138,9 @@ struct TypeCommands {
         TypeInfo.Field(name: $0.column.name, type: $0.column.type)
       })
     rename(&type, to: relation.name, schema: relation.schema)
+    if let updated = WholeRowReferences(relation, session).updatedTable {
+      session.catalogEditor.put(.relation(updated))
+    }
   }
 
   /// Sets the name and schema of a type and of its array type.

@@ -144,7 +144,7 @@ extension RelationBuilder {
         .featureNotSupported, "cannot use subquery in check constraint", at: check.expression.span)
     }
     if let name = check.name, merge(check: name, check.expression, bound) { return }
-    let columns = bound.columns.sorted()
+    let columns = WholeRowReferences(relation, session).namedColumns(in: bound)
     // A check on a single column is named after it, even if declared as a table constraint.
     let column = columns.count == 1 ? relation.columns[columns[0]].name : nil
     let parts = [relation.name] + (column.map { [$0] } ?? []) + ["check"]
