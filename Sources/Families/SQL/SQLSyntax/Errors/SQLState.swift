@@ -115,6 +115,7 @@ package enum SQLState: String, CaseIterable, Sendable {
   case insufficientPrivilege = "42501"
   case syntaxError = "42601"
   case invalidName = "42602"
+  case invalidColumnDefinition = "42611"
   case nameTooLong = "42622"
   case duplicateColumn = "42701"
   case ambiguousColumn = "42702"

@@ -215,6 +215,11 @@ struct NameResolver {
     return nil
   }
 
+  /// A statement on a parent table skips such a child.
+  func belongsToOtherSession(_ table: Relation) -> Bool {
+    table.isTemporary && table.schema != session.temporarySchema
+  }
+
   func rejectSystemRelation(_ relation: Relation) throws(EngineError) {
     guard [Catalog.systemSchema, Catalog.informationSchema].contains(relation.schema) else {
       return

@@ -20,7 +20,9 @@ struct PartitionPruning {
   /// The tables that remain to be scanned after pruning.
   func members(of relation: Relation) -> [Relation] {
     guard !conditions.isEmpty, relation.isPartitioned else {
-      return session.catalog.hierarchy(of: relation.id)
+      return session.catalog.hierarchy(of: relation.id).filter {
+        $0.id == relation.id || !session.names.belongsToOtherSession($0)
+      }
     }
     return members(of: relation) { key in
       let steps = PruningSteps(conditions, on: [key], of: scan)

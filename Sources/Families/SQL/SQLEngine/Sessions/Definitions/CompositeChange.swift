@@ -117,7 +117,7 @@ struct CompositeChange {
   private func requireRewritable(_ relation: Relation) throws(EngineError) {
     try session.cursors.requireUnused(relation.id, by: "ALTER TABLE")
     let refusal = "cannot alter type \"\(type.name)\" because table \"\(relation.name)\" uses it"
-    if relation.isTemporary, relation.schema != session.temporarySchema {
+    if session.names.belongsToOtherSession(relation) {
       throw .sql(
         .featureNotSupported, refusal, detail: "It is a temporary table of another session.")
     }

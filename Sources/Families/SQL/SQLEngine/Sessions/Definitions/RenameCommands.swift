@@ -42,7 +42,7 @@ struct RenameCommands {
     case (.policy, .on(let name, let table)):
       try session.policies.renamePolicy(name, on: table, to: new)
     case (.trigger, .on(let name, let table)), (.rule, .on(let name, let table)):
-      try renameTrigger(name, on: table, to: new)
+      try rename(statement.kind, name, on: table, to: new)
     case (.function, .function(let signature)), (.procedure, .function(let signature)),
       (.routine, .function(let signature)), (.aggregate, .function(let signature)):
       try changeRoutine(signature, statement.kind) { $0.name = new }
@@ -118,9 +118,10 @@ struct RenameCommands {
       }
       throw .undefinedColumn(column.text, at: column.span)
     }
-    if relation.attribute(named: new) != nil {
+    for member in session.catalog.hierarchy(of: relation.id)
+    where member.attribute(named: new) != nil {
       throw .sql(
-        .duplicateColumn, "column \"\(new)\" of relation \"\(relation.name)\" already exists")
+        .duplicateColumn, "column \"\(new)\" of relation \"\(member.name)\" already exists")
     }
     if FromBinder.systemColumns.contains(where: { $0.0 == new }) {
       throw .sql(.duplicateColumn, "column name \"\(new)\" conflicts with a system column name")
@@ -148,20 +149,17 @@ struct RenameCommands {
     session.policies.renameInPolicies(of: relation, old, to: new)
   }
 
-  private func renameTrigger(_ name: Identifier, on table: QualifiedName, to new: String)
-    throws(EngineError)
-  {
+  /// Renames a rule, or a trigger and its clones in partitions.
+  private func rename(
+    _ kind: ObjectKind, _ name: Identifier, on table: QualifiedName, to new: String
+  ) throws(EngineError) {
     let relation = try session.names.relation(named: table)
-    guard let position = relation.triggers.firstIndex(where: { $0.name == name.text }) else {
-      throw .sql(
-        .undefinedObject, "trigger \"\(name.text)\" for table \"\(relation.name)\" does not exist",
-        at: name.span)
+    let own = try relation.position(of: kind, named: name)
+    let clones = session.catalog.clones(of: relation.triggers[own], below: relation.id)
+    for (member, position) in [(table: relation, position: own)] + clones {
+      try member.requireUnusedName(new, for: kind)
+      session.catalogEditor.change(member.id) { $0.triggers[position].name = new }
     }
-    if relation.triggers.contains(where: { $0.name == new }) {
-      throw .sql(
-        .duplicateObject, "trigger \"\(new)\" for relation \"\(relation.name)\" already exists")
-    }
-    session.catalogEditor.change(relation.id) { $0.triggers[position].name = new }
   }
 
   private func changeRoutine(
@@ -226,21 +224,28 @@ struct RenameCommands {
       }
       index.name = new
       session.catalogEditor.put(.index(index))
-    } else if relation.constraints.contains(where: { $0.name == new }) {
-      throw .sql(
-        .duplicateObject, "constraint \"\(new)\" for relation \"\(relation.name)\" already exists")
+    } else if case .check = relation.constraints[position].kind,
+      !session.catalog.parents(of: relation.constraints[position], in: relation).isEmpty
+    {
+      throw .sql(.invalidTableDefinition, "cannot rename inherited constraint \"\(name.text)\"")
     }
-    rename(constraint: position, of: relation, to: new)
+    try rename(constraint: position, of: relation, to: new)
   }
 
   /// Inherited checks and foreign keys are matched by name, so rename the children's copies too.
-  private func rename(constraint position: Int, of relation: Relation, to new: String) {
+  private func rename(constraint position: Int, of relation: Relation, to new: String)
+    throws(EngineError)
+  {
+    if relation.constraints.contains(where: { $0.name == new }) {
+      throw .sql(
+        .duplicateObject, "constraint \"\(new)\" for relation \"\(relation.name)\" already exists")
+    }
     let old = relation.constraints[position]
     for child in session.catalog.children(of: relation.id).compactMap(session.catalog.relation) {
       let copy = child.constraints.firstIndex {
         $0.index == nil && session.catalog.parents(of: $0, in: child).contains { $0.id == old.id }
       }
-      if let copy { rename(constraint: copy, of: child, to: new) }
+      if let copy { try rename(constraint: copy, of: child, to: new) }
     }
     session.catalogEditor.change(relation.id) { $0.constraints[position].name = new }
   }
@@ -339,12 +344,15 @@ struct RenameCommands {
       throw .sql(.featureNotSupported, "cannot move objects into or out of temporary schemas")
     }
     if relation.schema == schema { return }
-    let parts = [relation.name] + relation.indexes.compactMap { session.catalog.index($0)?.name }
+    let parts =
+      [relation.name] + relation.indexes.compactMap { session.catalog.index($0)?.name }
+      + session.catalog.sequences(ownedBy: relation.id).map(\.name)
     for name in parts where session.catalog.find(.relation, name, in: schema) != nil {
       throw .sql(
         .duplicateTable,
         "relation \"\(name)\" already exists in schema \"\(session.catalog.schemaName(schema))\"")
     }
+    if relation.kind != .sequence { try moveArrayTypeAside(forType: relation.name, in: schema) }
     session.catalogEditor.change(relation.id) { $0.schema = schema }
     session.types.refreshRowType(of: relation.id)
     for id in relation.indexes {
@@ -369,46 +377,5 @@ struct RenameCommands {
         "type \"\(type.name)\" already exists in schema \"\(session.catalog.schemaName(schema))\"")
     }
     session.types.rename(&type, to: type.name, schema: schema)
-  }
-}
-
-extension Relation {
-  /// Updates the relation's stored expressions for a renamed column.
-  mutating func renameInExpressions(_ old: String, to new: String) {
-    let mapping = SyntaxMapping.renaming(old, to: new, of: name)
-    for position in constraints.indices {
-      if case .check(let syntax, let bound) = constraints[position].kind {
-        constraints[position].kind = .check(mapping.map(syntax), bound)
-      }
-    }
-    for index in columns.indices where columns[index].isGenerated {
-      guard let syntax = columns[index].defaultValue?.syntax else { continue }
-      columns[index].defaultValue?.syntax = mapping.map(syntax)
-    }
-  }
-}
-
-extension IndexDefinition {
-  mutating func renameColumn(_ old: String, to new: String, of table: String) {
-    let mapping = SyntaxMapping.renaming(old, to: new, of: table)
-    for position in keys.indices {
-      keys[position].syntax = keys[position].syntax.map { mapping.map($0) }
-    }
-    if let before = predicate { predicate = (mapping.map(before.syntax), before.bound) }
-  }
-}
-
-extension SyntaxMapping {
-  /// A mapping that renames a column in expressions over a single table.
-  static func renaming(_ old: String, to new: String, of table: String) -> SyntaxMapping {
-    var mapping = SyntaxMapping()
-    mapping.expression = { node in
-      guard case .column(var reference) = node.kind, reference.column.text == old,
-        reference.table == nil || reference.table?.name.text == table
-      else { return nil }
-      reference.column = Identifier(new, span: reference.column.span)
-      return Expression(.column(reference), span: node.span)
-    }
-    return mapping
   }
 }

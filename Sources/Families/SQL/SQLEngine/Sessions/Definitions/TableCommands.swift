@@ -26,10 +26,15 @@ struct TableCommands {
     }
     try session.temporaryTables.setCommitAction(statement.onCommit, of: &relation)
     let parents = try session.partitions.parents(of: statement)
+    for parent in parents {
+      try session.inheritance.checkPersistence(
+        of: relation, under: parent, verb: parent.isPartitioned ? "create" : nil)
+    }
     session.catalogEditor.put(.relation(relation))
     let builder = RelationBuilder(session: session, relation: relation)
     try builder.inherit(from: parents)
     try builder.add(statement.elements)
+    try builder.checkInheritedDefaults(parents, statement.elements)
     if let key = statement.partitionBy { try builder.partition(by: key) }
     try StorageOptions.set(statement.options, of: &builder.relation)
     if let parent = parents.first, statement.partitionOf != nil {
@@ -195,6 +200,9 @@ struct TableCommands {
     relation.isPopulated = statement.withData
     var rows = Batch.empty(columnCount: 0)
     if statement.withData {
+      // The owner's functions must not run with the privileges of the role that refreshes.
+      session.security.definers.append(session.privileges.owner(of: relation.id))
+      defer { session.security.definers.removeLast() }
       let binder = Binder(session: session)
       let bound = try binder.from.bindDefinition(of: relation)
       rows = try self.rows(of: bound, binder, [])

@@ -20,7 +20,7 @@ struct TruncateCommand {
       }
       let family = reference.isOnly ? [relation] : session.catalog.hierarchy(of: relation.id)
       for member in family where !targets.contains(where: { $0.id == member.id }) {
-        targets.append(member)
+        if !session.names.belongsToOtherSession(member) { targets.append(member) }
       }
     }
     try addReferencingTables(statement, to: &targets)
@@ -39,14 +39,14 @@ struct TruncateCommand {
     for var relation in targets where !relation.isPartitioned {
       relation.heap = session.database.newHeap(isTemporary: relation.isTemporary)
       session.catalogEditor.put(.relation(relation))
-      if statement.restartsIdentity {
-        for other in session.catalog.sequences(ownedBy: relation.id) {
-          guard let start = other.sequence?.start else { continue }
-          session.sequenceCommands.restart(
-            sequence: other.id, SequenceState(last: start, isCalled: false))
-        }
-      }
       try session.rewriter.replaceIndexes(of: relation)
+    }
+    for relation in targets where statement.restartsIdentity {
+      for other in session.catalog.sequences(ownedBy: relation.id) {
+        guard let start = other.sequence?.start else { continue }
+        session.sequenceCommands.restart(
+          sequence: other.id, SequenceState(last: start, isCalled: false))
+      }
     }
     for set in triggers { try set.end([.truncate]) }
     try context.endWrite()

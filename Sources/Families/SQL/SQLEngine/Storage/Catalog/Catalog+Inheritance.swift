@@ -50,6 +50,16 @@ extension Catalog {
     }
   }
 
+  /// The copies of a row trigger in a table's partitions, at all levels.
+  func clones(of trigger: Trigger, below id: ObjectID) -> [(table: Relation, position: Int)] {
+    children(of: id).compactMap(relation).flatMap { child -> [(table: Relation, position: Int)] in
+      guard let position = child.triggers.firstIndex(where: { $0.parent == trigger.id }) else {
+        return []
+      }
+      return [(child, position)] + clones(of: child.triggers[position], below: child.id)
+    }
+  }
+
   /// The indexes that are attached to an index of a partitioned table.
   func partitions(of parent: IndexDefinition) -> [IndexDefinition] {
     objects(with: .reference(parent.id)).compactMap(index).filter { $0.parent == parent.id }

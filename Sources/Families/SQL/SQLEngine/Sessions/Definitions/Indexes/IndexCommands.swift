@@ -207,7 +207,12 @@ struct IndexCommands {
         detail: "Index \"\(part.name)\" is not an index on any partition of table "
           + "\"\(session.catalog.relation(index.relation)?.name ?? "")\".")
     }
-    guard part.shape(on: partition) == index.shape(on: table)
+    if session.catalog.partitions(of: index).contains(where: { $0.relation == partition.id }) {
+      throw .sql(
+        .objectNotInPrerequisiteState, refusal, at: name.span,
+        detail: "Another index is already attached for partition \"\(partition.name)\".")
+    }
+    guard part.shape(on: partition, session) == index.shape(on: table, session)
     else {
       throw .sql(
         .invalidObjectDefinition, refusal, at: name.span,
@@ -220,13 +225,16 @@ struct IndexCommands {
 
 extension IndexDefinition {
   /// Equal for indexes of a partition and of its table that can be attached to each other.
-  func shape(on relation: Relation) -> [String] {
+  func shape(on relation: Relation, _ session: SQLSession) -> [String] {
     let keyTexts = keys.map { key in
-      key.attribute.map { relation.columns[$0].name } ?? key.syntax.map { Deparser.text($0) } ?? ""
+      key.attribute.map { relation.columns[$0].name } ?? key.syntax.map {
+        session.keyText($0, key.bound, in: relation)
+      } ?? ""
     }
     let collations = keys.map { String($0.bound.type.collation?.id ?? Collation.defaultID) }
     return collations + [
-      method, "\(isUnique) \(isNullsDistinct)", predicate.map { Deparser.text($0.syntax) } ?? "",
+      method, "\(isUnique) \(isNullsDistinct)",
+      session.printer.predicateText(of: self, style: .catalog) ?? "",
     ]
       + keyTexts + keys.map { $0.operatorClass ?? "" } + included.map { relation.columns[$0].name }
   }

@@ -7,131 +7,6 @@ import SQLSyntax
 struct InheritanceAlteration {
   let session: SQLSession
 
-  /// Rejects changes to inherited columns and constraints that apply to only the child table.
-  func rejectInheritedChanges(_ statement: AlterTableStatement, _ relation: Relation)
-    throws(EngineError)
-  {
-    let parents = relation.parents.compactMap { session.catalog.relation($0) }
-    let hasChildren = !session.catalog.children(of: relation.id).isEmpty
-    for action in statement.actions {
-      switch action {
-      case .dropColumn(let name, _, _) where parents.contains(named: name.text):
-        throw .sql(
-          .invalidTableDefinition, "cannot drop inherited column \"\(name.text)\"", at: name.span)
-      case .alterType(let name, _, _, _) where parents.contains(named: name.text):
-        throw .sql(
-          .invalidTableDefinition, "cannot alter inherited column \"\(name.text)\"", at: name.span)
-      case .dropNotNull(let name) where relation.isPartition:
-        let isHeld = parents.contains { parent in
-          parent.attribute(named: name.text).map { parent.columns[$0].isNotNull } ?? false
-        }
-        guard isHeld else { continue }
-        throw .sql(
-          .invalidTableDefinition, "column \"\(name.text)\" is marked NOT NULL in parent table")
-      case .dropConstraint(let name, _, _):
-        let isInherited = relation.constraints.contains {
-          $0.name == name.text && !session.catalog.parents(of: $0, in: relation).isEmpty
-        }
-        guard isInherited else { continue }
-        throw .sql(
-          .invalidTableDefinition,
-          "cannot drop inherited constraint \"\(name.text)\" of relation \"\(relation.name)\"",
-          at: name.span)
-      case .addColumn(let column, _):
-        if relation.isPartition {
-          throw .sql(.wrongObjectType, "cannot add column to a partition", at: column.span)
-        }
-        guard statement.table.isOnly, hasChildren else { continue }
-        throw .sql(
-          .invalidTableDefinition, "column must be added to child tables too", at: column.span)
-      case .dropColumn(let name, _, _) where statement.table.isOnly && relation.isPartitioned:
-        throw .sql(
-          .invalidTableDefinition,
-          "cannot drop column from only the partitioned table when partitions exist",
-          at: name.span
-        ).withHint("Do not specify the ONLY keyword.")
-      default: continue
-      }
-    }
-    try rejectPartialChanges(statement, session.catalog.hierarchy(of: relation.id))
-  }
-
-  /// Rejects changes after which a descendant would no longer match one of its parents.
-  /// - Parameter members: the altered table, followed by its descendants.
-  private func rejectPartialChanges(_ statement: AlterTableStatement, _ members: [Relation])
-    throws(EngineError)
-  {
-    for member in members { try rejectPartitionKeyChanges(statement, member) }
-    for action in statement.actions where members.count > 1 {
-      switch action {
-      case .alterType(let name, _, _, _) where statement.table.isOnly:
-        throw .sql(
-          .invalidTableDefinition,
-          "type of inherited column \"\(name.text)\" must be changed in child tables too")
-      case .alterType(let name, _, _, _):
-        guard let child = otherHeir(of: name, among: members) else { continue }
-        throw .sql(
-          .invalidTableDefinition,
-          "cannot alter inherited column \"\(name.text)\" of relation \"\(child.name)\"")
-      case .setNotNull(let name) where statement.table.isOnly && members[0].isPartitioned:
-        let columns = members.dropFirst().flatMap(\.columns).filter { $0.name == name.text }
-        if !columns.allSatisfy(\.isNotNull) { throw Self.missingInChildren }
-      default: continue
-      }
-    }
-  }
-
-  private static let missingInChildren = EngineError.sql(
-    .invalidTableDefinition, "constraint must be added to child tables too")
-
-  /// A member of a hierarchy that also inherits a column from a table outside it.
-  private func otherHeir(of column: Identifier, among members: [Relation]) -> Relation? {
-    let ids = Set(members.map(\.id))
-    return members.first { member in
-      member.parents.filter { !ids.contains($0) }.compactMap { session.catalog.relation($0) }
-        .contains(named: column.text)
-    }
-  }
-
-  /// Rejects dropping a partition key column or changing its type.
-  private func rejectPartitionKeyChanges(_ statement: AlterTableStatement, _ relation: Relation)
-    throws(EngineError)
-  {
-    guard let partitioning = relation.partitioning else { return }
-    for action in statement.actions {
-      let name: Identifier
-      let word: String
-      switch action {
-      case .dropColumn(let column, _, _): (name, word) = (column, "drop")
-      case .alterType(let column, _, _, _): (name, word) = (column, "alter")
-      default: continue
-      }
-      guard let index = relation.attribute(named: name.text),
-        partitioning.keys.contains(where: { $0.bound.columns.contains(index) })
-      else { continue }
-      throw .sql(
-        .invalidTableDefinition,
-        "cannot \(word) column \"\(name.text)\" because it is part of the partition key of "
-          + "relation \"\(relation.name)\"", at: name.span)
-    }
-  }
-
-  /// Rejects a rename that would give a column different names within an inheritance hierarchy.
-  func rejectInheritedRename(_ column: Identifier, _ relation: Relation, isOnly: Bool)
-    throws(EngineError)
-  {
-    if otherHeir(of: column, among: session.catalog.hierarchy(of: relation.id)) != nil {
-      throw .sql(
-        .invalidTableDefinition, "cannot rename inherited column \"\(column.text)\"",
-        at: column.span)
-    }
-    if isOnly, !session.catalog.children(of: relation.id).isEmpty {
-      throw .sql(
-        .invalidTableDefinition,
-        "inherited column \"\(column.text)\" must be renamed in child tables too", at: column.span)
-    }
-  }
-
   /// Call before a table gets columns or checks, which may merge with those of its descendants.
   private func markLocalDefinitions(below relation: Relation, _ actions: [AlterTableAction]) {
     let adds = actions.contains { action in
@@ -168,10 +43,32 @@ struct InheritanceAlteration {
       } else {
         var visited: Set<ObjectID> = []
         try alterChildren(of: relation, phase, root, &visited)
+        for case .setTriggers(let scope, _) in phase where relation.isPartitioned {
+          try copyTriggerStates(scope, from: root.builder.relation)
+        }
       }
       try root.validateForeignKeys()
     }
     assert(descendantsMatch(table.id), "every descendant has the table's columns and types")
+  }
+
+  /// Enables or disables the clones of a table's triggers, but not a partition's own triggers.
+  private func copyTriggerStates(_ scope: AlterTableAction.TriggerScope, from table: Relation)
+    throws(EngineError)
+  {
+    try session.lockHierarchy(of: table.id, .shareRowExclusive)
+    for trigger in table.triggers {
+      if case .named(let name) = scope, name.text != trigger.name { continue }
+      for (partition, position) in session.catalog.clones(of: trigger, below: table.id) {
+        session.catalogEditor.change(partition.id) { $0.triggers[position].state = trigger.state }
+      }
+    }
+    guard case .all = scope else { return }
+    for member in session.catalog.hierarchy(of: table.id).dropFirst() {
+      session.catalogEditor.change(member.id) {
+        $0.skipsForeignKeyChecks = table.skipsForeignKeyChecks
+      }
+    }
   }
 
   private func descendantsMatch(_ id: ObjectID) -> Bool {
@@ -211,8 +108,16 @@ struct InheritanceAlteration {
     for check in parent.constraints
     where check.additionForChildren != nil
       && !old.constraints.contains(where: { $0.id == check.id })
-      && conflicts(check, of: parent, with: child)
     {
+      if check.isValidated,
+        child.constraints.contains(where: { $0.name == check.name && !$0.isValidated })
+      {
+        throw .sql(
+          .invalidObjectDefinition,
+          "constraint \"\(check.name)\" conflicts with NOT VALID constraint on relation "
+            + "\"\(child.name)\"")
+      }
+      guard conflicts(check, of: parent, with: child) else { continue }
       throw .sql(
         .duplicateObject,
         "constraint \"\(check.name)\" for relation \"\(child.name)\" already exists")
@@ -251,6 +156,9 @@ struct InheritanceAlteration {
         own.removeAll { if case .alterType = $0 { true } else { false } }
       }
       if !own.isEmpty {
+        if session.names.belongsToOtherSession(child) {
+          throw .sql(.featureNotSupported, "cannot alter temporary tables of other sessions")
+        }
         try session.lock(id, own.map(\.lockMode).max() ?? .accessExclusive)
         let unvalidated = try alterOne(child, own).unvalidated
         root.unvalidated.formUnion(unvalidated)
@@ -265,28 +173,25 @@ struct InheritanceAlteration {
   }
 }
 
-extension [Relation] {
-  fileprivate func contains(named column: String) -> Bool {
-    contains { $0.attribute(named: column) != nil }
-  }
-}
-
 extension AlterTableAction {
   /// The action to apply to child tables; nil if it does not propagate.
   fileprivate func forChildren(of parent: Relation, old: Relation) -> AlterTableAction? {
     switch self {
     case .addColumn(let column, _): .addColumn(column.forChildren(of: parent), ifNotExists: true)
     case .dropColumn(let name, _, let behavior):
-      .dropColumn(name, ifExists: true, behavior)
+      old.attribute(named: name.text) == nil ? nil : .dropColumn(name, ifExists: true, behavior)
     case .alterType, .setDefault, .dropDefault, .setNotNull, .dropNotNull, .dropExpression,
-      .setTriggers, .setStatistics, .setStorage:
+      .setStatistics, .setStorage:
       self
     case .dropConstraint(let name, _, let behavior):
       old.constraints.contains {
         $0.name == name.text && (old.isPartitioned || $0.additionForChildren != nil)
       } ? .dropConstraint(name, ifExists: true, behavior) : nil
     case .alterConstraint: parent.isPartitioned ? self : nil
-    case .validateConstraint: self
+    case .validateConstraint(let name):
+      old.constraints.contains {
+        $0.name == name.text && (old.isPartitioned || $0.additionForChildren != nil)
+      } ? self : nil
     default: nil
     }
   }
@@ -301,7 +206,9 @@ extension AlterTableAction {
     case .addConstraint(let constraint):
       !child.constraints.contains { $0.name == constraint.name?.text }
     case .dropConstraint(let name, _, _):
-      child.constraints.contains { $0.name == name.text && !$0.isAlsoLocal }
+      child.constraints.contains {
+        $0.name == name.text && !$0.isAlsoLocal && catalog.parents(of: $0, in: child).isEmpty
+      }
     case .validateConstraint(let name), .alterConstraint(let name, _):
       child.constraints.contains { $0.name == name.text }
     default: true
@@ -312,7 +219,7 @@ extension AlterTableAction {
 extension Constraint {
   /// The action that adds this CHECK constraint to a child table under the same name. Keys and
   /// foreign keys propagate only to partitions, through separate code.
-  fileprivate var additionForChildren: AlterTableAction? {
+  var additionForChildren: AlterTableAction? {
     guard case .check(let syntax, _) = kind, !isNoInherit else { return nil }
     return .addConstraint(
       TableConstraint(check: syntax, named: Identifier(name), isNotValid: !isValidated))

@@ -17,6 +17,9 @@ struct PartitionCommands {
       try session.lock(parent.id, .accessExclusive)
       return [parent]
     }
+    if statement.partitionBy != nil, !statement.inherits.isEmpty {
+      throw .sql(.invalidObjectDefinition, "cannot create partitioned table as inheritance child")
+    }
     var result: [Relation] = []
     for name in statement.inherits {
       let parent = try session.names.relation(named: name)
@@ -202,6 +205,7 @@ struct PartitionCommands {
     }
     for trigger in parent.triggers where trigger.isForEachRow && trigger.rule == nil {
       guard !partition.triggers.contains(where: { $0.parent == trigger.id }) else { continue }
+      try partition.requireUnusedName(trigger.name, for: .trigger)
       partition.triggers.append(copy(of: trigger, attributeMap))
     }
     if partition.constraints.count + partition.triggers.count > partCount {
@@ -243,13 +247,19 @@ struct PartitionCommands {
     let carried = parent.constraints.first { $0.index == indexID }
     for own in partition.indexes {
       guard var index = session.catalog.index(own), index.parent == nil, session.isValid(index),
-        index.shape(on: partition) == model.shape(on: parent), index.isConstraint || carried == nil
+        index.shape(on: partition, session) == model.shape(on: parent, session),
+        index.isConstraint || carried == nil
       else { continue }
       index.parent = indexID
       session.catalogEditor.put(.index(index))
       return
     }
     let isPrimary = if case .primaryKey? = carried?.kind { true } else { false }
+    if isPrimary, partition.constraints.contains(where: { $0.sqlName == "PRIMARY KEY" }) {
+      throw .sql(
+        .invalidTableDefinition,
+        "multiple primary keys for table \"\(partition.name)\" are not allowed")
+    }
     let parts =
       isPrimary
       ? ["pkey"] : model.attributeNames(of: parent) + [carried == nil ? "idx" : "key"]

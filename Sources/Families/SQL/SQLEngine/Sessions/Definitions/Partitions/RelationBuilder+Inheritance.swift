@@ -23,7 +23,7 @@ extension RelationBuilder {
         relation.columns[childAttribute].defaultValue = value
       }
       for constraint in parent.constraints {
-        try inherit(constraint, attributeMap)
+        try inherit(constraint, of: parent, attributeMap)
       }
     }
   }
@@ -50,10 +50,54 @@ extension RelationBuilder {
     return relation.columns.count - 1
   }
 
-  private func inherit(_ constraint: Constraint, _ attributeMap: [Int: Int]) throws(EngineError) {
-    guard case .check(let syntax, let bound) = constraint.kind, !constraint.isNoInherit,
-      !relation.constraints.contains(where: { $0.name == constraint.name })
-    else { return }
+  /// Rejects a column whose parents compute it differently, unless it has its own default.
+  func checkInheritedDefaults(_ parents: [Relation], _ elements: [TableElement]) throws(EngineError)
+  {
+    var overridden: Set<String> = []
+    for case .column(let column) in elements {
+      for constraint in column.constraints {
+        if case .defaultValue = constraint.kind { overridden.insert(column.name.text) }
+      }
+    }
+    for name in inheritedNames.sorted() {
+      let sources = parents.compactMap { parent in
+        parent.attribute(named: name).map { (table: parent, column: parent.columns[$0]) }
+      }
+      if overridden.contains(name) {
+        guard sources.contains(where: \.column.isGenerated) else { continue }
+        throw .sql(
+          .invalidColumnDefinition,
+          "column \"\(name)\" inherits from generated column but specifies default")
+      }
+      guard sources.count > 1 else { continue }
+      let texts = sources.compactMap {
+        session.inheritance.defaultText(of: $0.column, in: $0.table)
+      }
+      guard Set(texts).count > 1 else { continue }
+      throw .sql(
+        .invalidColumnDefinition, "column \"\(name)\" inherits conflicting default values",
+        hint: "To resolve the conflict, specify a default explicitly.")
+    }
+  }
+
+  private func inherit(_ constraint: Constraint, of parent: Relation, _ attributeMap: [Int: Int])
+    throws(EngineError)
+  {
+    guard case .check(let syntax, let bound) = constraint.kind, !constraint.isNoInherit else {
+      return
+    }
+    if WholeRowReferences(parent, session).occur(in: bound) {
+      throw .sql(.featureNotSupported, "cannot convert whole-row table reference")
+    }
+    if relation.constraints.contains(where: { $0.name == constraint.name }) {
+      // The deparser reads the columns from the catalog.
+      session.catalogEditor.put(.relation(relation))
+      guard session.inheritance.conflicts(constraint, of: parent, with: relation) else { return }
+      throw .sql(
+        .duplicateObject,
+        "check constraint name \"\(constraint.name)\" appears multiple times but with different "
+          + "expressions")
+    }
     relation.constraints.append(
       Constraint(
         id: session.database.newObjectID(), name: constraint.name,
@@ -142,15 +186,16 @@ extension RelationBuilder {
             .undefinedColumn, "column \"\(name)\" named in partition key does not exist",
             at: reference.span)
         }
-        if relation.columns[index].isGenerated || pendingGenerated.contains(index) {
-          throw .sql(
-            .invalidObjectDefinition, "cannot use generated column in partition key",
-            at: reference.span,
-            detail: "Column \"\(name)\" is a generated column.")
-        }
         attribute = index
       }
       let bound = try keyBinder.bindKey(element, Clause(name: "partition key expressions"))
+      for index in bound.columns.sorted()
+      where relation.columns[index].isGenerated || pendingGenerated.contains(index) {
+        throw .sql(
+          .invalidObjectDefinition, "cannot use generated column in partition key",
+          at: element.expression.span,
+          detail: "Column \"\(relation.columns[index].name)\" is a generated column.")
+      }
       if bound.isVolatile || bound.isStable {
         throw .sql(
           .invalidObjectDefinition,

@@ -34,7 +34,7 @@ extension TableAlteration {
           + "\"\(parent.name)\"",
         detail: "The new partition may contain only the columns present in parent.")
     }
-    try checkColumns(of: child, against: parent)
+    try checkCompatibility(of: child, against: parent)
     let bound = try session.partitions.partitionBound(
       syntax ?? .isDefault, of: child.name, in: parent)
     for index in child.columns.indices { child.columns[index].isAlsoLocal = false }
@@ -56,7 +56,10 @@ extension TableAlteration {
     if let relation = session.catalog.relation(before.id) { builder.relation = relation }
   }
 
-  private func checkColumns(of child: Relation, against parent: Relation) throws(EngineError) {
+  private func checkCompatibility(of child: Relation, against parent: Relation) throws(EngineError)
+  {
+    try session.inheritance.checkPersistence(
+      of: child, under: parent, verb: parent.isPartitioned ? "attach" : nil)
     for (_, column) in parent.liveColumns {
       guard let index = child.attribute(named: column.name) else {
         throw .mismatch("child table is missing column \"\(column.name)\"")
@@ -72,6 +75,17 @@ extension TableAlteration {
       }
       if column.isNotNull, !child.columns[index].isNotNull {
         throw .mismatch("column \"\(column.name)\" in child table must be marked NOT NULL")
+      }
+      guard column.isGenerated else { continue }
+      guard child.columns[index].isGenerated else {
+        throw .mismatch("column \"\(column.name)\" in child table must be a generated column")
+      }
+      guard
+        session.inheritance.defaultText(of: column, in: parent)
+          == session.inheritance.defaultText(of: child.columns[index], in: child)
+      else {
+        throw .mismatch(
+          "column \"\(column.name)\" in child table has a conflicting generation expression")
       }
     }
     for constraint in parent.constraints {
@@ -136,6 +150,14 @@ extension TableAlteration {
     if builder.relation.isPartition {
       throw .sql(.wrongObjectType, "cannot change inheritance of a partition")
     }
+    if builder.relation.isPartitioned {
+      throw .sql(.wrongObjectType, "cannot change inheritance of partitioned table")
+    }
+    guard parent.kind == .table else {
+      throw .sql(
+        .wrongObjectType, "ALTER action INHERIT cannot be performed on relation \"\(parent.name)\"")
+    }
+    if parent.isPartition { throw .sql(.wrongObjectType, "cannot inherit from a partition") }
     if parent.isPartitioned {
       throw .sql(.wrongObjectType, "cannot inherit from partitioned table \"\(parent.name)\"")
     }
@@ -148,7 +170,7 @@ extension TableAlteration {
         .duplicateTable, "circular inheritance not allowed",
         detail: "\"\(parent.name)\" is already a child of \"\(self.name)\".")
     }
-    try checkColumns(of: builder.relation, against: parent)
+    try checkCompatibility(of: builder.relation, against: parent)
     session.catalog.markLocalDefinitions(of: &builder.relation)
     builder.relation.parents.append(parent.id)
   }
