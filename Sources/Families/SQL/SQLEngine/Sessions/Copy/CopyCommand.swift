@@ -38,6 +38,11 @@ struct CopyCommand {
     -> Relation
   {
     let relation = try session.names.relation(named: name)
+    if relation.isPartitioned, !isIntoServer {
+      throw .sql(
+        .wrongObjectType, "cannot copy from partitioned table \"\(relation.name)\"", at: name.span,
+        hint: "Try the COPY (SELECT ...) TO variant.")
+    }
     guard relation.kind != .table else { return relation }
     throw .sql(
       .wrongObjectType,

@@ -147,8 +147,14 @@ struct DomainCommands {
     where isViolation: (SQLValue) throws(EngineError) -> Bool
   ) throws(EngineError) {
     for relation in session.catalog.relations where relation.heap != 0 {
-      for (index, column) in relation.liveColumns where isDomain(column.type.id, over: type.info.id)
-      {
+      for (index, column) in relation.liveColumns
+      where session.types.holds(column.type.id, type.info.id) {
+        guard isDomain(column.type.id, over: type.info.id) else {
+          throw .sql(
+            .featureNotSupported,
+            "cannot alter type \"\(type.name)\" because column "
+              + "\"\(relation.name).\(column.name)\" uses it")
+        }
         try session.lock(relation.id, .share)
         let binder = Binder(session: session, firstColumn: 1)
         let rows = try session.collect(

@@ -44,7 +44,10 @@ struct DropCommand {
   /// - Parameter isCascade: whether other dependents are dropped too, instead of causing an error.
   func drop(_ parts: [CatalogPart], isCascade: Bool) throws(EngineError) {
     guard !parts.isEmpty else { return }
-    for target in try plan(parts, isCascade: isCascade).targets { discard(target.part) }
+    let targets = try plan(parts, isCascade: isCascade).targets.map(\.part)
+    let fields = try CascadedFields(targets, named: parts, session)
+    for target in targets { discard(target) }
+    try fields.convertStoredValues()
   }
 
   /// Checks that the parts can be dropped, and reports their dependents.

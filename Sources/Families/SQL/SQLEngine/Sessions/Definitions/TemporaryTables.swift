@@ -42,6 +42,8 @@ struct TemporaryTables {
   func runCommitActions() throws(EngineError) {
     guard session.hasCommitActions else { return }
     for relation in session.catalog.relations where relation.schema == session.temporarySchema {
+      // A child table is dropped with its parent.
+      guard let relation = session.catalog.relation(relation.id) else { continue }
       switch relation.onCommit {
       case .preserve: break
       case .drop:

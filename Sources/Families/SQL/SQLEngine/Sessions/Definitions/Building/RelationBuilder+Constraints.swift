@@ -136,6 +136,11 @@ extension RelationBuilder {
   }
 
   func addCheck(_ check: PendingCheck) throws(EngineError) {
+    if check.isNoInherit, relation.isPartitioned {
+      throw .sql(
+        .invalidTableDefinition,
+        "cannot add NO INHERIT constraint to partitioned table \"\(relation.name)\"")
+    }
     let binder = Binder(session: session)
     let bound = try binder.asBoolean(
       try bindOverColumns(check.expression, .check), of: "CHECK", at: check.expression.span)
@@ -169,9 +174,14 @@ extension RelationBuilder {
 
   func addKey(_ key: PendingKey) throws(EngineError) {
     let names = (key.columns + key.included).map { relation.columns[$0].name }
-    try checkPartitionKey(key.columns, isPrimary: key.isPrimary)
-    if let name = key.name, key.existing == nil,
-      session.catalog.find(.relation, name, in: relation.schema) != nil
+    let indexKeys = key.columns.map { attribute in
+      IndexDefinition.Key(
+        attribute: attribute, bound: .column(attribute, relation.columns[attribute].type),
+        isDescending: false, nullsFirst: false)
+    }
+    try checkPartitionKey(indexKeys, isPrimary: key.isPrimary)
+    if let name = key.name, let other = session.catalog.find(.relation, name, in: relation.schema),
+      other.id != key.existing
     {
       throw .duplicateRelation(name)
     }
@@ -199,15 +209,12 @@ extension RelationBuilder {
       var index = IndexDefinition(
         id: session.database.newObjectID(), schema: relation.schema, name: name,
         relation: relation.id,
-        keys: key.columns.map { attribute in
-          IndexDefinition.Key(
-            attribute: attribute, bound: .column(attribute, relation.columns[attribute].type),
-            isDescending: false, nullsFirst: false)
-        }, isUnique: true)
+        keys: indexKeys, isUnique: true)
       index.isConstraint = true
       index.isNullsDistinct = key.isNullsDistinct
       index.included = key.included
       index.options = key.options
+      for part in indexKeys { try session.operatorClasses.requireClass(of: part, in: index) }
       session.database.makeIndex(&index)
       session.catalogEditor.put(.index(index))
       relation.indexes.append(index.id)

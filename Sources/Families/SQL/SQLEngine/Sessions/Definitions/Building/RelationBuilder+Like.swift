@@ -30,13 +30,15 @@ extension RelationBuilder {
     }
     if clause.includes.contains(.constraints) {
       for constraint in source.constraints {
-        guard case .check(let expression, _) = constraint.kind else { continue }
+        guard case .check(let syntax, let bound) = constraint.kind else { continue }
+        var resolver = DefinitionResolver(session)
+        let expression = try resolver.resolved(syntax, DefinitionContext(table: source, bound))
         checks.append(
           PendingCheck(
             name: constraint.name, expression: expression, isNoInherit: constraint.isNoInherit))
       }
     }
-    if clause.includes.contains(.indexes) { copyIndexes(source, attributeMap) }
+    if clause.includes.contains(.indexes) { try copyIndexes(source, attributeMap) }
   }
 
   private func copyValue(
@@ -69,7 +71,7 @@ extension RelationBuilder {
     }
   }
 
-  private func copyIndexes(_ source: Relation, _ attributeMap: [Int: Int]) {
+  private func copyIndexes(_ source: Relation, _ attributeMap: [Int: Int]) throws(EngineError) {
     for id in source.indexes {
       guard let index = session.catalog.index(id), index.state == .valid else { continue }
       let carried = source.constraints.first { $0.index == id }
@@ -96,19 +98,19 @@ extension RelationBuilder {
       var isPrimary = false
       if case .primaryKey = carried.kind { isPrimary = true }
       let columns = carried.columns.compactMap { attributeMap[$0] }
-      if isPrimary { for column in columns { relation.columns[column].isNotNull = true } }
       var key = PendingKey(columns: columns, isPrimary: isPrimary)
       key.timing = ConstraintTiming(
         isDeferrable: carried.isDeferrable, isInitiallyDeferred: carried.isInitiallyDeferred)
       key.isNullsDistinct = index.isNullsDistinct
       key.included = index.included.compactMap { attributeMap[$0] }
       key.options = index.options
-      keys.append(key)
+      if isPrimary { try addPrimaryKey(key, at: .none) } else { keys.append(key) }
     }
   }
 
   /// Creates a copy of another table's index.
   func addCopy(of other: IndexDefinition) throws(EngineError) {
+    if other.isUnique { try checkPartitionKey(other.keys, isPrimary: false) }
     let names = other.attributeNames(of: relation)
     var index = IndexDefinition(
       id: session.database.newObjectID(), schema: relation.schema,

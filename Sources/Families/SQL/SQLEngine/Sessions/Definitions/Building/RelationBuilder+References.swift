@@ -135,6 +135,7 @@ extension RelationBuilder {
     }
     for id in target.indexes {
       guard let index = session.catalog.index(id), index.isUnique, index.state == .valid,
+        target.id == relation.id || session.catalog.isComplete(index),
         index.predicate == nil,
         let attributes = index.attributes, attributes.count == columns.count,
         Set(attributes) == Set(columns)

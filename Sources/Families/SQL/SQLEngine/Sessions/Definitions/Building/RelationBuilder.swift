@@ -236,6 +236,9 @@ final class RelationBuilder {
     for option in options {
       if case .sequenceName(let given) = option.kind {
         name = given.name.text
+        if session.catalog.find(.relation, name, in: relation.schema) != nil {
+          throw .duplicateRelation(name)
+        }
       } else {
         rest.append(option)
       }

@@ -68,11 +68,7 @@ struct IndexCommands {
     index.method = method.name
     index.options = try StorageOptions.setting(statement.options, known: method.options)
     try VectorIndexRules.check(index)
-    if index.isUnique, relation.isPartitioned {
-      let columns = index.keys.filter { relation.isPartitioned(likeKey: $0) }.compactMap(
-        \.attribute)
-      try builder.checkPartitionKey(columns, isPrimary: false)
-    }
+    if index.isUnique { try builder.checkPartitionKey(index.keys, isPrimary: false) }
     for element in statement.include {
       index.included.append(try includedAttribute(element, of: relation))
     }

@@ -279,7 +279,10 @@ struct PartitionCommands {
     (index.options, index.isConstraint, index.parent) = (model.options, carried != nil, indexID)
     session.database.makeIndex(&index)
     if !partition.isPartitioned { try session.indexBuilder.fill(index, partition) }
-    if index.isUnique { try checkKey(index, of: partition, isPrimary: isPrimary) }
+    if index.isUnique {
+      try RelationBuilder(session: session, relation: partition).checkPartitionKey(
+        index.keys, isPrimary: isPrimary)
+    }
     session.catalogEditor.put(.index(index))
     partition.indexes.append(index.id)
     if let carried {
@@ -296,15 +299,6 @@ struct PartitionCommands {
     for child in session.catalog.children(of: id) {
       try cloneIndex(child, withIndex: index.id, of: partition)
     }
-  }
-
-  /// Checks that equal keys of a unique index are in the same subpartition.
-  private func checkKey(_ index: IndexDefinition, of table: Relation, isPrimary: Bool)
-    throws(EngineError)
-  {
-    let columns = index.keys.filter { table.isPartitioned(likeKey: $0) }.compactMap(\.attribute)
-    try RelationBuilder(session: session, relation: table)
-      .checkPartitionKey(columns, isPrimary: isPrimary)
   }
 
   /// A partition inherits a foreign key by name, so its own constraint of that name must agree.

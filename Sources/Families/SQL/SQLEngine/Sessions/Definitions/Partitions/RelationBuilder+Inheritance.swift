@@ -235,8 +235,9 @@ extension RelationBuilder {
 
   /// A primary key or unique constraint on a partitioned table must include the whole partition
   /// key.
-  func checkPartitionKey(_ columns: [Int], isPrimary: Bool) throws(EngineError) {
+  func checkPartitionKey(_ keys: [IndexDefinition.Key], isPrimary: Bool) throws(EngineError) {
     guard let partitioning = relation.partitioning else { return }
+    let columns = keys.filter { relation.isPartitioned(likeKey: $0) }.compactMap(\.attribute)
     let word = isPrimary ? "PRIMARY KEY" : "UNIQUE"
     for key in partitioning.keys {
       guard let attribute = key.attribute else {
