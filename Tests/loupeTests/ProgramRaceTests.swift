@@ -24,16 +24,18 @@ import Testing
     Case(
       rule: "--race finds a lost update, replays it, and passes an atomic update",
       script: #"""
-        serve --shake 9 --check ./two --race ./add --race ./add
+        serve --shake 9 --check ./two --check true --race ./add --race ./add
         loupe() { "$LOUPE" "$@" 2>/dev/null; }; eval "$(tail -n 1 out)" | head -n 1
         serve --shake 9 --check ./two --race './kv INCR n' --race './kv INCR n'
         serve --shake 2 --check ./two --race ./add --race ./add
+        "$LOUPE" serve --shake 2 --check '' -- true 2>&1 | head -n 1
         """#,
       output: """
         4 Order 3 failed with 1 forced switch: A1 B A
         The replay failed with 1 forced switch: A1 B A
         0 2 orders passed. No other order was possible.
         1 No race was tested, because the serial orders used up all runs.
+        loupe: --check needs a COMMAND
 
         """),
     Case(

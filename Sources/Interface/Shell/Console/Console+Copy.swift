@@ -13,9 +13,11 @@ extension Console {
     return copy
   }
 
-  func run(_ copy: FileTransfer, for statement: Span<UInt8>, in session: HostedSession)
+  /// - Parameter copy: the statement's ``fileCopy(_:in:)``.
+  func execute(_ statement: Span<UInt8>, as copy: FileTransfer?, in session: HostedSession)
     throws(EngineError) -> Outcome
   {
+    guard let copy else { return try workbench.execute(statement, in: session, files) }
     let original = statement.withUnsafeBufferPointer { Array($0) }
     let name = String(decoding: original, as: UTF8.self).trimmed
     do throws(EngineError) {

@@ -192,12 +192,7 @@ public final class Console {
     var failure: ExitStatus?
     var hasRun = false
     do throws(EngineError) {
-      let outcome: Outcome
-      if let copy {
-        outcome = try run(copy, for: statement, in: hostedSession)
-      } else {
-        outcome = try workbench.execute(statement, in: hostedSession, files)
-      }
+      let outcome = try execute(statement, as: copy, in: hostedSession)
       hasRun = true
       if let consumer {
         printer.warn(outcome.notices)
