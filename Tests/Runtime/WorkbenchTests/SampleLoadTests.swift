@@ -65,6 +65,12 @@ struct SampleLoadTests {
     #expect(run.workbench.sampleLoad() != nil)
   }
 
+  @Test func `a sample that a transaction has replaced gets no load`() {
+    run("sql", #"\sample shop"#, "BEGIN;", "ALTER TABLE products RENAME TO p;")
+    run("CREATE TABLE products AS TABLE p;", "COMMIT;")
+    #expect(run.workbench.sampleLoad() == nil)
+  }
+
   @Test func `a table that only shares a sample's name gets no sample load`() {
     run("sql", "CREATE TABLE products (id integer PRIMARY KEY, stock integer);")
     #expect(run.workbench.sampleLoad() == nil)

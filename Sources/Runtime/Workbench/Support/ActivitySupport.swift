@@ -63,8 +63,12 @@ extension Workbench {
     }
     let mayRemoveAny = mentions(["drop", "flush", "detach"])
     guard mayRemoveAny || mentions(["del", "unlink", "rename"]) else { return }
+    // A view does not show an open transaction's changes.
+    let isUncommitted = mentions(["drop", "rename"]) && hosted.session.restoreStatements == nil
     let removed = added.filter { index in
-      (mayRemoveAny || mentions(loads[index].names)) && !holds(loads[index], in: familyIndex)
+      let isNamed = mentions(loads[index].names)
+      if isNamed, isUncommitted { return true }
+      return (mayRemoveAny || isNamed) && !holds(loads[index], in: familyIndex)
     }
     if !removed.isEmpty {
       hosted.host.journal.samples.append((steps.last, added.subtracting(removed)))
