@@ -29,6 +29,7 @@ extension Binder {
   private func bindKind(_ expression: Expression) throws(EngineError) -> BoundExpression {
     switch expression.kind {
     case .literal(let literal):
+      assert(inputs.literals == nil || lookup.storedNames == nil, "a definition keeps its literals")
       if let number = inputs.literals?.parameter(for: literal, expression.span) {
         return .parameter(number, inputs.parameterTypes[number - 1] ?? .unknown)
       }

@@ -8,9 +8,11 @@ extension Binder {
     switch bound {
     case .subquery(var subquery):
       subquery.syntax = expression
+      inputs.literals?.note(subquery: expression)
       return .subquery(subquery)
     case .not(.subquery(var subquery)):
       subquery.syntax = expression
+      inputs.literals?.note(subquery: expression)
       return .not(.subquery(subquery))
     default: return bound
     }

@@ -66,9 +66,9 @@ extension CallBinder {
     {
       let inner = QueryLevel(parent: nil)
       inner.clause = .defaults
-      let outerVariables = binder.variables
-      binder.variables = nil
-      defer { binder.variables = outerVariables }
+      let outer = (binder.variables, binder.inputs.literals)
+      (binder.variables, binder.inputs.literals) = (nil, nil)
+      defer { (binder.variables, binder.inputs.literals) = outer }
       let value = try inLevel(inner) { () throws(EngineError) in try binder.bind(syntax) }
       if parameter.type.id.isPolymorphic { return try binder.coercion.resolvingUnknown(value) }
       return try binder.coercion.require(value, parameter.type)

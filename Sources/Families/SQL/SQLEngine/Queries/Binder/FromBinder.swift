@@ -258,6 +258,8 @@ struct FromBinder: BindingJob {
     let outerNames = binder.lookup.storedNames
     let outerVariables = binder.variables
     let outerRole = binder.needs.actingRole
+    let literals = binder.inputs.literals.take()
+    defer { binder.inputs.literals = literals }
     binder.needs.actingRole = session.privileges.actingRole(within: view)
     binder.commonTables = []
     binder.lookup.storedNames = definition.names

@@ -17,6 +17,7 @@ final class LiteralSlots {
   private let numbers: [Int32: Int]
   /// Set if a literal has two types, an unknown sign, or must equal another. No plan is shared.
   var isContradictory = false
+  private var subqueries: [Expression] = []
 
   /// - Parameter kept: the one-based numbers of literals that must stay in the plan.
   init(_ literals: [StatementShape.Literal], keeping kept: Set<Int> = []) {
@@ -39,6 +40,15 @@ final class LiteralSlots {
       case .string: nil
       }
     }
+  }
+
+  /// Subqueries with the same text count as one, which is wrong once their literals differ.
+  func note(subquery: Expression) {
+    guard !literals.isEmpty else { return }
+    if subqueries.contains(where: { $0.span.end != subquery.span.end && $0 == subquery }) {
+      isContradictory = true
+    }
+    subqueries.append(subquery)
   }
 
   /// The one-based parameter number for a literal; nil if the literal is not parameterized.

@@ -5,7 +5,8 @@ import SQLSyntax
 struct StatementInputs {
   /// The type of each `$n` parameter; nil until it is known.
   var parameterTypes: [SQLType?]
-  /// Literals replaced by parameters, so that similar statements can share a cached plan.
+  /// Literals replaced by parameters, so that similar statements can share a cached plan. They
+  /// are found by their offsets, so this must be nil while any other text is bound.
   var literals: LiteralSlots?
   /// The string literals bound so far, used to locate the error if one fails to parse.
   var stringLiterals: [(text: String, span: SyntaxSpan)] = []

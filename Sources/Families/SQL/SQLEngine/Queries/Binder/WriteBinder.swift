@@ -48,6 +48,8 @@ struct WriteBinder: BindingJob {
       let null = BoundExpression.constant(.null, session.typeCatalog.baseType(of: column.type))
       return try binder.coercion.assigned(null, to: column.name, column.type, at: .none)
     }
+    let literals = binder.inputs.literals.take()
+    defer { binder.inputs.literals = literals }
     return try inClause(.defaults) { () throws(EngineError) in
       try binder.coercion.assigned(try binder.bind(value), to: column.name, column.type, at: .none)
     }

@@ -156,6 +156,8 @@ extension WriteBinder {
   ) throws(EngineError) -> T {
     let outerNames = binder.lookup.storedNames
     let outerTables = binder.commonTables
+    let literals = binder.inputs.literals.take()
+    defer { binder.inputs.literals = literals }
     binder.lookup.storedNames = view.view.view?.names
     binder.commonTables = []
     defer {

@@ -101,6 +101,8 @@ extension AccessBinder {
       (binder.lookup.storedNames, binder.commonTables, binder.variables) = outer
       binder.needs.activePolicyTables.removeLast()
     }
+    let literals = binder.inputs.literals.take()
+    defer { binder.inputs.literals = literals }
     let inner = QueryLevel(parent: nil)
     inner.source = Source(own)
     inner.clause = .whereClause
