@@ -246,7 +246,7 @@ struct FromBinder: BindingJob {
     table.rowType = session.names.rowType(of: view)
     if reference.alias == nil { table.schema = session.catalog.schemaName(view.schema) }
     let rows: LogicalPlan =
-      view.hasFlag("security_barrier") && view.view?.query.locking.isEmpty == true
+      view.hasFlag("security_barrier")
       ? .limit(LimitNode(input: query.plan, isSecurityBarrier: true)) : query.plan
     return FromItem(plan: .project(rows, conversions), source: Source(table))
   }

@@ -95,6 +95,8 @@ extension LogicalPlan {
     case .lockRows(let input, let locks): (input, locks)
     case .project(let input, let items):
       input.withoutRowLocks.map { (.project($0, items + $1.passedColumns), $1) }
+    case .limit(let node) where node.isSecurityBarrier:
+      node.input.withoutRowLocks.map { (.limit(LimitNode(input: $0, isSecurityBarrier: true)), $1) }
     case .with(let tables, let body): body.withoutRowLocks.map { (.with(tables, $0), $1) }
     default: nil
     }

@@ -122,7 +122,10 @@ extension WriteBinder {
       return rows
     }
     rows.alias = reference.alias?.name?.text ?? target.name
-    let conditions = try conditions(target, over: table).map(\.condition)
+    let isBarrier = target.levels.contains { $0.view.hasFlag("security_barrier") }
+    let conditions = try conditions(target, over: table).map {
+      isBarrier ? $0.condition.asSecurityCondition : $0.condition
+    }
     table = try projectThroughViews(target, over: table, alias: rows.alias)
     for (index, name) in (reference.alias?.columns ?? []).enumerated()
     where index < table.columns.count {

@@ -57,14 +57,12 @@ extension AccessBinder {
     var required: [BoundExpression] = []
     for policy in policies {
       // A policy without WITH CHECK falls back to its USING condition.
-      let condition = isCheck ? policy.check ?? policy.filter : policy.filter
-      let bound =
-        try condition.map { (condition) throws(EngineError) in
-          try bind(condition, relation, over: row)
-        } ?? .constant(.bool(true), .bool)
-      // Wrap the condition to prevent subquery unnesting, which would let the statement's own
-      // conditions run before the policy.
-      let whole = bound.hasSubquery ? BoundExpression.or([bound]) : bound
+      // Without a condition, it neither permits nor restricts anything.
+      guard let condition = isCheck ? policy.check ?? policy.filter : policy.filter else {
+        continue
+      }
+      let bound = try bind(condition, relation, over: row)
+      let whole = bound.asSecurityCondition
       if policy.isRestrictive { required.append(whole) } else { permitted.append(whole) }
     }
     if permitted.isEmpty { return .constant(.bool(false), .bool) }
@@ -137,11 +135,17 @@ extension AccessBinder {
   }
 }
 
+extension BoundExpression {
+  /// Prevents subquery unnesting, which would let the statement's own conditions run first.
+  var asSecurityCondition: BoundExpression { hasSubquery ? .or([self]) : self }
+}
+
 // `readsTarget` is true if a statement reads its target table, so that SELECT policies also apply.
 
 extension InsertStatement {
   var readsTarget: Bool {
-    guard returning.isEmpty, let onConflict else { return !returning.isEmpty }
+    if returning.contains(where: \.expression.referencesColumns) { return true }
+    guard let onConflict else { return false }
     if case .nothing = onConflict.action { return onConflict.target != nil }
     return true
   }

@@ -124,7 +124,7 @@ enum RelationFunctions {
     },
   ]
 
-  private static func hasRowSecurity(_ table: ObjectID, _ session: SQLSession) -> Bool {
+  static func hasRowSecurity(_ table: ObjectID, _ session: SQLSession) -> Bool {
     let role = session.roles.current
     guard let rules = session.privileges.accessRules(of: table), rules.hasRowSecurity,
       !role.has(.bypassrls), !role.has(.superuser)

@@ -36,8 +36,15 @@ extension SystemTables {
           + " most_common_elem_freqs _float4=null, elem_count_histogram _float4=null"
       ) { reader in
         reader.tables.flatMap { relation, heap -> [[SQLValue]] in
-          guard let known = reader.session.database.statistics.cached(heap.id) else { return [] }
-          return relation.liveColumns.compactMap { attribute, column in
+          let session = reader.session
+          guard let known = session.database.statistics.cached(heap.id),
+            !RelationFunctions.hasRowSecurity(relation.id, session)
+          else { return [] }
+          let readable = relation.liveColumns.filter {
+            session.privileges.hasPrivilege(
+              .select, relation.id, as: session.roles.current.id, column: $0.index)
+          }
+          return readable.compactMap { attribute, column in
             known.columns[attribute].map { found in
               reader.statistics(found, of: column, relation, known.rowCount)
             }
