@@ -303,7 +303,7 @@ extension Binder {
     if let written = syntax.operand {
       let bound = try bind(written)
       operand = bound.type.id == .unknown ? try coercion.require(bound, .text) : bound
-      if bound.isVolatile { operand = operand?.asCaseOperand }
+      operand = operand?.asSharedOperand
     }
     var conditions: [BoundExpression] = []
     var results: [BoundExpression] = []

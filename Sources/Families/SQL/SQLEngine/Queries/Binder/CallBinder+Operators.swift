@@ -88,8 +88,9 @@ extension CallBinder {
       let last = lefts.count - 1
       var result = try bindOperator(name, lefts[last], rights[last])
       for index in stride(from: last - 1, through: 0, by: -1) {
-        let less = try resolveOperator(strict, lefts[index], rights[index], at: name.span)
-        let equal = try resolveOperator("=", lefts[index], rights[index], at: name.span)
+        let (left, right) = (lefts[index].asSharedOperand, rights[index].asSharedOperand)
+        let less = try resolveOperator(strict, left, right, at: name.span)
+        let equal = try resolveOperator("=", left, right, at: name.span)
         result = .or([less, .and([equal, result])])
       }
       return result

@@ -57,7 +57,7 @@ struct FromBinder: BindingJob {
     try session.checkStack()
     var bound = try bindItem(item, left: left)
     if case .join = item { return bound }
-    if bound.isLateral {
+    if bound.isLateral, !level.locking.isEmpty, bound.plan.isSimpleSubquery {
       var outer: Set<ColumnID> = []
       bound.plan.collectFreeColumns(into: &outer)
       bound.source.tables[0].isDependent = !outer.isEmpty

@@ -125,3 +125,18 @@ extension LockingClause.Strength {
     }
   }
 }
+
+extension LogicalPlan {
+  /// Whether PostgreSQL merges this FROM item into its query, so that a recheck computes it again.
+  ///
+  /// **Source:** PostgreSQL 15, `is_simple_subquery`.
+  var isSimpleSubquery: Bool {
+    switch self {
+    case .project(let input, _), .filter(let input, _):
+      !expressions.contains(where: \.isVolatile) && input.isSimpleSubquery
+    case .values(_, let rows): rows.count == 1 && !isVolatile
+    case .single, .scan, .join: true
+    default: false
+    }
+  }
+}

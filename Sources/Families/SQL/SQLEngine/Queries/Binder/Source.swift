@@ -21,7 +21,7 @@ struct SourceTable {
   var version: ColumnID?
   /// For a view or a subquery, the row locks that the enclosing query takes on its tables.
   var innerLocks: [RowLock] = []
-  /// Whether its rows depend on a row to its left, through LATERAL.
+  /// Whether a ``RowRecheck`` computes it again from the rows to its left, through LATERAL.
   var isDependent = false
   /// For a join with an alias, the tables that the alias hides.
   var joined: [SourceTable] = []

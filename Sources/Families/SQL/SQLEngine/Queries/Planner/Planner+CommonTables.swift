@@ -14,11 +14,13 @@ extension Planner {
     pullsRows = isPulled
     let main = try plan(body)
     let inputs = definitions.flatMap { [$0.base, $0.step].compactMap { $0 } } + [main]
+    let volatile = Set(tables.filter { !$0.isModifying && $0.plan.isVolatile }.map(\.index))
     let result = PlanNode(
       "CTE", main.outputs, inputs: inputs,
       running: CommonTableDefinitions(
         definitions: definitions, body: main, types: columnTypes,
-        dependentSubqueries: cacheKeys(of: subplans[first...], dependingOn: tables)))
+        dependentSubqueries: cacheKeys(of: subplans[first...], dependingOn: tables),
+        keptTables: volatile.isEmpty ? [] : volatile.subtracting(varying(tables))))
     result.facts = main.facts
     result.detail.commonTables = tables.map {
       NodeDetail.CommonTableName(name: $0.name, isRecursive: $0.recursion != nil)
@@ -32,6 +34,12 @@ extension Planner {
     -> [ObjectIdentifier]
   {
     guard !subqueries.isEmpty else { return [] }
+    let varying = varying(tables)
+    return subqueries.filter { !$0.query.plan.freeCommonTables.isDisjoint(with: varying) }
+      .flatMap { [ObjectIdentifier($0.query), ObjectIdentifier($0.node)] }
+  }
+
+  private func varying(_ tables: [CommonTable]) -> Set<Int> {
     var (fixed, varying) = (Set<Int>(), Set<Int>())
     for table in tables {
       let definition = LogicalPlan.with([table], .single)
@@ -41,8 +49,7 @@ extension Planner {
         varying.insert(table.index)
       }
     }
-    return subqueries.filter { !$0.query.plan.freeCommonTables.isDisjoint(with: varying) }
-      .flatMap { [ObjectIdentifier($0.query), ObjectIdentifier($0.node)] }
+    return varying
   }
 
   private func definition(of table: CommonTable) throws(EngineError)

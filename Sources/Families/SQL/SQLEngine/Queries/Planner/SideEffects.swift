@@ -13,12 +13,15 @@ extension BoundExpression {
   /// The LIKE operators, which fail only if the pattern ends with a backslash.
   private static let likeOperators: Set<String> = ["~~", "!~~", "~~*", "!~~*"]
 
-  /// The number of calls with observable side effects, not counting those in subqueries.
+  /// The number of calls with observable side effects. A correlated subquery counts as one at most.
   var effectCount: Int {
     var count = children.reduce(0) { $0 + $1.effectCount }
     if case .call(let call) = self, call.volatility == .volatile,
       !Self.effectFreeFunctions.contains(call.name)
     {
+      count += 1
+    }
+    if case .subquery(let subquery) = self, subquery.plan.plan.hasAnyEffect, !subquery.isClosed {
       count += 1
     }
     return count
@@ -101,6 +104,10 @@ extension LogicalPlan {
 
   /// Whether the plan produces rows through calls with observable side effects.
   var hasEffects: Bool { producesRows { $0.effectCount > 0 } }
+
+  fileprivate var hasAnyEffect: Bool {
+    expressions.contains { $0.effectCount > 0 } || inputs.contains(where: \.hasAnyEffect)
+  }
 
   private func producesRows(with predicate: (BoundExpression) -> Bool) -> Bool {
     switch self {

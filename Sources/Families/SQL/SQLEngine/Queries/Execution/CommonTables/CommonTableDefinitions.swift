@@ -19,6 +19,8 @@ struct CommonTableDefinitions: RowOperator {
   let types: [ColumnID: TypeID]
   /// The keys of the cached subquery results that are valid for only one run.
   let dependentSubqueries: [ObjectIdentifier]
+  /// The volatile CTEs that use no outer value, and so keep their rows if the clause runs again.
+  let keptTables: Set<Int>
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     define(context)
@@ -48,8 +50,10 @@ struct CommonTableDefinitions: RowOperator {
     // The row-at-a-time path bypasses the plan nodes, so EXPLAIN ANALYZE disables it.
     let isCounted = context.meter?.isExact == true
     for definition in definitions {
+      let index = definition.table.index
+      if keptTables.contains(index), context.operatorState.commonTables[index] != nil { continue }
       let table = CommonTableState(definition, stepsByRow: !isCounted, types)
-      context.operatorState.commonTables[definition.table.index] = table
+      context.operatorState.commonTables[index] = table
     }
   }
 

@@ -40,7 +40,7 @@ struct ExpressionCompiler {
       }
     }
     if let (operand, body) = expression.extractingOperand(as: operandID) {
-      return try compile(body, sharing: operand)
+      return try compile(body, sharing: operand, as: operandID)
     }
     return try compileKind(expression)
   }
@@ -48,12 +48,12 @@ struct ExpressionCompiler {
   /// A column ID that neither the plan nor an enclosing expression uses.
   private var operandID: ColumnID { ColumnID.max - layout.count }
 
-  private func compile(_ body: BoundExpression, sharing operand: BoundExpression)
+  private func compile(_ body: BoundExpression, sharing operand: BoundExpression, as id: ColumnID)
     throws(EngineError) -> any Evaluator
   {
     var inner = self
     inner.layout = layout.mapValues { $0 + 1 }
-    inner.layout[operandID] = 0
+    inner.layout[id] = 0
     return SharedOperandEvaluator(operand: try compile(operand), body: try inner.compile(body))
   }
 
@@ -97,7 +97,10 @@ struct ExpressionCompiler {
       return ConditionalEvaluator(compiled, otherwise: try narrow(otherwise), type: type)
     case .coalesce(let parts, let type):
       return CoalesceEvaluator(try parts.map(narrow), type: type)
-    case .subquery(let subquery): return try compile(subquery)
+    case .subquery(let subquery):
+
+      if let membership = try compileVolatileMembership(subquery) { return membership }
+      return try compile(subquery)
     default: return try compileValue(expression)
     }
   }
@@ -200,6 +203,23 @@ struct ExpressionCompiler {
           )
         })
     }
+  }
+
+  /// Compiles `volatile IN (uncorrelated subquery)`, which compares one value with all rows.
+  private func compileVolatileMembership(_ subquery: BoundSubquery) throws(EngineError) -> (
+    any Evaluator
+  )? {
+    guard subquery.kind == .any, var tests = subquery.test?.conjuncts,
+      tests.allSatisfy(\.isEquality),
+      let index = tests.firstIndex(where: { $0.children[0].isVolatile }),
+      case .call(var equality) = tests[index], subquery.isClosed
+    else { return nil }
+    let (operand, id) = (equality.arguments[0], planner.newColumn())
+    equality.arguments[0] = .column(id, operand.type)
+    tests[index] = .call(equality)
+    var body = subquery
+    body.test = .conjunction(tests)
+    return try compile(.subquery(body), sharing: operand, as: id)
   }
 
   private func compile(_ subquery: BoundSubquery) throws(EngineError) -> any Evaluator {

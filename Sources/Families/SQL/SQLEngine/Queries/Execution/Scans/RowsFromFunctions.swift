@@ -1,13 +1,35 @@
 import EngineAPI
 
 /// Scans one or more functions in FROM and joins their results by position, as in ROWS FROM.
-struct RowsFromFunctions: PlanOperator {
+final class RowsFromFunctions: PlanOperator {
   let scan: FunctionScan
   let calls: [CompiledSet]
+  /// Volatile calls that use no outer value run once, however often they are scanned.
+  private let keepsRows: Bool
+
+  init(scan: FunctionScan, calls: [CompiledSet]) {
+    (self.scan, self.calls) = (scan, calls)
+    keepsRows =
+      scan.items.contains(where: \.call.isVolatile)
+      && scan.items.allSatisfy { $0.call.columns.isEmpty && !$0.call.hasSubquery }
+  }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
+    guard keepsRows else {
+      let run = try FunctionScanRun(scan, calls, context)
+      return BatchStream { () throws(EngineError) in try run.next() }
+    }
+    var batches = try keptBatches(context)[...]
+    return BatchStream { batches.popFirst() }
+  }
+
+  private func keptBatches(_ context: ExecutionContext) throws(EngineError) -> [Batch] {
+    if let kept = context.operatorState.functionRows[ObjectIdentifier(self)] { return kept }
     let run = try FunctionScanRun(scan, calls, context)
-    return BatchStream { () throws(EngineError) in try run.next() }
+    var batches: [Batch] = []
+    while let batch = try run.next() { batches.append(batch) }
+    context.operatorState.functionRows[ObjectIdentifier(self)] = batches
+    return batches
   }
 }
 

@@ -8,8 +8,8 @@ import EngineAPI
 /// are not picked up, because the statement keeps its snapshot.
 ///
 /// **Source:** PostgreSQL 15, `src/backend/executor/README`, "EvalPlanQual (READ COMMITTED Update
-/// Checking)". **Differs from the source:** a LATERAL item is always rerun instead of returning
-/// its original row.
+/// Checking)". **Differs from the source:** under a locking clause, the tables of a simple LATERAL
+/// subquery that are not locked are scanned again.
 struct RowRecheck {
   let input: PlanNode
   let context: ExecutionContext
@@ -42,7 +42,7 @@ struct RowRecheck {
     return try closest(to: row, in: input.open(again), having: Set(changed.keys))
   }
 
-  /// A LATERAL item is not pinned, so the plan can return a row for each of its rows. The right one
+  /// A simple LATERAL subquery is not pinned, so the plan can return several rows. The right one
   /// keeps the most values. In a tie, it is the one that found the target.
   private func closest(to row: [SQLValue], in stream: BatchStream, having targets: Set<ColumnID>)
     throws(EngineError) -> [SQLValue]?
