@@ -105,8 +105,14 @@ extension Planner {
     let before = self.loops
     self.loops = max(loops, 1)
     defer { self.loops = before }
+    let subplanCount = subplans.count
     let node = try requiring(source.required) { () throws(EngineError) in
       try plan(source.plan, conditions: source.conditions)
+    }
+    // An EXISTS that has not become a join would be listed twice.
+    if subplans.count > subplanCount, source.plan.hasSubquery, !source.plan.isSystemView {
+      subplans.removeSubrange(subplanCount...)
+      return nil
     }
     // A recheck supplies a pinned row without running its plan, which has the join's conditions.
     let isPinned = !isSemiOrAnti && !pinnedColumns.isDisjoint(with: side.columns)
@@ -151,8 +157,16 @@ extension LogicalPlan {
   /// Whether a join's conditions can reach the plan's scans, and planning it again is cheap.
   var canBeProbed: Bool { passesJoinConditions && scans.count <= 6 }
 
+  fileprivate var hasSubquery: Bool {
+    expressions.contains(where: \.hasSubquery) || inputs.contains(where: \.hasSubquery)
+  }
+
   private var passesJoinConditions: Bool {
     switch self {
+    case .project(.filter(let input, let condition), let items) where condition.hasSubquery:
+      let others = condition.conjuncts.filter { !$0.isExistenceTest }
+      return !condition.isVolatile && !others.contains(where: \.hasSubquery)
+        && LogicalPlan.project(input, items).passesJoinConditions
     case .scan, .filter, .project: break
     case .join(let join) where !join.isLateral: break
     case .setOperation(let node) where node.kind == .union && node.isAll: break
@@ -170,6 +184,17 @@ extension LogicalPlan {
     case .filter(let input, let condition): input.isTable && !condition.hasSubquery
     case .project(let input, let items):
       input.isTable && items.allSatisfy { !$0.expression.isVolatile && !$0.expression.hasSubquery }
+    default: false
+    }
+  }
+}
+
+extension BoundExpression {
+  /// Whether it is an EXISTS or NOT EXISTS on one table, which can become a join.
+  fileprivate var isExistenceTest: Bool {
+    switch self {
+    case .subquery(let query), .not(.subquery(let query)):
+      query.kind == .exists && query.plan.plan.isTable
     default: false
     }
   }

@@ -41,6 +41,7 @@ extension Planner {
     }
     guard let (right, pulled) = plan.pullingUp(produced, keepsColumns: subquery.kind == .any)
     else { return nil }
+    if subquery.kind == .any, !pulled.isEmpty, right.mayFailUnmatched { return nil }
     on += pulled
     let rightIDs = Set(right.outputs)
     guard on.contains(where: { $0.equalitySides(produced, rightIDs) != nil }),
@@ -111,9 +112,9 @@ extension Planner {
       items[0].expression.columns.isDisjoint(with: produced)
     else { return nil }
     if prefersLookups(left, source, filter.conjuncts, produced, inner) { return nil }
+    node.input = source.filtered(by: local)
+    if LogicalPlan.aggregate(node).mayFailUnmatched { return nil }
     node.keys = keys
-    node.input =
-      BoundExpression.conjunction(local).map { .filter(source, $0) } ?? source
     let replaced = Self.replacingSubquery(in: call, by: items[0].expression, node.calls)
     return Unnested(
       plan: .join(
@@ -148,6 +149,18 @@ extension LogicalPlan {
   var isModifying: Bool {
     if case .modify = self { return true }
     return inputs.contains(where: \.isModifying)
+  }
+
+  /// Whether a join could fail on rows that the subquery's correlation would have rejected.
+  fileprivate var mayFailUnmatched: Bool {
+    // A `numeric` overflows only beyond 131,072 digits.
+    func mayFail(_ part: BoundExpression) -> Bool {
+      guard case .call(let call) = part, call.isOperator, ["+", "-", "*"].contains(call.name),
+        part.type.id == .numeric
+      else { return part.mayFail }
+      return call.arguments.contains(where: mayFail)
+    }
+    return expressions.contains(where: mayFail) || inputs.contains(where: \.mayFailUnmatched)
   }
 
   /// Pulls up the conditions that refer to outer columns, and returns them with the remaining plan.
