@@ -95,6 +95,9 @@ enum CastRegistry {
         "within an array or a row, the function of a cast to "
           + context.catalog.displayName(of: SQLType(target.id)))
     case nil:
+      for id in [source.id, target.id] where context.catalog.typeInfo(id) == nil {
+        throw .droppedType(id)
+      }
       throw .sql(
         .cannotCoerce,
         "cannot cast type \(context.catalog.displayName(of: SQLType(source.id))) to "

@@ -227,11 +227,19 @@ extension Binder {
       guard case .element(let index) = part else {
         throw .mismatch("jsonb subscript does not support slices")
       }
+      // Only a key that is not a number is certain to name an object's member.
+      if case .literal(.string(let name)) = index.kind, name.utf8.contains(where: ASCII.isLetter) {
+        value = try calls.resolveOperator(
+          "->", value, .constant(.text(name), .text), at: index.span)
+        continue
+      }
       let bound = try bind(index)
       let key =
         bound.type.id == .unknown || typeInfo(bound.type)?.category == .string
         ? try coercion.require(bound, .text) : try coercion.require(bound, .int4)
-      value = try calls.resolveOperator("->", value, key, at: index.span)
+      let step = try coercion.coerced(key, to: .text, in: .explicit) ?? key
+      let path = BoundExpression.array([step], SQLType(.textArray), isNested: false)
+      value = try calls.resolveOperator("#>", value, path, at: index.span)
     }
     return value
   }

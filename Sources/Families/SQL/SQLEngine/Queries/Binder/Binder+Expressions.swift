@@ -276,7 +276,9 @@ extension Binder {
         left, OperatorName(isNegated ? "<>" : "=", span: operand.span), array,
         isAll: isNegated, element: type)
     }
-    if isSimple, let result = try asArray() { return result }
+    if try isSimple ? true : needsCommonType(operand, list), let result = try asArray() {
+      return result
+    }
     if list.count == 1, operand.isRowConstructor, list[0].isRowConstructor {
       let name = OperatorName(isNegated ? "<>" : "=", span: list[0].span)
       return try calls.bindRowComparison(
@@ -294,6 +296,28 @@ extension Binder {
       return result
     }
     return isNegated ? .and(parts) : .or(parts)
+  }
+
+  /// Whether separate comparisons would read a list's constants as another type than their common
+  /// one, as in `real_column IN (1.1, 2.2)`.
+  private func needsCommonType(_ operand: Expression, _ list: [Expression]) throws(EngineError)
+    -> Bool
+  {
+    func isConstant(_ element: Expression) -> Bool {
+      switch element.kind {
+      case .literal: true
+      case .cast(let inner, _), .unary(_, let inner): isConstant(inner)
+      case .binary(_, let left, let right): isConstant(left) && isConstant(right)
+      default: false
+      }
+    }
+    guard list.count > 1, !operand.isRowConstructor, list.allSatisfy(isConstant) else {
+      return false
+    }
+    let left = try bind(operand).type.id
+    let types = Set(try bindAll(list).map(\.type.id) + [left])
+    return left.base == .float4
+      || types.contains(.unknown) && types.count > (left == .unknown ? 1 : 2)
   }
 
   private func bindCase(_ syntax: Expression.CaseExpression) throws(EngineError)
@@ -317,13 +341,14 @@ extension Binder {
       }
       results.append(try bind(branch.result))
     }
-    results.append(try syntax.otherwise.map(bind) ?? .constant(.null, .unknown))
+    // As in PostgreSQL, ELSE comes first in the choice of the type.
+    results.insert(try syntax.otherwise.map(bind) ?? .constant(.null, .unknown), at: 0)
     let (unified, type) = try coercion.unify(results, context: "CASE")
     var branches: [BoundExpression.Branch] = []
-    for (condition, result) in zip(conditions, unified) {
+    for (condition, result) in zip(conditions, unified.dropFirst()) {
       branches.append(BoundExpression.Branch(condition: condition, result: result))
     }
-    return .conditional(branches, otherwise: unified[unified.count - 1], type)
+    return .conditional(branches, otherwise: unified[0], type)
   }
 
   private func bindNullIf(_ a: Expression, _ b: Expression) throws(EngineError)

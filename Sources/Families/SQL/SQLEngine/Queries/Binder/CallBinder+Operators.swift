@@ -7,7 +7,8 @@ extension CallBinder {
     throws(EngineError) -> BoundExpression
   {
     if case .row(let lefts, _) = a.kind, case .row(let rights, _) = b.kind {
-      return try bindRowComparison(name, try binder.bindAll(lefts), try binder.bindAll(rights))
+      return try bindRowComparison(
+        name, try binder.bindRow(lefts).children, try binder.bindRow(rights).children)
     }
     if case .row = a.kind, case .subquery(let query) = b.kind {
       return try binder.bindRowSubquery(a, name, query)

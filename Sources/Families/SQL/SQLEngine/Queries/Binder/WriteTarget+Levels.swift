@@ -39,7 +39,7 @@ extension WriteTarget.Level {
     if plain.limit?.count != nil || plain.offset != nil {
       throw refuse("Views containing LIMIT or OFFSET are not automatically updatable.")
     }
-    try Self.rejectNonUpdatableCalls(core, catalog, refuse)
+    try Self.rejectNonUpdatableCalls(core, view.view?.names, catalog, refuse)
     guard core.from.count == 1, case .table(let reference) = core.from[0] else {
       throw refuse(
         "Views that do not select from a single table or view are not automatically updatable.")
@@ -52,7 +52,7 @@ extension WriteTarget.Level {
 
   /// Rejects views with aggregate, window or set-returning calls, whose rows have no base row.
   private static func rejectNonUpdatableCalls(
-    _ core: SelectCore, _ catalog: Catalog, _ refuse: (String) -> EngineError
+    _ core: SelectCore, _ names: NameTable?, _ catalog: Catalog, _ refuse: (String) -> EngineError
   )
     throws(EngineError)
   {
@@ -61,11 +61,14 @@ extension WriteTarget.Level {
     mapping.expression = { node in
       switch node.kind {
       case .call(let call):
+        let name = call.name.name.text
+        let own = names?.routines(named: name, in: catalog) ?? []
+        let candidates = catalog.system.functions(named: name) + own.map(\.definition)
         if call.over != nil {
           found = found ?? "Views that return window functions are not automatically updatable."
-        } else if isAggregate(call, catalog) {
+        } else if candidates.contains(where: \.isAggregate) {
           found = found ?? "Views that return aggregate functions are not automatically updatable."
-        } else if returnsSet(call, catalog) {
+        } else if candidates.contains(where: \.returnsSet) {
           found =
             found ?? "Views that return set-returning functions are not automatically updatable."
         }
@@ -76,15 +79,5 @@ extension WriteTarget.Level {
     }
     for item in core.items { _ = mapping.map(item.expression) }
     if let found { throw refuse(found) }
-  }
-
-  private static func isAggregate(_ call: FunctionCall, _ catalog: Catalog) -> Bool {
-    catalog.system.functions(named: call.name.name.text).contains { definition in
-      if case .aggregate = definition.implementation { true } else { false }
-    }
-  }
-
-  private static func returnsSet(_ call: FunctionCall, _ catalog: Catalog) -> Bool {
-    catalog.system.functions(named: call.name.name.text).contains(where: \.returnsSet)
   }
 }

@@ -225,6 +225,7 @@ enum TextForm {
     let base = context.catalog.baseType(of: SQLType(id)).id
     if base != id { return try printInteger(number, as: base, &context) }
     guard context.catalog.typeInfo(id)?.isEnumeration == true else {
+      if id >= .firstUserDefined, context.catalog.typeInfo(id) == nil { throw .droppedType(id) }
       return Array(String(number).utf8)
     }
     guard let label = context.catalog.enumLabel(of: number, in: id) else {

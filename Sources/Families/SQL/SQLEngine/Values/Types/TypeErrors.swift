@@ -86,3 +86,12 @@ extension StatementBudget {
     if let stop = poll(taking: sizeBytes) { throw .stopped(stop) }
   }
 }
+
+extension EngineError {
+  /// Types have no locks, so another session can drop one while a statement waits.
+  static func droppedType(_ id: TypeID) -> EngineError {
+    .sql(
+      .internalError, "cache lookup failed for type \(id.rawValue)",
+      detail: "The type was dropped while the statement was running.")
+  }
+}
