@@ -277,15 +277,22 @@ extension BoundCall {
     isStrict = definition.isStrict
     volatility = definition.volatility
     outputs = definition.outputs.map {
-      TypeInfo.Field(name: $0.name, type: SQLType(Self.concreteType($0.type, types, access)))
+      TypeInfo.Field(
+        name: $0.name, type: SQLType(Self.concreteType($0.type, of: definition, types, access)))
     }
   }
 
   /// The concrete type of a polymorphic result in this call.
-  private static func concreteType(_ type: TypeID, _ types: CallTypes, _ access: any CatalogAccess)
+  static func concreteType(
+    _ type: TypeID, of definition: FunctionDefinition, _ types: CallTypes,
+    _ access: any CatalogAccess
+  )
     -> TypeID
   {
     guard type.isPolymorphic, let first = types.arguments.first else { return type }
+    let assignment = PolymorphicTypes.resolve(
+      definition.arguments, types.arguments.map(\.id), catalog: access)
+    if let actual = assignment?.actual(type, access) { return actual }
     let info = access.typeInfo(first.id)
     switch type {
     case .anyElement, .anyCompatible, .anyNonArray: return info?.elementID ?? first.id

@@ -63,8 +63,50 @@ struct AssignmentConverter {
       let source = index < record.fields.count ? record.fields[index].type : SQLType.unknown
       values.append(try converted(record.values[index], from: source, to: field.type))
     }
-    return SQLRecord(
+    let result = SQLRecord(
       type: session.typeCatalog.baseType(of: type).id, fields: fields, values: values)
+    if result.type != type.id { try checkDomain(.record(result), type) }
+    return result
+  }
+
+  func checkDomain(_ value: SQLValue, _ type: SQLType) throws(EngineError) {
+    guard session.typeCatalog.typeInfo(type.id)?.isDomain == true else { return }
+    var copy = session.evaluation
+    try session.typeCatalog.checkDomain(value, type: type.id, &copy)
+  }
+
+  /// Checks that an anonymous record has the fields that its reader expects.
+  /// - Parameter casts: whether a field may have a type that needs an assignment cast.
+  func conformed(_ value: SQLValue, to fields: [TypeInfo.Field], casts: Bool) throws(EngineError)
+    -> SQLValue
+  {
+    guard case .record(let record) = value, record.fields != fields else { return value }
+    func mismatch(_ detail: String) -> EngineError {
+      .mismatch("function return row and query-specified return row do not match").withDetail(
+        detail)
+    }
+    guard record.values.count == fields.count else {
+      throw mismatch(
+        "Returned row contains \(record.values.count) attributes, but query expects \(fields.count)."
+      )
+    }
+    let catalog = session.typeCatalog
+    var values = record.values
+    for (index, (given, wanted)) in zip(record.fields.map(\.type), fields.map(\.type)).enumerated()
+    {
+      guard
+        given.id == wanted.id || given.id == .unknown
+          || casts
+            && CastRegistry.path(from: given.id, to: wanted.id, in: .assignment, catalog: catalog)
+              != nil
+      else {
+        throw mismatch(
+          "Returned type \(catalog.displayName(of: given)) at ordinal position \(index + 1), "
+            + "but query expects \(catalog.displayName(of: wanted)).")
+      }
+      values[index] = try converted(values[index], from: given, to: wanted)
+    }
+    return .record(SQLRecord(type: .record, fields: fields, values: values))
   }
 
   static func fields(of type: SQLType, _ session: any RunContext) -> [TypeInfo.Field] {

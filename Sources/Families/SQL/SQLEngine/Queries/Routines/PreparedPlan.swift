@@ -50,6 +50,16 @@ final class PreparedPlan: ReusablePlan {
 
   var writes: Bool { write != nil }
 
+  /// Whether it writes or locks rows, even those of a temporary table.
+  private var locksRows: Bool { !isQuery || locks.contains { $0.mode >= .rowShare } }
+
+  /// Call before running the plan in a STABLE or IMMUTABLE function.
+  func refuseWrites() throws(EngineError) {
+    guard locksRows else { return }
+    let command = write?.command ?? statement.commandName
+    throw .sql(.featureNotSupported, "\(command) is not allowed in a non-volatile function")
+  }
+
   /// Starts an execution and returns a cursor over its rows.
   /// - Parameter rowCount: the number of rows that the caller will read at once, if it knows.
   func open(

@@ -9,7 +9,7 @@ import SQLSyntax
 /// **Source:** PostgreSQL 15, `ExecCheckXactReadOnly`.
 struct PlannedWrite {
   /// The command tag for the error message.
-  private let command: String
+  let command: String
 
   /// - Returns: nil if the bound statement only reads, or writes only temporary relations.
   init?(_ statement: Statement, _ binder: Binder) {

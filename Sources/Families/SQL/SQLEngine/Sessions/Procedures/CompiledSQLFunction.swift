@@ -24,6 +24,8 @@ final class CompiledSQLFunction: CompiledRoutine {
   private let routine: Routine
   private let inputTypes: [SQLType]
   private let resultType: SQLType
+  /// The output parameters, with polymorphic types resolved.
+  private let outputs: [TypeInfo.Field]
   private let scope: ParameterScope
   private var steps: [Step] = []
   private var shape = Shape.nothing
@@ -47,6 +49,12 @@ final class CompiledSQLFunction: CompiledRoutine {
       routine: routine.name, names: inputs.map(\.name), types: actual)
     let result = routine.result.id.isPolymorphic ? types.result : routine.result
     resultType = result
+    outputs = routine.outputs.map { field in
+      guard field.type.id.isPolymorphic else { return field }
+      let id = BoundCall.concreteType(
+        field.type.id, of: routine.definition, types, session.typeCatalog)
+      return TypeInfo.Field(name: field.name, type: SQLType(id))
+    }
     let last = statements.lastIndex { $0.isPlanned }
     for (index, statement) in statements.enumerated() {
       guard statement.isPlanned else {
@@ -122,7 +130,7 @@ final class CompiledSQLFunction: CompiledRoutine {
         shape = .wholeRecord
         return query
       }
-      let declared = routine.outputs
+      let declared = outputs
       let fields =
         declared.isEmpty || declared.contains { $0.type.id.isPolymorphic }
         ? query.columns.enumerated().map { index, column in
@@ -177,7 +185,7 @@ final class CompiledSQLFunction: CompiledRoutine {
   {
     var result = SQLValue.null
     try run(arguments, session, visibility) { (cursor) throws(EngineError) in
-      if let row = try cursor.row() { result = self.result(row) }
+      if let row = try cursor.row() { result = try self.result(row, session) }
       // A query stops after its first row, but a DML statement runs to completion.
       if !cursor.isQuery { _ = try cursor.drain() }
     }
@@ -189,14 +197,16 @@ final class CompiledSQLFunction: CompiledRoutine {
   {
     var results: [SQLValue] = []
     try run(arguments, session, visibility) { (cursor) throws(EngineError) in
-      while let row = try cursor.row() { results.append(result(row)) }
+      while let row = try cursor.row() { results.append(try result(row, session)) }
     }
     return results
   }
 
-  private func result(_ row: [SQLValue]) -> SQLValue {
+  private func result(_ row: [SQLValue], _ session: SQLSession) throws(EngineError) -> SQLValue {
     switch shape {
     case .nothing: .null
+    case .wholeRecord where outputs.count > 1:
+      try session.converter.conformed(row[0], to: outputs, casts: false)
     case .scalar, .wholeRecord: row.first ?? .null
     case .record(let fields, let type):
       .record(SQLRecord(type: type, fields: fields, values: row))
@@ -243,6 +253,7 @@ final class CompiledSQLFunction: CompiledRoutine {
         steps[index] = .plan(fresh)
         plan = try fresh.plan(for: inputs, session)
       }
+      if visibility != nil { try plan.refuseWrites() }
       try session.nested(visibility) { (visibility) throws(EngineError) in
         let cursor = try plan.open(
           inputs, session, visibility,

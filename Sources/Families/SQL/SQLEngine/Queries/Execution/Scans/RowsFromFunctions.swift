@@ -72,7 +72,16 @@ final class FunctionScanRun {
     if !item.isComposite, item.outputs.count == 1 {
       return [try run.nextColumn(wanted, context, firstColumnOnly: true)]
     }
-    let rows = try run.next(wanted, context)
+    var rows = try run.next(wanted, context)
+    if case .call(let call) = item.call, !call.types.fields.isEmpty {
+      let converter = AssignmentConverter(session: context.session)
+      let body = call.routineID.flatMap(context.session.catalog.routine)?.body
+      let isSQL = if case .statements? = body { true } else { false }
+      for index in rows.indices where rows[index].count == 1 {
+        rows[index][0] = try converter.conformed(
+          rows[index][0], to: call.types.fields, casts: isSQL)
+      }
+    }
     return item.outputs.indices.map { index in
       ColumnVector(
         .values(

@@ -41,6 +41,7 @@ final class ExecuteStep: PLpgSQLStep {
   ) throws(EngineError) {
     let plan = try PreparedPlan(
       statement, frame.session, parameterTypes: types, values: values)
+    if frame.sharedVisibility != nil { try plan.refuseWrites() }
     frame.rowCount = try frame.session.nested(frame.sharedVisibility) {
       (visibility) throws(EngineError) in
       let cursor = try plan.open(values, frame.session, visibility)
@@ -48,7 +49,7 @@ final class ExecuteStep: PLpgSQLStep {
         guard !plan.columns.isEmpty else {
           throw .sql(.syntaxError, "INTO used with a command that cannot return data")
         }
-        return try into.take(cursor, frame)
+        return try into.take(cursor, frame, isDynamic: true)
       }
       let count = try cursor.drain()
       return cursor.isQuery ? count : cursor.affectedCount

@@ -114,16 +114,15 @@ final class IntegerLoopStep: PLpgSQLStep {
       }
     }
     var found = false
-    defer { frame.setFound(found) }
     while isReverse ? value >= last : value <= last {
       found = true
       frame[variable] = .int(value)
-      if let end = try body.run(frame) { return end }
+      if let end = try body.run(frame) { return frame.endLoop(end, found: true) }
       // The 64-bit counter cannot overflow, but the loop variable is limited to 32 bits.
       value += isReverse ? -distance : distance
       if value > Int64(Int32.max) || value < Int64(Int32.min) { break }
     }
-    return .next
+    return frame.endLoop(.next, found: found)
   }
 
   private func bound(_ code: PLpgSQLCode, _ what: String, _ frame: PLpgSQLFrame)
@@ -155,21 +154,26 @@ final class QueryLoopStep: PLpgSQLStep {
 }
 
 extension PLpgSQLFrame {
+  /// Sets FOUND, which a loop that ends with an error leaves unchanged.
+  fileprivate func endLoop(_ flow: PLpgSQLFlow, found: Bool) -> PLpgSQLFlow {
+    setFound(found)
+    return flow
+  }
+
   /// Runs a loop's body for each row of a cursor.
   func loop(
     over cursor: PreparedPlan.Cursor, _ targets: [PLpgSQLTargetCode], _ body: LoopBody
   ) throws(EngineError) -> PLpgSQLFlow {
     var found = false
-    defer { setFound(found) }
     loopReaders.append(cursor.readAll)
     defer { loopReaders.removeLast() }
     while let row = try cursor.row() {
       found = true
       try assign(row, cursor.columns, to: targets)
-      if let end = try body.run(self) { return end }
+      if let end = try body.run(self) { return endLoop(end, found: true) }
     }
     if !found { try assign(nil, cursor.columns, to: targets) }
-    return .next
+    return endLoop(.next, found: found)
   }
 }
 
@@ -202,7 +206,6 @@ final class ArrayLoopStep: PLpgSQLStep {
         "slice dimension (\(slice)) is out of the valid range 0..\(array.dimensions.count)")
     }
     var found = false
-    defer { frame.setFound(found) }
     let dimensions = Array(array.dimensions.suffix(slice))
     let size = slice == 0 ? 1 : dimensions.reduce(1) { $0 * $1.count }
     var start = 0
@@ -216,10 +219,10 @@ final class ArrayLoopStep: PLpgSQLStep {
             Array(array.elements[start..<start + size]), dimensions: dimensions,
             of: array.elementType))
       try assign(item, slice == 0 ? SQLType(array.elementType) : type, frame)
-      if let end = try body.run(frame) { return end }
+      if let end = try body.run(frame) { return frame.endLoop(end, found: true) }
       start += size
     }
-    return .next
+    return frame.endLoop(.next, found: found)
   }
 
   private func assign(_ item: SQLValue, _ type: SQLType, _ frame: PLpgSQLFrame)
@@ -229,7 +232,12 @@ final class ArrayLoopStep: PLpgSQLStep {
       try targets[0].assign(item, of: type, frame)
       return
     }
-    guard case .record(let record) = item else { return }
+    guard case .record(let record) = item else {
+      guard item.isNull else {
+        throw .mismatch("cannot assign non-composite value to a row variable")
+      }
+      return try frame.assign(nil, [], to: targets)
+    }
     let columns = record.fields.map { PlanColumn(id: 0, name: $0.name, type: $0.type) }
     try frame.assign(record.values, columns, to: targets)
   }

@@ -12,6 +12,13 @@ final class Namespace {
 
   func declare(_ name: String, _ variable: Int) { variables[name] = variable }
 
+  /// A copy that later declarations do not change.
+  var snapshot: Namespace {
+    let copy = Namespace(parent: parent?.snapshot, label: label)
+    copy.variables = variables
+    return copy
+  }
+
   /// Resolves a dotted path to a variable and the number of names consumed. Inner blocks take
   /// precedence, and within a block, variables take precedence over the label.
   func find(_ path: [String]) -> (variable: Int, used: Int)? {

@@ -132,7 +132,10 @@ final class PLpgSQLCode {
       return result
     }
     if let text = try binder.coercion.coerced(value, to: .text, in: .explicit),
-      let result = try binder.coercion.coerced(text, to: target, in: .explicit)
+      case let base = SQLType(binder.session.typeCatalog.baseType(of: target).id),
+      let parsed = try binder.coercion.coerced(
+        text, to: base.id == .interval ? target : base, in: .explicit),
+      let result = try binder.coercion.coerced(parsed, to: target, in: .assignment)
     {
       return result
     }

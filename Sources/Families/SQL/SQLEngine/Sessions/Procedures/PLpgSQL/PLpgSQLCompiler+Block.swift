@@ -80,7 +80,7 @@ extension PLpgSQLCompiler {
       let type = try session.collations.declared(try type(variable.type), variable.collation)
       // Compile the initializer before declaring the variable, whose name may shadow one that it
       // uses.
-      let initial = code(variable.initial)
+      let initial = variable.initial.map { PLpgSQLCode($0, namespace.snapshot) }
       if variable.isNotNull, initial == nil {
         throw .sql(
           .syntaxError,
@@ -109,7 +109,7 @@ extension PLpgSQLCompiler {
         namespace.declare(parameter.name.text, index)
         parameters.append((parameter.name.text, index))
       }
-      let query = code(cursor.query)
+      let query = PLpgSQLCode(cursor.query, namespace.snapshot)
       let index = add(
         PLpgSQLVariable(
           name: name, type: SQLType(.refcursor),

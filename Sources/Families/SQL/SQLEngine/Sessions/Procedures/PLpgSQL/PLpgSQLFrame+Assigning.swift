@@ -79,12 +79,11 @@ extension PLpgSQLFrame {
       }
       return
     }
-    guard let row else {
-      self[index] = .null
-      return
-    }
-    // A single composite column is assigned as the whole row.
-    if columns.count == 1, row[0].isRecord || columns[0].type.id == variable.type.id {
+    let row = row ?? []
+    // A single composite column is assigned as the whole row, unless it fits the first field.
+    if row.count == 1, row[0].isRecord || columns[0].type.id == variable.type.id,
+      AssignmentConverter.fields(of: variable.type, session).first?.type.id != columns[0].type.id
+    {
       try assign(row[0], of: columns[0].type, to: index)
       return
     }

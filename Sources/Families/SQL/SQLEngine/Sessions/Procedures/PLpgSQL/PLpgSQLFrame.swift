@@ -144,6 +144,7 @@ final class PLpgSQLFrame {
     _ work: (PreparedPlan.Cursor) throws(EngineError) -> T
   ) throws(EngineError) -> T {
     do throws(EngineError) {
+      if sharedVisibility != nil { try plan.refuseWrites() }
       return try session.nested(sharedVisibility) { (visibility) throws(EngineError) in
         try work(try plan.open(variables, session, visibility, reading: rowCount))
       }

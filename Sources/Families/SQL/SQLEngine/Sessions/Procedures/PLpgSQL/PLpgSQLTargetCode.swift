@@ -107,11 +107,18 @@ struct PLpgSQLTargetCode {
     _ base: SQLValue, _ type: SQLType, _ steps: ArraySlice<Step>, _ value: SQLValue,
     _ valueType: SQLType, _ name: String, _ frame: PLpgSQLFrame
   ) throws(EngineError) -> SQLValue {
-    guard let first = steps.first else {
-      return try frame.converted(value, from: valueType, to: type)
-    }
+    guard !steps.isEmpty else { return try frame.converted(value, from: valueType, to: type) }
+    let result = try changedPart(base, type, steps, value, valueType, name, frame)
+    try frame.session.converter.checkDomain(result, type)
+    return result
+  }
+
+  private static func changedPart(
+    _ base: SQLValue, _ type: SQLType, _ steps: ArraySlice<Step>, _ value: SQLValue,
+    _ valueType: SQLType, _ name: String, _ frame: PLpgSQLFrame
+  ) throws(EngineError) -> SQLValue {
     let rest = steps.dropFirst()
-    switch first {
+    switch steps[steps.startIndex] {
     case .field(let field):
       var record: SQLRecord
       if case .record(let given) = base {
@@ -239,7 +246,9 @@ extension SQLArray {
     guard dimensions.count <= 1 else { throw .unsupported("a slice of several dimensions") }
     let first = lower ?? dimensions.first?.lowerBound ?? 1
     let last = upper ?? (dimensions.first.map { $0.lowerBound + $0.count - 1 } ?? first)
-    guard first <= last else { return self }
+    guard first <= last else {
+      throw .sql(.arraySubscriptError, "upper bound cannot be less than lower bound")
+    }
     guard source.elements.count >= last - first + 1 else {
       throw .sql(.arraySubscriptError, "source array too small")
     }

@@ -18,7 +18,15 @@ extension PLpgSQLFrame {
     -> PreparedPlan.Cursor
   {
     let visibility = try visibility(for: plan)
-    do throws(EngineError) { return try plan.open(parameters, session, visibility) } catch {
+    do throws(EngineError) {
+      let cursor = try plan.open(parameters, session, visibility)
+      if plan.locks.contains(where: { $0.mode > .rowShare }) {
+        // The loop's body sees all of the statement's writes.
+        try cursor.readAll()
+        session.transaction?.commandID += 1
+      }
+      return cursor
+    } catch {
       throw error.withoutPosition
     }
   }
@@ -52,7 +60,10 @@ extension PLpgSQLFrame {
       throw .sql(
         .invalidCursorDefinition, "cannot open \(plan.statement.commandName) query as cursor")
     }
-    if let sharedVisibility { return sharedVisibility }
+    if let sharedVisibility {
+      try plan.refuseWrites()
+      return sharedVisibility
+    }
     session.transaction?.commandID += 1
     return session.freshVisibility()
   }

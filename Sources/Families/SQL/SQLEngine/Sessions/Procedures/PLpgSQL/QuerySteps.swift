@@ -8,10 +8,12 @@ struct IntoCode {
 
   /// Assigns a statement's first row to the targets. A query stops there; DML runs to completion.
   /// - Returns: the row count to report for the statement.
-  func take(_ cursor: PreparedPlan.Cursor, _ frame: PLpgSQLFrame) throws(EngineError) -> Int {
+  func take(_ cursor: PreparedPlan.Cursor, _ frame: PLpgSQLFrame, isDynamic: Bool = false)
+    throws(EngineError) -> Int
+  {
     let row = try cursor.row()
     if row == nil, isStrict { throw .sql(.noDataFound, "query returned no rows") }
-    if isStrict || !cursor.isQuery, try cursor.row() != nil {
+    if isStrict || !cursor.isQuery && !isDynamic, try cursor.row() != nil {
       throw .sql(.tooManyRows, "query returned more than one row")
         .withHint("Make sure the query returns a single row, or use LIMIT 1.")
     }
@@ -44,10 +46,6 @@ final class QueryStep: PLpgSQLStep {
     if into == nil, !plan.columns.isEmpty {
       throw .noDestination(
         plan.isQuery ? nil : "Use INTO, or leave RETURNING out.")
-    }
-    if frame.sharedVisibility != nil, !plan.isQuery {
-      let word = plan.statement.tagPrefix.split(separator: " ").first ?? ""
-      throw .sql(.featureNotSupported, "\(word) is not allowed in a non-volatile function")
     }
     let rowCount = plan.isQuery && into?.isStrict == false ? 1 : 2
     frame.rowCount = try frame.run(plan, reading: rowCount) { (cursor) throws(EngineError) in
