@@ -39,6 +39,8 @@ import Testing
     "SELECT * FROM c JOIN twice ON twice.c = id WHERE name = 'c5'",
     "SELECT * FROM c JOIN named ON named.c = c.id WHERE c.name = 'c5'",
     "SELECT id FROM c LEFT JOIN sums ON sums.c = id WHERE id < 5",
+    "SELECT s.id FROM c JOIN (SELECT * FROM o WHERE EXISTS (SELECT FROM o p WHERE p.id = o.id)) s"
+      + " ON s.c = c.id WHERE name = 'c5'",
   ]
 
   /// Queries whose conditions would change the result further down.
