@@ -31,6 +31,8 @@ extension Binder {
     case .literal(let literal):
       assert(inputs.literals == nil || lookup.storedNames == nil, "a definition keeps its literals")
       if let number = inputs.literals?.parameter(for: literal, expression.span) {
+        // BETWEEN and IN bind their operand several times, and each use decides a string's type.
+        if case .string = literal { return .parameter(number, .unknown) }
         return .parameter(number, inputs.parameterTypes[number - 1] ?? .unknown)
       }
       if case .string(let text) = literal { inputs.stringLiterals.append((text, expression.span)) }

@@ -271,7 +271,15 @@ extension CallBinder {
       id: newColumn(), name: call.name.name.text, function: function,
       types: resolved.call.types, arguments: resolved.call.arguments, filter: filter,
       partitionBy: window.partitionBy, orderBy: window.orderBy, frame: window.frame)
+    for (other, syntax) in zip(level.windows, level.windowSyntax)
+    where syntax == call
+      && other.expressions.elementsEqual(
+        bound.expressions, by: { $0.matches($1) && !$0.isVolatile })
+    {
+      return .column(other.id, other.types.result)
+    }
     level.windows.append(bound)
+    level.windowSyntax.append(call)
     return .column(bound.id, bound.types.result)
   }
 
@@ -315,6 +323,10 @@ extension CallBinder {
     guard owner.clause.allowsAggregates else {
       throw .sql(
         .groupingError, "grouping operations are not allowed in \(owner.clause.name)", at: span)
+    }
+    for other in owner.groupings
+    where other.arguments.elementsEqual(arguments, by: { $0.matches($1) }) {
+      return .column(other.id, .int4)
     }
     let id = newColumn()
     owner.groupings.append((id, arguments))

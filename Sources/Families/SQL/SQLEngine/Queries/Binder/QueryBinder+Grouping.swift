@@ -28,8 +28,8 @@ extension QueryBinder {
       }
     }
     if clause.isDistinct {
-      var seen: Set<[Int]> = []
-      sets = sets.filter { seen.insert($0.sorted()).inserted }
+      var seen: Set<Set<Int>> = []
+      sets = sets.filter { seen.insert(Set($0)).inserted }
     }
     if !isPlain { grouping.sets = sets }
     return grouping
@@ -148,18 +148,12 @@ final class GroupingRewrite {
       (expression) throws(EngineError) in try self.rewritten(expression)
     }
     for index in items.indices {
-      let expression = items[index].expression
-      // A select item that is a constant group key is NULL in sets that omit the key. Inside a
-      // larger expression, the constant keeps its value.
-      let key = keys.sets == nil ? nil : keys.keys.firstIndex { $0.matches(expression) }
-      if let key {
-        items[index].expression = .column(keyIDs[key], expression.type)
-      } else {
-        items[index].expression = try change(expression)
-      }
+      items[index].expression = try rewrittenItem(items[index].expression)
     }
     if let condition = having { having = try change(condition) }
-    for index in terms.indices { terms[index].expression = try change(terms[index].expression) }
+    for index in terms.indices {
+      terms[index].expression = try rewrittenItem(terms[index].expression)
+    }
     for index in onKeys.indices { onKeys[index] = try change(onKeys[index]) }
     let level = binder.level
     for index in level.windows.indices { try level.windows[index].map(change) }
@@ -187,6 +181,25 @@ final class GroupingRewrite {
       sets: keys.sets, calls: calls, groupings: groupings)
   }
 
+  /// A select item or sort key that is a constant group key is NULL in sets that omit the key.
+  /// Inside a larger expression, the constant keeps its value.
+  private func rewrittenItem(_ item: BoundExpression) throws(EngineError) -> BoundExpression {
+    guard keys.sets != nil, case .constant = item,
+      case let typed = try binder.coercion.resolvingUnknown(item),
+      let index = keys.keys.firstIndex(where: typed.matches)
+    else { return try rewritten(item) }
+    return .column(keyIDs[index], typed.type)
+  }
+
+  /// Groups by a value that the other keys determine.
+  private func addKey(_ expression: BoundExpression) -> BoundExpression {
+    let index = keys.keys.count
+    keys.keys.append(expression)
+    keyIDs.append(binder.newColumn())
+    if let sets = keys.sets { keys.sets = sets.map { $0 + [index] } }
+    return .column(keyIDs[index], expression.type)
+  }
+
   private func rewritten(_ expression: BoundExpression) throws(EngineError) -> BoundExpression {
     if let index = keys.keys.firstIndex(where: { $0.matches(expression) }) {
       if case .constant = expression {
@@ -199,23 +212,29 @@ final class GroupingRewrite {
         let span = binder.level.columnSpans.first { $0.id == id }?.span
         throw .mustBeGrouped(binder.describe(id), at: span ?? .none)
       }
-      keys.keys.append(expression)
-      keyIDs.append(binder.newColumn())
-      let index = keys.keys.count - 1
-      if let sets = keys.sets { keys.sets = sets.map { $0 + [index] } }
-      return .column(keyIDs[index], expression.type)
+      return addKey(expression)
+    }
+    // A whole-row reference tests the row version to recognize a null-extended row.
+    if case .isNull(.column(let id, _), _) = expression,
+      let table = binder.level.source.tables.first(where: { $0.version == id })
+    {
+      guard isFunctionallyDependent(id) else { throw .mustBeGrouped("\(table.alias).*", at: .none) }
+      return addKey(expression)
     }
     return try expression.mapChildren { (part) throws(EngineError) in try self.rewritten(part) }
   }
 
-  /// Whether the column is functionally dependent: its table's primary key is grouped.
+  /// Whether the column is functionally dependent: its table's primary key is in every set.
   private func isFunctionallyDependent(_ id: ColumnID) -> Bool {
-    let grouped = keys.keys.compactMap { key -> ColumnID? in
-      if case .column(let id, _) = key { id } else { nil }
+    let common = keys.keys.indices.filter { key in (keys.sets ?? []).allSatisfy { $0.contains(key) }
+    }
+    let grouped = common.compactMap { key -> ColumnID? in
+      if case .column(let id, _) = keys.keys[key] { id } else { nil }
     }
     for table in binder.level.source.tables {
       guard let relationID = table.relation,
-        table.columns.contains(where: { $0.expression.isColumn(id) }),
+        table.version == id
+          || (table.columns + table.systemColumns).contains(where: { $0.expression.isColumn(id) }),
         let relation = binder.session.catalog.relation(relationID)
       else { continue }
       let live = relation.liveColumns.map(\.index)

@@ -101,6 +101,8 @@ final class QueryLevel {
   var clause = Clause.select
   var aggregates: [AggregateCall] = []
   var windows: [WindowCall] = []
+  /// The text of each of the ``windows``, so that a repeated call is computed once.
+  var windowSyntax: [FunctionCall] = []
   var sets: [LogicalPlan.Computed] = []
   /// The number of set-returning calls bound so far.
   var setCallCount = 0

@@ -17,6 +17,8 @@ struct Limit: RowOperator {
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     var (skip, left) = try limit.offsetAndLimit(context)
+    // A sort or an aggregate does its work when it is opened.
+    guard left != 0 else { return BatchStream { nil } }
     if let left, readsIndex { context.wantedRowCount = min(skip, 1024) + min(left, 1024) }
     defer { context.wantedRowCount = nil }
     let stream = try input.open(context)
