@@ -156,8 +156,8 @@ extension WriteBinder {
   ) throws(EngineError) -> T {
     let outerNames = binder.lookup.storedNames
     let outerTables = binder.commonTables
-    let literals = binder.inputs.literals.take()
-    defer { binder.inputs.literals = literals }
+    let outer = (binder.inputs.literals.take(), binder.variables.take())
+    defer { (binder.inputs.literals, binder.variables) = outer }
     binder.lookup.storedNames = view.view.view?.names
     binder.commonTables = []
     defer {

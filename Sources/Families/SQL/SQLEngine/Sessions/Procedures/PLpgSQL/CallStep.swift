@@ -14,7 +14,16 @@ final class CallStep: PLpgSQLStep {
     self.writable = writable
   }
 
+  /// The position of a parameter's argument in the call; nil if it takes its default.
+  private func position(of name: String, at index: Int) -> Int? {
+    if index < call.arguments.count, call.arguments[index].name == nil { return index }
+    return call.arguments.firstIndex { $0.name?.text == name }
+  }
+
   func run(_ frame: PLpgSQLFrame) throws(EngineError) -> PLpgSQLFlow {
+    guard frame.sharedVisibility == nil else {
+      throw .sql(.featureNotSupported, "CALL is not allowed in a non-volatile function")
+    }
     let binder = Binder(
       session: frame.session, parameterTypes: frame.code.variables.map { Optional($0.type) })
     binder.variables = PLpgSQLScope(namespace, frame)
@@ -26,8 +35,9 @@ final class CallStep: PLpgSQLStep {
     var targets: [PLpgSQLTargetCode] = []
     for (index, (parameter, argument)) in zip(routine.arguments, bound.arguments).enumerated() {
       if parameter.isInput { inputs.append(try frame.evaluate(argument)) }
-      guard parameter.isOutput, index < call.arguments.count else { continue }
-      guard let target = writable[index] else {
+      guard parameter.isOutput else { continue }
+      guard let position = position(of: parameter.name, at: index), let target = writable[position]
+      else {
         let name = parameter.name.isEmpty ? "$\(index + 1)" : parameter.name
         throw .sql(
           .syntaxError,

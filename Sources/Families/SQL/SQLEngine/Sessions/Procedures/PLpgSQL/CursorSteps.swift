@@ -269,13 +269,14 @@ final class CursorLoopStep: PLpgSQLStep {
       frame.loopReaders.removeLast()
       frame.session.cursors[cursor.name] = nil
       frame[variable] = before
-      frame.setFound(found)
     }
     while true {
-      guard let values = try cursor.move(.forward(1)).first else { return .next }
+      guard let values = try cursor.move(.forward(1)).first else {
+        return frame.endLoop(.next, found: found)
+      }
       found = true
       try frame.assign(values, cursor.columns, to: [row])
-      if let end = try body.run(frame) { return end }
+      if let end = try body.run(frame) { return frame.endLoop(end, found: true) }
     }
   }
 }

@@ -155,7 +155,7 @@ final class QueryLoopStep: PLpgSQLStep {
 
 extension PLpgSQLFrame {
   /// Sets FOUND, which a loop that ends with an error leaves unchanged.
-  fileprivate func endLoop(_ flow: PLpgSQLFlow, found: Bool) -> PLpgSQLFlow {
+  func endLoop(_ flow: PLpgSQLFlow, found: Bool) -> PLpgSQLFlow {
     setFound(found)
     return flow
   }
