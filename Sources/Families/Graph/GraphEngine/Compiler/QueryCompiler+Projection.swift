@@ -168,22 +168,15 @@ extension QueryCompiler {
       items.map(\.expression), sortKeys: projection.order.map(\.expression), in: scope,
       beside: keyScope)
     let hidden = aggregates.map(\.hidden) + keys.map(\.hidden)
-    func replacement(of expression: Expression, _ parts: [HiddenColumn]) -> Expression? {
-      // Two calls of `rand()` look the same, but each has its own column.
-      let same = parts.filter { areSame($0.expression, expression) }
-      return (same.first { $0.expression.span.start == expression.span.start } ?? same.first).map {
-        Expression(.variable($0.name), at: expression.span)
-      }
-    }
     // An expression with an aggregate may use only variables and properties that are grouping keys:
     // `n.age + count(*)`.
     let plainParts = hidden.filter { $0.expression.isAggregate || $0.expression.isPlain }
-    let replace: (Expression) -> Expression? = { expression in
+    let replace: (Expression) -> Expression? = { [self] expression in
       expression.hasAggregate
         ? (expression.isAggregate
           ? replacement(of: expression, hidden)
           : expression.replacing { part in
-            part.hasAggregate && !part.isAggregate ? nil : replacement(of: part, plainParts)
+            part.hasAggregate && !part.isAggregate ? nil : self.replacement(of: part, plainParts)
           })
         : replacement(of: expression, hidden)
     }
@@ -222,6 +215,14 @@ extension QueryCompiler {
     }
     stages += try tail(projection, in: both, keeping: columns.map(\.slot), replace)
     return (stages, next, columns)
+  }
+
+  private func replacement(of expression: Expression, _ parts: [HiddenColumn]) -> Expression? {
+    // Two calls of `rand()` look the same, but each has its own column.
+    let same = parts.filter { areSame($0.expression, expression) }
+    return (same.first { $0.expression.span.start == expression.span.start } ?? same.first).map {
+      Expression(.variable($0.name), at: expression.span)
+    }
   }
 
   private func groupingKey(_ key: HiddenColumn, _ evaluate: @escaping Evaluator, in scope: Scope)

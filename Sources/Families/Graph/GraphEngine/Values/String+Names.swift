@@ -1,5 +1,5 @@
-/// Names are compared by their bytes. Swift's `==` would treat "é" with and
-/// without a combining accent as one name.
+/// Names are compared by their bytes. Swift's `==` would treat "é" with and without a combining
+/// accent as one name.
 extension String {
   func isSameName(as other: String) -> Bool { self == other && utf8.elementsEqual(other.utf8) }
 
