@@ -58,16 +58,6 @@ extension Realm {
     return .object(object(.host(view), view.isDataView ? .dataView : view.type.intrinsic))
   }
 
-  /// A deep copy of a buffer or a view; nil for any other object.
-  func clonedBytes(_ source: ScriptObject) throws(ScriptError) -> ScriptValue? {
-    let view = source.content.view
-    guard let buffer = view?.buffer ?? source.host as? ScriptBuffer else { return nil }
-    let copy = try newBuffer(copying: buffer.bytes[...])
-    let holder = object(.host(copy), .arrayBuffer)
-    guard let view else { return .object(holder) }
-    return value(of: BufferView(holder, copy, view.range, view.isDataView ? nil : view.type))
-  }
-
   func addBufferMethods(to prototype: ScriptObject) {
     func bytes(_ call: Invocation) throws(ScriptError) -> [UInt8] {
       try call.realm.receiver(call.this.object?.host as? ScriptBuffer, "ArrayBuffer").bytes

@@ -29,12 +29,14 @@ extension Realm {
       },
       statics: [
         "of": { call throws(ScriptError) in
-          call.realm.value(of: try call.realm.newView(of: call.arguments, type))
+          try call.realm.value(of: call.realm.newView(of: call.arguments, type), ofClass: call.this)
         },
         "from": { call throws(ScriptError) in
-          call.realm.value(of: try call.realm.newView(of: Self.mappedElements(call), type))
+          try call.realm.value(
+            of: call.realm.newView(of: Self.mappedElements(call), type), ofClass: call.this)
         },
       ])
+    addSpecies(to: constructor)
     for object in [constructor, prototype] {
       object.defineNonEnumerable("BYTES_PER_ELEMENT", .number(Double(type.sizeBytes)))
     }
@@ -59,7 +61,9 @@ extension Realm {
       let method: NativeFunction = { call throws(ScriptError) in
         let (realm, type) = (call.realm, try Self.typedArray(call).type)
         let result = try realm.call(generic, this: call.this, call.arguments)
-        return realm.value(of: try realm.newView(of: realm.values(of: result), type))
+        let view = try realm.newView(of: realm.values(of: result), type)
+        guard name == "map" || name == "filter" else { return realm.value(of: view) }
+        return try realm.value(of: view, like: call.this)
       }
       addMethods(to: prototype, [name: method])
     }
@@ -81,13 +85,22 @@ extension Realm {
       "subarray": { call throws(ScriptError) in
         let array = try typedArray(call)
         let range = array.range(of: try call.realm.range(call[0], call[1], in: array.count))
+        let base = call.realm.prototype(array.type.intrinsic)
+        let type = try call.realm.species(of: call.this, base: base)
+        if type.isScriptClass {
+          let (offset, count) = (
+            Double(range.lowerBound), Double(range.count / array.type.sizeBytes)
+          )
+          return try call.realm.construct(
+            type, [.object(array.bufferObject), .number(offset), .number(count)])
+        }
         return call.realm.value(of: BufferView(array.bufferObject, array.buffer, range, array.type))
       },
       "slice": { call throws(ScriptError) in
         let array = try typedArray(call)
         let range = array.range(of: try call.realm.range(call[0], call[1], in: array.count))
         let copy = try call.realm.newBuffer(copying: array.buffer.bytes[range])
-        return call.realm.value(of: call.realm.newView(of: copy, array.type))
+        return try call.realm.value(of: call.realm.newView(of: copy, array.type), like: call.this)
       },
       "toSorted": { call throws(ScriptError) in
         let type = try typedArray(call).type

@@ -11,21 +11,22 @@ extension Realm {
   {
     let elements = try call.realm.list(of: call.this)
     try call.realm.charge(bytes: 32 * elements.count)
-    var entries = elements.enumerated().filter { if case .absent = $1 { false } else { true } }
-    if backwards { entries.reverse() }
-    var rest = entries[...]
-    var value = call[1]
-    if call.count < 2 {
-      guard let first = rest.popFirst() else {
-        throw call.realm.typeError("Reduce of empty array with no initial value")
+    var result = call.count < 2 ? nil : call[1]
+    for step in elements.indices {
+      let index = backwards ? elements.count - 1 - step : step
+      let element = elements[index]
+      if case .absent = element { continue }
+      guard let previous = result else {
+        result = element
+        continue
       }
-      value = first.1
+      result = try call.realm.call(
+        call[0], this: .undefined, [previous, element, .number(Double(index)), call.this])
     }
-    for (index, element) in rest {
-      value = try call.realm.call(
-        call[0], this: .undefined, [value, element, .number(Double(index)), call.this])
+    guard let result else {
+      throw call.realm.typeError("Reduce of empty array with no initial value")
     }
-    return value
+    return result
   }
 
   static var arrayCopies: KeyValuePairs<String, NativeFunction> {

@@ -10,7 +10,7 @@ extension Realm {
     if let values = prototype.ownValue("values") {
       prototype.define(.symbol(iteratorSymbol), values, .isNonEnumerable)
     }
-    addClass(
+    let constructor = addClass(
       "Array", 1, to: prototype,
       { call throws(ScriptError) in
         var elements = call.arguments
@@ -27,11 +27,17 @@ extension Realm {
       },
       statics: [
         "isArray": { call in .boolean(call[0].object?.isArray ?? false) },
-        "of": { call throws(ScriptError) in .object(try call.realm.array(call.arguments)) },
+        "of": { call throws(ScriptError) in
+          try call.realm.array(call.arguments, ofClass: call.this, length: call.count)
+        },
         "from": { call throws(ScriptError) in
-          .object(try call.realm.array(try Self.mappedElements(call)))
+          let elements = try Self.mappedElements(call)
+          let isSized = try call.realm.get(call[0], call.realm.iteratorSymbol).isNullish
+          return try call.realm.array(
+            elements, ofClass: call.this, length: isSized ? elements.count : nil)
         },
       ])
+    addSpecies(to: constructor)
   }
 
   /// The elements of an array, an iterable or an array-like object.
@@ -98,12 +104,24 @@ extension Realm {
     return object
   }
 
+  private static func shrinkableArray(_ call: Invocation) throws(ScriptError) -> ScriptObject {
+    let array = try array(call)
+    if !array.elements.isEmpty { try call.realm.checkResizing(array, by: -1) }
+    return array
+  }
+
+  private func checkResizing(_ array: ScriptObject, by change: Int) throws(ScriptError) {
+    if change > 0, array.integrity != .open {
+      throw typeError("Cannot add property \(array.elements.count), object is not extensible")
+    }
+    if change < 0, array.integrity >= .sealed {
+      throw typeError("Cannot delete property '\(array.elements.count - 1)' of [object Array]")
+    }
+  }
+
   private static func extensibleArray(_ call: Invocation) throws(ScriptError) -> ScriptObject {
     let array = try array(call)
-    guard array.integrity == .open else {
-      throw call.realm.typeError(
-        "Cannot add property \(array.elements.count), object is not extensible")
-    }
+    try call.realm.checkResizing(array, by: call.count)
     try call.realm.makeRoom(for: call.count, in: array.elements)
     return array
   }
@@ -116,10 +134,10 @@ extension Realm {
         return .number(Double(array.elements.count))
       },
       "pop": { call throws(ScriptError) in
-        (try array(call).elements.popLast() ?? .undefined).present
+        (try shrinkableArray(call).elements.popLast() ?? .undefined).present
       },
       "shift": { call throws(ScriptError) in
-        (try array(call).elements.popFirst() ?? .undefined).present
+        (try shrinkableArray(call).elements.popFirst() ?? .undefined).present
       },
       "unshift": { call throws(ScriptError) in
         let array = try extensibleArray(call)
@@ -128,7 +146,7 @@ extension Realm {
       },
       "splice": { call throws(ScriptError) in
         let array = try array(call)
-        return .object(try call.realm.array(try splice(array, call)))
+        return try call.realm.array(try splice(array, call), like: call.this, isSized: true)
       },
       "reverse": { call throws(ScriptError) in
         let array = try array(call)
@@ -180,6 +198,7 @@ extension Realm {
       removedCount = Int(max(0, min(try call.realm.integer(of: call[1]), Double(count - start))))
     }
     let range = (start..<start + removedCount).clamped(to: array.elements.indices)
+    try call.realm.checkResizing(array, by: max(0, call.count - 2) - range.count)
     let removed = Array(array.elements[range])
     try call.realm.charge(bytes: 24 * call.count)
     try call.realm.countScan(bytes: min(start, count - start))
@@ -194,7 +213,8 @@ extension Realm {
         let start = try call.realm.clampedIndex(of: call[0], in: elements.count, default: 0)
         let end = try call.realm.clampedIndex(
           of: call[1], in: elements.count, default: elements.count)
-        return .object(try call.realm.array(Array(elements[start..<max(start, end)])))
+        return try call.realm.array(
+          Array(elements[start..<max(start, end)]), like: call.this, isSized: true)
       },
       "concat": { call throws(ScriptError) in
         var elements = Array(try call.realm.list(of: call.this))
@@ -206,10 +226,10 @@ extension Realm {
             elements.append(argument)
           }
         }
-        return .object(try call.realm.array(elements))
+        return try call.realm.array(elements, like: call.this, isSized: false)
       },
       "join": { call throws(ScriptError) in
-        let separator = call[0].isNullish ? "," : try call.realm.text(of: call[0])
+        let separator = call[0].isUndefined ? "," : try call.realm.text(of: call[0])
         return .string(try call.realm.joinedText(of: call.this, separator))
       },
       "toString": { call throws(ScriptError) in
@@ -232,10 +252,10 @@ extension Realm {
         return elements[Int(index)].present
       },
       "flat": { call throws(ScriptError) in
-        let depth = call[0].isNullish ? 1 : try call.realm.integer(of: call[0])
+        let depth = call[0].isUndefined ? 1 : try call.realm.integer(of: call[0])
         var result: [ScriptValue] = []
         try call.realm.flatten(Array(try call.realm.list(of: call.this)), depth, into: &result)
-        return .object(try call.realm.array(result))
+        return try call.realm.array(result, like: call.this, isSized: false)
       },
       "keys": { call throws(ScriptError) in try iterator(call) { index, _, _ in index } },
       "values": { call throws(ScriptError) in try iterator(call) { _, element, _ in element } },
@@ -247,7 +267,7 @@ extension Realm {
     ]
   }
 
-  private func flatten(_ values: [ScriptValue], _ depth: Double, into result: inout [ScriptValue])
+  func flatten(_ values: [ScriptValue], _ depth: Double, into result: inout [ScriptValue])
     throws(ScriptError)
   {
     try checkDepth()
@@ -271,143 +291,5 @@ extension Realm {
       if !element.isNullish { try append(try text(of: element), to: &result) }
     }
     return result
-  }
-
-  private static func search(_ call: Invocation, backwards: Bool) throws(ScriptError) -> Int {
-    let elements = try call.realm.list(of: call.this)
-    let wanted = call[0]
-    let count = elements.count
-    if backwards {
-      let last =
-        call.count > 1 ? try call.realm.clampedIndex(of: call[1], in: count, default: count) : count
-      let found = elements.prefix(last + 1).lastIndex { $0 === wanted } ?? -1
-      try call.realm.countScan(bytes: 24 * (last - found))
-      return found
-    }
-    let start = try call.realm.clampedIndex(of: call[1], in: count, default: 0)
-    let found = elements[start...].firstIndex { $0 === wanted }
-    try call.realm.countScan(bytes: 24 * ((found ?? count) - start))
-    return found ?? -1
-  }
-
-  private static var arraySearches: KeyValuePairs<String, NativeFunction> {
-    [
-      "indexOf": { call throws(ScriptError) in
-        .number(Double(try search(call, backwards: false)))
-      },
-      "lastIndexOf": { call throws(ScriptError) in
-        .number(Double(try search(call, backwards: true)))
-      },
-      "includes": { call throws(ScriptError) in
-        let elements = try call.realm.list(of: call.this)
-        let wanted = call[0]
-        let start = try call.realm.clampedIndex(of: call[1], in: elements.count, default: 0)
-        let found = elements[start...].firstIndex { ScriptValue.isSameValueZero($0, wanted) }
-        try call.realm.countScan(bytes: 24 * ((found ?? elements.count) - start))
-        return .boolean(found != nil)
-      },
-      "find": { call throws(ScriptError) in try findElement(call, backwards: false)?.1 ?? .undefined
-      },
-      "findLast": { call throws(ScriptError) in
-        try findElement(call, backwards: true)?.1 ?? .undefined
-      },
-      "findIndex": { call throws(ScriptError) in
-        .number(Double(try findElement(call, backwards: false)?.0 ?? -1))
-      },
-      "findLastIndex": { call throws(ScriptError) in
-        .number(Double(try findElement(call, backwards: true)?.0 ?? -1))
-      },
-    ]
-  }
-
-  /// The first element for which the callback returns a truthy value, with its index.
-  private static func findElement(_ call: Invocation, backwards: Bool) throws(ScriptError) -> (
-    Int, ScriptValue
-  )? {
-    let elements = try call.realm.list(of: call.this)
-    for step in elements.indices {
-      let index = backwards ? elements.count - 1 - step : step
-      let element = elements[index].present
-      if try callback(call, element, index).isTruthy { return (index, element) }
-    }
-    return nil
-  }
-
-  private static func callback(_ call: Invocation, _ element: ScriptValue, _ index: Int)
-    throws(ScriptError) -> ScriptValue
-  {
-    try call.realm.call(call[0], this: call[1], [element, .number(Double(index)), call.this])
-  }
-
-  /// Invokes the callback for each element, skipping holes. It sees its own changes to the array.
-  private static func each(
-    _ call: Invocation, hole: () -> Void = {},
-    _ body: (ScriptValue, ScriptValue) throws(ScriptError) -> Bool
-  ) throws(ScriptError) {
-    guard case .object(let function) = call[0], function.isCallable else {
-      throw call.realm.typeError("\(try call.realm.inspected(call[0])) is not a function")
-    }
-    for (index, element) in try call.realm.list(of: call.this).enumerated() {
-      try call.realm.charge(bytes: 24)
-      if case .absent = element {
-        hole()
-        continue
-      }
-      guard try body(element, try callback(call, element, index)) else { return }
-    }
-  }
-
-  private static var arrayCallbacks: KeyValuePairs<String, NativeFunction> {
-    [
-      "forEach": { call throws(ScriptError) in
-        try each(call) { _, _ in true }
-        return .undefined
-      },
-      "map": { call throws(ScriptError) in
-        var result: [ScriptValue] = []
-        try each(call, hole: { result.append(.absent) }) { _, value in
-          result.append(value)
-          return true
-        }
-        return .object(try call.realm.array(result))
-      },
-      "filter": { call throws(ScriptError) in
-        var result: [ScriptValue] = []
-        try each(call) { element, returned in
-          if returned.isTruthy { result.append(element) }
-          return true
-        }
-        return .object(try call.realm.array(result))
-      },
-      "some": { call throws(ScriptError) in
-        var result = false
-        try each(call) { _, returned in
-          result = returned.isTruthy
-          return !result
-        }
-        return .boolean(result)
-      },
-      "every": { call throws(ScriptError) in
-        var result = true
-        try each(call) { _, returned in
-          result = returned.isTruthy
-          return result
-        }
-        return .boolean(result)
-      },
-      "flatMap": { call throws(ScriptError) in
-        var result: [ScriptValue] = []
-        try each(call) { _, value throws(ScriptError) in
-          if case .object(let object) = value, object.isArray {
-            try call.realm.charge(bytes: 24 * object.elements.count)
-            result += object.elements.array
-          } else {
-            result.append(value)
-          }
-          return true
-        }
-        return .object(try call.realm.array(result))
-      },
-    ]
   }
 }

@@ -168,6 +168,9 @@ private struct JSONReader {
     guard content.contains(UInt8(ascii: "\\")) else {
       return String(decoding: content, as: UTF8.self)
     }
+    if content.withUnsafeBufferPointer({ ScriptEscape.hasLoneSurrogate($0, in: $0.indices) }) {
+      throw realm.unsupported(ScriptString.loneSurrogateMessage)
+    }
     var scanner = JSONScanner(Array(text[start..<offset]))
     do throws(JSONScanner.ScanError) {
       return String(decoding: try scanner.takeString(.lenient), as: UTF8.self)

@@ -36,8 +36,7 @@ extension Realm {
             number = try call.realm.number(of: value)
           }
         }
-        return call.newTarget == nil
-          ? .number(number) : .object(try call.realm.object(from: .number(number)))
+        return try call.realm.adopting(.number(number), for: call)
       },
       statics: [
         "isInteger": { call in
@@ -117,8 +116,7 @@ extension Realm {
         "valueOf": { call in subject(call) },
       ])
     addClass("Boolean", 1, to: prototype) { call throws(ScriptError) in
-      let value = ScriptValue.boolean(call[0].isTruthy)
-      return call.newTarget == nil ? value : .object(try call.realm.object(from: value))
+      try call.realm.adopting(.boolean(call[0].isTruthy), for: call)
     }
   }
 
@@ -154,6 +152,9 @@ extension Realm {
     constructor.defineNonEnumerable("iterator", .symbol(iteratorSymbol))
     constructor.defineNonEnumerable("asyncIterator", .symbol(asyncIteratorSymbol))
     constructor.defineNonEnumerable("toPrimitive", .symbol(toPrimitiveSymbol))
+    constructor.defineNonEnumerable("species", .symbol(speciesSymbol))
+    constructor.defineNonEnumerable("hasInstance", .symbol(hasInstanceSymbol))
+    constructor.defineNonEnumerable("toStringTag", .symbol(toStringTagSymbol))
   }
 
   // Error classes.

@@ -21,7 +21,7 @@ extension Realm {
           let name = try call.realm.text(of: call[0])
           return .boolean(call.realm.ownNames(of: object).contains(name))
         },
-        "toString": { call in .string(call.realm.objectText(call.this)) },
+        "toString": { call throws(ScriptError) in .string(try call.realm.objectText(call.this)) },
         "toLocaleString": { call throws(ScriptError) in
           .string(try call.realm.text(of: call.this))
         },
@@ -35,7 +35,9 @@ extension Realm {
     addClass(
       "Object", 1, to: objectPrototype,
       { call throws(ScriptError) in
-        if call[0].isNullish { return .object(try call.realm.object()) }
+        if call[0].isNullish || call.newTarget.map(ScriptValue.object)?.isScriptClass == true {
+          return try call.realm.adopting(.object(try call.realm.object()), for: call)
+        }
         return .object(try call.realm.object(from: call[0]))
       }, statics: Self.objectStatics)
     guard case .object(let constructor)? = objectPrototype.ownValue("constructor") else { return }
@@ -43,11 +45,12 @@ extension Realm {
     addMethods(to: constructor, Self.objectIntegrity)
   }
 
-  private func objectText(_ value: ScriptValue) -> String {
+  private func objectText(_ value: ScriptValue) throws(ScriptError) -> String {
     guard case .object(let object) = value else {
       let name = value.isNullish ? Self.nullishName(value) : value.typeName
       return "[object \(name.prefix(1).uppercased())\(name.dropFirst())]"
     }
+    if let tag = try get(value, toStringTagSymbol).string { return "[object \(tag)]" }
     switch object.content {
     case .array: return "[object Array]"
     case .function: return "[object Function]"

@@ -137,8 +137,7 @@ extension Realm {
       }
     case "btoa": return function(name, 1, Self.encodeBase64)
     case "atob": return function(name, 1, Self.decodeBase64)
-    case "structuredClone":
-      return function(name, 1) { call throws(ScriptError) in try call.realm.cloned(call[0]) }
+    case "structuredClone": return function(name, 1, StructuredClone.run)
     case "queueMicrotask":
       return function(name, 1) { call in
         let callback = call[0]
@@ -148,37 +147,6 @@ extension Realm {
         return .undefined
       }
     default: return nil
-    }
-  }
-
-  /// A deep copy of a value, for `structuredClone`.
-  private func cloned(_ value: ScriptValue) throws(ScriptError) -> ScriptValue {
-    guard case .object(let object) = value else { return value }
-    try checkDepth()
-    switch object.content {
-    case .array:
-      var elements: [ScriptValue] = []
-      for element in object.elements { elements.append(try cloned(element)) }
-      return .object(try array(elements))
-    case .date(let time): return .object(date(time))
-    case .function:
-      throw typeError("\(try text(of: value)) could not be cloned.")
-    case .host: return try clonedBytes(object) ?? value
-    case .regularExpression: return value
-    case .map(let table), .set(let table):
-      let copy = ScriptTable()
-      var index = 0
-      while let entry = table.entry(from: &index) {
-        copy.set(try cloned(entry.key), try cloned(entry.value))
-      }
-      let isMap = if case .map = object.content { true } else { false }
-      return .object(isMap ? self.object(.map(copy), .map) : self.object(.set(copy), .set))
-    default:
-      let copy = try self.object()
-      try forEachProperty(of: object) { name, member throws(ScriptError) in
-        copy.define(name, try cloned(member))
-      }
-      return .object(copy)
     }
   }
 }

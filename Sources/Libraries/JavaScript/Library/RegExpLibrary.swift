@@ -116,10 +116,14 @@ extension Realm {
   }
 
   func split(_ text: String, by expression: ScriptRegExp) throws(ScriptError) -> [ScriptValue] {
+    if expression.compiled.isSticky {
+      throw unsupported("the regular expression flag 'y' is not supported in split(): remove it")
+    }
     let searched = SearchedText(text)
     var pieces: [ScriptValue] = []
     var start = 0
     for match in try matches(expression.compiled, searched, isFirstOnly: false) {
+      if text.isEmpty { return [] }
       guard let whole = match[0], !(whole.isEmpty && (whole.lowerBound == start && start == 0)),
         whole.lowerBound < searched.count || !whole.isEmpty
       else { continue }
@@ -153,6 +157,15 @@ extension Realm {
     let match = try matches(compiled, text, from: start, isFirstOnly: true).first
     if usesLastIndex { expression.lastIndex = match?[0].map { text.unit(at: $0.upperBound) } ?? 0 }
     return match
+  }
+
+  /// The matches of `match` and `replace`, which also use and update `lastIndex`.
+  func matches(_ expression: ScriptRegExp, _ text: SearchedText) throws(ScriptError) -> [Match] {
+    guard expression.compiled.isGlobal else {
+      return try search(expression, text).map { [$0] } ?? []
+    }
+    expression.lastIndex = 0
+    return try matches(expression.compiled, text, isFirstOnly: false)
   }
 
   func newRegExp(_ pattern: String, _ flags: String) throws(ScriptError) -> ScriptValue {
@@ -194,6 +207,8 @@ extension Realm {
       ("flags", { .string($0.flags) }), ("global", { .boolean($0.isGlobal) }),
       ("ignoreCase", { .boolean($0.flags.contains("i")) }),
       ("multiline", { .boolean($0.flags.contains("m")) }), ("sticky", { .boolean($0.isSticky) }),
+      ("dotAll", { .boolean($0.flags.contains("s")) }),
+      ("unicode", { .boolean($0.flags.contains("u")) }),
     ]
     for (name, part) in parts {
       let getter = function(name) { call throws(ScriptError) in
@@ -206,10 +221,10 @@ extension Realm {
       var flags = call[1].isNullish ? "" : try call.realm.text(of: call[1])
       if case .regularExpression(let expression)? = call[0].object?.content {
         if call[1].isNullish { flags = expression.flags }
-        return try call.realm.newRegExp(expression.source, flags)
+        return try call.realm.adopting(call.realm.newRegExp(expression.source, flags), for: call)
       }
       let pattern = call[0].isNullish ? "" : try call.realm.text(of: call[0])
-      return try call.realm.newRegExp(pattern, flags)
+      return try call.realm.adopting(call.realm.newRegExp(pattern, flags), for: call)
     }
   }
 }

@@ -6,7 +6,7 @@ extension Realm {
         let text = SearchedText(try receiver(call))
         let expression = try pattern(call, flags: "")
         let compiled = expression.compiled
-        let found = try call.realm.matches(compiled, text, isFirstOnly: !compiled.isGlobal)
+        let found = try call.realm.matches(expression, text)
         guard let first = found.first else { return .null }
         if !compiled.isGlobal { return try call.realm.matchObject(first, text, compiled) }
         return .object(
@@ -14,13 +14,16 @@ extension Realm {
       },
       "matchAll": { call throws(ScriptError) in
         let text = SearchedText(try receiver(call))
-        let compiled = try pattern(call, flags: "g").compiled
+        let expression = try pattern(call, flags: "g")
+        let (compiled, start) = (
+          expression.compiled, text.offset(ofUnit: max(0, expression.lastIndex))
+        )
         guard compiled.isGlobal else {
           throw call.realm.typeError(
             "String.prototype.matchAll called with a non-global RegExp argument")
         }
         var results: [ScriptValue] = []
-        for match in try call.realm.matches(compiled, text, isFirstOnly: false) {
+        for match in try call.realm.matches(compiled, text, from: start, isFirstOnly: false) {
           results.append(try call.realm.matchObject(match, text, compiled))
         }
         var rest = results[...]
@@ -62,7 +65,7 @@ extension Realm {
     let text = SearchedText(subject)
     var result = ""
     var end = 0
-    for match in try realm.matches(compiled, text, isFirstOnly: !compiled.isGlobal) {
+    for match in try realm.matches(expression, text) {
       let whole = match[0] ?? 0..<0
       result += text.piece(end..<whole.lowerBound)
       let groups = match.map { $0.map { text.piece($0) } }

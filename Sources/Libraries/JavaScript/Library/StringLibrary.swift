@@ -21,8 +21,7 @@ extension Realm {
         } else if call.count > 0 {
           text = try call.realm.text(of: call[0])
         }
-        return call.newTarget == nil
-          ? .string(text) : .object(try call.realm.object(from: .string(text)))
+        return try call.realm.adopting(.string(text), for: call)
       },
       statics: [
         "fromCharCode": { call throws(ScriptError) in
@@ -57,12 +56,10 @@ extension Realm {
       ])
   }
 
-  /// A string cannot hold a lone surrogate, and replacing it would corrupt packed bits silently.
   private func string(ofUnits units: [UInt16]) throws(ScriptError) -> ScriptValue {
     if let text = String(validating: units, as: UTF16.self) { return .string(text) }
     throw unsupported(
-      "half of a surrogate pair (0xD800 to 0xDFFF) is not supported in a string: "
-        + "pack at most 15 bits into a character")
+      ScriptString.loneSurrogateMessage + ": pack at most 15 bits into a character")
   }
 
   /// A string method's `this` value, converted to a string.
@@ -91,7 +88,8 @@ extension Realm {
     [
       "charAt": { call throws(ScriptError) in
         let index = try call.realm.integer(of: call[0])
-        let character = try indexed(call).character(at: Int(max(-1, min(index, 1e15))))
+        let character = try indexed(call).character(
+          at: Int(max(-1, min(index, 1e15))), in: call.realm)
         if case .undefined = character { return .string("") }
         return character
       },
@@ -99,7 +97,7 @@ extension Realm {
         let text = try indexed(call)
         let relativeIndex = try call.realm.integer(of: call[0])
         let index = relativeIndex < 0 ? relativeIndex + Double(text.unitCount) : relativeIndex
-        return text.character(at: Int(max(-1, min(index, 1e15))))
+        return try text.character(at: Int(max(-1, min(index, 1e15))), in: call.realm)
       },
       "charCodeAt": { call throws(ScriptError) in
         let text = try indexed(call)
@@ -127,7 +125,7 @@ extension Realm {
         let count = Double(text.unitCount)
         let start = min(max(0, try call.realm.integer(of: call[0])), count)
         var end = count
-        if !call[1].isNullish { end = min(max(0, try call.realm.integer(of: call[1])), count) }
+        if !call[1].isUndefined { end = min(max(0, try call.realm.integer(of: call[1])), count) }
         return try text.slice(Int(min(start, end))..<Int(max(start, end)), in: call.realm)
       },
       "substr": { call throws(ScriptError) in
@@ -135,7 +133,7 @@ extension Realm {
         let count = text.unitCount
         let start = try call.realm.clampedIndex(of: call[0], in: count, default: 0)
         var length = Double(count - start)
-        if !call[1].isNullish { length = min(length, try call.realm.integer(of: call[1])) }
+        if !call[1].isUndefined { length = min(length, try call.realm.integer(of: call[1])) }
         return try text.slice(start..<start + Int(max(0, length)), in: call.realm)
       },
       "split": { call throws(ScriptError) in try split(call) },
@@ -145,19 +143,30 @@ extension Realm {
   private static func split(_ call: Invocation) throws(ScriptError) -> ScriptValue {
     let text = try receiver(call)
     let limit =
-      call[1].isNullish ? Int.max : Int(max(0, min(try call.realm.integer(of: call[1]), 1e15)))
+      call[1].isUndefined ? Int.max : Int(UInt32(bitPattern: try call.realm.int32(of: call[1])))
     var pieces: [ScriptValue]
     if case .regularExpression(let expression)? = call[0].object?.content {
       pieces = try call.realm.split(text, by: expression)
-    } else if call[0].isNullish {
+    } else if call[0].isUndefined {
       pieces = [.string(text)]
     } else {
       let separator = try call.realm.text(of: call[0])
-      if separator.isEmpty { try call.realm.charge(bytes: text.utf8.count * 48) }
+      if separator.isEmpty {
+        try call.realm.charge(bytes: text.utf8.count * 48)
+        if text.utf8.contains(where: { $0 >= 0xF0 }) { throw call.realm.splitPairError }
+      }
       pieces = text.pieces(between: separator).map { .string($0) }
     }
     if pieces.count > limit { pieces.removeLast(pieces.count - limit) }
     return .object(try call.realm.array(pieces))
+  }
+
+  /// The position at which a search starts. A negative one does not count from the end.
+  private static func position(_ call: Invocation, in count: Int, forNaN fallback: Int = 0)
+    throws(ScriptError) -> Int
+  {
+    let number = try call.realm.number(of: call[1])
+    return number.isNaN ? fallback : Int(max(0, min(number, Double(count))))
   }
 
   private static func searched(_ call: Invocation) throws(ScriptError) -> (
@@ -167,7 +176,7 @@ extension Realm {
     if case .regularExpression? = call[0].object?.content {
       throw call.realm.typeError("First argument must not be a regular expression")
     }
-    let start = try call.realm.clampedIndex(of: call[1], in: text.unitCount, default: 0)
+    let start = try position(call, in: text.unitCount)
     return (text, try call.realm.text(of: call[0]), start)
   }
 
@@ -186,8 +195,7 @@ extension Realm {
       "lastIndexOf": { call throws(ScriptError) in
         let text = try receiver(call)
         let wanted = try call.realm.text(of: call[0])
-        let start = try call.realm.clampedIndex(
-          of: call[1], in: text.unitCount, default: text.unitCount)
+        let start = try position(call, in: text.unitCount, forNaN: text.unitCount)
         return .number(Double(text.lastUnit(of: wanted, upTo: start) ?? -1))
       },
       "includes": { call throws(ScriptError) in
@@ -200,8 +208,7 @@ extension Realm {
       },
       "endsWith": { call throws(ScriptError) in
         let text = try indexed(call)
-        let end = try call.realm.clampedIndex(
-          of: call[1], in: text.unitCount, default: text.unitCount)
+        let end = call[1].isUndefined ? text.unitCount : try position(call, in: text.unitCount)
         let wanted = try call.realm.text(of: call[0])
         let part = text.text(end - wanted.unitCount - 1..<end)
         return .boolean(part.utf8.reversed().starts(with: wanted.utf8.reversed()))
@@ -287,10 +294,11 @@ extension Realm {
   private static func padding(_ call: Invocation) throws(ScriptError) -> (String, String) {
     let text = try receiver(call)
     let missing = try call.realm.integer(of: call[0]) - Double(text.unitCount)
-    let filler = call[1].isNullish ? " " : try call.realm.text(of: call[1])
+    let filler = call[1].isUndefined ? " " : try call.realm.text(of: call[1])
     guard missing > 0, !filler.isEmpty else { return (text, "") }
     try call.realm.checkTextLength(Int(min(missing, 1e12)))
     let count = Int(missing)
+    try ScriptString.flat(filler).checkBoundary(count % filler.unitCount, in: call.realm)
     let times = count / filler.unitCount + 1
     return (text, String(repeating: filler, count: times).units(0..<count))
   }

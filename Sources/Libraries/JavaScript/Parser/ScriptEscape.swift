@@ -6,7 +6,7 @@ public enum ScriptEscape {
   /// - Parameters:
   ///   - index: the offset after the backslash; advanced past the sequence.
   ///   - end: the offset at which the literal's content ends.
-  /// - Returns: false if the sequence is invalid.
+  /// - Returns: false if the sequence is invalid or is a lone surrogate.
   public static func append(
     _ text: UnsafeBufferPointer<UInt8>, at index: inout Int, to end: Int, _ output: inout [UInt8]
   ) -> Bool {
@@ -35,6 +35,7 @@ public enum ScriptEscape {
           index = next
         }
       }
+      guard Unicode.Scalar(code) != nil else { return false }
       append(code, to: &output)
     case UInt8(ascii: "0")...UInt8(ascii: "7"):
       var code = UInt32(byte - 0x30)
@@ -78,7 +79,20 @@ public enum ScriptEscape {
     return code
   }
 
-  /// Appends a code point as UTF-8. A lone surrogate becomes U+FFFD.
+  /// Whether a literal's content has the escape of a surrogate without its other half.
+  static func hasLoneSurrogate(_ text: UnsafeBufferPointer<UInt8>, in range: Range<Int>) -> Bool {
+    var (index, end, output) = (range.lowerBound, range.upperBound, [UInt8]())
+    while index + 1 < end {
+      index += 1
+      guard text[index - 1] == UInt8(ascii: "\\") else { continue }
+      var digits = index + 1
+      if append(text, at: &index, to: end, &output) { continue }
+      return text[digits - 1] == UInt8(ascii: "u") && unicode(text, at: &digits, to: end) != nil
+    }
+    return false
+  }
+
+  /// Appends a code point as UTF-8.
   private static func append(_ code: UInt32, to output: inout [UInt8]) {
     output.append(contentsOf: String(Character(Unicode.Scalar(code) ?? "\u{FFFD}")).utf8)
   }

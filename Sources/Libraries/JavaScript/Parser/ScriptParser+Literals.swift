@@ -38,6 +38,9 @@ extension ScriptParser {
         continue
       }
       guard ScriptEscape.append(text, at: &index, to: range.upperBound, &units) else {
+        if ScriptEscape.hasLoneSurrogate(text, in: range) {
+          throw syntaxError(ScriptString.loneSurrogateMessage, range)
+        }
         if isTemplate { return nil }
         throw syntaxError("Invalid escape sequence", range)
       }

@@ -10,7 +10,13 @@ extension Realm {
     {
       guard let object = value.object else { return value }
       let isText = object.host != nil && ScriptString(other) != nil
-      return try primitive(of: value, prefers: isText ? .string : .none)
+      let result = try primitive(of: value, prefers: isText ? .string : .none)
+      if object.host != nil, let number = result.number, number.magnitude >= 0x1p53,
+        let whole = Int64(try text(of: value)), Int64(exactly: number) != whole
+      {
+        throw unsupported("adding \(whole) as a double would round it: use BigInt(String(value))")
+      }
+      return result
     }
     let (left, right) = (try operand(a, beside: b), try operand(b, beside: a))
     if let x = ScriptString(left) { return try concatenate(x, try string(of: right)).value }
@@ -182,6 +188,9 @@ extension Realm {
   }
 
   func isInstance(_ value: ScriptValue, of type: ScriptValue) throws(ScriptError) -> Bool {
+    if type.object != nil, case .object(let test) = try get(type, hasInstanceSymbol) {
+      return try call(.object(test), this: type, [value]).isTruthy
+    }
     guard case .object(let constructor) = type, constructor.isCallable else {
       throw typeError("Right-hand side of 'instanceof' is not callable")
     }

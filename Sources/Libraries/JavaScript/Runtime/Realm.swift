@@ -100,6 +100,9 @@ public final class Realm {
   let asyncIteratorSymbol = ScriptSymbol("Symbol.asyncIterator")
   var symbols: [String: ScriptSymbol] = [:]
   let toPrimitiveSymbol = ScriptSymbol("Symbol.toPrimitive")
+  let speciesSymbol = ScriptSymbol("Symbol.species")
+  let hasInstanceSymbol = ScriptSymbol("Symbol.hasInstance")
+  let toStringTagSymbol = ScriptSymbol("Symbol.toStringTag")
   lazy var iterationKeys = KeyList([.name("value"), .name("done")])
   /// The empty head of the list of scopes that closures and suspended calls hold.
   lazy var capturedScopes = Scope(count: 0, parent: nil, realm: self)

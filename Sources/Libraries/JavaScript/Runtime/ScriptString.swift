@@ -50,14 +50,30 @@ enum ScriptString {
     }
   }
 
-  /// `string[offset]`. Half of a surrogate pair is U+FFFD.
-  func character(at offset: Int) -> ScriptValue {
+  /// Replacing or dropping a lone surrogate would corrupt text and packed bits silently.
+  static let loneSurrogateMessage =
+    "half of a surrogate pair (0xD800 to 0xDFFF) is not supported in a string"
+
+  /// - Throws: if an offset is inside a surrogate pair.
+  func checkBoundary(_ offset: Int, in realm: Realm) throws(ScriptError) {
+    guard sizeBytes != unitCount, codeUnit(at: offset).map(UTF16.isTrailSurrogate) == true else {
+      return
+    }
+    throw realm.splitPairError
+  }
+
+  /// `string[offset]`.
+  func character(at offset: Int, in realm: Realm) throws(ScriptError) -> ScriptValue {
     guard let unit = codeUnit(at: offset) else { return .undefined }
-    return .string(String(Unicode.Scalar(unit) ?? "\u{FFFD}"))
+    guard let scalar = Unicode.Scalar(unit) else { throw realm.splitPairError }
+    return .string(String(scalar))
   }
 
   /// The string between two offsets. A long one is shared, so that slicing it again is cheap.
   func slice(_ range: Range<Int>, in realm: Realm) throws(ScriptError) -> ScriptValue {
+    if range.isEmpty { return .string("") }
+    try checkBoundary(range.lowerBound, in: realm)
+    try checkBoundary(range.upperBound, in: realm)
     switch self {
     case .shared(let text): return text.slice(range)
     case .flat(let text):
@@ -94,6 +110,10 @@ enum ScriptString {
 
 /// String concatenation and conversion.
 extension Realm {
+  var splitPairError: ScriptError {
+    unsupported(ScriptString.loneSurrogateMessage + ": use [...text] to get whole characters")
+  }
+
   /// `a + b`, at a cost that is proportional to the shorter string when it is repeated.
   func concatenate(_ a: ScriptString, _ b: ScriptString) throws(ScriptError) -> ScriptString {
     let sizeBytes = a.sizeBytes + b.sizeBytes

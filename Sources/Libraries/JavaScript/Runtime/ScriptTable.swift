@@ -13,6 +13,7 @@ public final class ScriptTable {
   private enum Key: Hashable {
     case constant(Int)
     case number(UInt64)
+    case bigInteger(String)
     case name(PropertyKey)
     case object(ObjectIdentifier)
 
@@ -25,7 +26,7 @@ public final class ScriptTable {
         self = .number(number == 0 ? 0 : number.isNaN ? .max : number.bitPattern)
       case .string(let text): self = .name(.name(text))
       case .sharedString(let shared): self = .name(.name(shared.text))
-      case .bigInteger(let number): self = .name(.name("\(number.text) n"))
+      case .bigInteger(let number): self = .bigInteger(number.text)
       case .symbol(let symbol): self = .object(ObjectIdentifier(symbol))
       case .object(let object): self = .object(ObjectIdentifier(object))
       }

@@ -3,7 +3,7 @@ import EngineAPI
 /// A JavaScript value.
 ///
 /// Strings are sequences of Unicode scalars. Lengths and offsets count UTF-16 code units, as the
-/// language requires, but a lone surrogate becomes U+FFFD.
+/// language requires, but an operation that would produce a lone surrogate is an error.
 public enum ScriptValue {
   case undefined
   case null
@@ -26,6 +26,9 @@ public enum ScriptValue {
     default: false
     }
   }
+
+  /// Whether an argument takes its default. Null is converted instead.
+  var isUndefined: Bool { if case .null = self { false } else { isNullish } }
 
   /// Whether the value is truthy.
   public var isTruthy: Bool {
