@@ -60,6 +60,7 @@ package enum ErrorCode: Int, CaseIterable {
   case operationNotSupportedInTransaction = 263
   case queryFeatureNotAllowed = 224
   case transactionTooOld = 225
+  case incompleteTransactionHistory = 217
   case changeStreamHistoryLost = 286
   case snapshotTooOld = 239
   case snapshotUnavailable = 246

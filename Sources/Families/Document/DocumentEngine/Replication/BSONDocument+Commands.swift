@@ -57,7 +57,7 @@ extension BSONDocument {
     return joined + [self["viewOn"]?.text].compactMap { $0 }
   }
 
-  var sessionID: [UInt8]? {
+  package var sessionID: [UInt8]? {
     withView { view in
       guard let session = view.field("lsid"), session.type == .document else { return nil }
       return session.field("id")?.value.binary

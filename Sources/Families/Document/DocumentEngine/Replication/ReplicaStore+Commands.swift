@@ -46,6 +46,14 @@ extension ReplicaStore {
     }
   }
 
+  /// Whether a command is the retry of a write that this member has applied.
+  package func hasApplied(_ command: BSONDocument) -> Bool {
+    (try? documents.catalog.sessions.reply(to: command)) != nil
+  }
+
+  /// By session ID: the number of the last retryable write or commit that this member has applied.
+  package var appliedWrites: [[UInt8]: Int] { documents.catalog.sessions.numbers }
+
   /// An open transaction that a command outside any transaction has to wait for.
   package struct Conflict {
     package let sessionName: String?

@@ -66,6 +66,9 @@ struct SessionTable {
     return record.entries[command["stmtId"]?.integer ?? 0]?["reply"]?.document
   }
 
+  /// The last transaction number of each session.
+  var numbers: [[UInt8]: Int] { records.mapValues(\.number) }
+
   /// All entries, in a fixed order.
   var entries: [BSONDocument] {
     records.sorted { $0.key.lexicographicallyPrecedes($1.key) }.flatMap { _, record in

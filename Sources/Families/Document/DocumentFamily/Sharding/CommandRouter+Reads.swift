@@ -146,15 +146,25 @@ extension CommandRouter {
 
   /// The collections and views that a query reads through joins, unions and views.
   func otherCollections(readBy query: BSONDocument) -> [Namespace] {
-    func sources(of definition: BSONDocument) -> [Namespace] {
-      definition.sourceNames.map { Namespace(database: namespace.database, collection: $0) }
+    func sources(of definition: BSONDocument, in database: String) -> [Namespace] {
+      let qualified = (definition["pipeline"]?.stages ?? []).compactMap {
+        name, value -> Namespace? in
+        guard name == "$lookup" || name == "$graphLookup",
+          let from = value.document?["from"]?.document
+        else { return nil }
+        return Namespace(database: from["db"]?.text ?? "", collection: from["coll"]?.text ?? "")
+      }
+      return definition.sourceNames.map { Namespace(database: database, collection: $0) }
+        + qualified
     }
     var found: [Namespace] = []
-    var pending = sources(of: query) + sources(of: definition(of: namespace)?.options ?? [:])
+    var pending = [query, definition(of: namespace)?.options ?? [:]].flatMap {
+      sources(of: $0, in: namespace.database)
+    }
     while let next = pending.popLast() {
       guard !found.contains(next) else { continue }
       found.append(next)
-      pending += sources(of: definition(of: next)?.options ?? [:])
+      pending += sources(of: definition(of: next)?.options ?? [:], in: next.database)
     }
     return found
   }

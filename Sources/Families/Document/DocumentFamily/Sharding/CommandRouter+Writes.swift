@@ -146,7 +146,10 @@ extension CommandRouter {
     throws(EngineError) -> Result<[BSONDocument], EngineError>
   {
     if write.isUpsert { try transport.createEverywhere(namespace) }
-    let nodes = try narrowedNodes(of: write, key)
+    let candidates = try narrowedNodes(of: write, key)
+    // The filter of a retried write may no longer match on the shard that has its reply.
+    let nodes =
+      write.nodes.first { transport.hasApplied(document, on: $0) }.map { [$0] } ?? candidates
     guard write.update != nil, write.isUpsert || key.mayChange(by: write.update) else {
       return .success(try send(document, to: nodes))
     }

@@ -29,6 +29,8 @@ protocol ShardTransport {
     -> [Int]
   /// The shard that owns a value of the shard key.
   func shard(of value: [BSONValue], in namespace: Namespace) -> Int
+  /// Whether a command is the retry of a write that a shard has applied.
+  func hasApplied(_ command: BSONDocument, on shard: Int) -> Bool
   /// A shard to use for a command that any shard can serve.
   func defaultShard() throws(EngineError) -> Int
   func definition(of namespace: Namespace) -> GatheredCollection?
@@ -114,6 +116,8 @@ struct SingleNodeShards: ShardTransport {
   func shard(of value: [BSONValue], in namespace: Namespace) -> Int {
     cluster.map.shard(of: router.shardKey(value))
   }
+
+  func hasApplied(_ command: BSONDocument, on shard: Int) -> Bool { false }
 
   func defaultShard() throws(EngineError) -> Int { try cluster.homeShard() }
 

@@ -14,6 +14,8 @@ final class DriverSession {
   var transaction: ShardTransaction?
   /// The member that holds each open cursor.
   private var cursors: [Int: Int] = [:]
+  /// By cursor ID: returns the reason why a router can no longer continue the cursor.
+  var cursorChecks: [Int: () -> EngineError?] = [:]
 
   init(_ name: String, _ identifiers: inout IdentifierSource) {
     self.name = name
@@ -73,6 +75,9 @@ final class DriverSession {
       operationTime = response.operationTime
     }
     for id in Self.cursorIDs(in: command) { cursors[id] = nil }
+    defer {
+      for id in Self.cursorIDs(in: command) where cursors[id] == nil { cursorChecks[id] = nil }
+    }
     guard case .success(let reply) = response.result,
       let id = reply.value(at: "cursor.id")?.integer, id != 0
     else { return }

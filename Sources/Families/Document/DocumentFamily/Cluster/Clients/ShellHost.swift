@@ -93,6 +93,9 @@ final class ShellHost {
       if model.isSharded { local.document = command.document.outsideTransaction }
       return MemberResponse(Result { () throws(EngineError) in try local.runLocally() })
     }
+    if let id = command["getMore"]?.integer, let error = session.cursorChecks[id]?() {
+      return MemberResponse(.failure(error))
+    }
     var response = MemberResponse(.failure(.hostUnreachable(node)))
     if model.cluster.isRunning(node) {
       let document = session.addingSessionFields(command.document, isCausal: false)

@@ -81,10 +81,13 @@ final class MongosCommand {
     guard !involved.isEmpty || command.name == "setParameter" else {
       let document = transaction?.including(command.document) ?? command.document
       return send(request(document, in: command.database), to: 0) { [self] in
+        guardCursor(of: $0)
         done(addingSnapshotTime(to: $0))
       }
     }
-    if let error = unsupportedError { return done(MemberResponse(.failure(error))) }
+    if let error = unsupportedError ?? retryError(on: involved) {
+      return done(MemberResponse(.failure(error)))
+    }
     let unfinished = involved.filter {
       $0.isUnfinished && $0.namespace.database == command.database
     }
@@ -156,31 +159,71 @@ final class MongosCommand {
   /// The sharded collections that the command reads or changes.
   private var involvedLayouts: [ShardLayout] {
     let layouts = model.catalog.layouts
-    guard !layouts.isEmpty, !["listCollections", "listIndexes"].contains(command.name),
+    guard !layouts.isEmpty else { return [] }
+    let isInvolved = scope
+    return layouts.filter { isInvolved($0.namespace) || $0.formerNamespace.map(isInvolved) == true }
+  }
+
+  /// Tests whether the command reads or changes a collection.
+  private var scope: (Namespace) -> Bool {
+    guard !["listCollections", "listIndexes"].contains(command.name),
       !command.isAccessControlCommand
-    else { return [] }
+    else { return { _ in false } }
     let stages = subject["pipeline"]?.stages ?? []
     let watch = stages.first { $0.name == "$changeStream" }?.value.document
     if ["listDatabases", "fsync"].contains(command.name) || watch?["allChangesForCluster"] == true {
-      return layouts
+      return { _ in true }
     }
+    let database = command.database
     if ["dropDatabase", "dbStats", "dbstats"].contains(command.name)
       || watch != nil && command[command.name]?.text == nil
     {
-      return layouts.filter { $0.namespace.database == command.database }
+      return { $0.database == database }
     }
     let router = CommandRouter(command, ShardExchange(self))
     var names = [router.namespace.text]
     if ["renameCollection", "dataSize"].contains(command.name) {
       names = [command[command.name], command["to"]].compactMap { $0?.text }
     }
-    if command.document.isReadCommand || command.name == "aggregate" {
+    let isMapReduce = command.name.lowercased() == "mapreduce"
+    if isMapReduce, let out = command["out"] {
+      let options = out.document ?? ["replace": out]
+      let target = (options["replace"] ?? options["merge"] ?? options["reduce"])?.text ?? ""
+      names.append("\(options["db"]?.text ?? database).\(target)")
+    }
+    if command.document.isReadCommand || command.name == "aggregate" || isMapReduce {
       names += router.otherCollections(readBy: subject).map(\.text)
     }
     if let output = OutputStage(endOf: command) { names.append(output.target.text) }
-    return layouts.filter {
-      names.contains($0.namespace.text) || names.contains(($0.formerNamespace ?? $0.namespace).text)
+    return { names.contains($0.text) }
+  }
+
+  /// A cursor on the primary shard must end when one of its collections is sharded. It would skip
+  /// the documents that moved, and a change stream would report them as deleted.
+  private func guardCursor(of response: MemberResponse) {
+    guard transaction == nil, case .success(let reply) = response.result,
+      let id = reply.value(at: "cursor.id")?.integer, id != 0
+    else { return }
+    let (isInvolved, version) = (scope, model.catalog.version)
+    session.cursorChecks[id] = { [weak catalog = model.catalog] in
+      catalog?.versions.filter { $0.value > version && isInvolved($0.key) }.keys.min().map {
+        .server(
+          .queryPlanKilled, "collection \($0.text) was sharded while the cursor was open",
+          hint: "Run the query again.")
+      }
     }
+  }
+
+  private func retryError(on layouts: [ShardLayout]) -> EngineError? {
+    guard transaction == nil, let number = command["txnNumber"]?.integer,
+      let id = command.document.sessionID,
+      layouts.contains(where: {
+        number <= model.catalog.writesBeforeMigration[$0.namespace]?[id] ?? -1
+      })
+    else { return nil }
+    return .server(
+      .incompleteTransactionHistory, "a write cannot be retried after a chunk migration",
+      hint: "The first attempt has changed documents. Read them to find its result.")
   }
 
   /// Why the command cannot run on a sharded collection.

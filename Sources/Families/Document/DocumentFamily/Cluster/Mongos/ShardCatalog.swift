@@ -31,6 +31,9 @@ final class ShardCatalog {
   /// The number of layout changes in this run, and that of each collection's last change.
   private(set) var version = 0
   private(set) var versions: [Namespace: Int] = [:]
+  /// By session ID: the number of the last write before a collection's last migration. Its reply
+  /// stays on the old shard, so the new one would apply a retry again.
+  var writesBeforeMigration: [Namespace: [[UInt8]: Int]] = [:]
 
   init(_ cluster: Cluster, shardCount: Int) throws(EngineError) {
     (disk, network) = (cluster.sharedDisk, cluster.network)

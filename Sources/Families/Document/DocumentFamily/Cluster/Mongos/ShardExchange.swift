@@ -97,6 +97,10 @@ final class ShardExchange: ShardTransport {
     layout(of: namespace)?.shard(of: value) ?? 0
   }
 
+  func hasApplied(_ command: BSONDocument, on shard: Int) -> Bool {
+    model.freshestMember(of: shard)?.store.hasApplied(command) == true
+  }
+
   func noteTarget(_ value: [BSONValue], of key: ShardKeyPattern, on shard: Int) {}
   func explain(_ reason: @autoclosure () -> String) {}
   func noteMoved(_ count: Int, from shard: Int) {}
