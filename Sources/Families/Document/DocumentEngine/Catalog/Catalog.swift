@@ -10,6 +10,8 @@ final class Catalog {
   private var collectionCounts: [String: Int] = [:]
   /// The IDs of the collections that have ever had a TTL. Some may no longer have one.
   private var expiringIDs: Set<Int> = []
+  /// Whether a name has ever had a character outside ASCII.
+  private(set) var hasUnicodeNames = false
   /// The ID to assign to the next collection.
   private(set) var nextID = 1
   /// Empty unless the engine is a member of a replica set.
@@ -29,6 +31,7 @@ final class Catalog {
   /// Must be called after each change to a collection's indexes or options.
   func noteDefinition(of collection: Collection) {
     if collection.hasExpiry { expiringIDs.insert(collection.id) }
+    if collection.names.joined().utf8.contains(where: { $0 >= 0x80 }) { hasUnicodeNames = true }
   }
 
   /// Returns a database's collections, sorted by name.
@@ -112,7 +115,7 @@ final class Catalog {
     catalog.collections = collections.mapValues { $0.copy() }
     for copy in catalog.collections.values { catalog.collectionsByID[copy.id] = copy }
     (catalog.nextID, catalog.sessions, catalog.expiringIDs) = (nextID, sessions, expiringIDs)
-    catalog.collectionCounts = collectionCounts
+    (catalog.collectionCounts, catalog.hasUnicodeNames) = (collectionCounts, hasUnicodeNames)
     return catalog
   }
 }

@@ -75,6 +75,7 @@ extension DocumentEngine {
     defer { environment.budget.stopTimer() }
     var reply = try perform(command, isInTransaction: isInTransaction) { () throws(EngineError) in
       if isInTransaction { try TransactionRestrictions.check(command) }
+      try context.catalog.checkSpelling(in: document, database: database)
       let reply = try entry.handler(command)
       command.writer.noteReply(reply, to: document)
       return reply

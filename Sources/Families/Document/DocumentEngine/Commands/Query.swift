@@ -25,6 +25,20 @@ struct Query {
     }
     return (parser, scope)
   }
+
+  /// Replaces variables with their values, so that a `$rand` is the same for all documents.
+  static func evaluated(_ lets: BSONDocument, _ context: CommandContext) throws(EngineError)
+    -> BSONDocument
+  {
+    guard !lets.isEmpty else { return lets }
+    let (parser, scope) = try scope(lets, context)
+    var result = BSONDocument()
+    for name in lets.names {
+      let value = try parser.parse(.string("$$" + name)).evaluate(scope)
+      result.append(name, value.map { ["$literal": $0] } ?? "$$REMOVE")
+    }
+    return result
+  }
 }
 
 extension Collection {

@@ -230,7 +230,8 @@ extension WriteCommands {
       switch part {
       case .path(let path, .compare(.equal, let value)): return [(path, value)]
       case .path(let path, .oneOf(let values, let patterns))
-      where values.count == 1 && patterns.isEmpty:
+      where !values.isEmpty && patterns.isEmpty
+        && values.allSatisfy { BSONOrder.compare($0, values[0]) == 0 }:
         return [(path, values[0])]
       case .or(let branches) where branches.count == 1: return equalities(branches[0])
       default: return []

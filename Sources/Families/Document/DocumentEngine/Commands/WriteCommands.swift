@@ -233,11 +233,11 @@ enum WriteCommands {
   ) throws(EngineError) -> BSONDocument {
     try command.context.spend()
     try command.useCollation(statement.collation, on: collection)
-    guard let constants = statement.constants else { return request.lets }
+    var lets = try Query.evaluated(request.lets, command.context)
+    guard let constants = statement.constants else { return lets }
     guard statement.change?.type == .array else {
       throw .server(51198, "Constant values may only be specified for pipeline updates")
     }
-    var lets = request.lets
     for (name, value) in constants { lets = lets.setting(name, ["$literal": value]) }
     return lets
   }

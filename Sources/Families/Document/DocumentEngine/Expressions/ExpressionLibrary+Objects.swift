@@ -1,4 +1,5 @@
 import EngineAPI
+import UnicodeText
 
 /// Object operators, and accumulators used as expressions.
 extension ExpressionLibrary {
@@ -126,7 +127,7 @@ extension ExpressionLibrary {
 struct DocumentMerger {
   private var names: [String] = []
   private var values: [BSONValue] = []
-  private var indexesByName: [String: Int] = [:]
+  private var indexesByName: [ExactText: Int] = [:]
 
   /// - Throws: if the value is neither a document nor null.
   mutating func add(_ value: BSONValue?) throws(EngineError) {
@@ -141,10 +142,10 @@ struct DocumentMerger {
   }
 
   mutating func set(_ name: String, _ value: BSONValue) {
-    if let index = indexesByName[name] {
+    if let index = indexesByName[ExactText(name)] {
       values[index] = value
     } else {
-      indexesByName[name] = names.count
+      indexesByName[ExactText(name)] = names.count
       names.append(name)
       values.append(value)
     }

@@ -1,4 +1,5 @@
 import EngineAPI
+import UnicodeText
 
 /// A parsed `$jsonSchema`, used in filters and collection validators.
 ///
@@ -130,14 +131,14 @@ final class JSONSchema {
   }
 
   private func fieldError(_ view: BSONView, _ path: String) throws(EngineError) -> String? {
-    var names: Set<String> = []
+    var names: Set<ExactText> = []
     var elements = view.elements
     while let element = elements.next() {
       let name = element.name
-      names.insert(name)
+      names.insert(ExactText(name))
       let inner = path.isEmpty ? name : path + "." + name
       var isKnown = false
-      if let property = properties.first(where: { $0.name == name }) {
+      if let property = properties.first(where: { ExactText($0.name) == ExactText(name) }) {
         isKnown = true
         if let broken = try property.schema.validationError(element.view, at: inner) {
           return broken
@@ -155,11 +156,11 @@ final class JSONSchema {
         return broken
       }
     }
-    if let missing = required.first(where: { !names.contains($0) }) {
+    if let missing = required.first(where: { !names.contains(ExactText($0)) }) {
       return "'\(path.isEmpty ? missing : path + "." + missing)' is missing"
     }
-    for (name, fields, schema) in dependencies where names.contains(name) {
-      if let missing = fields.first(where: { !names.contains($0) }) {
+    for (name, fields, schema) in dependencies where names.contains(ExactText(name)) {
+      if let missing = fields.first(where: { !names.contains(ExactText($0)) }) {
         return "'\(name)' requires the field '\(missing)'"
       }
       if let broken = try schema?.validationError(view, at: path) { return broken }

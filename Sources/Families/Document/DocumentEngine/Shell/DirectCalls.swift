@@ -97,7 +97,8 @@ final class DirectCalls {
       function.object === known,
       let collection = engine.catalog.collection(
         Namespace(database: object.database.name, collection: object.name)),
-      !collection.isView, collection.collation == nil
+      !collection.isView, collection.collation == nil,
+      collection.name.utf8.elementsEqual("\(object.database.name).\(object.name)".utf8)
     else { return nil }
     return Call(head: head, method: method, object: object, collection: collection)
   }

@@ -1,5 +1,6 @@
 import EngineAPI
 import JavaScript
+import UnicodeText
 
 /// The mongosh-style shell of a session: a script realm whose `db` object sends commands to the
 /// engine.
@@ -23,7 +24,7 @@ final class Shell {
   private(set) var statement = StatementReader()
   private(set) lazy var calls = DirectCalls(self)
   /// Cached database objects, so that `db.getSiblingDB("a")` always returns the same object.
-  private var databases: [String: ScriptObject] = [:]
+  private var databases: [ExactText: ScriptObject] = [:]
   private var prototypes: [ShellType: ScriptObject] = [:]
   var classes: [BSONClass: ScriptObject] = [:]
   /// The cursor that `it` continues.
@@ -83,10 +84,10 @@ final class Shell {
   }
 
   func database(_ name: String, _ connection: Connection) -> ScriptObject {
-    if connection === self.connection, let known = databases[name] { return known }
+    if connection === self.connection, let known = databases[ExactText(name)] { return known }
     let object = realm.object(
       of: DatabaseObject(self, name: name, connection), prototype: prototype(.database))
-    if connection === self.connection { databases[name] = object }
+    if connection === self.connection { databases[ExactText(name)] = object }
     return object
   }
 

@@ -1,11 +1,12 @@
 import JavaScript
+import UnicodeText
 
 /// The `db` object. Any property that is not one of its methods is a collection.
 final class DatabaseObject: HostObject {
   unowned let shell: Shell
   let name: String
   let connection: Connection
-  private var collections: [String: ScriptObject] = [:]
+  private var collections: [ExactText: ScriptObject] = [:]
 
   init(_ shell: Shell, name: String, _ connection: Connection) {
     self.shell = shell
@@ -33,12 +34,12 @@ final class DatabaseObject: HostObject {
   func releaseCollections() { collections = [:] }
 
   func collection(_ name: String) -> ScriptObject {
-    if let known = collections[name] { return known }
+    if let known = collections[ExactText(name)] { return known }
     // Bound the cache, in case a script generates collection names in a loop.
     if collections.count > 1000 { collections = [:] }
     let made = shell.realm.object(
       of: CollectionObject(self, name: name), prototype: shell.prototype(.collection))
-    collections[name] = made
+    collections[ExactText(name)] = made
     return made
   }
 

@@ -1,12 +1,13 @@
 import EngineAPI
 import JavaScript
+import UnicodeText
 
 /// A session from `db.getMongo().startSession()`. It has its own connection and can run
 /// transactions.
 final class SessionObject: HostObject {
   unowned let shell: Shell
   let connection: Connection
-  private var databases: [String: ScriptObject] = [:]
+  private var databases: [ExactText: ScriptObject] = [:]
   private(set) var hasEnded = false
   /// The write concern of the open transaction, as a field of the command that ends it.
   private var endingFields: BSONDocument = [:]
@@ -34,9 +35,9 @@ final class SessionObject: HostObject {
   }
 
   private func database(_ name: String) -> ScriptObject {
-    if let known = databases[name] { return known }
+    if let known = databases[ExactText(name)] { return known }
     let made = shell.database(name, connection)
-    databases[name] = made
+    databases[ExactText(name)] = made
     return made
   }
 
