@@ -1,5 +1,5 @@
-/// The metadata that a query commits with each source offset: its stream time, followed in a join of
-/// two streams by `;` and the offset at which the query started.
+/// The metadata that a query commits with each source offset: its stream time, followed in a join
+/// of two streams by `;` and the offset at which the query started.
 struct QueryProgress {
   var streamTime = Int64.min
   /// Earlier records were never read, so they do not belong in the join's state.

@@ -89,7 +89,13 @@ extension QueryRunner {
     set.add(.defined(name: source.name, statement: statement))
     try broker.commit(set)
     add(source)
+    try assignNewTopics(of: set)
     return .tag("\(what) created", notices: [])
+  }
+
+  /// Rebalances the groups that had subscribed to a topic before it existed.
+  private func assignNewTopics(of set: ChangeSet) throws(EngineError) {
+    for name in set.newTopics.values.map(\.name).sorted() { try engine.handleTopicChange(of: name) }
   }
 
   private func retention(_ properties: [String: String]) -> [ConfigurationChange] {
@@ -149,6 +155,7 @@ extension QueryRunner {
     try broker.commit(set)
     if query.insertedOutputs == nil { add(query.sink) }
     add(query)
+    try assignNewTopics(of: set)
     runUntilIdle()
     let hasPast = query.sourceTopics.contains { name in
       broker.topics[name]?.partitions.contains { $0.endOffset > $0.startOffset } == true
