@@ -168,7 +168,8 @@ extension DocumentWriter {
 
   /// Drops the view with the highest name in each cycle.
   fileprivate func dropCyclicViews() throws(EngineError) {
-    for view in engine.catalog.sorted.reversed() where view.isView {
+    let views = engine.catalog.sorted.filter(\.isView)
+    for view in views.sorted(by: { $0.namespace > $1.namespace }) {
       var (pending, seen) = (view.options.sourceNames, Set<String>())
       while let name = pending.popLast() {
         guard seen.insert(name).inserted else { continue }
