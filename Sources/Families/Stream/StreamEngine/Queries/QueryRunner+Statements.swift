@@ -98,8 +98,12 @@ extension QueryRunner {
     for name in set.newTopics.values.map(\.name).sorted() { try engine.handleTopicChange(of: name) }
   }
 
-  private func retention(_ properties: [String: String]) -> [ConfigurationChange] {
-    properties["RETENTION_MS"].map { [.init(name: "retention.ms", value: $0)] } ?? []
+  private func retention(_ properties: [String: String]) throws(EngineError)
+    -> [ConfigurationChange]
+  {
+    guard let value = properties["RETENTION_MS"] else { return [] }
+    try TopicKeys.retentionMs.check(value)
+    return [.init(name: TopicKeys.retentionMs.name, value: value)]
   }
 
   /// Infers the columns of an Avro source from the schema registry if the statement lists none.
