@@ -245,15 +245,7 @@ struct PartitionCommands {
     var attributeMap: [Int: Int] = [:]
     for (index, attribute) in attributes.enumerated() { attributeMap[index] = attribute }
     let carried = parent.constraints.first { $0.index == indexID }
-    for own in partition.indexes {
-      guard var index = session.catalog.index(own), index.parent == nil, session.isValid(index),
-        index.shape(on: partition, session) == model.shape(on: parent, session),
-        index.isConstraint || carried == nil
-      else { continue }
-      index.parent = indexID
-      session.catalogEditor.put(.index(index))
-      return
-    }
+    if attachMatch(of: model, on: parent, in: partition) { return }
     let isPrimary = if case .primaryKey? = carried?.kind { true } else { false }
     if isPrimary, partition.constraints.contains(where: { $0.sqlName == "PRIMARY KEY" }) {
       throw .sql(
@@ -299,6 +291,22 @@ struct PartitionCommands {
     for child in session.catalog.children(of: id) {
       try cloneIndex(child, withIndex: index.id, of: partition)
     }
+  }
+
+  /// - Returns: whether the partition has an unattached index like the parent's.
+  private func attachMatch(of model: IndexDefinition, on parent: Relation, in partition: Relation)
+    -> Bool
+  {
+    for own in partition.indexes {
+      guard var index = session.catalog.index(own), index.parent == nil, session.isValid(index),
+        index.shape(on: partition, session) == model.shape(on: parent, session),
+        index.isConstraint || !model.isConstraint
+      else { continue }
+      index.parent = model.id
+      session.catalogEditor.put(.index(index))
+      return true
+    }
+    return false
   }
 
   /// A partition inherits a foreign key by name, so its own constraint of that name must agree.
