@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// Names that differ only in Unicode normalization are distinct in MongoDB, but equal in the catalog
-/// and its journal. A second spelling is refused, because it would read or drop the first one's data.
+/// Names that differ only in Unicode normalization are distinct in MongoDB, but equal in the
+/// catalog and its journal. A second spelling is refused, because it would reach the wrong data.
 extension Catalog {
   func checkSpelling(in command: BSONDocument, database: String) throws(EngineError) {
     guard hasUnicodeNames else { return }
