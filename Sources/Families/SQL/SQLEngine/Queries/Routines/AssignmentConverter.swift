@@ -87,8 +87,8 @@ struct AssignmentConverter {
     }
     guard record.values.count == fields.count else {
       throw mismatch(
-        "Returned row contains \(record.values.count) attributes, but query expects \(fields.count)."
-      )
+        "Returned row contains \(record.values.count) attributes, "
+          + "but query expects \(fields.count).")
     }
     let catalog = session.typeCatalog
     var values = record.values
