@@ -5,7 +5,15 @@ import SQLSyntax
 extension WriteBinder {
   func bindUpdate(_ update: UpdateStatement) throws(EngineError) -> BoundQuery {
     let target = try writeTarget(update.table.name, .update)
-    let reads = update.readsTarget
+    return try withReadPolicies(target, mayRead: update.readsTarget, update.returning) {
+      (reads) throws(EngineError) in
+      try bindUpdate(update, target, reads: reads)
+    }
+  }
+
+  private func bindUpdate(_ update: UpdateStatement, _ target: WriteTarget, reads: Bool)
+    throws(EngineError) -> BoundQuery
+  {
     var changed = try changedRows(
       target, update.table, from: update.from, filter: update.filter,
       policies: reads ? [.update, .select] : [.update])
@@ -40,10 +48,19 @@ extension WriteBinder {
 
   func bindDelete(_ delete: DeleteStatement) throws(EngineError) -> BoundQuery {
     let target = try writeTarget(delete.table.name, .delete)
+    return try withReadPolicies(target, mayRead: delete.readsTarget, delete.returning) {
+      (reads) throws(EngineError) in
+      try bindDelete(delete, target, reads: reads)
+    }
+  }
+
+  private func bindDelete(_ delete: DeleteStatement, _ target: WriteTarget, reads: Bool)
+    throws(EngineError) -> BoundQuery
+  {
     binder.access.requestWrite(target, .delete)
     var changed = try changedRows(
       target, delete.table, from: delete.using, filter: delete.filter,
-      policies: delete.readsTarget ? [.delete, .select] : [.delete])
+      policies: reads ? [.delete, .select] : [.delete])
     var node = ModifyNode(
       relation: target.relation.id, input: changed.plan,
       action: .delete(version: changed.version), rowColumns: [])
@@ -55,6 +72,23 @@ extension WriteBinder {
       with: try projectThroughViews(target, over: row, alias: changed.alias))
     level.source = changed.source
     return try returning(delete.returning, node)
+  }
+
+  /// SELECT policies apply only if a write reads its target. Only binding shows whose columns it
+  /// names, so it is bound again if they all belong to other tables.
+  private func withReadPolicies(
+    _ target: WriteTarget, mayRead: Bool, _ returning: [SelectItem],
+    _ bind: (Bool) throws(EngineError) -> BoundQuery
+  ) throws(EngineError) -> BoundQuery {
+    let source = level.source
+    let bound = try bind(mayRead)
+    // The system columns in RETURNING leave no request.
+    guard mayRead, returning.isEmpty, let request = target.readRequestIndex,
+      binder.needs.accessRequests[request].attributes.isEmpty,
+      session.privileges.accessRules(of: target.relation.id)?.hasRowSecurity == true
+    else { return bound }
+    level.source = source
+    return try bind(false)
   }
 
   /// The rows that an UPDATE or DELETE targets.

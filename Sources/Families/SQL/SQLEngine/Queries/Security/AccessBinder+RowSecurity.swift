@@ -140,7 +140,7 @@ extension BoundExpression {
   var asSecurityCondition: BoundExpression { hasSubquery ? .or([self]) : self }
 }
 
-// `readsTarget` is true if a statement reads its target table, so that SELECT policies also apply.
+// `readsTarget` is true if a statement may read its target table, so that SELECT policies apply.
 
 extension InsertStatement {
   var readsTarget: Bool {
