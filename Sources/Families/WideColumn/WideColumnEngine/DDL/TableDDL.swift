@@ -73,18 +73,18 @@ struct TableDDL {
       throw .invalidRequest("Altering column types is no longer supported", at: name.span)
     case .add(let listed):
       var columns: [TableDefinition.Column] = []
-      for column in listed where !isTolerant || table.slot(of: column.name.text) == nil {
+      for column in listed where !isTolerant || table.exactSlot(of: column.name.text) == nil {
         try add(column, to: &table, keyspace)
         columns.append(column)
       }
       try Self.checkCounters(columns, in: table)
       try addToViews(columns, of: table, &keyspace)
     case .drop(let names, let timestamp):
-      for name in names where !isTolerant || table.slot(of: name.text) != nil {
+      for name in names where !isTolerant || table.exactSlot(of: name.text) != nil {
         try drop(name, timestamp, from: &table, keyspace, context)
       }
     case .rename(let renamings):
-      for renaming in renamings where !isTolerant || table.slot(of: renaming.old.text) != nil {
+      for renaming in renamings where !isTolerant || table.exactSlot(of: renaming.old.text) != nil {
         try rename(renaming, in: &table, &keyspace)
       }
     case .options(var options):
@@ -205,7 +205,7 @@ struct TableDDL {
     _ name: Identifier, _ timestamp: Term?, from table: inout TableSchema,
     _ keyspace: KeyspaceSchema, _ context: StatementContext
   ) throws(EngineError) {
-    guard let slot = table.slot(of: name.text) else {
+    guard let slot = table.exactSlot(of: name.text) else {
       throw .invalidRequest(
         "Column \(name.text) was not found in table '\(table.qualifiedName)'", at: name.span)
     }
@@ -245,7 +245,7 @@ struct TableDDL {
   private func rename(
     _ renaming: Renaming, in table: inout TableSchema, _ keyspace: inout KeyspaceSchema
   ) throws(EngineError) {
-    guard let slot = table.slot(of: renaming.old.text) else {
+    guard let slot = table.exactSlot(of: renaming.old.text) else {
       throw .invalidRequest(
         "Column \(renaming.old.text) was not found in table \(table.qualifiedName)",
         at: renaming.old.span)

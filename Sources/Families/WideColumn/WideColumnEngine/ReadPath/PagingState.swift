@@ -58,6 +58,12 @@ struct Resumption {
 
   var isPartitionExhausted: Bool { state.lastKey.count == partition.count }
 
+  /// Whether a row belongs to a later page of a read in token order.
+  func isUnread(_ key: [UInt8]) -> Bool {
+    guard key.starts(with: partition) else { return partition.lexicographicallyPrecedes(key) }
+    return !isPartitionExhausted && remainingRange.contains(key)
+  }
+
   /// The key range of the rows that have not been returned yet.
   var remainingRange: KeyRange {
     isReversed

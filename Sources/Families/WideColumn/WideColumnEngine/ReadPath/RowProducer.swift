@@ -65,7 +65,7 @@ final class RowProducer {
     trace.tableID = table.id
     let keys = try plan.restrictions.partitionKeys()
     if let rows = systemTables.rows(of: table) {
-      source = .virtual(rows, next: 0)
+      source = .virtual(plan.arranged(rows), next: 0)
       trace.access = "a virtual table, computed on each read"
     } else if plan.restrictions.usesIndex, let chosen = plan.restrictions.chosenIndex,
       keys == nil || chosen.index.storageAttached == nil,
@@ -115,7 +115,7 @@ final class RowProducer {
     case .index(let reader): reader.start(at: resumption)
     case .virtual(let rows, _):
       let next = rows.firstIndex {
-        state.lastKey.lexicographicallyPrecedes($0.sortKey(in: plan.table))
+        resumption.isUnread($0.sortKey(in: plan.table))
       }
       source = .virtual(rows, next: next ?? rows.count)
     case .scan: wholeScanRange?.lower = StorageKey.successor(of: state.lastKey)
@@ -218,8 +218,7 @@ final class RowProducer {
   }
 
   private var limitPerPartition: Int {
-    if plan.isDistinct { return 1 }
-    return plan.isGrouped || plan.selection.isAggregate ? .max : plan.limitPerPartition
+    plan.rowLimitPerPartition
   }
 
   private func nextInPartition() throws(EngineError) -> RowView? {
@@ -343,7 +342,7 @@ final class RowProducer {
       next += 1
       source = .virtual(rows, next: next)
       trace.rowCount += 1
-      if plan.restrictions.matchesKey(view), plan.filter.passes(view) {
+      if plan.selects(view) {
         resultCount += 1
         return view
       }

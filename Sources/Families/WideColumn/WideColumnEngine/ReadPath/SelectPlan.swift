@@ -31,6 +31,12 @@ struct SelectPlan {
   /// Whether all rows are aggregated into a single result row.
   var isWholeAggregate: Bool { selection.isAggregate && !isGrouped }
 
+  /// The number of matching rows to read from each partition. Groups are limited later.
+  var rowLimitPerPartition: Int {
+    if isDistinct { return 1 }
+    return isGrouped || selection.isAggregate ? .max : limitPerPartition
+  }
+
   init(
     _ statement: SelectStatement, table: TableSchema, context: StatementContext
   ) throws(EngineError) {
