@@ -59,6 +59,9 @@ extension Expression {
     case .pattern, .patternComprehension, .subquery: false
     case .function(let name, let arguments, _) where arguments.isEmpty:
       !["rand", "randomuuid", "apoc.create.uuid", "linenumber", "file"].contains(name.lowercased())
+    // Each call creates a new virtual entity.
+    case .function(let name, _, _) where GraphFunction.virtualNames.contains(name.lowercased()):
+      false
     default: parts.allSatisfy(\.isRepeatable)
     }
   }

@@ -62,6 +62,7 @@ extension QueryCompiler {
     var scope = scope
     var stages: [Stage] = []
     var columns: [CompiledQuery.Column]?
+    var hasDeferred = false
     var order = ClauseOrder(separatesAll: choices.separatesClauses)
     for (index, clause) in part.clauses.enumerated() {
       try checkDepth()
@@ -73,6 +74,11 @@ extension QueryCompiler {
       let (more, next, returned) = try compile(
         clause, before: following, followsMatch: followsMatch, in: scope)
       stages += more
+      if clause.defersDeletions(before: following) { hasDeferred = true }
+      if hasDeferred, following?.onlyDeletes != true {
+        stages += deferredDeletions(in: next)
+        hasDeferred = false
+      }
       scope = next
       columns = returned
     }
@@ -241,7 +247,8 @@ extension QueryCompiler {
       let (stages, next, columns) = try loadCSV(load, in: scope)
       return (metered(stages), next, columns)
     case .create, .merge, .set, .remove, .delete, .forEach:
-      let (stages, scope) = try write(clause, in: scope)
+      let (stages, scope) = try write(
+        clause, in: scope, mayDefer: clause.defersDeletions(before: following))
       return (stages, scope, nil)
     }
   }

@@ -98,7 +98,7 @@ private final class TransactionBatchRunner {
     var (results, message): (RowStore?, String?) = (nil, nil)
     let isStarted = !hasStopped
     if isStarted {
-      try frame.context.transaction.checkBeforeBatches("CALL { ... } IN TRANSACTIONS")
+      try frame.context.transaction.checkBeforeBatches()
       startedCount += 1
       do throws(EngineError) { results = try run(rows, frame) } catch {
         guard parts.onError != .failQuery, error.category != .interrupted,
@@ -129,10 +129,11 @@ private final class TransactionBatchRunner {
 
 extension GraphTransaction {
   /// Refuses batches that would commit or roll back their caller's writes along with their own.
-  func checkBeforeBatches(_ construct: String) throws(EngineError) {
+  fileprivate func checkBeforeBatches() throws(EngineError) {
     guard canCommitBatches, hasChanges else { return }
     throw EngineError(
-      "unsupported", .unsupported, "\(construct) after a write clause is not supported",
+      "unsupported", .unsupported,
+      "CALL { ... } IN TRANSACTIONS after a write clause is not supported",
       hint: "Run the write as a separate query first.")
   }
 }

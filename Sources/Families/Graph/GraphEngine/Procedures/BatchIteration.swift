@@ -26,6 +26,7 @@ struct BatchIteration {
   private let parameters: GraphMap
   private var batches = (total: 0, failed: 0)
   private var rows = (total: 0, failed: 0)
+  private var commitsBatches = false
   private var retryCount = 0
   private var seconds: Int64 = 0
   private var errors = GraphMap()
@@ -45,7 +46,7 @@ struct BatchIteration {
   mutating func run(_ source: GraphValue, action: String, _ context: QueryContext)
     throws(EngineError)
   {
-    try context.transaction.checkBeforeBatches("apoc.periodic.iterate")
+    commitsBatches = context.beginBatches(of: "apoc.periodic.iterate")
     let query = try NestedQuery(source, mayWrite: true, context)
     let head =
       switch mode {
@@ -59,7 +60,7 @@ struct BatchIteration {
       .text(unwindsBatch ? action : head + action), mayWrite: true, context)
     var rest = try query.maps(parameters, context)[...]
     // A failed batch is rolled back, and the first query's changes must survive that.
-    try context.transaction.commitBatchIfAutoCommit()
+    if commitsBatches { try context.transaction.commitBatchIfAutoCommit() }
     let start = context.elapsedMilliseconds
     defer { seconds = (context.elapsedMilliseconds - start) / 1000 }
     while !rest.isEmpty {
@@ -93,10 +94,10 @@ struct BatchIteration {
         for entry in GraphMap(row).entries { parameters.set(entry.name, entry.value) }
         _ = try work.rows(parameters, context)
       }
-      try context.transaction.commitBatchIfAutoCommit()
+      if commitsBatches { try context.transaction.commitBatchIfAutoCommit() }
       return nil
     } catch {
-      guard context.transaction.canCommitBatches, error.category != .interrupted else {
+      guard commitsBatches, error.category != .interrupted else {
         throw error
       }
       context.transaction.rollBack()
@@ -117,5 +118,18 @@ struct BatchIteration {
       .count(rows.failed), .count(batches.failed), .count(retryCount), .map(errors), tally(batches),
       tally(rows), .boolean(false),
     ]
+  }
+}
+
+extension QueryContext {
+  /// - Returns: whether each batch is its own transaction. Otherwise, the batches join their
+  ///   caller's transaction, whose writes they must neither commit nor roll back.
+  func beginBatches(of procedure: String) -> Bool {
+    guard transaction.canCommitBatches else { return false }
+    guard transaction.hasChanges else { return true }
+    warn(
+      "\(procedure) follows a write, so its batches see that write and commit with it. "
+        + "Neo4j runs them in separate transactions.")
+    return false
   }
 }

@@ -5,7 +5,7 @@ extension GraphProcedure {
   private static func labels(_ value: GraphValue) throws(EngineError) -> [String] {
     switch value {
     case .text(let name): return [String(decoding: name, as: UTF8.self)]
-    default: return (try Lists.values(of: value) ?? []).map(ValueText.plain)
+    default: return (try Lists.values(of: value) ?? []).filter { !$0.isNull }.map(ValueText.plain)
     }
   }
 
@@ -176,6 +176,9 @@ extension GraphProcedure {
       .any("labels"), .init("identProps", .map), .map("onCreateProps"), .map("onMatchProps"),
     ], columns: [("node", .node)], isWriting: true
   ) { (arguments, frame, emit) throws(EngineError) in
+    if case .list(let given) = arguments[0], given.contains(where: \.isNull) {
+      throw .argument("The labels of apoc.merge.node must not contain null")
+    }
     let names = try labels(arguments[0]).map { ":" + ValueText.name($0) }.joined()
     let identity = try map(arguments[1], as: "ident")
     guard !identity.isEmpty else {

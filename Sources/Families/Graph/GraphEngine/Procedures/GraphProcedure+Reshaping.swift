@@ -46,7 +46,8 @@ extension GraphProcedure {
     isWriting: true
   ) { (arguments, frame, emit) throws(EngineError) in
     let (store, transaction) = (frame.store, frame.context.transaction)
-    let labels = (try Lists.values(of: arguments[1]) ?? []).map(ValueText.plain)
+    let labels = (try Lists.values(of: arguments[1]) ?? []).filter { !$0.isNull }.map(
+      ValueText.plain)
     let types = arguments[2...].map { store.types.intern(ValueText.plain($0)) }
     for id in try relationships(in: arguments[0]) {
       guard store.contains(id) else { throw .deleted("Relationship with id \(id.number)") }
@@ -108,20 +109,37 @@ extension GraphProcedure {
     ], columns: [("count", .integer)], isWriting: true
   ) { (arguments, frame, emit) throws(EngineError) in
     let names = arguments.map { ValueText.name(ValueText.plain($0)) }
-    let copied = (try Lists.values(of: arguments[5]) ?? []).map {
-      ValueText.name(ValueText.plain($0))
-    }
+    let copied = (try Lists.values(of: arguments[5]) ?? []).map(ValueText.plain)
     let isOut = if case .boolean(false) = arguments[2] { false } else { true }
     let link = isOut ? "(n)-[:\(names[1])]->(c)" : "(n)<-[:\(names[1])]-(c)"
-    let copies = copied.map { " SET c.\($0) = n.\($0)" }.joined()
-    let gone = ([names[0]] + copied).map { "n.\($0)" }.joined(separator: ", ")
+    // With one key for both, an existing category must not lose its own value.
+    let exception = names[0].isSameName(as: names[4]) ? "AND NOT n:\(names[3]) " : ""
     let text =
-      "MATCH (n) WHERE n.\(names[0]) IS NOT NULL AND NOT n:\(names[3]) "
-      + "MERGE (c:\(names[3]) {\(names[4]): n.\(names[0])})\(copies) MERGE \(link) REMOVE \(gone) "
-      + "RETURN count(n)"
+      "MATCH (n) WHERE n.\(names[0]) IS NOT NULL \(exception)"
+      + "MERGE (c:\(names[3]) {\(names[4]): n.\(names[0])}) MERGE \(link) RETURN n, c"
     let rows = try NestedQuery(.text(text), mayWrite: true, frame.context)
       .rows(GraphMap(), frame.context)
-    for row in rows { guard try emit(row) else { return } }
+    for row in rows {
+      try frame.context.step()
+      for name in copied { try moveProperty(name, from: row[0], to: row[1], frame) }
+      try frame.context.transaction.set(
+        frame.store.keys.intern(ValueText.plain(arguments[0])), of: row[0], to: .null)
+    }
+    _ = try emit([.count(rows.count)])
+  }
+
+  /// Moves a property to a category, unless that has another value for it.
+  private static func moveProperty(
+    _ name: String, from node: GraphValue, to category: GraphValue, _ frame: Frame
+  ) throws(EngineError) {
+    guard let value = try Entities.properties(of: node, frame)[name] else { return }
+    let key = frame.store.keys.intern(name)
+    if let existing = try Entities.properties(of: category, frame)[name] {
+      guard GraphValue.equals(existing, value) == true else { return }
+    } else {
+      try frame.context.transaction.set(key, of: category, to: value)
+    }
+    try frame.context.transaction.set(key, of: node, to: .null)
   }
 
   static let normalizeAsBoolean = GraphProcedure(

@@ -91,12 +91,12 @@ extension GraphProcedure {
     guard query.columns.count <= 1 else {
       throw .procedure("The query must return one column, with the number of updates")
     }
-    try frame.context.transaction.checkBeforeBatches("apoc.periodic.commit")
+    let commitsBatches = frame.context.beginBatches(of: "apoc.periodic.commit")
     var (updateCount, runCount): (Int64, Int64) = (0, 0)
     while true {
       try frame.context.poll()
       let rows = try query.rows(GraphMap(arguments[1]), frame.context)
-      try frame.context.transaction.commitBatchIfAutoCommit()
+      if commitsBatches { try frame.context.transaction.commitBatchIfAutoCommit() }
       var count: Int64 = 0
       for case .integer(let part) in rows.joined() { count &+= part }
       guard count > 0 else { break }

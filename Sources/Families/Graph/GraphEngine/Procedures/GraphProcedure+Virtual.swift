@@ -9,7 +9,7 @@ extension GraphProcedure {
       if case .text(let name) = labels {
         [String(decoding: name, as: UTF8.self)]
       } else {
-        (try Lists.values(of: labels) ?? []).map(ValueText.plain)
+        (try Lists.values(of: labels) ?? []).filter { !$0.isNull }.map(ValueText.plain)
       }
     try frame.context.poll(taking: 128)
     let properties = map.isNull ? [] : try QueryCompiler.properties(of: map, frame)
@@ -78,6 +78,8 @@ extension GraphProcedure {
 }
 
 extension GraphFunction {
+  static let virtualNames = virtualFunctions.map { $0.name.lowercased() }
+
   static let virtualFunctions: [GraphFunction] = [
     .many("apoc.create.vNode", 1...2, .node) { (arguments, frame) throws(EngineError) in
       try GraphProcedure.node(arguments[0], arguments.count > 1 ? arguments[1] : .null, frame)

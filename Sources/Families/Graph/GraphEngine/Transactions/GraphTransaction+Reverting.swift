@@ -49,6 +49,7 @@ extension GraphTransaction {
   }
 
   func rollBack() {
+    deferredDeletions = []
     guard let firstNew else { return }
     let before = statesBefore
     _ = exchange(before.nodes, before.relationships)

@@ -51,6 +51,8 @@ final class GraphTransaction {
   /// How many entities have been reverted for readers.
   var revertedCount = 0
   var committedCopy: GraphStore?
+  /// Nodes that are deleted once the following clauses have deleted their relationships.
+  var deferredDeletions: [NodeID] = []
 
   init(_ store: GraphStore, committingTo database: GraphDatabase? = nil) {
     self.store = store
@@ -175,6 +177,7 @@ final class GraphTransaction {
 
   /// Discards the before-images after a commit.
   func markCommitted() {
+    assert(deferredDeletions.isEmpty, "deferred deletions end before their transaction")
     nodesBefore = [:]
     relationshipsBefore = [:]
     firstNew = nil
@@ -311,11 +314,12 @@ final class GraphTransaction {
     }
   }
 
-  func delete(_ id: NodeID) throws(EngineError) {
+  func delete(_ id: NodeID, mayDefer: Bool = false) throws(EngineError) {
     guard store.contains(id) else { return }
     let index = Int(id.number)
     guard store.outgoing.degree(of: index) == 0, store.incoming.degree(of: index) == 0 else {
-      throw .stillConnected(id)
+      guard mayDefer else { throw .stillConnected(id) }
+      return deferredDeletions.append(id)
     }
     saveBeforeImage(id)
     store.remove(id)

@@ -2,7 +2,10 @@ import EngineAPI
 
 /// Compiles the updating clauses. All changes go through the transaction so it can roll them back.
 extension QueryCompiler {
-  func write(_ clause: Clause, in scope: Scope) throws(EngineError) -> ([Stage], Scope) {
+  /// - Parameter mayDefer: ``deferredDeletions(in:)`` follows, so nodes may still be connected.
+  func write(_ clause: Clause, in scope: Scope, mayDefer: Bool) throws(EngineError) -> (
+    [Stage], Scope
+  ) {
     switch clause {
     case .create(let patterns):
       try refuseConditions(in: patterns, "CREATE")
@@ -16,13 +19,13 @@ extension QueryCompiler {
     case .remove(let items):
       return (line("RemoveProperties", "", [Self.each(try remove(items, in: scope))]), scope)
     case .delete(let expressions, let isDetaching):
-      let stage = try delete(expressions, isDetaching, in: scope)
+      let stage = try delete(expressions, isDetaching, in: scope, mayDefer: mayDefer)
       return (line(isDetaching ? "DetachDelete" : "Delete", "", [stage]), scope)
     case .forEach(let variable, let list, let clauses):
       let (start, input) = (plan.count, estimatedRows)
       addLine("Foreach")
       estimatedRows *= list.estimatedLength
-      let change = try forEach(variable, list, clauses, in: scope)
+      let change = try forEach(variable, list, clauses, in: scope, mayDefer: mayDefer)
       return (endBranch(at: start, rows: input, [Self.each(change)]), scope)
     default: preconditionFailure("the caller has checked the clause")
     }
@@ -52,7 +55,9 @@ extension QueryCompiler {
 
   // The DELETE clause.
 
-  private func delete(_ expressions: [Expression], _ isDetaching: Bool, in scope: Scope)
+  private func delete(
+    _ expressions: [Expression], _ isDetaching: Bool, in scope: Scope, mayDefer: Bool
+  )
     throws(EngineError) -> Stage
   {
     let targets = try expressions.map { (expression) throws(EngineError) in
@@ -81,7 +86,7 @@ extension QueryCompiler {
         finish: { (frame) throws(EngineError) in
           for node in nodes {
             try frame.context.checkInterrupt()
-            try frame.context.transaction.delete(node)
+            try frame.context.transaction.delete(node, mayDefer: mayDefer)
           }
           for row in 0..<rows.count {
             rows.load(row, into: frame)
@@ -109,9 +114,29 @@ extension QueryCompiler {
     }
   }
 
+  /// Deletes the nodes that were still connected, before a later clause can read them.
+  func deferredDeletions(in scope: Scope) -> [Stage] {
+    let stage: Stage = { next in
+      Flow(
+        push: next.push,
+        finish: { (frame) throws(EngineError) in
+          let transaction = frame.context.transaction
+          for node in transaction.deferredDeletions {
+            try frame.context.checkInterrupt()
+            try transaction.delete(node)
+          }
+          transaction.deferredDeletions = []
+          try next.finish(frame)
+        })
+    }
+    return [stage, barrier(keeping: scope.variables.map(\.slot))]
+  }
+
   // The FOREACH clause.
 
-  private func forEach(_ variable: String, _ list: Expression, _ clauses: [Clause], in scope: Scope)
+  private func forEach(
+    _ variable: String, _ list: Expression, _ clauses: [Clause], in scope: Scope, mayDefer: Bool
+  )
     throws(EngineError) -> Change
   {
     let elements = try compile(list, in: scope)
@@ -125,7 +150,7 @@ extension QueryCompiler {
       if order.needsBarrier(before: clause, footprint(of: clause, in: inner)) {
         stages += line("Eager", "", [barrier(keeping: inner.variables.map(\.slot))])
       }
-      let (more, next) = try write(clause, in: inner)
+      let (more, next) = try write(clause, in: inner, mayDefer: mayDefer)
       stages += more
       inner = next
     }
@@ -141,5 +166,21 @@ extension QueryCompiler {
         try flow.finish(frame)
       }
     }
+  }
+}
+
+extension Clause {
+  /// Whether it is a DELETE, or a FOREACH that contains only such clauses.
+  var onlyDeletes: Bool {
+    switch self {
+    case .delete: true
+    case .forEach(_, _, let clauses): clauses.allSatisfy(\.onlyDeletes)
+    default: false
+    }
+  }
+
+  /// Consecutive deletions may remove a node before its relationships.
+  func defersDeletions(before following: Clause?) -> Bool {
+    if case .delete = self { following?.onlyDeletes == true } else { onlyDeletes }
   }
 }

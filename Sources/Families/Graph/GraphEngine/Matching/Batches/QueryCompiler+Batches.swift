@@ -208,9 +208,8 @@ extension QueryCompiler {
     switch expression.kind {
     case .null, .boolean, .integer, .float, .text, .parameter: true
     case .variable(let name): graph.scope[name].map { !graph.newSlots.contains($0.slot) } ?? false
-    case .function(let name, let arguments, _):
-      !["rand", "randomuuid"].contains(name.lowercased())
-        && arguments.allSatisfy { isConstant($0, in: graph) }
+    case .function(_, let arguments, _):
+      expression.isRepeatable && arguments.allSatisfy { isConstant($0, in: graph) }
     case .list, .map, .property, .index, .negated, .binary:
       expression.parts.allSatisfy { isConstant($0, in: graph) }
     default: false
