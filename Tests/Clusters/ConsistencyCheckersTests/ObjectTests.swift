@@ -112,6 +112,10 @@ import Testing
     "{", "{}", #"{"model": "x"}"#, #"{"model": "kv", "ops": [[1]]}"#, #"{"txns": 1}"#,
     #"{"model": "kv", "ops": [[0, "jump", 0, null, null, 1, 2]]}"#,
     #"{"txns": [{"type": "ok", "ops": [["w", 1, 2]]}]}"#,
+    #"{"model": "kv", "ops": [[0, "put", 0, "a", null, 2, 1]]}"#,
+    #"{"txns": [{"type": "ok", "ops": [], "start": 2, "end": 1}]}"#,
+    #"{"model": "rw-register", "txns": [{"type": "ok", "ops": [], "start": 2, "end": 1}]}"#,
+    #"{"model": "rw-register", "txns": [{"type": "ok", "ops": [], "start": 0.5, "end": 1}]}"#,
   ])
   func `malformed histories are rejected`(line: String) {
     #expect(throws: EngineError.self) { try HistoryChecker.check(Array(line.utf8)) }

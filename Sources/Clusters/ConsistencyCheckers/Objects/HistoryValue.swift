@@ -43,6 +43,12 @@ enum HistoryValue: Hashable, Sendable {
   }
 }
 
+/// The checkers rely on each call preceding its completion.
+func requireOrdered(start: Int, end: Int?) throws(EngineError) {
+  guard let end, end < start else { return }
+  throw .history("an operation ends at \(end), before it starts at \(start)")
+}
+
 extension EngineError {
   static func history(_ message: String) -> EngineError { EngineError("history", .usage, message) }
 

@@ -41,6 +41,7 @@ struct ObjectHistory {
         client: clients.number(of: parts[0]), key: keys.number(of: parts[2]),
         action: try .init(action, parts[3]), result: result,
         call: try HistoryValue(parts[5]).asNumber(), end: end, position: position)
+      try requireOrdered(start: operation.call, end: end)
       if !operation.isUnobservedRead { operations.append(operation) }
     }
     operations.sort { $0.call < $1.call }

@@ -38,8 +38,11 @@ struct RegisterTransactions {
       guard let outcome = TransactionHistory.Outcome(rawValue: entry["type"]?.text ?? ""),
         let steps = entry["ops"]?.elements
       else { throw .history("a transaction must have a type (ok, fail, info) and ops") }
+      let end = entry["end"] ?? .null
       var transaction = Transaction(
-        outcome: outcome, start: entry["start"]?.integer ?? 0, end: entry["end"]?.integer ?? .max)
+        outcome: outcome, start: try HistoryValue(entry["start"] ?? 0).asNumber(),
+        end: end == .null ? .max : try HistoryValue(end).asNumber())
+      try requireOrdered(start: transaction.start, end: transaction.end)
       for step in steps {
         guard let parts = step.elements, parts.count == 3, parts[0] == "r" || parts[0] == "w" else {
           throw .history("a step must be [\"w\", key, value] or [\"r\", key, value]: \(step.text)")

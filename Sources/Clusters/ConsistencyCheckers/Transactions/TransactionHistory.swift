@@ -47,6 +47,7 @@ struct TransactionHistory {
         outcome: outcome, client: entry["client"].map { clients.number(of: $0) },
         start: try HistoryValue(entry["start"] ?? 0).asNumber(),
         end: end == .null ? nil : try HistoryValue(end).asNumber())
+      try requireOrdered(start: transaction.start, end: transaction.end)
       for step in steps {
         transaction.steps.append(try read(step, &keys, &elements))
         if case .append(let key, _)? = transaction.steps.last {
