@@ -65,6 +65,16 @@ struct LoadTests {
     #expect(run(#"\undo"#, #"\advance 10ms"#, "GET a") == sum)
   }
 
+  @Test func `clients share settings, but no temporary table or generator`() {
+    run(
+      "sql", "CREATE TABLE t (id uuid);", "CREATE TEMP TABLE x (n int);", "SET a.b = 'on';",
+      "PREPARE p AS INSERT INTO t SELECT gen_random_uuid() WHERE current_setting('a.b')::bool;",
+      #"\load 10/s EXECUTE p;"#, #"\load 10/s EXECUTE p;"#, "INSERT INTO x VALUES (7);",
+      #"\advance 1s"#, #"\advance 1s"#, #"\undo"#)
+    #expect(run("SELECT count(DISTINCT id) FROM t;") == "20")
+    #expect(run("TABLE x;") == "7")
+  }
+
   @Test func `requests queue behind a lock`() throws {
     run(
       "sql", "CREATE TABLE t (n int);", #"\load 1100/s clients=1 SELECT n FROM t;"#, "BEGIN;",

@@ -22,6 +22,8 @@ struct SavedSession {
   /// The maximum number of cursor and temporary table rows that a saved session can hold.
   private static let savedRowCountMax = 10_000
   private static let savedVersion: UInt8 = 4
+  /// Precedes the state of another session, of which only the shareable parts are restored.
+  fileprivate static let copyMark: UInt8 = 0
 
   /// Empty, because ``encoded`` holds all the state; nil if the session cannot be saved.
   var restoreStatements: [String]? {
@@ -90,27 +92,35 @@ struct SavedSession {
     let fault = savedState.withUnsafeBytes { bytes -> RecordError? in
       do throws(RecordError) {
         var reader = RecordReader(bytes)
-        try load(&reader)
-        try reader.finish()
+        let isCopy = savedState.first == Self.copyMark
+        if isCopy { _ = try reader.byte() }
+        try load(&reader, isCopy: isCopy)
+        if !isCopy { try reader.finish() }
         return nil
       } catch { return error }
     }
     if let fault { throw .internalError("a session can't be restored: \(fault.reason)") }
   }
 
-  private func load(_ reader: inout RecordReader) throws(RecordError) {
+  private func load(_ reader: inout RecordReader, isCopy: Bool) throws(RecordError) {
     let version = try reader.byte()
     guard (1...Self.savedVersion).contains(version) else {
       throw reader.makeError("an unknown version")
     }
     // After a failover, another session may have this number, which identifies a lock's owner.
     let number: Int = try reader.number()
-    if !session.engine.sessions.contains(where: { $0.number == number }) { session.number = number }
+    if !isCopy, !session.engine.sessions.contains(where: { $0.number == number }) {
+      session.number = number
+    }
     // Skip the current user, which is restored with the settings.
     _ = try reader.text()
     let random = SessionRandom(primary: try generator(&reader))
-    session.engine.seeds.release(session.evaluation.random.primary, of: session.name)
-    session.evaluation.random = random
+    if !isCopy {
+      session.engine.seeds.release(session.evaluation.random.primary, of: session.name)
+      session.evaluation.random = random
+    }
+    let engine = session.engine
+    let clock = (engine.lastClockReading, engine.nextAutovacuumMicroseconds)
     try loadSettings(&reader, version: version)
     for _ in 0..<(try reader.count()) {
       session.sequences.values[try reader.number()] = try reader.signed()
@@ -121,6 +131,11 @@ struct SavedSession {
     for _ in 0..<(try reader.count()) {
       let name = try reader.text()
       session.prepared[name] = try preparedStatement(&reader, version: version)
+    }
+    guard !isCopy else {
+      (engine.lastClockReading, engine.nextAutovacuumMicroseconds) = clock
+      session.sequences = SessionSequences()
+      return
     }
     for _ in 0..<(try reader.count()) {
       let cursor = try Cursor(&reader)
@@ -196,4 +211,10 @@ struct SavedSession {
     } catch { throw reader.makeError("'\(text)' is not a statement: \(error.message)") }
     throw reader.makeError("'\(text)' is no statement")
   }
+}
+
+/// A saved state that gives other sessions only the settings and prepared statements. Sharing the
+/// generator would repeat UUIDs, and restoring temporary tables would overwrite their owner's rows.
+package func sqlSettings(in savedState: [UInt8]) -> [UInt8] {
+  savedState.isEmpty ? [] : [SavedSession.copyMark] + savedState
 }
