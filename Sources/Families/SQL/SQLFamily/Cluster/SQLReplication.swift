@@ -20,7 +20,8 @@ extension ReplicationSupport {
     (support.errors.abortedCode, support.errors.inDoubtCode) = (
       SQLState.serializationFailure.rawValue, SQLState.statementCompletionUnknown.rawValue
     )
-    support.rollbackStatements = ["ROLLBACK;"]
+    // A session that holds a lock cannot be saved, and would lose its settings.
+    support.rollbackStatements = ["ROLLBACK;", "DO 'BEGIN PERFORM pg_advisory_unlock_all(); END';"]
     // A new leader may have reused the IDs of temporary objects, or dropped their types.
     support.discardStatements = ["DISCARD TEMP;"]
     support.localTags = ["BEGIN", "START TRANSACTION", "ROLLBACK"]
