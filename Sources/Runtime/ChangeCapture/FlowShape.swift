@@ -28,10 +28,11 @@ package struct FlowShape: Equatable {
     plainName = Self.plain(table)
   }
 
-  /// Sorts a key's members into column order.
+  /// Sorts a key's members into column order, without the others that REPLICA IDENTITY FULL adds.
   func ordered(_ key: [JSON.Member]) -> [JSON.Member] {
+    let columns = self.columns.filter(\.isKey)
     let known = columns.compactMap { column in key.first { $0.name == column.name } }
-    return known.count == key.count ? known : key
+    return !known.isEmpty && known.count == columns.count ? known : key
   }
 
   private static func plain(_ table: String) -> String {

@@ -84,6 +84,52 @@ import WideColumnFamily
     #expect(try counts() == [0, 0, 0, 0])
   }
 
+  private static let table = "CREATE TABLE t (id int PRIMARY KEY, v int)"
+  private static let row = "INSERT INTO t VALUES (1, 1)"
+  /// The statements before and after the flow starts. They leave one row, in which `v` is 2.
+  private static let updates: [[[String]]] = [
+    [
+      ["CREATE TABLE t (id int, v int, PRIMARY KEY (id) INCLUDE (v))", row], ["UPDATE t SET v = 2"],
+    ],
+    [[table, "ALTER TABLE t REPLICA IDENTITY FULL", row], ["UPDATE t SET v = 2"]],
+    [[table, row], ["SET search_path = s", "UPDATE public.t SET v = 2"]],
+    [[table, row], ["SET session_replication_role = replica", "UPDATE t SET v = 2"]],
+    [
+      ["CREATE TABLE t (id timestamptz PRIMARY KEY, v int)", "INSERT INTO t VALUES ('epoch', 1)"],
+      ["SET TIME ZONE 9", "UPDATE t SET v = 2"],
+    ],
+    [
+      [
+        table,
+        "CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS "
+          + "'BEGIN UPDATE t SET v = 2; DELETE FROM t WHERE id = 2; RETURN NULL; END'",
+        "CREATE TRIGGER a AFTER INSERT ON t FOR EACH ROW EXECUTE FUNCTION f()",
+      ], ["INSERT INTO t VALUES (1, 1), (2, 1)"],
+    ],
+  ]
+
+  @Test(arguments: updates, captures)
+  func `an update replaces the copy of its row`(statements: [[String]], capture: ChangeFlow.Capture)
+    throws
+  {
+    for statement in statements[0] { try run("sql " + statement) }
+    var flow = try start(by: capture)
+    for statement in statements[1] + ["RESET ALL"] { try run("sql " + statement) }
+    advance(&flow)
+    #expect(try counts() == [1, 1, 1, 1])
+    #expect(try text("String(db.t.findOne().v)") == "2")
+  }
+
+  @Test(arguments: [
+    "CREATE TABLE c () INHERITS (t)", "ALTER TABLE t REPLICA IDENTITY NOTHING",
+    "ALTER TABLE t DROP CONSTRAINT t_pkey, ADD PRIMARY KEY (id) DEFERRABLE",
+  ])
+  func `a flow needs a key that identifies every change`(statement: String) throws {
+    try run("sql " + Self.table, "sql " + statement)
+    let error = #expect(throws: EngineError.self) { try start() }
+    #expect(error?.message.hasSuffix("cannot be identified") == true)
+  }
+
   @Test func `ids of different types stay different`() throws {
     try run(
       """

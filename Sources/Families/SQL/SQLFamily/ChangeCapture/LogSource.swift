@@ -62,7 +62,7 @@ struct LogSource: ChangeSource {
   }
 
   func shape(_ databases: any Databases) throws(EngineError) -> FlowShape {
-    try SQLTable(name: table).shape(databases)
+    try SQLTable(name: table).shape(databases, readsLog: true)
   }
 
   func begin(_ shape: FlowShape, isResnapshot: Bool, _ databases: any Databases) throws(EngineError)

@@ -6,6 +6,9 @@ struct SQLTable {
   /// The table's name as the user typed it.
   let name: String
 
+  /// Whether the attribute `a` is in the key of the index `i`, and not just included in it.
+  private static let isKeyColumn = "array_position(i.indkey::int2[], a.attnum) < i.indnkeyatts"
+
   static func quoted(_ name: String) -> String {
     QuotedText.quoted(name, with: UInt8(ascii: "\""))
   }
@@ -32,7 +35,7 @@ struct SQLTable {
     let rows = try databases.rows(
       """
       SELECT a.attname, format_type(a.atttypid, a.atttypmod) FROM pg_index i
-      JOIN pg_attribute a ON a.attrelid = i.indrelid AND a.attnum = ANY (i.indkey)
+      JOIN pg_attribute a ON a.attrelid = i.indrelid AND \(Self.isKeyColumn)
       WHERE i.indrelid = \(Self.literal(name))::regclass AND i.indisprimary
       ORDER BY array_position(i.indkey::int2[], a.attnum)
       """, in: "sql")
@@ -46,11 +49,42 @@ struct SQLTable {
       hint: "Add one with ALTER TABLE \(name) ADD PRIMARY KEY (…).")
   }
 
-  /// - Throws: `usage` if it has no primary key.
-  func shape(_ databases: any Databases) throws(EngineError) -> FlowShape {
+  /// - Parameter obstacles: their names in the query of ``shape(_:readsLog:)``.
+  private func refuse(_ obstacles: [String?], readsLog: Bool) throws(EngineError) {
+    func refusal(_ reason: String, _ remedy: String) -> EngineError {
+      EngineError(
+        "flow", .usage, "\(name) has \(reason), so changed rows cannot be identified",
+        hint: "\(remedy), and start a new flow.")
+    }
+    if obstacles.contains("child") {
+      throw refusal("child tables that its primary key does not cover", "Use partitions instead")
+    }
+    if obstacles.contains("deferrable") {
+      throw refusal("a deferrable primary key", "Recreate the key without DEFERRABLE")
+    }
+    if readsLog, obstacles.contains("identity") {
+      throw refusal(
+        "a replica identity other than its primary key", "Set REPLICA IDENTITY to DEFAULT or FULL")
+    }
+  }
+
+  /// The name with its schema, which is the current one if the table does not exist yet.
+  func qualifiedName(_ databases: any Databases) throws(EngineError) -> String {
     let rows = try databases.rows(
       """
-      SELECT a.attname, format_type(a.atttypid, NULL), coalesce(a.attnum = ANY (i.indkey), false),
+      SELECT coalesce(
+        (SELECT relnamespace::regnamespace::text || '.' || quote_ident(relname) FROM pg_class
+          WHERE oid = to_regclass(\(Self.literal(name)))),
+        quote_ident(current_schema()) || '.' || \(Self.literal(name)))
+      """, in: "sql")
+    return rows.first?.first.flatMap { $0 } ?? name
+  }
+
+  /// - Throws: `usage` if no primary key identifies the row of each change.
+  func shape(_ databases: any Databases, readsLog: Bool) throws(EngineError) -> FlowShape {
+    let rows = try databases.rows(
+      """
+      SELECT a.attname, format_type(a.atttypid, NULL), coalesce(\(Self.isKeyColumn), false),
         a.attnum, a.atttypmod
       FROM pg_attribute a LEFT JOIN pg_index i ON i.indrelid = a.attrelid AND i.indisprimary
       WHERE a.attrelid = \(Self.literal(name))::regclass AND a.attnum > 0 AND NOT a.attisdropped
@@ -61,13 +95,20 @@ struct SQLTable {
     }
     guard columns.contains(where: \.isKey) else { throw missingKey }
     // Rewriting a table gives it a new file.
-    let files = try databases.rows(
+    let tree = try databases.rows(
       """
       WITH RECURSIVE tree (id) AS (
         SELECT \(Self.literal(name))::regclass::oid
         UNION SELECT inhrelid FROM pg_inherits JOIN tree ON inhparent = id)
-      SELECT id, coalesce(pg_relation_filenode(id), 0) FROM tree ORDER BY id
+      SELECT id, coalesce(pg_relation_filenode(id), 0), CASE
+        WHEN id <> \(Self.literal(name))::regclass::oid AND NOT relispartition THEN 'child'
+        WHEN NOT indimmediate THEN 'deferrable'
+        WHEN relkind = 'r' AND relreplident IN ('n', 'i') AND NOT indisreplident THEN 'identity' END
+      FROM tree JOIN pg_class c ON c.oid = id LEFT JOIN pg_index ON indrelid = id AND indisprimary
+      ORDER BY id
       """, in: "sql")
+    try refuse(tree.map { $0[2] }, readsLog: readsLog)
+    let files = tree.map { Array($0.prefix(2)) }
     let definition = JSON.array((rows + files).joined().map { .string($0 ?? "") }).serialized()
     let version = String(StableHash.hash(definition, seed: 0), radix: 16)
     return FlowShape(table: name, columns: columns, version: version)

@@ -28,16 +28,17 @@ struct TriggerSource: ChangeSource {
   }
 
   func shape(_ databases: any Databases) throws(EngineError) -> FlowShape {
-    try SQLTable(name: table).shape(databases)
+    try SQLTable(name: table).shape(databases, readsLog: false)
   }
 
   func begin(_ shape: FlowShape, isResnapshot: Bool, _ databases: any Databases) throws(EngineError)
   {
     if try isCapturing(databases) { return }
     let number = try SQLTable.lastNumber(databases)
+    let function = try functionDefinition(shape, databases)
     _ = try databases.run("BEGIN", in: family)
     do throws(EngineError) {
-      for statement in setupStatements(shape, after: number, isRestart: isResnapshot) {
+      for statement in setupStatements(shape, function, after: number, isRestart: isResnapshot) {
         _ = try databases.run(statement, in: family)
       }
       _ = try databases.run("COMMIT", in: family)
@@ -47,12 +48,32 @@ struct TriggerSource: ChangeSource {
     }
   }
 
-  /// The statements that set up the capture, to be run in one transaction.
-  private func setupStatements(_ shape: FlowShape, after number: Int, isRestart: Bool) -> [String] {
+  /// The clauses that make a key's text independent of the writer's settings. They are slow, so
+  /// types with only one format omit them.
+  private func formatClauses(_ shape: FlowShape) -> String {
+    let plain = ["smallint", "integer", "bigint", "numeric", "text", "character varying", "uuid"]
+    guard shape.columns.contains(where: { $0.isKey && !plain.contains($0.type) }) else { return "" }
+    return ["TimeZone", "DateStyle", "IntervalStyle", "bytea_output", "extra_float_digits"]
+      .map { "SET \($0) FROM CURRENT " }.joined()
+  }
+
+  /// Another trigger may change a row again before this one has recorded the first change. So after
+  /// a call at a greater depth, the function also records the row's current state.
+  private func functionDefinition(_ shape: FlowShape, _ databases: any Databases)
+    throws(EngineError) -> String
+  {
+    // The writer may have another search path.
+    let outbox = try SQLTable(name: Self.outbox).qualifiedName(databases)
+    let table = try SQLTable(name: self.table).qualifiedName(databases)
     let keys = shape.columns.filter(\.isKey).map(\.name)
     func key(of row: String) -> String { SQLTable.key(keys, of: row) }
-    let into = "INSERT INTO \(Self.outbox) (entity, operation, key, row)"
+    func columns(_ prefix: String) -> String {
+      keys.map { prefix + SQLTable.quoted($0) }.joined(separator: ", ")
+    }
+    let depth = "'flow.depth_\(String(StableHash.hash(table, seed: 0), radix: 16))'"
+    let into = "INSERT INTO \(outbox) (entity, operation, key, row)"
     let body = """
+      DECLARE flow_depth int := coalesce(nullif(current_setting(\(depth), true), ''), '1');
       BEGIN
         IF TG_OP = 'TRUNCATE' THEN
           \(into) SELECT \(entity), 'delete', \(key(of: "t")), NULL FROM \(table) t;
@@ -60,17 +81,40 @@ struct TriggerSource: ChangeSource {
         END IF;
         IF TG_OP = 'DELETE' THEN
           \(into) VALUES (\(entity), 'delete', \(key(of: "OLD")), NULL);
-          RETURN NULL;
-        END IF;
-        IF TG_OP = 'UPDATE' THEN
+        ELSIF TG_OP = 'UPDATE' THEN
           IF \(key(of: "OLD")) <> \(key(of: "NEW")) THEN
             \(into) VALUES (\(entity), 'delete', \(key(of: "OLD")), NULL);
           END IF;
         END IF;
-        \(into) VALUES (\(entity), lower(TG_OP), \(key(of: "NEW")), to_jsonb(NEW));
+        IF TG_OP <> 'DELETE' THEN
+          \(into) VALUES (\(entity), lower(TG_OP), \(key(of: "NEW")), to_jsonb(NEW));
+        END IF;
+        IF pg_trigger_depth() > flow_depth THEN
+          PERFORM set_config(\(depth), pg_trigger_depth()::text, true);
+        ELSIF pg_trigger_depth() < flow_depth THEN
+          \(into) SELECT \(entity),
+            CASE WHEN (\(columns("t."))) IS NULL THEN 'delete' ELSE 'update' END,
+            \(key(of: "k")), to_jsonb(t.*)
+          FROM (SELECT \(columns("OLD.")) WHERE TG_OP <> 'INSERT'
+            UNION SELECT \(columns("NEW.")) WHERE TG_OP <> 'DELETE') k
+          LEFT JOIN \(table) t USING (\(columns("")));
+        END IF;
         RETURN NULL;
       END
       """
+    // SECURITY DEFINER lets any role that can write to the table also write to the outbox.
+    return """
+      CREATE OR REPLACE FUNCTION \(trigger)() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER
+      \(formatClauses(shape))AS \(SQLTable.literal(body))
+      """
+  }
+
+  /// The statements that set up the capture, to be run in one transaction.
+  private func setupStatements(
+    _ shape: FlowShape, _ function: String, after number: Int, isRestart: Bool
+  ) -> [String] {
+    let key = SQLTable.key(shape.columns.filter(\.isKey).map(\.name), of: "t")
+    let into = "INSERT INTO \(Self.outbox) (entity, operation, key, row)"
     return [
       """
       CREATE TABLE IF NOT EXISTS \(Self.outbox) (
@@ -78,11 +122,7 @@ struct TriggerSource: ChangeSource {
         operation text NOT NULL, key jsonb NOT NULL, row jsonb)
       """,
       "SELECT setval('\(Self.outbox)_number_seq', \(max(1, number)), \(number > 0))",
-      // SECURITY DEFINER lets any role that can write to the table also write to the outbox.
-      """
-      CREATE OR REPLACE FUNCTION \(trigger)() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER
-      AS \(SQLTable.literal(body))
-      """,
+      function,
       """
       CREATE TRIGGER \(trigger) AFTER INSERT OR UPDATE OR DELETE ON \(table)
       FOR EACH ROW EXECUTE FUNCTION \(trigger)()
@@ -91,8 +131,10 @@ struct TriggerSource: ChangeSource {
       CREATE TRIGGER flow_truncate BEFORE TRUNCATE ON \(table)
       FOR EACH STATEMENT EXECUTE FUNCTION \(trigger)()
       """,
+      // Otherwise, a writer with session_replication_role = replica would bypass the capture.
+      "ALTER TABLE \(table) ENABLE ALWAYS TRIGGER \(trigger)",
       "\(into) SELECT \(entity), 'truncate', '{}', NULL WHERE \(isRestart)",
-      "\(into) SELECT \(entity), 'read', \(key(of: "t")), to_jsonb(t.*) FROM \(table) t",
+      "\(into) SELECT \(entity), 'read', \(key), to_jsonb(t.*) FROM \(table) t",
     ]
   }
 
