@@ -12,6 +12,8 @@ protocol RemoteStorage: AnyObject {
   func fetchState(of relation: Relation) throws(EngineError)
   /// Makes the statement's later fetches from a table take locks, even in a lone query.
   func lock(_ table: ObjectID, isExclusive: Bool) throws(EngineError)
+  /// - Throws: `40001`, which restarts the statement, if a write would use a stale catalog.
+  func requireLatestCatalog() throws(EngineError)
   /// The approximate number of committed rows; nil if the heap itself has all of them.
   func rowCount(of heap: ObjectID) -> Int?
   /// - Throws: `0A000` if the feature would describe or affect only the cache.

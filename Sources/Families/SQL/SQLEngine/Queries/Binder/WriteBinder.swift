@@ -6,6 +6,14 @@ struct WriteBinder: BindingJob {
   let binder: Binder
 
   func bindChange(_ statement: Statement) throws(EngineError) -> BoundQuery {
+    do throws(EngineError) { return try bindInNewLevel(statement) } catch {
+      // A routine's write may name an object that is newer than its caller's snapshot.
+      try session.database.remote?.requireLatestCatalog()
+      throw error
+    }
+  }
+
+  private func bindInNewLevel(_ statement: Statement) throws(EngineError) -> BoundQuery {
     try inLevel(QueryLevel(parent: nil)) { () throws(EngineError) in
       let visible = binder.commonTables
       defer { binder.commonTables = visible }

@@ -155,6 +155,7 @@ package final class GatewayEngine {
 
   /// Checks a command, which may be inside a routine.
   func prepare(for statement: Statement) throws(EngineError) {
+    if statement.commandRefusedIfReadOnly != nil { try requireLatestCatalog() }
     switch statement {
     case .listen, .notify: try require(.command(statement.commandName))
     case .lock(let lock) where ![.accessShare, .rowShare, .rowExclusive].contains(lock.mode):
@@ -276,6 +277,10 @@ extension GatewayEngine: RemoteStorage {
     let members = own.catalog.hierarchy(of: id).compactMap { table($0.heap) }
     if !members.isEmpty { try store?.beginStatement(.readWrite) }
     for member in members where isExclusive { member.statement.isExclusive = true }
+  }
+
+  func requireLatestCatalog() throws(EngineError) {
+    if own.routineDepth > 0, own.transaction?.isReadOnly == false { try store?.willWrite() }
   }
 
   func rowCount(of heap: ObjectID) -> Int? {
