@@ -31,7 +31,12 @@ import Testing
     // Multivalue functions.
     ("MV_MEDIAN([1, 9, 2])", "2.0"), ("MV_SLICE([1, 2, 3, 4], -2, -1)", "[3,4]"),
     ("TO_LONG([\"1\", \"2\"])", "[1,2]"), ("MV_AVG(NULL)", "null"),
+    (#"LENGTH(["a", "b"])"#, "null"), (#"["a", "b"] LIKE "*a*""#, "null"),
+    ("[1, 2] NOT IN (1, 3)", "null"),
+    ("GREATEST([1, 9], 3)", "9"), ("GREATEST(1, 5000000000)", "5000000000"),
+    ("CASE(true, 1, 2.5) / 2", "0.5"),
     // Comparisons.
+    (#"TO_IP("9.0.0.1") < "10.0.0.1""#, "true"), (#"TO_IP("::1") == "0::1""#, "true"),
     ("\"2024-02-01\"::date == \"2024-02-01\"", "true"), ("1 == 1.0", "true"),
     ("true == \"true\"", "true"), ("1 IN (2, 1.0)", "true"), ("[1, 2] == 1", "null"),
   ]
@@ -48,6 +53,7 @@ import Testing
     ("ROW n = 1 | STATS p = PERCENTILE(n, n)", "must be a constant, received [n]"),
     ("ROW x = \"x\" == 5", "first argument of [\"x\" == 5] is [keyword]"),
     ("ROW x = TO_DATETIME(0) + 1", "incompatible types [date] and [integer]"),
+    (#"FROM a | WHERE KQL("n > 0")"#, "[>] in [KQL]"),
     ("FROM a METADATA _nothing", "unsupported metadata field [_nothing]"),
     (
       "ROW x = " + Array(repeating: "1", count: 20_000).joined(separator: "+"), "maximum expression"
@@ -81,6 +87,9 @@ import Testing
       ("FROM a METADATA _version | KEEP _version", "2"), ("FROM a | KEEP twice", "4"),
       ("FROM a METADATA _source, _id | KEEP _source", "{\"n\":2,\"title\":\"a fox\"}"),
       ("FROM a [METADATA _index] | KEEP _index", "\"a\""),
+      ("ROW n = [9, 9] | STATS COUNT(*) BY n", "1"), ("ROW a = 1, b = 2 | KEEP *, a", "2"),
+      ("ROW a = [5, 1] | MV_EXPAND a | EVAL b = MV_APPEND(a, 10 - a) | SORT b DESC", "1"),
+      (#"FROM a | WHERE KQL("title:fox and title:dog")"#, "no row"),
       ("ROW i = 2147483647 | EVAL x = i + 1 | KEEP x", "null"),
       ("FROM a | DROP t* | STATS COUNT(*)", "1"), ("FROM a | KEEP title.words", "\"a fox\""),
       ("ROW n = [1, 2, 3] | STATS p = PERCENTILE(n, 1e300)", "3.0"),

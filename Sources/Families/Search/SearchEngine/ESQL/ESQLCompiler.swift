@@ -71,14 +71,17 @@ struct ESQLCompiler {
     try check(name, nodes, types, offset)
     let context = context
     let type = function.type(types)
+    let takesLists = ESQLFunction.takesLists(name)
     return ESQLExpression(type: type) { (row) throws(SearchError) in
       var values: [ESQLValue] = []
       for argument in arguments {
         let value = try argument.value(row)
         if function.isStrict, value.isNull { return .null }
+        if value.isList, !takesLists { return .null }
         values.append(value)
       }
       let result = try function.body(values, context)
+      if type == .double, case .int(let number) = result { return .double(Double(number)) }
       // An integer overflow yields null, as it does for longs.
       if type == .integer, case .int(let number) = result, Int32(exactly: number) == nil {
         return .null

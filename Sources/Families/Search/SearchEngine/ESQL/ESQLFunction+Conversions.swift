@@ -34,7 +34,7 @@ extension ESQLFunction {
       return toInstant(value).map { .date($0.milliseconds) }
     },
     "to_ip": conversion(.ip) { value in
-      IPAddress.bytes(of: value.text).map { .text(IPAddress.text(of: $0)) }
+      IPAddress.bytes(of: value.text).map { .ip($0) }
     },
     "to_geopoint": conversion(.geoPoint) { value in
       GeoPoint(.string(value.text)).map { .text("POINT (\($0.longitude) \($0.latitude))") }

@@ -2,18 +2,13 @@
 extension ESQLFunction {
   private static func extreme(_ isGreater: Bool) -> ESQLFunction {
     ESQLFunction(1, 1000, of: common) { arguments, _ in
-      arguments.dropFirst().reduce(arguments[0]) { best, next in
-        (best.precedes(next) ?? false) == isGreater ? next : best
-      }
+      ESQLValue.multivalue(arguments.flatMap(\.values)).extreme(isGreatest: isGreater)
     }
   }
 
   private static func extremeOfList(_ isGreater: Bool) -> ESQLFunction {
     ESQLFunction(1, 1, of: common) { arguments, _ in
-      arguments[0].values.reduce(nil) { (best: ESQLValue?, next) in
-        guard let best else { return next }
-        return (best.precedes(next) ?? false) == isGreater ? next : best
-      } ?? .null
+      arguments[0].extreme(isGreatest: isGreater)
     }
   }
 
@@ -39,7 +34,13 @@ extension ESQLFunction {
       arguments.first { !$0.isNull } ?? .null
     },
     "case": ESQLFunction(
-      2, 1000, of: { types in common(types.indices.filter { $0 % 2 == 1 }.map { types[$0] }) },
+      2, 1000,
+      of: { types in
+        common(
+          types.indices.filter { !$0.isMultiple(of: 2) || $0 == types.indices.last }.map {
+            types[$0]
+          })
+      },
       isStrict: false
     ) { arguments, _ in
       for index in stride(from: 0, to: arguments.count - 1, by: 2)
@@ -69,7 +70,7 @@ extension ESQLFunction {
     "mv_append": ESQLFunction(2, 2, of: common) { arguments, _ in
       .multivalue(arguments[0].values + arguments[1].values)
     },
-    "mv_slice": ESQLFunction(2, 3, of: common) { arguments, _ in
+    "mv_slice": ESQLFunction(2, 3, of: { $0[0] }) { arguments, _ in
       let values = arguments[0].values
       let first = resolvedIndex(arguments[1], in: values)
       let last = arguments.count > 2 ? resolvedIndex(arguments[2], in: values) : first

@@ -37,7 +37,9 @@ struct ESQLFunction: Sendable {
 
   /// A function from one string to a string.
   static func text(_ body: @escaping @Sendable (String) -> String) -> ESQLFunction {
-    ESQLFunction(1, 1, .keyword) { arguments, _ in .text(body(arguments[0].text)) }
+    ESQLFunction(1, 1, .keyword) { arguments, _ in
+      .multivalue(arguments[0].values.map { .text(body($0.text)) })
+    }
   }
 
   /// The widest of the given numeric types.
@@ -45,8 +47,17 @@ struct ESQLFunction: Sendable {
     types.contains(.double) ? .double : types.contains(.long) ? .long : types.first ?? .null
   }
 
-  /// The first type that is not null.
-  static func common(_ types: [ESQLType]) -> ESQLType { types.first { $0 != .null } ?? .null }
+  /// The first type that is not null, widened to hold the other numbers.
+  static func common(_ types: [ESQLType]) -> ESQLType {
+    let known = types.filter { $0 != .null }
+    return known.allSatisfy(\.isNumeric) ? widest(known) : known[0]
+  }
+
+  /// Whether a function takes multivalued arguments. Any other function returns null for them.
+  static func takesLists(_ name: String) -> Bool {
+    lists[name] != nil || conversions[name] != nil
+      || ["mv_concat", "to_lower", "to_upper", "is null", "is not null", "and", "or"].contains(name)
+  }
 
   static let all: [String: ESQLFunction] = operators.merging(numbers) { first, _ in first }
     .merging(texts) { first, _ in first }.merging(dates) { first, _ in first }
@@ -66,8 +77,6 @@ extension ESQLFunction {
     ESQLFunction(2, 2, .boolean) { arguments, _ in
       // A date can be compared with a string that parses as a date.
       let (a, b) = coerced(arguments[0], arguments[1])
-      if case .list = a { return .null }
-      if case .list = b { return .null }
       let order = a.precedes(b)
       // Comparing incomparable values yields null.
       guard order != nil || a == b || a.number != nil && b.number != nil else { return .null }
@@ -75,7 +84,7 @@ extension ESQLFunction {
     }
   }
 
-  /// Coerces a string to a date or a Boolean to match the type of the other operand.
+  /// Coerces a string to a date, an IP address or a Boolean to match the other operand.
   static func coerced(_ a: ESQLValue, _ b: ESQLValue) -> (ESQLValue, ESQLValue) {
     func date(_ value: ESQLValue) -> ESQLValue {
       guard case .text(let text) = value, let instant = DateFormat.standard.parse(text) else {
@@ -84,6 +93,8 @@ extension ESQLFunction {
       return .date(instant.milliseconds)
     }
     switch (a, b) {
+    case (.ip, .text(let text)): return (a, IPAddress.bytes(of: text).map { .ip($0) } ?? b)
+    case (.text(let text), .ip): return (IPAddress.bytes(of: text).map { .ip($0) } ?? a, b)
     case (.date, .text): return (a, date(b))
     case (.text, .date): return (date(a), b)
     case (.bool, .text(let text)): return (a, .bool(text.lowercased() == "true"))

@@ -136,7 +136,8 @@ struct ESQLGrouping {
     var found: [[ESQLValue]] = [[]]
     for key in keys {
       let value = try key.expression.value(row)
-      let values = value.isNull ? [.null] : value.values
+      var seen: Set<ESQLValue> = []
+      let values = value.isList ? value.values.filter { seen.insert($0).inserted } : [value]
       if values.count > 1 {
         try PlanRunner.poll(compiler.context.budget, taking: found.count * values.count * 64)
       }

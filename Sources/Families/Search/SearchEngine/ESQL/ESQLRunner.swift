@@ -105,10 +105,36 @@ struct ESQLRunner {
       queries.append(.object([.init(name, .object([.init(field, .string(try text(1)))]))]))
       return nil
     case "qstr", "kql":
-      queries.append(["query_string": ["query": .string(try text(0))]])
+      let query = try name == "kql" ? Self.queryString(ofKQL: text(0)) : text(0)
+      queries.append(["query_string": ["query": .string(query)]])
       return nil
     default: return node
     }
+  }
+
+  /// Translates the part of KQL that differs from a query string only in the case of its operators.
+  private static func queryString(ofKQL text: String) throws(SearchError) -> String {
+    var (result, word, operators) = ("", "", Set<String>())
+    var (isQuoted, isEscaped) = (false, false)
+    for character in text + " " {
+      defer { isEscaped = !isEscaped && character == "\\" }
+      if character == "\"", !isEscaped { isQuoted.toggle() }
+      guard !isQuoted, !isEscaped, character.isWhitespace || "()<>{".contains(character) else {
+        word.append(character)
+        continue
+      }
+      if "<>{".contains(character) { throw .unsupported("[\(character)] in [KQL]") }
+      if ["AND", "OR", "NOT"].contains(word.uppercased()) {
+        word = word.uppercased()
+        operators.insert(word)
+      }
+      result += word + String(character)
+      word = ""
+    }
+    guard operators.count == 1 || !operators.contains("OR") else {
+      throw .unsupported("[or] together with [and] or [not] in [KQL]")
+    }
+    return (result + word).trimmed
   }
 
   // Commands.
@@ -169,33 +195,40 @@ struct ESQLRunner {
     let keys = try orders.map { (order) throws(SearchError) in try compiler.compile(order.node) }
     let rows = table.rows
     let values = try mapRows { (row) throws(SearchError) in
-      try keys.map { (key) throws(SearchError) in try key.value(row) }
+      try keys.indices.map { (index) throws(SearchError) in
+        try keys[index].value(row).extreme(isGreatest: orders[index].isDescending)
+      }
     }
     let sortedIndexes = rows.indices.sorted { a, b in
       for (index, order) in orders.enumerated() {
         let (x, y) = (values[a][index], values[b][index])
         if x.isNull != y.isNull { return x.isNull == order.isNullFirst }
-        let (first, second) = (x.values.first ?? .null, y.values.first ?? .null)
-        if let isBefore = first.precedes(second) { return isBefore != order.isDescending }
+        if let isBefore = x.precedes(y) { return isBefore != order.isDescending }
       }
       return a < b
     }
     table.rows = sortedIndexes.map { rows[$0] }
   }
 
+  /// A column takes the position of the most specific pattern that matches it, or of the last such.
+  private mutating func keep(_ patterns: [(String, Int)]) throws(SearchError) {
+    var (kept, ranks) = ([Int](), [Int: Int]())
+    for (pattern, offset) in patterns {
+      let rank = pattern == "*" ? 0 : pattern.contains("*") ? 1 : 2
+      for index in try compiler().indexes(matching: pattern, at: offset)
+      where rank >= ranks[index] ?? 0 {
+        if ranks.updateValue(rank, forKey: index) != nil { kept.removeAll { $0 == index } }
+        kept.append(index)
+      }
+    }
+    table.keep(kept)
+  }
+
   /// Runs a command that selects, drops or renames columns.
   private mutating func project(_ command: ESQLCommand) throws(SearchError) {
     let compiler = compiler()
     switch command {
-    case .keep(let patterns):
-      var kept: [Int] = []
-      for (pattern, offset) in patterns {
-        for index in try compiler.indexes(matching: pattern, at: offset) where !kept.contains(index)
-        {
-          kept.append(index)
-        }
-      }
-      table.keep(kept)
+    case .keep(let patterns): try keep(patterns)
     case .select(let names):
       table.keep(
         try names.map { (name) throws(SearchError) in try compiler.index(of: name, at: 0) })

@@ -123,7 +123,9 @@ struct ESQLSource {
       if let ordinals = own.ordinals {
         return .multivalue(
           ordinals[document].map {
-            .text(DocumentValues.json(ofTerm: Array(own.terms[Int($0)]), own.field).text ?? "")
+            let term = Array(own.terms[Int($0)])
+            if own.field.type == .ip { return .ip(term) }
+            return .text(DocumentValues.json(ofTerm: term, own.field).text ?? "")
           })
       }
       // Text fields have no doc values, so read them from `_source`.

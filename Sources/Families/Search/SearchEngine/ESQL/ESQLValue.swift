@@ -32,6 +32,8 @@ enum ESQLValue: Hashable {
   case int(Int64)
   case double(Double)
   case text(String)
+  /// An IP address as 16 bytes, which determine its order.
+  case ip([UInt8])
   /// Milliseconds since the Unix epoch.
   case date(Int64)
   case span(Int, CalendarUnit)
@@ -50,6 +52,13 @@ enum ESQLValue: Hashable {
   }
 
   var isNull: Bool { self == .null }
+  var isList: Bool { if case .list = self { true } else { false } }
+
+  /// The greatest or the least of the individual values.
+  func extreme(isGreatest: Bool) -> ESQLValue {
+    guard case .list(let values) = self, let first = values.first else { return self }
+    return values.reduce(first) { $0.precedes($1) == isGreatest ? $1 : $0 }
+  }
 
   /// The individual values: none for null, and all elements for a list.
   var values: [ESQLValue] {
@@ -80,6 +89,7 @@ enum ESQLValue: Hashable {
     case .int(let value): "\(value)"
     case .double(let value): JavaNumber.text(value)
     case .text(let text): text
+    case .ip(let bytes): IPAddress.text(of: bytes)
     case .date(let value): Self.dateFormat.text(Instant(milliseconds: value))
     case .span(let count, let unit): "\(count) \(unit)"
     case .list(let values): "[" + values.map(\.text).joined(separator: ", ") + "]"
@@ -105,6 +115,7 @@ enum ESQLValue: Hashable {
     case (.int(let a), .int(let b)), (.date(let a), .date(let b)): return a == b ? nil : a < b
     case (.text(let a), .text(let b)):
       return a == b ? nil : a.utf8.lexicographicallyPrecedes(b.utf8)
+    case (.ip(let a), .ip(let b)): return a == b ? nil : a.lexicographicallyPrecedes(b)
     case (.bool(let a), .bool(let b)): return a == b ? nil : !a
     default:
       guard let a = number, let b = other.number else { return nil }
