@@ -64,37 +64,43 @@ struct DissectPattern {
 
   /// - Returns: names and values in order of first occurrence; nil if the text does not match.
   func match(_ text: String) -> [(name: String, value: String)]? {
-    guard text.hasPrefix(prefix) else { return nil }
-    var rest = text.dropFirst(prefix.count)
+    guard text.utf8.starts(with: prefix.utf8) else { return nil }
+    var rest = Array(text.utf8).dropFirst(prefix.utf8.count)
     var parts: [(name: String, values: [(order: Int, text: String)])] = []
-    var names: [String: String] = [:]
+    var (names, references) = ([String: String](), [String: String]())
     for key in keys {
-      let value: Substring
+      let value: String
       if key.delimiter.isEmpty {
-        value = rest
+        value = String(decoding: rest, as: UTF8.self)
         rest = rest[rest.endIndex...]
       } else {
         var end = rest.startIndex
-        while end < rest.endIndex, !rest[end...].hasPrefix(key.delimiter) {
+        while end < rest.endIndex, !rest[end...].starts(with: key.delimiter.utf8) {
           end = rest.index(after: end)
         }
         guard end < rest.endIndex else { return nil }
-        value = rest[..<end]
-        rest = rest[end...].dropFirst(key.delimiter.count)
-        while key.skipsRepeated, rest.hasPrefix(key.delimiter) {
-          rest = rest.dropFirst(key.delimiter.count)
+        value = String(decoding: rest[..<end], as: UTF8.self)
+        rest = rest[end...].dropFirst(key.delimiter.utf8.count)
+        while key.skipsRepeated, rest.starts(with: key.delimiter.utf8) {
+          rest = rest.dropFirst(key.delimiter.utf8.count)
         }
       }
       switch key.modifier {
       case "?"?: continue
-      case "*"?: names[key.name] = String(value)
-      case "&"?: if let name = names[key.name] { parts.append((name, [(0, String(value))])) }
+      case "*"?, "&"?:
+        if key.modifier == "*" { names[key.name] = value } else { references[key.name] = value }
+        if let name = names[key.name], let value = references[key.name] {
+          parts.append((name, [(0, value)]))
+        }
       default:
         if key.name.isEmpty { continue }
         if let index = parts.firstIndex(where: { $0.name == key.name }) {
-          parts[index].values.append((key.order, String(value)))
+          if !keys.contains(where: { $0.name == key.name && $0.modifier == "+" }) {
+            parts[index].values = []
+          }
+          parts[index].values.append((key.order, value))
         } else {
-          parts.append((key.name, [(key.order, String(value))]))
+          parts.append((key.name, [(key.order, value)]))
         }
       }
     }

@@ -64,6 +64,15 @@ struct IngestDocument {
 
   private static let tooLarge = SearchError.illegalArgument("the document is larger than 100 MiB")
 
+  /// Sets a top-level member by its literal name, which may contain dots.
+  mutating func setLiteralKey(_ name: String, _ value: JSON) {
+    if Self.metadataNames.contains(name) {
+      metadata.set(name, value)
+    } else {
+      source.set(name, value)
+    }
+  }
+
   /// Removes a top-level member by its literal name, which may contain dots.
   mutating func removeLiteralKey(_ name: String) { source = source.without(name) }
 
@@ -209,7 +218,7 @@ struct IngestDocument {
     guard text.utf8.contains(UInt8(ascii: "{")) else { return text }
     var template = try MustacheTemplate(text)
     (template.escapes, template.sizeBytesMax) = (escapes, Self.sizeBytesMax)
-    template.collectionText = { $0.javaText }
+    template.valueText = { ScriptValue($0).text }
     template.outerValue = { try? value(at: $0) }
     return try template.text(nil)
   }

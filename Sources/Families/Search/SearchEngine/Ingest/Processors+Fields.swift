@@ -280,7 +280,7 @@ extension Processor {
           "field [\(field)] of type [\(value.javaType)] cannot be cast to [java.util.List]")
       }
       try document.set(
-        target, .string(values.map { $0.text ?? $0.javaText }.joined(separator: separator)))
+        target, .string(values.map { ScriptValue($0).text }.joined(separator: separator)))
     }
   }
 

@@ -12,9 +12,8 @@ extension Processor {
   // Dates.
 
   /// Parses a date with the first format that matches.
-  private static func parseDate(_ text: String, _ formats: [String], _ zone: TimeZone)
-    throws(SearchError)
-    -> Instant
+  private static func parseDate(_ text: String, _ formats: [String], _ zone: TimeZone, now: Int64)
+    throws(SearchError) -> Instant
   {
     for name in formats {
       let instant: Instant?
@@ -22,7 +21,14 @@ extension Processor {
       case "ISO8601": instant = Instant(iso: text, in: zone)
       case "UNIX": instant = try DateFormat("epoch_second").parse(text)
       case "UNIX_MS": instant = try DateFormat("epoch_millis").parse(text)
-      default: instant = try DateFormat(name).parse(text, in: zone)
+      default:
+        let format = try DateFormat(name)
+        // A date without a year, as in syslog, is in the current year.
+        let year = LocalDateTime(Instant(milliseconds: now).seconds).year
+        instant =
+          try format.lacksYear
+          ? DateFormat("uuuu " + name).parse("\(year) " + text, in: zone)
+          : format.parse(text, in: zone)
       }
       if let instant { return instant }
     }
@@ -53,13 +59,13 @@ extension Processor {
     if zoneName?.contains("{{") != true { _ = try zone(zoneName) }
     try checkLocale(options)
     let output = try DateFormat(try options.text("output_format") ?? "yyyy-MM-dd'T'HH:mm:ss.SSSXXX")
-    return { (document, _) throws(SearchError) in
+    return { (document, pipelines) throws(SearchError) in
       let value = try document.value(at: field)
       guard let text = value.text else {
         throw .illegalArgument("field [\(field)] is null, cannot process it.")
       }
       let zone = try zone(zoneName == nil ? nil : try document.rendered(zoneName ?? ""))
-      let instant = try Self.parseDate(text, formats, zone)
+      let instant = try Self.parseDate(text, formats, zone, now: pipelines.call.now)
       try document.set(target, .string(output.text(instant, in: zone)))
     }
   }
@@ -80,8 +86,9 @@ extension Processor {
     guard let unit = rounding.first.flatMap({ CalendarUnit($0) }) else {
       throw options.invalidValue("date_rounding", "unknown rounding [\(rounding)]")
     }
-    return { (document, _) throws(SearchError) in
-      let instant = try Self.parseDate(try document.value(at: field).text ?? "", formats, zone)
+    return { (document, pipelines) throws(SearchError) in
+      let instant = try Self.parseDate(
+        try document.value(at: field).text ?? "", formats, zone, now: pipelines.call.now)
       let start = zone.universal(unit.start(of: zone.local(instant.seconds)))
       let name = try document.rendered(prefix) + output.text(Instant(seconds: start), in: zone)
       try document.set("_index", .string(name))
@@ -114,7 +121,10 @@ extension Processor {
         guard let found = try expression.match(text, pipelines.call.context.budget) else {
           continue
         }
-        for (name, value) in found { try document.set(name, value) }
+        var seen: Set<String> = []
+        for (name, value) in found where seen.insert(name).inserted {
+          try document.set(name, value)
+        }
         if traces { try document.set("_ingest._grok_match_index", .string("\(number)")) }
         return
       }
@@ -159,7 +169,7 @@ extension Processor {
         "target_field", "Cannot set a target field while also setting `add_to_root` to true")
     }
     return { (document, _) throws(SearchError) in
-      let text = try Self.text(field, document, false) ?? ""
+      let text = try document.value(at: field).javaText
       let value: JSON
       do throws(JSON.SyntaxError) { value = try JSON(parsing: text) } catch {
         throw .illegalArgument("\(error.message) at byte \(error.offset)")
@@ -170,7 +180,7 @@ extension Processor {
       }
       for member in value.members {
         let old = merges ? document.source[member.name] : nil
-        try document.set(
+        document.setLiteralKey(
           member.name, old.map { DocumentWriter.merged($0, member.value) } ?? member.value)
       }
     }
@@ -193,7 +203,9 @@ extension Processor {
     let ignoresMissing = try options.flag("ignore_missing") ?? false
     return { (document, _) throws(SearchError) in
       guard let text = try Self.text(field, document, ignoresMissing) else { return }
-      for part in try between.split(text, budget) {
+      for part in try between.split(text, budget).trimmingSuffix(while: {
+        $0.isEmpty && !text.isEmpty
+      }) {
         let sides = try inside.split(part, budget, countMax: 2)
         guard sides.count == 2 else {
           throw .illegalArgument(
@@ -201,8 +213,10 @@ extension Processor {
         }
         let key = String(sides[0].trimming { keyMarks.contains($0) })
         guard included?.contains(key) ?? true, !excluded.contains(key) else { continue }
-        var value = String(sides[1].trimming { valueMarks.contains($0) })
-        if strips { value = String(value.trimming { "()[]<>\"'".contains($0) }) }
+        var inner = sides[1][...]
+        if strips, let first = inner.first, "([<\"'".contains(first) { inner.removeFirst() }
+        if strips, let last = inner.last, ")]>\"'".contains(last) { inner.removeLast() }
+        let value = String(inner.trimming { valueMarks.contains($0) })
         try document.change(target + prefix + key) { old in
           old.map { .array($0.list + [.string(value)]) } ?? .string(value)
         }
@@ -211,20 +225,33 @@ extension Processor {
   }
 
   /// Splits a CSV line into fields, which may be quoted.
-  static func cells(of line: String, separator: Character, quote: Character, trims: Bool)
-    -> [String]
-  {
+  static func cells(
+    of line: String, separator: Character, quote: Character, trims: Bool, countMax: Int
+  ) throws(SearchError) -> [String] {
     // The quote and the separator may be multibyte, so substitute bytes that UTF-8 never uses.
     let marks: [UInt8: [UInt8]] = [0xFE: Array(quote.utf8), 0xFF: Array(separator.utf8)]
     let bytes = line.flatMap { $0 == quote ? [0xFE] : $0 == separator ? [0xFF] : Array($0.utf8) }
     let csv = CSVDialect(delimiter: 0xFF, quote: 0xFE, opensQuotesAnywhere: true, lineEnds: .none)
     var (cells, start) = ([String](), 0)
-    while start <= bytes.count {
+    while start <= bytes.count, cells.count < countMax {
       var copy: [UInt8] = []
       let field = bytes.withUnsafeBufferPointer { csv.field(in: $0, from: start, scratch: &copy) }
-      let value = (field.isCopied ? copy : bytes)[field.range].flatMap { marks[$0] ?? [$0] }
-      let cell = String(decoding: value, as: UTF8.self)
-      cells.append(trims ? cell.trimmed : cell)
+      let raw = bytes[start..<min(field.end, bytes.count)]
+      let unpadded = raw.trimming { $0 == 0x20 || $0 == 0x09 }
+      guard unpadded.first == 0xFE || !raw.contains(0xFE) else {
+        throw .illegalArgument("Illegal character inside unquoted field")
+      }
+      guard raw.count(where: { $0 == 0xFE }).isMultiple(of: 2) else {
+        throw .illegalArgument("Unmatched quote")
+      }
+      var value = (field.isCopied ? copy : bytes)[field.range]
+      if trims {
+        // Whitespace inside quotes is kept.
+        value = value.dropFirst(unpadded.startIndex - start).dropLast(
+          raw.endIndex - unpadded.endIndex)
+      }
+      let cell = String(decoding: value.flatMap { marks[$0] ?? [$0] }, as: UTF8.self)
+      cells.append(trims && unpadded.first != 0xFE ? cell.trimmed : cell)
       start = field.end + 1
     }
     return cells
@@ -246,7 +273,8 @@ extension Processor {
     let empty = options.json("empty_value")
     return { (document, _) throws(SearchError) in
       guard let text = try Self.text(field, document, ignoresMissing) else { return }
-      let cells = Self.cells(of: text, separator: separator, quote: quote, trims: trims)
+      let cells = try Self.cells(
+        of: text, separator: separator, quote: quote, trims: trims, countMax: targets.count)
       for (target, cell) in zip(targets, cells) {
         if !cell.isEmpty {
           try document.set(target, .string(cell))

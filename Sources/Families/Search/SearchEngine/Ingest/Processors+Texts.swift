@@ -51,7 +51,7 @@ extension Processor {
     if let text = value.stringValue { return ([text], false) }
     if case .array(let values) = value {
       let texts = values.compactMap(\.stringValue)
-      if texts.count == values.count, !texts.isEmpty { return (texts, true) }
+      if texts.count == values.count { return (texts, true) }
     }
     throw .illegalArgument(
       "field [\(field)] of type [\(value.javaType)] cannot be cast to [java.lang.String]")
@@ -74,7 +74,8 @@ extension Processor {
     let units = ["b": 0, "kb": 10, "mb": 20, "gb": 30, "tb": 40, "pb": 50]
     let digits = text.prefix { $0.isNumber || $0 == "." || $0 == "-" }
     let unit = text.dropFirst(digits.count).trimmed.lowercased()
-    guard let number = Double(digits), let shift = units[unit] else {
+    guard let number = Double(digits), let shift = units[unit] ?? units[unit + "b"], !unit.isEmpty
+    else {
       throw SearchError(
         "parse_exception",
         "failed to parse setting [Ingest Field] with value [\(text)] as a size in bytes: unit is "

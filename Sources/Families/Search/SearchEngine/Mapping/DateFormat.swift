@@ -71,6 +71,12 @@ struct DateFormat: Equatable, Sendable {
     "year_month": "uuuu-MM", "year_month_day": "uuuu-MM-dd",
   ]
 
+  /// Whether this is a single custom pattern without a year.
+  var lacksYear: Bool {
+    guard patterns.count == 1, case .custom(let pattern) = patterns[0] else { return false }
+    return pattern.source == source && !source.contains(where: "yuY".contains)
+  }
+
   // Parsing.
 
   /// - Parameters:

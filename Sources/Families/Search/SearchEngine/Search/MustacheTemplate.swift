@@ -15,8 +15,8 @@ struct MustacheTemplate {
   /// Whether `{{name}}` escapes its value as in a JSON string.
   var escapes = true
   var sizeBytesMax = 16 << 20
-  /// How an array or an object is rendered.
-  var collectionText: (JSON) -> String = { $0.serialized() }
+  /// How a value other than null is rendered.
+  var valueText: (JSON) -> String = { $0.text ?? $0.serialized() }
   /// Resolves a name that is not in any section or parameter.
   var outerValue: (String) -> JSON? = { _ in nil }
 
@@ -103,7 +103,7 @@ struct MustacheTemplate {
       case .text(let text): try output.add(text)
       case .value(let name, let isPlain):
         let text =
-          value(name, scopes).map { $0 == .null ? "" : $0.text ?? collectionText($0) } ?? ""
+          value(name, scopes).map { $0 == .null ? "" : valueText($0) } ?? ""
         try output.add(isPlain ? text : escaped(text))
       case .section(let name, let inner, let isInverted):
         if !isInverted, let text = try function(name, inner, scopes) {
