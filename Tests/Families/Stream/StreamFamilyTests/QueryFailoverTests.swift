@@ -48,4 +48,16 @@ import Testing
       return nil
     }
   }
+
+  @Test func `the first Avro table of a cluster is created with its REPLICAS`() throws {
+    let bench = try ClusterBench(streamFamily, "cluster")
+    for line in [
+      "CREATE STREAM s (k INT) WITH (KAFKA_TOPIC='s', VALUE_FORMAT='JSON', PARTITIONS=1);",
+      "CREATE TABLE c WITH (VALUE_FORMAT='AVRO', REPLICAS=2) AS "
+        + "SELECT k, COUNT(*) FROM s GROUP BY k;",
+      "INSERT INTO s VALUES (77);",
+    ] { _ = bench.run(line) }
+    #expect(bench.run("SELECT k FROM c;").contains("77"))
+    #expect(bench.run("kafka-topics.sh --describe --topic C").contains("ReplicationFactor: 2"))
+  }
 }

@@ -46,7 +46,7 @@ struct Aggregate: Equatable, Sendable {
   }
 
   private func collect(_ value: QueryValue, into state: inout State) {
-    guard !value.isNull else { return }
+    guard !value.isNull || name.hasPrefix("COLLECT_") else { return }
     switch name {
     case "COUNT": Self.add(.integer(1), to: &state)
     case "SUM": Self.add(value, to: &state)

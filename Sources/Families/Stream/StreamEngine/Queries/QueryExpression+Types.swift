@@ -18,7 +18,10 @@ extension QueryExpression {
   }
 
   /// Adds the conversions that this expression needs. Its operands already have theirs.
-  func withConversions(_ type: TypeOf) throws(EngineError) -> QueryExpression {
+  /// - Parameter written: the expression before its names were bound.
+  func withConversions(of written: QueryExpression, _ type: TypeOf) throws(EngineError)
+    -> QueryExpression
+  {
     switch self {
     case .binary("+", _, _), .binary("-", _, _), .binary("*", _, _):
       guard type(self) == .integer else { return self }
@@ -35,26 +38,74 @@ extension QueryExpression {
     case .call(let name, let arguments)
     where ["ARRAY", "COALESCE", "IFNULL", "GREATEST", "LEAST"].contains(name):
       return .call(name, Self.widened(arguments, type))
-    default:
-      // A time, which may be a BIGINT such as ROWTIME, can be compared with a date in a string.
-      guard comparedOperands.contains(where: { [.timestamp, .bigint].contains(type($0)) }) else {
-        return self
+    case .call("MAP", var parts):
+      let indices = stride(from: 1, to: parts.count, by: 2)
+      for (index, value) in zip(indices, Self.widened(indices.map { parts[$0] }, type)) {
+        parts[index] = value
       }
-      return try mapped {
-        guard case .literal(.text(let text)) = $0, let time = OffsetChoice.timestamp(text) else {
-          return $0
-        }
-        return .literal(.integer(time))
+      return .call("MAP", parts)
+    case .isIn(let value, let list, let isNegated) where value != .literal(.null):
+      let target = type(value)
+      var all = [value] + list.map { $0.coerced(to: target) }
+      switch target {
+      case .array, .map, .structure: all = Self.widened(all, type)
+      default: break
       }
+      return try Self.isIn(all[0], Array(all.dropFirst()), isNegated: isNegated).withTimes(
+        of: written, type)
+    default: return try withTimes(of: written, type)
+    }
+  }
+
+  /// Converts the strings that are compared with a time, which may be a BIGINT such as ROWTIME.
+  private func withTimes(of written: QueryExpression, _ type: TypeOf) throws(EngineError)
+    -> QueryExpression
+  {
+    let types = comparedOperands.map(type)
+    guard types.contains(.timestamp) || types.contains(.bigint) else { return self }
+    let isTime =
+      types.contains(.timestamp)
+      || written.children.contains {
+        ["ROWTIME", "WINDOWSTART", "WINDOWEND"].contains($0.defaultName ?? "")
+      }
+    return try mapped { operand in
+      guard case .literal(let value) = operand else {
+        return types.contains(.timestamp) && type(operand) == .text
+          ? .cast(operand, .timestamp) : operand
+      }
+      guard case .text(let text) = value, isTime || Int(text) == nil else { return operand }
+      return operand.coerced(to: .timestamp)
+    }
+  }
+
+  /// Converts a literal from or to a string, if it is a valid value of the target type.
+  private func coerced(to target: QueryType) -> QueryExpression {
+    guard case .literal(let value) = self else { return self }
+    if target == .text { return .literal(target.convert(value)) }
+    guard case .text(let text) = value, !text.isEmpty else { return self }
+    switch target {
+    case .timestamp:
+      let time = QueryValue.timestamp(text)
+      return time.isNull ? self : .literal(time)
+    case .integer, .bigint, .double:
+      if let number = Int64(text.trimmed) { return .literal(.integer(number)) }
+      return Double(text.trimmed).map { .literal(.double($0)) } ?? self
+    case .boolean:
+      let index = ["true", "yes", "false", "no"].firstIndex { $0.hasPrefix(text.lowercased()) }
+      return index.map { .literal(.boolean($0 < 2)) } ?? self
+    default: return self
     }
   }
 
   /// Casts alternative values to a type that holds all of them.
   private static func widened(_ values: [QueryExpression], _ type: TypeOf) -> [QueryExpression] {
-    let types = values.filter { $0 != .literal(.null) }.map(type)
-    let widest = [QueryType.text, .double, .timestamp, .bigint].first(where: types.contains)
-    guard let common = widest ?? types.first else { return values }
-    return values.map { type($0) == common ? $0 : .cast($0, common) }
+    guard let first = values.first(where: { $0 != .literal(.null) }).map(type) else {
+      return values
+    }
+    let coerced = values.map { $0.coerced(to: first) }
+    let types = coerced.filter { $0 != .literal(.null) }.map(type)
+    let common = types.contains(.text) ? .text : types.reduce(first) { $0.widened(for: $1) }
+    return (common == .text ? values : coerced).map { type($0) == common ? $0 : .cast($0, common) }
   }
 
   /// Describes the comparisons of types that are never equal.

@@ -25,11 +25,7 @@ struct QueryOutbox {
       try log.checkLeader()
       let start = log.endOffset
       var set = ChangeSet()
-      if log === broker.offsetsLog {
-        try broker.stage(messages, for: log, in: &set)
-      } else {
-        _ = try broker.stage(OutgoingBatch(messages: messages), for: log, in: &set)
-      }
+      try broker.stage(queryOutput: messages, for: log, in: &set)
       try broker.commit(set)
       guard let receipt = log.receipt(for: start..<start + Int64(messages.count)) else {
         return false

@@ -56,17 +56,18 @@ final class QueryPipeline {
   private(set) var groups: [GroupKey: Group] = [:]
   /// The start times of each key's sessions, ascending. Sessions do not overlap.
   private var sessions: NameTable<[Int64]> = [:]
-  private var closings = ClosingQueue()
+  private var closings = [ClosingQueue()]
   private var streams: StreamJoiner
   private var tables: TableJoiner
-  /// Stream time: the highest timestamp seen. A window closes when this passes its end plus the
-  /// grace period.
-  var streamTime: Int64 = .min
-  /// The stream time of the next check for closed windows.
-  private var nextClosing: Int64 = .min
+  /// The stream time of each task: the highest timestamp that it has seen. A window closes when
+  /// this passes its end plus the grace period. There is one task per source partition, and the
+  /// hash of a group's key selects its task.
+  private(set) var streamTimes = [Int64.min]
+  /// The stream time of each task's next check for closed windows.
+  private var nextClosings: [Int: Int64] = [:]
   /// The previous state of each group that the current step changed.
   private(set) var changedGroups: [GroupKey: Group?] = [:]
-  private var streamTimeBefore: Int64 = .min
+  private var streamTimesBefore = [Int64.min]
   /// The number of records that could not be deserialized.
   private(set) var errorCount = 0
 
@@ -78,25 +79,47 @@ final class QueryPipeline {
     tables = TableJoiner(plan, meter)
   }
 
+  // MARK: - Tasks
+
+  private func task(of key: ExactText) -> Int {
+    streamTimes.count == 1
+      ? 0 : Murmur2.partition(of: Array(key.text.utf8), among: streamTimes.count)
+  }
+
+  /// Divides the groups among one task per stream time.
+  func setStreamTimes(_ times: [Int64]) {
+    streamTimes = times.isEmpty ? [.min] : times
+    (closings, nextClosings) = (streamTimes.map { _ in ClosingQueue() }, [:])
+    for (key, group) in groups { store(group, at: key) }
+  }
+
+  /// If groups move between tasks, all tasks take the latest time, so that no window reopens.
+  func setTaskCount(_ count: Int) {
+    guard count != streamTimes.count else { return }
+    setStreamTimes(Array(repeating: streamTimes.max() ?? .min, count: count))
+  }
+
   // MARK: - Steps
 
   func beginStep() {
     changedGroups = [:]
-    streamTimeBefore = streamTime
+    streamTimesBefore = streamTimes
   }
 
   /// Rolls back the current step's changes to the groups.
   func rollBackStep() {
     for (key, group) in changedGroups { store(group, at: key) }
-    streamTime = streamTimeBefore
-    nextClosing = .min
+    streamTimes = streamTimesBefore
+    nextClosings = [:]
     beginStep()
   }
 
   private func store(_ group: Group?, at key: GroupKey) {
     groups[key] = group
     guard let grouping = plan.grouping, let window = grouping.window else { return }
-    if let group { closings.add(key, closingAt: closingTime(of: group, grouping)) }
+    if let group {
+      closings[task(of: key.text)].add(key, closingAt: closingTime(of: group, grouping))
+    }
     guard case .session = window else { return }
     var starts = sessions.removeValue(forKey: key.text) ?? []
     let position = starts.partitionPoint { $0 < key.start }
@@ -204,10 +227,12 @@ final class QueryPipeline {
     _ row: [QueryValue], _ grouping: QueryPlan.Grouping, _ time: Int64, _ partition: Int
   ) -> [Row] {
     let keys = grouping.keys.map { $0.value(row, meter) }
-    // Drop a record whose grouping keys are all null.
-    guard keys.contains(where: { !$0.isNull }) else { return [] }
+    // As in ksqlDB, a record with a null in any grouping key is dropped.
+    guard !keys.contains(where: \.isNull) else { return [] }
     let text = GroupKey.text(of: keys)
-    streamTime = max(streamTime, time)
+    let task = task(of: text)
+    let streamTime = max(streamTimes[task], time)
+    streamTimes[task] = streamTime
     let rows: [(GroupKey, Group?)]
     switch grouping.window {
     case nil: rows = [add(row, to: GroupKey(text: text, start: 0), keys, end: 0, grouping)]
@@ -218,7 +243,7 @@ final class QueryPipeline {
         return add(row, to: GroupKey(text: text, start: start), keys, end: end, grouping)
       }
     }
-    let closed = closeWindows(grouping)
+    let closed = closeWindows(of: task, grouping)
     return (grouping.emitsFinal ? closed : rows).map { key, group in
       result(key, group, grouping, time, partition)
     }
@@ -264,6 +289,7 @@ final class QueryPipeline {
     _ row: [QueryValue], _ text: ExactText, _ keys: [QueryValue], _ gap: Int64,
     _ grouping: QueryPlan.Grouping, _ time: Int64
   ) -> [(GroupKey, Group?)] {
+    let streamTime = streamTimes[task(of: text)]
     var joined = GroupKey(text: text, start: time)
     var group = Group(keys: keys, states: grouping.aggregates.map(\.initial), end: time)
     var gone: [(GroupKey, Group?)] = []
@@ -305,21 +331,22 @@ final class QueryPipeline {
 
   /// Removes the windows that have closed.
   /// - Returns: the closed windows, for `EMIT FINAL`.
-  private func closeWindows(_ grouping: QueryPlan.Grouping) -> [(GroupKey, Group?)] {
-    guard grouping.window != nil, streamTime >= nextClosing else { return [] }
+  private func closeWindows(of task: Int, _ grouping: QueryPlan.Grouping) -> [(GroupKey, Group?)] {
+    let streamTime = streamTimes[task]
+    guard grouping.window != nil, streamTime >= nextClosings[task] ?? .min else { return [] }
     var closed: [(GroupKey, Group?)] = []
-    while let key = closings.pop(dueAt: streamTime) {
+    while let key = closings[task].pop(dueAt: streamTime) {
       guard let group = groups[key] else { continue }
       let time = closingTime(of: group, grouping)
       if time <= streamTime {
         closed.append((key, group))
       } else {
-        closings.add(key, closingAt: time)
+        closings[task].add(key, closingAt: time)
       }
     }
     // Only `EMIT FINAL` needs the exact closing time, so other queries check less often.
     if !grouping.emitsFinal {
-      nextClosing = streamTime.later(by: grouping.graceMilliseconds / 8 + 1)
+      nextClosings[task] = streamTime.later(by: grouping.graceMilliseconds / 8 + 1)
     }
     closed.sort { ($0.1?.end ?? 0, $0.0) < ($1.1?.end ?? 0, $1.0) }
     for (key, _) in closed { change(key, nil) }

@@ -219,8 +219,8 @@ private struct GroupedScope {
     if case .call(let name, let arguments) = expression {
       try QueryScope.check(name, arguments.count)
     }
-    return try expression.mapped { (part) throws(EngineError) in try bind(part) }.withConversions(
-      type)
+    return try expression.mapped { (part) throws(EngineError) in try bind(part) }
+      .withConversions(of: expression, type)
   }
 
   func type(of expression: QueryExpression) -> QueryType {

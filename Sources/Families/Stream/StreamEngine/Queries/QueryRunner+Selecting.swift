@@ -9,6 +9,7 @@ extension QueryRunner {
     let plan = try QueryPlan(select) { (name) throws(EngineError) in try source(name) }
     try plan.check()
     let pipeline = QueryPipeline(plan, budget: engine.environment.budget)
+    pipeline.setTaskCount(try broker.topic(plan.source.topic).partitions.count)
     var indexed = try (select.emitsChanges ? nil : indexedRecords(for: plan))?[...]
     var reader = SourceReader()
     for (index, source) in plan.sources.enumerated() where indexed == nil {

@@ -78,6 +78,7 @@ extension QueryRunner {
             + "\(what.lowercased()) please re-run the statement providing the required "
             + "'PARTITIONS' configuration in the WITH clause.")
       }
+      set.placement = try placement(definition.properties)
       _ = try broker.newTopic(
         source.topic, partitionCount: partitions,
         configuration: (definition.isTable ? [.init(name: "cleanup.policy", value: "compact")] : [])
@@ -96,6 +97,13 @@ extension QueryRunner {
   /// Rebalances the groups that had subscribed to a topic before it existed.
   private func assignNewTopics(of set: ChangeSet) throws(EngineError) {
     for name in set.newTopics.values.map(\.name).sorted() { try engine.handleTopicChange(of: name) }
+  }
+
+  /// Outside a cluster, every node has a replica regardless of `REPLICAS`.
+  private func placement(_ properties: [String: String]) throws(EngineError) -> ReplicaPlacement {
+    let factor = properties["REPLICAS"].map { Int($0) ?? 0 }
+    guard factor ?? 1 > 0 else { throw .query("REPLICAS must be a positive integer.") }
+    return ReplicaPlacement(factor: factor, assignments: [])
   }
 
   private func retention(_ properties: [String: String]) throws(EngineError)
@@ -182,6 +190,7 @@ extension QueryRunner {
     if broker.topics[query.sink.topic] == nil {
       let own = definition.properties["PARTITIONS"].flatMap { Int($0) }
       let count = own ?? broker.topics[query.plan.source.topic]?.partitions.count ?? 1
+      set.placement = try placement(definition.properties)
       _ = try broker.newTopic(
         query.sink.topic, partitionCount: count,
         configuration: (query.sink.isTable && !query.sink.isWindowed

@@ -223,7 +223,8 @@ final class QueryRunner {
       // An earlier release may have inferred other types for the results of a query.
       if source.queryID != nil, schemas.schemaID(of: schema(of: source), topic: source.topic) == nil
       {
-        let members = schemas.columns(of: source.topic) ?? []
+        let members =
+          schemas.columns(of: source.topic, named: source.valueColumns.map(\.name)) ?? []
         for (index, column) in source.columns.enumerated() where !column.isKey {
           source.columns[index].type = members.first { $0.name == column.name }?.type ?? column.type
         }
@@ -240,6 +241,13 @@ final class QueryRunner {
     var source = source
     source.registry = schemas
     if source.format == .avro {
+      if broker.gateway != nil, broker.topics[SchemaRegistry.topicName] == nil {
+        // A cluster creates the registry's topic and retries the statement, whose own topics
+        // must not exist by then.
+        var first = ChangeSet()
+        _ = try schemas.stage(schema(of: source), topic: source.topic, broker, in: &first)
+        try broker.commit(first)
+      }
       source.schemaID = try schemas.stage(
         schema(of: source), topic: source.topic, broker, in: &set)
     }

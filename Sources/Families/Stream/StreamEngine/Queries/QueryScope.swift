@@ -53,8 +53,8 @@ struct QueryScope {
       try Self.check(name, arguments.count)
     default: break
     }
-    return try expression.mapped { (part) throws(EngineError) in try bind(part) }.withConversions(
-      type)
+    return try expression.mapped { (part) throws(EngineError) in try bind(part) }
+      .withConversions(of: expression, type)
   }
 
   /// - Throws: `KsqlStatementException` for an unknown scalar function or a wrong argument count.
@@ -86,6 +86,7 @@ extension QueryExpression {
     switch self {
     case .slot(let index): return slot(index)
     case .literal(.integer(let number)): return Int32(exactly: number) == nil ? .bigint : .integer
+    case .unary("-", .literal(.integer(0x8000_0000))): return .integer
     case .literal(.double): return .double
     case .literal(.boolean), .isNull, .isIn, .between, .unary("NOT", _): return .boolean
     case .literal, .column: return .text

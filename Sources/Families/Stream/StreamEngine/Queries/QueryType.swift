@@ -63,6 +63,26 @@ indirect enum QueryType: Equatable, Sendable {
     }
   }
 
+  /// The type that holds the values of both types, or this type if there is none.
+  func widened(for other: QueryType) -> QueryType {
+    switch (self, other) {
+    case (.array(let a), .array(let b)): return .array(a.widened(for: b))
+    case (.map(let a), .map(let b)): return .map(a.widened(for: b))
+    case (.structure(var members), .structure(let others)):
+      for member in others {
+        if let index = members.firstIndex(where: { $0.name == member.name }) {
+          members[index].type = members[index].type.widened(for: member.type)
+        } else {
+          members.append(member)
+        }
+      }
+      return .structure(members)
+    default:
+      guard isNumber, other.isNumber else { return self }
+      return [QueryType.double, .timestamp, .bigint].first { $0 == self || $0 == other } ?? self
+    }
+  }
+
   // MARK: - Values
 
   /// Casts a value to this type; null if it cannot be converted.
@@ -80,8 +100,7 @@ indirect enum QueryType: Equatable, Sendable {
       return Int64(text).map { convert(.integer($0)) } ?? .null
     case (.double, .text(let text)): return Double(text).map { .double($0) } ?? .null
     case (.boolean, .text(let text)): return .boolean(text.lowercased() == "true")
-    case (.timestamp, .text(let text)):
-      return OffsetChoice.timestamp(text).map { .integer($0) } ?? .null
+    case (.timestamp, .text(let text)): return .timestamp(text)
     case (.text, _): return value.plainText.map { .text($0) } ?? .null
     case (.array(let element), .nested(.array(let items))):
       return .nested(.array(items.map { element.convert(QueryValue($0)).json }))

@@ -27,6 +27,8 @@ final class RunningQuery {
   /// Whether the pipeline still has to be restored from the changelog and the sources.
   private var needsRestore = true
   private var outbox = QueryOutbox()
+  /// Lowered while a backlog yields batches that exceed the sink's `max.message.bytes`.
+  private var recordCountMax = RunningQuery.recordsPerStep
   var isPaused = false
   private(set) var processedCount = 0
 
@@ -85,15 +87,18 @@ final class RunningQuery {
       guard outbox.isEmpty else { return false }
       try restore(broker)
     }
-    guard !isPaused, let reader = reader(broker) else { return false }
+    guard !isPaused, let reader = reader(broker) else {
+      recordCountMax = Self.recordsPerStep
+      return false
+    }
     if isJoinStateStale { try restoreJoins(broker) }
+    pipeline.setTaskCount(broker.topics[plan.source.topic]?.partitions.count ?? 1)
     var source = reader
     pipeline.beginStep()
     var rows: [QueryPipeline.Row] = []
     var (count, size) = (0, 0)
     do throws(EngineError) {
-      while count < Self.recordsPerStep, size < Self.sizeBytesPerStep, let item = try source.next()
-      {
+      while count < recordCountMax, size < Self.sizeBytesPerStep, let item = try source.next() {
         count += 1
         let made = try pipeline.process(item.message, partition: item.partition, input: item.input)
         size += made.count * item.message.sizeBytes
@@ -104,7 +109,9 @@ final class RunningQuery {
     } catch {
       pipeline.rollBackStep()
       isJoinStateStale = !plan.joins.isEmpty
-      throw error
+      guard error.code == "RecordTooLargeException", count > 1 else { throw error }
+      recordCountMax = count / 2
+      return true
     }
     processedCount += count
     return true
@@ -138,7 +145,9 @@ final class RunningQuery {
     let before = offsets(broker)
     let offsets = source.positions.map { partition, offset in
       var progress = QueryProgress(before[partition])
-      progress.streamTime = pipeline.streamTime
+      if partition.topic == plan.source.topic {
+        progress.streamTime = pipeline.streamTimes[partition.partition]
+      }
       return (
         partition,
         CommittedOffset(offset: offset, metadata: progress.metadata, commitMilliseconds: broker.now)
@@ -147,14 +156,14 @@ final class RunningQuery {
     let records = offsets.map { OffsetRecord.offset(group: group, $0, $1).message(now: broker.now) }
     if broker.gateway != nil, let offsetsLog = broker.offsetsLog {
       // Validate each batch first, so that one that its topic rejects never enters the outbox.
-      for (log, messages) in writes {
+      for (log, messages) in writes where !log.isChangelog {
         _ = try broker.batch(OutgoingBatch(messages: messages), for: log)
       }
       return outbox.add(writes, offsets: offsets, as: records, in: offsetsLog)
     }
     var set = ChangeSet()
     for (log, messages) in writes {
-      _ = try broker.stage(OutgoingBatch(messages: messages), for: log, in: &set)
+      try broker.stage(queryOutput: messages, for: log, in: &set)
     }
     try broker.stage(records, for: broker.offsetsLog, in: &set)
     try broker.commit(set)
@@ -192,7 +201,8 @@ final class RunningQuery {
   /// topics.
   private func restore(_ broker: Broker) throws(EngineError) {
     let offsets = offsets(broker)
-    pipeline.streamTime = offsets.values.map { QueryProgress($0).streamTime }.max() ?? .min
+    let partitions = offsets.keys.filter { $0.topic == plan.source.topic }.sorted()
+    pipeline.setStreamTimes(partitions.map { QueryProgress(offsets[$0]).streamTime })
     if let log = broker.topics[changelog]?.partitions.first {
       try log.checkLeader()
       // Earlier releases did not quote ambiguous keys.
@@ -231,7 +241,19 @@ final class RunningQuery {
   }
 }
 
+extension Broker {
+  /// Stages a query's records. Its own state has no size limit, because COUNT_DISTINCT is exact.
+  func stage(queryOutput messages: [Message], for log: PartitionLog, in set: inout ChangeSet)
+    throws(EngineError)
+  {
+    if log === offsetsLog || log.isChangelog { return try stage(messages, for: log, in: &set) }
+    _ = try stage(OutgoingBatch(messages: messages), for: log, in: &set)
+  }
+}
+
 extension PartitionLog {
+  fileprivate var isChangelog: Bool { name.topic.hasPrefix(RunningQuery.groupPrefix) }
+
   /// Calls `body` with every record from the log start offset, except markers and aborted records.
   func visitRecords(_ body: (RecordCursor.View) -> Void) throws(EngineError) {
     var aborted = AbortedFilter(self, from: startOffset)

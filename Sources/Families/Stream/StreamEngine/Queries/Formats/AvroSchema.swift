@@ -113,6 +113,22 @@ indirect enum AvroSchema: Equatable, Sendable {
       .serialized()
   }
 
+  /// The inverse of ``text(of:)``. Unlike ``queryType``, it keeps timestamps and the case of names.
+  static func members(ofGenerated record: JSON) -> [QueryType.Member] {
+    func type(_ union: JSON?) -> QueryType {
+      guard case .array(let branches)? = union, let json = branches.last else { return .text }
+      switch json["type"]?.stringValue {
+      case "long": return .timestamp
+      case "array": return .array(type(json["items"]))
+      case "map": return .map(type(json["values"]))
+      case "record": return .structure(members(ofGenerated: json))
+      default: return AvroSchema(json)?.queryType ?? .text
+      }
+    }
+    guard case .array(let fields)? = record["fields"] else { return [] }
+    return fields.map { .init(name: $0["name"]?.stringValue ?? "", type: type($0["type"])) }
+  }
+
   private static func record(
     _ members: [QueryType.Member], name: String, space: String? = nil
   ) -> JSON {

@@ -24,14 +24,20 @@ enum QueryFormat: String, CaseIterable, Sendable {
     _ bytes: [UInt8], _ columns: [QuerySource.Column], _ registry: SchemaRegistry?
   ) -> [QueryValue]? {
     switch self {
-    case .kafka: return columns.map { _ in .text(String(decoding: bytes, as: UTF8.self)) }
+    case .kafka: return columns.map { Self.value(String(decoding: bytes, as: UTF8.self), $0) }
     case .delimited:
       let cells = Self.cells(of: bytes)
       guard cells.count == columns.count else { return nil }
-      return cells.map { $0.isEmpty ? .null : .text($0) }
+      return zip(cells, columns).map { $0.isEmpty ? .null : Self.value($0, $1) }
     case .json: return (try? JSON(parsing: bytes)).flatMap { Self.values($0, columns) }
     case .avro: return registry?.json(of: bytes).flatMap { Self.values($0, columns) }
     }
+  }
+
+  /// The text formats store a timestamp as milliseconds.
+  private static func value(_ text: String, _ column: QuerySource.Column) -> QueryValue {
+    guard column.type == .timestamp, let time = Int64(text) else { return .text(text) }
+    return .integer(time)
   }
 
   private static func values(_ json: JSON, _ columns: [QuerySource.Column]) -> [QueryValue]? {
@@ -45,7 +51,7 @@ enum QueryFormat: String, CaseIterable, Sendable {
     guard self != .json || columns.count > 1 else {
       return [(try? JSON(parsing: bytes)).map { QueryValue($0) } ?? .null]
     }
-    return self == .kafka ? [.text(text)] : values(bytes, columns, nil)
+    return self == .kafka ? columns.map { Self.value(text, $0) } : values(bytes, columns, nil)
   }
 
   /// Splits a CSV line such as `a,"b, c",d` into cells.

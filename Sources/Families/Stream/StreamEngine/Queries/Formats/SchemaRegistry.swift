@@ -59,6 +59,15 @@ final class SchemaRegistry {
     return members
   }
 
+  /// Returns the columns of the latest schema with these names that a statement registered.
+  func columns(of topic: String, named names: [String]) -> [QueryType.Member]? {
+    for entry in entries.reversed() where entry.subject == Self.subject(topic) {
+      let members = AvroSchema.members(ofGenerated: (try? JSON(parsing: entry.text)) ?? .null)
+      if members.map(\.name) == names, AvroSchema.text(of: members) == entry.text { return members }
+    }
+    return nil
+  }
+
   func schemaID(of text: String, topic: String) -> Int32? {
     entries.last { $0.subject == Self.subject(topic) && $0.text == text }?.id
   }

@@ -26,3 +26,15 @@ extension DatePattern {
     return (parsed.zone ?? zone).universal(milliseconds: parsed.time.localMilliseconds)
   }
 }
+
+extension QueryValue {
+  /// Parses a timestamp that may be partial, as in `2024-03`, or end with an offset from UTC.
+  static func timestamp(_ text: String) -> QueryValue {
+    if let time = OffsetChoice.timestamp(text) { return .integer(time) }
+    var scanner = DateScanner(text)
+    guard let fields = ISO8601([.partialDate, .hourOnly, .anyFractionLength]).dateTime(&scanner),
+      let east = scanner.isAtEnd ? 0 : scanner.utcOffset(hourMax: 18), scanner.isAtEnd
+    else { return .null }
+    return .integer(fields.resolved().localMilliseconds - Int64(east) * 1000)
+  }
+}

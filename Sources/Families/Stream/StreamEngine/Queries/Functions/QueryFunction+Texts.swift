@@ -10,7 +10,7 @@ extension QueryFunction {
       $0[0].plainText.map { .integer(Int64($0.count)) } ?? .null
     },
     QueryFunction("TRIM", 1...1, always(.text), "the string without surrounding whitespace") {
-      text($0) { String($0.drop { $0 == " " }.reversed().drop { $0 == " " }.reversed()) }
+      text($0) { String(decoding: Array($0.utf8).trimming { $0 <= 0x20 }, as: UTF8.self) }
     },
     QueryFunction("INITCAP", 1...1, always(.text), "the string with each word capitalized") {
       text($0) { text in
@@ -59,9 +59,9 @@ extension QueryFunction {
 
   /// `SUBSTRING`. Positions start at 1, and negative positions count from the end.
   private static let substring: Body = { values in
-    guard let start = values[1].integerValue, start != 0 else { return .null }
+    guard let start = values[1].integerValue, values.last?.isNull == false else { return .null }
     let letters = Array(values[0].plainText ?? "")
-    let first = start > 0 ? start - 1 : max(0, Int64(letters.count) + start)
+    let first = start >= 0 ? max(0, start - 1) : max(0, Int64(letters.count) + start)
     guard first < Int64(letters.count) else { return .text("") }
     let rest = letters[Int(first)...]
     guard values.count > 2 else { return .text(String(rest)) }
