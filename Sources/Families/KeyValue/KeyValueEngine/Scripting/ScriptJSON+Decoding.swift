@@ -206,7 +206,7 @@ struct ScriptJSONParser {
       return finishNumber(end, isStandard: false)
     }
     while isDigit(end) { end += 1 }
-    if end == first {
+    if end == first, !(isByte(end, ".") && isDigit(end + 1)) {
       offset = first
       if settings.readsInvalidNumbers, let special = specialNumber() {
         number = isNegative ? -special : special
@@ -219,7 +219,7 @@ struct ScriptJSONParser {
     let isPlain =
       text[tokenOffset] != UInt8(ascii: "+")
       && !(text[first] == UInt8(ascii: "0") && end > first + 1)
-    if isByte(end, "."), isDigit(end + 1) {
+    if isByte(end, ".") {
       end += 1
       while isDigit(end) { end += 1 }
     }

@@ -103,7 +103,7 @@ extension ScriptJSON {
       case .string(let name): Self.write(name, to: &output)
       case .number(let number):
         output.append(tag: "\"")
-        output.append(text: ScriptNumber.text(number, significantDigits: precision))
+        try write(number, to: &output)
         output.append(tag: "\"")
       default:
         let type = ScriptType.name(of: key)

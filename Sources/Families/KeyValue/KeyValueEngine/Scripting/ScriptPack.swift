@@ -103,8 +103,8 @@ enum ScriptPack {
     guard offset <= text.count else {
       throw ScriptError("Start offset \(offset) greater than input length \(text.count).")
     }
-    // A limit of 0 decodes everything and returns no offset.
-    if limit == 0 {
+    // With neither a limit nor an offset, decode everything and return no offset.
+    if limit == 0, offset == 0 {
       _ = try read(text, from: offset, limit: .max, &output)
       return
     }

@@ -95,8 +95,11 @@ struct ScriptReplyConverter {
     guard case .table(let count, _) = reader.next() else { return nil }
     var parts: [String: [UInt8]] = [:]
     for _ in 0..<count {
-      guard case .string(let name) = reader.next(), case .string(let text) = reader.next() else {
-        return nil
+      var pair = reader
+      reader.skip()
+      reader.skip()
+      guard case .string(let name) = pair.next(), case .string(let text) = pair.next() else {
+        continue
       }
       parts[name.text] = text.copied
     }

@@ -33,8 +33,6 @@ struct ScriptStruct {
   }
 
   private static let integerSizeMax = 32
-  /// The encoded size of a number in ``ScriptBytes``.
-  private static let numberSize = 9
 
   private let format: [UInt8]
   private let function: String
@@ -55,7 +53,7 @@ struct ScriptStruct {
       guard let item = try item(letter) else { continue }
       guard let size = item.alignedSize, alignment > 1 else { return (item, 0) }
       let step = min(size, alignment)
-      guard step > 1, step & (step - 1) == 0 else { return (item, 0) }
+      guard step > 1 else { return (item, 0) }
       return (item, (step - position & (step - 1)) & (step - 1))
     }
     return nil
@@ -187,16 +185,18 @@ struct ScriptStruct {
       throw ScriptError(argument: 3, of: "unpack", "offset must be 1 or greater")
     }
     var cursor = Int(min(position - 1, Int64(text.count + 1)))
-    var lastNumber: Double?
+    var last: (number: Double?, outputOffset: Int) = (nil, 0)
     while let (item, gap) = try format.next(at: cursor) {
       cursor += gap
-      let size = try format.size(of: item, text, at: cursor, lastNumber)
+      let size = try format.size(of: item, text, at: cursor, last.number)
       // The length prefix of a `c0` string is not returned as a value.
-      if case .bytes(0) = item { output.count -= Self.numberSize }
+      if case .bytes(0) = item { output.count = last.outputOffset }
       guard size <= text.count - cursor else {
         throw ScriptError(argument: 2, of: "unpack", "data string too short")
       }
-      lastNumber = format.read(item, text[cursor..<cursor + size], into: &output)
+      let start = output.count
+      let number = format.read(item, text[cursor..<cursor + size], into: &output)
+      if output.count > start { last = (number, start) }
       cursor += size
     }
     output.append(Double(cursor + 1))
@@ -222,7 +222,7 @@ struct ScriptStruct {
     }
   }
 
-  /// - Returns: the value if it is a number, since it may be the length of a following `c0` string.
+  /// - Returns: the value if it is numeric, since it may be the length of a following `c0` string.
   private func read(_ item: Item, _ bytes: ArraySlice<UInt8>, into output: inout ScriptBytes)
     -> Double?
   {
@@ -232,17 +232,19 @@ struct ScriptStruct {
       var text = bytes
       if case .terminated = item { text = text.dropLast() }
       text.withUnsafeBytes { output.append(string: $0) }
-      return nil
+      return text.count <= 32 ? Double(String(decoding: text, as: UTF8.self)) : nil
     case .integer(let size, let isSigned):
       let number = integer(bytes, size: size, isSigned: isSigned)
       output.append(number)
       return number
     case .float:
-      output.append(Double(Float(bitPattern: UInt32(truncatingIfNeeded: bits(bytes)))))
-      return nil
+      let number = Double(Float(bitPattern: UInt32(truncatingIfNeeded: bits(bytes))))
+      output.append(number)
+      return number
     case .double:
-      output.append(Double(bitPattern: bits(bytes)))
-      return nil
+      let number = Double(bitPattern: bits(bytes))
+      output.append(number)
+      return number
     }
   }
 

@@ -18,7 +18,9 @@ struct ScriptWords {
   mutating func read(_ arguments: ScriptReader) -> Words? {
     var reader = arguments
     var count = 0
+    // A call with an invalid argument leaves its numbers behind.
     digits.count = 0
+    offsets.removeAll(keepingCapacity: true)
     while !reader.isAtEnd {
       if count == capacity { grow() }
       switch reader.next() {
@@ -33,9 +35,9 @@ struct ScriptWords {
       count += 1
     }
     for (index, range) in offsets {
+      assert(index < count && words[index].isEmpty, "a number replaces only its own placeholder")
       words[index] = Word(start: digits.bytes + range.lowerBound, count: range.count)
     }
-    offsets.removeAll(keepingCapacity: true)
     return Words(start: words, count: count)
   }
 
