@@ -31,6 +31,8 @@ final class AMQPClient: ProtocolClient {
     var hasUncommittedWork = false
     /// The delivery tags of unacknowledged messages, in order.
     var unackedTags: [UInt64] = []
+    /// The tags that the open transaction has settled. A rollback makes them unacknowledged again.
+    var uncommittedTags: Set<UInt64> = []
     /// For each consumer tag, whether the consumer uses automatic acknowledgment.
     var consumers: [String: Bool] = [:]
   }
@@ -100,7 +102,11 @@ final class AMQPClient: ProtocolClient {
     case .recover: state.unackedTags = []
     case .consume: state.consumers[reply.text("consumer_tag")] = request.has(.noAck)
     case .cancel: state.consumers[reply.text("consumer_tag")] = nil
-    case .txCommit, .txRollback: state.hasUncommittedWork = false
+    case .txCommit, .txRollback:
+      if request.method == .txRollback {
+        state.unackedTags = state.uncommittedTags.union(state.unackedTags).sorted()
+      }
+      (state.hasUncommittedWork, state.uncommittedTags) = (false, [])
     case .queueDeclare where request.has(.exclusive): hasExclusiveQueue = true
     case .channelClose:
       forget(Self.channel)
@@ -172,7 +178,10 @@ final class AMQPClient: ProtocolClient {
     try awaitBroker()
     state.unackedTags.removeAll(where: settled.contains)
     state.hasUncommittedWork = state.isTransactional
-    guard !state.isTransactional else { return .tag("waits for tx.commit", notices: []) }
+    guard !state.isTransactional else {
+      state.uncommittedTags.formUnion(settled)
+      return .tag("waits for tx.commit", notices: [])
+    }
     let outcome = request.method == .ack ? "acknowledged" : isRequeued ? "requeued" : "rejected"
     return .tag("\(counted(settled.count, "message")) \(outcome)", notices: [])
   }

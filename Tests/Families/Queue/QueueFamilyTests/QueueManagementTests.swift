@@ -151,6 +151,20 @@ struct QueueManagementTests {
     ])
   }
 
+  @Test func `definitions keep values that are written in another form`() {
+    let policy = #"{"name":"p","pattern":"q","priority":"5","definition":{"max-length":1}}"#
+    check([
+      #"PUT /users/u {"password":"p","tags":"management, administrator"}"#: "201",
+      "GET /users/u": #"200 ["management","administrator"]"#,
+      #"POST /definitions {"vhosts":[{"name":"v","description":"d","tags":["t"]}]}"#: "204",
+      "GET /vhosts/v": #"200 "description":"d","tags":["t"]"#,
+      #"POST /definitions {"queues":[{"name":"q","durable":"true"}]}"#: "204",
+      "GET /queues/%2F/q": #"200 "durable":true"#,
+      #"POST /definitions {"policies":[\#(policy)]}"#: "204",
+      "GET /policies/%2F/p": #"200 "priority":5"#,
+    ])
+  }
+
   @Test func `writes are undone one at a time, and survive a crash`() throws {
     let count = "GET /queues/%2F/q?columns=messages"
     check([#"PUT /queues/%2F/q {"durable":true}"#: "201"])

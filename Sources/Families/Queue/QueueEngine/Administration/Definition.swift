@@ -135,7 +135,7 @@ extension Definition {
     return text
   }
 
-  func flag(_ name: String) -> Bool { json[name] == true }
+  func flag(_ name: String) -> Bool { json[name] == true || json[name] == "true" }
 
   func table(_ name: String) throws(EngineError) -> FieldTable {
     if let text = json[name + ".typed"]?.stringValue {
@@ -162,14 +162,14 @@ extension Definition {
   }
 
   func number(_ name: String) -> Int? {
-    if case .number(let digits)? = json[name] { Int(digits) } else { nil }
+    json[name].flatMap { Int($0.stringValue ?? $0.serialized()) }
   }
 
   /// Reads a list of strings, either a JSON array or the comma-separated form of older releases.
   func strings(_ name: String) -> [String] {
     switch json[name] {
     case .array(let elements): elements.compactMap(\.stringValue)
-    case .string(let text): text.split(separator: ",").map(String.init)
+    case .string(let text): text.split(separator: ",").map { String($0).trimmed }
     default: []
     }
   }

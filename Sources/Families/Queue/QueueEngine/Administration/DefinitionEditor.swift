@@ -35,7 +35,7 @@ struct DefinitionEditor {
   private func addHost(_ definition: Definition) throws(EngineError) {
     let name = try definition.text("name")
     let host = broker.metadata.hosts[name] ?? VirtualHost(name: name)
-    let details = Definition(.host, definition.json["metadata"] ?? [:])
+    let details = Definition(.host, definition.json["metadata"] ?? definition.json)
     host.description = details.json["description"]?.stringValue ?? host.description
     host.tags = details.strings("tags")
     broker.metadata.add(host)
