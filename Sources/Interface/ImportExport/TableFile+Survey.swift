@@ -94,7 +94,26 @@ extension TableFile {
       TableShape.Column($0, ColumnConverter($1, preference).type)
     }
     try applyTypes()
+    if keys?.hasOnlyDigits == false { try checkConvertedKeys() }
     inferredSettings = InferenceReport(self, kept, rows, names, last: last).all
+  }
+
+  /// Different texts, such as `1e3` and `1000`, can have the same value, and a family that upserts
+  /// would then keep only one of their rows.
+  private func checkConvertedKeys() throws(EngineError) {
+    guard let index = shape.keyIndex, shape.columns[index].type != .text else { return }
+    let (converter, position) = (
+      converter(of: index, to: shape.columns[index].type), positions[index]
+    )
+    var keys = KeySurvey(index: 0, isRequested: options.key != nil)
+    var (rows, record, key) = (try stream(), Record(), Record())
+    while keys.uniqueIndex != nil, try rows.next(&record) {
+      guard record.form(position) != .missing else { continue }
+      key.begin(line: record.line)
+      key.add(converter.identity(of: record[position], record.form(position)).utf8, .text)
+      try keys.add(key)
+    }
+    if keys.uniqueIndex == nil { shape.keyIndex = nil }
   }
 
   /// Applies the decimal mark and date order found in unambiguous columns to the ambiguous ones.
@@ -180,6 +199,7 @@ struct KeySurvey {
   private let isRequested: Bool
   private var seen: Set<UInt64> = []
   private var isUnique = true
+  private(set) var hasOnlyDigits = true
 
   /// - Parameter requested: the key column's name; empty for no key, nil to infer it.
   init(_ names: [String], _ requested: String?) throws(EngineError) {
@@ -206,6 +226,7 @@ struct KeySurvey {
   mutating func add(_ record: Record) throws(EngineError) {
     guard isUnique, let index else { return }
     let hasValue = index < record.count && record.form(index) != .missing && !record[index].isEmpty
+    if hasValue, hasOnlyDigits { hasOnlyDigits = record[index].allSatisfy { $0 &- 48 < 10 } }
     if hasValue, seen.insert(StableHash.hash(Array(record[index]))).inserted { return }
     isUnique = false
     seen = []

@@ -180,18 +180,17 @@ public final class TableFile {
   /// - Parameter types: the type of each column; those of ``shape`` unless the target table
   ///   differs.
   public func rows(as types: [ValueType]) throws(EngineError) -> TableRows {
-    var columns: [ColumnConverter] = []
-    for (index, type) in types.enumerated() {
-      var reading = ColumnConverter(candidates[index], preference)
-      if reading.type != type {
-        reading = ColumnConverter(looseCandidates[index], preference)
-        reading.type = type
-        if reading.order == .yearFirst {
-          reading.order = preference.startsWithDay ? .dayFirst : .monthFirst
-        }
-      }
-      columns.append(reading)
+    TableRows(self, try stream(), types.enumerated().map { converter(of: $0, to: $1) })
+  }
+
+  func converter(of index: Int, to type: ValueType) -> ColumnConverter {
+    var reading = ColumnConverter(candidates[index], preference)
+    guard reading.type != type else { return reading }
+    reading = ColumnConverter(looseCandidates[index], preference)
+    reading.type = type
+    if reading.order == .yearFirst {
+      reading.order = preference.startsWithDay ? .dayFirst : .monthFirst
     }
-    return TableRows(self, try stream(), columns)
+    return reading
   }
 }

@@ -49,7 +49,7 @@ public final class TableRows: RowSource {
       for (index, reading) in readings.enumerated() {
         let position = file.positions[index]
         let form = record.form(position)
-        let isEmpty = form == .missing || reading.type != .text && record[position].isEmpty
+        let isEmpty = form == .missing || record[position].isEmpty && !keepsEmptyText(reading.type)
         guard !isEmpty, !isPlaceholder(index) else {
           batch.append(nil as [UInt8]?)
           continue
@@ -64,6 +64,11 @@ public final class TableRows: RowSource {
     guard batch.rowCount > 0 else { return nil }
     lines = firstLine...lastLine
     return batch
+  }
+
+  private func keepsEmptyText(_ type: ValueType) -> Bool {
+    if case .json = file.plan, type == .json { return true }
+    return type == .text
   }
 
   private func isPlaceholder(_ index: Int) -> Bool {

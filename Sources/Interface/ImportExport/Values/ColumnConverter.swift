@@ -1,3 +1,4 @@
+import DateTime
 import EngineAPI
 
 /// Converts the cells of a column, given its type, decimal mark and date order.
@@ -112,6 +113,33 @@ struct ColumnConverter: Equatable {
       }
     }
     return true
+  }
+
+  /// A text that is equal for two cells if their converted values are.
+  func identity(of cell: ArraySlice<UInt8>, _ form: Record.Form) -> String {
+    var bytes: [UInt8] = []
+    guard convert(cell, form, into: &bytes) else { return String(decoding: cell, as: UTF8.self) }
+    let text = String(decoding: bytes, as: UTF8.self)
+    switch type {
+    case .integer: return Int(text).map { "\($0)" } ?? text
+    case .real: return Double(text).map { "\($0)" } ?? text
+    case .timestamp, .instant: return bytes.count == 10 ? text + " 00:00:00" : Self.inUTC(text)
+    default: return text
+    }
+  }
+
+  /// Applies the offset of a converted timestamp, if it has one.
+  private static func inUTC(_ text: String) -> String {
+    guard let sign = text.suffix(6).first, sign == "+" || sign == "-" else { return text }
+    let fields: [Int] = text.split { !$0.isNumber }.compactMap { Int($0) }
+    let offset: Int = fields[fields.count - 2] * 60 + fields[fields.count - 1]
+    let minutes: Int = (24 + fields[3]) * 60 + fields[4] + (sign == "-" ? offset : -offset)
+    let days = CivilDate(year: fields[0], month: fields[1], day: fields[2]).daysSince1970
+    var bytes = Array("\(CivilDate(daysSince1970: days - 1 + minutes / 1440).text) ".utf8)
+    ASCII.append(minutes / 60 % 24, digits: 2, to: &bytes)
+    bytes.append(UInt8(ascii: ":"))
+    ASCII.append(minutes % 60, digits: 2, to: &bytes)
+    return String(decoding: bytes, as: UTF8.self) + text.dropFirst(16).dropLast(6)
   }
 
   private func convert(

@@ -173,7 +173,7 @@ struct CellClassifier {
       switch DateText.kind(cell, order, into: &scratch) {
       case .date: result.formUnion([order.date, order.stamp])
       case .timestamp: result.insert(order.stamp)
-      case .instant: result.insert(.instant)
+      case .instant: if order == .yearFirst { result.insert(.instant) }
       case .time: result.insert(.time)
       case nil: break
       }
