@@ -263,7 +263,8 @@ struct Program {
         isAnimated: options.animatesPicture, output: output, errors: errors)
     }
     if options.opensPanes { console.showDefaultPanes() }
-    let status = play(options, console)
+    var status = play(options, console)
+    if status == .ok { status = console.expectNoOpenRace() }
     return picture?.finish(status) ?? status
   }
 

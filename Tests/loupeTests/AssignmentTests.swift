@@ -178,6 +178,11 @@ import Testing
     #expect(report.contains("reached\n") && report.hasSuffix("status 4\n"), "\(report)")
   }
 
+  @Test func `a race that never runs does not pass`() throws {
+    let report = try run(#"loupe -c '\race' -c 'kv/A SET a 1'; echo "status $?""#)
+    #expect(report.hasSuffix("status 1\n"), "\(report)")
+  }
+
   @Test func `a design is judged on the data of a reopened folder`() throws {
     let report = try run(
       #"""

@@ -118,6 +118,24 @@ import Workbench
     sql/* SELECT at FROM t;
     sql/* UPDATE t SET at = now() WHERE at IS NULL;
 
+    4 4 of 6 orders: serialization anomaly
+    sql CREATE TABLE t AS SELECT now() AS at;
+    \race
+    sql/* SELECT greatest(at, now()) AS at FROM t \gset
+    sql/* UPDATE t SET at = :'at'::timestamptz + interval '30 days';
+
+    0 4 of 6 orders: a write that changed nothing
+    sql CREATE TABLE t AS SELECT now() AS at;
+    \race
+    sql/* SELECT at, greatest(at, now()) AS later FROM t \gset
+    sql/* UPDATE t SET at = :'later'::timestamptz + interval '30 days' WHERE at = :'at';
+
+    4 4 of 6 orders: serialization anomaly
+    sql CREATE TABLE t AS SELECT 0 AS n;
+    \race
+    sql/* SELECT n FROM t \gset
+    sql/* UPDATE t SET n = :n + random() * 100000;
+
     0 orders: an aborted transaction
     kv SET n 1
     \race

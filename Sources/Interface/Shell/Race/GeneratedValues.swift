@@ -12,6 +12,9 @@ struct GeneratedValues {
   /// The results that differ when the order is repeated, and those of them with a new timestamp or
   /// random number, which therefore differ every time.
   private var varying: Set<Int> = [], alwaysVarying: Set<Int> = []
+  /// For each result, its times that are computed from the clock, to the second. Empty if time
+  /// passed during the order.
+  private var times: [[String]] = []
 
   init() {}
 
@@ -38,19 +41,60 @@ struct GeneratedValues {
     }
   }
 
-  var isEmpty: Bool {
-    sequenceReferences.isEmpty && randomReferences.isEmpty && alwaysVarying.isEmpty
+  /// Call it only if the clock has not moved, so that equivalent orders compute the same times.
+  /// - Parameter other: the results with a clock that is one millisecond ahead.
+  mutating func noteTimes(in results: RecordedValue, other: RecordedValue) {
+    times = zip(results.rows, other.rows).map { own, repeated in
+      guard own != repeated else { return [] }
+      let later = Set(repeated.scalars.compactMap(Time.init))
+      return own.scalars.compactMap(Time.init).filter { later.contains($0.next) }.map(\.second)
+        .sorted()
+    }
   }
+
+  /// A timestamp in ISO 8601, or in milliseconds since 1970.
+  private struct Time: Hashable {
+    private var minute: Substring = ""
+    private var milliseconds: Int
+
+    init?(_ text: String) {
+      if text.utf8.count == timestampDigitCountMin, let number = Int(text) {
+        milliseconds = number
+        return
+      }
+      guard text.dropFirst(16).first == ":",
+        let seconds = Double(text.dropFirst(17).prefix(6).prefix { $0.isNumber || $0 == "." })
+      else { return nil }
+      (minute, milliseconds) = (text.prefix(17), Int((seconds * 1000).rounded()))
+    }
+
+    var second: String { "\(minute)\(milliseconds / 1000)" }
+
+    var next: Time {
+      var later = self
+      later.milliseconds += 1
+      return later
+    }
+  }
+
+  private func resultsWithOtherTimes(than serial: GeneratedValues) -> [Int] {
+    zip(times.indices, serial.times).filter { times[$0] != $1 }.map(\.0)
+  }
+
+  var isEmpty: Bool { sequenceReferences.isEmpty && randomReferences.isEmpty && varying.isEmpty }
 
   /// The indexes of the results that have a generated value only in the serial order.
   func staleResults(comparedTo serial: GeneratedValues) -> [Int] {
-    serial.varying.subtracting(varying).sorted()
+    serial.varying.subtracting(varying).union(resultsWithOtherTimes(than: serial)).sorted()
   }
 
   /// Why this order is not equivalent to a serial one; nil if it is.
   func difference(from serial: GeneratedValues) -> String? {
     guard serial.alwaysVarying.isSubset(of: varying) else {
       return "a result lacks a generated value, such as a timestamp, that a serial order gives it"
+    }
+    guard resultsWithOtherTimes(than: serial).isEmpty else {
+      return "a result has a different timestamp than in any serial order"
     }
     let hasSameSequences =
       sequenceReferences.isEmpty || serial.sequenceReferences.isEmpty

@@ -47,6 +47,12 @@ extension Console {
     return true
   }
 
+  /// Fails if the input has ended inside a race, which has then tested nothing.
+  public func expectNoOpenRace() -> ExitStatus {
+    guard script.race.take() != nil else { return .ok }
+    return report(.usage("the input ends without the \\race end of a \\race"), in: "", at: nil)
+  }
+
   private var currentAddress: (family: Int, session: String) {
     comparison?.address ?? (workbench.currentFamilyIndex, workbench.currentSessionName)
   }

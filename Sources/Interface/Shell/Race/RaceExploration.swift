@@ -13,6 +13,13 @@ import Workbench
 struct RaceExploration {
   private typealias Statement = RaceScript.Statement
 
+  private struct SerialOrder {
+    let schedule: RaceSchedule
+    let shape: [Int?]
+    let pattern: RecordedValue
+    let generated: GeneratedValues
+  }
+
   static let orderCountMax = 1000
 
   private let script: RaceScript
@@ -26,7 +33,7 @@ struct RaceExploration {
   /// The results of queries before the race.
   private var initialData: [Statement: RecordedValue] = [:]
   private var verdicts: [RecordedValue: RaceCheck.Verdict] = [:]
-  private var serialResults: [(pattern: RecordedValue, generated: GeneratedValues)] = []
+  private var serialResults: [SerialOrder] = []
 
   init(_ script: RaceScript, on side: ComparedSide, variables: Variables) throws(EngineError) {
     (self.script, clients) = (script, script.clients)
@@ -79,7 +86,10 @@ struct RaceExploration {
       {
         let other = try resultsWithOtherIDs(run.schedule, like: play) ?? play.results
         let generated = try generatedValues(in: run.schedule, like: play, other: other)
-        serialResults.append((play.results.generalized(with: other), generated))
+        serialResults.append(
+          SerialOrder(
+            schedule: run.schedule, shape: play.shape,
+            pattern: play.results.generalized(with: other), generated: generated))
       }
       result.add(
         try verdict(on: play, of: run), of: run, play,
@@ -94,12 +104,38 @@ struct RaceExploration {
   private func resultsWithOtherIDs(_ schedule: RaceSchedule, like first: RacePlay)
     throws(EngineError) -> RecordedValue?
   {
-    let copy = try origin.workbench.copied()
+    let copy = try reseededCopy(0)
     copy.clock.advance(byMilliseconds: 1)
+    return try replay(schedule, on: copy, like: first.shape) { $0.statementsThatSkipIDs }
+  }
+
+  private func reseededCopy(_ number: Int) throws(EngineError) -> Workbench {
+    let copy = try origin.workbench.copied()
     for family in Set(script.racing.map(\.family)).sorted() {
-      try copy.host(family).engine.reseed(StableHash.hash(UInt64(family)))
+      try copy.host(family).engine.reseed(StableHash.hash(UInt64(number << 8 + family)))
     }
-    return try replay(schedule, on: copy, like: first) { $0.statementsThatSkipIDs }
+    return copy
+  }
+
+  /// Whether one of the results is random in a serial order, and constant in this one. A short
+  /// random number can repeat by chance, so that takes several seeds to establish.
+  private func lacksRandomValue(
+    at indexes: [Int], of serial: SerialOrder, in schedule: RaceSchedule, like play: RacePlay
+  ) throws(EngineError) -> Bool {
+    let (seedCount, distinctCountMin, own) = (12, 4, play.results.rows)
+    var (constant, drawn) = (indexes, [[RecordedValue]]())
+    for number in 1...seedCount {
+      guard !constant.isEmpty,
+        let repeated = try replay(schedule, on: reseededCopy(number), like: play.shape),
+        let other = try replay(serial.schedule, on: reseededCopy(number), like: serial.shape)
+      else { return false }
+      constant.removeAll { repeated.rows[$0] != own[$0] }
+      drawn.append(other.rows)
+    }
+    return constant.contains { index in
+      let others = drawn.map { $0[index] }.filter { $0 != own[index] }
+      return Set(others).count >= distinctCountMin && others.count >= seedCount - 3
+    }
   }
 
   /// - Parameter other: the order's ``resultsWithOtherIDs(_:like:)``.
@@ -108,15 +144,21 @@ struct RaceExploration {
   {
     guard other != play.results else { return GeneratedValues() }
     let copy = try origin.workbench.copied()
-    let marked = try replay(schedule, on: copy, like: play) { $0.statementsThatMarkIDs }
-    return GeneratedValues(
+    let marked = try replay(schedule, on: copy, like: play.shape) { $0.statementsThatMarkIDs }
+    var found = GeneratedValues(
       in: play.results, other: other, marked: marked, stored: initialData.values.flatMap(\.scalars))
+    if !result.isOnCluster,
+      play.workbench.clock.nowMilliseconds == origin.workbench.clock.nowMilliseconds
+    {
+      found.noteTimes(in: play.results, other: other)
+    }
+    return found
   }
 
   /// - Returns: nil if the order takes another course after the setup than it did at first.
   private func replay(
-    _ schedule: RaceSchedule, on copy: Workbench, like first: RacePlay,
-    setup: (RaceSupport) -> [String]
+    _ schedule: RaceSchedule, on copy: Workbench, like shape: [Int?],
+    setup: (RaceSupport) -> [String] = { _ in [] }
   ) throws(EngineError) -> RecordedValue? {
     for family in Set(script.racing.map(\.family)).sorted() {
       try RacePlay(on: copy, of: origin).play(
@@ -129,12 +171,7 @@ struct RaceExploration {
     try play.play(programs, &run)
     if !play.isStuck { try play.play(script.checks + finalReads) }
     // A script that depends on particular IDs takes another course, which must not match anything.
-    let shapes = [first, play].map { play in
-      play.operations.map {
-        $0.completion?.failure == nil ? $0.completion?.value.scalars.count : nil
-      }
-    }
-    return shapes[0] == shapes[1] ? play.results : nil
+    return play.shape == shape ? play.results : nil
   }
 
   /// Finds the data that the race uses, and refuses a script that would test nothing.
@@ -209,13 +246,21 @@ struct RaceExploration {
     if let known = verdicts[key] { return known }
     let check = RaceCheck(play, clients: clients, origin: origin)
     var verdict = try check.verdict(given: serialResults.map(\.pattern))
-    let expected = serialResults.filter { $0.pattern.matches(key) }.map(\.generated)
+    let matching = serialResults.filter { $0.pattern.matches(key) }
+    let expected = matching.map(\.generated)
     if !play.isStuck, run.forcedSwitchCount > 0, !expected.isEmpty,
       !expected.contains(where: \.isEmpty),
       let other = try resultsWithOtherIDs(run.schedule, like: play)
     {
       let found = try generatedValues(in: run.schedule, like: play, other: other)
-      let reasons = expected.compactMap(found.difference)
+      var reasons = expected.compactMap(found.difference)
+      for serial in matching where found.difference(from: serial.generated) == nil {
+        let stale = found.staleResults(comparedTo: serial.generated)
+        guard try lacksRandomValue(at: stale, of: serial, in: run.schedule, like: play) else {
+          break
+        }
+        reasons.append("a result lacks a random value that a serial order gives it")
+      }
       if reasons.count == expected.count {
         verdict =
           try check.refusal(withStaleResults: expected.map(found.staleResults))

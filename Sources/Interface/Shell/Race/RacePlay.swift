@@ -47,6 +47,11 @@ final class RacePlay {
       })
   }
 
+  /// The number of values in each result; nil for a statement that has failed or is blocked.
+  var shape: [Int?] {
+    operations.map { $0.completion?.failure == nil ? $0.completion?.value.scalars.count : nil }
+  }
+
   /// A session that has not ended its transaction.
   var unfinished: HostedSession? {
     sessions.first { $0.isOpen && !$0.isWaiting && $0.hasOpenTransaction }
