@@ -134,6 +134,12 @@ public final class ClientSession {
     guard count > 0 else { return }
     input.withUnsafeBufferPointer {
       tracker?.record(results, of: $0, start: startNanoseconds, in: hosted)
+      guard workbench.hasHadSample else { return }
+      var offset = 0
+      for statement in results.statements {
+        let text = $0[exchange(&offset, with: statement.end)..<statement.end]
+        if statement.hasChangedData { workbench.forgetSamples(removedByWrite: text, in: hosted) }
+      }
     }
     if results.statements.contains(where: \.hasChangedData) { client.noteReportedChange(at: host) }
     let start = count > 1 ? results.statements[count - 2].end : 0
@@ -244,6 +250,9 @@ public final class ClientSession {
         try host.execute(submission, in: hosted)
       }
       if hosted.hasChangedData { client.noteReportedChange(at: host) }
+      if workbench.hasHadSample, hosted.hasChangedData {
+        workbench.forgetSamples(removedByWrite: client.lastStatement, in: hosted)
+      }
       guard case .blocked = outcome else { return deliver(.success(outcome), to: take) }
       tracker?.take(.success(outcome), in: hosted)
       pendingCompletion = take

@@ -49,8 +49,12 @@ extension Workbench {
   /// Forgets a sample that a statement has removed, because the user may then reuse its names. A
   /// view is too slow for every write, so the statement's words select the samples to check.
   func forgetSamples(removedBy submission: Submission, in hosted: HostedSession) {
-    guard hosted.hasChangedData, case let added = hosted.host.addedSamples, !added.isEmpty,
-      case .text(let bytes, _) = submission, !hosted.host.isBusy,
+    guard hosted.hasChangedData, case .text(let bytes, _) = submission else { return }
+    forgetSamples(removedByWrite: bytes, in: hosted)
+  }
+
+  func forgetSamples(removedByWrite bytes: some Collection<UInt8>, in hosted: HostedSession) {
+    guard case let added = hosted.host.addedSamples, !added.isEmpty, !hosted.host.isBusy,
       let familyIndex = slots.firstIndex(where: { $0.current === hosted.host }),
       let loads = families[familyIndex].support(ActivitySupport.self)?.sampleLoads
     else { return }
