@@ -25,6 +25,7 @@ _INCOMPLETE_CRASH = (
     "That call and the cleanup after it ran. Use loupe serve --shake to kill a process."
 )
 _INCOMPLETE_RACE = ("Allow more runs.", "Orders may have been missed.")
+_SILENT_ACTOR = " sent no requests to this server."
 
 
 class ShakeError(AssertionError):
@@ -63,7 +64,11 @@ def _takes_results(check: Callable[..., object], count: int) -> bool:
 
 def _is_false(value: object) -> bool:
     """Python counts the row `(False,)` as true, but it is the result of a failed condition."""
-    if isinstance(value, Sequence) and len(value) == 1 and value[0] is False:
+    cell = value
+    for _ in ("rows", "row"):
+        if isinstance(cell, Sequence) and len(cell) == 1:
+            cell = cell[0]
+    if cell is False:
         return True
     return value is not None and not value
 
@@ -115,7 +120,8 @@ class Trial:
             raise ShakeError(report + "\n", "race" if is_race else "shake") from (
                 cause or function_error
             )
-        if self._has_incomplete_crash or report.partition("\n")[0].endswith(_INCOMPLETE_RACE):
+        lacks_orders = report.partition("\n")[0].endswith(_INCOMPLETE_RACE)
+        if self._has_incomplete_crash or lacks_orders or _SILENT_ACTOR in report:
             # A test that passes shows no report.
             warnings.warn(report, stacklevel=4)
         return report + "\n"

@@ -196,6 +196,26 @@ def test_an_assertion_in_a_task_group_counts(loupe, kv):
     assert schedule(loupe.race, work, work, check=lambda: True) == "A1 B A"
 
 
+def test_a_list_with_a_false_row_does_not_pass(loupe, kv):
+    with pytest.raises(ShakeError):
+        loupe.shake(lambda: kv.incr("n"), check=lambda: [(False,)])
+
+
+def test_an_actor_without_requests_is_reported(loupe, kv):
+    with pytest.warns(UserWarning, match="C sent no requests"):
+        loupe.race(lambda: kv.incr("n"), lambda: kv.incr("n"), lambda: None)
+
+
+def test_a_sample_that_a_driver_replaces_gets_no_load(loupe, kv):
+    loupe.run(r"kv \sample shop", r"sql \sample shop")
+    kv.flushall()
+    kv.zadd("shop:sold", {"a": 1})
+    with psycopg.connect(os.environ["DATABASE_URL"]) as db:
+        db.execute("ALTER TABLE products RENAME TO p", prepare=True)
+        db.execute("CREATE TABLE products AS TABLE p")
+    assert "sample's data" not in loupe.run(r"kv \load 1/s", r"sql \load 1/s")
+
+
 def test_a_timeout_of_the_test_ends_the_search(loupe, kv):
     def work():
         try:

@@ -33,6 +33,7 @@ final class ApplicationRace {
   private var isControlRun = false
   private var hasSeenTwoActors = false
   private var succeededProcesses: Set<Int> = []
+  private var activeProcesses: Set<Int> = []
 
   init(
     _ workbench: Workbench, from baseline: Baseline, _ processes: ApplicationProcesses,
@@ -94,6 +95,7 @@ final class ApplicationRace {
     search.finish(gate.run)
     succeededProcesses.formUnion(Set(0..<processes.programCount).subtracting(failed))
     if gate.actors.count(where: { $0.stepCount > 0 }) > 1 { hasSeenTwoActors = true }
+    activeProcesses.formUnion(gate.actors.filter { $0.stepCount > 0 }.map(\.process))
     if gate.isInterleaved { interleavedCount += 1 }
     if gate.run.hasDiverged { divergedCount += 1 }
     if gate.dependsOnTiming { timedCount += 1 }
@@ -161,6 +163,9 @@ final class ApplicationRace {
       case let bound: "They include every order with at most \(Self.switches(bound))."
       }
     report = ["\(counted(runCount, "order")) passed. \(coverage)"]
+    for process in 0..<processes.actorCount where !activeProcesses.contains(process) {
+      report.append("Not tested: \(processes.name(of: process)) sent no requests to this server.")
+    }
     if timedCount > 0 {
       report.append("In \(timedCount) of them a silent actor lost its turn, so timing mattered.")
     }
