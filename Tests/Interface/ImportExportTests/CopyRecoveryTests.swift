@@ -1,6 +1,7 @@
 import EngineAPI
-import Shell
 import Testing
+
+@testable import Shell
 
 /// The recovery log is replayed by a process that lacks the original files and variables.
 @Suite struct CopyRecoveryTests {
@@ -32,6 +33,21 @@ import Testing
     #expect(second.reply("TABLE t;").contains("4711"))
   }
 
+  @Test(arguments: [
+    ("", "\\undo", "\"1\""), ("", "\\undo\n\\undo", "(nil)"),
+    ("\\load 10/s SET a 2", "\\load off", "\"2\""),
+  ])
+  func `a replay repeats the time that has played`(before: String, after: String, value: String) {
+    let (first, second, log) = (ImportHarness(), ImportHarness(), MemoryLog())
+    first.console.recoveryLog.statementLog = log
+    first.console.player.isDriven = true
+    _ = first.reply("kv\n\\topology raft\nSET a 1\n\(before)\n\\speed 1\n\\play")
+    for _ in 0..<30 { first.console.player.tick() }
+    _ = first.reply(after)
+    #expect(second.console.replay(log.entries))
+    #expect(second.reply("kv GET a") == value)
+  }
+
   @Test(arguments: ["\\import f.csv", "cypher LOAD CSV FROM 'file:///f.csv' AS r CREATE ();"])
   func `a replay warns of a file that has changed`(line: String) {
     let (first, log) = (ImportHarness(), MemoryLog())
@@ -56,6 +72,7 @@ import Testing
       "cql SELECT n FROM k.t;"
     ),
     ("\\set ON_ERROR_ROLLBACK\n\\copy t from f\nBEGIN;\nDELETE FROM t;\n\\undo", "TABLE t;"),
+    ("\\operation a SELECT 4711", "\\operation"),
     ("stream \\copy t from f", "stream kafka-console-consumer.sh --topic t --from-beginning"),
     ("\\set a '4711\\n''\\\\'\nkv \\set b :a x\\y\n\\set c :b z\\y", "\\echo :c"),
   ])

@@ -7,6 +7,7 @@ import Workbench
 extension Console {
   /// Runs a backslash command.
   func runCommand(_ line: String, at location: ScriptLocation?) -> ExitStatus {
+    recoveryLog.appendPlayedTime()
     if script.runDepth <= 1 { echo?(line, nil) }
     observer?(.started(line, label: workbench.currentLabel))
     defer { workbench.didChangeCluster?() }
@@ -131,6 +132,7 @@ extension Console {
   /// - Parameter keepsGoing: whether to continue after a failed statement; nil uses the console's
   ///   setting.
   public func runText(_ text: String, keepsGoing: Bool? = nil) -> ExitStatus {
+    recoveryLog.appendPlayedTime()
     var runner = ScriptRunner(
       self, source: MemoryInput(text), name: nil, keepsGoing: keepsGoing)
     return runner.run()

@@ -63,6 +63,7 @@ public final class Console {
       presentation, output: output, errors: errors, interrupt: workbench.interrupt)
     player = Player(workbench, stopwatch: stopwatch)
     recoveryLog = RecoveryLog(workbench, files)
+    player.recoveryLog = recoveryLog
   }
 
   // Statement execution.

@@ -1,6 +1,8 @@
 import EngineAPI
 import EngineHost
 import Rendering
+import Simulation
+import Topologies
 import Workbench
 
 extension Console {
@@ -12,6 +14,8 @@ extension Console {
     let quiet = Console(
       workbench: workbench, presentation: Presentation(), output: discarded, errors: discarded,
       files: files)
+    quiet.script.operations = script.operations
+    defer { script.operations = quiet.script.operations }
     let original = (family: workbench.currentFamilyIndex, session: workbench.currentSessionName)
     defer { workbench.switchTo(family: original.family, session: original.session) }
     var scripts: [(name: String, start: UInt64)] = []
@@ -41,6 +45,8 @@ extension Console {
         named: "(not recovered)", isIdle: entry.text == LoggedStatement.omissionMark)
     } else if entry.text.hasPrefix(LoggedStatement.fileMark) {
       warnIfChanged(entry.text.dropFirst(LoggedStatement.fileMark.count))
+    } else if entry.text.hasPrefix(LoggedStatement.playMark) {
+      replay(played: entry.text.dropFirst(LoggedStatement.playMark.count))
     } else if entry.wasInterrupted || entry.text.hasPrefix(LoggedStatement.copyMark) {
       replayInOnePiece(entry)
     } else if entry.text.hasPrefix("\\set ") || entry.text.hasPrefix("\\unset ") {
@@ -49,6 +55,15 @@ extension Console {
     } else {
       _ = quiet.runText(entry.text, keepsGoing: true)
     }
+  }
+
+  private func replay(played text: Substring) {
+    guard let duration = Tick(text), (0...ClusterCommand.advanceMax).contains(duration) else {
+      return
+    }
+    let step = text.hasPrefix("+") ? workbench.pastSteps(countMax: 1).steps.first : nil
+    _ = try? workbench.advance(by: duration, after: step, stopsAtEvent: false)
+    _ = workbench.takeEvents()
   }
 
   /// - Parameter file: a checksum, a space and a path.

@@ -1,5 +1,6 @@
 import EngineAPI
 import EngineHost
+import Simulation
 import Topologies
 import Workbench
 
@@ -15,6 +16,8 @@ public final class RecoveryLog {
   private let files: any FileStore
   /// Grows whenever the log has accounted for a statement or a command.
   private var changeCount = 0
+  /// Time that has played, and is not logged yet.
+  private var played: (duration: Tick, continuesStep: Bool)?
 
   init(_ workbench: Workbench, _ files: any FileStore) {
     (self.workbench, self.files) = (workbench, files)
@@ -114,9 +117,27 @@ public final class RecoveryLog {
     }
   }
 
+  /// Collects ticks into entries of about a second. Later statements can depend on a failover
+  /// during that time, and a later `\undo` reverts its step.
+  func note(played duration: Tick, continuesStep: Bool) {
+    guard isOn else { return }
+    if !continuesStep { appendPlayedTime() }
+    let total: Tick = (played?.duration ?? 0) + duration
+    played = (total, played?.continuesStep ?? continuesStep)
+    if total >= Ticks.second { appendPlayedTime() }
+  }
+
+  func appendPlayedTime() {
+    guard let (duration, continuesStep) = played.take(), let family = workbench.currentFamily
+    else { return }
+    let text = "\(LoggedStatement.playMark)\(continuesStep ? "+" : "")\(duration)"
+    statementLog?.append([LoggedStatement(session: family.name, text: text)])
+  }
+
   /// Logs the end of a wait. Otherwise a statement that had timed out could succeed on replay.
   func logEndOfWait(of hostedSession: HostedSession) {
     guard !workbench.isAtServer(hostedSession) else { return }
+    appendPlayedTime()
     statementLog?.append([LoggedStatement(session: hostedSession.label, text: "")])
   }
 

@@ -21,12 +21,14 @@ public protocol StatementLog: AnyObject {
 ///     sql       \copy␊COPY …  a statement and the file's content, to be run in one piece
 ///     sql       \omitted␊…    a step that is not logged, such as one with a password
 ///     sql       \file␊…       the checksum and path of a file that the next entry reads
+///     sql       \played␊…     the ticks that have played; `+` adds them to the last step
 ///     kv/B                    the session's wait ended, for any reason
 ///               \run shop     the start of a group that is one step for \undo
 ///                             the end of that group
 public struct LoggedStatement: Equatable, Sendable {
   static let copyMark = "\\copy\n"
   static let omissionMark = "\\omitted\n"
+  static let playMark = "\\played\n"
   static let fileMark = "\\file\n"
 
   /// The session label as shown in the prompt: `kv`, `kv/B`.
@@ -44,6 +46,6 @@ public struct LoggedStatement: Equatable, Sendable {
   /// Whether the entry is a typed or scripted statement or command, rather than a marker.
   public var isStatement: Bool {
     !session.isEmpty && !text.isEmpty && !text.hasPrefix(Self.omissionMark)
-      && !text.hasPrefix(Self.fileMark)
+      && !text.hasPrefix(Self.fileMark) && !text.hasPrefix(Self.playMark)
   }
 }

@@ -26,6 +26,7 @@ public final class Player {
   var stopwatch: any TimeSource
   /// The active recording, to which played time is added.
   var recorder: Recorder?
+  var recoveryLog: RecoveryLog?
   /// The minimized schedule of the last `\shake`, which `\replay` runs by default.
   var lastSchedule: String?
   /// The last verdict on a JavaScript node, unless another `\shake` has run since.
