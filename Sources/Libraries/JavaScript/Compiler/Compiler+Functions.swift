@@ -276,10 +276,6 @@ extension Realm {
     case .object(let object)? where object.isCallable:
       parentClass = object
       parentPrototype = try get(object, "prototype").object
-      if let parentPrototype, parentPrototype === prototypes[.promise] {
-        throw unsupported(
-          "a subclass of Promise is not supported: use a class with a then() method")
-      }
     case .some(let value):
       throw typeError(
         "Class extends value \(try inspected(value)) is not a constructor or null")

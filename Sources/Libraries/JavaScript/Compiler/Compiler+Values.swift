@@ -132,7 +132,7 @@ extension Compiler {
       var (long, tail) = (ScriptString.flat(""), texts[0])
       for (index, part) in parts.enumerated() {
         let piece = try realm.string(of: try part.value(scope))
-        if piece.sizeBytes < SharedString.sizeBytesMin {
+        if piece.sizeBytes < SharedString.sizeBytesMin, !piece.isIllFormed {
           try realm.append(piece.text, to: &tail)
         } else {
           long = try realm.concatenate(try realm.concatenate(long, .flat(tail)), piece)
@@ -302,7 +302,11 @@ extension Compiler {
     case .name(let name), .privateName(let name): return { _ in .name(name) }
     case .computed(let expression):
       let evaluate = try value(expression)
-      return { scope in try scope.realm.propertyKey(try evaluate(scope)) }
+      return { scope throws(ScriptError) in
+        let name = try evaluate(scope)
+        if name.illFormedUnits != nil { throw scope.realm.splitPairError }
+        return try scope.realm.propertyKey(name)
+      }
     }
   }
 }

@@ -22,7 +22,10 @@ package struct FrozenValue {
     case .boolean: scalar = value
     case .number(let number): scalar = number.isFinite ? value : .null
     case .string(let text): (scalar, sizeBytes) = (value, text.utf8.count + 3)
-    case .sharedString(let text): (scalar, sizeBytes) = (.string(text.text), text.sizeBytes + 3)
+    case .sharedString(let text):
+      (scalar, sizeBytes) = (
+        text.illFormedUnits == nil ? .string(text.text) : .sharedString(text), text.sizeBytes + 3
+      )
     case .bigInteger: throw realm.typeError("a BigInt is not a JSON value")
     case .object(let object):
       guard depth < Self.depthMax else {

@@ -230,10 +230,10 @@ extension Realm {
       },
       "join": { call throws(ScriptError) in
         let separator = call[0].isUndefined ? "," : try call.realm.text(of: call[0])
-        return .string(try call.realm.joinedText(of: call.this, separator))
+        return try call.realm.joinedText(of: call.this, separator)
       },
       "toString": { call throws(ScriptError) in
-        .string(try call.realm.joinedText(of: call.this, ","))
+        try call.realm.joinedText(of: call.this, ",")
       },
       "toLocaleString": { call throws(ScriptError) in
         let realm = call.realm
@@ -242,7 +242,7 @@ extension Realm {
           let method = try realm.get(element, "toLocaleString")
           return try realm.call(method, this: element, call.arguments)
         }
-        return .string(try realm.joinedText(of: .object(try realm.array(texts)), ","))
+        return try realm.joinedText(of: .object(try realm.array(texts)), ",")
       },
       "at": { call throws(ScriptError) in
         let elements = try call.realm.list(of: call.this)
@@ -283,13 +283,17 @@ extension Realm {
     }
   }
 
-  func joinedText(of value: ScriptValue, _ separator: String) throws(ScriptError) -> String {
+  func joinedText(of value: ScriptValue, _ separator: String) throws(ScriptError) -> ScriptValue {
     try checkDepth()
-    var result = ""
+    var (result, halves) = ("", [(offset: Int, units: [UInt16])]())
     for (index, element) in try elements(of: value).enumerated() {
       if index > 0 { try append(separator, to: &result) }
-      if !element.isNullish { try append(try text(of: element), to: &result) }
+      if let units = element.illFormedUnits {
+        halves.append((result.utf8.count, units))
+      } else if !element.isNullish {
+        try append(try text(of: element), to: &result)
+      }
     }
-    return result
+    return halves.isEmpty ? .string(result) : try inserting(halves, into: result)
   }
 }

@@ -35,7 +35,9 @@ public enum DateText {
   /// Computes a time value from date fields, carrying over any that are out of range.
   /// - Parameter isYearFull: if true, years below 100 are not mapped to 1900–1999.
   static func time(_ parts: [Double], isYearFull: Bool = false) -> Double {
-    guard parts.allSatisfy({ $0.isFinite && $0.magnitude < 1e15 }) else { return .nan }
+    guard !parts.isEmpty, parts.allSatisfy({ $0.isFinite && $0.magnitude < 1e15 }) else {
+      return .nan
+    }
     func part(_ index: Int, _ missing: Double) -> Double {
       index < parts.count ? parts[index].rounded(.towardZero) : missing
     }
@@ -124,6 +126,13 @@ public enum DateText {
     "edt": -4, "est": -5, "cdt": -5, "cst": -6, "mdt": -6, "mst": -7, "pdt": -7, "pst": -8,
   ]
 
+  /// Reads `+2`, `-5:30` or `+0530` as milliseconds east of UTC.
+  private static func looseOffset(_ text: Substring) -> Double? {
+    if text.isEmpty { return 0 }
+    guard let number = Int16(text.filter { $0 != ":" }).map(Int.init) else { return nil }
+    return Double(text.count <= 3 ? number * 60 : number / 100 * 60 + number % 100) * 60_000
+  }
+
   private static func looseTime(_ text: String) -> Double? {
     var parts: [Double?] = [nil, nil, nil, 0, 0, 0, 0]
     var numbers: [Double] = []
@@ -133,15 +142,17 @@ public enum DateText {
       let lower = word.lowercased()
       if word.first?.isNumber == true, word.contains(":") {
         let clock = word.split(separator: ":").compactMap { Double($0) }
-        guard clock.count == word.count(where: { $0 == ":" }) + 1, clock.count <= 3 else {
+        guard clock.count == word.count(where: { $0 == ":" }) + 1, clock.count <= 3, clock[0] <= 24,
+          clock.allSatisfy({ $0 < 60 })
+        else {
           return nil
         }
         for (index, number) in clock.enumerated() { parts[3 + index] = number }
-        parts[6] = ((parts[5] ?? 0).truncatingRemainder(dividingBy: 1) * 1000).rounded()
+        parts[6] = ((parts[5] ?? 0).truncatingRemainder(dividingBy: 1) * 1000 + 1e-7).rounded(.down)
       } else if let hours = zoneHours[lower] {
         offset = hours * 3_600_000
       } else if lower == "pm" || lower == "am" {
-        let hour = parts[3] ?? 0
+        guard let hour = parts[3], hour <= 12 else { return nil }
         parts[3] = hour.truncatingRemainder(dividingBy: 12) + (lower == "pm" ? 12 : 0)
       } else if let month = months.firstIndex(where: { lower.hasPrefix($0.lowercased()) }) {
         parts[1] = Double(month)
@@ -149,8 +160,8 @@ public enum DateText {
         || lower.hasPrefix("-")
         || lower == "z"
       {
-        var scanner = DateScanner(String(lower.drop { $0.isLetter }))
-        offset = zone(&scanner) ?? 0
+        guard let east = looseOffset(lower.drop { $0.isLetter }) else { return nil }
+        offset = east
       } else if word.dropFirst().contains(where: "/-".contains) {
         let date = word.split(whereSeparator: "/-".contains).compactMap { Double($0) }
         guard date.count == 3 else { return nil }
@@ -168,9 +179,9 @@ public enum DateText {
       if parts[2] == nil, number <= 31 { parts[2] = number } else { parts[0] = parts[0] ?? number }
     }
     guard let year = parts[0], parts[1] != nil else { return nil }
-    parts[0] = year
+    parts[0] = year < 50 ? year + 2000 : year
     let known = parts.map { $0 ?? 1 }
     guard (0...11).contains(known[1]), (1...31).contains(known[2]) else { return nil }
-    return time(known) - offset
+    return clipped(time(known) - offset)
   }
 }

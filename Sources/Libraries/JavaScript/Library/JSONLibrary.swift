@@ -96,7 +96,7 @@ private struct JSONReader {
     switch text[offset] {
     case UInt8(ascii: "{"): return try parseObject()
     case UInt8(ascii: "["): return try parseArray()
-    case UInt8(ascii: "\""): return .string(try parseString())
+    case UInt8(ascii: "\""): return try parseString().value
     case UInt8(ascii: "t"):
       try skip(word: "true")
       return .boolean(true)
@@ -118,7 +118,7 @@ private struct JSONReader {
     repeat {
       skipBlanks()
       guard offset < text.count, text[offset] == UInt8(ascii: "\"") else { throw unexpected() }
-      let name = try parseString()
+      let name = try parseName()
       guard skip(":") else { throw unexpected() }
       let value = try parseValue()
       try realm.charge(bytes: 32)
@@ -153,7 +153,12 @@ private struct JSONReader {
       || byte == UInt8(ascii: "+") || byte | 0x20 == UInt8(ascii: "e")
   }
 
-  private mutating func parseString() throws(ScriptError) -> String {
+  private mutating func parseName() throws(ScriptError) -> String {
+    guard case .flat(let name) = try parseString() else { throw realm.splitPairError }
+    return name
+  }
+
+  private mutating func parseString() throws(ScriptError) -> ScriptString {
     let start = offset
     offset += 1
     while offset < text.count, text[offset] != UInt8(ascii: "\""), text[offset] >= 0x20 {
@@ -166,14 +171,15 @@ private struct JSONReader {
     offset += 1
     let content = text[start + 1..<offset - 1]
     guard content.contains(UInt8(ascii: "\\")) else {
-      return String(decoding: content, as: UTF8.self)
-    }
-    if content.withUnsafeBufferPointer({ ScriptEscape.hasLoneSurrogate($0, in: $0.indices) }) {
-      throw realm.unsupported(ScriptString.loneSurrogateMessage)
+      return .flat(String(decoding: content, as: UTF8.self))
     }
     var scanner = JSONScanner(Array(text[start..<offset]))
     do throws(JSONScanner.ScanError) {
-      return String(decoding: try scanner.takeString(.lenient), as: UTF8.self)
+      let bytes = try scanner.takeString(.lenient)
+      if content.withUnsafeBufferPointer({ ScriptEscape.hasLoneSurrogate($0, in: $0.indices) }) {
+        return ScriptString(unescaping: String(decoding: content, as: UTF8.self))
+      }
+      return .flat(String(decoding: bytes, as: UTF8.self))
     } catch {
       offset = start
       throw unexpected()
@@ -235,12 +241,27 @@ private struct JSONStringifier {
     case .boolean(let flag): append(flag ? "true" : "false")
     case .number(let number): append(number.isFinite ? NumberText.text(of: number) : "null")
     case .string(let text): JSON.write(text, to: &output)
+    case .sharedString(let shared) where shared.illFormedUnits != nil: write(illFormed: shared)
     case .sharedString(let shared): JSON.write(shared.text, to: &output)
     case .bigInteger: throw realm.typeError("Do not know how to serialize a BigInt")
     case .undefined, .absent, .symbol: return false
     case .object(let object): return try write(object)
     }
     return true
+  }
+
+  private mutating func write(illFormed text: SharedString) {
+    append("\"")
+    for character in ScriptString.shared(text).characters {
+      if let unit = character.illFormedUnits?.first {
+        append("\\u" + String(unit, radix: 16))
+      } else {
+        var quoted: [UInt8] = []
+        JSON.write(character.string ?? "", to: &quoted)
+        output += quoted.dropFirst().dropLast()
+      }
+    }
+    append("\"")
   }
 
   private mutating func append(_ text: String) { output.append(contentsOf: text.utf8) }

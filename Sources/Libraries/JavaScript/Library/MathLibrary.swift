@@ -25,7 +25,7 @@ extension Realm {
   private static let plainMath: KeyValuePairs<String, @Sendable (Double) -> Double> = [
     "abs": { $0.magnitude }, "floor": { $0.rounded(.down) }, "ceil": { $0.rounded(.up) },
     // Ties round toward positive infinity, also for negative numbers.
-    "round": { $0.magnitude < 4_503_599_627_370_496 ? ($0 + 0.5).rounded(.down) : $0 },
+    "round": { (x: Double) in x.rounded(x - x.rounded(.down) < 0.5 ? .down : .up) + 0 },
     "trunc": { $0.rounded(.towardZero) }, "sqrt": { $0.squareRoot() }, "cbrt": Math.cubeRoot,
     "sign": { $0.isNaN || $0 == 0 ? $0 : $0 < 0 ? -1 : 1 },
     "exp": Math.exp, "log": Math.log, "expm1": { Math.exp($0) - 1 }, "log1p": { Math.log(1 + $0) },

@@ -101,6 +101,9 @@ extension Realm {
           try call.realm.forEachProperty(of: object) { name, value throws(ScriptError) in
             try call.realm.set(.object(target), .name(name), value)
           }
+          for symbol in object.enumerableSymbols {
+            try call.realm.set(.object(target), .symbol(symbol), call.realm.get(source, symbol))
+          }
         }
         return .object(target)
       },
@@ -116,9 +119,11 @@ extension Realm {
       },
       "groupBy": { call throws(ScriptError) in
         let groups = try call.realm.object()
+        var index = 0.0
         try call.realm.forEach(of: call[0]) { value throws(ScriptError) in
           let key = try call.realm.propertyKey(
-            try call.realm.call(call[1], this: .undefined, [value]))
+            try call.realm.call(call[1], this: .undefined, [value, .number(index)]))
+          index += 1
           if case .object(let group)? = groups.stored(key)?.value {
             group.elements.append(value)
           } else {
@@ -205,6 +210,9 @@ extension Realm {
     if let known, known.flags.contains(.isNonConfigurable), known.flags.contains(.isReadOnly) {
       throw typeError("Cannot redefine property: \(Self.shown(key))")
     }
+    guard object.integrity == .open || hasOwn(object, key) else {
+      throw typeError("Cannot define property \(Self.shown(key)), object is not extensible")
+    }
     func says(_ name: String, _ flag: PropertyFlags) throws(ScriptError) -> Bool {
       guard hasOwn(description, .name(name)) else {
         return known.map { !$0.flags.contains(flag) } ?? false
@@ -215,8 +223,14 @@ extension Realm {
     if try !says("enumerable", .isNonEnumerable) { flags.insert(.isNonEnumerable) }
     if try !says("configurable", .isNonConfigurable) { flags.insert(.isNonConfigurable) }
     let (getter, setter) = (try get(description, "get"), try get(description, "set"))
-    if getter.object != nil || setter.object != nil {
-      let accessor = Accessor(getter: getter.object, setter: setter.object)
+    var old: Accessor?
+    if case .accessor(let accessor)? = known?.value.object?.content { old = accessor }
+    let hasValue = hasOwn(description, .name("value"))
+    let isData = hasValue || hasOwn(description, .name("writable"))
+    if getter.object != nil || setter.object != nil || old != nil && !isData {
+      let accessor = Accessor(
+        getter: getter.object ?? (hasOwn(description, .name("get")) ? nil : old?.getter),
+        setter: setter.object ?? (hasOwn(description, .name("set")) ? nil : old?.setter))
       let pair = ScriptObject(keys: noKeys, prototype: nil, .accessor(accessor))
       return object.define(key, .object(pair), flags.union(.isAccessor))
     }
@@ -226,8 +240,7 @@ extension Realm {
     {
       return try set(.object(object), key, value)
     }
-    let hasValue = hasOwn(description, .name("value"))
-    object.define(key, hasValue ? value : known?.value ?? .undefined, flags)
+    object.define(key, hasValue || old != nil ? value : known?.value ?? .undefined, flags)
   }
 
   private func description(of key: PropertyKey, in object: ScriptObject) throws(ScriptError)
@@ -243,6 +256,7 @@ extension Realm {
       result.define("set", accessor.setter.map { .object($0) } ?? .undefined)
     } else {
       if case .name(let name) = key { result.define("value", try get(object, name)) }
+      if case .symbol(let symbol) = key { result.define("value", try get(.object(object), symbol)) }
       result.define("writable", .boolean(!flags.contains(.isReadOnly)))
     }
     result.define("enumerable", .boolean(!flags.contains(.isNonEnumerable)))
@@ -315,6 +329,14 @@ extension ScriptFunction {
 }
 
 extension ScriptObject {
+  var enumerableSymbols: [ScriptSymbol] {
+    keys.keys.compactMap { key in
+      guard case .symbol(let symbol) = key, stored(key)?.flags.contains(.isNonEnumerable) == false
+      else { return nil }
+      return symbol
+    }
+  }
+
   func restrict(to integrity: Integrity) {
     self.integrity = max(self.integrity, integrity)
     guard integrity >= .sealed else { return }

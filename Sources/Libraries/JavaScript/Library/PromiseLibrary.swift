@@ -6,11 +6,17 @@ extension Realm {
     addMethods(
       to: prototype,
       [
-        "then": { call throws(ScriptError) in try call.realm.then(call, call[0], call[1]) },
-        "catch": { call throws(ScriptError) in try call.realm.then(call, .undefined, call[0]) },
-        "finally": { call throws(ScriptError) in try call.realm.finally(call) },
+        "then": Self.keepingPromiseClass { call throws(ScriptError) in
+          try call.realm.then(call, call[0], call[1])
+        },
+        "catch": Self.keepingPromiseClass { call throws(ScriptError) in
+          try call.realm.then(call, .undefined, call[0])
+        },
+        "finally": Self.keepingPromiseClass { call throws(ScriptError) in
+          try call.realm.finally(call)
+        },
       ])
-    addClass(
+    let constructor = addClass(
       "Promise", 1, to: prototype,
       { call throws(ScriptError) in
         let (realm, promise) = (call.realm, call.realm.newPromise())
@@ -26,8 +32,10 @@ extension Realm {
         return promise.value
       },
       statics: [
-        "resolve": { call throws(ScriptError) in try call.realm.resolvedPromise(call[0]).value },
-        "reject": { call in
+        "resolve": Self.keepingPromiseClass { call throws(ScriptError) in
+          try call.realm.resolvedPromise(call[0]).value
+        },
+        "reject": Self.keepingPromiseClass { call in
           let promise = call.realm.newPromise()
           call.realm.reject(promise, call[0])
           return promise.value
@@ -38,11 +46,20 @@ extension Realm {
           return .object(
             call.realm.object(["promise": promise.value, "resolve": pair[0], "reject": pair[1]]))
         },
-        "all": { call throws(ScriptError) in try call.realm.combine(call[0], .all) },
-        "allSettled": { call throws(ScriptError) in try call.realm.combine(call[0], .allSettled) },
-        "any": { call throws(ScriptError) in try call.realm.combine(call[0], .any) },
-        "race": { call throws(ScriptError) in try call.realm.combine(call[0], .race) },
+        "all": Self.keepingPromiseClass { call throws(ScriptError) in
+          try call.realm.combine(call[0], .all)
+        },
+        "allSettled": Self.keepingPromiseClass { call throws(ScriptError) in
+          try call.realm.combine(call[0], .allSettled)
+        },
+        "any": Self.keepingPromiseClass { call throws(ScriptError) in
+          try call.realm.combine(call[0], .any)
+        },
+        "race": Self.keepingPromiseClass { call throws(ScriptError) in
+          try call.realm.combine(call[0], .race)
+        },
       ])
+    addSpecies(to: constructor)
   }
 
   private func then(_ call: Invocation, _ fulfilled: ScriptValue, _ rejected: ScriptValue)

@@ -47,6 +47,22 @@ extension Realm {
     return result
   }
 
+  /// Adapts a method of `Promise` or its prototype, so that it returns a subclass's instance.
+  static func keepingPromiseClass(_ method: @escaping NativeFunction) -> NativeFunction {
+    { call throws(ScriptError) in
+      let (realm, result) = (call.realm, try method(call))
+      let base = realm.prototype(.promise)
+      let type =
+        call.this.object?.isCallable == true
+        ? call.this : try realm.species(of: call.this, base: base)
+      guard type.isScriptClass, result.object?.prototype === base else { return result }
+      let executor = realm.function("") { call throws(ScriptError) in
+        try call.realm.call(call.realm.get(result, "then"), this: result, [call[0], call[1]])
+      }
+      return try realm.construct(type, [.object(executor)])
+    }
+  }
+
   /// The result of a typed array's method such as `map`.
   func value(of view: BufferView, like source: ScriptValue) throws(ScriptError) -> ScriptValue {
     try value(of: view, ofClass: try species(of: source, base: prototype(view.type.intrinsic)))

@@ -4,9 +4,11 @@ import UnicodeText
 extension Realm {
   func addStringMethods(to prototype: ScriptObject) {
     addMethods(to: prototype, Self.stringParts)
-    addMethods(to: prototype, Self.stringSearches)
-    addMethods(to: prototype, Self.stringForms)
-    addMethods(to: prototype, Self.stringPatterns)
+    for methods in [Self.stringSearches, Self.stringForms, Self.stringPatterns] {
+      for (name, method) in methods {
+        addMethods(to: prototype, [name: Self.keepingSurrogates(name, method)])
+      }
+    }
     let values = function("[Symbol.iterator]") { call throws(ScriptError) in
       var scalars = Array(try Self.receiver(call).unicodeScalars)[...]
       return call.realm.iterator { scalars.popFirst().map { .string(String(Character($0))) } }
@@ -15,6 +17,7 @@ extension Realm {
     addClass(
       "String", 1, to: prototype,
       { call throws(ScriptError) in
+        if call.newTarget == nil, call[shared: 0].illFormedUnits != nil { return call[0] }
         var text = ""
         if case .symbol(let symbol) = call[0] {
           text = "Symbol(\(symbol.name))"
@@ -89,7 +92,7 @@ extension Realm {
       "charAt": { call throws(ScriptError) in
         let index = try call.realm.integer(of: call[0])
         let character = try indexed(call).character(
-          at: Int(max(-1, min(index, 1e15))), in: call.realm)
+          at: Int(max(-1, min(index, 1e15))))
         if case .undefined = character { return .string("") }
         return character
       },
@@ -97,7 +100,7 @@ extension Realm {
         let text = try indexed(call)
         let relativeIndex = try call.realm.integer(of: call[0])
         let index = relativeIndex < 0 ? relativeIndex + Double(text.unitCount) : relativeIndex
-        return try text.character(at: Int(max(-1, min(index, 1e15))), in: call.realm)
+        return text.character(at: Int(max(-1, min(index, 1e15))))
       },
       "charCodeAt": { call throws(ScriptError) in
         let text = try indexed(call)
@@ -108,7 +111,9 @@ extension Realm {
         let text = try indexed(call)
         let offset = Int(max(-1, min(try call.realm.integer(of: call[0]), 1e15)))
         guard let unit = text.codeUnit(at: offset) else { return .undefined }
-        guard UTF16.isLeadSurrogate(unit), let trail = text.codeUnit(at: offset + 1) else {
+        guard UTF16.isLeadSurrogate(unit), let trail = text.codeUnit(at: offset + 1),
+          UTF16.isTrailSurrogate(trail)
+        else {
           return .number(Double(unit))
         }
         return .number(Double(0x10000 + Int(unit & 0x3FF) << 10 + Int(trail & 0x3FF)))
@@ -136,7 +141,7 @@ extension Realm {
         if !call[1].isUndefined { length = min(length, try call.realm.integer(of: call[1])) }
         return try text.slice(start..<start + Int(max(0, length)), in: call.realm)
       },
-      "split": { call throws(ScriptError) in try split(call) },
+      "split": keepingSurrogates("split", split),
     ]
   }
 
@@ -153,16 +158,18 @@ extension Realm {
       let separator = try call.realm.text(of: call[0])
       if separator.isEmpty {
         try call.realm.charge(bytes: text.utf8.count * 48)
-        if text.utf8.contains(where: { $0 >= 0xF0 }) { throw call.realm.splitPairError }
+        let units = call.this.illFormedUnits ?? Array(text.utf16)
+        pieces = units.map { ScriptString(units: [$0]).value }
+      } else {
+        pieces = text.pieces(between: separator).map { .string($0) }
       }
-      pieces = text.pieces(between: separator).map { .string($0) }
     }
     if pieces.count > limit { pieces.removeLast(pieces.count - limit) }
     return .object(try call.realm.array(pieces))
   }
 
   /// The position at which a search starts. A negative one does not count from the end.
-  private static func position(_ call: Invocation, in count: Int, forNaN fallback: Int = 0)
+  static func position(_ call: Invocation, in count: Int, forNaN fallback: Int = 0)
     throws(ScriptError) -> Int
   {
     let number = try call.realm.number(of: call[1])
@@ -234,12 +241,13 @@ extension Realm {
   private static var stringForms: KeyValuePairs<String, NativeFunction> {
     [
       "toUpperCase": { call throws(ScriptError) in .string(try receiver(call).uppercased()) },
-      "toLowerCase": { call throws(ScriptError) in .string(try receiver(call).lowercased()) },
+      "toLowerCase": { call throws(ScriptError) in .string(try receiver(call).lowercasedInContext)
+      },
       "toLocaleUpperCase": { call throws(ScriptError) in
         .string(try localeReceiver(call, "toLocaleUpperCase").uppercased())
       },
       "toLocaleLowerCase": { call throws(ScriptError) in
-        .string(try localeReceiver(call, "toLocaleLowerCase").lowercased())
+        .string(try localeReceiver(call, "toLocaleLowerCase").lowercasedInContext)
       },
       "trim": { call throws(ScriptError) in .string(NumberText.trimmed(try receiver(call))) },
       "trimStart": { call throws(ScriptError) in
@@ -298,7 +306,9 @@ extension Realm {
     guard missing > 0, !filler.isEmpty else { return (text, "") }
     try call.realm.checkTextLength(Int(min(missing, 1e12)))
     let count = Int(missing)
-    try ScriptString.flat(filler).checkBoundary(count % filler.unitCount, in: call.realm)
+    if ScriptString.flat(filler).isInsidePair(count % filler.unitCount) {
+      throw call.realm.splitPairError
+    }
     let times = count / filler.unitCount + 1
     return (text, String(repeating: filler, count: times).units(0..<count))
   }

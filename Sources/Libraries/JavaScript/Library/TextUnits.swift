@@ -4,6 +4,21 @@ import RegularExpressions
 extension String {
   var unitCount: Int { utf16.count }
 
+  /// Like `lowercased()`, with Unicode's Final_Sigma rule: Σ becomes ς at the end of a word.
+  var lowercasedInContext: String {
+    guard utf8.contains(0xA3) else { return lowercased() }
+    func startsCased(_ scalars: some Sequence<Unicode.Scalar>) -> Bool {
+      scalars.first { !$0.properties.isCaseIgnorable }?.properties.isCased == true
+    }
+    var scalars = Array(unicodeScalars)
+    for index in scalars.indices where scalars[index] == "Σ" {
+      if startsCased(scalars[..<index].reversed()), !startsCased(scalars[(index + 1)...]) {
+        scalars[index] = "ς"
+      }
+    }
+    return String(UnicodeScalarView(scalars)).lowercased()
+  }
+
   private func index(ofUnit offset: Int) -> Index {
     utf16.index(startIndex, offsetBy: offset, limitedBy: endIndex) ?? endIndex
   }

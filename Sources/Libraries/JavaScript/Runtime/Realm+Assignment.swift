@@ -17,6 +17,7 @@ extension Realm {
       let name = try text(of: key)
       throw typeError("Cannot set properties of \(Self.nullishName(base)) (setting '\(name)')")
     }
+    if key.illFormedUnits != nil { throw splitPairError }
     try set(base, try propertyKey(key), value, isStrict: isStrict)
   }
 

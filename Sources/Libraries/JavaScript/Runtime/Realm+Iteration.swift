@@ -34,6 +34,9 @@ extension Realm {
     of subject: ScriptValue, _ body: (ScriptValue) throws(ScriptError) -> Bool
   ) throws(ScriptError) {
     switch subject {
+    case .sharedString(let text) where text.illFormedUnits != nil:
+      for character in ScriptString.shared(text).characters where try !body(character) { break }
+      return
     case .string, .sharedString:
       for character in try text(of: subject).unicodeScalars {
         guard try body(.string(String(character))) else { return }
@@ -180,6 +183,9 @@ extension Realm {
         try charge(bytes: 32)
         target.define(name, value)
       }
+    }
+    for symbol in object.enumerableSymbols where !except.contains(.symbol(symbol)) {
+      target.define(.symbol(symbol), try get(source, symbol))
     }
   }
 }

@@ -138,8 +138,8 @@ extension Realm {
 
   /// Evaluates `<`, `<=`, `>` and `>=`.
   func compare(_ sign: Punctuator, _ a: ScriptValue, _ b: ScriptValue) throws(ScriptError) -> Bool {
-    let left = try primitive(of: a, prefers: .number)
-    let right = try primitive(of: b, prefers: .number)
+    let left = try comparand(a, beside: b, prefers: .number)
+    let right = try comparand(b, beside: a, prefers: .number)
     if case .string(let x) = left, case .string(let y) = right {
       let order = Self.order(x, y)
       return Self.holds(sign, Double(order), 0)
@@ -147,7 +147,36 @@ extension Realm {
     if case .bigInteger(let x) = left, case .bigInteger(let y) = right {
       return Self.holds(sign, Double(BigDecimal.compare(x.value, y.value)), 0)
     }
-    return Self.holds(sign, try real(left), try real(right))
+    if let x = ScriptString(left)?.units, let y = ScriptString(right)?.units {
+      return Self.holds(sign, x == y ? 0 : x.lexicographicallyPrecedes(y) ? -1 : 1, 0)
+    }
+    return Self.holds(sign, try numericOrder(left, right), 0)
+  }
+
+  /// A host's 64-bit integer keeps all its digits, unless it is compared with a double.
+  private func comparand(
+    _ value: ScriptValue, beside other: ScriptValue, prefers preference: Preference
+  ) throws(ScriptError) -> ScriptValue {
+    let result = try primitive(of: value, prefers: preference)
+    guard let number = result.number, number.magnitude >= 0x1p53, value.object?.host != nil,
+      other.number == nil, let whole = Int64(try text(of: value)),
+      let exact = BigDecimal(String(whole).utf8)
+    else { return result }
+    return .bigInteger(BigInteger(exact))
+  }
+
+  /// Negative, zero, positive or NaN. A `BigInt` is compared without rounding.
+  private func numericOrder(_ a: ScriptValue, _ b: ScriptValue) throws(ScriptError) -> Double {
+    let (x, y) = (try real(a), try real(b))
+    guard x == y else { return x - y }
+    func exact(_ value: ScriptValue) -> BigDecimal? {
+      if case .bigInteger(let number) = value { return number.value }
+      return BigDecimal((value.string ?? Math.format(x, decimals: 0)).utf8)
+    }
+    guard x.isFinite, x.magnitude >= 0x1p53, a.typeName == "bigint" || b.typeName == "bigint",
+      let left = exact(a), let right = exact(b)
+    else { return 0 }
+    return Double(BigDecimal.compare(left, right))
   }
 
   private func real(_ value: ScriptValue) throws(ScriptError) -> Double {
@@ -180,10 +209,10 @@ extension Realm {
       (.sharedString, .string), (.string, .sharedString):
       return a === b
     case _ where a.isNullish || b.isNullish: return a.isNullish && b.isNullish
-    case (.object, _): return try isEqual(try primitive(of: a, prefers: .none), b)
-    case (_, .object): return try isEqual(a, try primitive(of: b, prefers: .none))
+    case (.object, _): return try isEqual(try comparand(a, beside: b, prefers: .none), b)
+    case (_, .object): return try isEqual(a, try comparand(b, beside: a, prefers: .none))
     case (.symbol, _), (_, .symbol): return false
-    default: return try real(a) == real(b)
+    default: return try numericOrder(a, b) == 0
     }
   }
 

@@ -7,7 +7,7 @@ extension Realm {
     case .string, .sharedString:
       let text = try string(of: base)
       if name == "length" { return .number(Double(text.unitCount)) }
-      if let index = PropertyKey.index(of: name) { return try text.character(at: index, in: self) }
+      if let index = PropertyKey.index(of: name) { return text.character(at: index) }
       return try get(prototype(.string), name, for: base)
     case .undefined, .null, .absent:
       throw typeError("Cannot read properties of \(Self.nullishName(base)) (reading '\(name)')")
@@ -47,7 +47,7 @@ extension Realm {
           return try callGetter(value, receiver ?? .object(object))
         }
       }
-      if let value = try virtualProperty(holder, name) { return value }
+      if let value = virtualProperty(holder, name) { return value }
       guard let next = holder.prototype else { break }
       holder = next
     }
@@ -67,7 +67,7 @@ extension Realm {
   }
 
   /// Reads a virtual property that is not in the key list, such as an array's `length`.
-  func virtualProperty(_ object: ScriptObject, _ name: String) throws(ScriptError) -> ScriptValue? {
+  func virtualProperty(_ object: ScriptObject, _ name: String) -> ScriptValue? {
     switch object.content {
     case .array:
       if name == "length" { return .number(Double(object.elements.count)) }
@@ -91,7 +91,7 @@ extension Realm {
       guard case .string(let text) = wrapped.value else { return nil }
       if name == "length" { return .number(Double(text.utf16.count)) }
       guard let index = PropertyKey.index(of: name), index < text.unitCount else { return nil }
-      return try ScriptString.flat(text).character(at: index, in: self)
+      return ScriptString.flat(text).character(at: index)
     case .host:
       guard let array = object.content.typedArray else { return nil }
       if name == "length" { return .number(Double(array.count)) }
@@ -110,7 +110,7 @@ extension Realm {
         if case .absent = element {} else { return element }
       }
       if let array = base.object?.content.typedArray { return array.element(index) ?? .undefined }
-      if let text = ScriptString(base) { return try text.character(at: index, in: self) }
+      if let text = ScriptString(base) { return text.character(at: index) }
     }
     if base.isNullish {
       let name = try text(of: key)
@@ -168,7 +168,6 @@ extension Realm {
   func hasOwn(_ object: ScriptObject, _ key: PropertyKey) -> Bool {
     if object.stored(key) != nil { return true }
     guard case .name(let name) = key else { return false }
-    // Half of a surrogate pair exists, although reading it fails.
-    do { return try virtualProperty(object, name) != nil } catch { return true }
+    return virtualProperty(object, name) != nil
   }
 }

@@ -22,6 +22,7 @@ public struct Invocation {
   public subscript(index: Int) -> ScriptValue {
     guard index < arguments.count else { return .undefined }
     guard case .sharedString(let text) = arguments[index] else { return arguments[index].present }
+    if text.illFormedUnits != nil { return arguments[index] }
     realm.chargedBytes &+= text.sizeBytes
     return .string(text.text)
   }

@@ -54,26 +54,24 @@ enum ScriptString {
   static let loneSurrogateMessage =
     "half of a surrogate pair (0xD800 to 0xDFFF) is not supported in a string"
 
-  /// - Throws: if an offset is inside a surrogate pair.
-  func checkBoundary(_ offset: Int, in realm: Realm) throws(ScriptError) {
-    guard sizeBytes != unitCount, codeUnit(at: offset).map(UTF16.isTrailSurrogate) == true else {
-      return
-    }
-    throw realm.splitPairError
+  func isInsidePair(_ offset: Int) -> Bool {
+    sizeBytes != unitCount && codeUnit(at: offset).map(UTF16.isTrailSurrogate) == true
   }
 
   /// `string[offset]`.
-  func character(at offset: Int, in realm: Realm) throws(ScriptError) -> ScriptValue {
+  func character(at offset: Int) -> ScriptValue {
     guard let unit = codeUnit(at: offset) else { return .undefined }
-    guard let scalar = Unicode.Scalar(unit) else { throw realm.splitPairError }
+    guard let scalar = Unicode.Scalar(unit) else { return ScriptString(units: [unit]).value }
     return .string(String(scalar))
   }
 
   /// The string between two offsets. A long one is shared, so that slicing it again is cheap.
   func slice(_ range: Range<Int>, in realm: Realm) throws(ScriptError) -> ScriptValue {
     if range.isEmpty { return .string("") }
-    try checkBoundary(range.lowerBound, in: realm)
-    try checkBoundary(range.upperBound, in: realm)
+    if isIllFormed || isInsidePair(range.lowerBound) || isInsidePair(range.upperBound) {
+      try realm.charge(bytes: 4 * range.count)
+      return ScriptString(units: range.compactMap(codeUnit)).value
+    }
     switch self {
     case .shared(let text): return text.slice(range)
     case .flat(let text):
@@ -111,7 +109,8 @@ enum ScriptString {
 /// String concatenation and conversion.
 extension Realm {
   var splitPairError: ScriptError {
-    unsupported(ScriptString.loneSurrogateMessage + ": use [...text] to get whole characters")
+    unsupported(
+      "half of a surrogate pair is not supported here: use [...text] to get whole characters")
   }
 
   /// `a + b`, at a cost that is proportional to the shorter string when it is repeated.
@@ -120,6 +119,10 @@ extension Realm {
     let atEnd = a.sizeBytes >= b.sizeBytes
     let (long, short) = atEnd ? (a, b) : (b, a)
     if short.sizeBytes == 0 { return long }
+    if a.isIllFormed || b.isIllFormed {
+      try checkTextLength(sizeBytes)
+      return ScriptString(units: a.units + b.units)
+    }
     if sizeBytes < SharedString.sizeBytesMin || short.sizeBytes >= sizeBytes / 4 {
       if sizeBytes > 15 { try checkTextLength(sizeBytes) }
       return .flat(a.text + b.text)
@@ -149,10 +152,10 @@ extension Realm {
     return .flat(try text(of: value))
   }
 
-  /// A value in which a shared string is replaced by a copy.
+  /// A value in which a well-formed shared string is replaced by a copy.
   @inline(__always)
   func flattened(_ value: ScriptValue) throws(ScriptError) -> ScriptValue {
-    guard case .sharedString = value else { return value }
+    guard case .sharedString(let shared) = value, shared.illFormedUnits == nil else { return value }
     return .string(try text(of: value))
   }
 }

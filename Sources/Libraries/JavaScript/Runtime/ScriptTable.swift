@@ -15,6 +15,7 @@ public final class ScriptTable {
     case number(UInt64)
     case bigInteger(String)
     case name(PropertyKey)
+    case units([UInt16])
     case object(ObjectIdentifier)
 
     init(_ value: ScriptValue) {
@@ -25,7 +26,8 @@ public final class ScriptTable {
       case .number(let number):
         self = .number(number == 0 ? 0 : number.isNaN ? .max : number.bitPattern)
       case .string(let text): self = .name(.name(text))
-      case .sharedString(let shared): self = .name(.name(shared.text))
+      case .sharedString(let shared):
+        self = shared.illFormedUnits.map(Key.units) ?? .name(.name(shared.text))
       case .bigInteger(let number): self = .bigInteger(number.text)
       case .symbol(let symbol): self = .object(ObjectIdentifier(symbol))
       case .object(let object): self = .object(ObjectIdentifier(object))

@@ -3,7 +3,7 @@ import EngineAPI
 /// A JavaScript value.
 ///
 /// Strings are sequences of Unicode scalars. Lengths and offsets count UTF-16 code units, as the
-/// language requires, but an operation that would produce a lone surrogate is an error.
+/// language requires, and a string with a lone surrogate is a ``SharedString``.
 public enum ScriptValue {
   case undefined
   case null

@@ -64,6 +64,8 @@ public final class SharedString {
   private let buffer: Buffer
   private let start: Position
   private let end: Position
+  /// The code units, only if some are lone surrogates. The bytes have U+FFFD for each of those.
+  private(set) var illFormedUnits: [UInt16]?
 
   private init(_ buffer: Buffer, _ start: Position, _ end: Position) {
     self.buffer = buffer
@@ -90,6 +92,12 @@ public final class SharedString {
     }
   }
 
+  static func copy(ofIllFormed units: [UInt16]) -> SharedString {
+    let result = copy(of: String(decoding: units, as: UTF16.self))
+    result.illFormedUnits = units
+    return result
+  }
+
   var sizeBytes: Int { end.byte - start.byte }
 
   var unitCount: Int { end.unit - start.unit }
@@ -110,7 +118,7 @@ public final class SharedString {
   /// Whether a value is a string with the same characters.
   func isSame(as value: ScriptValue) -> Bool {
     guard let other = ScriptString(value), other.sizeBytes == sizeBytes else { return false }
-    return text.isSame(as: other.text)
+    return illFormedUnits == value.illFormedUnits && text.isSame(as: other.text)
   }
 
   /// Appends or prepends `piece` without copying; nil if the buffer cannot hold the result.
@@ -146,6 +154,7 @@ public final class SharedString {
 
   /// The code unit at an offset below ``unitCount``.
   func codeUnit(at offset: Int) -> UInt16 {
+    if let illFormedUnits { return illFormedUnits[offset] }
     let found = position(ofUnit: offset)
     let lead = buffer.bytes[found.byte]
     if lead < 0x80 { return UInt16(lead) }
