@@ -12,6 +12,7 @@ final class Join {
   private let namespace: Namespace
   private let collection: Collection?
   private let leading: [BSONValue]
+  private var lets: [(name: String, value: BSONValue?)] = []
   private let local: FieldPath
   private let foreign: MatchPath
   private let index: IndexDefinition?
@@ -45,12 +46,18 @@ final class Join {
     collection = found.flatMap { $0.isView || !leading.isEmpty ? nil : $0 }
     let definitions = collection?.indexes.map(\.definition) ?? []
     let usable = definitions.filter { definition in
-      parser.context.collation == nil && definition.isPlain && definition.fields[0].path == foreign
+      parser.context.collation == nil && definition.isPlain
+        && definition.fields[0].path.isSamePath(as: foreign)
         && definition.partialFilter == nil && definition.collation == nil && !definition.isHidden
         && !definition.fields[0].hasPositionalComponent
     }
     index = usable.first { !$0.fields[0].isDescending && !$0.isSparse }
     scalarIndex = usable.first { $0.fields.count == 1 }
+  }
+
+  /// Makes `$documents` run again, with the variables of the next input document.
+  func bind(_ values: [(name: String, value: BSONValue?)]) {
+    if !leading.isEmpty, !values.isEmpty { (lets, table) = (values, nil) }
   }
 
   // MARK: - Hash table
@@ -72,7 +79,7 @@ final class Join {
       return
     }
     let built = JoinTable()
-    documents = try parser.run(leading, over: namespace)
+    documents = try parser.run(leading, over: namespace, lets: lets)
     for (position, document) in documents.enumerated() {
       try document.withView { (view) throws(EngineError) in try add(built, position, view.start) }
     }

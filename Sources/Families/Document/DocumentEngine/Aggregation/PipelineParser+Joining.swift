@@ -102,6 +102,7 @@ extension PipelineParser {
           var values: [(name: String, value: BSONValue?)] = []
           for (name, value) in lets { values.append((name, try value.evaluate(scope))) }
           if let join {
+            join.bind(values)
             let rest = Array(stages.dropFirst(namespace == nil ? 1 : 0))
             found = try run(rest, over: try join.matches(document), lets: values)
           } else {

@@ -11,7 +11,7 @@ extension Planner {
     guard !sort.isEmpty else { return }
     var wanted: [(position: Int, isReversed: Bool)] = []
     for (path, value) in sort {
-      guard let position = scan.fields.firstIndex(where: { $0.path == path }),
+      guard let position = scan.fields.firstIndex(where: { $0.path.isSamePath(as: path) }),
         let direction = value.double, canSort(by: position, scan, index)
       else { return }
       // A field with a single value has no effect on the order.
@@ -58,7 +58,8 @@ extension Planner {
   func skipDuplicates(_ scan: inout IndexScan, _ index: Index) {
     guard let path = options.groupPath, !scan.filtersDocuments, scan.keyFilter == nil,
       sort.isEmpty || scan.order == .index, !index.isMultikey, index.definition.collation == nil,
-      context.collation == nil, let position = scan.fields.firstIndex(where: { $0.path == path }),
+      context.collation == nil,
+      let position = scan.fields.firstIndex(where: { $0.path.isSamePath(as: path) }),
       index.storesValue(of: position)
     else { return }
     scan.distinctPosition = position
@@ -73,9 +74,11 @@ extension Planner {
       paths.isEmpty
       || index.definition.collation == nil
         && paths.allSatisfy { path in
-          fields.indices.contains { fields[$0].path == path && index.storesValue(of: $0) }
+          fields.indices.contains {
+            fields[$0].path.isSamePath(as: path) && index.storesValue(of: $0)
+          }
         }
     guard scan.isCovered, scan.keyFilter == nil, let path = options.distinctPath else { return }
-    scan.distinctPosition = fields.firstIndex { $0.path == path }
+    scan.distinctPosition = fields.firstIndex { $0.path.isSamePath(as: path) }
   }
 }

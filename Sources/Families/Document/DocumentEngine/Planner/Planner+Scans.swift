@@ -20,9 +20,9 @@ extension Planner {
       return impliesPartialFilter(of: definition) ? wildcardScans(position, index) : []
     }
     guard definition.hasOrderedKeys,
-      terms.contains(where: { $0.path == first.path })
-        || expressionBounds.contains(where: { $0.path == first.path })
-        || sortBounds.contains(where: { $0.path == first.path }),
+      terms.contains(where: { $0.path.isSamePath(as: first.path) })
+        || expressionBounds.contains(where: { $0.path?.isSamePath(as: first.path) == true })
+        || sortBounds.contains(where: { $0.path.isSamePath(as: first.path) }),
       isHinted || impliesPartialFilter(of: definition)
     else { return [] }
     let all = definition.fields.indices.flatMap { assignments(to: $0, of: index) }.filter {
@@ -69,12 +69,18 @@ extension Planner {
       isMultikey: index.isMultikey(position),
       omitsMissing: definition.isSparse && definition.fields.count == 1)
     var found: [Assignment] = []
-    for term in terms where term.path == field.path {
+    for term in terms where term.path.isSamePath(as: field.path) {
       guard let bounds = bounds(of: term, field, builder) else { continue }
+      // A sparse index cannot serve null, whose hash looks like any other key.
+      if field.kind == .hashed, definition.isSparse,
+        builder.bounds(of: term.filter)?.intervals.contains(where: \.hasNull) != false
+      {
+        continue
+      }
       found.append(Assignment(position: position, term: term, bounds: bounds))
     }
     guard !builder.isMultikey, field.kind != .hashed else { return found }
-    for bound in expressionBounds where bound.path == field.path {
+    for bound in expressionBounds where bound.path?.isSamePath(as: field.path) == true {
       guard let comparison = bound.indexComparison,
         builder.hasSameCollation || bound.value.text == nil
       else { continue }
@@ -83,7 +89,8 @@ extension Planner {
         Assignment(
           position: position, term: nil, bounds: .init(intervals: intervals, check: .document)))
     }
-    for bound in sortBounds where bound.path == field.path && !field.hasPositionalComponent {
+    for bound in sortBounds
+    where bound.path.isSamePath(as: field.path) && !field.hasPositionalComponent {
       guard var bounds = builder.bounds(of: bound.filter) else { continue }
       bounds.check = .document
       found.append(Assignment(position: position, term: nil, bounds: bounds))
@@ -162,7 +169,7 @@ extension Planner {
     if !onKeys.isEmpty { scan.keyFilter = .and(onKeys.map { conjuncts[$0] }) }
     scan.filtersDocuments = checks.contains(.document)
     scan.indexResolvedPaths = scan.fields.map(\.path).filter { path in
-      !terms.contains { $0.path == path && checks[$0.conjunct] == .document }
+      !terms.contains { $0.path.isSamePath(as: path) && checks[$0.conjunct] == .document }
     }
     if definition.hasOrderedKeys {
       order(&scan, index)
@@ -186,7 +193,9 @@ extension Planner {
         // Missing fields and embedded documents have no keys.
         !intervals.contains(where: { $0.hasNull || $0.overlaps(.document, through: .document) })
       else { continue }
-      if !index.isMultikey, let same = found.firstIndex(where: { $0.fields[1].path == term.path }) {
+      if !index.isMultikey,
+        let same = found.firstIndex(where: { $0.fields[1].path.isSamePath(as: term.path) })
+      {
         found[same].fields[1].intervals = KeyInterval.intersection(
           found[same].fields[1].intervals, intervals)
         continue
@@ -221,7 +230,9 @@ extension Planner {
     case .or(let parts): return parts.contains { implies($0, builder) }
     case .path(let path, let needed):
       return terms.contains { term in
-        guard term.path == path, case .path(_, let given) = term.filter else { return false }
+        guard term.path.isSamePath(as: path), case .path(_, let given) = term.filter else {
+          return false
+        }
         switch (given, needed) {
         case (.exists, .exists): return true
         case (.types(let given), .types(let needed)): return given.isSubset(of: needed)

@@ -1,4 +1,5 @@
 import EngineAPI
+import UnicodeText
 
 /// A required condition of a filter that applies to a single path.
 struct QueryTerm {
@@ -32,6 +33,12 @@ struct QueryTerm {
   }
 }
 
+extension String {
+  /// Compares bytes. Swift's `==` also accepts another Unicode normalization, which names a
+  /// different field.
+  func isSamePath(as other: String) -> Bool { self == other && ExactText(self) == ExactText(other) }
+}
+
 extension Filter {
   /// The one path that all conditions of the filter use; nil if there are several paths or other
   /// operators.
@@ -41,7 +48,8 @@ extension Filter {
     case .not(let part): return part.singlePath
     case .and(let parts), .or(let parts), .nor(let parts):
       guard let path = parts.first?.singlePath else { return nil }
-      return parts.dropFirst().allSatisfy { $0.singlePath == path } ? path : nil
+      return parts.dropFirst().allSatisfy { $0.singlePath?.isSamePath(as: path) == true }
+        ? path : nil
     default: return nil
     }
   }
@@ -51,7 +59,9 @@ extension Filter {
   func impliedConditions(on sort: BSONDocument) -> [(path: String, filter: Filter)] {
     guard case .or(let branches) = self, singlePath == nil else { return [] }
     return sort.names.compactMap { path in
-      let parts = branches.map { $0.conjuncts.filter { $0.singlePath == path } }
+      let parts = branches.map {
+        $0.conjuncts.filter { $0.singlePath?.isSamePath(as: path) == true }
+      }
       return parts.contains(where: \.isEmpty) ? nil : (path, .or(parts.map(Filter.and)))
     }
   }

@@ -66,6 +66,20 @@ extension DocumentWriter {
       !transaction.hasWritten($0, collection.id)
     }
     if isTaken { throw Self.conflict }
+    try checkOverwrites(record, document, in: collection, main: main)
+  }
+
+  /// Checks the keys and the document that others have changed since a transaction's snapshot.
+  private func checkOverwrites(
+    _ record: Int?, _ document: UnsafeRawPointer?, in collection: Collection, main: Collection?
+  ) throws(EngineError) {
+    guard let transaction else { return }
+    if let document, !transaction.overwrittenKeys.isEmpty,
+      try !transaction.overwrittenKeys.isDisjoint(
+        with: collection.uniqueKeys(of: document, at: record))
+    {
+      throw Self.conflict
+    }
     guard let record, !transaction.hasWritten(record, collection.id) else { return }
     guard transaction.overwritten[collection.id]?.contains(record) != true,
       let current = main?.records.document(record), let seen = collection.records.document(record),
@@ -75,6 +89,21 @@ extension DocumentWriter {
 }
 
 extension Collection {
+  /// A document's unique keys, up to the first index in which another record has one of them.
+  func uniqueKeys(of document: UnsafeRawPointer, at record: Int?) throws(EngineError)
+    -> [Transaction.UniqueKey]
+  {
+    var (list, keys) = (KeyList(), [Transaction.UniqueKey]())
+    for index in indexes where index.isUnique {
+      try index.keys.make(document, into: &list)
+      if index.conflict(list, record: record ?? -1) != nil { break }
+      list.forEach { key, _ in
+        keys.append(.init(collection: id, index: index.name, bytes: Array(key)))
+      }
+    }
+    return keys
+  }
+
   fileprivate func hasSameDefinition(as other: Collection) -> Bool {
     namespace == other.namespace && options == other.options
       && indexes.map(\.definition.document) == other.indexes.map(\.definition.document)

@@ -17,6 +17,7 @@ final class DocumentWriter {
   private(set) var changeCount = 0
   /// The updated documents, which the open transactions can no longer write.
   private var updated: [(collection: Int, record: Int)] = []
+  private var overwrittenKeys: [Transaction.UniqueKey] = []
 
   init(_ engine: DocumentEngine, _ transaction: Transaction?, _ context: CommandContext) {
     self.engine = engine
@@ -43,10 +44,20 @@ final class DocumentWriter {
     if engine.oldestTransactionMilliseconds != nil { updated.append((collection.id, record)) }
   }
 
+  /// Remembers the unique keys of a document that is about to change. An open transaction cannot
+  /// take them, even if neither its snapshot nor the current version has them.
+  private func noteKeys(of record: Int, in collection: Collection) throws(EngineError) {
+    guard transaction == nil, engine.oldestTransactionMilliseconds != nil,
+      !engine.openTransactions.isEmpty, let old = collection.records.document(record)
+    else { return }
+    overwrittenKeys += try collection.uniqueKeys(of: old, at: record)
+  }
+
   /// Undoes the command's changes, so that it can run again after a write conflict.
   func undoChanges() {
     rollBack?()
     (batch, changeCount, rollBack, updated) = (OperationBatch(), 0, nil, [])
+    overwrittenKeys = []
   }
 
   /// Reserves journal buffer space for documents that are about to be inserted.
@@ -88,6 +99,7 @@ final class DocumentWriter {
     try document.withView { (view) throws(EngineError) in
       try checkConflicts(record, view.start, in: collection)
       try collection.checkKeys(of: view.start)
+      try noteKeys(of: record, in: collection)
       try collection.replace(record, with: view.start)
     }
     if let transaction {
@@ -118,6 +130,7 @@ final class DocumentWriter {
       changeCount += 1
       return
     }
+    try noteKeys(of: record, in: collection)
     begin()
     batch.delete(record, old, from: collection)
     try collection.remove(record)
@@ -191,8 +204,9 @@ final class DocumentWriter {
     let count = batch.count
     batch.noteWrites(in: context.budget)
     try engine.log(batch.take(), timestamp, count: count, isDurable: isDurable)
-    guard !updated.isEmpty else { return }
+    guard !updated.isEmpty || !overwrittenKeys.isEmpty else { return }
     for open in engine.openTransactions {
+      open.overwrittenKeys.formUnion(overwrittenKeys)
       for (collection, record) in updated {
         open.overwritten[collection, default: []].insert(record)
       }
@@ -267,6 +281,7 @@ final class DocumentWriter {
         assert(
           document["_id"].map { BSONOrder.compare($0, old["_id"] ?? $0) == 0 } != false,
           "no other document has the record ID")
+        try noteKeys(of: record, in: collection)
         try collection.replace(record, with: view.start)
         noteUpdate(of: record, in: collection)
         old.withView {
@@ -278,6 +293,7 @@ final class DocumentWriter {
     case .remove(let id, let record):
       guard let collection = engine.catalog.collection(id: id) else { throw Self.conflict }
       guard let old = collection.records.document(record) else { return }
+      try noteKeys(of: record, in: collection)
       undo.append(.document(collection, record: record, old: BSONDocument(copying: old)))
       batch.delete(record, old, from: collection)
       try collection.remove(record)

@@ -22,8 +22,16 @@ final class Transaction {
   private(set) var written: [Int: Set<Int>] = [:]
   /// The record IDs that others have updated since the snapshot, by collection ID.
   var overwritten: [Int: Set<Int>] = [:]
+  /// The unique keys of the documents that others have updated or deleted since the snapshot.
+  var overwrittenKeys: Set<UniqueKey> = []
   /// The collections with lower IDs are from the snapshot. The transaction created the others.
   let firstOwnCollectionID: Int
+
+  struct UniqueKey: Hashable {
+    let collection: Int
+    let index: String
+    let bytes: [UInt8]
+  }
 
   /// One write, which is replayed on the shared collections at commit.
   enum Change {
