@@ -100,8 +100,11 @@ extension CommandRouter {
       switch try run(write, as: header.setting(field, [.document(statements[index])]), key) {
       case .failure(let error): reply.add(error, at: index)
       case .success(let replies):
-        let failed = replies.first { !$0.writeErrors.isEmpty }
-        for one in failed.map({ [$0] }) ?? replies { reply.add(one, indexes: [index]) }
+        // The other shards keep their changes, and a statement reports one error.
+        let failed = replies.filter { !$0.writeErrors.isEmpty }.prefix(1)
+        for one in replies.filter(\.writeErrors.isEmpty) + failed {
+          reply.add(one, indexes: [index])
+        }
       }
     }
     return reply.document(for: command.name)

@@ -7,7 +7,8 @@ import Topologies
 /// of a database while documents move. Unlike MongoDB's, it never fails, and every router can
 /// reach it.
 ///
-/// The file `chunks` is a BSON document `{collections: […]}` with one ``ShardLayout`` each.
+/// The file `chunks` is a BSON document `{collections: […]}` with one ``ShardLayout`` each,
+/// and its ``writesBeforeMigration`` in the optional field `writes`.
 final class ShardCatalog {
   private struct Lock {
     var id: Int
@@ -47,6 +48,13 @@ final class ShardCatalog {
     guard layouts.count == list?.count else {
       throw EngineError("corruption", .corruption, "the file '\(Self.fileName)' is damaged")
     }
+    for (layout, entry) in zip(layouts, list ?? []) {
+      for write in entry.document?["writes"]?.array ?? [] {
+        guard let id = write.document?["id"]?.binary else { continue }
+        writesBeforeMigration[layout.namespace, default: [:]][id] =
+          write.document?["txnNumber"]?.integer
+      }
+    }
   }
 
   func layout(of namespace: Namespace) -> ShardLayout? {
@@ -64,8 +72,18 @@ final class ShardCatalog {
     try store(layouts.filter { !isDropped($0.namespace) })
   }
 
+  private func entry(for layout: ShardLayout) -> BSONValue {
+    let writes = (writesBeforeMigration[layout.namespace] ?? [:]).sorted {
+      $0.key.lexicographicallyPrecedes($1.key)
+    }
+    let list: [BSONValue] = writes.map {
+      ["id": .binary($0.key, subtype: 4), "txnNumber": .integer($0.value)]
+    }
+    return .document(layout.document.setting("writes", .array(list)))
+  }
+
   private func store(_ new: [ShardLayout]) throws(EngineError) {
-    let file: BSONDocument = ["collections": .array(new.map { .document($0.document) })]
+    let file: BSONDocument = ["collections": .array(new.map(entry))]
     do throws(DiskError) { try disk.replace(Self.fileName, with: file.bytes) } catch {
       throw .device(error)
     }
