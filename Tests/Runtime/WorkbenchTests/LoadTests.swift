@@ -71,8 +71,8 @@ struct LoadTests {
       "PREPARE p AS INSERT INTO t SELECT gen_random_uuid() WHERE current_setting('a.b')::bool;",
       #"\load 10/s EXECUTE p;"#, #"\load 10/s EXECUTE p;"#, "INSERT INTO x VALUES (7);",
       #"\advance 1s"#, #"\advance 1s"#, #"\undo"#)
-    #expect(run("SELECT count(DISTINCT id) FROM t;") == "20")
-    #expect(run("TABLE x;") == "7")
+    #expect(run("SELECT count(DISTINCT id) FROM t;") == "count\n20")
+    #expect(run("TABLE x;") == "n\n7")
   }
 
   @Test func `requests queue behind a lock`() throws {
