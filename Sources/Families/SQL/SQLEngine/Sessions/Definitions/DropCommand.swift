@@ -45,7 +45,7 @@ struct DropCommand {
   func drop(_ parts: [CatalogPart], isCascade: Bool) throws(EngineError) {
     guard !parts.isEmpty else { return }
     let targets = try plan(parts, isCascade: isCascade).targets.map(\.part)
-    let fields = try CascadedFields(targets, named: parts, session)
+    let fields = CascadedFields(targets, named: parts, session)
     for target in targets { discard(target) }
     try fields.convertStoredValues()
   }
@@ -286,7 +286,7 @@ struct DropCommand {
   // MARK: - Removal
 
   /// Removes one part from the catalog. Does nothing if its object has already been removed.
-  private func discard(_ part: CatalogPart) {
+  func discard(_ part: CatalogPart) {
     switch part {
     case .object(let id): discardObject(id)
     case .column(let id, let index):
@@ -343,20 +343,5 @@ struct DropCommand {
         relation.columns[owner.attribute].identity = nil
       }
     }
-  }
-
-  /// Drops the dependents of temporary objects, which were not logged and so are gone after
-  /// recovery. A clean session exit would have dropped them.
-  func discardOrphans() {
-    while let orphan = firstOrphan { discard(orphan.dependent) }
-  }
-
-  /// Skips built-in objects: there are hundreds, and none depends on a user object.
-  private var firstOrphan: Dependency? {
-    let catalog = session.catalog
-    return catalog.sorted.lazy.filter { $0.id >= Catalog.firstUserID }
-      .flatMap(catalog.dependencies(of:)).first {
-        catalog.objects[$0.referenced.object] == nil && catalog.objects[$0.dependent.object] != nil
-      }
   }
 }

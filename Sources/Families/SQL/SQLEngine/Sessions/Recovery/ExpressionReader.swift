@@ -4,6 +4,9 @@ import EngineAPI
 struct ExpressionReader {
   let session: SQLSession
   var reader: RecordReader
+  /// Whether a call that needs a missing function or type becomes a call to that object's ID.
+  /// ``OrphanCleanup`` then drops the definition.
+  var allowsOrphans = false
 
   init(_ reader: RecordReader, _ session: SQLSession) {
     self.reader = reader
@@ -57,9 +60,10 @@ struct ExpressionReader {
   private mutating func composite(_ tag: UInt8) throws(RecordError) -> BoundExpression {
     if tag == 17 {
       let isAll = try reader.flag()
-      return .quantified(
-        BoundQuantified(
-          left: try expression(), array: try expression(), call: try call(), isAll: isAll))
+      let test = BoundQuantified(
+        left: try expression(), array: try expression(), call: try call(), isAll: isAll)
+      return test.call.routineID.map(session.catalog.lacks) == true
+        ? .call(test.call) : .quantified(test)
     }
     let type = try sqlType()
     switch tag {
@@ -136,6 +140,14 @@ struct ExpressionReader {
     guard types.arguments.count == arguments.count else {
       throw reader.makeError("a call without the types of its arguments")
     }
+    if allowsOrphans,
+      let id = session.catalog.lacks(routine)
+        ? routine : types.arguments.compactMap({ missingType(in: $0.id) }).first
+    {
+      return BoundCall(
+        name: name, body: .routine(id, returnsSet: false), vectorBody: nil, arguments: arguments,
+        types: types, isStrict: false, volatility: .immutable)
+    }
     switch kind {
     case 0:
       return BoundCall(
@@ -147,6 +159,17 @@ struct ExpressionReader {
       }
       return BoundCall(found.definition, arguments, types, access: session.access)
     default: throw reader.makeError("unknown kind of call")
+    }
+  }
+
+  private func missingType(in id: TypeID) -> ObjectID? {
+    guard id >= .firstUserDefined else { return nil }
+    switch session.access.typeInfo(id)?.kind {
+    case nil: return id.rawValue
+    case .domain(let base): return missingType(in: base.id)
+    case .array(let inner), .range(let inner, _), .multirange(let inner):
+      return missingType(in: inner)
+    default: return nil
     }
   }
 

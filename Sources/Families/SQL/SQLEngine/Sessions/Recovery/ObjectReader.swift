@@ -9,6 +9,8 @@ struct ObjectReader {
   let session: SQLSession
   var bytes: RecordReader
   var skipsExpressions = false
+  /// See ``ExpressionReader/allowsOrphans``.
+  private var allowsOrphans = false
   /// Whether to skip all expressions, because the functions that they call may have been dropped.
   private var isOutline = false
 
@@ -19,11 +21,12 @@ struct ObjectReader {
 
   /// - Parameter skipsExpressions: whether to omit the CHECK constraints of domains.
   static func object(
-    _ bytes: [UInt8], _ session: SQLSession, skipsExpressions: Bool = false
+    _ bytes: [UInt8], _ session: SQLSession, skipsExpressions: Bool = false,
+    allowsOrphans: Bool = false
   ) throws(RecordError) -> CatalogObject {
     let result = bytes.withUnsafeBytes { bytes -> Result<CatalogObject, RecordError> in
       var reader = ObjectReader(bytes, session)
-      reader.skipsExpressions = skipsExpressions
+      (reader.skipsExpressions, reader.allowsOrphans) = (skipsExpressions, allowsOrphans)
       do throws(RecordError) { return .success(try reader.object()) } catch {
         return .failure(error)
       }
@@ -162,6 +165,7 @@ struct ObjectReader {
     let inner = try bytes.sized()
     if isOutline { return .constant(.null, .text) }
     var reader = ExpressionReader(RecordReader(inner), session)
+    reader.allowsOrphans = allowsOrphans
     let expression = try reader.expression()
     try reader.reader.finish()
     return expression

@@ -18,7 +18,7 @@ extension Recovery {
     }
     objects = [:]
     database.catalog.numbers.skip(to: counters.nextObject)
-    if isUsed { session.dropper.discardOrphans() }
+    if isUsed { OrphanCleanup(session: session).dropDefinitions() }
     session.policies.backfillPolicyColumns()
     try restorePrepared()
     try rebuild(session)
@@ -39,7 +39,8 @@ extension Recovery {
         guard let bytes = objects[id] else { continue }
         if isSecondPass, ObjectCodec.loadOrder(of: bytes) != 1 { continue }
         do throws(RecordError) {
-          let object = try ObjectReader.object(bytes, session, skipsExpressions: !isSecondPass)
+          let object = try ObjectReader.object(
+            bytes, session, skipsExpressions: !isSecondPass, allowsOrphans: true)
           guard object.id == id else {
             throw RecordError(offset: 0, reason: "an object has the wrong ID")
           }
@@ -65,6 +66,7 @@ extension Recovery {
     }
     for relation in relations {
       if relation.kind == .table || relation.kind == .materializedView { _ = heap(relation.heap) }
+      OrphanCleanup(session: session).dropStoredFields(in: relation)
       session.access.resolveValues(of: relation, in: database.heaps[relation.heap])
       session.completeLayout(of: relation)
       for id in relation.indexes {

@@ -185,8 +185,13 @@ extension Catalog {
     in expression: BoundExpression, _ dependent: CatalogPart, _ result: inout [Dependency]
   ) {
     let named = expression.namedObjects(oids(around: dependent.object))
-    for id in named.sorted() where objects[id] != nil { result.add(dependent, on: .object(id)) }
+    for id in named.sorted() where objects[id] != nil || lacks(id) && expression.callsRoutine(id) {
+      result.add(dependent, on: .object(id))
+    }
   }
+
+  /// Whether the ID is that of a user's object that no longer exists.
+  func lacks(_ id: ObjectID) -> Bool { id >= Self.firstUserID && objects[id] == nil }
 
   private func addDependencies(
     of constraint: Constraint, of relation: Relation, to result: inout [Dependency]
@@ -293,6 +298,10 @@ extension BoundExpression {
     var found: Set<ObjectID> = []
     collectObjects(into: &found, oids)
     return found
+  }
+
+  fileprivate func callsRoutine(_ id: ObjectID) -> Bool {
+    contains { if case .call(let call) = $0 { call.routineID == id } else { false } }
   }
 
   private func collectObjects(into found: inout Set<ObjectID>, _ oids: OIDMap) {

@@ -9,7 +9,7 @@ struct CascadedFields {
 
   /// Call before the targets are removed.
   /// - Parameter named: the parts in the statement. ALTER TABLE converts its own table's values.
-  init(_ targets: [CatalogPart], named: [CatalogPart], _ session: SQLSession) throws(EngineError) {
+  init(_ targets: [CatalogPart], named: [CatalogPart], _ session: SQLSession) {
     self.session = session
     let (dropped, altered) = (Set(targets), Set(named.map(\.object)))
     for target in targets
@@ -17,13 +17,6 @@ struct CascadedFields {
       if case .field(let id, let index) = target { positions[id, default: []].append(index) }
       guard case .column(let id, let attribute) = target, let table = session.catalog.relation(id)
       else { continue }
-      if table.partitioning?.keys.contains(where: { $0.bound.columns.contains(attribute) }) == true
-      {
-        throw .sql(
-          .invalidTableDefinition,
-          "cannot drop column \"\(table.columns[attribute].name)\" because it is part of the "
-            + "partition key of relation \"\(table.name)\"", hint: "Drop the table first.")
-      }
       guard let type = session.catalog.rowType(of: id),
         let position = table.liveColumns.firstIndex(where: { $0.index == attribute })
       else { continue }

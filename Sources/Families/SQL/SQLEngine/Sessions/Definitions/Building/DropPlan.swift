@@ -49,6 +49,11 @@ struct DropPlan {
 
   /// The part that this one implements. A table lists that for the indexes of its constraints.
   private func owner(of part: CatalogPart) -> CatalogPart? {
+    if case .column(let id, let attribute) = part {
+      // A partitioned table cannot exist without its key.
+      let keys = catalog.relation(id)?.partitioning?.keys ?? []
+      return keys.contains { $0.bound.columns.contains(attribute) } ? .object(id) : nil
+    }
     guard case .object(let id) = part,
       let holder = catalog.objects[catalog.index(id)?.relation ?? id]
     else { return nil }
