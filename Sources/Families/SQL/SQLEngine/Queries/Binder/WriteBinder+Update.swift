@@ -34,6 +34,7 @@ extension WriteBinder {
     var node = ModifyNode(
       relation: target.relation.id, input: .project(changed.plan, items),
       action: .update(version: changed.version, values), rowColumns: [])
+    node.isUnconditional = update.filter == nil && update.from.isEmpty && target.levels.isEmpty
     node.joined = JoinedRows(Array(changed.source.tables.dropFirst()))
     node.viewRow = changed.viewRow
     let row = rowTable(target.relation, alias: target.relation.name, &node)
@@ -64,6 +65,7 @@ extension WriteBinder {
     var node = ModifyNode(
       relation: target.relation.id, input: changed.plan,
       action: .delete(version: changed.version), rowColumns: [])
+    node.isUnconditional = delete.filter == nil && delete.using.isEmpty && target.levels.isEmpty
     node.joined = JoinedRows(Array(changed.source.tables.dropFirst()))
     node.viewRow = changed.viewRow
     let row = rowTable(target.relation, alias: target.relation.name, &node)

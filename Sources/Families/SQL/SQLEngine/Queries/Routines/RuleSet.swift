@@ -31,6 +31,9 @@ final class RuleSet {
   private let operation: Trigger.Operation
   private let statement: ExecutionContext
   private var commandCount = 0
+  /// If the write has no WHERE, the number of times that it runs. An action that reads neither OLD
+  /// nor NEW then runs as often, because PostgreSQL does not join it with the written table.
+  var unconditionalCallCount: Int?
   /// The row count of the last INSTEAD action that has the write's own kind.
   private(set) var affectedCount = 0
   /// The rows that an action's RETURNING has supplied, as rows of the relation.
@@ -168,8 +171,18 @@ final class RuleSet {
       try command.checkInterrupt()
       if let values = try arguments(of: rule, change, command) { matches.append((number, values)) }
     }
+    guard !matches.isEmpty || rule.compiled.condition == nil else { return 0 }
+    let (plan, use) = try prepare(action, rule)
+    if use.isAggregated, matches.count != 1 {
+      throw .unsupported("an aggregate over OLD or NEW for a write of \(matches.count) rows")
+        .withHint("Replace the rule with a statement trigger that has a transition table.")
+    }
+    if let count = unconditionalCallCount, !use.readsOld, !use.readsNew,
+      rule.compiled.condition == nil, !action.hasReturning || !matches.isEmpty
+    {
+      matches = Array(repeating: (0, [.null, .null]), count: count)
+    }
     guard !matches.isEmpty else { return 0 }
-    let plan = try prepare(action, rule)
     let enclosing = statement.operatorState.enclosingRules + [rule.compiled.definition.id]
     func call(_ values: [SQLValue]) -> ExecutionContext {
       let context = plan.context(values, command.session, command.visibility)
@@ -201,7 +214,9 @@ final class RuleSet {
   }
 
   /// Plans an action with the privileges of the relation's owner.
-  private func prepare(_ action: Statement, _ rule: Rule) throws(EngineError) -> PreparedPlan {
+  private func prepare(_ action: Statement, _ rule: Rule) throws(EngineError) -> (
+    PreparedPlan, RuleRowUse
+  ) {
     let session = statement.session
     let (outer, owner) = (
       session.security.ruleOwner, session.privileges.owner(of: rule.relation.id)
@@ -214,7 +229,7 @@ final class RuleSet {
     let bound = try BoundStatement(action, binder)
     let plan = try PreparedPlan(bound, bound.planner(session))
     try plan.authorize(session)
-    return plan
+    return (plan, RuleRowUse(bound.query.plan))
   }
 
   /// The values of OLD and NEW; nil if they fail the rule's condition.
@@ -253,8 +268,32 @@ final class RuleSet {
   }
 }
 
+/// How a bound action uses OLD and NEW.
+struct RuleRowUse {
+  private(set) var readsOld = false
+  private(set) var readsNew = false
+  /// Whether an aggregate outside of subqueries reads them, and so needs all rows at once.
+  private(set) var isAggregated = false
+
+  init(_ action: LogicalPlan) {
+    var pending = [action]
+    while let plan = pending.popLast() {
+      pending += plan.subplans
+      let numbers = plan.expressions.flatMap(\.parameterNumbers)
+      (readsOld, readsNew) = (readsOld || numbers.contains(1), readsNew || numbers.contains(2))
+    }
+    pending = [action]
+    while let plan = pending.popLast() {
+      pending += plan.inputs
+      guard case .aggregate(let node) = plan else { continue }
+      let numbers = node.calls.flatMap(\.expressions).flatMap(\.parameterNumbers)
+      isAggregated = isAggregated || !numbers.isEmpty
+    }
+  }
+}
+
 /// Resolves OLD and NEW to the two parameters of a rule's action.
-private final class RuleScope: VariableScope {
+final class RuleScope: VariableScope {
   let conflict = VariableConflict.useColumn
   let rowType: SQLType
   private let rowFields: [TypeInfo.Field]

@@ -31,6 +31,8 @@ struct ModifyNode: Sendable {
   var viewRow: [ColumnID]?
   /// The relations whose rules apply, from the one that the statement names down to the table.
   var ruleTargets: [RuleTarget] = []
+  /// Whether this is an UPDATE or DELETE of a whole relation: without WHERE, FROM or USING.
+  var isUnconditional = false
   /// The input columns of OLD, if an UPDATE or DELETE has rules.
   var oldRow: [(attribute: Int, value: ColumnID)] = []
   /// The WITH CHECK OPTION conditions of the views that the statement writes through.

@@ -76,6 +76,7 @@ final class RowChanges: RowOperator {
     let statement = calls[0]
     let rules = try RuleSet(ruleTargets, operations[0], statement)
     try rules.validate(hasReturning: node.returning != nil)
+    if node.isUnconditional { rules.unconditionalCallCount = calls.count }
     let isInsert = operations[0] == .insert
     var (sources, isRead) = ([(call: Int, row: ModifiedRow)](), false)
     var rows = calls.map { _ in [[SQLValue]]() }

@@ -35,7 +35,11 @@ struct RuleCommands {
     var resolver = DefinitionResolver(session)
     let context = DefinitionContext(triggerOn: relation)
     if let condition = statement.condition {
-      _ = try session.triggers.bindCondition(condition, relation)
+      let columns = try session.triggers.bindCondition(condition, relation).columns
+      for id in columns where operation == (id < relation.columns.count ? .insert : .delete) {
+        let row = operation == .insert ? "old" : "new"
+        throw .sql(.undefinedTable, "invalid reference to FROM-clause entry for table \"\(row)\"")
+      }
       trigger.condition = try resolver.resolved(condition, context)
     }
     trigger.rule = try RuleDefinition.text(
@@ -43,6 +47,7 @@ struct RuleCommands {
         try resolver.resolved(action, context)
       })
     trigger.dependencies = resolver.needs
+    if operation != .update { try rejectAbsentRow(in: trigger, on: relation) }
     if operation == .insert, !statement.isInstead,
       relation.columns.contains(where: { $0.defaultValue?.bound.isVolatile == true })
     {
@@ -57,6 +62,32 @@ struct RuleCommands {
     }
     session.catalogEditor.put(.relation(relation))
     return session.tag("CREATE RULE")
+  }
+
+  /// An INSERT has no OLD, and a DELETE has no NEW.
+  private func rejectAbsentRow(in rule: Trigger, on relation: Relation) throws(EngineError) {
+    let compiled = try CompiledTrigger(rule, of: relation, session)
+    let scope = RuleScope(compiled)
+    for action in compiled.actions where action.isPlanned {
+      let binder = Binder(session: session, parameterTypes: [scope.rowType, scope.rowType])
+      (binder.variables, binder.lookup.readsRows) = (scope, false)
+      let use: RuleRowUse
+      do throws(EngineError) { use = RuleRowUse(try binder.bindStatement(action).plan) } catch {
+        if error.sqlState == .lockNotAvailable
+          || [.conflict, .interrupted].contains(error.category)
+        {
+          throw error
+        }
+        // The action may write to a view that gets its own rules later.
+        continue
+      }
+      if rule.operations == [.insert], use.readsOld {
+        throw .sql(.invalidObjectDefinition, "ON INSERT rule cannot use OLD")
+      }
+      if rule.operations == [.delete], use.readsNew {
+        throw .sql(.invalidObjectDefinition, "ON DELETE rule cannot use NEW")
+      }
+    }
   }
 
   private func checkActions(of statement: CreateRuleStatement) throws(EngineError) {
