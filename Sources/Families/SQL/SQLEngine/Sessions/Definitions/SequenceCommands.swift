@@ -16,7 +16,7 @@ struct SequenceCommands {
     }
     let id = try makeSequence(
       name, schema: schema, type: .int8, options: statement.options, owner: nil,
-      isTemporary: statement.persistence == .temporary)
+      isTemporary: Catalog.isTemporary(schema))
     if statement.persistence == .unlogged {
       session.catalogEditor.change(id) { $0.isUnlogged = true }
     }
@@ -44,7 +44,9 @@ struct SequenceCommands {
     relation.isTemporary = isTemporary
     relation.owner = owner.map { (relation: $0.0, attribute: $0.1) }
     session.catalogEditor.put(.relation(relation))
-    restart(sequence: relation.id, SequenceState(last: parameters.start, isCalled: false))
+    var first = parameters.start
+    for case .restart(let value?) in options.map(\.kind) { first = value }
+    restart(sequence: relation.id, SequenceState(last: first, isCalled: false))
     return relation.id
   }
 
@@ -55,9 +57,13 @@ struct SequenceCommands {
     guard case .relation(let relation) = found, relation.kind == .sequence else {
       throw session.names.wrongKind(found.name, .sequence, at: statement.name.span)
     }
-    for option in statement.options {
-      if case .ownedBy(let column) = option.kind { try setOwner(of: relation, column) }
+    var ownerCount = 0
+    for case .ownedBy(let column) in statement.options.map(\.kind) {
+      try setOwner(of: relation, column)
+      ownerCount += 1
     }
+    // OWNED BY keeps the storage, so a rollback does not make nextval repeat its values.
+    guard ownerCount < statement.options.count else { return session.tag("ALTER SEQUENCE") }
     try change(sequence: relation.id, statement.options, type: nil, owner: statement.name.name)
     return session.tag("ALTER SEQUENCE")
   }

@@ -119,12 +119,13 @@ extension TableAlteration {
     return try session.collect(plan, relation.columns.count, binder)
   }
 
-  /// Computes the generated columns from the other columns.
+  /// Computes the new generated columns. Existing ones keep their stored values.
   private func computed(_ items: [LogicalPlan.Computed], _ binder: Binder)
     -> [LogicalPlan.Computed]
   {
     builder.relation.columns.enumerated().map { index, column in
-      guard column.isGenerated, !column.isDropped, let value = column.defaultValue else {
+      guard column.isGenerated, isNew(index), !column.isDropped, let value = column.defaultValue
+      else {
         return LogicalPlan.Computed(id: index, expression: .column(index, column.type))
       }
       return LogicalPlan.Computed(id: index, expression: value.bound)

@@ -76,10 +76,7 @@ extension TableAlteration {
     of index: Int, _ type: SQLType, _ typeName: TypeName, _ using: Expression?
   ) throws(EngineError) {
     let column = builder.relation.columns[index]
-    guard builder.relation.kind == .table, !column.isGenerated else {
-      rewritesRows = rewritesRows || column.isGenerated
-      return
-    }
+    guard builder.relation.kind == .table, !(column.isGenerated && isNew(index)) else { return }
     let binder = Binder(session: session)
     let value: BoundExpression
     if let using {

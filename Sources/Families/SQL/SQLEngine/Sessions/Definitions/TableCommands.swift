@@ -16,6 +16,7 @@ struct TableCommands {
       session.notice("relation \"\(name)\" already exists, skipping", code: .duplicateTable)
       return session.tag("CREATE TABLE")
     }
+    try session.types.requireUnusedRowTypeName(name, in: schema)
     var relation = Relation(
       id: session.database.newObjectID(), schema: schema, name: name, kind: .table)
     relation.isTemporary = isTemporary || Catalog.isTemporary(schema)
@@ -114,6 +115,7 @@ struct TableCommands {
       session.notice("relation \"\(name)\" already exists, skipping", code: .duplicateTable)
       return session.tag(tagText)
     }
+    try session.types.requireUnusedRowTypeName(name, in: schema)
     let known = types + Array(repeating: nil, count: max(0, values.count - types.count))
     let binder = Binder(session: session, parameterTypes: known)
     binder.lookup.readsRows = table.withData

@@ -29,6 +29,9 @@ struct TypeCommands {
     case .composite(let columns):
       var fields: [TypeInfo.Field] = []
       for column in columns {
+        if fields.contains(where: { $0.name == column.name.text }) {
+          throw .sql(.duplicateColumn, "column \"\(column.name.text)\" specified more than once")
+        }
         fields.append(
           TypeInfo.Field(
             name: column.name.text,
@@ -108,13 +111,41 @@ struct TypeCommands {
     let low = position > 0 ? type.labels[position - 1].value : 0
     let high =
       position < type.labels.count ? type.labels[position].value : low + UserType.labelGap * 2
-    let value = low + (high - low) / 2
+    let value = Self.labelValue(between: low, and: high)
     guard value > low else {
       throw .sql(
-        .programLimitExceeded, "there is no room between the neighbours of label \"\(label.text)\"")
+        .programLimitExceeded, "there is no room between the neighbors of label \"\(label.text)\"")
     }
     type.labels.insert(UserType.Label(value: value, name: label.text), at: position)
     session.transaction?.addedEnumValues.append((type.info.id, value))
+  }
+
+  /// Usually the midpoint, which allows only 32 additions next to one label. Such a series shows in
+  /// the neighbors' trailing zeros, and then continues in small steps, for over 1,000 labels.
+  private static func labelValue(between low: Int64, and high: Int64) -> Int64 {
+    let zeros = [low, high].map { ($0 | UserType.labelGap).trailingZeroBitCount }
+    guard high - low > 1, abs(zeros[0] - zeros[1]) >= 12 else { return low + (high - low) / 2 }
+    let step = max(1, (high - low) / 128)
+    return zeros[0] < zeros[1] ? low + step : high - step
+  }
+
+  /// A new relation's row type would hide another type of that name.
+  func requireUnusedRowTypeName(_ name: String, in schema: ObjectID) throws(EngineError) {
+    guard case .type(let type)? = session.catalog.find(.type, name, in: schema), !type.info.isArray
+    else { return }
+    throw .sql(
+      .duplicateObject, "type \"\(name)\" already exists",
+      hint: "A relation has a row type of the same name. Choose a name that no type has.")
+  }
+
+  /// Gives a view's row type, and its stored values, the columns that the view has gained.
+  func extendRowType(of view: Relation) throws(EngineError) {
+    refreshRowType(of: view.id)
+    guard let type = session.catalog.rowType(of: view.id) else { return }
+    let isStored = session.catalog.relations.contains { table in
+      table.heap != 0 && table.liveColumns.contains { holds($0.column.type.id, type.info.id) }
+    }
+    if isStored { try CompositeChange(session: session, type: type).apply() }
   }
 
   /// Creates the composite type of a table's rows.

@@ -16,6 +16,10 @@ struct ViewCommands {
     let name = statement.name.name.text
     let existing = session.catalog.find(.relation, name, in: schema)
     if existing != nil, !statement.orReplace { throw .duplicateRelation(name) }
+    if existing == nil { try session.types.requireUnusedRowTypeName(name, in: schema) }
+    if query.with?.items.contains(where: { !$0.statement.isQuery }) == true {
+      throw .sql(.featureNotSupported, "views must not contain data-modifying statements in WITH")
+    }
     guard statement.columns.count <= bound.columns.count else {
       throw .syntax("CREATE VIEW specifies more column names than columns")
     }
@@ -44,6 +48,9 @@ struct ViewCommands {
     if case .relation(let old)? = existing { try replace(old, with: &view) }
     session.catalogEditor.put(.relation(view))
     if existing == nil { session.types.makeRowType(view) }
+    if case .relation(let old)? = existing, old.columns.count < view.columns.count {
+      try session.types.extendRowType(of: view)
+    }
     return session.tag("CREATE VIEW")
   }
 
@@ -117,6 +124,7 @@ struct ViewCommands {
     var replaced = Relation(id: old.id, schema: old.schema, name: old.name, kind: .view)
     // The existing columns keep their defaults and comments.
     replaced.columns = old.columns + view.columns.dropFirst(old.columns.count)
+    replaced.isTemporary = old.isTemporary
     replaced.view = view.view
     replaced.options = view.options
     replaced.comment = old.comment

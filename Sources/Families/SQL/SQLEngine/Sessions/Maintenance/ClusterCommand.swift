@@ -35,7 +35,7 @@ struct ClusterCommand {
     }
     for target in targets { try session.lock(target.relation, .accessExclusive) }
     for target in targets {
-      try session.access.requireNoPendingEvents(on: target.relation, by: "CLUSTER")
+      try session.cursors.requireUnused(target.relation, by: "CLUSTER")
     }
     for target in targets {
       guard let relation = session.catalog.relation(target.relation), !relation.isPartitioned,

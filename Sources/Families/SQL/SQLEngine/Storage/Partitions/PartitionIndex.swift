@@ -50,6 +50,13 @@ final class PartitionIndex {
     values.partitionPoint { ValueOrder.compare($0.value, value, as: partitioning.types[0]) < 0 }
   }
 
+  /// Whether a hash modulus is a factor or a multiple of each existing one.
+  func allows(modulus: Int) -> Bool {
+    remainders.allSatisfy {
+      $0.modulus.isMultiple(of: modulus) || modulus.isMultiple(of: $0.modulus)
+    }
+  }
+
   /// A partition whose bound overlaps the given one.
   func partition(overlapping bound: Partitioning.Bound) -> ObjectID? {
     switch bound {

@@ -107,17 +107,17 @@ enum SequenceOptions {
     result.increment = given.increment ?? before.increment
     let isUp = result.increment > 0
     // A limit equal to the old type's limit changes to the new type's limit.
-    let resetsMaximum = isNew || hasNewType && before.increment > 0 && before.maximum == old.high
-    let resetsMinimum = isNew || hasNewType && before.increment < 0 && before.minimum == old.low
+    let resetsMaximum = isNew || hasNewType && before.maximum == old.high
+    let resetsMinimum = isNew || hasNewType && before.minimum == old.low
     switch given.maximum {
     case .some(.some(let value)): result.maximum = value
     case .some(.none): result.maximum = isUp ? limits.high : -1
-    case .none: if resetsMaximum { result.maximum = isUp ? limits.high : -1 }
+    case .none: if resetsMaximum { result.maximum = isUp || !isNew ? limits.high : -1 }
     }
     switch given.minimum {
     case .some(.some(let value)): result.minimum = value
     case .some(.none): result.minimum = isUp ? 1 : limits.low
-    case .none: if resetsMinimum { result.minimum = isUp ? 1 : limits.low }
+    case .none: if resetsMinimum { result.minimum = isUp && isNew ? 1 : limits.low }
     }
     if let cycles = given.cycles { result.cycles = cycles }
     if let cache = given.cache { result.cache = cache }

@@ -65,6 +65,11 @@ struct PartitionCommands {
           + "to upper bound \(try formatted(to, partitioning)).")
     }
     let partitions = session.writePlans.partitionIndex(of: parent, partitioning, session)
+    if case .hash(let modulus, _) = bound, !partitions.allows(modulus: modulus) {
+      throw .sql(
+        .invalidObjectDefinition,
+        "every hash partition modulus must be a factor of the next larger modulus")
+    }
     if let other = partitions.partition(overlapping: bound).flatMap(session.catalog.relation) {
       if bound.isDefault {
         throw .sql(
@@ -135,6 +140,13 @@ struct PartitionCommands {
       let value = try constant(expression, index, partitioning)
       if value.isNull { throw .sql(.invalidTableDefinition, "cannot specify NULL in range bound") }
       result.append(.value(value))
+    }
+    for pair in zip(result, result.dropFirst()) {
+      switch pair {
+      case (.value, _), (.minimum, .minimum), (.maximum, .maximum): continue
+      case (.minimum, _): throw .mismatch("every bound following MINVALUE must also be MINVALUE")
+      case (.maximum, _): throw .mismatch("every bound following MAXVALUE must also be MAXVALUE")
+      }
     }
     return result
   }
