@@ -12,7 +12,7 @@ struct ConvertedValueTests {
     _ = harness.reply("file f.csv id,v\n\(first),a\n\(second),b")
     #expect(harness.reply(#"kv \import f.csv key id"#).contains("another row has the key"))
     _ = harness.reply(#"kv \import f.csv"#)
-    #expect(harness.reply("kv HGET f:1 v\nkv HGET f:2 v") == "\"a\"\n\"b\"")
+    #expect(harness.reply("kv HGET f:1 v\nkv HGET f:2 v") == "a\nb")
   }
 
   @Test(arguments: [

@@ -34,8 +34,8 @@ import Testing
   }
 
   @Test(arguments: [
-    ("", "\\undo", "\"1\""), ("", "\\undo\n\\undo", "(nil)"),
-    ("\\load 10/s SET a 2", "\\load off", "\"2\""),
+    ("", "\\undo", "1"), ("", "\\undo\n\\undo", ""),
+    ("\\load 10/s SET a 2", "\\load off", "2"),
   ])
   func `a replay repeats the time that has played`(before: String, after: String, value: String) {
     let (first, second, log) = (ImportHarness(), ImportHarness(), MemoryLog())
