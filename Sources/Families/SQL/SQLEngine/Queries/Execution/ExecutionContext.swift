@@ -65,6 +65,7 @@ final class ExecutionContext {
     var groupKeyFilters: [ColumnID: GroupKeyFilter] = [:]
     /// Runtime filters that joins push down to the scans being opened.
     var runtimeFilters: [JoinRuntimeFilter] = []
+    var hashScans: [ObjectIdentifier: HashScan.Table] = [:]
     /// The rows of each ``RowsFromFunctions`` that runs only once.
     var functionRows: [ObjectIdentifier: [Batch]] = [:]
     /// The rows of each uncorrelated ``Gather`` that has run.

@@ -89,7 +89,7 @@ extension Planner {
 
 extension LogicalPlan {
   /// The CTEs that the plan reads and does not define.
-  fileprivate var freeCommonTables: Set<Int> {
+  var freeCommonTables: Set<Int> {
     if case .commonTable(let index, _) = self { return [index] }
     var found = Set<Int>(subplans.flatMap(\.freeCommonTables))
     if case .with(let tables, _) = self { found.subtract(tables.map(\.index)) }

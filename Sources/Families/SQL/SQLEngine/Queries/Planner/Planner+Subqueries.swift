@@ -41,7 +41,10 @@ extension Planner {
     }
     guard let (right, pulled) = plan.pullingUp(produced, keepsColumns: subquery.kind == .any)
     else { return nil }
-    if subquery.kind == .any, !pulled.isEmpty, right.mayFailUnmatched { return nil }
+    if subquery.kind == .any, !pulled.isEmpty, right.mayFailUnmatched {
+      allowHashScans(in: plan, keyedBy: produced)
+      return nil
+    }
     on += pulled
     let rightIDs = Set(right.outputs)
     guard on.contains(where: { $0.equalitySides(produced, rightIDs) != nil }),
@@ -113,7 +116,10 @@ extension Planner {
     else { return nil }
     if prefersLookups(left, source, filter.conjuncts, produced, inner) { return nil }
     node.input = source.filtered(by: local)
-    if LogicalPlan.aggregate(node).mayFailUnmatched { return nil }
+    if LogicalPlan.aggregate(node).mayFailUnmatched {
+      allowHashScans(in: source, keyedBy: produced)
+      return nil
+    }
     node.keys = keys
     let replaced = Self.replacingSubquery(in: call, by: items[0].expression, node.calls)
     return Unnested(
@@ -152,7 +158,7 @@ extension LogicalPlan {
   }
 
   /// Whether a join could fail on rows that the subquery's correlation would have rejected.
-  fileprivate var mayFailUnmatched: Bool {
+  var mayFailUnmatched: Bool {
     // A `numeric` overflows only beyond 131,072 digits.
     func mayFail(_ part: BoundExpression) -> Bool {
       guard case .call(let call) = part, call.isOperator, ["+", "-", "*"].contains(call.name),

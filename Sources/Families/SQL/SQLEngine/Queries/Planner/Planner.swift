@@ -52,6 +52,8 @@ final class Planner {
   var pinnedColumns: Set<ColumnID> = []
   /// The version columns of the rows that the statement locks or writes.
   var lockedVersions: Set<ColumnID> = []
+  /// The outer columns by which a ``HashScan`` may search a plan, keyed by the plan's first column.
+  var hashScanKeys: [ColumnID: Set<ColumnID>] = [:]
   var sharding = ShardPlanning()
   private var nextColumn: ColumnID
   /// The locks of the statement's tables, and of the partitions and children that the plan scans.
@@ -135,6 +137,7 @@ final class Planner {
   {
     try session.checkStack()
     if let pinned = try planPinnedSource(logical, conditions) { return pinned }
+    if let hashed = try planHashScan(logical, conditions) { return hashed }
     if let pushed = try planPushingDown(conditions, into: logical) { return pushed }
     if let remote = try planOnShards(logical, conditions) { return remote }
     let pulls = takePullsRows()
