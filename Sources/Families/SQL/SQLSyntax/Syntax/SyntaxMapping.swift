@@ -143,12 +143,7 @@ public struct SyntaxMapping {
 extension SyntaxMapping {
   public func map(_ query: Query) -> Query {
     var result = query
-    if var with = query.with {
-      for index in with.items.indices {
-        with.items[index].statement = map(with.items[index].statement)
-      }
-      result.with = with
-    }
+    result.with = map(query.with)
     result.body = map(query.body)
     result.orderBy = map(query.orderBy)
     if let count = query.limit?.count { result.limit?.count = map(count) }
@@ -224,25 +219,62 @@ extension SyntaxMapping {
     case .query(let query): return .query(map(query))
     case .insert(var insert):
       if case .query(let query) = insert.source { insert.source = .query(map(query)) }
+      insert.with = map(insert.with)
+      if case .update(let assignments, let filter)? = insert.onConflict?.action {
+        insert.onConflict?.action = .update(map(assignments), filter: map(filter))
+      }
       insert.returning = map(insert.returning)
       return .insert(insert)
     case .update(var update):
-      update.assignments = update.assignments.map { assignment in
-        switch assignment {
-        case .single(let target, let value): .single(target, map(value))
-        case .multiple(let targets, let value): .multiple(targets, map(value))
-        }
-      }
+      update.with = map(update.with)
+      update.assignments = map(update.assignments)
       update.from = update.from.map { map($0) }
       update.filter = map(update.filter)
       update.returning = map(update.returning)
       return .update(update)
     case .delete(var delete):
+      delete.with = map(delete.with)
       delete.using = delete.using.map { map($0) }
       delete.filter = map(delete.filter)
       delete.returning = map(delete.returning)
       return .delete(delete)
+    case .merge(let merge): return .merge(map(merge))
     default: return statement
+    }
+  }
+
+  private func map(_ merge: MergeStatement) -> MergeStatement {
+    var result = merge
+    result.with = map(merge.with)
+    result.source = map(merge.source)
+    result.condition = map(merge.condition)
+    for (index, branch) in merge.branches.enumerated() {
+      result.branches[index].filter = map(branch.filter)
+      switch branch.action {
+      case .doNothing, .delete: break
+      case .update(let assignments): result.branches[index].action = .update(map(assignments))
+      case .insert(let columns, let overriding, let values):
+        result.branches[index].action = .insert(
+          columns: columns, overriding: overriding, values: map(values))
+      }
+    }
+    return result
+  }
+
+  private func map(_ clause: WithClause?) -> WithClause? {
+    guard var with = clause else { return nil }
+    for index in with.items.indices {
+      with.items[index].statement = map(with.items[index].statement)
+    }
+    return with
+  }
+
+  private func map(_ assignments: [Assignment]) -> [Assignment] {
+    assignments.map { assignment in
+      switch assignment {
+      case .single(let target, let value): .single(target, map(value))
+      case .multiple(let targets, let value): .multiple(targets, map(value))
+      }
     }
   }
 }

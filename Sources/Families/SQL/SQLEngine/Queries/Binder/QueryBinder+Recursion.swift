@@ -173,7 +173,15 @@ extension Statement {
       if reference.name.schema == nil, reference.name.name.text == name { isFound = true }
       return reference
     }
-    if case .query(let query) = self, query.defines(name) { return false }
+    let with: WithClause? =
+      switch self {
+      case .query(let query): query.with
+      case .insert(let insert): insert.with
+      case .update(let update): update.with
+      case .delete(let delete): delete.with
+      default: nil
+      }
+    if with?.items.contains(where: { $0.name.text == name }) == true { return false }
     _ = mapping.map(self)
     return isFound
   }
