@@ -55,7 +55,7 @@ extension Binder {
     guard table.isNullable else { return row }
     // An outer join's null-extended row is NULL itself, not a row of NULLs.
     let absent =
-      table.version.map { .isNull(.column($0, .int8), isNegated: false) }
+      table.presence.map { .isNull($0, isNegated: false) }
       ?? BoundExpression.and(table.columns.map { .isNull($0.expression, isNegated: false) })
     let missing = BoundExpression.Branch(
       condition: absent, result: .constant(.null, table.rowType))

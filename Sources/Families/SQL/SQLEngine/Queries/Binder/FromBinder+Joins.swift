@@ -4,8 +4,8 @@ import SQLSyntax
 /// Binding of joins.
 extension FromBinder {
   func bindJoin(_ join: Join, left outer: Source) throws(EngineError) -> FromItem {
-    let left = try bindFromItem(join.left, left: outer)
-    let right = try bindFromItem(join.right, left: outer + left.source)
+    var left = try bindFromItem(join.left, left: outer)
+    var right = try bindFromItem(join.right, left: outer + left.source)
     for table in right.source.tables where !table.alias.isEmpty {
       if left.source.tables.contains(where: { $0.alias == table.alias && $0.schema == table.schema }
       ) {
@@ -31,6 +31,8 @@ extension FromBinder {
         at: join.span,
         detail: "The combining JOIN type must be INNER or LEFT for a LATERAL reference.")
     }
+    if kind == .right || kind == .full { left = markingPresence(left) }
+    if kind == .left || kind == .full { right = markingPresence(right) }
     var node = JoinNode(
       kind: kind, left: left.plan, right: right.plan, condition: nil, isLateral: isLateral)
     let lefts = kind == .right || kind == .full ? left.source.asNullable : left.source

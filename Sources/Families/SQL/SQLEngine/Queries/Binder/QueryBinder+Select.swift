@@ -12,7 +12,7 @@ extension QueryBinder {
 
   func bindSelect(_ core: SelectCore, _ query: Query) throws(EngineError) -> BoundQuery {
     if core.into != nil { throw .unsupported("SELECT INTO here", at: core.span) }
-    level.locking = query.locking
+    (level.statement, level.locking) = (.query(query), query.locking)
     let from = try inClause(.fromItems) { () throws(EngineError) in
       try binder.from.bindFrom(core.from)
     }

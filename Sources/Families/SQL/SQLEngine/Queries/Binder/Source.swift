@@ -97,6 +97,8 @@ struct Clause {
 /// The binder's state for one SELECT level.
 final class QueryLevel {
   let parent: QueryLevel?
+  /// The SELECT or the write that is being bound.
+  var statement: Statement?
   var source = Source()
   var clause = Clause.select
   var aggregates: [AggregateCall] = []

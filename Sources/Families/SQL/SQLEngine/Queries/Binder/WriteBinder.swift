@@ -17,6 +17,7 @@ struct WriteBinder: BindingJob {
     try inLevel(QueryLevel(parent: nil)) { () throws(EngineError) in
       let visible = binder.commonTables
       defer { binder.commonTables = visible }
+      level.statement = statement
       switch statement {
       case .insert(let insert):
         return try withTables(insert.with) { () throws(EngineError) in try bindInsert(insert) }

@@ -162,6 +162,7 @@ final class Planner {
         try requiring(needed) { () throws(EngineError) in try planOther(.aggregate(groups)) },
         others)
     case .lockRows(let input, let locks):
+      try input.refuseNullableLocks(locks, tested: conditions.testedColumns)
       // Filter first, so that only the rows that the query returns are locked.
       func isLocal(_ condition: BoundExpression) -> Bool {
         !condition.isVolatile && !condition.hasSubquery
