@@ -5,7 +5,7 @@ import SQLSyntax
 extension WriteBinder {
   func bindUpdate(_ update: UpdateStatement) throws(EngineError) -> BoundQuery {
     let target = try writeTarget(update.table.name, .update)
-    return try withReadPolicies(target, mayRead: update.readsTarget, update.returning) {
+    return try withReadPolicies(target, mayRead: update.readsTarget) {
       (reads) throws(EngineError) in
       try bindUpdate(update, target, reads: reads)
     }
@@ -49,7 +49,7 @@ extension WriteBinder {
 
   func bindDelete(_ delete: DeleteStatement) throws(EngineError) -> BoundQuery {
     let target = try writeTarget(delete.table.name, .delete)
-    return try withReadPolicies(target, mayRead: delete.readsTarget, delete.returning) {
+    return try withReadPolicies(target, mayRead: delete.readsTarget) {
       (reads) throws(EngineError) in
       try bindDelete(delete, target, reads: reads)
     }
@@ -79,13 +79,12 @@ extension WriteBinder {
   /// SELECT policies apply only if a write reads its target. Only binding shows whose columns it
   /// names, so it is bound again if they all belong to other tables.
   private func withReadPolicies(
-    _ target: WriteTarget, mayRead: Bool, _ returning: [SelectItem],
+    _ target: WriteTarget, mayRead: Bool,
     _ bind: (Bool) throws(EngineError) -> BoundQuery
   ) throws(EngineError) -> BoundQuery {
     let source = level.source
     let bound = try bind(mayRead)
-    // The system columns in RETURNING leave no request.
-    guard mayRead, returning.isEmpty, let request = target.readRequestIndex,
+    guard mayRead, let request = target.readRequestIndex,
       binder.needs.accessRequests[request].attributes.isEmpty,
       session.privileges.accessRules(of: target.relation.id)?.hasRowSecurity == true
     else { return bound }

@@ -97,11 +97,12 @@ struct WriteBinder: BindingJob {
     guard !items.isEmpty else { return BoundQuery(plan: .modify(node), columns: []) }
     var result = node
     if let table = level.source.tables.first, table.relation == node.relation, node.viewRow == nil {
+      let mark = table.columns.first?.mark.map { ReadMark(request: $0.request, attribute: -1) }
       for (name, _, type) in FromBinder.systemColumns {
         let id = newColumn()
         result.systemColumns.append(id)
         level.source.tables[0].systemColumns.append(
-          SourceColumn(name: name, expression: .column(id, type)))
+          SourceColumn(name: name, expression: .column(id, type), mark: mark))
       }
     }
     let bound = try inClause(.returning) { () throws(EngineError) in
