@@ -117,7 +117,9 @@ struct TableCommands {
     }
     try session.types.requireUnusedRowTypeName(name, in: schema)
     let known = types + Array(repeating: nil, count: max(0, values.count - types.count))
-    let binder = Binder(session: session, parameterTypes: known)
+    let inputs = session.routines.tableQueryInputs.take()
+    let binder = Binder(session: session, parameterTypes: inputs?.types ?? known)
+    binder.variables = inputs?.scope
     binder.lookup.readsRows = table.withData
     let bound = try binder.queries.bindQuery(query, parent: nil)
     var relation = Relation(

@@ -21,7 +21,7 @@ final class ExecuteStep: PLpgSQLStep {
         throw .sql(.featureNotSupported, "EXECUTE of transaction commands is not implemented")
       }
       guard statement.isPlanned else {
-        try frame.performUtility(statement, into: into)
+        try frame.performUtility(statement, values, types, into: into)
         continue
       }
       do throws(EngineError) { try run(statement, values, types, into, frame) } catch {

@@ -179,7 +179,7 @@ extension PLpgSQLCompiler {
     if statement.statement.isPlanned {
       return QueryStep(code(statement), into: try self.into(into))
     }
-    return UtilityStep(statement.statement, into: try self.into(into))
+    return UtilityStep(statement.statement, namespace, into: try self.into(into))
   }
 
   private func callStep(_ call: FunctionCall) throws(EngineError) -> any PLpgSQLStep {

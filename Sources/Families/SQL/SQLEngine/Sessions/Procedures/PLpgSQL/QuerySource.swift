@@ -43,9 +43,13 @@ extension PLpgSQLFrame {
   private func plan(of source: QuerySource) throws(EngineError) -> (PreparedPlan, [SQLValue]) {
     switch source {
     case .fixed(let code):
+      if case .explain = code.syntax.statement {
+        return try lines(ofExplain: code.syntax.statement)
+      }
       return (try code.plan(self), variables)
     case .dynamic(let text, let using):
       let (statement, values, types) = try dynamic(text, using)
+      if case .explain = statement { return try lines(ofExplain: statement) }
       guard statement.isPlanned else {
         throw .sql(.invalidCursorDefinition, "cannot open \(statement.commandName) query as cursor")
       }

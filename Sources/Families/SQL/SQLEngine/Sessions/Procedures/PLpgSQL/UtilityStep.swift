@@ -4,33 +4,73 @@ import SQLSyntax
 /// A utility statement: any SQL statement that has no dedicated step.
 final class UtilityStep: PLpgSQLStep {
   private let statement: Statement
+  private let namespace: Namespace
   private let into: IntoCode?
 
-  init(_ statement: Statement, into: IntoCode?) {
+  init(_ statement: Statement, _ namespace: Namespace, into: IntoCode?) {
+    self.namespace = namespace
     self.statement = statement
     self.into = into
   }
 
   func run(_ frame: PLpgSQLFrame) throws(EngineError) -> PLpgSQLFlow {
-    try frame.performUtility(statement, into: into)
+    try frame.performUtility(
+      statement, frame.variables, frame.code.variables.map(\.type),
+      scope: PLpgSQLScope(namespace, frame), into: into)
     return .next
   }
 }
 
 extension PLpgSQLFrame {
-  func performUtility(_ statement: Statement, into: IntoCode?) throws(EngineError) {
+  private func outcome(of statement: Statement, _ values: [SQLValue]) throws(EngineError) -> Outcome
+  {
     if sharedVisibility != nil {
       throw .sql(
         .featureNotSupported, "\(statement.commandName) is not allowed in a non-volatile function")
     }
-    let outcome: Outcome
     do throws(EngineError) {
-      outcome = try session.nested(nil) { (_) throws(EngineError) in
-        try session.perform(statement, [])
+      return try session.nested(nil) { (_) throws(EngineError) in
+        try session.perform(statement, values)
       }
     } catch {
       throw error.withoutPosition
     }
+  }
+
+  /// Runs an EXPLAIN, and returns a query that produces its lines, with that query's parameters.
+  func lines(ofExplain statement: Statement) throws(EngineError) -> (PreparedPlan, [SQLValue]) {
+    guard case .rows(let source) = try outcome(of: statement, []) else {
+      throw .internalError("EXPLAIN returned no rows")
+    }
+    var lines: [SQLValue] = []
+    while let batch = try source.nextBatch() {
+      for row in 0..<batch.rowCount {
+        lines.append(batch.cell(row: row, column: 0).map { .text(Array($0)) } ?? .null)
+      }
+    }
+    let type = source.columns[0].type
+    let text = Array("SELECT pg_catalog.unnest($1)::\(type) AS \"QUERY PLAN\"".utf8)
+    let query = try SQLParser.parse(text.span)[0].statement
+    return (
+      try PreparedPlan(query, session, parameterTypes: [SQLType(.textArray)]),
+      [.array(SQLArray(lines, of: .text))]
+    )
+  }
+
+  /// Runs a utility statement. Only CREATE TABLE AS can use the parameters.
+  func performUtility(
+    _ statement: Statement, _ values: [SQLValue], _ types: [SQLType], scope: PLpgSQLScope? = nil,
+    into: IntoCode?
+  ) throws(EngineError) {
+    var parameters: [SQLValue] = []
+    if case .createTableAs(let table) = statement, case .query = table.source,
+      !table.isMaterializedView
+    {
+      parameters = values
+      session.routines.tableQueryInputs = (types, scope)
+    }
+    defer { session.routines.tableQueryInputs = nil }
+    let outcome = try outcome(of: statement, parameters)
     guard case .rows(let source) = outcome else {
       rowCount = outcome.affectedCount
       return
