@@ -61,7 +61,7 @@ final class PlanTreeBuilder {
       return node.inputs.last.map { supportsFilter($0) } ?? false
     }
     return name.contains("Scan") || name.contains("Join") || name == "Nested Loop"
-      || name.contains("Aggregate") || name == "Result" || name == "Group"
+      || name.contains("Aggregate") || name == "Result" || name == "Group" || name == "Hash Lookup"
   }
 
   private func commonTables(

@@ -84,7 +84,8 @@ extension WriteBinder {
   ) throws(EngineError) -> BoundQuery {
     let source = level.source
     let bound = try bind(mayRead)
-    guard mayRead, let request = target.readRequestIndex,
+    // Without a column, the system columns in RETURNING leave no request.
+    guard mayRead, !target.relation.liveColumns.isEmpty, let request = target.readRequestIndex,
       binder.needs.accessRequests[request].attributes.isEmpty,
       session.privileges.accessRules(of: target.relation.id)?.hasRowSecurity == true
     else { return bound }

@@ -48,7 +48,7 @@ extension Planner {
       innerKeys: try ExpressionCompiler(input.outputs, self).compile(keys.map(\.inner)),
       outerKeys: try ExpressionCompiler([], self).compile(keys.map(\.outer)),
       commonTables: logical.freeCommonTables.sorted())
-    let node = PlanNode("Hash Scan", input.outputs, inputs: [input], running: scan)
+    let node = PlanNode("Hash Lookup", input.outputs, inputs: [input], running: scan)
     node.detail.filter = keys.map(\.condition)
     node.facts.rows = max(1, input.facts.rows * selectivity(node.detail.filter))
     return try filtered(node, late, isPulled: pulls)
