@@ -136,6 +136,12 @@ import Workbench
     sql/* SELECT n FROM t \gset
     sql/* UPDATE t SET n = :n + random() * 100000;
 
+    0 values that differ between runs
+    sql CREATE TABLE t AS SELECT 0 AS n;
+    \race
+    sql/* SELECT n, now() FROM t \gset
+    sql/* UPDATE t SET n = :n + random() * 100000;
+
     0 orders: an aborted transaction
     kv SET n 1
     \race

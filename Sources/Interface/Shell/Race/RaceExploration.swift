@@ -84,7 +84,9 @@ struct RaceExploration {
       search.finish(run)
       if run.forcedSwitchCount == 0, play.operations.allSatisfy({ $0.completion?.step == $0.step })
       {
-        let other = try resultsWithOtherIDs(run.schedule, like: play) ?? play.results
+        let repeated = try resultsWithOtherIDs(run.schedule, like: play)
+        if repeated != play.results { result.hasGeneratedValues = true }
+        let other = repeated ?? play.results
         let generated = try generatedValues(in: run.schedule, like: play, other: other)
         serialResults.append(
           SerialOrder(

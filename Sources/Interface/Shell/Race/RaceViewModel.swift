@@ -33,6 +33,8 @@ struct RaceViewModel: ViewModel {
     var orderCount = 0
     var isExhaustive = false
     var isOnCluster = false
+    /// Whether a result differs between runs of the same order, which can hide an anomaly.
+    var hasGeneratedValues = false
     /// Every order with at most this many forced switches has run.
     var forcedSwitchBound: Int?
     /// The tables or keys whose final contents were compared.
@@ -178,6 +180,12 @@ extension RaceViewModel.Side {
     let total = counted(orderCount, "order")
     var lines = anomalies.map { FigureText("✗ \($0.orderCount) of \(total): \($0.name)", .bad) }
     if anomalies.isEmpty { lines.append(FigureText("✓ no anomaly in \(total)", .good)) }
+    if anomalies.isEmpty, hasGeneratedValues {
+      let caveat =
+        "values that differ between runs (random numbers, times, generated IDs) were not "
+        + "compared exactly and can hide an anomaly; use constants to test them"
+      lines.append(FigureText(caveat, .warning))
+    }
     lines += refusals.map {
       FigureText(
         "\($0.orderCount) of \(total): \($0.reason), which the application must handle", .warning)
