@@ -66,11 +66,26 @@ struct Layout: Equatable {
       count = gap + 1
     }
     guard count < sample.count else { return blankCount }
+    if usual == 2, hasIndexHeader(sample, above: count) { count -= 1 }
     // Leading data rows can be sparse too, so require a blank line or a header after the title.
     let hasGap = sample[blankCount..<count].contains(where: \.isBlank)
     let rest = sample[(count + 1)...].filter { !$0.isBlank }
     let isNamed = options.hasHeader ?? isHeader(sample[count], over: rest)
     return hasGap || isNamed ? count : blankCount
+  }
+
+  /// Whether the last apparent title is a header such as `,name`, which pandas writes for an
+  /// unnamed index. It is a title if the next row has text above a column of another type.
+  private static func hasIndexHeader(_ sample: [Record], above start: Int) -> Bool {
+    let header = sample[..<start].firstIndex { $0.valueCount == 1 && $0.filledCount == 2 }
+    guard header == start - 1, sample[start].filledCount == 2 else { return false }
+    var classifier = CellClassifier()
+    for column in 0..<2 where classifier.candidates(of: sample[start], column).isEmpty {
+      var survey = ColumnSurvey()
+      for record in sample[(start + 1)...] { survey.add(record, column, &classifier) }
+      if survey.commonCandidates?.isEmpty == false { return false }
+    }
+    return true
   }
 
   /// Whether a row is a header: either all of its cells are text, or one differs in type from the
