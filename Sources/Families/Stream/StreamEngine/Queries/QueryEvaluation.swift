@@ -26,7 +26,10 @@ extension QueryExpression {
         return item.value.value(row, meter)
       }
       return otherwise?.value(row, meter) ?? .null
-    case .cast(let inner, let type): return type.convert(inner.value(row, meter))
+    case .decimal(let number, _): return .double(number)
+    case .cast(let inner, let type, let source):
+      let value = inner.value(row, meter)
+      return source.map { type.cast(value, from: $0) } ?? type.convert(value)
     case .field(let inner, let name): return Self.field(name, of: inner.value(row, meter))
     case .element(let inner, let index):
       return Self.element(index.value(row, meter), of: inner.value(row, meter))

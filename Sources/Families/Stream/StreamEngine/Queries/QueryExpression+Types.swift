@@ -28,6 +28,9 @@ extension QueryExpression {
       // Wrapping once is enough for a chain of these operators.
       let chain = try mapped { if case .unary(Self.wrapSign, let inner) = $0 { inner } else { $0 } }
       return .unary(Self.wrapSign, chain)
+    case .cast(let inner, let target, _):
+      if target == .text, let text = inner.decimalText { return .literal(.text(text)) }
+      return .cast(inner, target, from: type(inner))
     case .element(let inner, .literal(.text(let name))):
       // Field names ignore case, unlike the keys of a map.
       guard case .structure = type(inner) else { return self }
@@ -78,8 +81,21 @@ extension QueryExpression {
     }
   }
 
+  /// The digits of a decimal literal, with its trailing zeros.
+  private var decimalText: String? {
+    switch self {
+    case .decimal(_, let digits):
+      let text = String(digits.drop { $0 == "0" })
+      return (text.hasPrefix(".") ? "0" : "") + text.dropLast(text.hasSuffix(".") ? 1 : 0)
+    case .unary("-", .decimal(let number, _)):
+      return children[0].decimalText.map { number == 0 ? $0 : "-" + $0 }
+    default: return nil
+    }
+  }
+
   /// Converts a literal from or to a string, if it is a valid value of the target type.
   private func coerced(to target: QueryType) -> QueryExpression {
+    if target == .text, let decimalText { return .literal(.text(decimalText)) }
     guard case .literal(let value) = self else { return self }
     if target == .text { return .literal(target.convert(value)) }
     guard case .text(let text) = value, !text.isEmpty else { return self }
@@ -105,7 +121,10 @@ extension QueryExpression {
     let coerced = values.map { $0.coerced(to: first) }
     let types = coerced.filter { $0 != .literal(.null) }.map(type)
     let common = types.contains(.text) ? .text : types.reduce(first) { $0.widened(for: $1) }
-    return (common == .text ? values : coerced).map { type($0) == common ? $0 : .cast($0, common) }
+    if common == .text {
+      return values.map { type($0) == .text ? $0 : .cast($0.coerced(to: .text), .text) }
+    }
+    return coerced.map { type($0) == common ? $0 : .cast($0, common, from: type($0)) }
   }
 
   /// Describes the comparisons of types that are never equal.

@@ -3,6 +3,8 @@ import EngineAPI
 /// The syntax tree of an expression.
 indirect enum QueryExpression: Equatable, Sendable {
   case literal(QueryValue)
+  /// A literal such as `1.50`: a DOUBLE that keeps its digits when it is converted to a string.
+  case decimal(Double, digits: String)
   /// - Parameter source: the qualifier before the dot, a source name or an alias.
   case column(source: String?, name: String)
   /// An index into the input row. Binding replaces column names with slots.
@@ -14,7 +16,8 @@ indirect enum QueryExpression: Equatable, Sendable {
   case isIn(QueryExpression, [QueryExpression], isNegated: Bool)
   case between(QueryExpression, QueryExpression, QueryExpression, isNegated: Bool)
   case choice([(condition: QueryExpression, value: QueryExpression)], otherwise: QueryExpression?)
-  case cast(QueryExpression, QueryType)
+  /// - Parameter from: the operand's type. Without it, the value converts as a record's field does.
+  case cast(QueryExpression, QueryType, from: QueryType? = nil)
   /// Struct field access: `a->b`.
   case field(QueryExpression, String)
   /// A subscript such as `a[1]`. Arrays are 1-based, and maps are indexed by key.
@@ -32,7 +35,8 @@ indirect enum QueryExpression: Equatable, Sendable {
     case (.isIn(let x, let u, let m), .isIn(let y, let v, let n)): x == y && u == v && m == n
     case (.between(let x, let a, let b, let m), .between(let y, let c, let d, let n)):
       x == y && a == c && b == d && m == n
-    case (.cast(let x, let t), .cast(let y, let u)): x == y && t == u
+    case (.decimal(let x, _), .decimal(let y, _)): x == y
+    case (.cast(let x, let t, _), .cast(let y, let u, _)): x == y && t == u
     case (.field(let x, let n), .field(let y, let m)): x == y && n == m
     case (.element(let x, let i), .element(let y, let j)): x == y && i == j
     case (.choice(let x, let e), .choice(let y, let f)):
@@ -45,9 +49,9 @@ indirect enum QueryExpression: Equatable, Sendable {
   /// The direct subexpressions.
   var children: [QueryExpression] {
     switch self {
-    case .literal, .column, .slot: []
+    case .literal, .decimal, .column, .slot: []
     case .call(_, let arguments): arguments
-    case .unary(_, let a), .isNull(let a, _), .cast(let a, _), .field(let a, _): [a]
+    case .unary(_, let a), .isNull(let a, _), .cast(let a, _, _), .field(let a, _): [a]
     case .binary(_, let a, let b), .element(let a, let b): [a, b]
     case .isIn(let a, let list, _): [a] + list
     case .between(let a, let b, let c, _): [a, b, c]
@@ -61,7 +65,7 @@ indirect enum QueryExpression: Equatable, Sendable {
     _ change: (QueryExpression) throws(EngineError) -> QueryExpression
   ) throws(EngineError) -> QueryExpression {
     switch self {
-    case .literal, .column, .slot: return self
+    case .literal, .decimal, .column, .slot: return self
     case .call(let name, let list): return .call(name, try Self.map(list, change))
     case .unary(let sign, let a): return .unary(sign, try change(a))
     case .binary(let sign, let a, let b): return .binary(sign, try change(a), try change(b))
@@ -74,7 +78,7 @@ indirect enum QueryExpression: Equatable, Sendable {
       var changed: [(condition: QueryExpression, value: QueryExpression)] = []
       for item in cases { changed.append((try change(item.condition), try change(item.value))) }
       return .choice(changed, otherwise: try otherwise.map(change))
-    case .cast(let a, let type): return .cast(try change(a), type)
+    case .cast(let a, let type, let source): return .cast(try change(a), type, from: source)
     case .field(let a, let name): return .field(try change(a), name)
     case .element(let a, let index): return .element(try change(a), try change(index))
     }

@@ -244,6 +244,9 @@ extension QueryParser {
     switch current.kind {
     case .number(let digits):
       advance()
+      if Int64(digits) == nil, !digits.contains(where: \.isLetter) {
+        return .decimal(Double(digits) ?? 0, digits: digits)
+      }
       return .literal(Int64(digits).map { .integer($0) } ?? .double(Double(digits) ?? 0))
     case .text(let text):
       advance()

@@ -20,6 +20,8 @@ final class QueryPipeline {
     var partition: Int
     /// The key of the table row or group, which identifies it even if the query does not select it.
     var sourceKeys: [QueryValue] = []
+    /// Whether this is a stream record without a value. Only its key is written.
+    var hasNullValue = false
   }
 
   /// Identifies a group and, in a windowed query, the start of its window.
@@ -68,6 +70,8 @@ final class QueryPipeline {
   /// The previous state of each group that the current step changed.
   private(set) var changedGroups: [GroupKey: Group?] = [:]
   private var streamTimesBefore = [Int64.min]
+  /// The window end of each group that satisfied HAVING before the current record changed it.
+  private var emittedEnds: [GroupKey: Int64] = [:]
   /// The number of records that could not be deserialized.
   private(set) var errorCount = 0
 
@@ -94,9 +98,11 @@ final class QueryPipeline {
   }
 
   /// If groups move between tasks, all tasks take the latest time, so that no window reopens.
+  /// The join state is then discarded and must be rebuilt.
   func setTaskCount(_ count: Int) {
     guard count != streamTimes.count else { return }
     setStreamTimes(Array(repeating: streamTimes.max() ?? .min, count: count))
+    resetJoins()
   }
 
   // MARK: - Steps
@@ -145,7 +151,7 @@ final class QueryPipeline {
 
   /// Discards all join state.
   func resetJoins() {
-    streams = StreamJoiner(plan, meter)
+    streams = StreamJoiner(plan, meter, taskCount: streamTimes.count)
     tables = TableJoiner(plan, meter)
   }
 
@@ -174,12 +180,33 @@ final class QueryPipeline {
     }
     let source = plan.sources[input]
     guard let row = source.row(message, partition: partition) else {
-      if message.value != nil { errorCount += 1 }
+      if message.value == nil { return rows(ofNullValued: message, partition) }
+      errorCount += 1
       return []
     }
     return streams.join(row, at: source.time(row), isRight: input > 0).flatMap {
       self.row($0, partition)
     }
+  }
+
+  /// A record without a value passes through a projection, but not a filter, join or aggregation.
+  private func rows(ofNullValued message: Message, _ partition: Int) -> [Row] {
+    guard plan.joins.isEmpty, plan.condition == nil, plan.grouping == nil,
+      let row = plan.source.row(message, partition: partition, values: [])
+    else { return [] }
+    let columns = plan.source.columns
+    func readsValue(_ part: QueryExpression) -> Bool {
+      guard case .slot(let slot) = part else { return part.children.contains(where: readsValue) }
+      return slot < columns.count && !columns[slot].isKey
+    }
+    let values = plan.outputs.map {
+      readsValue($0.expression) ? QueryValue.null : $0.expression.value(row, meter)
+    }
+    return [
+      Row(
+        keys: zip(plan.outputs, values).filter(\.0.isKey).map(\.1), values: values,
+        timestamp: plan.source.time(row), partition: partition, hasNullValue: true)
+    ]
   }
 
   /// Adds a record to the join state without emitting rows.
@@ -233,6 +260,7 @@ final class QueryPipeline {
     let task = task(of: text)
     let streamTime = max(streamTimes[task], time)
     streamTimes[task] = streamTime
+    emittedEnds = [:]
     let rows: [(GroupKey, Group?)]
     switch grouping.window {
     case nil: rows = [add(row, to: GroupKey(text: text, start: 0), keys, end: 0, grouping)]
@@ -244,9 +272,17 @@ final class QueryPipeline {
       }
     }
     let closed = closeWindows(of: task, grouping)
-    return (grouping.emitsFinal ? closed : rows).map { key, group in
-      result(key, group, grouping, time, partition)
+    return (grouping.emitsFinal ? closed : rows).compactMap { key, group in
+      let row = result(key, group, grouping, time, partition)
+      // A tombstone is needed only for a row that was emitted.
+      return row.values != nil || grouping.having == nil || emittedEnds[key] == group?.end
+        ? row : nil
     }
+  }
+
+  private func noteIfEmitted(_ key: GroupKey, _ grouping: QueryPlan.Grouping) {
+    guard grouping.having != nil, !grouping.emitsFinal, let group = groups[key] else { return }
+    if result(key, group, grouping, 0, 0).values != nil { emittedEnds[key] = group.end }
   }
 
   /// Returns the start and end of each window that contains `time`.
@@ -269,6 +305,7 @@ final class QueryPipeline {
     _ row: [QueryValue], to key: GroupKey, _ keys: [QueryValue], end: Int64,
     _ grouping: QueryPlan.Grouping
   ) -> (GroupKey, Group?) {
+    noteIfEmitted(key, grouping)
     // Taking the group out avoids a copy of its state for each record.
     if changedGroups[key] == nil { changedGroups[key] = .some(groups[key]) }
     var group =
@@ -302,6 +339,7 @@ final class QueryPipeline {
     for start in starts {
       let key = GroupKey(text: text, start: start)
       guard let other = groups[key] else { continue }
+      noteIfEmitted(key, grouping)
       for (index, aggregate) in grouping.aggregates.enumerated() {
         aggregate.merge(other.states[index], into: &group.states[index])
       }

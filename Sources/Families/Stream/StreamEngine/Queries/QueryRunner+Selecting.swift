@@ -27,7 +27,7 @@ extension QueryRunner {
       for row in try pipeline.process(item.message, partition: item.partition, input: item.input) {
         if plan.isTable, !select.emitsChanges {
           table.add(row)
-        } else if let values = row.values, batch.rowCount < limit {
+        } else if let values = row.values, !row.hasNullValue, batch.rowCount < limit {
           Self.add(values, plan.outputs, to: &batch)
         }
       }
@@ -36,7 +36,10 @@ extension QueryRunner {
     let columns = plan.outputs.map { output in
       Column(output.name, type: output.type.name, kind: output.type.isNumber ? .number : .text)
     }
-    return .rows(RowList(columns: columns, batch: batch))
+    let list = RowList(columns: columns, batch: batch)
+    let topics = plan.sources.map(\.topic)
+    list.notices = running.filter { topics.contains($0.sink.topic) }.flatMap(\.notices)
+    return .rows(list)
   }
 
   private static func add(

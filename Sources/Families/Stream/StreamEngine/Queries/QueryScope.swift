@@ -87,7 +87,7 @@ extension QueryExpression {
     case .slot(let index): return slot(index)
     case .literal(.integer(let number)): return Int32(exactly: number) == nil ? .bigint : .integer
     case .unary("-", .literal(.integer(0x8000_0000))): return .integer
-    case .literal(.double): return .double
+    case .literal(.double), .decimal: return .double
     case .literal(.boolean), .isNull, .isIn, .between, .unary("NOT", _): return .boolean
     case .literal, .column: return .text
     case .field(let inner, let name): return inner.type(slot).componentType(name)
@@ -105,7 +105,7 @@ extension QueryExpression {
     case .call(let name, let arguments):
       return QueryFunction.all[name]?.type(arguments.map { $0.type(slot) }) ?? .text
     case .unary(_, let inner): return inner.type(slot)
-    case .cast(_, let type): return type
+    case .cast(_, let type, _): return type
     case .choice(let cases, let otherwise):
       return (cases.first?.value ?? otherwise)?.type(slot) ?? .text
     case .binary(let sign, let a, let b):

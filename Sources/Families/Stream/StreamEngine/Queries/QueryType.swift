@@ -58,7 +58,9 @@ indirect enum QueryType: Equatable, Sendable {
     case .array(let element): return element
     case .map(let value): return value
     case .structure(let members):
-      return members.first { $0.name.uppercased() == name?.uppercased() }?.type ?? .text
+      return members.first { $0.name == name }?.type ?? members.first {
+        $0.name.uppercased() == name?.uppercased()
+      }?.type ?? .text
     default: return .text
     }
   }

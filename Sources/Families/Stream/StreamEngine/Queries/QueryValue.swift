@@ -65,7 +65,11 @@ enum QueryValue: Equatable, Sendable {
     }
   }
 
-  /// Strings are compared bytewise.
+  private static func byName(_ members: [JSON.Member]) -> [ExactText: QueryValue] {
+    Dictionary(members.map { (ExactText($0.name), QueryValue($0.value)) }) { $1 }
+  }
+
+  /// Strings are compared bytewise, and maps regardless of the order of their entries.
   static func == (a: QueryValue, b: QueryValue) -> Bool {
     switch (a, b) {
     case (.null, .null): true
@@ -73,8 +77,8 @@ enum QueryValue: Equatable, Sendable {
     case (.integer(let a), .integer(let b)): a == b
     case (.double(let a), .double(let b)): a == b
     case (.text(let a), .text(let b)): ExactText(a) == ExactText(b)
-    case (.nested(let a), .nested(let b)):
-      a == b && ExactText(a.serialized()) == ExactText(b.serialized())
+    case (.nested(.array), .nested(.array)): a.elements == b.elements
+    case (.nested(.object(let a)), .nested(.object(let b))): byName(a) == byName(b)
     default: false
     }
   }

@@ -31,6 +31,8 @@ final class RunningQuery {
   private var recordCountMax = RunningQuery.recordsPerStep
   var isPaused = false
   private(set) var processedCount = 0
+  /// The topics whose oldest records were gone when the join state was rebuilt from them.
+  private var truncatedTopics: Set<String> = []
 
   init(
     id: String, statement: String, sink: QuerySource, plan: QueryPlan,
@@ -48,6 +50,15 @@ final class RunningQuery {
   var changelog: String { "\(group)-Aggregate-changelog" }
   var plan: QueryPlan { pipeline.plan }
   var sourceTopics: [String] { plan.sources.map(\.topic) }
+
+  var notices: [Notice] {
+    truncatedTopics.sorted().map { topic in
+      """
+      \(id) may miss matches: its join state was rebuilt without the expired or deleted \
+      records of topic \(topic). Use compaction or a longer retention for that topic.
+      """
+    }
+  }
 
   /// Checks a new query.
   func check() throws(EngineError) {
@@ -91,8 +102,10 @@ final class RunningQuery {
       recordCountMax = Self.recordsPerStep
       return false
     }
+    let taskCount = broker.topics[plan.source.topic]?.partitions.count ?? 1
+    if taskCount != pipeline.streamTimes.count { isJoinStateStale = true }
+    pipeline.setTaskCount(taskCount)
     if isJoinStateStale { try restoreJoins(broker) }
-    pipeline.setTaskCount(broker.topics[plan.source.topic]?.partitions.count ?? 1)
     var source = reader
     pipeline.beginStep()
     var rows: [QueryPipeline.Row] = []
@@ -182,6 +195,7 @@ final class RunningQuery {
         cells = insertedOutputs.map { values[$0] }
         keys = zip(sink.columns, cells ?? []).filter(\.0.isKey).map(\.1)
       }
+      if row.hasNullValue { cells = nil }
       let key = sink.encodedKey(keys, row.window)
       // As in ksqlDB, a record without a key is not a row of a table.
       guard key != nil || !sink.isTable else { continue }
@@ -231,6 +245,7 @@ final class RunningQuery {
         try log.checkLeader()
         let start = QueryProgress(offsets[log.name]).joinStartOffset
         let end = offsets[log.name]?.offset ?? 0
+        if start < min(end, log.startOffset) { truncatedTopics.insert(source.topic) }
         try log.visitRecords { record in
           guard start <= record.offset, record.offset < end else { return }
           pipeline.addToJoinState(record.message, partition: log.id.partition, input: index)

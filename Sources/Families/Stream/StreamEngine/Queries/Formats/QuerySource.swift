@@ -46,9 +46,14 @@ struct QuerySource: Equatable {
   /// Deserializes a record into a row: the declared columns, then ``pseudoColumns``.
   /// - Returns: nil for a tombstone or a record that cannot be deserialized.
   func row(_ message: Message, partition: Int) -> [QueryValue]? {
-    guard let value = message.value,
-      var values = format.values(value, valueColumns, registry)?[...]
-    else { return nil }
+    message.value.flatMap { format.values($0, valueColumns, registry) }.flatMap {
+      row(message, partition: partition, values: $0)
+    }
+  }
+
+  /// Builds a record's row from its value columns. Missing values are null.
+  func row(_ message: Message, partition: Int, values: [QueryValue]) -> [QueryValue]? {
+    var values = values[...]
     var keys = keyValues(message.key)[...]
     var row: [QueryValue] = []
     for column in columns {

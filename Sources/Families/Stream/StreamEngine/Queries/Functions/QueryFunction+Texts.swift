@@ -127,7 +127,7 @@ extension QueryFunction {
 
   /// Extracts the value at a path such as `$.users[0].name` from JSON text.
   private static func extract(_ path: String, from text: String) -> QueryValue {
-    guard var json = try? JSON(parsing: text) else { return .null }
+    guard var json = try? JSON(parsing: firstDocument(in: text)) else { return .null }
     for part in path.split(whereSeparator: ".[]".contains).drop(while: { $0 == "$" }) {
       if case .array(let items) = json, let index = Int(part), items.indices.contains(index) {
         json = items[index]
@@ -137,7 +137,21 @@ extension QueryFunction {
         return .null
       }
     }
+    if case .number(let digits) = json, !digits.contains(where: \.isLetter) { return .text(digits) }
     return QueryValue(json).plainText.map { .text($0) } ?? .null
+  }
+
+  /// Drops the text after the first object or array, which ksqlDB ignores.
+  private static func firstDocument(in text: String) -> [UInt8] {
+    var (depth, isQuoted, isEscaped) = (0, false, false)
+    for (index, byte) in text.utf8.enumerated() {
+      if byte == UInt8(ascii: "\""), !isEscaped { isQuoted.toggle() }
+      isEscaped = !isEscaped && byte == UInt8(ascii: "\\")
+      guard !isQuoted, "{[]}".utf8.contains(byte) else { continue }
+      depth += "{[".utf8.contains(byte) ? 1 : -1
+      if depth == 0 { return Array(text.utf8.prefix(index + 1)) }
+    }
+    return Array(text.utf8)
   }
 
   // MARK: - Masks

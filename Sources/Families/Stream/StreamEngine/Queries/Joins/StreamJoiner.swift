@@ -7,15 +7,21 @@ struct StreamJoiner {
     var time: Int64
   }
 
+  private struct TaskState {
+    var left = StreamWindow()
+    var right = StreamWindow()
+    var time = Int64.min
+  }
+
   private let plan: QueryPlan
   private let meter: QueryMeter
   /// The rows of each joined table, keyed by join key.
   private var tables: [NameTable<[QueryValue]>]
-  private var left = StreamWindow()
-  private var right = StreamWindow()
-  private var time: Int64 = .min
+  /// One task per source partition. The hash of a join key selects its task.
+  private var tasks: [TaskState]
 
-  init(_ plan: QueryPlan, _ meter: QueryMeter) {
+  init(_ plan: QueryPlan, _ meter: QueryMeter, taskCount: Int = 1) {
+    tasks = Array(repeating: TaskState(), count: taskCount)
     self.meter = meter
     self.plan = plan
     tables = plan.joins.map { _ in [:] }
@@ -57,42 +63,55 @@ struct StreamJoiner {
 
   /// Restores an already processed record to the join window without joining it again.
   mutating func restore(_ row: [QueryValue], at time: Int64, isRight: Bool) {
-    guard let join = plan.joins.first, case .stream(let span) = join.kind, advanceTime(time, span),
-      let key = (isRight ? join.rightKey : join.leftKey).value(row, meter).plainText
+    guard let join = plan.joins.first, case .stream(let span) = join.kind,
+      let key = (isRight ? join.rightKey : join.leftKey).value(row, meter).plainText,
+      advanceTime(of: task(of: key), to: time, span)
     else { return }
     add(row, at: time, for: key, isRight: isRight)
+  }
+
+  private func task(of key: String) -> Int {
+    tasks.count == 1 ? 0 : Murmur2.partition(of: Array(key.utf8), among: tasks.count)
   }
 
   private mutating func add(
     _ row: [QueryValue], at time: Int64, for key: String, isRight: Bool
   ) {
-    if isRight { right.add(row, at: time, for: key) } else { left.add(row, at: time, for: key) }
+    let task = task(of: key)
+    if isRight {
+      tasks[task].right.add(row, at: time, for: key)
+    } else {
+      tasks[task].left.add(row, at: time, for: key)
+    }
   }
 
   /// Advances stream time and evicts the records that can no longer match.
   /// - Returns: false for a late record.
-  private mutating func advanceTime(_ time: Int64, _ span: QuerySelect.Span) -> Bool {
+  private mutating func advanceTime(of task: Int, to time: Int64, _ span: QuerySelect.Span) -> Bool
+  {
     let kept = span.beforeMilliseconds.later(by: span.afterMilliseconds)
       .later(by: span.graceMilliseconds ?? QuerySelect.defaultGraceMilliseconds)
-    self.time = max(self.time, time)
-    let oldest = self.time.subtractingClamped(kept)
-    left.evict(before: oldest, every: kept / 4)
-    right.evict(before: oldest, every: kept / 4)
+    tasks[task].time = max(tasks[task].time, time)
+    let oldest = tasks[task].time.subtractingClamped(kept)
+    tasks[task].left.evict(before: oldest, every: kept / 4)
+    tasks[task].right.evict(before: oldest, every: kept / 4)
     return time >= oldest
   }
 
   private mutating func pair(
     _ row: [QueryValue], at time: Int64, isRight: Bool, _ join: JoinPlan, _ span: QuerySelect.Span
   ) -> [Joined] {
-    guard advanceTime(time, span) else { return [] }
     let key = (isRight ? join.rightKey : join.leftKey).value(row, meter).plainText
+    let task = task(of: key ?? "")
+    // A record without a join key belongs to no task.
+    guard key == nil || advanceTime(of: task, to: time, span) else { return [] }
     let partners = key.map { key in
       isRight
-        ? left.entries(
+        ? tasks[task].left.entries(
           of: key,
           in: time.subtractingClamped(
             span.afterMilliseconds)...time.later(by: span.beforeMilliseconds))
-        : right.entries(
+        : tasks[task].right.entries(
           of: key,
           in: time.subtractingClamped(
             span.beforeMilliseconds)...time.later(by: span.afterMilliseconds))
