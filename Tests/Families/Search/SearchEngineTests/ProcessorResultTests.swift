@@ -3,6 +3,14 @@ import Testing
 /// Results of ingest processors, checked against OpenSearch.
 @Suite struct ProcessorResultTests {
   private static let cases: [(processor: String, value: String, expected: String)] = [
+    (#""set": {"field": "x", "value": "{{a}}"}"#, #"["p", [1]]"#, #"{0=p, 1=[1]}"#),
+    (#""urldecode": {"field": "a"}"#, #""5%""#, #"Incomplete trailing"#),
+    (#""urldecode": {"field": "a"}"#, #""%zz""#, #"Illegal hex"#),
+    (#""convert": {"field": "a", "type": "integer"}"#, #""-0x1f""#, #":-31"#),
+    (
+      #""script": {"source": "ctx.x = ctx.a.splitOnToken('-') instanceof String[]"}"#, #""p""#,
+      #""x":true"#
+    ),
     (#""lowercase": {"field": "a", "target_field": "x"}"#, #"[]"#, #""x":[]"#),
     (#""set": {"field": "x", "value": "{{a}}"}"#, #"10000000000.0"#, #""x":"1.0E10""#),
     (#""join": {"field": "a", "separator": ","}"#, #"[10000000000.0, 1]"#, #""1.0E10,1""#),

@@ -90,6 +90,11 @@ import Testing
       ("ROW n = [9, 9] | STATS COUNT(*) BY n", "1"), ("ROW a = 1, b = 2 | KEEP *, a", "2"),
       ("ROW a = [5, 1] | MV_EXPAND a | EVAL b = MV_APPEND(a, 10 - a) | SORT b DESC", "1"),
       (#"FROM a | WHERE KQL("title:fox and title:dog")"#, "no row"),
+      (#"FROM a | WHERE KQL("(n:1 OR n:2) AND title:fox") | STATS COUNT(*)"#, "1"),
+      (#"FROM a | WHERE KQL("n:2 or n:1 and title:dog") | STATS COUNT(*)"#, "1"),
+      (#"FROM a | WHERE KQL("n:1 or not title:dog") | STATS COUNT(*)"#, "1"),
+      (#"FROM a | WHERE KQL("n:2 or not title:fox") | STATS COUNT(*)"#, "1"),
+      (#"FROM a | WHERE KQL("n:(1 or 2) and not title:fox") | STATS COUNT(*)"#, "0"),
       ("ROW i = 2147483647 | EVAL x = i + 1 | KEEP x", "null"),
       ("FROM a | DROP t* | STATS COUNT(*)", "1"), ("FROM a | KEEP title.words", "\"a fox\""),
       ("ROW n = [1, 2, 3] | STATS p = PERCENTILE(n, 1e300)", "3.0"),
@@ -100,6 +105,19 @@ import Testing
       ),
     ] {
       #expect(client.value(of: query) == expected, "\(query.prefix(80))")
+    }
+  }
+
+  @Test func `fields are resolved in each index`() throws {
+    let client = try SearchTestClient()
+    client.send(#"PUT /a/_doc/1?refresh {"n": 1, "x": 1}"#)
+    client.send(#"PUT /a/_mapping {"properties": {"m": {"type": "alias", "path": "n"}}}"#)
+    client.send(#"PUT /b/_doc/1?refresh {"n": "7", "m": 2, "x": 0.5}"#)
+    for (command, expected) in [
+      ("STATS SUM(m)", "3"), ("STATS SUM(x / 2)", "0.75"), ("KEEP n", "null"),
+      ("STATS SUM(TO_LONG(n))", "8"), ("SORT n", "incompatible types"),
+    ] {
+      #expect(client.value(of: "FROM a, b | " + command).contains(expected), "\(command)")
     }
   }
 

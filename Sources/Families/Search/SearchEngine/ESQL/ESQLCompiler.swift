@@ -31,11 +31,17 @@ struct ESQLCompiler {
       "Unknown column [\(name)]" + (nearest.map { ", did you mean [\($0)]?" } ?? ""), at: offset)
   }
 
-  func compile(_ node: ESQLNode) throws(SearchError) -> ESQLExpression {
+  /// - Parameter isConverted: whether the node is the argument of a conversion function.
+  func compile(_ node: ESQLNode, isConverted: Bool = false) throws(SearchError) -> ESQLExpression {
     switch node.kind {
     case .literal(let value, let type): return ESQLExpression(type: type) { _ in value }
     case .column(let name):
       let index = try index(of: name, at: node.range.lowerBound)
+      guard isConverted || columns[index].type != .unsupported else {
+        throw verificationError(
+          "Cannot use field [\(name)] due to ambiguities being mapped as incompatible types; "
+            + "convert it with a function such as TO_STRING", at: node.range.lowerBound)
+      }
       return ESQLExpression(type: columns[index].type) { $0[index] }
     case .all: throw verificationError("[*] stands in [COUNT] only", at: node.range.lowerBound)
     case .call(let name, let arguments): return try call(name, arguments, node.range.lowerBound)
@@ -66,7 +72,9 @@ struct ESQLCompiler {
           + (function.arity.most > function.arity.least ? " or more" : "") + " arguments",
         at: offset)
     }
-    let arguments = try nodes.map { (node) throws(SearchError) in try compile(node) }
+    let arguments = try nodes.map { (node) throws(SearchError) in
+      try compile(node, isConverted: ESQLFunction.conversions[name] != nil)
+    }
     let types = arguments.map(\.type)
     try check(name, nodes, types, offset)
     let context = context

@@ -42,6 +42,9 @@ struct ESQLRunner {
       try PlanRunner.poll(call.context.budget)
       try runner.run(command)
     }
+    for (index, column) in runner.table.columns.enumerated() where column.type == .unsupported {
+      for row in runner.table.rows.indices { runner.table.rows[row][index] = .null }
+    }
     return runner.table
   }
 
@@ -112,9 +115,15 @@ struct ESQLRunner {
     }
   }
 
-  /// Translates the part of KQL that differs from a query string only in the case of its operators.
+  /// Translates KQL to a query string. There, AND has no precedence over OR, so each operand of OR
+  /// gets parentheses.
   private static func queryString(ofKQL text: String) throws(SearchError) -> String {
-    var (result, word, operators) = ("", "", Set<String>())
+    var (result, word, operands) = ("", "", [String]())
+    var outer: [(result: String, operands: [String])] = []
+    func group() -> String {
+      operands.isEmpty
+        ? result : (operands + [result]).map { "(\($0.trimmed))" }.joined(separator: " OR ")
+    }
     var (isQuoted, isEscaped) = (false, false)
     for character in text + " " {
       defer { isEscaped = !isEscaped && character == "\\" }
@@ -123,18 +132,29 @@ struct ESQLRunner {
         word.append(character)
         continue
       }
-      if "<>{".contains(character) { throw .unsupported("[\(character)] in [KQL]") }
-      if ["AND", "OR", "NOT"].contains(word.uppercased()) {
-        word = word.uppercased()
-        operators.insert(word)
+      if character == "{" || "<>".contains(character) && !word.hasSuffix(":") {
+        throw .unsupported("[\(character)] in [KQL]")
       }
-      result += word + String(character)
+      let followsOperand = (result.last { !$0.isWhitespace } ?? ":") != ":"
+      switch word.uppercased() {
+      case "OR" where followsOperand:
+        operands.append(result)
+        result = ""
+      case "AND" where followsOperand, "NOT": result += word.uppercased()
+      default: result += word
+      }
       word = ""
+      if character == "(" {
+        outer.append((result, operands))
+        (result, operands) = ("", [])
+      } else if character == ")", let parent = outer.popLast() {
+        (result, operands) = (parent.result + "(\(group()))", parent.operands)
+      } else {
+        result.append(character)
+      }
     }
-    guard operators.count == 1 || !operators.contains("OR") else {
-      throw .unsupported("[or] together with [and] or [not] in [KQL]")
-    }
-    return (result + word).trimmed
+    guard outer.isEmpty else { throw .parsing("missing [)] in [KQL]") }
+    return (group() + word).trimmed
   }
 
   // Commands.

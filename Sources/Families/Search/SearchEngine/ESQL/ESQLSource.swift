@@ -31,17 +31,23 @@ struct ESQLSource {
         "verification_exception",
         "Found 1 problem\nline 1:6: Unknown index [\(names.joined(separator: ","))]")
     }
-    var fields: [String: Field] = [:]
+    var fields: [String: Reader] = [:]
     for resolved in indices {
       // Runtime fields are ordinary columns.
       let computed = try RuntimeFields(resolved.index, nil, call.context)
-      for (name, field) in (computed?.mapping ?? resolved.index.mapping).fields
+      let mapping = computed?.mapping ?? resolved.index.mapping
+      var visible = mapping.fields
+      for (alias, target) in mapping.aliases { visible[alias] = mapping.fields[target] }
+      for (name, field) in visible
       where field.nestedPath == nil && !field.isPrefixField && field.shingleSize == 1 {
-        fields[name] = fields[name] ?? field
+        let type = Self.type(of: field)
+        let known = fields[name]?.type ?? type
+        let common =
+          known.groupName == type.groupName ? ESQLFunction.common([known, type]) : .unsupported
+        fields[name] = Reader(name: name, type: common, field: field)
       }
     }
-    var readers = fields.sorted { $0.key < $1.key }
-      .map { Reader(name: $0.key, type: Self.type(of: $0.value), field: $0.value) }
+    var readers = fields.values.sorted { $0.name < $1.name }
     readers += metadata.map { name in
       Reader(name: name, type: Self.metadataTypes[name] ?? .keyword, field: nil)
     }
@@ -101,7 +107,7 @@ struct ESQLSource {
     var source: JSON?
     let stored = reader.segment.stored[Int(document)]
     return readers.map { column in
-      guard let field = column.field else {
+      guard column.field != nil else {
         switch column.name {
         case "_id": return .text(stored?.id ?? "")
         case "_version": return .int(stored?.version ?? 1)
@@ -116,9 +122,14 @@ struct ESQLSource {
         default: return .null
         }
       }
-      guard let own = reader.segment.fields[field.name] else { return .null }
+      let name = index.mapping.aliases[column.name] ?? column.name
+      guard let own = reader.segment.fields[name] else { return .null }
       if let numbers = own.numbers {
-        return .multivalue(numbers[document].map { Self.value($0, own.field) })
+        return .multivalue(
+          numbers[document].map {
+            column.type == .double && !own.field.type.isFloating
+              ? .double(Double($0)) : Self.value($0, own.field)
+          })
       }
       if let ordinals = own.ordinals {
         return .multivalue(
@@ -130,7 +141,7 @@ struct ESQLSource {
       }
       // Text fields have no doc values, so read them from `_source`.
       if source == nil { source = stored.flatMap { try? JSON(parsing: $0.source) } }
-      let values = HitWriter.values(source ?? .null, index.mapping.sourcePath(of: field)[...])
+      let values = HitWriter.values(source ?? .null, index.mapping.sourcePath(of: own.field)[...])
       return .multivalue(values.compactMap(\.text).map { .text($0) })
     }
   }

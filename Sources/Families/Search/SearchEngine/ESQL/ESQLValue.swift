@@ -9,6 +9,8 @@ enum ESQLType: String {
   case source = "_source"
   /// A time span such as `1 day`. No column has this type.
   case span = "date_period"
+  /// A field whose type differs between indices. It is null unless a query converts it.
+  case unsupported
 
   var isNumeric: Bool { self == .integer || self == .long || self == .double }
   var isText: Bool { self == .keyword || self == .text }

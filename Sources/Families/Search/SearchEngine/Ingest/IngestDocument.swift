@@ -218,7 +218,12 @@ struct IngestDocument {
     guard text.utf8.contains(UInt8(ascii: "{")) else { return text }
     var template = try MustacheTemplate(text)
     (template.escapes, template.sizeBytesMax) = (escapes, Self.sizeBytesMax)
-    template.valueText = { ScriptValue($0).text }
+    template.valueText = { value in
+      guard case .array(let items) = value else { return ScriptValue(value).text }
+      // OpenSearch presents a list to a template as a map from index to element.
+      let entries = items.enumerated().map { "\($0)=\(ScriptValue($1).text)" }
+      return "{\(entries.joined(separator: ", "))}"
+    }
     template.outerValue = { try? value(at: $0) }
     return try template.text(nil)
   }

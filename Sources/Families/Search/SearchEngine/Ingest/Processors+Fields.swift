@@ -136,11 +136,13 @@ extension Processor {
       "unable to convert [\(text)] to \(type)",
       cause: SearchError("number_format_exception", "For input string: \"\(text)\""))
     switch type {
-    case "integer":
-      guard let number = Int32(text) else { throw refusal }
-      return .int(number)
-    case "long":
-      guard let number = Int64(text) else { throw refusal }
+    case "integer", "long":
+      let digits = text.drop { $0 != "x" }.dropFirst()
+      let isHex = (text.hasPrefix("0x") || text.hasPrefix("-0x")) && digits.allSatisfy(\.isHexDigit)
+      let sign = text.hasPrefix("-") ? "-" : ""
+      guard let number = isHex ? Int64(sign + digits, radix: 16) : Int64(text),
+        type == "long" || Int32(exactly: number) != nil
+      else { throw refusal }
       return .int(number)
     case "float", "double":
       guard let number = Double(text), number.isFinite else { throw refusal }

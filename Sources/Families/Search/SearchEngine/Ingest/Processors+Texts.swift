@@ -11,8 +11,18 @@ extension Processor {
     },
     "trim": { (options, budget) throws(SearchError) in try text(options) { .string($0.trimmed) } },
     "urldecode": { (options, budget) throws(SearchError) in
-      try text(options) { text in
-        .string(PercentEncoding.text(of: ArraySlice(text.utf8), isForm: true))
+      try text(options) { (text) throws(SearchError) in
+        let parts = text.utf8.split(separator: UInt8(ascii: "%"), omittingEmptySubsequences: false)
+        for part in parts.dropFirst()
+        where part.count < 2
+          || UInt8(String(decoding: part.prefix(2), as: UTF8.self), radix: 16) == nil
+        {
+          throw .illegalArgument(
+            text.utf8[part.startIndex...].count < 2
+              ? "URLDecoder: Incomplete trailing escape (%) pattern"
+              : "URLDecoder: Illegal hex characters in escape (%) pattern")
+        }
+        return .string(PercentEncoding.text(of: ArraySlice(text.utf8), isForm: true))
       }
     },
     "html_strip": { (options, budget) throws(SearchError) in

@@ -92,7 +92,9 @@ extension ScriptParser {
       if sign == "instanceof" {
         let type = try name()
         guard Self.types.contains(type) else { throw compileError("not a type [\(type)].") }
-        left = .isInstance(left, type)
+        let isArray = peek == .symbol("[") && token(at: position + 1) == .symbol("]")
+        if isArray { position += 2 }
+        left = .isInstance(left, isArray ? type + "[]" : type)
       } else if sign.hasSuffix("=~") {
         guard case .pattern(let text, let flags) = peek else {
           throw compileError("expected a pattern such as /a+/")

@@ -105,7 +105,7 @@ extension ScriptValue {
     case .object: []
     case .list(let list):
       switch list.kind {
-      case .list where list.elementType != nil: []
+      case .list where list.elementType != nil: Self.classes(ofArrayOf: list.elementType ?? "def")
       case .list: ["ArrayList", "List", "Collection", "Iterable"]
       case .treeSet: ["TreeSet", "SortedSet", "Set", "Collection", "Iterable"]
       case .hashSet, .linkedSet: ["HashSet", "Set", "Collection", "Iterable"]
@@ -114,6 +114,16 @@ extension ScriptValue {
       default: []
       }
     }
+  }
+
+  private static func classes(ofArrayOf type: String) -> [String] {
+    var names = [type]
+    if type == "def" || type.first?.isUppercase == true { names += ["Object", "def"] }
+    if type == "String" { names.append("CharSequence") }
+    if ["Byte", "Short", "Integer", "Long", "Float", "Double"].contains(type) {
+      names.append("Number")
+    }
+    return names.map { $0 + "[]" }
   }
 
   /// Java's natural order; nil for values that have none in common.
