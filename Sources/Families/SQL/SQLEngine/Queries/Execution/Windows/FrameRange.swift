@@ -80,6 +80,8 @@ struct FrameRange {
   ) throws(EngineError) -> Bool {
     let isTime = key == .time || key == .timetz
     if isTime ? offset.microseconds < 0 : offset.comparableSpan < 0 { throw Self.invalidSize }
+    // Such an offset exceeds every difference between times, and adding it could overflow.
+    if isTime, offset.microseconds > .max / 2 { return subtracts != isLess }
     let moved = subtracts ? try IntervalMath.subtract(Interval(), offset) : offset
     let sum: SQLValue
     var comparedAs = key

@@ -135,25 +135,10 @@ struct WindowFrames {
         &run.context.session.evaluation)
       return isWithin == isStart
     }
-    var low = nonNullRows.lowerBound
-    var high = nonNullRows.upperBound
-    let hint = max(low, min(isStart ? lastStart : lastEnd, high))
-    if hint > low, try isBeyond(hint - 1) {
-      high = hint - 1
-    } else {
-      low = hint
-      // Galloping search: doubling the step finds a distant bound as fast as a binary search.
-      var step = 1
-      while low < high, try !isBeyond(min(low + step, high) - 1) {
-        low = min(low + step, high)
-        step *= 2
-      }
-      high = min(low + step, high)
-    }
-    while low < high {
-      let middle = (low + high) / 2
-      if try isBeyond(middle) { high = middle } else { low = middle + 1 }
-    }
-    return low
+    // A binary search would be wrong: adding a month can map a later key to an earlier time.
+    let end = nonNullRows.upperBound
+    var bound = max(nonNullRows.lowerBound, min(isStart ? lastStart : lastEnd, end))
+    while bound < end, try !isBeyond(bound) { bound += 1 }
+    return bound
   }
 }

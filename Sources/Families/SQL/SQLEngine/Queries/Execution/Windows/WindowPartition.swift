@@ -87,8 +87,9 @@ struct WindowPartition {
   private func aggregates(_ definition: AggregateDefinition) throws(EngineError) -> [SQLValue] {
     let frame = run.window.call.frame
     if case .unbounded = frame.start, frame.exclusion == .none { return try growing(definition) }
-    if let aggregate = MovingAggregates.make(
-      run.window.call, run.arguments, removesOutOfOrder: frame.exclusion != .none)
+    if definition.routine == nil,
+      let aggregate = MovingAggregates.make(
+        run.window.call, run.arguments, removesOutOfOrder: frame.exclusion != .none)
     {
       return try moving(aggregate)
     }

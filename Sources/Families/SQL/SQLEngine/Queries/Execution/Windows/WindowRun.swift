@@ -119,9 +119,7 @@ final class WindowRun {
       switch value {
       case .int(let number): number < 0
       case .double(let number): number < 0
-      case .interval(let interval):
-        Int64(interval.months) * 30 + Int64(interval.days) < 0
-          || interval.months == 0 && interval.days == 0 && interval.microseconds < 0
+      case .interval(let interval): interval.comparableSpan < 0
       case .numeric(.small(let number, _)): number < 0
       default: false
       }
