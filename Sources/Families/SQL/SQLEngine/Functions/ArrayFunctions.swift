@@ -108,12 +108,12 @@ enum ArrayFunctions {
         throw .sql(
           .featureNotSupported, "removing elements from multidimensional arrays is not supported")
       }
-      return .array(
-        SQLArray(
-          array.elements.filter {
-            ValueOrder.compareNullable($0, a[1], as: types.order(of: array)) != 0
-          },
-          of: array.elementType))
+      let kept = array.elements.filter {
+        ValueOrder.compareNullable($0, a[1], as: types.order(of: array)) != 0
+      }
+      var result = SQLArray(kept, of: array.elementType)
+      if !kept.isEmpty { result.dimensions[0].lowerBound = array.dimensions[0].lowerBound }
+      return .array(result)
     },
     typedFunction(
       "array_replace(anycompatiblearray, anycompatible, anycompatible) anycompatiblearray",
@@ -139,6 +139,7 @@ enum ArrayFunctions {
       if kept == 0 { return .array(SQLArray([], of: array.elementType)) }
       array.elements = Array(array.elements.prefix(array.elements.count / length * kept))
       array.dimensions[0].count = kept
+      for index in array.dimensions.indices { array.dimensions[index].lowerBound = 1 }
       return .array(array)
     },
     typedFunction("array_fill(anyelement, int4[]) anyarray", strict: false) {
@@ -167,7 +168,7 @@ enum ArrayFunctions {
     try SQLArray.checkDimensionCount(lowers.count)
     let sizes = counts.elements.map(\.position)
     let total = LargeValues.elementCount(sizes)
-    guard total <= ArrayText.elementCountMax else {
+    guard total <= ArrayText.elementCountMax, sizes.allSatisfy({ $0 >= 0 }) else {
       throw .sql(.programLimitExceeded, "array size exceeds the maximum allowed (134217727)")
     }
     try LargeValues.check(elementCount: total, budget)

@@ -80,8 +80,13 @@ enum IntervalMath {
   {
     guard DateTimeRange.isFinite(timestamp: timestamp) else { return timestamp }
     var shifted = timestamp
-    if span.months != 0 || span.days != 0 {
-      shifted = zone.instant(ofLocal: try addDays(span, toLocal: zone.local(of: timestamp)))
+    if span.months != 0 {
+      shifted = zone.instant(
+        ofLocal: try addDays(Interval(months: span.months), toLocal: zone.local(of: shifted)))
+    }
+    if span.days != 0 {
+      shifted = zone.instant(
+        ofLocal: try addDays(Interval(days: span.days), toLocal: zone.local(of: shifted)))
     }
     let (sum, overflow) = shifted.addingReportingOverflow(span.microseconds)
     if overflow { throw TemporalCasts.outOfRange }
