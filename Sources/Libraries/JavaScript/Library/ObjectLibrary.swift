@@ -119,6 +119,7 @@ extension Realm {
       },
       "groupBy": { call throws(ScriptError) in
         let groups = try call.realm.object()
+        groups.prototype = nil
         var index = 0.0
         try call.realm.forEach(of: call[0]) { value throws(ScriptError) in
           let key = try call.realm.propertyKey(

@@ -70,16 +70,8 @@ extension ExpressionLibrary {
   @Sendable
   static func decimalLogarithm(_ value: BSONValue?) throws(EngineError) -> BSONValue? {
     try positive(value, "$log10", 28761).map {
-      map($0, log10) { DecimalMath.logarithm($0, isCommon: true) }
+      map($0, Math.log10) { DecimalMath.logarithm($0, isCommon: true) }
     } ?? .null
-  }
-
-  /// log₁₀(m · 2^k) = k · log₁₀ 2 + log₁₀ m, with log₁₀ 2 in two parts to keep the last digit.
-  private static func log10(_ value: Double) -> Double {
-    guard value.isFinite else { return value }
-    let power = Double(value < 1 ? value.exponent + 1 : value.exponent)
-    let rest = Math.log(value < 1 ? value.significand / 2 : value.significand)
-    return power * 3.694239077158931e-13 + rest * 0.4342944819032518 + power * 0.30102999566361177
   }
 
   @Sendable
@@ -113,20 +105,14 @@ extension ExpressionLibrary {
     "$cos": angle("$cos", isBounded: true, Math.cos),
     "$tan": angle("$tan", isBounded: true, Math.tan),
     "$asin": angle("$asin", in: -1...1, Math.asin),
-    "$acos": angle("$acos", in: -1...1) {
-      $0 > 0.5
-        ? 2 * Math.asin(((1 - $0) / 2).squareRoot())
-        : .pi / 2 - (Math.asin($0) - 6.123233995736766e-17)
-    },
+    "$acos": angle("$acos", in: -1...1, Math.acos),
     "$atan": angle("$atan", Math.atan),
-    "$sinh": angle("$sinh") { ($0.magnitude < 1e-5) ? $0 : (Math.exp($0) - Math.exp(-$0)) / 2 },
-    "$cosh": angle("$cosh") { (Math.exp($0) + Math.exp(-$0)) / 2 },
-    "$tanh": angle("$tanh", hyperbolicTangent),
-    "$asinh": angle("$asinh", inverseHyperbolicSine),
-    "$acosh": angle("$acosh", in: 1 ... .infinity) { Math.log($0 + ($0 * $0 - 1).squareRoot()) },
-    "$atanh": angle("$atanh", in: -1...1) {
-      $0.magnitude < 1e-3 ? $0 + $0 * $0 * $0 / 3 : Math.log((1 + $0) / (1 - $0)) / 2
-    },
+    "$sinh": angle("$sinh", Math.sinh),
+    "$cosh": angle("$cosh", Math.cosh),
+    "$tanh": angle("$tanh", Math.tanh),
+    "$asinh": angle("$asinh", Math.asinh),
+    "$acosh": angle("$acosh", in: 1 ... .infinity, Math.acosh),
+    "$atanh": angle("$atanh", in: -1...1, Math.atanh),
     "$degreesToRadians": scaling(
       "$degreesToRadians", .pi / 180, "0.01745329251994329576923690768488613"),
     "$radiansToDegrees": scaling(
@@ -167,26 +153,6 @@ extension ExpressionLibrary {
   }
 
   @Sendable
-  private static func hyperbolicTangent(_ x: Double) -> Double {
-    if x.magnitude >= 1 {
-      return Double(signOf: x, magnitudeOf: 1 - 2 / (Math.exp(2 * x.magnitude) + 1))
-    }
-    // Kahan's formula for e^t − 1, which stays accurate near 0.
-    let power = Math.exp(-2 * x.magnitude)
-    let change = power == 1 ? -2 * x.magnitude : (power - 1) * (-2 * x.magnitude / Math.log(power))
-    return Double(signOf: x, magnitudeOf: change / (change + 2))
-  }
-
-  @Sendable
-  private static func inverseHyperbolicSine(_ x: Double) -> Double {
-    guard x.isFinite, x != 0 else { return x }
-    // Near 0, use the Taylor series, because the logarithm would lose most of its precision.
-    if x.magnitude < 1e-3 { return x - x * x * x / 6 }
-    let result = Math.log(x.magnitude + (x * x + 1).squareRoot())
-    return x < 0 ? -result : result
-  }
-
-  @Sendable
   private static func arcTangent(_ a: BSONValue?, _ b: BSONValue?) throws(EngineError) -> BSONValue?
   {
     if isNull(a) || a?.isNumber == true && isNull(b) { return .null }
@@ -199,21 +165,7 @@ extension ExpressionLibrary {
     if isDecimal, let angle = DecimalMath.angle(y: first.decimal, x: second.decimal) {
       return .decimal128(angle)
     }
-    let (y, x) = (first.double, second.double)
-    let result: Double
-    if y.isNaN || x.isNaN {
-      result = .nan
-    } else if y.isInfinite, x.isInfinite {
-      result = (x > 0 ? .pi / 4 : 3 * .pi / 4) * (y > 0 ? 1 : -1)
-    } else if x > 0 {
-      result = Math.atan(y / x)
-    } else if x < 0 {
-      result = Math.atan(y / x) + (y.sign == .minus ? -.pi : .pi)
-    } else if y != 0 {
-      result = y > 0 ? .pi / 2 : -.pi / 2
-    } else {
-      result = x.sign == .minus ? (y.sign == .minus ? -.pi : .pi) : y
-    }
+    let result: Double = Math.atan2(first.double, second.double)
     return isDecimal ? .decimal128(Decimal128.zero.mapDouble { _ in result }) : .double(result)
   }
 }

@@ -23,12 +23,6 @@ extension GraphFunction {
     .many(name, 0...0, .float) { (_, _) throws(EngineError) in .float(value) }
   }
 
-  private static func log10(_ x: Double) -> Double {
-    let estimate = Math.log(x) / Math.log(10)
-    // Return an exact integer for a power of ten.
-    return Math.pow(10, estimate.rounded()) == x ? estimate.rounded() : estimate
-  }
-
   static let numberFunctions: [GraphFunction] = [
     .one("abs", numbers, .any) { (value, _) throws(EngineError) in
       switch value {
@@ -44,23 +38,21 @@ extension GraphFunction {
     },
     real("ceil") { $0.rounded(.up) }, real("floor") { $0.rounded(.down) },
     real("sqrt") { $0.squareRoot() }, real("exp", Math.exp), real("log", Math.log),
-    real("log10", log10), real("sin", Math.sin), real("cos", Math.cos), real("tan", Math.tan),
+    real("log10", Math.log10), real("sin", Math.sin), real("cos", Math.cos), real("tan", Math.tan),
     real("cot") { 1 / Math.tan($0) }, real("asin", Math.asin),
-    real("acos") { Double.pi / 2 - Math.asin($0) }, real("atan", Math.atan),
+    real("acos", Math.acos), real("atan", Math.atan),
     real("degrees") { $0 * 180 / .pi }, real("radians") { $0 * .pi / 180 },
     real("haversin") { (1 - Math.cos($0)) / 2 },
-    real("sinh") { (Math.exp($0) - Math.exp(-$0)) / 2 },
-    real("cosh") { (Math.exp($0) + Math.exp(-$0)) / 2 },
-    real("tanh") { 1 - 2 / (Math.exp(2 * $0) + 1) }, constant("pi", .pi),
+    real("sinh", Math.sinh),
+    real("cosh", Math.cosh),
+    real("tanh", Math.tanh), constant("pi", .pi),
     constant("e", 2.718281828459045),
     .one("isNaN", numbers, .boolean) { (value, _) throws(EngineError) in
       .boolean(try number(value, in: "isNaN").isNaN)
     },
     .typed("atan2", [.number, .number], .float) { (arguments, _) throws(EngineError) in
       let (y, x) = (try number(arguments[0], in: "atan2"), try number(arguments[1], in: "atan2"))
-      if x == 0 { return .float(y == 0 ? 0 : y > 0 ? .pi / 2 : -.pi / 2) }
-      let angle = Math.atan(y / x)
-      return .float(x > 0 ? angle : y >= 0 ? angle + .pi : angle - .pi)
+      return .float(Math.atan2(y, x))
     },
     .typed("round", [.number, .number, .string], optionalCount: 2, .float) {
       (arguments, _) throws(EngineError) in try round(arguments)

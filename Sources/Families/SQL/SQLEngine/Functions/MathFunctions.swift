@@ -137,11 +137,11 @@ enum MathFunctions {
     double("radians", { $0 * (Double.pi / 180) }),
     bounded("sin", finite, Math.sin), bounded("cos", finite, Math.cos),
     bounded("tan", finite, Math.tan), bounded("cot", finite, { 1 / Math.tan($0) }),
-    bounded("asin", -1...1, Math.asin), bounded("acos", -1...1, Trigonometry.acos),
-    double("atan", Math.atan), double("sinh", Trigonometry.sinh),
-    double("cosh", Trigonometry.cosh), double("tanh", Trigonometry.tanh),
-    double("asinh", Trigonometry.asinh), bounded("acosh", 1...Double.infinity, Trigonometry.acosh),
-    bounded("atanh", -1...1, Trigonometry.atanh),
+    bounded("asin", -1...1, Math.asin), bounded("acos", -1...1, Math.acos),
+    double("atan", Math.atan), double("sinh", Math.sinh),
+    double("cosh", Math.cosh), double("tanh", Math.tanh),
+    double("asinh", Math.asinh), bounded("acosh", 1...Double.infinity, Math.acosh),
+    bounded("atanh", -1...1, Math.atanh),
     bounded("sind", finite, Trigonometry.sinDegrees),
     bounded("cosd", finite, Trigonometry.cosDegrees),
     bounded("tand", finite, Trigonometry.tanDegrees),
@@ -150,7 +150,7 @@ enum MathFunctions {
     bounded("acosd", -1...1, Trigonometry.acosDegrees),
     double("atand", Trigonometry.atanDegrees),
     function("atan2(float8, float8) float8") { a, _ in
-      .double(Trigonometry.atan2(a[0].double, a[1].double))
+      .double(Math.atan2(a[0].double, a[1].double))
     },
     function("atan2d(float8, float8) float8") { a, _ in
       .double(Trigonometry.atan2Degrees(a[0].double, a[1].double))
@@ -169,10 +169,10 @@ enum MathFunctions {
       .double(try FloatMath.logarithm(a[0].double))
     },
     function("log(float8) float8") { a, _ throws(EngineError) in
-      .double(try Trigonometry.log10(FloatMath.logarithm(a[0].double), a[0].double))
+      .double(try FloatMath.logarithm(a[0].double, using: Math.log10))
     },
     function("log10(float8) float8") { a, _ throws(EngineError) in
-      .double(try Trigonometry.log10(FloatMath.logarithm(a[0].double), a[0].double))
+      .double(try FloatMath.logarithm(a[0].double, using: Math.log10))
     },
     function("power(float8, float8) float8") { a, _ throws(EngineError) in
       .double(try FloatMath.power(a[0].double, a[1].double))

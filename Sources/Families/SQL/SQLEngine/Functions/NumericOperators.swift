@@ -135,11 +135,13 @@ enum FloatMath {
     return result
   }
 
-  static func logarithm(_ x: Double) throws(EngineError) -> Double {
+  static func logarithm(_ x: Double, using log: (Double) -> Double = Math.log) throws(EngineError)
+    -> Double
+  {
     if x == 0 { throw .sql(.invalidArgumentForLogarithm, "cannot take logarithm of zero") }
     if x < 0 {
       throw .sql(.invalidArgumentForLogarithm, "cannot take logarithm of a negative number")
     }
-    return Math.log(x)
+    return log(x)
   }
 }

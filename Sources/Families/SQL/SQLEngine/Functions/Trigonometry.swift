@@ -1,54 +1,8 @@
 import EngineAPI
 
-/// Trigonometric functions that ``Math`` lacks: inverse, hyperbolic, and degree-based. As in
-/// PostgreSQL, the degree-based ones are exact at multiples of 30° and 45°.
+/// Trigonometric functions in degrees. As in PostgreSQL, they are exact at multiples
+/// of 30° and 45°.
 enum Trigonometry {
-  static func acos(_ x: Double) -> Double { .pi / 2 - Math.asin(x) }
-
-  static func atan2(_ y: Double, _ x: Double) -> Double {
-    if x.isNaN || y.isNaN { return .nan }
-    if x == 0 && y == 0 { return x.sign == .minus ? (y.sign == .minus ? -Double.pi : .pi) : y }
-    if x == 0 { return y > 0 ? .pi / 2 : -.pi / 2 }
-    let angle = Math.atan(y / x)
-    if x > 0 { return angle }
-    return y.sign == .minus ? angle - .pi : angle + .pi
-  }
-
-  static func sinh(_ x: Double) -> Double {
-    if abs(x) < 1e-5 { return x + x * x * x / 6 }
-    return (Math.exp(x) - Math.exp(-x)) / 2
-  }
-
-  static func cosh(_ x: Double) -> Double { (Math.exp(x) + Math.exp(-x)) / 2 }
-
-  static func tanh(_ x: Double) -> Double {
-    if abs(x) > 20 { return x > 0 ? 1 : -1 }
-    if x.isNaN { return x }
-    let (up, down) = (Math.exp(x), Math.exp(-x))
-    return (up - down) / (up + down)
-  }
-
-  static func asinh(_ x: Double) -> Double {
-    if x.isInfinite || x == 0 { return x }
-    let magnitude = Math.log(abs(x) + (x * x + 1).squareRoot())
-    return x < 0 ? -magnitude : magnitude
-  }
-
-  static func acosh(_ x: Double) -> Double {
-    x.isInfinite ? x : Math.log(x + (x * x - 1).squareRoot())
-  }
-
-  static func atanh(_ x: Double) -> Double {
-    if abs(x) == 1 { return x * .infinity }
-    return Math.log((1 + x) / (1 - x)) / 2
-  }
-
-  /// The base-10 logarithm, exact at powers of ten.
-  static func log10(_ natural: Double, _ x: Double) -> Double {
-    let value = natural / 2.302585092994046
-    let whole = value.rounded(.toNearestOrEven)
-    return abs(value - whole) < 1e-9 && Math.pow(10, whole) == x ? whole : value
-  }
 
   private static let sin30 = Math.sin(30 * Double.pi / 180)
   private static let oneMinusCos60 = 1 - Math.cos(60 * Double.pi / 180)
@@ -100,12 +54,12 @@ enum Trigonometry {
   /// The arcsine in degrees for 0…1, exact at 0, 30, and 90 degrees.
   private static func asinFirstQuadrant(_ x: Double) -> Double {
     if x <= 0.5 { return Math.asin(x) / Math.asin(0.5) * 30 }
-    return 90 - acos(x) / acos(0.5) * 60
+    return 90 - Math.acos(x) / Math.acos(0.5) * 60
   }
 
   static func acosDegrees(_ x: Double) -> Double {
     func first(_ x: Double) -> Double {
-      x <= 0.5 ? 90 - Math.asin(x) / Math.asin(0.5) * 30 : acos(x) / acos(0.5) * 60
+      x <= 0.5 ? 90 - Math.asin(x) / Math.asin(0.5) * 30 : Math.acos(x) / Math.acos(0.5) * 60
     }
     return x >= 0 ? first(x) : 90 + asinFirstQuadrant(-x)
   }
@@ -113,6 +67,6 @@ enum Trigonometry {
   static func atanDegrees(_ x: Double) -> Double { Math.atan(x) / Math.atan(1) * 45 }
 
   static func atan2Degrees(_ y: Double, _ x: Double) -> Double {
-    atan2(y, x) / Math.atan(1) * 45
+    Math.atan2(y, x) / Math.atan(1) * 45
   }
 }

@@ -42,13 +42,6 @@ extension ESQLFunction {
     }
   }
 
-  /// The angle of a point, like C's `atan2`.
-  private static func angle(_ y: Double, _ x: Double) -> Double {
-    if x > 0 { return Math.atan(y / x) }
-    if x < 0 { return Math.atan(y / x) + (y < 0 ? -.pi : .pi) }
-    return y == 0 ? 0 : y > 0 ? .pi / 2 : -.pi / 2
-  }
-
   static let numbers: [String: ESQLFunction] = [
     "abs": ESQLFunction(1, 1, of: widest) { arguments, _ in
       if case .int(let value) = arguments[0] {
@@ -63,11 +56,11 @@ extension ESQLFunction {
     "signum": number { $0 == 0 ? 0 : $0 < 0 ? -1 : 1 },
     "sqrt": number { $0.squareRoot() }, "cbrt": number(Math.cubeRoot), "exp": number(Math.exp),
     "sin": number(Math.sin), "cos": number(Math.cos), "tan": number(Math.tan),
-    "asin": number(Math.asin), "acos": number { .pi / 2 - Math.asin($0) },
-    "atan": number(Math.atan), "sinh": number { (Math.exp($0) - Math.exp(-$0)) / 2 },
-    "cosh": number { (Math.exp($0) + Math.exp(-$0)) / 2 },
-    "tanh": number { $0.magnitude > 20 ? ($0 < 0 ? -1 : 1) : 1 - 2 / (Math.exp(2 * $0) + 1) },
-    "atan2": pair(angle), "hypot": pair { ($0 * $0 + $1 * $1).squareRoot() },
+    "asin": number(Math.asin), "acos": number(Math.acos),
+    "atan": number(Math.atan), "sinh": number(Math.sinh),
+    "cosh": number(Math.cosh),
+    "tanh": number(Math.tanh),
+    "atan2": pair(Math.atan2), "hypot": pair(Math.hypot),
     "pow": pair(Math.pow), "log10": number(Math.log10),
     "log": ESQLFunction(1, 2, .double) { arguments, _ in
       let values = arguments.compactMap(\.number)
@@ -80,13 +73,4 @@ extension ESQLFunction {
     "e": ESQLFunction(0, 0, .double) { _, _ in .double(2.718281828459045) },
     "to_degrees": number { $0 * 180 / .pi }, "to_radians": number { $0 * .pi / 180 },
   ]
-}
-
-extension Math {
-  /// The base-10 logarithm, exact for powers of ten.
-  static func log10(_ x: Double) -> Double {
-    let result = log(x) / log(10)
-    let nearest = result.rounded()
-    return pow(10, nearest) == x ? nearest : result
-  }
 }

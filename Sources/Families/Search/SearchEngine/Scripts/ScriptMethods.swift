@@ -74,10 +74,7 @@ enum ScriptMethods {
     case ("floor", 1): return .double(x.rounded(.down))
     case ("ceil", 1): return .double(x.rounded(.up))
     case ("cbrt", 1): return .double(Math.cubeRoot(x))
-    case ("log1p", 1):
-      // The second term corrects the rounding of the sum.
-      let sum = 1 + x
-      return .double(Math.log(sum) + (x.magnitude < 1 ? (x - (sum - 1)) / sum : 0))
+    case ("log1p", 1): return .double(Math.log1p(x))
     case ("sin", 1): return .double(Math.sin(x))
     case ("cos", 1): return .double(Math.cos(x))
     case ("tan", 1): return .double(Math.tan(x))
