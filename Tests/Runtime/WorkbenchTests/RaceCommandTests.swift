@@ -142,6 +142,16 @@ import Workbench
     sql/* SELECT n, now() FROM t \gset
     sql/* UPDATE t SET n = :n + random() * 100000;
 
+    0 no anomaly in 6 orders
+    \race
+    cypher/* CREATE (n:A) RETURN elementId(n);
+    cypher/* CREATE (n:B)-[r:R]->(n) RETURN id(n), elementId(r);
+
+    4 4 of 6 orders: serialization anomaly
+    \race
+    cypher/* CREATE (n:A) RETURN elementId(n);
+    cypher/* MATCH (n:A) RETURN max(elementId(n));
+
     0 orders: an aborted transaction
     kv SET n 1
     \race

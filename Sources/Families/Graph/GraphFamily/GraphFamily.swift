@@ -18,7 +18,16 @@ public var graphFamily: Family {
     .adding { activitySupport }
     .adding { shellSupport }
     .adding { faultSupport }
+    .adding { graphRaceSupport }
 }
+
+private let graphRaceSupport: RaceSupport = {
+  var support = RaceSupport()
+  support.statementsThatSkipIDs = [
+    "UNWIND range(1, 100) AS i CREATE (n)-[r:SKIPPED]->(n) DELETE r, n"
+  ]
+  return support
+}()
 
 private let shellSupport: ShellSupport = {
   var shell = ShellSupport()

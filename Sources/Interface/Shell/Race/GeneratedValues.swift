@@ -6,6 +6,8 @@ struct GeneratedValues {
   /// The length of an ObjectId. Shorter random values can repeat by chance.
   private static let randomIDLengthMin = 24
   private static let timestampDigitCountMin = 13
+  /// The middle of a result of `elementId()`, which is tracked like a random ID.
+  private static let elementIDInfix = ":loupe:"
 
   /// For each ID, the indexes of the results that contain it.
   private var sequenceReferences: [[Int]] = [], randomReferences: [[Int]] = []
@@ -33,7 +35,7 @@ struct GeneratedValues {
       if isNew { alwaysVarying.insert(index) }
     }
     randomReferences = Self.references(in: results, outside: fixed) {
-      $0.count >= Self.randomIDLengthMin
+      $0.count >= Self.randomIDLengthMin || $0.contains(Self.elementIDInfix)
     }
     guard let marked else { return }
     sequenceReferences = Self.references(in: marked, outside: Set(results.scalars)) {
@@ -108,7 +110,8 @@ struct GeneratedValues {
     in results: RecordedValue, outside known: Set<String>, isID: (Substring) -> Bool
   ) -> [[Int]] {
     func identifiers(in text: String) -> [Substring] {
-      text.split { !$0.isLetter && !$0.isNumber && $0 != "-" }.filter(isID)
+      let punctuation = text.contains(elementIDInfix) ? "-:" : "-"
+      return text.split { !$0.isLetter && !$0.isNumber && !punctuation.contains($0) }.filter(isID)
     }
     var indexes: [Substring: [Int]] = [:]
     for (index, value) in results.rows.enumerated() {
