@@ -103,7 +103,10 @@ public final class FamilyHarness {
     if let word = words.first, ["crash", "restart", "undo", "redo"].contains(word) { last = nil }
     switch words.first {
     case "advance":
-      clock.advance(byMilliseconds: rest.first.flatMap { Int64($0) } ?? 0)
+      guard let milliseconds = Int64(rest.first ?? "0") else {
+        throw EngineError("usage", .usage, "\\advance needs a number of milliseconds")
+      }
+      clock.advance(byMilliseconds: milliseconds)
       try host.advance()
     case "width":
       guard let width = rest.first.flatMap({ Int($0) }) else {
