@@ -50,7 +50,8 @@ import Testing
     39000:external_routine_invocation_exception 39P01:trigger_protocol_violated
     3B001:invalid_savepoint_specification 3D000:invalid_catalog_name 3F000:invalid_schema_name
     40001:serialization_failure 40003:statement_completion_unknown 40P01:deadlock_detected
-    42501:insufficient_privilege 42601:syntax_error 42602:invalid_name 42622:name_too_long
+    42501:insufficient_privilege 42601:syntax_error 42602:invalid_name
+    42611:invalid_column_definition 42622:name_too_long
     42701:duplicate_column 42702:ambiguous_column 42703:undefined_column 42704:undefined_object
     42710:duplicate_object 42712:duplicate_alias 42723:duplicate_function 42725:ambiguous_function
     42803:grouping_error 42804:datatype_mismatch 42809:wrong_object_type 42830:invalid_foreign_key
