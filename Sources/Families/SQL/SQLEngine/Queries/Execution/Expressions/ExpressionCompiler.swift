@@ -98,7 +98,6 @@ struct ExpressionCompiler {
     case .coalesce(let parts, let type):
       return CoalesceEvaluator(try parts.map(narrow), type: type)
     case .subquery(let subquery):
-
       if let membership = try compileVolatileMembership(subquery) { return membership }
       return try compile(subquery)
     default: return try compileValue(expression)

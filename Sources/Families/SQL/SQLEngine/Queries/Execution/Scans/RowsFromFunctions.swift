@@ -75,8 +75,7 @@ final class FunctionScanRun {
     var rows = try run.next(wanted, context)
     if case .call(let call) = item.call, !call.types.fields.isEmpty {
       let converter = AssignmentConverter(session: context.session)
-      let body = call.routineID.flatMap(context.session.catalog.routine)?.body
-      let isSQL = if case .statements? = body { true } else { false }
+      let isSQL: Bool = isSQLFunction(item.call)
       for index in rows.indices where rows[index].count == 1 {
         rows[index][0] = try converter.conformed(
           rows[index][0], to: call.types.fields, casts: isSQL)
@@ -94,5 +93,14 @@ final class FunctionScanRun {
             return index < row.count ? row[index] : .null
           }))
     }
+  }
+
+  /// Inlined into its caller, this crashes the optimizer of Swift 6.3 (CopyPropagation).
+  @inline(never)
+  private func isSQLFunction(_ expression: BoundExpression) -> Bool {
+    guard case .call(let call) = expression, let id = call.routineID,
+      case .statements? = context.session.catalog.routine(id)?.body
+    else { return false }
+    return true
   }
 }
