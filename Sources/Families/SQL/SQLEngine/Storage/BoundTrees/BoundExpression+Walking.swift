@@ -212,6 +212,8 @@ extension BoundExpression.Subscript {
 
 extension BoundCall {
   /// The ID of a function in the catalog; nil for a built-in function.
+  // Inlining this getter crashes the optimizer of Swift 6.3 (CopyPropagation).
+  @inline(never)
   var routineID: ObjectID? { if case .routine(let id, _) = body { id } else { nil } }
 
   /// Functions in different schemas can have the same name and parameters.

@@ -95,8 +95,6 @@ final class FunctionScanRun {
     }
   }
 
-  /// Inlined into its caller, this crashes the optimizer of Swift 6.3 (CopyPropagation).
-  @inline(never)
   private func isSQLFunction(_ expression: BoundExpression) -> Bool {
     guard case .call(let call) = expression, let id = call.routineID,
       case .statements? = context.session.catalog.routine(id)?.body
