@@ -173,7 +173,9 @@ final class RuleSet {
     }
     guard !matches.isEmpty || rule.compiled.condition == nil else { return 0 }
     let (plan, use) = try prepare(action, rule)
-    if use.isAggregated, matches.count != 1 {
+    for node in use.aggregations where matches.count != 1 {
+      let calls = matches.map { plan.context($0.values, command.session, command.visibility) }
+      if try hasSeparateGroups(node, calls) { continue }
       throw .unsupported("an aggregate over OLD or NEW for a write of \(matches.count) rows")
         .withHint("Replace the rule with a statement trigger that has a transition table.")
     }
@@ -211,6 +213,26 @@ final class RuleSet {
       }
     }
     return count
+  }
+
+  /// Whether each group belongs to one written row, so that the action can run row by row.
+  private func hasSeparateGroups(_ node: AggregateNode, _ calls: [ExecutionContext])
+    throws(EngineError) -> Bool
+  {
+    guard !node.keys.isEmpty, node.sets == nil else { return false }
+    let keys = node.keys.map(\.expression).filter {
+      $0.columns.isEmpty && !$0.hasSubquery && !$0.isVolatile
+    }
+    guard !keys.isEmpty, !calls.isEmpty else { return calls.isEmpty }
+    var columns: [ColumnVector] = []
+    for key in keys {
+      let evaluator = try ExpressionCompiler([], statement.session.plainPlanner()).compile(key)
+      let values = try calls.map { (call) throws(EngineError) in try evaluator.value([], call) }
+      columns.append(ColumnVector(values, type: key.type))
+    }
+    var groups = KeyTable(types: keys.map(\.type.comparedAs))
+    _ = try groups.insert(columns, count: calls.count, statement.budget)
+    return groups.count == calls.count
   }
 
   /// Plans an action with the privileges of the relation's owner.
@@ -272,8 +294,8 @@ final class RuleSet {
 struct RuleRowUse {
   private(set) var readsOld = false
   private(set) var readsNew = false
-  /// Whether an aggregate outside of subqueries reads them, and so needs all rows at once.
-  private(set) var isAggregated = false
+  /// The aggregations outside of subqueries that read them, and so may need all rows at once.
+  private(set) var aggregations: [AggregateNode] = []
 
   init(_ action: LogicalPlan) {
     var pending = [action]
@@ -287,7 +309,7 @@ struct RuleRowUse {
       pending += plan.inputs
       guard case .aggregate(let node) = plan else { continue }
       let numbers = node.calls.flatMap(\.expressions).flatMap(\.parameterNumbers)
-      isAggregated = isAggregated || !numbers.isEmpty
+      if !numbers.isEmpty { aggregations.append(node) }
     }
   }
 }
