@@ -243,7 +243,8 @@ struct RenameCommands {
     let old = relation.constraints[position]
     for child in session.catalog.children(of: relation.id).compactMap(session.catalog.relation) {
       let copy = child.constraints.firstIndex {
-        $0.index == nil && session.catalog.parents(of: $0, in: child).contains { $0.id == old.id }
+        $0.index == nil && $0.name == old.name
+          && session.catalog.parents(of: $0, in: child).contains { $0.id == old.id }
       }
       if let copy { try rename(constraint: copy, of: child, to: new) }
     }

@@ -190,7 +190,11 @@ extension SQLSession {
           return [id]
         } ?? names.searchPath
       let relations = catalog.relations.filter { schemas.contains($0.schema) }
-      let found = relations.flatMap(\.constraints).filter { $0.name == name.name.text }
+      let found = relations.flatMap { table in
+        table.constraints.filter { $0.name == name.name.text }.flatMap {
+          catalog.withPartitionCopies($0, of: table)
+        }
+      }
       let triggers = relations.flatMap(\.triggers).filter {
         $0.isConstraint && $0.name == name.name.text
       }

@@ -10,16 +10,27 @@ extension Catalog {
     if let id = constraint.index {
       return index(id)?.parent.flatMap(self.constraint(ofIndex:)).map { [$0] } ?? []
     }
-    return table.parents.compactMap { parent in
-      relation(parent)?.constraints.first { other in
+    return table.parents.compactMap(relation).compactMap { parent in
+      parent.constraints.first { other in
         guard other.name == constraint.name else { return false }
         return switch (constraint.kind, other.kind) {
         case (.check, .check): !other.isNoInherit
         case (.foreignKey, .foreignKey): table.isPartition
         default: false
         }
+      } ?? table.adoptedKeys(under: parent).first { $0.own.id == constraint.id }?.original
+    }
+  }
+
+  /// A constraint, and those that implement it in the table's partitions, at all levels.
+  func withPartitionCopies(_ constraint: Constraint, of table: Relation) -> [Constraint] {
+    var found = [constraint]
+    for child in children(of: table.id).compactMap(relation) where child.isPartition {
+      for own in child.constraints where parents(of: own, in: child).first?.id == constraint.id {
+        found += withPartitionCopies(own, of: child)
       }
     }
+    return found
   }
 
   /// A table, and the partitioned tables that contain its rows.
@@ -74,5 +85,32 @@ extension Catalog {
   /// The PRIMARY KEY, UNIQUE or EXCLUDE constraint that an index enforces.
   func constraint(ofIndex id: ObjectID) -> Constraint? {
     index(id).flatMap { relation($0.relation) }?.constraints.first { $0.index == id }
+  }
+}
+
+extension Relation {
+  /// The foreign keys of a partition that implement its parent's under another name. Keys without a
+  /// namesake are paired by definition, in order.
+  func adoptedKeys(under parent: Relation) -> [(own: Constraint, original: Constraint)] {
+    var pairs: [(own: Constraint, original: Constraint)] = []
+    for original in parent.constraints where isPartition {
+      guard case .foreignKey(var key) = original.kind,
+        !constraints.contains(where: { $0.name == original.name })
+      else { continue }
+      func mapped(_ columns: [Int]) -> [Int] {
+        columns.compactMap { attribute(named: parent.columns[$0].name) }
+      }
+      key.setColumns = mapped(key.setColumns)
+      let match = constraints.first { own in
+        guard case .foreignKey(key) = own.kind else { return false }
+        return own.columns == mapped(original.columns) && own.isValidated
+          && own.isDeferrable == original.isDeferrable
+          && own.isInitiallyDeferred == original.isInitiallyDeferred
+          && !parent.constraints.contains { $0.name == own.name }
+          && !pairs.contains { $0.own.id == own.id }
+      }
+      if let match { pairs.append((match, original)) }
+    }
+    return pairs
   }
 }

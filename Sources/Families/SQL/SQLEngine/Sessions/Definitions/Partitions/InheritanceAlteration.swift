@@ -150,7 +150,8 @@ struct InheritanceAlteration {
     for id in children {
       guard let child = session.catalog.relation(id) else { continue }
       try checkMerges(into: child, from: parent, old: relation)
-      var own = inherited.filter { $0.affects(child, session.catalog) }
+      var own = inherited.map { $0.renamingKey(for: child, under: relation) }
+        .filter { $0.affects(child, session.catalog) }
       // A table with two parents is reached twice, but its values are converted once.
       if !visited.insert(id).inserted {
         own.removeAll { if case .alterType = $0 { true } else { false } }
@@ -194,6 +195,16 @@ extension AlterTableAction {
       } ? self : nil
     default: nil
     }
+  }
+
+  /// Uses the partition's own name for an inherited foreign key.
+  fileprivate func renamingKey(for child: Relation, under parent: Relation) -> AlterTableAction {
+    func own(_ name: Identifier) -> Identifier {
+      child.adoptedKeys(under: parent).first { $0.original.name == name.text }
+        .map { Identifier($0.own.name) } ?? name
+    }
+    guard case .alterConstraint(let name, let timing) = self else { return self }
+    return .alterConstraint(own(name), timing)
   }
 
   /// Whether the action has an effect on this child. The child's existing definitions are kept.

@@ -200,7 +200,8 @@ struct PartitionCommands {
     guard var partition = session.catalog.relation(id) else { return }
     let partCount = partition.constraints.count + partition.triggers.count
     let attributeMap = partition.attributes(matching: parent)
-    for constraint in parent.constraints {
+    let adopted = partition.adoptedKeys(under: parent).map(\.original.id)
+    for constraint in parent.constraints where !adopted.contains(constraint.id) {
       guard case .foreignKey(var key) = constraint.kind else { continue }
       if let own = partition.constraints.first(where: { $0.name == constraint.name }) {
         let columns = constraint.columns.compactMap { attributeMap[$0] }

@@ -191,7 +191,7 @@ struct NameTable {
 }
 
 /// The definition of a foreign key constraint.
-struct ForeignKey {
+struct ForeignKey: Equatable {
   enum Action: Equatable { case noAction, restrict, cascade, setNull, setDefault }
 
   var target: ObjectID
