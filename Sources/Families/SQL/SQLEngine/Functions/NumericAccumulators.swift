@@ -168,6 +168,7 @@ struct NumericSumAccumulator: GroupedAccumulator {
 struct ExtremeAccumulator: GroupedAccumulator {
   let type: TypeID
   let sign: Int
+  private let threshold: Int
   private var best: [SQLValue] = []
   /// The current extreme of each group for integer columns, and whether the group has one yet.
   private var integers: [Int64] = []
@@ -176,7 +177,12 @@ struct ExtremeAccumulator: GroupedAccumulator {
   init(type: TypeID, sign: Int) {
     self.type = type
     self.sign = sign
+    threshold = Self.threshold(for: type)
   }
+
+  /// The lowest comparison result at which a later value wins. Of equal values, such as 1.0 and
+  /// 1.00, PostgreSQL keeps the last, except for `character`.
+  static func threshold(for type: TypeID) -> Int { type.base == .bpchar ? 1 : 0 }
 
   mutating func reserve(groupCount count: Int) {
     while best.count < count {
@@ -205,7 +211,8 @@ struct ExtremeAccumulator: GroupedAccumulator {
       for (row, group) in zip(rows, groups) where !column.isNull(at: Int(row)) {
         let value = values[Int(row)]
         if case .double(let before) = best[Int(group)],
-          ValueOrder.compareDoubles(value, before) * sign <= 0
+          ValueOrder.compareDoubles(value, before) * sign < 0
+            || value.bitPattern == before.bitPattern
         {
           continue
         }
@@ -233,7 +240,7 @@ struct ExtremeAccumulator: GroupedAccumulator {
   {
     let value = arguments[0]
     if value.isNull { return }
-    if best[group].isNull || ValueOrder.compare(value, best[group], as: type) * sign > 0 {
+    if best[group].isNull || ValueOrder.compare(value, best[group], as: type) * sign >= threshold {
       best[group] = value
     }
   }

@@ -52,7 +52,8 @@ extension Binder {
     for column in table.columns { _ = access.read(column) }
     let fields = table.columns.map { TypeInfo.Field(name: $0.name, type: $0.expression.type) }
     let row = BoundExpression.row(table.columns.map(\.expression), fields, table.rowType)
-    guard table.isNullable else { return row }
+    // PostgreSQL 15 builds the row of a join alias from its columns, after null extension.
+    guard table.isNullable, !table.isJoin else { return row }
     // An outer join's null-extended row is NULL itself, not a row of NULLs.
     let absent =
       table.presence.map { .isNull($0, isNegated: false) }

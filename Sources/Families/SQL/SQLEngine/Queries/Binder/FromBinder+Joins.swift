@@ -85,7 +85,8 @@ extension FromBinder {
     var columns = source.columns
     for (index, name) in alias.columns.enumerated() { columns[index].name = name.text }
     return Source(
-      SourceTable(alias: alias.name?.text ?? "", columns: columns, joined: source.tables))
+      SourceTable(
+        alias: alias.name?.text ?? "", columns: columns, joined: source.tables, isJoin: true))
   }
 
   /// Binds a USING or NATURAL join, in which each pair of join columns appears once.
@@ -121,7 +122,7 @@ extension FromBinder {
     let used = Set(names.map(\.text))
     let rest = (left.columns + right.columns).filter { !used.contains($0.name) }
     var tables = left.tables + right.tables
-    if let alias { tables.append(SourceTable(alias: alias.text, columns: merged)) }
+    if let alias { tables.append(SourceTable(alias: alias.text, columns: merged, isJoin: true)) }
     return FromItem(
       plan: plan, source: Source(tables: tables, columns: merged + rest))
   }

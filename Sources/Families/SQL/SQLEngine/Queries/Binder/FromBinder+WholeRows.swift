@@ -8,7 +8,7 @@ extension FromBinder {
     let tables = item.source.tables
     let marked = tables.indices.filter {
       tables[$0].version == nil && !tables[$0].isNullable && !tables[$0].isScalarFunction
-        && level.statement?.mayUseWholeRow(of: tables[$0].alias) == true
+        && !tables[$0].isJoin && level.statement?.mayUseWholeRow(of: tables[$0].alias) == true
     }
     guard !marked.isEmpty else { return item }
     let (marker, columns) = (newColumn(), item.source.allColumns)

@@ -25,6 +25,8 @@ struct SourceTable {
   var isDependent = false
   /// For a join with an alias, the tables that the alias hides.
   var joined: [SourceTable] = []
+  /// Whether the alias names a join or its USING columns.
+  var isJoin = false
   /// The type of a whole-row reference.
   var rowType: SQLType = .record
   /// Whether this is a scalar function, whose alias also names its only column.

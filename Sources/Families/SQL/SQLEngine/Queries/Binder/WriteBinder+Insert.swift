@@ -28,6 +28,7 @@ extension WriteBinder {
     }
     binder.access.requestWrite(target, .insert, given.map(\.attribute))
     (plan, given) = try addDefaults(plan, given, target)
+    plan = inColumnOrder(plan, &given)
     var node = ModifyNode(
       relation: relation.id, input: plan, action: .insert(given, conflict: nil), rowColumns: [])
     if target.usesInsteadTrigger { node.viewRow = [] }
@@ -47,6 +48,22 @@ extension WriteBinder {
     if !plan.readsOnlyCopyData { try addRules(of: target, over: row, to: &node) }
     level.source = Source(table)
     return try returning(insert.returning, node)
+  }
+
+  /// Evaluates a single row and its defaults in column order, if side effects can show the order.
+  private func inColumnOrder(_ plan: LogicalPlan, _ given: inout [SuppliedValue]) -> LogicalPlan {
+    var (source, defaults) = (plan, [LogicalPlan.Computed]())
+    if case .project(let input, let items) = plan { (source, defaults) = (input, items) }
+    guard case .values(let ids, let rows) = source, rows.count == 1, source.hasEffects,
+      Set(ids).isSubset(of: given.map(\.value))
+    else { return plan }
+    let cells = zip(ids, rows[0]).map { LogicalPlan.Computed(id: $0, expression: $1) } + defaults
+    let sorted = given.sorted { $0.attribute < $1.attribute }.compactMap { column in
+      cells.first { $0.id == column.value }
+    }
+    guard sorted.count(where: { $0.expression.effectCount > 0 }) > 1 else { return plan }
+    given.sort { $0.attribute < $1.attribute }
+    return .values(sorted.map(\.id), rows: [sorted.map(\.expression)])
   }
 
   private func insertDestinations(_ names: [AssignmentTarget], _ target: WriteTarget)

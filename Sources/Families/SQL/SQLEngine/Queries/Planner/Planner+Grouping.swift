@@ -3,6 +3,7 @@ import EngineAPI
 /// Plans GROUP BY and aggregation.
 extension Planner {
   func planAggregate(_ node: AggregateNode) throws(EngineError) -> PlanNode {
+    let node = interleavingEffects(node)
     let (wanted, first) = (takeWantedOrder(), subplans.count)
     var named: Set<ColumnID> = []
     for expression in LogicalPlan.aggregate(node).expressions {
@@ -44,6 +45,26 @@ extension Planner {
     if sorted != nil {
       expectUnique(node.keys.map { .column($0.id, $0.expression.type) }, of: result)
     }
+    return result
+  }
+
+  /// Each aggregate evaluates its arguments for a whole batch. If several have side effects, a
+  /// projection computes them row by row instead.
+  private func interleavingEffects(_ node: AggregateNode) -> AggregateNode {
+    guard node.keys.isEmpty, node.sets == nil,
+      node.calls.flatMap(\.arguments).reduce(0, { $0 + $1.effectCount }) > 1,
+      node.calls.allSatisfy({ $0.filter == nil && $0.orderBy.isEmpty && !$0.isOrderedSet })
+    else { return node }
+    var (result, items) = (node, [LogicalPlan.Computed]())
+    for (index, call) in node.calls.enumerated() {
+      result.calls[index].arguments = call.arguments.map { argument in
+        if case .constant = argument { return argument }
+        let id = newColumn()
+        items.append(LogicalPlan.Computed(id: id, expression: argument))
+        return .column(id, argument.type)
+      }
+    }
+    result.input = .project(node.input, items)
     return result
   }
 

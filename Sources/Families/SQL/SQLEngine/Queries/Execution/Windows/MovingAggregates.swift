@@ -186,6 +186,7 @@ private struct MovingExtreme: MovingAggregate {
   let column: ColumnVector
   let type: TypeID
   let sign: Int
+  private let threshold: Int
   /// The candidate rows in frame order. Each value is at least as extreme as the next.
   private var candidates: [Int] = []
   private var first = 0
@@ -194,13 +195,15 @@ private struct MovingExtreme: MovingAggregate {
     self.column = column
     self.type = type
     self.sign = sign
+    threshold = ExtremeAccumulator.threshold(for: type)
   }
 
   mutating func add(_ row: Int) {
     guard !column.isNull(at: row) else { return }
     let value = column[row]
     while candidates.count > first,
-      ValueOrder.compare(value, column[candidates[candidates.count - 1]], as: type) * sign > 0
+      ValueOrder.compare(value, column[candidates[candidates.count - 1]], as: type) * sign
+        >= threshold
     {
       candidates.removeLast()
     }
