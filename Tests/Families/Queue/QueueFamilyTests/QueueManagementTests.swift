@@ -165,6 +165,23 @@ struct QueueManagementTests {
     ])
   }
 
+  @Test func `a PUT replaces the description of a virtual host`() {
+    check([
+      #"PUT /vhosts/v {"description":"d"}"#: "201",
+      "GET /vhosts/v?columns=description": #"200 {"description":"d"}"#,
+      "PUT /vhosts/v {}": "204", "GET /vhosts/v": #"200 "description":"","#,
+    ])
+  }
+
+  @Test func `policy names are compared bytewise`() {
+    let body = #"{"pattern":"x","definition":{"max-length":1}}"#
+    let (composed, decomposed) = ("/policies/%2F/caf%C3%A9", "/policies/%2F/cafe%CC%81")
+    check([
+      "PUT \(composed) \(body)": "201", "PUT \(decomposed) \(body)": "201",
+      "DELETE \(composed)": "204", "GET \(composed)": "404", "GET \(decomposed)": "200",
+    ])
+  }
+
   @Test func `writes are undone one at a time, and survive a crash`() throws {
     let count = "GET /queues/%2F/q?columns=messages"
     check([#"PUT /queues/%2F/q {"durable":true}"#: "201"])

@@ -52,7 +52,7 @@ extension ControlTool {
       (call) throws(EngineError) in
       let host = try call.host()
       let policies = isOperatorPolicy ? host.operatorPolicies : host.policies
-      guard policies.contains(where: { $0.name == call.words[0] }) else {
+      guard policies.contains(where: { $0.isNamed(call.words[0]) }) else {
         throw refused("Parameter does not exist", hint: "rabbitmqctl list_policies")
       }
       try DefinitionEditor(call.broker).deletePolicy(

@@ -100,10 +100,10 @@ struct DefinitionEditor {
     if broker.cluster != nil { try ClusterContext.check(policy.definition) }
     broker.inertSettings.formUnion(InertSettings.names(inPolicy: policy.definition))
     if isOperators {
-      host.operatorPolicies.removeAll { $0.name == policy.name }
+      host.operatorPolicies.removeAll { $0.isNamed(policy.name) }
       host.operatorPolicies.append(policy)
     } else {
-      host.policies.removeAll { $0.name == policy.name }
+      host.policies.removeAll { $0.isNamed(policy.name) }
       host.policies.append(policy)
     }
     broker.wal.define(.policy(policy, in: host, isOperatorPolicy: isOperators))
@@ -267,11 +267,11 @@ struct DefinitionEditor {
     throws(EngineError)
   {
     let policies = isOperatorPolicy ? host.operatorPolicies : host.policies
-    guard let policy = policies.first(where: { $0.name == name }) else { return }
+    guard let policy = policies.first(where: { $0.isNamed(name) }) else { return }
     if isOperatorPolicy {
-      host.operatorPolicies.removeAll { $0.name == name }
+      host.operatorPolicies.removeAll { $0.isNamed(name) }
     } else {
-      host.policies.removeAll { $0.name == name }
+      host.policies.removeAll { $0.isNamed(name) }
     }
     broker.wal.drop(.policy(policy, in: host, isOperatorPolicy: isOperatorPolicy))
     try broker.applyPolicies(in: host)

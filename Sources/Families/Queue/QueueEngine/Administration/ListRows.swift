@@ -50,8 +50,8 @@ extension ControlTool {
 
   static func cells(of queue: Queue, _ broker: Broker) -> ListRows.Cells {
     let (ready, resident) = (queue.readyCount, inMemory(queue))
-    let policy = queue.host.policies.first { $0.name == queue.policy }
-    let bounds = queue.host.operatorPolicies.first { $0.name == queue.operatorPolicy }
+    let policy = queue.host.policies.first { $0.isNamed(queue.policy) }
+    let bounds = queue.host.operatorPolicies.first { $0.isNamed(queue.operatorPolicy) }
     let definition = PolicyValues(policy, bounds).fields.json.serialized()
     return [
       ("name", queue.name), ("durable", "\(queue.isDurable)"),

@@ -1,4 +1,5 @@
 import EngineAPI
+import UnicodeText
 
 /// Settings for all queues and exchanges whose names match a pattern.
 struct Policy {
@@ -13,6 +14,9 @@ struct Policy {
   /// If several policies match, only the one with the highest priority applies.
   var priority: Int
   var definition: FieldTable
+
+  /// Compares bytes, because another Unicode normalization of a name is a different name.
+  func isNamed(_ other: String?) -> Bool { other.map { ExactText($0) } == ExactText(name) }
 
   /// The numeric policy keys of RabbitMQ 3.10.
   private static let numericKeys = [
@@ -135,7 +139,7 @@ struct PolicyValues: Equatable {
 extension VirtualHost {
   /// The policy with the highest priority, or nil if the list is empty.
   private func highestPriority(_ policies: [Policy]) -> Policy? {
-    policies.max { ($0.priority, $1.name) < ($1.priority, $0.name) }
+    policies.max { ($0.priority, ExactText($1.name)) < ($1.priority, ExactText($0.name)) }
   }
 
   func applyPolicies(to exchange: Exchange) {

@@ -184,8 +184,8 @@ package final class NodeBroker {
   {
     guard let queue = context.queues[id], !replica.queue.isDeleted else { return nil }
     let values = PolicyValues(
-      queue.host.policies.first { $0.name == queue.policy },
-      queue.host.operatorPolicies.first { $0.name == queue.operatorPolicy })
+      queue.host.policies.first { $0.isNamed(queue.policy) },
+      queue.host.operatorPolicies.first { $0.isNamed(queue.operatorPolicy) })
     return replica.dueEntry(
       policy: values.fields, at: queueEngine.environment.time.nowMilliseconds,
       isConnected: isConnected)

@@ -99,7 +99,8 @@ extension ManagementAPI {
     }
     let name = JSON.string(call["vhost"])
     let isNew = call.broker.metadata.hosts[call["vhost"]] == nil
-    try DefinitionEditor(call.broker).add(Definition(.host, ["name": name, "metadata": call.body]))
+    let metadata = call.body.merging(["description": call.body["description"] ?? ""])
+    try DefinitionEditor(call.broker).add(Definition(.host, ["name": name, "metadata": metadata]))
     if isNew {
       let all: JSON = ["configure": ".*", "write": ".*", "read": ".*"]
       try DefinitionEditor(call.broker).add(
@@ -207,14 +208,14 @@ extension ManagementAPI {
 
   private static func showPolicy(_ call: ManagementCall) throws(EngineError) -> JSON {
     let host = try call.host()
-    let policy = try call.found(host.policies.first { $0.name == call["name"] })
+    let policy = try call.found(host.policies.first { $0.isNamed(call["name"]) })
     return Definition.policy(policy, in: host, isOperatorPolicy: false).json
   }
 
   private static func putPolicy(_ call: ManagementCall) throws(EngineError) -> ManagementResponse {
     let host = try call.targetHost()
     try call.require("pattern", "definition")
-    let isNew = !host.policies.contains { $0.name == call["name"] }
+    let isNew = !host.policies.contains { $0.isNamed(call["name"]) }
     let policy: JSON = [
       "name": .string(call["name"]), "vhost": .string(host.name),
       "pattern": .optional(try call.text("pattern")),

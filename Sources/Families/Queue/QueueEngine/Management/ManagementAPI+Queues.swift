@@ -96,8 +96,8 @@ extension ManagementAPI {
   }
 
   private static func json(of queue: Queue, _ call: ManagementCall) -> JSON {
-    let policy = queue.host.policies.first { $0.name == queue.policy }
-    let bounds = queue.host.operatorPolicies.first { $0.name == queue.operatorPolicy }
+    let policy = queue.host.policies.first { $0.isNamed(queue.policy) }
+    let bounds = queue.host.operatorPolicies.first { $0.isNamed(queue.operatorPolicy) }
     let definition: JSON = [
       "name": .string(queue.name), "vhost": .string(queue.host.name),
       "type": .string(queue.kind.rawValue), "durable": .bool(queue.isDurable),
