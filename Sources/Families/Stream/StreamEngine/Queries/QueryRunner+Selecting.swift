@@ -38,7 +38,8 @@ extension QueryRunner {
     }
     let list = RowList(columns: columns, batch: batch)
     let topics = plan.sources.map(\.topic)
-    list.notices = running.filter { topics.contains($0.sink.topic) }.flatMap(\.notices)
+    list.notices = running.filter { topics.contains($0.sink.topic) }.flatMap(\.warnings)
+      .map { Notice($0) }
     return .rows(list)
   }
 
@@ -118,13 +119,18 @@ extension QueryRunner {
     case "QUERIES":
       return .records(
         running.map { query in
-          [
+          var record: Record = [
             "id": .text(query.id),
             "state": .text(
               failures[query.id] != nil ? "ERROR" : query.isPaused ? "PAUSED" : "RUNNING"),
             "writes": .text(query.sink.topic), "records": .number(query.processedCount),
             "unreadable": .number(query.pipeline.errorCount), "statement": .text(query.statement),
           ]
+          if !query.warnings.isEmpty {
+            record.fields.append(
+              Value.Field("warning", .text(query.warnings.joined(separator: " "))))
+          }
+          return record
         })
     case "TOPICS": return .records(broker.sortedTopics.map { ["topic": .text($0.name)] })
     case "PROPERTIES", "VARIABLES", "FUNCTIONS", "TYPES", "CONNECTORS":
@@ -184,6 +190,7 @@ extension QueryRunner {
           + (grouping.window == nil ? "" : ", by window") + "; state stored in \(query.changelog)")
     }
     steps.append("write \(query.sink.name) (topic \(query.sink.topic))")
+    steps += query.warnings.map { "warning: " + $0 }
     return .plan(.tree(FigureTree(query.id, children: steps.map { FigureTree($0) })))
   }
 }

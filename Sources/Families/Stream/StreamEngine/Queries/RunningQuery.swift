@@ -51,7 +51,7 @@ final class RunningQuery {
   var plan: QueryPlan { pipeline.plan }
   var sourceTopics: [String] { plan.sources.map(\.topic) }
 
-  var notices: [Notice] {
+  var warnings: [String] {
     truncatedTopics.sorted().map { topic in
       """
       \(id) may miss matches: its join state was rebuilt without the expired or deleted \
