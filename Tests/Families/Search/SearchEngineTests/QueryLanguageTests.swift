@@ -32,7 +32,7 @@ import Testing
     ("MV_MEDIAN([1, 9, 2])", "2.0"), ("MV_SLICE([1, 2, 3, 4], -2, -1)", "[3,4]"),
     ("TO_LONG([\"1\", \"2\"])", "[1,2]"), ("MV_AVG(NULL)", "null"),
     (#"LENGTH(["a", "b"])"#, "null"), (#"["a", "b"] LIKE "*a*""#, "null"),
-    ("[1, 2] NOT IN (1, 3)", "null"),
+    ("[1, 2] NOT IN (1, 3)", "null"), ("1 IN ([2, 3], 1)", "true"),
     ("GREATEST([1, 9], 3)", "9"), ("GREATEST(1, 5000000000)", "5000000000"),
     ("CASE(true, 1, 2.5) / 2", "0.5"),
     // Comparisons.

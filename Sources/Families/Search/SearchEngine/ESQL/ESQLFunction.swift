@@ -56,7 +56,8 @@ struct ESQLFunction: Sendable {
   /// Whether a function takes multivalued arguments. Any other function returns null for them.
   static func takesLists(_ name: String) -> Bool {
     lists[name] != nil || conversions[name] != nil
-      || ["mv_concat", "to_lower", "to_upper", "is null", "is not null", "and", "or"].contains(name)
+      || ["mv_concat", "to_lower", "to_upper", "is null", "is not null", "and", "or", "in"]
+        .contains(name)
   }
 
   static let all: [String: ESQLFunction] = operators.merging(numbers) { first, _ in first }
@@ -176,12 +177,13 @@ extension ESQLFunction {
       .bool(!arguments[0].isNull)
     },
     "in": ESQLFunction(2, 10_000, .boolean, isStrict: false) { arguments, _ in
-      guard !arguments[0].isNull else { return .null }
+      guard !arguments[0].isNull, !arguments[0].isList else { return .null }
       let isFound = arguments.dropFirst().contains { other in
         let (a, b) = coerced(arguments[0], other)
         return !b.isNull && a.precedes(b) == nil && (a == b || a.number != nil && b.number != nil)
       }
-      return isFound ? .bool(true) : arguments.contains(.null) ? .null : .bool(false)
+      return isFound
+        ? .bool(true) : arguments.contains { $0.isNull || $0.isList } ? .null : .bool(false)
     },
     "like": ESQLFunction(2, 2, .boolean) { arguments, _ in
       .bool(Glob(arguments[1].text, .lucene).matches(arguments[0].text))
