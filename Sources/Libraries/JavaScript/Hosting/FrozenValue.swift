@@ -152,6 +152,7 @@ package struct FrozenValue {
     case .boolean(let flag): .bool(flag)
     case .number(let number): .number(NumberText.text(of: number))
     case .string(let text): .string(text)
+    case .sharedString(let shared): .string(shared.text)
     case .undefined where keys == nil: .array(children.map(\.json))
     case .undefined: .object(zip(names, children).map { .init($0, $1.json) })
     default: .null

@@ -128,7 +128,7 @@ public enum DateText {
 
   /// Reads `+2`, `-5:30` or `+0530` as milliseconds east of UTC.
   private static func looseOffset(_ text: Substring) -> Double? {
-    if text.isEmpty { return 0 }
+    if text.isEmpty || text == "." { return 0 }
     guard let number = Int16(text.filter { $0 != ":" }).map(Int.init) else { return nil }
     return Double(text.count <= 3 ? number * 60 : number / 100 * 60 + number % 100) * 60_000
   }

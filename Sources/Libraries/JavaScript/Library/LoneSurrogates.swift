@@ -31,6 +31,23 @@ extension ScriptString {
 
   var units: [UInt16] { value.illFormedUnits ?? Array(text.utf16) }
 
+  /// The code unit that each U+FFFD in ``text`` stands for.
+  fileprivate var replacedUnits: [UInt16] {
+    zip(text.utf16, units).filter { $0.0 == 0xFFFD }.map(\.1)
+  }
+
+  /// - Parameter result: a string in which every U+FFFD belongs to a whole copy of ``text``.
+  fileprivate func restoringSurrogates(inCopies result: ScriptValue) -> ScriptValue {
+    let originals = replacedUnits
+    guard !originals.isEmpty, var units = ScriptString(result)?.units else { return result }
+    var count = 0
+    for index in units.indices where units[index] == 0xFFFD {
+      units[index] = originals[count % originals.count]
+      count += 1
+    }
+    return ScriptString(units: units).value
+  }
+
   /// One string for each code point.
   var characters: [ScriptValue] {
     var remainder = units[...]
@@ -70,12 +87,17 @@ extension Realm {
     if name == "concat" { return method }
     return { call throws(ScriptError) in
       if call.arguments.contains(where: { $0.illFormedUnits != nil }), name != "localeCompare" {
-        return try searchUnits(name, call)
+        guard name.hasPrefix("replace"), call[0].illFormedUnits == nil,
+          let replacement = ScriptString(call[1]),
+          try !call.realm.text(of: call.this).utf16.contains(0xFFFD)
+        else { return try searchUnits(name, call) }
+        return replacement.restoringSurrogates(inCopies: try method(call))
       }
       let result = try method(call)
       guard call.this.illFormedUnits != nil, let text = ScriptString(call.this) else {
         return result
       }
+      if name == "repeat" { return text.restoringSurrogates(inCopies: result) }
       guard let array = result.object, array.isArray else {
         return try call.realm.restoringSurrogates(of: text, in: [result])[0]
       }
@@ -90,7 +112,7 @@ extension Realm {
   {
     let count = results.compactMap { ScriptString($0)?.units }.joined().count { $0 == 0xFFFD }
     if count == 0 { return results }
-    var originals = zip(source.text.utf16, source.units).filter { $0.0 == 0xFFFD }.map(\.1)[...]
+    var originals = source.replacedUnits[...]
     guard count == originals.count else { throw splitPairError }
     return results.map { result in
       guard let units = ScriptString(result)?.units else { return result }

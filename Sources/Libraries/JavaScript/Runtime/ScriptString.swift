@@ -120,6 +120,12 @@ extension Realm {
     let (long, short) = atEnd ? (a, b) : (b, a)
     if short.sizeBytes == 0 { return long }
     if a.isIllFormed || b.isIllFormed {
+      if sizeBytes <= Self.textLengthMax, case .shared(let text) = a,
+        let result = text.illFormed(appending: b)
+      {
+        try charge(bytes: 64 + 3 * b.sizeBytes)
+        return .shared(result)
+      }
       try checkTextLength(sizeBytes)
       return ScriptString(units: a.units + b.units)
     }

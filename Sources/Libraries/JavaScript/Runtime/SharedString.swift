@@ -61,11 +61,28 @@ public final class SharedString {
     }
   }
 
+  /// Code units that are only appended to. Each string that shares them is a prefix.
+  private final class UnitBuffer {
+    var units: [UInt16]
+
+    init(_ units: [UInt16]) { self.units = units }
+  }
+
   private let buffer: Buffer
   private let start: Position
   private let end: Position
+  private var unitBuffer: UnitBuffer?
+
   /// The code units, only if some are lone surrogates. The bytes have U+FFFD for each of those.
-  private(set) var illFormedUnits: [UInt16]?
+  var illFormedUnits: [UInt16]? { exactUnitBuffer()?.units }
+
+  /// Moves the code units to a new buffer if a longer string has appended to them.
+  private func exactUnitBuffer() -> UnitBuffer? {
+    if let shared = unitBuffer, shared.units.count > unitCount {
+      unitBuffer = UnitBuffer(Array(shared.units[..<unitCount]))
+    }
+    return unitBuffer
+  }
 
   private init(_ buffer: Buffer, _ start: Position, _ end: Position) {
     self.buffer = buffer
@@ -94,7 +111,20 @@ public final class SharedString {
 
   static func copy(ofIllFormed units: [UInt16]) -> SharedString {
     let result = copy(of: String(decoding: units, as: UTF16.self))
-    result.illFormedUnits = units
+    result.unitBuffer = UnitBuffer(units)
+    return result
+  }
+
+  /// Appends to a string with a lone surrogate without copying it.
+  /// - Returns: nil if the string has none, the buffers have no room, or two halves would join.
+  func illFormed(appending piece: ScriptString) -> SharedString? {
+    guard let unitBuffer, unitBuffer.units.count == unitCount,
+      !(piece.isInsidePair(0) && UTF16.isLeadSurrogate(unitBuffer.units[unitCount - 1])),
+      let result = extendedWithoutCopying(by: piece.text, atEnd: true)
+    else { return nil }
+    let added = piece.units
+    unitBuffer.units += added
+    result.unitBuffer = unitBuffer
     return result
   }
 
@@ -154,7 +184,7 @@ public final class SharedString {
 
   /// The code unit at an offset below ``unitCount``.
   func codeUnit(at offset: Int) -> UInt16 {
-    if let illFormedUnits { return illFormedUnits[offset] }
+    if let unitBuffer { return unitBuffer.units[offset] }
     let found = position(ofUnit: offset)
     let lead = buffer.bytes[found.byte]
     if lead < 0x80 { return UInt16(lead) }
