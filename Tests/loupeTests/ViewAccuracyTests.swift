@@ -48,6 +48,34 @@ import Testing
     #expect(shown.contains("avoided 2 SSTable lookups"), "\(shown)")
   }
 
+  @Test func `visible versions are proved after a line pointer is reused`() throws {
+    let setup = [
+      "sql", "CREATE TABLE t (k int);", "INSERT INTO t VALUES (1), (2);",
+      "DELETE FROM t WHERE k = 1;",
+      "VACUUM t;", "INSERT INTO t VALUES (3);", "\\view sql.mvcc t",
+    ]
+    let shown = try output(setup, ["\\prove"])
+    #expect(shown.contains("✓ (0,1); (0,2)"), "\(shown)")
+  }
+
+  @Test(arguments: ["DROP TABLE t;", "TRUNCATE t;", "LOCK t;"])
+  func `other sessions are affected only if a table is committed`(statement: String) throws {
+    let create = "CREATE TABLE t (k int);"
+    #expect(try output(["sql", create, "BEGIN;", statement], ["\\why"]).contains("so:"))
+    #expect(try !output(["sql", "BEGIN;", create, statement], ["\\why"]).contains("so:"))
+  }
+
+  @Test func `a group predicts no offset that a transaction may change`() throws {
+    let setup = [
+      "stream", "topic create t", "produce t x count=9",
+      "group reset-offsets g topic=t to=beginning", "begin",
+      #"transaction send-offsets group=g offsets={"t-0": 3}"#,
+    ]
+    let view = ["\\view stream.group g"]
+    #expect(try !output(setup, view).contains("will resume"))
+    #expect(try output(setup + ["commit"], view).contains("will resume at offset 3"))
+  }
+
   @Test func `two leaders are explained`() throws {
     let setup = [
       "\\topology kv raft", "\\pause n1", "\\advance 1s", "\\partition n1", "\\start n1",

@@ -104,6 +104,8 @@ extension GroupViewModel {
   {
     guard let topic = group.offsets.keys.min()?.topic else { return nil }
     for log in broker.topics[topic]?.partitions ?? [] {
+      // The offset depends on whether the open transaction commits.
+      if broker.groups.isPending(log.name, of: group.name) { return nil }
       guard let committed = group.offsets[log.name]?.offset, committed >= log.startOffset,
         committed <= log.endOffset
       else { continue }

@@ -142,11 +142,14 @@ struct VersionReader {
     -> VersionsViewModel.Viewer
   {
     let seen = versions.filter { sees(session, heap.version($0.index)) }
+    // A newer version may reuse an earlier line pointer.
+    let locations = seen.compactMap { heap.layout.locations[$0.index] }
+      .sorted { ($0.block, $0.offset) < ($1.block, $1.offset) }
     let transaction = session?.transaction
     return VersionsViewModel.Viewer(
       session: session?.name ?? "", transaction: transaction?.id,
       isolation: (transaction?.isolation ?? .readCommitted).rawValue, sees: seen.map(\.number),
-      ctids: seen.map(\.index).sorted().map(ctid),
+      ctids: locations.map { TupleID.text(of: $0) },
       canQuery: session?.run == nil && transaction?.isFailed != true
         && transaction?.isolation != .serializable,
       snapshot: (transaction?.snapshot ?? session?.run?.snapshot).map { view in

@@ -45,6 +45,8 @@ struct UtilityViewModel: ViewModel {
 
   private static func effect(of result: UtilityResult, _ session: SQLSession) -> Effect {
     let isOpen = session.transaction?.isExplicit == true
+    // Other sessions know only the committed objects, under their committed names.
+    let committed = session.database.catalog
     switch result.statement {
     case .transaction(let control): return effect(of: control, result.before, session)
     case .set(let statement):
@@ -56,18 +58,21 @@ struct UtilityViewModel: ViewModel {
       return .set(name: name.text.lowercased(), value: value, usual: usual)
     case .truncate(let statement):
       guard let table = statement.tables.first,
-        case .relation(let relation)? = session.names.findRelation(table.name),
-        !Catalog.isTemporary(relation.schema)
+        case .relation(let own)? = session.names.findRelation(table.name),
+        let relation = committed.relation(own.id), !Catalog.isTemporary(relation.schema)
       else { return .other }
       return .truncated(ProofTable(relation, session.engine), isOpen: isOpen)
     case .lock(let statement):
       guard let table = statement.tables.first,
-        case .relation(let relation)? = session.names.findRelation(table.name)
+        case .relation(let own)? = session.names.findRelation(table.name),
+        let relation = committed.relation(own.id)
       else { return .other }
       return .locked(ProofTable(relation, session.engine))
     default:
       guard let change = result.changes.first(where: { $0.isRelation && $0.kind != .changed })
       else { return .other }
+      let name = committed.relation(change.id)?.name ?? committed.index(change.id)?.name
+      if isOpen, change.kind == .dropped, name != change.name { return .other }
       return .defined(change, isOpen: isOpen)
     }
   }
