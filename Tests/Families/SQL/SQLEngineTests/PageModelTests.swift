@@ -50,7 +50,8 @@ import Testing
     for step in 1...90 {
       let statement = Self.statement(&random, step: step)
       _ = harness.run(statement)
-      try #require(try harness.engine.checkInvariants() == nil, "seed \(seed): \(statement)")
+      let violation = try harness.engine.checkInvariants()
+      try #require(violation == nil, "seed \(seed): \(statement)")
       guard step % 15 == 0 else { continue }
       for line in ["COMMIT", "B: COMMIT"] { _ = harness.run(line) }
       let before = harness.rows(Self.figures)
@@ -58,6 +59,35 @@ import Testing
       _ = harness.run("reopen")
       #expect(harness.rows(Self.figures) == before, "seed \(seed), step \(step)")
     }
+  }
+
+  @Test(arguments: ["SELECT 1", "checkpoint"])
+  func `an index without live entries keeps its size`(last: String) throws {
+    let harness = try Harness()
+    for line in [
+      "CREATE TABLE t (id int PRIMARY KEY)", "CREATE INDEX used ON t (id) WHERE id > 0",
+      "CREATE INDEX unused ON t (id) WHERE id < 0", "INSERT INTO t VALUES (1)", "DELETE FROM t",
+      "CREATE INDEX late ON t (id)", last,
+    ] { _ = harness.run(line) }
+    let sizes = "SELECT pg_relation_size(unnest('{t_pkey,used,unused,late}'::regclass[])) / 8192"
+    #expect(harness.rows(sizes) == ["2", "2", "1", "1"])
+    _ = harness.run("reopen")
+    #expect(harness.rows(sizes) == ["2", "2", "1", "1"])
+  }
+
+  @Test(arguments: ["btree", "brin"])
+  func `an index is complete after its drop is rolled back`(method: String) throws {
+    let harness = try Harness()
+    for line in [
+      "CREATE TABLE t (k int)", "INSERT INTO t VALUES (1)",
+      "CREATE INDEX i ON t USING \(method) (k)", "BEGIN", "SAVEPOINT s", "DROP INDEX i",
+      "UPDATE t SET k = 2", "ROLLBACK TO s", "INSERT INTO t VALUES (3)", "COMMIT", "VACUUM t",
+      "SET enable_seqscan = off",
+    ] {
+      _ = harness.run(line)
+      #expect(try harness.engine.checkInvariants() == nil, "\(line)")
+    }
+    #expect(harness.rows("SELECT k FROM t WHERE k > 0 ORDER BY k") == ["1", "3"])
   }
 
   @Test func `a bulk load stores runs, which behave like other pages`() throws {

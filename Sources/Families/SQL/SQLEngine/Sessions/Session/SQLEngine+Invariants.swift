@@ -8,7 +8,8 @@ import EngineAPI
   /// 2. Every table has a heap, every index has a B-tree, and every sequence has a state.
   /// 3. An index has exactly one entry, with the correct key, for each row version that has not
   ///    been removed and that satisfies the index predicate. Versions from aborted transactions may
-  ///    be missing if the index was built later. A GIN or BRIN index finds each of these versions.
+  ///    be missing if the index was built later, and so may those of an open transaction that has
+  ///    dropped or rebuilt it. A GIN or BRIN index finds each of these versions.
   /// 4. No session waits for a transaction that has ended.
   extension SQLEngine {
     /// - Returns: a description of the first violated invariant, or nil.
@@ -51,7 +52,15 @@ import EngineAPI
       let session = SQLSession(name: "check", number: 0, engine: self)
       let keys = try IndexKeys(index, relation, session)
       let context = session.plainContext()
-      if let lossy = tree.lossy { return try check(lossy, keys, heap, context) }
+      let dropper = holders.compactMap(\.transaction).first {
+        ($0.catalog ?? database.catalog).index(index.id)?.storage != index.storage
+      }
+      func mayBeMissing(_ version: Int) -> Bool {
+        let xmin = heap.version(version).xmin
+        return database.transactions.status(of: xmin) == .aborted
+          || database.transactions.topLevelID(of: xmin) == dropper?.id
+      }
+      if let lossy = tree.lossy { return try check(lossy, keys, heap, context, mayBeMissing) }
       var expected: [TreeKey] = []
       for (number, page) in heap.pages.enumerated() {
         let slots = page.versions.indices.filter { !page.versions[$0].isRemoved }
@@ -60,10 +69,7 @@ import EngineAPI
       let found = tree.entries
       let known = Set(found.map(\.version))
       if known.count != found.count { return "a version has two entries" }
-      expected.removeAll { entry in
-        !known.contains(entry.version)
-          && database.transactions.status(of: heap.version(entry.version).xmin) == .aborted
-      }
+      expected.removeAll { !known.contains($0.version) && mayBeMissing($0.version) }
       expected.sort()
       if expected == found { return nil }
       let first = zip(expected, found).first { $0 != $1 }
@@ -72,11 +78,11 @@ import EngineAPI
     }
 
     private func check(
-      _ index: any LossyIndex, _ keys: IndexKeys, _ heap: Heap, _ context: ExecutionContext
+      _ index: any LossyIndex, _ keys: IndexKeys, _ heap: Heap, _ context: ExecutionContext,
+      _ mayBeMissing: (Int) -> Bool
     ) throws(EngineError) -> String? {
       for version in 0..<heap.versionCount where !heap.version(version).isRemoved {
-        guard database.transactions.status(of: heap.version(version).xmin) != .aborted,
-          let values = try keys.key(of: heap.row(version), context)
+        guard !mayBeMissing(version), let values = try keys.key(of: heap.row(version), context)
         else { continue }
         if !index.covers(values, version: version, in: heap) { return "it misses \(version)" }
       }

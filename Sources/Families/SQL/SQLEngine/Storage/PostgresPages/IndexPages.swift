@@ -91,7 +91,8 @@ final class IndexPages {
   /// and had at most one leaf, unless it comes from a release without the page model.
   func restoreUnstored() {
     (structure.storedPageCount, structure.storedRowCount) = (1, 0)
-    guard fills.count > 1, fills.reduce(0, { $0 + $1.sizeBytes }) <= IndexTupleLayout.capacityBytes
+    guard fills.count > 1 || (fills.isEmpty && isLeafImplied),
+      fills.reduce(0, { $0 + $1.sizeBytes }) <= IndexTupleLayout.capacityBytes
     else { return }
     var single = IndexStructure(fanOut: structure.fanOut, fileNode: storage)
     single.addLeaf(from: .below([]))
@@ -101,7 +102,11 @@ final class IndexPages {
   /// False if ``restoreUnstored()`` gives the same pages.
   var isWorthStoring: Bool {
     structure.pageCount > 2 || structure.fileNode != storage || structure.storedPageCount > 1
+      || structure.leaves.isEmpty == isLeafImplied
   }
+
+  /// Whether recovery assumes that the index has a leaf, even if all of its entries are dead.
+  private var isLeafImplied: Bool { heap.versionCount > 0 && !tuples.isPartial }
 
   /// Logs all pages.
   func log() {
@@ -241,8 +246,10 @@ final class IndexPages {
   func refresh(_ engine: any SnapshotRegistry) {
     guard isStale else { return }
     isStale = false
-    if fills.isEmpty, tree.entryCount > 0 { addLeaf(from: .below([]), Fill()) }
     var dead = DeadVersions(engine)
+    if fills.isEmpty, tree.entries.contains(where: { !dead.contains(heap.version($0.version)) }) {
+      addLeaf(from: .below([]), Fill())
+    }
     for position in fills.indices.reversed() {
       let entries = self.entries(ofLeaf: position, &dead)
       makeRoom(inLeaf: position, entries, deadCount: 0, capacity: IndexTupleLayout.capacityBytes)

@@ -24,6 +24,7 @@ struct IndexTupleLayout {
   /// The key and INCLUDE columns. An expression has no attribute.
   let columns: [(attribute: Int?, layout: ColumnLayout)]
   let isUnique: Bool
+  let isPartial: Bool
   let hasIncludedColumns: Bool
   let deduplicates: Bool
   let fillFactor: Int
@@ -36,6 +37,7 @@ struct IndexTupleLayout {
       zip(index.keys, types).map { ($0.attribute, ColumnLayout($1, session)) }
       + index.included.map { ($0, ColumnLayout(relation.columns[$0].type, session)) }
     isUnique = index.isUnique
+    isPartial = index.predicate != nil
     hasIncludedColumns = !index.included.isEmpty
     deduplicates =
       index.included.isEmpty && !StorageOptions.isOff("deduplicate_items", in: index.options)
