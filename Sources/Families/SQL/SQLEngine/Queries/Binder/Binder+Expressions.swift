@@ -307,7 +307,7 @@ extension Binder {
   {
     func isConstant(_ element: Expression) -> Bool {
       switch element.kind {
-      case .literal: true
+      case .literal, .parameter: true
       case .cast(let inner, _), .unary(_, let inner): isConstant(inner)
       case .binary(_, let left, let right): isConstant(left) && isConstant(right)
       default: false
