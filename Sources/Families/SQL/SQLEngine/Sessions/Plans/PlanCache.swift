@@ -47,6 +47,8 @@ final class PlanCache {
   private var shape = StatementShape()
   /// The number of cache hits, for tests.
   private(set) var hitCount = 0
+  /// Whether ``find(_:_:)`` is binding a statement, or its literals, before the statement runs.
+  private(set) var isBinding = false
 
   /// Returns a cached plan for a statement, along with the values of its literals.
   func find(_ text: UnsafeBufferPointer<UInt8>, _ session: SQLSession)
@@ -54,6 +56,8 @@ final class PlanCache {
   {
     guard !session.engine.environment.budget.forces(.general), shape.read(text) else { return nil }
     let key = shape.key.withUnsafeBytes { Int(truncatingIfNeeded: StableHash.hash($0, seed: 0)) }
+    isBinding = true
+    defer { isBinding = false }
     switch shapes[key] {
     case .planned(let entry)?:
       guard TextBytes.areEqual(entry.key, shape.key), entry.cached.isCurrent(for: session),

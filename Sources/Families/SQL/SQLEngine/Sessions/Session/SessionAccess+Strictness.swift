@@ -4,10 +4,10 @@ import SQLSyntax
 /// Handles the statements that PostgreSQL refuses and Loupe can run. See `Strictness`.
 extension SessionAccess {
   func refuse(_ error: EngineError?) throws(EngineError) {
-    // Recovery and views run no statement. A driver also binds statements before it runs them.
-    guard let error, session.run != nil || session.isDriver, !session.fiber.isSuspended else {
-      return
-    }
+    // Recovery and views run no statement. Drivers and the plan cache bind one before it runs.
+    guard let error, session.run != nil || session.isDriver || session.plans.isBinding,
+      !session.fiber.isSuspended
+    else { return }
     try session.engine.environment.strictness.refuse(error)
   }
 
