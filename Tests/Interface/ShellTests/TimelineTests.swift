@@ -69,7 +69,11 @@ import Testing
       switch operation {
       case .back(let count): position = max(0, position - count)
       case .forward(let count): position = min(seen.count - 1, position + count)
-      case .line, .play: break
+      case .line, .play:
+        // Faults need the cluster, so redo its creation.
+        guard topology != nil, position == 0 else { break }
+        _ = harness.run("\\forward")
+        position = 1
       }
       if case .play(let tickCount) = operation {
         _ = harness.run("\\play")
