@@ -56,6 +56,10 @@ public struct ChangeFlow: Sendable {
   public var table: String { shape.table }
   /// The source, the stream, and the targets.
   package var families: [String] { [source.family, topic.family] + targets.map(\.family) }
+  /// How many changes the stream and the targets have received in all.
+  package var movedCount: Int {
+    targetStages.reduce(streamStage.changeCount) { $0 + $1.changeCount }
+  }
 
   /// - Parameter capture: nil keeps the method already in use, or selects the default.
   /// - Throws: `usage` if a family does not support its role.

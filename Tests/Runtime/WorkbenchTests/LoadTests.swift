@@ -48,6 +48,22 @@ struct LoadTests {
     #expect(!run.workbench.hasLoad)
   }
 
+  /// Each duration leaves other requests in flight while the flow polls.
+  @Test(arguments: ["raft", "replicas"], Effort.sample(stride(from: 100, to: 150, by: 5), oneIn: 5))
+  func `a flow that finds no change keeps the redo`(topology: String, milliseconds: Int) throws {
+    run(
+      "sql", "CREATE TABLE t (id int PRIMARY KEY);", #"\topology \#(topology)"#,
+      #"\flow sql t to kv"#, #"\load 20/s keys=4 clients=2"#, #"\advance \#(milliseconds)ms"#)
+    run.workbench.advanceFlows()
+    run(#"\load off"#)
+    run.workbench.advanceFlows()
+    let before = try view()
+    run(#"\undo"#)
+    run.workbench.advanceFlows()
+    run(#"\redo"#, #"\view load"#)
+    #expect(try view() == before)
+  }
+
   @Test func `slices of time are one step`() throws {
     run("kv", #"\load 100/s INCR a"#, #"\advance 1s"#)
     try run.workbench.advance(by: 50_000_000, stopsAtEvent: false)

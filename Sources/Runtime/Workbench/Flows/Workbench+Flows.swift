@@ -202,11 +202,18 @@ extension Workbench {
   /// Propagates one flow's pending changes.
   /// - Returns: whether all changes have been applied.
   private func advanceFlow(_ index: Int) -> Bool {
+    let hosts: [EngineHost] = flows[index].lineages.compactMap(host(ofLineage:))
+    let (redoStacks, movedCount) = (hosts.map(\.redoStack), flows[index].flow.movedCount)
     stopIfTopicIsLost(index)
     steps.holdLast()
     let databases = HostedDatabases(self, flows[index])
     let isComplete = flows[index].flow.advance(databases)
     steps.release()
+    // Polling a cluster takes time, in which other requests commit. Unless the flow has passed a
+    // change on, no other host depends on them, so a redo can still replace them.
+    if isComplete, flows[index].flow.movedCount == movedCount {
+      for (host, stack) in zip(hosts, redoStacks) { host.redoStack = stack }
+    }
     flows[index].lastSourceVersion = sourceVersion(of: flows[index].flow.sourceFamily)
     (flows[index].isComplete, flows[index].backlog) = (isComplete, nil)
     flows[index].awaitsCluster = !isComplete && !areClustersSettled(of: flows[index])
