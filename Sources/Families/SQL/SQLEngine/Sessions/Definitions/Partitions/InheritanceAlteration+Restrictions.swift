@@ -24,6 +24,14 @@ extension InheritanceAlteration {
         guard isHeld else { continue }
         throw .sql(
           .invalidTableDefinition, "column \"\(name.text)\" is marked NOT NULL in parent table")
+      case .alterConstraint(let name, _):
+        guard let own = relation.constraints.first(where: { $0.name == name.text }),
+          case .foreignKey = own.kind, !session.catalog.parents(of: own, in: relation).isEmpty
+        else { continue }
+        throw .sql(
+          .objectNotInPrerequisiteState,
+          "cannot alter constraint \"\(name.text)\" on relation \"\(relation.name)\"",
+          hint: "You may alter the constraint it derives from, instead.")
       case .dropConstraint(let name, _, _):
         let isInherited = relation.constraints.contains {
           $0.name == name.text && !session.catalog.parents(of: $0, in: relation).isEmpty
