@@ -60,6 +60,8 @@ public struct ChangeFlow: Sendable {
   package var movedCount: Int {
     targetStages.reduce(streamStage.changeCount) { $0 + $1.changeCount }
   }
+  /// Whether the last relay failed, in which case the stream may hold an uncounted change.
+  package var hasRelayFault: Bool { sourceStage.fault != nil }
 
   /// - Parameter capture: nil keeps the method already in use, or selects the default.
   /// - Throws: `usage` if a family does not support its role.

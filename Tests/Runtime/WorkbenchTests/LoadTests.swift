@@ -48,20 +48,17 @@ struct LoadTests {
     #expect(!run.workbench.hasLoad)
   }
 
-  /// Each duration leaves other requests in flight while the flow polls.
-  @Test(arguments: ["raft", "replicas"], Effort.sample(stride(from: 100, to: 150, by: 5), oneIn: 5))
-  func `a flow that finds no change keeps the redo`(topology: String, milliseconds: Int) throws {
+  @Test(arguments: ["raft", "replicas"], [false, true])
+  func `a flow that finds no change keeps the redo`(topology: String, isStalled: Bool) throws {
     run(
       "sql", "CREATE TABLE t (id int PRIMARY KEY);", #"\topology \#(topology)"#,
-      #"\flow sql t to kv"#, #"\load 20/s keys=4 clients=2"#, #"\advance \#(milliseconds)ms"#)
-    run.workbench.advanceFlows()
-    run(#"\load off"#)
-    run.workbench.advanceFlows()
+      #"\flow sql t to kv"#, isStalled ? #"kv \fork other"# : "kv", "sql")
+    run(#"\load 500/s keys=4 clients=2"#, #"\advance 20ms"#, #"\load off"#)
     let before = try view()
     run(#"\undo"#)
-    run.workbench.advanceFlows()
+    #expect(try view().acknowledged > before.acknowledged, "no request ended during the poll")
     run(#"\redo"#, #"\view load"#)
-    #expect(try view() == before)
+    #expect(try view().sent == before.sent)
   }
 
   @Test func `slices of time are one step`() throws {

@@ -292,12 +292,17 @@ extension RandomSession {
   func load() throws {
     try expectNoChange(by: "a load") {
       guard try type("\\load 20/s keys=4 clients=2") else { return }
-      for line in ["\\advance 500ms", "\\load off", "\\view load"] { try require(line) }
-      let before = reply.output
-      if try type("\\undo") { try require("\\redo") }
-      try require("\\view load")
-      try expect(reply.output == before, "a redo changed\n\(before)to\n\(reply.output)")
       try require("\\advance 500ms")
+      for line in ["\\load off", "\\advance 500ms"] {
+        try require(line)
+        try require("\\view load")
+        let (before, wasRunning) = (reply.output, isLoadRunning)
+        if try type("\\undo") { try require("\\redo") }
+        // A flow polls after the redo, which gives the requests in flight time to end.
+        if flowEnds != nil, wasRunning { continue }
+        try require("\\view load")
+        try expect(reply.output == before, "a redo changed\n\(before)to\n\(reply.output)")
+      }
     }
   }
 

@@ -145,6 +145,8 @@ final class RandomSession {
     model[script.name]?.append(value)
   }
 
+  var isLoadRunning: Bool { console.workbench.isLoadRunning }
+
   func isCluster() throws -> Bool { try type("\\nodes") }
 
   /// The name of the current fork, which for a cluster is its topology.

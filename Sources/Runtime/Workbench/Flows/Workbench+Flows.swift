@@ -211,7 +211,7 @@ extension Workbench {
     steps.release()
     // Polling a cluster takes time, in which other requests commit. Unless the flow has passed a
     // change on, no other host depends on them, so a redo can still replace them.
-    if isComplete, flows[index].flow.movedCount == movedCount {
+    if !flows[index].flow.hasRelayFault, flows[index].flow.movedCount == movedCount {
       for (host, stack) in zip(hosts, redoStacks) { host.redoStack = stack }
     }
     flows[index].lastSourceVersion = sourceVersion(of: flows[index].flow.sourceFamily)
