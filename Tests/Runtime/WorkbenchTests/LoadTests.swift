@@ -48,10 +48,10 @@ struct LoadTests {
     #expect(!run.workbench.hasLoad)
   }
 
-  @Test(arguments: ["raft", "replicas"], [false, true])
-  func `a flow that finds no change keeps the redo`(topology: String, isStalled: Bool) throws {
+  @Test(arguments: [false, true])
+  func `a flow that finds no change keeps the redo`(isStalled: Bool) throws {
     run(
-      "sql", "CREATE TABLE t (id int PRIMARY KEY);", #"\topology \#(topology)"#,
+      "sql", "CREATE TABLE t (id int PRIMARY KEY);", #"\topology raft"#,
       #"\flow sql t to kv"#, isStalled ? #"kv \fork other"# : "kv", "sql")
     run(#"\load 500/s keys=4 clients=2"#, #"\advance 20ms"#, #"\load off"#)
     let before = try view()

@@ -259,7 +259,7 @@ extension RandomSession {
     flowEnds = ends
     for script in [ends.target, ends.source] { try use(script) }
     let (before, wasRunning) = (try state(), try type("\\flow"))
-    let toggle = reply.output.contains("is paused") ? "resume" : "pause"
+    let toggle = isFlowPaused ? "resume" : "pause"
     let arguments =
       wasRunning
       ? random.choice([toggle, toggle, "off"]) : "\(ends.source.name) t to \(ends.target.name)"

@@ -146,6 +146,8 @@ final class RandomSession {
   }
 
   var isLoadRunning: Bool { console.workbench.isLoadRunning }
+  /// `\flow` does not report a pause if the flow has also stopped.
+  var isFlowPaused: Bool { console.workbench.flows.contains(where: \.isPaused) }
 
   func isCluster() throws -> Bool { try type("\\nodes") }
 
@@ -172,7 +174,8 @@ final class RandomSession {
   }
 
   private func values(in rows: [String]) -> [String] {
-    words(in: rows).filter { $0.hasPrefix("zq") }.sorted()
+    // A generated ID, which is longer, can start with the same letters.
+    words(in: rows).filter { $0.hasPrefix("zq") && $0.count < 20 }.sorted()
   }
 
   private func deliveredValues(in target: FamilyScript) throws -> [String] {
