@@ -56,10 +56,9 @@ public struct ChangeFlow: Sendable {
   public var table: String { shape.table }
   /// The source, the stream, and the targets.
   package var families: [String] { [source.family, topic.family] + targets.map(\.family) }
-  /// How many changes the stream and the targets have received in all.
-  package var movedCount: Int {
-    targetStages.reduce(streamStage.changeCount) { $0 + $1.changeCount }
-  }
+  /// How many changes have moved from the source to the stream. Deliveries do not count, because
+  /// a target that loses them receives them again.
+  package var movedCount: Int { streamStage.changeCount }
   /// Whether the last relay failed, in which case the stream may hold an uncounted change.
   package var hasRelayFault: Bool { sourceStage.fault != nil }
 

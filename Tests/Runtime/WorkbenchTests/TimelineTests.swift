@@ -47,6 +47,13 @@ struct TimelineTests {
       #"\flow sql t to "# + targets)
   }
 
+  @Test func `a repeated delivery keeps the redo`() {
+    run("kv", "CONFIG SET appendfsync always", #"\topology sharded"#)
+    startFlow()
+    run(#"\disk n1 full"#, "INSERT INTO t VALUES (3, 'c');", #"\advance 1s"#, #"\undo"#)
+    #expect(run(#"\redo"#, #"\flow"#).contains("delivery to kv has stopped"))
+  }
+
   @Test func `topologies are steps`() {
     run("kv", "SET k single", #"\topology raft"#, "SET k first")
     #expect(run(#"\topology quorum"#).contains("discarded the writes"))
