@@ -54,6 +54,14 @@ struct TimelineTests {
     #expect(run(#"\redo"#, #"\flow"#).contains("delivery to kv has stopped"))
   }
 
+  @Test(arguments: [0, 5000])
+  func `a producer keeps its state on each shard across a save`(linger: Int) {
+    run("stream", "topic create e partitions=2", #"\topology sharded"#, "set linger.ms=\(linger)")
+    run("produce e partition=0 a", "produce e partition=1 b", #"\save data"#)
+    let rows = run("produce e partition=0 c", "flush", "consume e from=beginning")
+    #expect(rows.split(separator: "\n").dropFirst().compactMap(\.last) == ["a", "c", "b"])
+  }
+
   @Test func `topologies are steps`() {
     run("kv", "SET k single", #"\topology raft"#, "SET k first")
     #expect(run(#"\topology quorum"#).contains("discarded the writes"))

@@ -201,8 +201,11 @@ final class ClusterSession: Session {
   }
 
   var restoreStatements: [String]? { connection.restoreStatements }
-  var savedState: [UInt8] { connection.local.savedState }
+  var savedState: [UInt8] {
+    (connection as? ShardConnection)?.savedState ?? connection.local.savedState
+  }
   func restore(_ savedState: [UInt8]) throws(EngineError) {
+    if let sharded = connection as? ShardConnection { return try sharded.restore(savedState) }
     try connection.local.restore(savedState)
   }
   func why() -> (any ViewModel)? {

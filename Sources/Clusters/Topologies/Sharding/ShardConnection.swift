@@ -76,5 +76,48 @@ final class ShardConnection: ClusterConnection {
   }
 
   func why() -> (any ViewModel)? { RouteViewModel(client.route, cluster.family.name) }
+}
 
+/// Without a router's session, a client has a state on each shard. Each must return to its own
+/// shard: with another broker's producer ID, a new record would be dropped as a retry.
+///
+///     state of `local` │ (shard, state)… │ size of the first part │ marker
+///
+/// The first part is for ``LoadSupport/settings``, which reads only the start.
+extension ShardConnection {
+  private static let marker: [UInt8] = [0xFF] + Array("shards".utf8)
+
+  var savedState: [UInt8] {
+    var output = local.savedState
+    guard client.routerSession == nil, client.node == nil else { return output }
+    let states = cluster.serving.compactMap { node -> (node: Int, state: [UInt8])? in
+      let state = cluster.shards[node].running?.sessions[name]?.savedState ?? []
+      return state.isEmpty ? nil : (node, state)
+    }
+    guard !states.isEmpty else { return [] }
+    let size = UInt32(output.count)
+    output.append(list: states) { output, part in
+      output.append(number: part.node)
+      output.append(sized: part.state)
+    }
+    output.append(bigEndian: size)
+    return output + Self.marker
+  }
+
+  func restore(_ savedState: [UInt8]) throws(EngineError) {
+    guard savedState.suffix(Self.marker.count).elementsEqual(Self.marker) else {
+      return try local.restore(savedState)
+    }
+    let size = savedState.dropLast(Self.marker.count).suffix(4).reduce(0) { $0 << 8 | Int($1) }
+    let states = savedState.dropFirst(size).withUnsafeBytes { bytes -> [(Int, [UInt8])]? in
+      var reader = RecordReader(bytes)
+      return try? reader.list { (reader) throws(RecordError) -> (Int, [UInt8]) in
+        (try reader.number(), try reader.array())
+      }
+    }
+    guard let states else { throw EngineError("session", .usage, "invalid saved session state") }
+    for (node, state) in states where cluster.serving.contains(node) {
+      try cluster.session(of: client, at: node).restore(state)
+    }
+  }
 }
