@@ -223,6 +223,10 @@ extension RandomSession {
     try require("\\advance 1s")
     if try type("\\undo") { try require("\\redo") }
     try heal()
+    // In a folder a disk error may be real, so a cluster has no history until it restarts.
+    for name in familiesAfterDiskError where isInFolder {
+      for command in ["\\restart", "\\settle"] { try require("\(name) \(command)") }
+    }
   }
 
   private func heal() throws {

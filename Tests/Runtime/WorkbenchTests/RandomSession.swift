@@ -148,6 +148,11 @@ final class RandomSession {
   var isLoadRunning: Bool { console.workbench.isLoadRunning }
   /// `\flow` does not report a pause if the flow has also stopped.
   var isFlowPaused: Bool { console.workbench.flows.contains(where: \.isPaused) }
+  var familiesAfterDiskError: [String] {
+    console.workbench.openHosts.filter {
+      $0.journal.unavailableReason?.contains("disk error") == true
+    }.map(\.family.name)
+  }
 
   func isCluster() throws -> Bool { try type("\\nodes") }
 
