@@ -31,6 +31,7 @@ struct InheritanceAlteration {
       let relation = session.catalog.relation(table.id) ?? table
       markLocalDefinitions(below: relation, phase)
       let root = try alterOne(relation, phase)
+      var visited: Set<ObjectID> = []
       if isOnly {
         let old = relation.constraints.map(\.id)
         let added = root.builder.relation.constraints.filter { !old.contains($0.id) }
@@ -40,8 +41,16 @@ struct InheritanceAlteration {
             .wrongObjectType,
             "cannot use ONLY for foreign key on partitioned table \"\(relation.name)\"")
         }
+        // A foreign key's timing reaches the partitions even with ONLY.
+        let timings = phase.filter { if case .alterConstraint = $0 { true } else { false } }
+        if !timings.isEmpty {
+          var before = root.builder.relation
+          before.constraints = before.constraints.map { new in
+            relation.constraints.first { $0.id == new.id } ?? new
+          }
+          try alterChildren(of: before, timings, root, &visited)
+        }
       } else {
-        var visited: Set<ObjectID> = []
         try alterChildren(of: relation, phase, root, &visited)
         for case .setTriggers(let scope, _) in phase where relation.isPartitioned {
           try copyTriggerStates(scope, from: root.builder.relation)
@@ -139,10 +148,12 @@ struct InheritanceAlteration {
   ) throws(EngineError) {
     let children = session.catalog.children(of: relation.id)
     guard !children.isEmpty, let parent = session.catalog.relation(relation.id) else { return }
+    let newConstraints = parent.constraints.filter { new in
+      !relation.constraints.contains { $0.id == new.id }
+    }
     var inherited =
       actions.compactMap { $0.forChildren(of: parent, old: relation) }
-      + parent.constraints.filter { new in !relation.constraints.contains { $0.id == new.id } }
-      .compactMap(\.additionForChildren)
+      + newConstraints.compactMap(\.additionForChildren)
     // A new primary key makes its columns NOT NULL in every descendant.
     for (old, new) in zip(relation.columns, parent.columns) where new.isNotNull && !old.isNotNull {
       inherited.append(.setNotNull(Identifier(new.name)))
@@ -168,7 +179,8 @@ struct InheritanceAlteration {
       try alterChildren(of: child, own, root, &visited)
       if parent.isPartitioned {
         let added = parent.indexes.filter { !relation.indexes.contains($0) }
-        try session.partitions.cloneDefinitions(id, from: parent.id, indexes: added)
+        try session.partitions.cloneDefinitions(
+          id, from: parent.id, indexes: added, newKeys: newConstraints.map(\.name))
       }
     }
   }

@@ -192,41 +192,48 @@ struct PartitionCommands {
   /// Clones the parent's indexes, keys, foreign keys and triggers to a partition.
   /// - Parameter indexes: the indexes to create; nil for all. An index created ON ONLY the parent
   ///   stays incomplete until its child indexes are attached.
-  func cloneDefinitions(_ id: ObjectID, from parentID: ObjectID, indexes: [ObjectID]? = nil)
-    throws(EngineError)
-  {
+  /// - Parameter newKeys: the names of the foreign keys that are new to the partition; nil for all.
+  ///   The caller must check its rows against them.
+  func cloneDefinitions(
+    _ id: ObjectID, from parentID: ObjectID, indexes: [ObjectID]? = nil, newKeys: [String]? = nil
+  ) throws(EngineError) {
     guard let parent = session.catalog.relation(parentID) else { return }
     for index in indexes ?? parent.indexes { try cloneIndex(id, withIndex: index, of: parent) }
     guard var partition = session.catalog.relation(id) else { return }
-    let partCount = partition.constraints.count + partition.triggers.count
+    var hasChanged = false
     let attributeMap = partition.attributes(matching: parent)
     let adopted = partition.adoptedKeys(under: parent).map(\.original.id)
     for constraint in parent.constraints where !adopted.contains(constraint.id) {
       guard case .foreignKey(var key) = constraint.kind else { continue }
-      if let own = partition.constraints.first(where: { $0.name == constraint.name }) {
-        let columns = constraint.columns.compactMap { attributeMap[$0] }
-        try requireSame(own, as: key, on: columns, partition)
-        continue
-      }
       key.setColumns = key.setColumns.compactMap { attributeMap[$0] }
       var copy = Constraint(
-        id: session.database.newObjectID(), name: constraint.name, kind: .foreignKey(key),
+        id: constraint.id, name: constraint.name, kind: .foreignKey(key),
         columns: constraint.columns.compactMap { attributeMap[$0] })
       copy.isDeferrable = constraint.isDeferrable
       copy.isInitiallyDeferred = constraint.isInitiallyDeferred
-      partition.constraints.append(copy)
+      if let own = partition.constraints.firstIndex(where: { $0.name == constraint.name }) {
+        guard newKeys?.contains(constraint.name) ?? true else { continue }
+        try requireSame(partition.constraints[own], as: copy, partition)
+        guard constraint.isValidated, !partition.constraints[own].isValidated else { continue }
+        partition.constraints[own].isValidated = true
+      } else {
+        copy.id = session.database.newObjectID()
+        partition.constraints.append(copy)
+      }
+      hasChanged = true
     }
     for trigger in parent.triggers where trigger.isForEachRow && trigger.rule == nil {
       guard !partition.triggers.contains(where: { $0.parent == trigger.id }) else { continue }
       try partition.requireUnusedName(trigger.name, for: .trigger)
       partition.triggers.append(copy(of: trigger, attributeMap))
+      hasChanged = true
     }
-    if partition.constraints.count + partition.triggers.count > partCount {
+    if hasChanged {
       try session.lock(id, .shareRowExclusive)
       session.catalogEditor.put(.relation(partition))
     }
     for child in session.catalog.children(of: id) {
-      try cloneDefinitions(child, from: id, indexes: [])
+      try cloneDefinitions(child, from: id, indexes: [], newKeys: newKeys)
     }
   }
 
@@ -323,14 +330,15 @@ struct PartitionCommands {
   }
 
   /// A partition inherits a foreign key by name, so its own constraint of that name must agree.
-  private func requireSame(
-    _ own: Constraint, as key: ForeignKey, on columns: [Int], _ table: Relation
-  )
+  private func requireSame(_ own: Constraint, as inherited: Constraint, _ table: Relation)
     throws(EngineError)
   {
-    if case .foreignKey(let other) = own.kind, own.columns == columns, other.target == key.target,
+    if case .foreignKey(let other) = own.kind, case .foreignKey(let key) = inherited.kind,
+      own.columns == inherited.columns, other.target == key.target,
       other.targetColumns == key.targetColumns, other.onDelete == key.onDelete,
-      other.onUpdate == key.onUpdate, other.isFull == key.isFull
+      other.onUpdate == key.onUpdate, other.isFull == key.isFull,
+      other.setColumns == key.setColumns, own.isDeferrable == inherited.isDeferrable,
+      own.isInitiallyDeferred == inherited.isInitiallyDeferred
     {
       return
     }

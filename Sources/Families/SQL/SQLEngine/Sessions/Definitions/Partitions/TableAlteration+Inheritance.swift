@@ -49,7 +49,8 @@ extension TableAlteration {
     try session.partitions.cloneDefinitions(child.id, from: parent.id)
     for constraint in session.catalog.relation(child.id)?.constraints ?? []
     where !child.constraints.contains(where: { $0.id == constraint.id })
-      || !constraint.isValidated && !session.catalog.parents(of: constraint, in: child).isEmpty
+      || child.constraints.contains(where: { $0.id == constraint.id && !$0.isValidated })
+        && !session.catalog.parents(of: constraint, in: child).isEmpty
     {
       unvalidated.insert(constraint.id)
     }

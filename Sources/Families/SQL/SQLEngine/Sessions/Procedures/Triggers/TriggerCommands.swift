@@ -29,7 +29,7 @@ struct TriggerCommands {
     session.catalogEditor.put(.relation(relation))
     if relation.isPartitioned, trigger.isForEachRow {
       for child in session.catalog.children(of: relation.id) {
-        try session.partitions.cloneDefinitions(child, from: relation.id, indexes: [])
+        try session.partitions.cloneDefinitions(child, from: relation.id, indexes: [], newKeys: [])
       }
     }
     return session.tag("CREATE TRIGGER")
