@@ -62,6 +62,52 @@ struct TimelineTests {
     #expect(rows.split(separator: "\n").dropFirst().compactMap(\.last) == ["a", "c", "b"])
   }
 
+  private static let shardChanges = [
+    [#"\split n1"#, #"\advance 1s"#], [#"\stop n1"#, #"\start n1"#],
+    [#"\merge n1 n2"#, #"\advance 1s"#],
+  ]
+
+  @Test(arguments: shardChanges, ["flush", #"\advance 61s"#])
+  func `buffered records outlive a change of shards`(change: [String], send: String) {
+    run("stream", "topic create e partitions=4", #"\topology sharded"#, "set linger.ms=60000")
+    run("produce e partition=1 a", "produce e partition=3 b", change[0], change[1], send)
+    let rows = run("consume e from=beginning").split(separator: "\n").dropFirst()
+    #expect(rows.compactMap(\.last).sorted() == ["a", "b"])
+  }
+
+  @Test(arguments: shardChanges)
+  func `a consumer keeps its positions across a change of shards`(change: [String]) {
+    run("stream", "topic create e partitions=4", #"\topology sharded"#)
+    run("subscribe e group=g auto.offset.reset=latest enable.auto.commit=false", "poll")
+    run("produce e partition=3 old", "poll", "produce e partition=3 new", change[0], change[1])
+    let polled = run("produce e partition=1 new", "poll")
+    #expect(polled.ranges(of: "new").count == 2 && !polled.contains("old"))
+    #expect(run("commit", "committed e").contains(#"{"0": 0, "1": 1, "2": 0, "3": 2}"#))
+  }
+
+  @Test func `a split that fails on a full disk keeps the buffered records`() {
+    run("stream", "topic create e partitions=4", #"\topology sharded"#, "set linger.ms=60000")
+    run("produce e partition=0 kept", #"\disk n1 full"#, #"\split n1"#, #"\advance 1s"#)
+    #expect(run(#"\disk n1 ok"#, "flush", "consume e from=beginning").contains("kept"))
+  }
+
+  @Test func `a merge keeps the position of a partition that two shards assign differently`() {
+    let subscribe =
+      "subscribe e group=g auto.offset.reset=latest enable.auto.commit=false "
+      + "partition.assignment.strategy=cooperative-sticky"
+    run("stream", "topic create e partitions=4", #"\topology sharded"#)
+    run(#"\session Z"#, subscribe, #"\session A"#, subscribe, "poll", #"\session Z"#, "poll")
+    run(#"\stop n2"#, #"\start n2"#, "produce e partition=1 new")
+    run(#"\merge n1 n2"#, #"\advance 1s"#)
+    #expect((run("poll") + run(#"\session A"#, "poll")).ranges(of: "new").count == 1)
+  }
+
+  @Test func `a producer's settings reach a shard that starts after a save`() {
+    run("stream", "topic create e partitions=4", #"\topology sharded"#, "set linger.ms=60000")
+    run(#"\save data"#, #"\split n1"#, #"\advance 1s"#)
+    #expect(run("produce e partition=3 a").contains(#""offset": null"#))
+  }
+
   @Test func `topologies are steps`() {
     run("kv", "SET k single", #"\topology raft"#, "SET k first")
     #expect(run(#"\topology quorum"#).contains("discarded the writes"))

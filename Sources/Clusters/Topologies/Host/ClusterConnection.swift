@@ -14,6 +14,8 @@ package protocol ClusterConnection: AnyObject {
   func why() -> (any ViewModel)?
   func whyRefused() -> (any ViewModel)?
   var restoreStatements: [String]? { get }
+  var savedState: [UInt8] { get }
+  func restore(_ savedState: [UInt8]) throws(EngineError)
   var statementPreparer: (any StatementPreparer)? { get }
   /// See ``Session/takeNotices()``.
   func takeNotices() -> [String]
@@ -26,6 +28,8 @@ extension ClusterConnection {
   package func why() -> (any ViewModel)? { local.why() }
   package func whyRefused() -> (any ViewModel)? { local.whyRefused() }
   package var restoreStatements: [String]? { local.restoreStatements }
+  package var savedState: [UInt8] { local.savedState }
+  package func restore(_ savedState: [UInt8]) throws(EngineError) { try local.restore(savedState) }
   package var statementPreparer: (any StatementPreparer)? { local.statementPreparer }
   package func takeNotices() -> [String] { [] }
 }

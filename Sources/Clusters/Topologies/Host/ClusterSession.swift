@@ -201,13 +201,8 @@ final class ClusterSession: Session {
   }
 
   var restoreStatements: [String]? { connection.restoreStatements }
-  var savedState: [UInt8] {
-    (connection as? ShardConnection)?.savedState ?? connection.local.savedState
-  }
-  func restore(_ savedState: [UInt8]) throws(EngineError) {
-    if let sharded = connection as? ShardConnection { return try sharded.restore(savedState) }
-    try connection.local.restore(savedState)
-  }
+  var savedState: [UInt8] { connection.savedState }
+  func restore(_ savedState: [UInt8]) throws(EngineError) { try connection.restore(savedState) }
   func why() -> (any ViewModel)? {
     guard let why = connection.why() else { return nil }
     guard cluster.capabilities.replication?.hasLeader == false else { return why }

@@ -34,6 +34,10 @@ package final class ShardClient {
   package let node: Int?
   /// The client's settings in order, replayed when it opens a session on another shard.
   package private(set) var settings: [Setting] = []
+  /// The settings of a restored or copied client, on top of which ``settings`` are replayed.
+  var initialState: [UInt8] = []
+  /// The client's state for each shard whose engine is not open.
+  var heldStates: [Int: [UInt8]] = [:]
   /// The session that holds the client's variables and cursors, if the router runs its statements.
   package internal(set) var routerSession: (any Session)?
   /// For kv: the state of the client's WATCH or MULTI.

@@ -83,7 +83,7 @@ final class ShardConnection: ClusterConnection {
 ///
 ///     state of `local` │ (shard, state)… │ size of the first part │ marker
 ///
-/// The first part is for ``LoadSupport/settings``, which reads only the start.
+/// The first part supplies the settings, whose readers look only at the start.
 extension ShardConnection {
   private static let marker: [UInt8] = [0xFF] + Array("shards".utf8)
 
@@ -91,7 +91,8 @@ extension ShardConnection {
     var output = local.savedState
     guard client.routerSession == nil, client.node == nil else { return output }
     let states = cluster.serving.compactMap { node -> (node: Int, state: [UInt8])? in
-      let state = cluster.shards[node].running?.sessions[name]?.savedState ?? []
+      let session = cluster.shards[node].running?.sessions[name]
+      let state = session?.savedState ?? client.heldStates[node] ?? []
       return state.isEmpty ? nil : (node, state)
     }
     guard !states.isEmpty else { return [] }
@@ -105,6 +106,7 @@ extension ShardConnection {
   }
 
   func restore(_ savedState: [UInt8]) throws(EngineError) {
+    client.initialState = cluster.stateRouter?.settings(in: savedState) ?? []
     guard savedState.suffix(Self.marker.count).elementsEqual(Self.marker) else {
       return try local.restore(savedState)
     }
@@ -116,8 +118,13 @@ extension ShardConnection {
       }
     }
     guard let states else { throw EngineError("session", .usage, "invalid saved session state") }
+    if !client.initialState.isEmpty { try local.restore(client.initialState) }
     for (node, state) in states where cluster.serving.contains(node) {
-      try cluster.session(of: client, at: node).restore(state)
+      if cluster.shards[node].running == nil {
+        client.heldStates[node] = state
+      } else {
+        try cluster.session(of: client, at: node).restore(state)
+      }
     }
   }
 }

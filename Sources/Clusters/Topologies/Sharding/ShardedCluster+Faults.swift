@@ -10,6 +10,7 @@ extension ShardedCluster {
     try openEngine(of: node)
     try recoverBranches(at: node)
     try removeMovedRows(from: node)
+    try resumeSessions(at: node)
   }
 
   /// Deletes rows that have moved to another shard, which reappear if a crash lost their deletion.
@@ -54,6 +55,7 @@ extension ShardedCluster {
     guard let running = shards[node].running else { return }
     cluster.ledger.stop(node, keepsPageCache: cluster.keepsPageCache)
     deliverEvents()
+    holdSessions(of: node, for: node)
     shards[node].running = nil
     // Abort the split, because the copy may contain writes that the crash lost.
     if let split, split.involves(node) {

@@ -92,18 +92,6 @@ extension ShardedCluster {
     return noteWait(outcome, of: client, at: node)
   }
 
-  package func session(of client: ShardClient, at node: Int) throws(EngineError) -> any Session {
-    let running = try running(at: node)
-    observeWrites(at: node, isAfterRequest: true)
-    if let session = running.sessions[client.name] { return session }
-    let session = try running.engine.openSession(named: client.name)
-    running.sessions[client.name] = session
-    let scope = exchange(&cluster.strictness.scope, with: .exempt)
-    defer { cluster.strictness.scope = scope }
-    for setting in client.settings { _ = try setting.statement.run(in: session) }
-    return session
-  }
-
   /// Flushes a shard's engine to its disk, and captures the writes for a split in progress.
   package func flush(_ node: Int) throws(EngineError) {
     guard let running = shards[node].running else { return }

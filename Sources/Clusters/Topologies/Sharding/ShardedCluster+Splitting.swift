@@ -140,6 +140,12 @@ extension ShardedCluster {
         // The split resumes as soon as the statement finishes.
         return
       } else {
+        if let stateRouter {
+          try stateRouter.sendBufferedWrites(at: split.source, of: self)
+          try flush(split.source)
+          guard let current = self.split else { return }
+          split = current
+        }
         try replay(&split)
         // The pause covers sending the rest of the log and a round trip to announce the new map.
         split.pause = rest + 2 * Ticks.millisecond
@@ -222,14 +228,18 @@ extension ShardedCluster {
     }
     try saveState()
     self.split = nil
-    for node in [split.source, split.target] { removeForeignRowsOrCrash(node) }
+    holdSessions(of: split.source, for: split.target)
+    for node in [split.source, split.target] { applyMapOrCrash(node) }
   }
 
-  /// Queries would count such rows twice, so a shard that cannot delete them stops. It deletes them
-  /// when it starts again.
-  private func removeForeignRowsOrCrash(_ node: Int) {
+  /// Queries would count moved rows twice, so a shard that cannot delete them stops. It deletes
+  /// them when it starts again.
+  private func applyMapOrCrash(_ node: Int) {
     do throws(EngineError) {
-      try cluster.uninterrupted { () throws(EngineError) in try removeMovedRows(from: node) }
+      try cluster.uninterrupted { () throws(EngineError) in
+        try removeMovedRows(from: node)
+        try resumeSessions(at: node)
+      }
     } catch {
       // Only the process ends, so the operating system still writes its files.
       try? cluster.nodes[node].sync()
@@ -254,7 +264,7 @@ extension ShardedCluster {
       abortSplit(error.message)
       // From its second epoch on, a map makes each starting shard look for foreign rows.
       map.move([], to: split.target)
-      removeForeignRowsOrCrash(split.target)
+      applyMapOrCrash(split.target)
       throw error
     }
     map.moveAll(of: split.source, to: split.target)

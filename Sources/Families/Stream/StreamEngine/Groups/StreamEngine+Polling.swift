@@ -102,6 +102,7 @@ extension StreamEngine {
       switch consumer.configuration.text(ClientKeys.offsetReset) {
       case "earliest": position = log.startOffset
       case "latest": position = end(of: log, for: consumer)
+      case _ where !owns(log): position = log.endOffset
       default: throw .offsetOutOfRange(position, in: log)
       }
     }

@@ -8,6 +8,9 @@ package protocol ShardBroker: AnyObject {
   /// Copies the partitions that another broker owns, with their offsets and their consumers'
   /// progress.
   func takePartitions(of source: any ShardBroker) throws(EngineError)
+  func sendBufferedRecords() throws(EngineError)
+  /// Returns restored consumers to their groups, at the positions that they had reached.
+  func rejoinConsumers() throws(EngineError)
 }
 
 extension StreamEngine: ShardBroker {
@@ -21,7 +24,7 @@ extension StreamEngine: ShardBroker {
 
   func takePartitions(of source: any ShardBroker) throws(EngineError) {
     guard let source = source as? StreamEngine else { return }
-    for session in source.sessions { try session.sendPending() }
+    assert(source.sessions.allSatisfy(\.producer.pendingBatches.isEmpty), "buffers were sent")
     // Both brokers have assigned the same producer IDs, so new records would look like retries.
     var set = ChangeSet()
     set.add(.producerIDs(next: source.broker.nextProducerID))
@@ -36,13 +39,54 @@ extension StreamEngine: ShardBroker {
           guard committed != broker.groups[group]?.offsets[name] else { continue }
           try commitOffsets([(name, committed)], group: group)
         }
-        for session in sessions {
-          let old = source.sessions.first { $0.name == session.name }
-          for consumer in session.consumers.sortedValues {
-            consumer.positions[log.name] = old?.consumers[consumer.group]?.positions[log.name]
-          }
+        takePositions(in: log.name, from: source)
+      }
+    }
+  }
+
+  /// Each broker assigns partitions by itself, so this one may have chosen other consumers.
+  private func takePositions(in name: TopicPartition, from source: StreamEngine) {
+    for consumer in sessions.flatMap(\.consumers.sortedValues) { consumer.positions[name] = nil }
+    for old in source.sessions.flatMap(\.consumers.sortedValues)
+    where source.broker.groups[old.group]?.member(old.memberID) != nil {
+      if let position = old.positions[name] { restore([name: position], of: old) }
+    }
+  }
+
+  func sendBufferedRecords() throws(EngineError) {
+    for session in sessions {
+      for batch in session.producer.pendingBatches {
+        do throws(EngineError) { try session.sendPending { $0.partition == batch.partition } } catch
+        {
+          // The producer does not see this error, so it keeps the records.
+          session.producer.pendingBatches.append(batch)
+          throw error
         }
       }
+    }
+  }
+
+  func rejoinConsumers() throws(EngineError) {
+    var reached: [(consumer: Consumer, positions: [TopicPartition: Int64])] = []
+    var failure: EngineError?
+    // Each join starts a rebalance, which would discard the positions of the earlier members.
+    for session in sessions {
+      for consumer in session.consumers.sortedValues where !consumer.memberID.isEmpty {
+        reached.append((consumer, exchange(&consumer.positions, with: [:])))
+        do throws(EngineError) { try join(consumer, session: session) } catch { failure = error }
+      }
+    }
+    for (consumer, positions) in reached { restore(positions, of: consumer) }
+    if let failure { throw failure }
+  }
+
+  /// Gives each position to its partition's new owner. A crash may have shortened the log.
+  private func restore(_ positions: [TopicPartition: Int64], of previous: Consumer) {
+    for (name, position) in positions {
+      guard let log = broker.existingPartition(name) else { continue }
+      let member = broker.groups[previous.group]?.members.first { $0.owned.contains(name) }
+      let owner = member.flatMap { consumer($0.id, of: previous.group) } ?? previous
+      owner.positions[name] = min(position, log.endOffset)
     }
   }
 

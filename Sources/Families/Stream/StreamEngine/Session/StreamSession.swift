@@ -144,12 +144,28 @@ final class StreamSession: Session {
 
   // MARK: - Session images
 
-  var savedState: [UInt8] {
+  var savedState: [UInt8] { encodedState(producer, consumers.sortedValues) }
+
+  /// The state for a broker that has recovered this broker's files. It may have lost the producer's
+  /// ID, and it cannot know which consumers were evicted, so those have no member ID.
+  fileprivate var portableState: [UInt8] {
+    let portable = consumers.sortedValues.map { consumer -> Consumer in
+      if engine.broker.groups[consumer.group]?.member(consumer.memberID) != nil { return consumer }
+      let evicted = Consumer(
+        group: consumer.group, memberID: "", topics: consumer.topics,
+        configuration: consumer.configuration, nextCommit: consumer.nextCommit)
+      evicted.paused = consumer.paused
+      return evicted
+    }
+    return encodedState(Producer(pendingBatches: producer.pendingBatches), portable)
+  }
+
+  private func encodedState(_ producer: Producer, _ consumers: [Consumer]) -> [UInt8] {
     if configuration.isEmpty, producer == Producer(), consumers.isEmpty { return [] }
     var output: [UInt8] = []
     configuration.encode(to: &output)
     producer.encode(to: &output)
-    output.append(list: consumers.sortedValues) { $1.encode(to: &$0) }
+    output.append(list: consumers) { $1.encode(to: &$0) }
     output.append(optional: currentGroup) { $0.append(text: $1) }
     return output
   }
@@ -188,4 +204,9 @@ final class StreamSession: Session {
 /// A session's saved state without its producer ID, buffered records and group memberships.
 package func streamSettings(in savedState: [UInt8]) -> [UInt8] {
   StreamSession.settings(in: savedState)
+}
+
+/// A session's saved state for a broker that restarts, or that takes over some partitions.
+package func portableStreamState(of session: any Session) -> [UInt8] {
+  (session as? StreamSession)?.portableState ?? []
 }

@@ -57,7 +57,7 @@ final class StreamRouter: ShardRouter {
       client.record(setting: statement, of: names.joined(separator: " "))
     }
     if kind == "topic" { try prepare(cluster) }
-    return try merged(results, cluster)
+    return try merged(results, topic: command.subject, cluster)
   }
 
   static func unsupported(_ name: String) -> EngineError {
@@ -170,26 +170,26 @@ final class StreamRouter: ShardRouter {
 
   /// Merges the brokers' results. Rows about a partition come from its owner, and all other rows
   /// are the same on every broker.
-  private func merged(_ results: [(node: Int, outcome: Outcome)], _ cluster: ShardedCluster)
-    throws(EngineError) -> Outcome
-  {
-    guard case .records(let first)? = results.first?.outcome else { return results[0].outcome }
-    var records = first
+  /// - Parameter topic: the topic of offsets that are listed by partition number alone.
+  private func merged(
+    _ results: [(node: Int, outcome: Outcome)], topic: String, _ cluster: ShardedCluster
+  ) throws(EngineError) -> Outcome {
+    guard case .records(var records)? = results.first?.outcome else { return results[0].outcome }
+    var offsets: [(partition: (String, Int), field: Value.Field)] = []
     for (node, outcome) in results {
       guard case .records(let own) = outcome, own.count == records.count else { continue }
       for (index, record) in own.enumerated() {
         if let name = record.partitionName {
           if try owner(of: name, cluster) == node { records[index] = record }
-        } else if case .document(let offsets)? = record.fields.first?.value,
-          case .document(var all)? = records[index].fields.first?.value
-        {
-          for offset in offsets {
-            guard let name = Record.partitionName(offset.name), try owner(of: name, cluster) == node
-            else { continue }
-            all.removeAll { $0.name == offset.name }
-            all.append(offset)
+        } else if case .document(let fields)? = record["offsets"] {
+          for field in fields {
+            let name = Record.partitionName(field.name) ?? "\(topic)/\(field.name)"
+            guard try owner(of: name, cluster) == node else { continue }
+            let parts = name.split(separator: "/").map(String.init)
+            offsets.append(((parts[0], Int(parts[parts.count - 1]) ?? 0), field))
           }
-          records[index].fields[0].value = .document(all.sorted { $0.name < $1.name })
+          let sorted = offsets.sorted { $0.partition < $1.partition }
+          records[index] = ["offsets": .document(sorted.map(\.field))]
         }
       }
     }
@@ -308,9 +308,7 @@ final class StreamRouter: ShardRouter {
     }
   }
 
-  private func broker(at node: Int, _ cluster: ShardedCluster) throws(EngineError)
-    -> any ShardBroker
-  {
+  func broker(at node: Int, _ cluster: ShardedCluster) throws(EngineError) -> any ShardBroker {
     guard let broker = try cluster.running(at: node).engine as? any ShardBroker else {
       throw Self.unsupported("sharding")
     }
