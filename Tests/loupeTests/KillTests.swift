@@ -7,7 +7,14 @@ import Testing
 @Suite struct KillTests {
   @Test(arguments: Workload.names)
   func `acknowledged writes survive a kill`(name: String) throws {
-    try kill(try #require(Workload.all.first { $0.family == name }), as: name, count: 2)
+    var workload = try #require(Workload.all.first { $0.family == name })
+    if name == "stream" {
+      // The cleanup after a segment roll is a commit of its own, which a kill can separate from the
+      // write. `CleanupTests` interrupts it; here only statements clean, so the logs match exactly.
+      workload.setup.append("broker log.cleaner.enable=false")
+      workload.queries = (0..<2).map { "log clean-by-retention t0/\($0)" } + workload.queries
+    }
+    try kill(workload, as: name, count: 2)
   }
 
   /// stream has a separate test, because this workload writes to several brokers at once.
