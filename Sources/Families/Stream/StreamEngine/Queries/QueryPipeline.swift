@@ -6,7 +6,7 @@ import UnicodeText
 /// records.
 ///
 /// Each step tracks the groups that it changes, so that they can be persisted, or rolled back if
-/// that fails. Join state is rebuilt from the source topics.
+/// that fails. Join state is rebuilt from its ``JoinChangelog``.
 final class QueryPipeline {
   /// An output row.
   struct Row {
@@ -61,6 +61,8 @@ final class QueryPipeline {
   private var closings = [ClosingQueue()]
   private var streams: StreamJoiner
   private var tables: TableJoiner
+  /// The changes that the last record made to the join state.
+  private(set) var joinChanges: [JoinChange] = []
   /// The stream time of each task: the highest timestamp that it has seen. A window closes when
   /// this passes its end plus the grace period. There is one task per source partition, and the
   /// hash of a group's key selects its task.
@@ -161,6 +163,7 @@ final class QueryPipeline {
   /// - Throws: if time or memory runs out. The step must then be undone.
   func process(_ message: Message, partition: Int, input: Int) throws(EngineError) -> [Row] {
     let made = rows(of: message, partition: partition, input: input)
+    collectJoinChanges()
     try meter.check(taking: (made.count + 1) * (message.sizeBytes + 256))
     return made
   }
@@ -218,6 +221,12 @@ final class QueryPipeline {
     } else if let row = plan.sources[input].row(message, partition: partition) {
       streams.restore(row, at: plan.sources[input].time(row), isRight: input > 0)
     }
+    collectJoinChanges()
+  }
+
+  private func collectJoinChanges() {
+    joinChanges = plan.source.isTable ? tables.stateChanges : streams.stateChanges
+    (tables.stateChanges, streams.stateChanges) = ([], [])
   }
 
   /// Builds the output row for a table change. A row that fails WHERE becomes a tombstone.

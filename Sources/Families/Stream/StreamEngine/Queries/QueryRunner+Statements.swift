@@ -161,6 +161,7 @@ extension QueryRunner {
     try checkForCycle(query)
     try query.check()
     var set = set
+    if !query.plan.joins.isEmpty { try stageChangelog(query.joinChangelog, in: &set) }
     let isFromStart = session.configuration.text(ClientKeys.offsetReset) == "earliest"
     try stageStart(of: query, isFromStart: isFromStart, in: &set)
     set.add(.defined(name: query.id, statement: query.statement))
@@ -197,9 +198,12 @@ extension QueryRunner {
           ? [.init(name: "cleanup.policy", value: "compact")] : [])
           + retention(definition.properties), in: &set)
     }
-    guard query.plan.grouping != nil else { return }
+    if query.plan.grouping != nil { try stageChangelog(query.changelog, in: &set) }
+  }
+
+  private func stageChangelog(_ name: String, in set: inout ChangeSet) throws(EngineError) {
     _ = try broker.newTopic(
-      query.changelog, partitionCount: 1,
+      name, partitionCount: 1,
       configuration: [.init(name: "cleanup.policy", value: "compact")],
       number: broker.nextTopicNumber + set.newTopics.count, in: &set)
   }
@@ -227,10 +231,12 @@ extension QueryRunner {
 
   // MARK: - Terminating and dropping
 
-  /// Stages the removal of a query's definition and changelog.
+  /// Stages the removal of a query's definition and changelogs.
   /// - Returns: the records that delete its offsets.
   private func stageEnd(of query: RunningQuery, in set: inout ChangeSet) -> [Message] {
-    if let topic = broker.topics[query.changelog] { set.add(.topicDeleted(number: topic.number)) }
+    for name in query.changelogs {
+      if let topic = broker.topics[name] { set.add(.topicDeleted(number: topic.number)) }
+    }
     set.add(.defined(name: query.id, statement: nil))
     let now = broker.now
     var messages = (broker.groups[query.group]?.offsets.keys.sorted() ?? []).map {

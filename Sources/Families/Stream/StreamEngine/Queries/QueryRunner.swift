@@ -194,7 +194,7 @@ final class QueryRunner {
   func checkUnused(_ topic: String, except ending: RunningQuery? = nil) throws(EngineError) {
     guard
       let query = running.first(where: {
-        $0 !== ending && ($0.sourceTopics + [$0.sink.topic, $0.changelog]).contains(topic)
+        $0 !== ending && ($0.sourceTopics + [$0.sink.topic] + $0.changelogs).contains(topic)
       })
     else { return }
     throw .kafka(

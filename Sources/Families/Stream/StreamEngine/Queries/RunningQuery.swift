@@ -4,7 +4,7 @@ import UnicodeText
 /// A persistent query, which continuously reads its source topics and writes its results.
 ///
 ///     source topics ─► pipeline ─┬─► sink topic
-///          ▲                     ├─► changelog of its groups
+///          ▲                     ├─► changelogs of its groups and joins
 ///          └── offsets ◄─────────┘   all three commit atomically: exactly-once processing
 ///
 /// In a cluster the three have different leaders, so the writes go through a ``QueryOutbox``.
@@ -24,7 +24,7 @@ final class RunningQuery {
   let pipeline: QueryPipeline
   /// Whether the in-memory join state differs from the committed offsets and must be rebuilt.
   private var isJoinStateStale = false
-  /// Whether the pipeline still has to be restored from the changelog and the sources.
+  /// Whether the pipeline still has to be restored from the changelogs.
   private var needsRestore = true
   private var outbox = QueryOutbox()
   /// Lowered while a backlog yields batches that exceed the sink's `max.message.bytes`.
@@ -33,6 +33,8 @@ final class RunningQuery {
   private(set) var processedCount = 0
   /// The topics whose oldest records were gone when the join state was rebuilt from them.
   private var truncatedTopics: Set<String> = []
+  /// The records for the join changelog that the next step commits.
+  private var joinRecords: [Message] = []
 
   init(
     id: String, statement: String, sink: QuerySource, plan: QueryPlan,
@@ -48,6 +50,15 @@ final class RunningQuery {
   /// The consumer group that stores the query's offsets.
   var group: String { Self.groupPrefix + id }
   var changelog: String { "\(group)-Aggregate-changelog" }
+  /// A quoted name can have characters that a topic cannot. The ID's number keeps this unique.
+  var joinChangelog: String {
+    let name = id.suffix(200).map { $0.isASCII && ($0.isLetter || $0.isNumber) ? $0 : "_" }
+    return "\(Self.groupPrefix)\(String(name))-Join-changelog"
+  }
+  /// The topics that store the query's state.
+  var changelogs: [String] {
+    (plan.grouping == nil ? [] : [changelog]) + (plan.joins.isEmpty ? [] : [joinChangelog])
+  }
   var plan: QueryPlan { pipeline.plan }
   var sourceTopics: [String] { plan.sources.map(\.topic) }
 
@@ -55,7 +66,7 @@ final class RunningQuery {
     truncatedTopics.sorted().map { topic in
       """
       \(id) may miss matches: its join state was rebuilt without the expired or deleted \
-      records of topic \(topic). Use compaction or a longer retention for that topic.
+      records of topic \(topic). Recreate the query, so that it stores its state in a changelog.
       """
     }
   }
@@ -105,7 +116,11 @@ final class RunningQuery {
     let taskCount = broker.topics[plan.source.topic]?.partitions.count ?? 1
     if taskCount != pipeline.streamTimes.count { isJoinStateStale = true }
     pipeline.setTaskCount(taskCount)
-    if isJoinStateStale { try restoreJoins(broker) }
+    if isJoinStateStale {
+      // The changelog is complete only when the outbox is empty.
+      guard plan.joins.isEmpty || outbox.isEmpty else { return false }
+      try restoreJoins(broker)
+    }
     var source = reader
     pipeline.beginStep()
     var rows: [QueryPipeline.Row] = []
@@ -114,7 +129,8 @@ final class RunningQuery {
       while count < recordCountMax, size < Self.sizeBytesPerStep, let item = try source.next() {
         count += 1
         let made = try pipeline.process(item.message, partition: item.partition, input: item.input)
-        size += made.count * item.message.sizeBytes
+        logJoinChanges(causedBy: item, broker)
+        size += (made.count + (pipeline.joinChanges.isEmpty ? 0 : 1)) * item.message.sizeBytes
         rows += made
       }
       guard count > 0 else { return false }
@@ -126,8 +142,17 @@ final class RunningQuery {
       recordCountMax = count / 2
       return true
     }
+    joinRecords = []
     processedCount += count
     return true
+  }
+
+  private func logJoinChanges(
+    causedBy item: SourceReader.Item, _ broker: Broker, onlyRemovals: Bool = false
+  ) {
+    for change in pipeline.joinChanges where change.isRemoval || !onlyRemovals {
+      joinRecords.append(JoinChangelog.message(for: change, causedBy: item, now: broker.now))
+    }
   }
 
   private func reader(_ broker: Broker) -> SourceReader? {
@@ -154,6 +179,9 @@ final class RunningQuery {
         GroupRecord(key: key, group: pipeline.groups[key]).message(now: broker.now)
       }
       if !messages.isEmpty { writes.append((log, messages)) }
+    }
+    if !joinRecords.isEmpty, let log = broker.topics[joinChangelog]?.partitions.first {
+      writes.append((log, joinRecords))
     }
     let before = offsets(broker)
     let offsets = source.positions.map { partition, offset in
@@ -211,8 +239,7 @@ final class RunningQuery {
 
   // MARK: - Restoring state
 
-  /// Restores the pipeline: aggregation state from the changelog, and join state from the source
-  /// topics.
+  /// Restores the pipeline's groups and joins.
   private func restore(_ broker: Broker) throws(EngineError) {
     let offsets = offsets(broker)
     let partitions = offsets.keys.filter { $0.topic == plan.source.topic }.sorted()
@@ -237,6 +264,31 @@ final class RunningQuery {
 
   private func restoreJoins(_ broker: Broker) throws(EngineError) {
     pipeline.resetJoins()
+    joinRecords = []
+    if !plan.joins.isEmpty, let log = broker.topics[joinChangelog]?.partitions.first {
+      try restoreJoins(from: log, broker)
+    } else {
+      try restoreJoinsFromSources(broker)
+    }
+    isJoinStateStale = false
+  }
+
+  private func restoreJoins(from log: PartitionLog, _ broker: Broker) throws(EngineError) {
+    let (offsets, topics) = (offsets(broker), sourceTopics)
+    let items = try JoinChangelog.items(in: log) { item in
+      guard topics.indices.contains(item.input) else { return false }
+      let partition = TopicPartition(topics[item.input], item.partition)
+      return item.message.offset < offsets[partition]?.offset ?? 0
+    }
+    for item in items {
+      pipeline.addToJoinState(item.message, partition: item.partition, input: item.input)
+      // A key that moved to a task with a later stream time can lose records here.
+      logJoinChanges(causedBy: item, broker, onlyRemovals: true)
+    }
+  }
+
+  /// A query that an earlier release created has no join changelog.
+  private func restoreJoinsFromSources(_ broker: Broker) throws(EngineError) {
     let offsets = offsets(broker)
     for (index, source) in plan.sources.enumerated() where !plan.joins.isEmpty {
       // The stream side of a stream-table join has no state.
@@ -252,7 +304,6 @@ final class RunningQuery {
         }
       }
     }
-    isJoinStateStale = false
   }
 }
 
@@ -279,50 +330,5 @@ extension PartitionLog {
       }
       return true
     }
-  }
-}
-
-/// A changelog record that holds the state of one aggregation group.
-///
-/// | part | |
-/// | --- | --- |
-/// | key | `{"group":"tea","start":0}` |
-/// | value | `{"keys":["tea"],"states":[[3]],"end":0}`; a tombstone for a deleted group |
-private struct GroupRecord {
-  var key: QueryPipeline.GroupKey
-  var group: QueryPipeline.Group?
-
-  init(key: QueryPipeline.GroupKey, group: QueryPipeline.Group?) {
-    self.key = key
-    self.group = group
-  }
-
-  func message(now: Int64) -> Message {
-    let key: JSON = ["group": .string(key.text.text), "start": .int(key.start)]
-    let value = group.map { group -> JSON in
-      [
-        "keys": .array(group.keys.map(\.json)),
-        "states": .array(group.states.map { .array($0.map(\.json)) }), "end": .int(group.end),
-      ]
-    }
-    return Message(
-      timestamp: now, key: Array(key.serialized().utf8),
-      value: value.map { Array($0.serialized().utf8) })
-  }
-
-  init?(_ record: RecordCursor.View) {
-    guard let bytes = record.key, let json = try? JSON(parsing: Array(bytes)),
-      let text = json["group"]?.stringValue, case .number(let start)? = json["start"]
-    else { return nil }
-    key = QueryPipeline.GroupKey(text: ExactText(text), start: Int64(start) ?? 0)
-    guard let value = record.value else { return }
-    guard let json = try? JSON(parsing: Array(value)), case .array(let keys)? = json["keys"],
-      case .array(let states)? = json["states"], case .number(let end)? = json["end"]
-    else { return nil }
-    group = QueryPipeline.Group(
-      keys: keys.map(QueryValue.init),
-      states: states.map { state in
-        if case .array(let values) = state { values.map(QueryValue.init) } else { [] }
-      }, end: Int64(end) ?? 0)
   }
 }

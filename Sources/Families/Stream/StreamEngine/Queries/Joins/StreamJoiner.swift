@@ -19,6 +19,8 @@ struct StreamJoiner {
   private var tables: [NameTable<[QueryValue]>]
   /// One task per source partition. The hash of a join key selects its task.
   private var tasks: [TaskState]
+  /// The changes to the state that the pipeline has not collected yet.
+  var stateChanges: [JoinChange] = []
 
   init(_ plan: QueryPlan, _ meter: QueryMeter, taskCount: Int = 1) {
     tasks = Array(repeating: TaskState(), count: taskCount)
@@ -33,7 +35,9 @@ struct StreamJoiner {
     guard let key = source.keyValues(message.key).first?.plainText else { return }
     let row = source.row(message, partition: partition)
     // A record that cannot be deserialized leaves the row unchanged.
-    if row != nil || message.value == nil { tables[index][key] = row }
+    guard row != nil || message.value == nil else { return }
+    tables[index][key] = row
+    stateChanges.append(JoinChange(input: index + 1, name: key, isRemoval: row == nil))
   }
 
   /// Returns the joined rows that a record produces.
@@ -64,10 +68,17 @@ struct StreamJoiner {
   /// Restores an already processed record to the join window without joining it again.
   mutating func restore(_ row: [QueryValue], at time: Int64, isRight: Bool) {
     guard let join = plan.joins.first, case .stream(let span) = join.kind,
-      let key = (isRight ? join.rightKey : join.leftKey).value(row, meter).plainText,
-      advanceTime(of: task(of: key), to: time, span)
+      let key = (isRight ? join.rightKey : join.leftKey).value(row, meter).plainText
     else { return }
+    guard advanceTime(of: task(of: key), to: time, span) else {
+      return noteChange(of: row, input: isRight ? 1 : 0, isRemoval: true)
+    }
     add(row, at: time, for: key, isRight: isRight)
+  }
+
+  private mutating func noteChange(of row: [QueryValue], input: Int, isRemoval: Bool) {
+    let name = (input == 0 ? plan.source : plan.joins[0].source).position(row)
+    stateChanges.append(JoinChange(input: input, name: name, isRemoval: isRemoval))
   }
 
   private func task(of key: String) -> Int {
@@ -78,6 +89,7 @@ struct StreamJoiner {
     _ row: [QueryValue], at time: Int64, for key: String, isRight: Bool
   ) {
     let task = task(of: key)
+    noteChange(of: row, input: isRight ? 1 : 0, isRemoval: false)
     if isRight {
       tasks[task].right.add(row, at: time, for: key)
     } else {
@@ -93,8 +105,12 @@ struct StreamJoiner {
       .later(by: span.graceMilliseconds ?? QuerySelect.defaultGraceMilliseconds)
     tasks[task].time = max(tasks[task].time, time)
     let oldest = tasks[task].time.subtractingClamped(kept)
-    tasks[task].left.evict(before: oldest, every: kept / 4)
-    tasks[task].right.evict(before: oldest, every: kept / 4)
+    for entry in tasks[task].left.evict(before: oldest, every: kept / 4) {
+      noteChange(of: entry.row, input: 0, isRemoval: true)
+    }
+    for entry in tasks[task].right.evict(before: oldest, every: kept / 4) {
+      noteChange(of: entry.row, input: 1, isRemoval: true)
+    }
     return time >= oldest
   }
 

@@ -30,15 +30,20 @@ struct StreamWindow {
     return list[first...].prefix { $0.time <= times.upperBound }.sorted { $0.number < $1.number }
   }
 
-  /// Evicts records older than `time`, at most once per `interval` to amortize the cost.
-  mutating func evict(before time: Int64, every interval: Int64) {
-    guard lastEvictionTime == .min || time.subtractingClamped(lastEvictionTime) > interval else {
-      return
-    }
-    lastEvictionTime = time
+  /// Evicts records older than `time`, rounded down to a multiple of `interval`. Rounding amortizes
+  /// the cost, and a restored window evicts at the same times as the original.
+  /// - Returns: the evicted records, in arrival order.
+  mutating func evict(before time: Int64, every interval: Int64) -> [Entry] {
+    let remainder = time % max(1, interval)
+    let cutoff = time.subtractingClamped(remainder < 0 ? remainder + interval : remainder)
+    guard cutoff > lastEvictionTime else { return [] }
+    lastEvictionTime = cutoff
+    var evicted: [Entry] = []
     entries = entries.compactMapValues { list in
-      let rest = list.filter { $0.time >= time }
-      return rest.isEmpty ? nil : rest
+      let first = list.partitionPoint { $0.time < cutoff }
+      evicted += list[..<first]
+      return first == list.count ? nil : Array(list[first...])
     }
+    return evicted.sorted { $0.number < $1.number }
   }
 }

@@ -23,6 +23,8 @@ struct TableJoiner {
   private var tables: [NameTable<[QueryValue]>]
   /// For each joined table, maps a key to the left rows that look it up.
   private var dependents: [NameTable<Set<ExactText>>]
+  /// The changes to the state that the pipeline has not collected yet.
+  var stateChanges: [JoinChange] = []
 
   init(_ plan: QueryPlan, _ meter: QueryMeter) {
     self.meter = meter
@@ -41,6 +43,7 @@ struct TableJoiner {
     let row = source.row(message, partition: partition)
     guard row != nil || message.value == nil else { return nil }
     guard !plan.joins.isEmpty else { return [Change(keys: keys, row: row)] }
+    stateChanges.append(JoinChange(input: input, name: name.text, isRemoval: row == nil))
     if input > 0 {
       tables[input - 1][name] = row
       var changes: [Change] = []
