@@ -13,6 +13,12 @@ import Testing
       // write. `CleanupTests` interrupts it; here only statements clean, so the logs match exactly.
       workload.setup.append("broker log.cleaner.enable=false")
       workload.queries = (0..<2).map { "log clean-by-retention t0/\($0)" } + workload.queries
+      workload.setup += [
+        "CREATE TABLE c (k VARCHAR PRIMARY KEY, w VARCHAR) "
+          + "WITH (KAFKA_TOPIC='c0', VALUE_FORMAT='KAFKA');",
+        "CREATE STREAM j AS SELECT s.k, w FROM s JOIN c ON s.k = c.k;",
+      ]
+      workload.queries.append("consume J")
     }
     try kill(workload, as: name, count: 2)
   }

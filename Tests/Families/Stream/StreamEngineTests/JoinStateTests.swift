@@ -28,8 +28,10 @@ import Testing
   @Test(arguments: [
     [windowed], [lookup],
     ["CREATE TABLE j AS SELECT t.k, t.v, u.v AS w FROM t JOIN u ON t.k = u.k;"],
-    ["CREATE TABLE j AS SELECT a.k, SUM(t.v) AS s FROM a JOIN t ON a.k = t.k GROUP BY a.k;"],
-    ["CREATE STREAM `a é` WITH (KAFKA_TOPIC='J') AS SELECT a.k, t.v FROM a JOIN t ON a.k = t.k;"],
+    [
+      "CREATE TABLE `a é` WITH (KAFKA_TOPIC='J') AS SELECT a.k, SUM(t.v) AS s FROM a "
+        + "JOIN t ON a.k = t.k GROUP BY a.k;"
+    ],
     [
       "CREATE STREAM j AS SELECT k, v FROM b;",
       "INSERT INTO j SELECT a.k AS k, t.v AS v FROM a JOIN t ON a.k = t.k;",
@@ -58,6 +60,17 @@ import Testing
     }
   }
 
+  @Test(arguments: [0, 500, 1000])
+  func `a late record matches only records that have not expired`(shift: Int) throws {
+    for (streamTime, count) in [(14_900, 1), (15_100, 0)] {
+      let client = try client(running: [Self.windowed])
+      for (topic, time) in [("b", 10_000), ("b", streamTime), ("a", 11_000)] {
+        try client.run("produce \(topic) key=k timestamp=\(time + shift) {}")
+      }
+      #expect(try client.values(of: "J").joined().count == count)
+    }
+  }
+
   @Test func `the changelog drops evicted records, and ends with its query`() throws {
     let client = try client(running: [Self.windowed])
     for minute in 0..<20 {
@@ -65,7 +78,7 @@ import Testing
     }
     let changelog = client.engine.queries.running[0].joinChangelog
     let log = try client.engine.broker.topic(changelog).partitions[0]
-    #expect(try JoinChangelog.items(in: log) { _ in true }.map(\.message.offset) == [19])
+    #expect(try JoinChangelog(reading: log).items.map(\.message.offset) == [19])
     #expect(throws: EngineError.self) { try client.run("topic delete \(changelog)") }
     try client.run("TERMINATE CSAS_J_1;")
     #expect(client.engine.broker.topics[changelog] == nil)

@@ -8,6 +8,7 @@ import EngineAPI
 /// Invariants:
 /// 1. The batches of a partition are appended in their order.
 /// 2. Offsets are sent only when all results of the records before them are replicated.
+/// 3. So is join state, which precedes the offsets. A query can therefore resume from either.
 struct QueryOutbox {
   private struct Batch {
     let partitionID: PartitionID
@@ -38,6 +39,7 @@ struct QueryOutbox {
   /// The query's consumed offsets. Empty once the coordinator has replicated them.
   private(set) var offsets: [TopicPartition: CommittedOffset] = [:]
   private var results: [Batch] = []
+  private var joinStates: [Batch] = []
   private var commit: Batch?
 
   var isEmpty: Bool { commit == nil }
@@ -45,19 +47,31 @@ struct QueryOutbox {
   /// Queues the writes of one step.
   mutating func add(
     _ writes: [(log: PartitionLog, messages: [Message])],
+    joinState: (log: PartitionLog, messages: [Message])? = nil,
     offsets: [(TopicPartition, CommittedOffset)], as records: [Message], in log: PartitionLog
   ) {
     results += writes.map { Batch(partitionID: $0.log.id, messages: $0.messages) }
+    if let (log, messages) = joinState {
+      joinStates.append(Batch(partitionID: log.id, messages: messages))
+    }
     for (partition, offset) in offsets { self.offsets[partition] = offset }
     commit = Batch(partitionID: log.id, messages: records)
   }
 
   /// Sends the batches that no leader has, and drops those that are replicated.
   mutating func send(_ gateway: ClusterGateway) throws(EngineError) {
+    guard try Self.send(&results, gateway), try Self.send(&joinStates, gateway) else { return }
+    if try commit?.send(gateway) == true { self = QueryOutbox() }
+  }
+
+  /// - Returns: whether all batches are replicated.
+  private static func send(_ batches: inout [Batch], _ gateway: ClusterGateway) throws(EngineError)
+    -> Bool
+  {
     var index = 0
-    while index < results.count {
-      if try results[index].send(gateway) { results.remove(at: index) } else { index += 1 }
+    while index < batches.count {
+      if try batches[index].send(gateway) { batches.remove(at: index) } else { index += 1 }
     }
-    if results.isEmpty, try commit?.send(gateway) == true { self = QueryOutbox() }
+    return batches.isEmpty
   }
 }

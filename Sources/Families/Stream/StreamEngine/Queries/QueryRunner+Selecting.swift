@@ -183,6 +183,9 @@ extension QueryRunner {
     for join in query.plan.joins {
       steps.append("join the \(join.source.kind.lowercased()) \(join.source.name)")
     }
+    if broker.topics[query.joinChangelog] != nil {
+      steps[steps.count - 1] += "; state stored in \(query.joinChangelog)"
+    }
     if query.plan.condition != nil { steps.append("keep what WHERE says") }
     if let grouping = query.plan.grouping {
       steps.append(

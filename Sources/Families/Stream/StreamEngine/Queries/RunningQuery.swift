@@ -16,6 +16,7 @@ final class RunningQuery {
 
   /// The query ID, such as `CTAS_COUNTS_3` or `INSERTQUERY_4`.
   let id: String
+  private let topicPrefix: String
   let statement: String
   var sink: QuerySource
   /// For `INSERT INTO`, the index of the output that fills each column of the target stream;
@@ -41,6 +42,12 @@ final class RunningQuery {
     budget: StatementBudget, insertedOutputs: [Int]? = nil
   ) {
     self.id = id
+    // A quoted name can be illegal or too long for a topic. The ID's number keeps this unique.
+    let name = id.suffix(199).map { (character: Character) -> Character in
+      let isLegal = character.isLetter || character.isNumber || ".-".contains(character)
+      return character.isASCII && isLegal ? character : "_"
+    }
+    topicPrefix = Self.groupPrefix + String(name)
     self.statement = statement
     self.sink = sink
     self.insertedOutputs = insertedOutputs
@@ -49,12 +56,8 @@ final class RunningQuery {
 
   /// The consumer group that stores the query's offsets.
   var group: String { Self.groupPrefix + id }
-  var changelog: String { "\(group)-Aggregate-changelog" }
-  /// A quoted name can have characters that a topic cannot. The ID's number keeps this unique.
-  var joinChangelog: String {
-    let name = id.suffix(200).map { $0.isASCII && ($0.isLetter || $0.isNumber) ? $0 : "_" }
-    return "\(Self.groupPrefix)\(String(name))-Join-changelog"
-  }
+  var changelog: String { "\(topicPrefix)-Aggregate-changelog" }
+  var joinChangelog: String { "\(topicPrefix)-Join-changelog" }
   /// The topics that store the query's state.
   var changelogs: [String] {
     (plan.grouping == nil ? [] : [changelog]) + (plan.joins.isEmpty ? [] : [joinChangelog])
@@ -66,7 +69,7 @@ final class RunningQuery {
     truncatedTopics.sorted().map { topic in
       """
       \(id) may miss matches: its join state was rebuilt without the expired or deleted \
-      records of topic \(topic). Recreate the query, so that it stores its state in a changelog.
+      records of topic \(topic). Recreate the query to give it a changelog, and write them again.
       """
     }
   }
@@ -119,7 +122,7 @@ final class RunningQuery {
     if isJoinStateStale {
       // The changelog is complete only when the outbox is empty.
       guard plan.joins.isEmpty || outbox.isEmpty else { return false }
-      try restoreJoins(broker)
+      try restoreJoins(from: try readJoinState(broker), broker)
     }
     var source = reader
     pipeline.beginStep()
@@ -180,8 +183,8 @@ final class RunningQuery {
       }
       if !messages.isEmpty { writes.append((log, messages)) }
     }
-    if !joinRecords.isEmpty, let log = broker.topics[joinChangelog]?.partitions.first {
-      writes.append((log, joinRecords))
+    var joinState = joinLog(broker).map {
+      (log: $0, messages: JoinChangelog.compacted(joinRecords))
     }
     let before = offsets(broker)
     let offsets = source.positions.map { partition, offset in
@@ -200,8 +203,10 @@ final class RunningQuery {
       for (log, messages) in writes where !log.isChangelog {
         _ = try broker.batch(OutgoingBatch(messages: messages), for: log)
       }
-      return outbox.add(writes, offsets: offsets, as: records, in: offsetsLog)
+      joinState?.messages += offsets.map { JoinChangelog.message(for: $0, at: $1) }
+      return outbox.add(writes, joinState: joinState, offsets: offsets, as: records, in: offsetsLog)
     }
+    if let joinState { writes.append(joinState) }
     var set = ChangeSet()
     for (log, messages) in writes {
       try broker.stage(queryOutput: messages, for: log, in: &set)
@@ -241,6 +246,8 @@ final class RunningQuery {
 
   /// Restores the pipeline's groups and joins.
   private func restore(_ broker: Broker) throws(EngineError) {
+    let joinState = try readJoinState(broker)
+    if let joinState { try resume(from: joinState, broker) }
     let offsets = offsets(broker)
     let partitions = offsets.keys.filter { $0.topic == plan.source.topic }.sorted()
     pipeline.setStreamTimes(partitions.map { QueryProgress(offsets[$0]).streamTime })
@@ -257,30 +264,38 @@ final class RunningQuery {
         pipeline.restore(record.key, record.group)
       }
     }
-    try restoreJoins(broker)
+    try restoreJoins(from: joinState, broker)
     pipeline.beginStep()
     needsRestore = false
   }
 
-  private func restoreJoins(_ broker: Broker) throws(EngineError) {
-    pipeline.resetJoins()
-    joinRecords = []
-    if !plan.joins.isEmpty, let log = broker.topics[joinChangelog]?.partitions.first {
-      try restoreJoins(from: log, broker)
-    } else {
-      try restoreJoinsFromSources(broker)
-    }
-    isJoinStateStale = false
+  private func joinLog(_ broker: Broker) -> PartitionLog? {
+    plan.joins.isEmpty ? nil : broker.topics[joinChangelog]?.partitions.first
   }
 
-  private func restoreJoins(from log: PartitionLog, _ broker: Broker) throws(EngineError) {
-    let (offsets, topics) = (offsets(broker), sourceTopics)
-    let items = try JoinChangelog.items(in: log) { item in
-      guard topics.indices.contains(item.input) else { return false }
-      let partition = TopicPartition(topics[item.input], item.partition)
-      return item.message.offset < offsets[partition]?.offset ?? 0
-    }
-    for item in items {
+  private func readJoinState(_ broker: Broker) throws(EngineError) -> JoinChangelog? {
+    guard let log = joinLog(broker) else { return nil }
+    return try JoinChangelog(reading: log)
+  }
+
+  /// Commits the offsets that a crash of the cluster left only in the join changelog.
+  private func resume(from state: JoinChangelog, _ broker: Broker) throws(EngineError) {
+    guard let gateway = broker.gateway, let log = broker.offsetsLog else { return }
+    let committed = offsets(broker)
+    let ahead = state.offsets.filter { $1.offset > committed[$0]?.offset ?? -1 }
+      .sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
+    guard !ahead.isEmpty else { return }
+    let records = ahead.map { OffsetRecord.offset(group: group, $0, $1).message(now: broker.now) }
+    outbox.add([], offsets: ahead, as: records, in: log)
+    try outbox.send(gateway)
+  }
+
+  private func restoreJoins(from state: JoinChangelog?, _ broker: Broker) throws(EngineError) {
+    pipeline.resetJoins()
+    joinRecords = []
+    if state == nil { try restoreJoinsFromSources(broker) }
+    isJoinStateStale = false
+    for item in state?.items ?? [] where (0...plan.joins.count).contains(item.input) {
       pipeline.addToJoinState(item.message, partition: item.partition, input: item.input)
       // A key that moved to a task with a later stream time can lose records here.
       logJoinChanges(causedBy: item, broker, onlyRemovals: true)

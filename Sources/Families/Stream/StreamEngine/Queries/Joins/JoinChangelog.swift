@@ -18,7 +18,27 @@ struct JoinChange {
 /// | value | The input record's value; a tombstone for a removed entry |
 /// | header `source` | The input record's `input:partition:offset:timestamp` |
 /// | header `key` | The input record's key |
-enum JoinChangelog {
+///
+/// In a cluster, each step's batch ends with the offsets that it consumed, because a crash can
+/// leave the changelog ahead of the query's group. Their key is `@topic-partition`, their value is
+/// the offset, and their header `metadata` is the ``QueryProgress``.
+struct JoinChangelog {
+  /// The input records that the state holds, in arrival order.
+  let items: [SourceReader.Item]
+  let offsets: [TopicPartition: CommittedOffset]
+
+  init(reading log: PartitionLog) throws(EngineError) {
+    try log.checkLeader()
+    var latest: [[UInt8]?: Message] = [:]
+    try log.visitRecords { record in
+      let message = record.message
+      latest[message.key] = message.value == nil ? nil : message
+    }
+    let messages = latest.values.sorted { $0.offset < $1.offset }
+    items = messages.compactMap(Self.item)
+    offsets = Dictionary(messages.compactMap(Self.offset)) { $1 }
+  }
+
   static func message(for change: JoinChange, causedBy item: SourceReader.Item, now: Int64)
     -> Message
   {
@@ -32,27 +52,37 @@ enum JoinChangelog {
       ])
   }
 
-  /// Returns the input records that the state holds, in arrival order.
-  /// - Parameter isConsumed: whether the query's offsets cover an input record. In a cluster, a
-  ///   crash can leave the changelog ahead of them.
-  static func items(in log: PartitionLog, isConsumed: (SourceReader.Item) -> Bool)
-    throws(EngineError) -> [SourceReader.Item]
-  {
-    try log.checkLeader()
-    var entries: [[UInt8]: (offset: Int64, item: SourceReader.Item)] = [:]
-    try log.visitRecords { record in
-      let message = record.message
-      guard let key = message.key, let item = item(in: message), isConsumed(item) else { return }
-      entries[key] = message.value == nil ? nil : (record.offset, item)
-    }
-    return entries.values.sorted { $0.offset < $1.offset }.map(\.item)
+  static func message(for partition: TopicPartition, at offset: CommittedOffset) -> Message {
+    Message(
+      timestamp: offset.commitMilliseconds, key: Array("@\(partition)".utf8),
+      value: Array("\(offset.offset)".utf8),
+      headers: [.init(name: "metadata", value: Array(offset.metadata.utf8))])
   }
 
-  /// - Returns: nil for a record that no query wrote.
+  /// Keeps the last record of each key.
+  static func compacted(_ messages: [Message]) -> [Message] {
+    var seen: Set<[UInt8]?> = []
+    return messages.reversed().filter { seen.insert($0.key).inserted }.reversed()
+  }
+
+  private static func text(_ bytes: [UInt8]?) -> String {
+    String(decoding: bytes ?? [], as: UTF8.self)
+  }
+
+  private static func offset(in message: Message) -> (TopicPartition, CommittedOffset)? {
+    guard message.headers.map(\.name) == ["metadata"], let offset = Int64(text(message.value)),
+      let partition = TopicPartition(String(text(message.key).dropFirst()))
+    else { return nil }
+    let metadata = text(message.headers[0].value)
+    return (
+      partition,
+      CommittedOffset(offset: offset, metadata: metadata, commitMilliseconds: message.timestamp)
+    )
+  }
+
   private static func item(in message: Message) -> SourceReader.Item? {
     guard message.headers.map(\.name) == ["source", "key"] else { return nil }
-    let numbers = String(decoding: message.headers[0].value ?? [], as: UTF8.self)
-      .split(separator: ":").compactMap { Int64($0) }
+    let numbers = text(message.headers[0].value).split(separator: ":").compactMap { Int64($0) }
     guard numbers.count == 4 else { return nil }
     return SourceReader.Item(
       message: Message(

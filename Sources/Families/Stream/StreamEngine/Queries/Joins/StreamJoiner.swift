@@ -97,12 +97,16 @@ struct StreamJoiner {
     }
   }
 
+  private static func retention(of span: QuerySelect.Span) -> Int64 {
+    span.beforeMilliseconds.later(by: span.afterMilliseconds)
+      .later(by: span.graceMilliseconds ?? QuerySelect.defaultGraceMilliseconds)
+  }
+
   /// Advances stream time and evicts the records that can no longer match.
   /// - Returns: false for a late record.
   private mutating func advanceTime(of task: Int, to time: Int64, _ span: QuerySelect.Span) -> Bool
   {
-    let kept = span.beforeMilliseconds.later(by: span.afterMilliseconds)
-      .later(by: span.graceMilliseconds ?? QuerySelect.defaultGraceMilliseconds)
+    let kept = Self.retention(of: span)
     tasks[task].time = max(tasks[task].time, time)
     let oldest = tasks[task].time.subtractingClamped(kept)
     for entry in tasks[task].left.evict(before: oldest, every: kept / 4) {
@@ -121,16 +125,13 @@ struct StreamJoiner {
     let task = task(of: key ?? "")
     // A record without a join key belongs to no task.
     guard key == nil || advanceTime(of: task, to: time, span) else { return [] }
+    let (before, after) = (span.beforeMilliseconds, span.afterMilliseconds)
     let partners = key.map { key in
-      isRight
-        ? tasks[task].left.entries(
-          of: key,
-          in: time.subtractingClamped(
-            span.afterMilliseconds)...time.later(by: span.beforeMilliseconds))
-        : tasks[task].right.entries(
-          of: key,
-          in: time.subtractingClamped(
-            span.beforeMilliseconds)...time.later(by: span.afterMilliseconds))
+      // An expired record does not match, whether or not it has been evicted.
+      let oldest = tasks[task].time.subtractingClamped(Self.retention(of: span))
+      let first = max(oldest, time.subtractingClamped(isRight ? after : before))
+      return (isRight ? tasks[task].left : tasks[task].right)
+        .entries(of: key, in: first...time.later(by: isRight ? before : after))
     }
     if let key { add(row, at: time, for: key, isRight: isRight) }
     if let partners, !partners.isEmpty {
