@@ -49,6 +49,47 @@ import Testing
     }
   }
 
+  private static let joinSources = [
+    "CREATE STREAM a (k VARCHAR KEY, v INT) "
+      + "WITH (KAFKA_TOPIC='a', VALUE_FORMAT='JSON', PARTITIONS=1);",
+    "CREATE TABLE t (k VARCHAR PRIMARY KEY, v INT) "
+      + "WITH (KAFKA_TOPIC='t', VALUE_FORMAT='JSON', PARTITIONS=1);",
+  ]
+  private static let joinChangelog = "_confluent-ksql-default_query_CSAS_J_1-Join-changelog"
+
+  /// Records are processed again only if their results were not replicated.
+  @Test(arguments: [("J", [1, 1, 4]), (joinChangelog, [1, 4])])
+  func `a join resumes with the state of its offsets`(stalled: String, expected: [Int]) throws {
+    let bench = try ClusterBench(streamFamily, "cluster")
+    func run(_ lines: [String]) {
+      for line in lines { #expect(!bench.run(line).hasPrefix("error"), "\(line)") }
+    }
+    run(Self.joinSources)
+    run([
+      "CREATE STREAM j AS SELECT a.k, t.v FROM a LEFT JOIN t ON a.k = t.k;",
+      "topic alter \(Self.joinChangelog) segment.bytes=200", "INSERT INTO t VALUES ('x', 1);",
+    ])
+    run([#"\advance 1s"#, "topic alter \(stalled) min.insync.replicas=3"])
+    run([#"\stop n2"#, #"\advance 20s"#])
+    // The table's records must be later, because they win ties when both are read again.
+    run(["INSERT INTO a VALUES ('x', 0);", #"\advance 1s"#])
+    run((2...4).map { "INSERT INTO t VALUES ('x', \($0));" })
+    run([#"\advance 1s"#, #"\crash"#, #"\advance 30s"#, "INSERT INTO a VALUES ('x', 0);"])
+    run([#"\advance 1s"#])
+    let values = bench.run("SELECT IFNULL(v, 0) AS v FROM j;").split { !$0.isNumber }
+    #expect(values.compactMap { Int($0) } == expected)
+  }
+
+  @Test func `a join changelog is replicated even if its sink is not`() throws {
+    let bench = try ClusterBench(streamFamily, "cluster")
+    for line in Self.joinSources + [#"\stop n2"#, #"\advance 20s"#] { _ = bench.run(line) }
+    _ = bench.run("CREATE STREAM j WITH (REPLICAS=1) AS SELECT * FROM a JOIN t ON a.k = t.k;")
+    for (topic, factor) in [("J", 1), (Self.joinChangelog, 3)] {
+      let description = bench.run("kafka-topics.sh --describe --topic \(topic)")
+      #expect(description.contains("ReplicationFactor: \(factor)"))
+    }
+  }
+
   @Test func `the first Avro table of a cluster is created with its REPLICAS`() throws {
     let bench = try ClusterBench(streamFamily, "cluster")
     for line in [

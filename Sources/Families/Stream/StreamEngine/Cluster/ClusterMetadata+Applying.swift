@@ -48,7 +48,9 @@ extension ClusterMetadata {
       guard topics[record.number] == nil, topic(named: record.name) == nil else {
         throw .kafka("TopicExistsException", .conflict, "Topic '\(record.name)' already exists.")
       }
-      let factor = placement.factor ?? placement.assignments.first?.count ?? defaultFactor
+      var factor = placement.factor ?? placement.assignments.first?.count ?? defaultFactor
+      // A low REPLICAS of a query's sink must not make its join depend on one more broker.
+      if RunningQuery.isJoinChangelog(record.name) { factor = max(factor, defaultFactor) }
       topics[record.number] = Topic(
         record: record, partitions: try assignPartitions(record.partitionCount, factor, placement))
       nextTopicNumber = max(nextTopicNumber, record.number + 1)

@@ -65,6 +65,10 @@ final class RunningQuery {
   var plan: QueryPlan { pipeline.plan }
   var sourceTopics: [String] { plan.sources.map(\.topic) }
 
+  static func isJoinChangelog(_ topic: String) -> Bool {
+    topic.hasPrefix(groupPrefix) && topic.hasSuffix("-Join-changelog")
+  }
+
   var warnings: [String] {
     truncatedTopics.sorted().map { topic in
       """
