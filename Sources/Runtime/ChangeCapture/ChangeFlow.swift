@@ -50,6 +50,8 @@ public struct ChangeFlow: Sendable {
   private var shapeVersion: DatabaseVersion?
   /// The ``Change/shift`` of the topic's newest change; nil if it has to be read.
   private var shift: Int?
+  /// Whether the source has started over, and its truncation has not been sent yet.
+  private var awaitsTruncation = false
 
   /// The name of the source family.
   public var sourceFamily: String { source.family }
@@ -177,7 +179,7 @@ public struct ChangeFlow: Sendable {
   }
 
   /// Discards what is known about the topic, which may have gone back in time.
-  package mutating func forgetTopic() { shift = nil }
+  package mutating func forgetTopic() { (shift, awaitsTruncation) = (nil, false) }
 
   /// Switches to a capture method that is already active on the table, if there is one.
   private mutating func adoptActiveSource(_ databases: any Databases) throws(EngineError) {
@@ -226,8 +228,7 @@ public struct ChangeFlow: Sendable {
       guard current != shape else { return false }
       // `\undo` rolls back the topic together with the table.
       if try topic.newest(databases)?.change?.schema != current.version {
-        try source.end(databases)
-        try source.begin(current, isResnapshot: true, databases)
+        try startOver(current, databases)
       }
       shape = current
       return true
@@ -235,6 +236,24 @@ public struct ChangeFlow: Sendable {
       sourceStage.fault = error.message
       return false
     }
+  }
+
+  private mutating func startOver(_ shape: FlowShape, _ databases: any Databases)
+    throws(EngineError)
+  {
+    try source.end(databases)
+    try source.begin(shape, isResnapshot: true, databases)
+    awaitsTruncation = true
+  }
+
+  /// Whether some changes were made under a definition that the table has since left again, and no
+  /// pending truncation replaces them.
+  private func hasMissedDefinition(in changes: [Change], _ databases: any Databases)
+    throws(EngineError) -> Bool
+  {
+    let lasting = changes.drop { awaitsTruncation && $0.operation != .truncate }
+    guard lasting.contains(where: shape.lacksColumn) else { return false }
+    return try source.shape(databases) == shape
   }
 
   /// Stops capturing changes. Data already delivered to the targets is kept.
@@ -245,11 +264,17 @@ public struct ChangeFlow: Sendable {
 
   /// Moves pending changes from the source to the stream.
   private mutating func relay(_ databases: any Databases) {
+    var hasStartedOver = false
     do throws(EngineError) {
       while true {
         let changes = try source.pendingChanges(type(of: topic).batchCount, databases)
         sourceStage.fault = nil
         if changes.isEmpty { return }
+        if !hasStartedOver, try hasMissedDefinition(in: changes, databases) {
+          try startOver(shape, databases)
+          hasStartedOver = true
+          continue
+        }
         for change in changes { try send(change, databases) }
         try source.acknowledge(changes, databases)
         unacknowledged = []
@@ -261,11 +286,14 @@ public struct ChangeFlow: Sendable {
 
   private mutating func send(_ change: Change, _ databases: any Databases) throws(EngineError) {
     var change = change
-    (change.key, change.schema) = (shape.ordered(change.key), shape.version)
+    // Targets skip a row of another version.
+    let isStale = awaitsTruncation && shape.lacksColumn(of: change)
+    (change.key, change.schema) = (shape.ordered(change.key), isStale ? "" : shape.version)
     if change.name.isEmpty { change.name = RecordKey.of(change.key, in: shape) }
     try renumber(&change, databases)
     try topic.append(change, databases)
     streamStage.changeCount += 1
+    if change.operation == .truncate { awaitsTruncation = false }
     if !unacknowledged.insert("\(change.number) \(change.name)").inserted {
       streamStage.repeatedCount += 1
     }

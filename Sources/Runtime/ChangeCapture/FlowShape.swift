@@ -35,6 +35,14 @@ package struct FlowShape: Equatable {
     return !known.isEmpty && known.count == columns.count ? known : key
   }
 
+  /// Whether a change names a column that this shape lacks. ``version`` misses a definition that
+  /// was changed and changed back.
+  func lacksColumn(of change: Change) -> Bool {
+    guard !columns.isEmpty, change.operation != .read else { return false }
+    let names = Set(columns.map(\.name))
+    return (change.key + (change.row ?? [])).contains { !names.contains($0.name) }
+  }
+
   private static func plain(_ table: String) -> String {
     String(
       String.UnicodeScalarView(

@@ -78,7 +78,7 @@ struct ShardRelay {
   }
 
   /// Every shard logs a truncation, which must not delete the newer rows of another shard.
-  /// - Returns: whether it has reached one.
+  /// - Returns: whether it has reached one, or a row of another definition.
   private mutating func relayUntilTruncation(from node: Int) throws(EngineError) -> Bool {
     let shard = shards.shard(node)
     while let cursor = position.cursors[node] {
@@ -86,7 +86,7 @@ struct ShardRelay {
       // A query through the router takes time, in which a split can finish.
       guard let last = changes.last, try savedPosition() != nil else { break }
       for change in changes {
-        if change.operation == .truncate { return true }
+        if change.operation == .truncate || shape.lacksColumn(of: change) { return true }
         try send(named(change))
       }
       position.cursors[node] = try source.acknowledge(through: last, after: cursor, on: shard)

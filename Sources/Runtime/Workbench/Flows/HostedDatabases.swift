@@ -4,8 +4,6 @@ import EngineHost
 
 /// Gives a flow access to the data that it belongs to, through dedicated sessions.
 final class HostedDatabases: ShardedDatabases {
-  private static let catalogVersionQuery = ["catalog", "version"].map { Array($0.utf8) }
-
   private let workbench: Workbench
   private let live: LiveFlow
   private let onlyHost: EngineHost?
@@ -62,12 +60,21 @@ final class HostedDatabases: ShardedDatabases {
     guard let index = try? workbench.familyIndex(named: family),
       workbench.slots[index].layout.forks.count == 1, let host = workbench.slots[index].current,
       !host.isBusy, let changeCount = host.engine.changeCount,
-      let session = host.existingSession(named: Workbench.flowSession)?.session
+      host.existingSession(named: Workbench.flowSession) != nil
     else { return nil }
-    var definitions = changeCount
-    if case .value(.int64(let version))? = try? session.peek(words: Self.catalogVersionQuery) {
-      definitions = Int(version)
-    }
-    return DatabaseVersion(engine: host.engineNumber, data: changeCount, definitions: definitions)
+    return DatabaseVersion(
+      engine: host.engineNumber, data: changeCount, definitions: host.catalogVersion ?? changeCount)
+  }
+}
+
+extension EngineHost {
+  private static let catalogVersionQuery = ["catalog", "version"].map { Array($0.utf8) }
+
+  /// The version of the definitions that flows see; nil if the engine does not report one.
+  var catalogVersion: Int? {
+    guard !isBusy, let session = existingSession(named: Workbench.flowSession)?.session,
+      case .value(.int64(let version))? = try? session.peek(words: Self.catalogVersionQuery)
+    else { return nil }
+    return Int(version)
   }
 }

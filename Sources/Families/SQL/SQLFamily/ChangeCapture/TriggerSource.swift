@@ -19,6 +19,8 @@ struct TriggerSource: ChangeSource {
   private var name: String { "flow_" + FlowShape(table: table).plainName }
   private var trigger: String { SQLTable.quoted(name) }
   private var entity: String { SQLTable.literal(table) }
+  /// Also drops the triggers, even if their table has been renamed.
+  private var dropStatement: String { "DROP FUNCTION IF EXISTS \(trigger)() CASCADE" }
 
   func isCapturing(_ databases: any Databases) throws(EngineError) -> Bool {
     try !databases.rows(
@@ -64,19 +66,34 @@ struct TriggerSource: ChangeSource {
   {
     // The writer may have another search path.
     let outbox = try SQLTable(name: Self.outbox).qualifiedName(databases)
-    let table = try SQLTable(name: self.table).qualifiedName(databases)
+    // The table may be renamed, and TG_RELID can be one of its partitions.
+    let table =
+      "(SELECT tgrelid::regclass FROM pg_trigger WHERE tgname = TG_NAME AND tgparentid = 0"
+      + " AND tgfoid = (SELECT tgfoid FROM pg_trigger"
+      + " WHERE tgname = TG_NAME AND tgrelid = TG_RELID))"
     let keys = shape.columns.filter(\.isKey).map(\.name)
     func key(of row: String) -> String { SQLTable.key(keys, of: row) }
     func columns(_ prefix: String) -> String {
       keys.map { prefix + SQLTable.quoted($0) }.joined(separator: ", ")
     }
+    func parameters(after count: Int) -> String {
+      keys.indices.map { "$\(count + $0 + 1)" }.joined(separator: ", ")
+    }
     let depth = "'flow.depth_\(String(StableHash.hash(table, seed: 0), radix: 16))'"
     let into = "INSERT INTO \(outbox) (entity, operation, key, row)"
+    let deleteAll = "\(into) SELECT \(entity), 'delete', \(key(of: "t")), NULL FROM "
+    let changedKeys = """
+      \(into) SELECT \(entity),
+        CASE WHEN (\(columns("t."))) IS NULL THEN 'delete' ELSE 'update' END,
+        \(key(of: "k")), to_jsonb(t.*)
+      FROM (SELECT \(parameters(after: 1)) WHERE $1 <> 'INSERT'
+        UNION SELECT \(parameters(after: 1 + keys.count)) WHERE $1 <> 'DELETE') k (\(columns("")))
+      """
     let body = """
       DECLARE flow_depth int := coalesce(nullif(current_setting(\(depth), true), ''), '1');
       BEGIN
         IF TG_OP = 'TRUNCATE' THEN
-          \(into) SELECT \(entity), 'delete', \(key(of: "t")), NULL FROM \(table) t;
+          EXECUTE \(SQLTable.literal(deleteAll)) || TG_RELID::regclass || ' t';
           RETURN NULL;
         END IF;
         IF TG_OP = 'DELETE' THEN
@@ -92,19 +109,16 @@ struct TriggerSource: ChangeSource {
         IF pg_trigger_depth() > flow_depth THEN
           PERFORM set_config(\(depth), pg_trigger_depth()::text, true);
         ELSIF pg_trigger_depth() < flow_depth THEN
-          \(into) SELECT \(entity),
-            CASE WHEN (\(columns("t."))) IS NULL THEN 'delete' ELSE 'update' END,
-            \(key(of: "k")), to_jsonb(t.*)
-          FROM (SELECT \(columns("OLD.")) WHERE TG_OP <> 'INSERT'
-            UNION SELECT \(columns("NEW.")) WHERE TG_OP <> 'DELETE') k
-          LEFT JOIN \(table) t USING (\(columns("")));
+          EXECUTE \(SQLTable.literal(changedKeys)) || ' LEFT JOIN ' || \(table)
+            || \(SQLTable.literal(" t USING (\(columns("")))"))
+            USING TG_OP, \(columns("OLD.")), \(columns("NEW."));
         END IF;
         RETURN NULL;
       END
       """
     // SECURITY DEFINER lets any role that can write to the table also write to the outbox.
     return """
-      CREATE OR REPLACE FUNCTION \(trigger)() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER
+      CREATE FUNCTION \(trigger)() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER
       \(formatClauses(shape))AS \(SQLTable.literal(body))
       """
   }
@@ -122,6 +136,7 @@ struct TriggerSource: ChangeSource {
         operation text NOT NULL, key jsonb NOT NULL, row jsonb)
       """,
       "SELECT setval('\(Self.outbox)_number_seq', \(max(1, number)), \(number > 0))",
+      dropStatement,
       function,
       """
       CREATE TRIGGER \(trigger) AFTER INSERT OR UPDATE OR DELETE ON \(table)
@@ -170,8 +185,6 @@ struct TriggerSource: ChangeSource {
   }
 
   func end(_ databases: any Databases) throws(EngineError) {
-    _ = try databases.run("DROP TRIGGER IF EXISTS \(trigger) ON \(table)", in: family)
-    _ = try databases.run("DROP TRIGGER IF EXISTS flow_truncate ON \(table)", in: family)
-    _ = try databases.run("DROP FUNCTION IF EXISTS \(trigger)()", in: family)
+    _ = try databases.run(dropStatement, in: family)
   }
 }

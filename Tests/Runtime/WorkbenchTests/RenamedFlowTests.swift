@@ -1,0 +1,51 @@
+import Testing
+
+/// Flows whose table or columns are renamed.
+struct RenamedFlowTests {
+  private let run = TimelineTests.Prompt()
+
+  private func startFlow(by method: String) {
+    if method == "shards" { run(#"\topology sql sharded"#) }
+    run(
+      "sql", "CREATE TABLE t (id int PRIMARY KEY, v text);", "INSERT INTO t VALUES (1, 'a');",
+      #"\flow sql t to kv"# + (method == "shards" ? "" : " by \(method)"))
+  }
+
+  @Test(arguments: ["log", "trigger", "shards"], [true, false])
+  func `a column that is renamed and renamed back keeps its name`(method: String, pauses: Bool) {
+    startFlow(by: method)
+    if pauses { run(#"\flow pause"#) }
+    run("ALTER TABLE t RENAME v TO w;", "INSERT INTO t VALUES (2, 'b');")
+    run("ALTER TABLE t RENAME w TO v;", #"\flow resume"#)
+    #expect(run("kv HKEYS t:2").split(separator: "\n").sorted() == ["id", "v"])
+    #expect(run("kv HGET t:1 v") == "a")
+  }
+
+  @Test func `a trigger follows a renamed key`() {
+    startFlow(by: "trigger")
+    #expect(
+      run("ALTER TABLE t RENAME id TO k;", "INSERT INTO t VALUES (2, 'b');", "kv HGET t:2 k") == "2"
+    )
+  }
+
+  @Test func `a renamed table can be written, and loses its triggers with the flow`() {
+    startFlow(by: "trigger")
+    run(
+      """
+      CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS $$
+      BEGIN UPDATE u SET v = 'nested' WHERE id = NEW.id; RETURN NULL; END $$;
+      """, "CREATE TRIGGER a AFTER INSERT ON t FOR EACH ROW EXECUTE FUNCTION f();",
+      "ALTER TABLE t RENAME TO u;", "INSERT INTO u VALUES (2, 'b');", "ALTER TABLE u RENAME TO t;")
+    #expect(run("kv HGET t:2 v") == "nested")
+    run("ALTER TABLE t RENAME TO u;", "TRUNCATE u;", #"\flow off"#)
+    #expect(run("SELECT tgname FROM pg_trigger;") == "tgname\na")
+  }
+
+  @Test(arguments: ["log", "trigger"])
+  func `a flow follows the table that takes over its name`(method: String) {
+    startFlow(by: method)
+    run("ALTER TABLE t RENAME TO u;", "CREATE TABLE t (id int PRIMARY KEY, v text);")
+    run("INSERT INTO t VALUES (7, 'b');", "INSERT INTO u VALUES (2, 'b');")
+    #expect(run("kv KEYS t:*") == "t:7")
+  }
+}
