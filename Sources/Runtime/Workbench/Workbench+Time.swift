@@ -62,6 +62,8 @@ extension Workbench {
     guard duration <= WorkbenchClock.lastMilliseconds - clock.nowMilliseconds else {
       throw .usage("the clock cannot advance past the year 2500")
     }
+    // Only an open engine has a journal, in which `\back` can find this step.
+    if openHosts.isEmpty { _ = try? localHost(currentFamilyIndex) }
     let (step, end) = (steps.next(), clock.nowMilliseconds + duration)
     defer { clockMoves.note(step: step, total: clock.movedMilliseconds, by: duration) }
     while let (host, deadline) = nextDue(before: end) {
