@@ -85,6 +85,23 @@ struct TimelineTests {
     #expect(run("commit", "committed e").contains(#"{"0": 0, "1": 1, "2": 0, "3": 2}"#))
   }
 
+  @Test(arguments: shardChanges)
+  func `a consumer times out on all shards at once`(change: [String]) {
+    run("stream", "topic create e partitions=4", #"\topology sharded"#)
+    run("subscribe e group=g enable.auto.commit=false max.poll.interval.ms=10000", "poll")
+    run(#"\advance 6s"#, change[0].replacing("stop n1", with: "stop n2"))
+    run(change[1].replacing("start n1", with: "start n2"), #"\advance 5s"#)
+    #expect(run("commit").contains("CommitFailedException"))
+    #expect(run("committed e") == #"{"offsets": {}}"#)
+  }
+
+  @Test func `a clock move before the first statement is a step`() {
+    let start = run(#"\clock"#)
+    let moved = run(#"\clock +1h"#)
+    #expect(run(#"\back"#, #"\clock"#) == start)
+    #expect(run(#"\forward"#, #"\clock"#) == moved)
+  }
+
   @Test func `a split that fails on a full disk keeps the buffered records`() {
     run("stream", "topic create e partitions=4", #"\topology sharded"#, "set linger.ms=60000")
     run("produce e partition=0 kept", #"\disk n1 full"#, #"\split n1"#, #"\advance 1s"#)

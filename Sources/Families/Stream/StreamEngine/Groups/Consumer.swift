@@ -14,6 +14,8 @@ final class Consumer {
   var latestStarts: [TopicPartition: Int64] = [:]
   /// The time of the last poll. Only a warning depends on it.
   var pollMilliseconds: Int64?
+  /// When `max.poll.interval.ms` elapses. The client keeps this timer, so it outlives a broker.
+  var pollDeadline: Int64?
   var paused: Set<TopicPartition> = []
   /// The time of the next auto-commit.
   var nextCommit: Int64
@@ -55,6 +57,7 @@ extension Consumer {
     output.append(list: paused.sorted()) { $1.encode(to: &$0) }
     output.append(number: nextCommit)
     output.append(number: nextPartitionIndex)
+    output.append(optional: pollDeadline) { $0.append(number: $1) }
   }
 
   convenience init(_ reader: inout RecordReader) throws(RecordError) {
@@ -70,6 +73,7 @@ extension Consumer {
       group: group, memberID: memberID, topics: topics, configuration: configuration,
       nextCommit: try reader.number())
     nextPartitionIndex = try reader.number()
+    pollDeadline = try reader.optional { (reader) throws(RecordError) in try reader.number() }
     for (partition, position) in positions { self.positions[partition] = position }
     self.paused = Set(paused)
   }

@@ -20,7 +20,11 @@ extension StreamEngine {
   static let secondRoundCause = "second cooperative round"
 
   /// Adds a consumer to its group.
-  func join(_ consumer: Consumer, session: StreamSession) throws(EngineError) {
+  /// - Parameter isResuming: whether the consumer keeps its poll deadline, because it has not
+  ///   polled.
+  func join(_ consumer: Consumer, session: StreamSession, isResuming: Bool = false)
+    throws(EngineError)
+  {
     let group = broker.groups.group(consumer.group)
     if group.members.isEmpty { group.protocolType = ConsumerGroup.consumerType }
     let configuration = consumer.configuration
@@ -31,7 +35,8 @@ extension StreamEngine {
       instanceID: instance.isEmpty ? nil : instance, topics: consumer.topics,
       assignors: consumer.assignors,
       sessionTimeoutMilliseconds: configuration.number(ClientKeys.sessionTimeout))
-    member.pollDeadline = pollDeadline(of: consumer)
+    if !isResuming { consumer.pollDeadline = pollDeadline(of: consumer) }
+    member.pollDeadline = consumer.pollDeadline
     if let old = group.members.first(where: { $0.instanceID != nil && $0.instanceID == instance }) {
       // A returning static member resumes with its previous partitions.
       member.owned = old.owned
@@ -112,7 +117,7 @@ extension StreamEngine {
     if let last = consumer.pollMilliseconds, group.members[index].pollDeadline == nil {
       warnIfExceeded(.poll, since: last, in: consumer.configuration)
     }
-    consumer.pollMilliseconds = now
+    (consumer.pollMilliseconds, consumer.pollDeadline) = (now, deadline)
     group.change(index) { $0.pollDeadline = deadline }
   }
 

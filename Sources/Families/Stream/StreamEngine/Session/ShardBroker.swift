@@ -73,7 +73,9 @@ extension StreamEngine: ShardBroker {
     for session in sessions {
       for consumer in session.consumers.sortedValues where !consumer.memberID.isEmpty {
         reached.append((consumer, exchange(&consumer.positions, with: [:])))
-        do throws(EngineError) { try join(consumer, session: session) } catch { failure = error }
+        do throws(EngineError) { try join(consumer, session: session, isResuming: true) } catch {
+          failure = error
+        }
       }
     }
     for (consumer, positions) in reached { restore(positions, of: consumer) }
