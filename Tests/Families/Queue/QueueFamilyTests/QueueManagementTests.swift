@@ -173,6 +173,26 @@ struct QueueManagementTests {
     ])
   }
 
+  @Test func `a virtual host's default queue type applies to durable queues`() throws {
+    let file =
+      #"{"vhosts":[{"name":"/","metadata":{"default_queue_type":"quorum"}}],"#
+      + #""queues":[{"name":"imported","durable":true}]}"#
+    check([
+      "POST /definitions \(file)": "204", #"PUT /vhosts/%2F {"defaultqueuetype":"stream"}"#: "204",
+      "GET /vhosts/%2F?columns=default_queue_type": #"200 {"default_queue_type":"stream"}"#,
+    ])
+    _ = try harness.workbench.undo(in: 0)
+    try harness.workbench.host(of: 0, copy: nil).crash()
+    check([
+      "PUT /vhosts/%2F {}": "204", "GET /definitions": #"200 "default_queue_type":"quorum""#,
+      #"PUT /queues/%2F/q {"durable":true}"#: "201", "GET /queues/%2F/q": #"200 "type":"quorum""#,
+      #"PUT /queues/%2F/imported {"durable":true}"#: "204",
+      "GET /queues/%2F/imported": #"200 "type":"classic""#,
+      #"PUT /vhosts/v {"default_queue_type":"lazy"}"#: "400 invalid_queue_type",
+      "GET /vhosts/v": "404", #"PUT /vhosts/v {"default_queue_type":"undefined"}"#: "201",
+    ])
+  }
+
   @Test func `policy names are compared bytewise`() {
     let body = #"{"pattern":"x","definition":{"max-length":1}}"#
     let (composed, decomposed) = ("/policies/%2F/caf%C3%A9", "/policies/%2F/cafe%CC%81")

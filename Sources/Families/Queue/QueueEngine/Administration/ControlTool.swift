@@ -273,9 +273,12 @@ extension ControlTool {
   /// The subcommands that manage virtual hosts and permissions.
   private static let hostSubcommands: [Subcommand] = [
     Subcommand(
-      name: "add_vhost", wordCount: 1, syntax: "VHOST [--description TEXT] [--tags TAG,…]",
+      name: "add_vhost", wordCount: 1,
+      syntax: "VHOST [--description TEXT] [--tags TAG,…] [--default-queue-type TYPE]",
       summary: "Creates a virtual host.",
-      options: [ToolOption("--description"), ToolOption("--tags")]
+      options: [
+        ToolOption("--description"), ToolOption("--tags"), ToolOption("--default-queue-type"),
+      ]
     ) { (call) throws(EngineError) in
       let name = call.words[0]
       guard call.broker.metadata.hosts[name] == nil else {
@@ -284,6 +287,7 @@ extension ControlTool {
       let metadata: JSON = [
         "description": .string(call.arguments.option("--description") ?? ""),
         "tags": .string(call.arguments.option("--tags") ?? ""),
+        "default_queue_type": .optional(call.arguments.option("--default-queue-type")),
       ]
       try DefinitionEditor(call.broker).add(
         Definition(.host, ["name": .string(name), "metadata": metadata]))
@@ -308,10 +312,11 @@ extension ControlTool {
         rows.add([
           ("name", host.name), ("description", host.description), ("tracing", "false"),
           ("tags", "[\(host.tags.joined(separator: ", "))]"),
+          ("default_queue_type", host.defaultQueueKind?.rawValue ?? "undefined"),
         ])
       }
-      return .rows(
-        rows.list(try call.columns(["name", "description", "tags", "tracing"], ["name"])))
+      let names = ["name", "description", "tags", "default_queue_type", "tracing"]
+      return .rows(rows.list(try call.columns(names, ["name"])))
     },
     Subcommand(
       name: "set_permissions", wordCount: 4, syntax: "[-p VHOST] USER CONFIGURE WRITE READ",

@@ -48,14 +48,15 @@ struct Definition: Equatable, Sendable {
   }
 
   static func host(_ host: VirtualHost) -> Definition {
-    Definition(
-      .host,
-      [
-        "limits": [],
-        "metadata": [
-          "description": .string(host.description), "tags": .array(host.tags.map { .string($0) }),
-        ], "name": .string(host.name),
-      ])
+    var metadata: [JSON.Member] = [
+      .init("description", .string(host.description)),
+      .init("tags", .array(host.tags.map { .string($0) })),
+    ]
+    if let kind = host.defaultQueueKind {
+      metadata.insert(.init("default_queue_type", .string(kind.rawValue)), at: 0)
+    }
+    return Definition(
+      .host, ["limits": [], "metadata": .object(metadata), "name": .string(host.name)])
   }
 
   static func user(_ user: User) -> Definition {

@@ -36,10 +36,23 @@ struct DefinitionEditor {
     let name = try definition.text("name")
     let host = broker.metadata.hosts[name] ?? VirtualHost(name: name)
     let details = Definition(.host, definition.json["metadata"] ?? definition.json)
+    let kind = try Self.queueKind(
+      details.json["default_queue_type"] ?? definition.json["default_queue_type"])
+    // A stored definition is complete, but a client's may leave the type as it is.
+    if kind != nil || !isAddingNewDefinition { host.defaultQueueKind = kind }
     host.description = details.json["description"]?.stringValue ?? host.description
     host.tags = details.strings("tags")
     broker.metadata.add(host)
     broker.wal.define(.host(host))
+  }
+
+  /// Reads a `default_queue_type`. RabbitMQ exports a missing one as "undefined".
+  private static func queueKind(_ type: JSON?) throws(EngineError) -> Queue.Kind? {
+    guard let type, type != .null, type != "undefined", type != "" else { return nil }
+    guard let kind = type.stringValue.flatMap(Queue.Kind.init) else {
+      throw .usage("invalid_queue_type", hint: "The queue types are classic, quorum and stream.")
+    }
+    return kind
   }
 
   private func addUser(_ definition: Definition) throws(EngineError) {

@@ -66,18 +66,7 @@ enum DefinitionsFile {
     let (said, notices) = try add(file, to: broker)
     return .tag(
       said.isEmpty ? "the file defines nothing" : "imported: " + said.joined(separator: ", "),
-      notices: (notices + ignoredQueueTypes(in: file)).map { Notice($0) })
-  }
-
-  /// A notice for each virtual host whose queues would get another type in RabbitMQ.
-  private static func ignoredQueueTypes(in file: JSON) -> [String] {
-    guard case .array(let hosts)? = file["vhosts"] else { return [] }
-    return hosts.compactMap { host in
-      let type = host["metadata"]?["default_queue_type"] ?? host["default_queue_type"]
-      guard type == "quorum" || type == "stream" else { return nil }
-      return "skipped: default_queue_type of vhost \(host["name"]?.stringValue ?? ""); "
-        + "declare each queue with x-queue-type"
-    }
+      notices: notices.map { Notice($0) })
   }
 
   /// - Returns: a summary of the counts added for each kind, and notices about skipped definitions.

@@ -7,6 +7,8 @@ final class VirtualHost {
   let name: String
   var description: String
   var tags: [String]
+  /// The type of a queue that is declared without `x-queue-type`, if it can have that type.
+  var defaultQueueKind: Queue.Kind?
   private(set) var exchanges: NameTable<Exchange> = [:]
   private(set) var queues: NameTable<Queue> = [:]
   var policies: [Policy] = []

@@ -75,10 +75,9 @@ extension ManagementAPI {
   // MARK: - Virtual hosts
 
   private static func json(of host: VirtualHost, _ broker: Broker) -> JSON {
-    let metadata: JSON = [
-      "description": .string(host.description), "tags": .array(host.tags.map { .string($0) }),
-    ]
+    let metadata = Definition.host(host).json["metadata"] ?? [:]
     return metadata.merging(["name": .string(host.name), "metadata": metadata, "tracing": false])
+      .merging(["default_queue_type": .string(host.defaultQueueKind?.rawValue ?? "undefined")])
       .merging(
         totals(of: host.queues.values.compactMap { ClusterLookup(broker).holder(of: $0)?.queue }))
   }
@@ -94,12 +93,13 @@ extension ManagementAPI {
   /// The user who creates a virtual host gets all permissions in it.
   private static func putHost(_ call: ManagementCall) throws(EngineError) -> ManagementResponse {
     try call.refuse("tracing", unless: false, "false")
-    for name in ["default_queue_type", "defaultqueuetype"] {
-      try call.refuse(name, unless: "classic", "undefined", "")
-    }
     let name = JSON.string(call["vhost"])
     let isNew = call.broker.metadata.hosts[call["vhost"]] == nil
-    let metadata = call.body.merging(["description": call.body["description"] ?? ""])
+    let metadata = call.body.merging([
+      "description": call.body["description"] ?? "",
+      "default_queue_type": call.body["default_queue_type"] ?? call.body["defaultqueuetype"]
+        ?? .null,
+    ])
     try DefinitionEditor(call.broker).add(Definition(.host, ["name": name, "metadata": metadata]))
     if isNew {
       let all: JSON = ["configure": ".*", "write": ".*", "read": ".*"]

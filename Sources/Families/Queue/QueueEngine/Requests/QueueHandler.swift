@@ -41,6 +41,9 @@ struct QueueHandler {
     let host = connection.host
     var plan = plan
     let resource = host.resource("queue", plan.name)
+    if let kind = defaultKind(for: plan) {
+      plan.arguments.set("x-queue-type", .text(kind.rawValue))
+    }
     if plan.name.isEmpty {
       if let type = plan.arguments[field: "x-queue-type"]?.string,
         ["quorum", "stream"].contains(type)
@@ -83,6 +86,21 @@ struct QueueHandler {
     }
     if queue.isDurable { broker.wal.define(.queue(queue)) }
     return queue
+  }
+
+  /// The virtual host's default queue type, if it applies to a declaration.
+  ///
+  /// **Differs:** RabbitMQ also applies it to an existing queue that has no `x-queue-type`, and
+  /// then refuses the declaration.
+  private func defaultKind(for plan: QueueSpec) -> Queue.Kind? {
+    guard let kind = connection.host.defaultQueueKind, plan.arguments[field: "x-queue-type"] == nil,
+      plan.isDurable, !plan.isExclusive, !plan.isAutoDelete
+    else { return nil }
+    if let queue = connection.host.queues[plan.name], queue.arguments[field: "x-queue-type"] == nil
+    {
+      return nil
+    }
+    return kind
   }
 
   private func checkEquivalence(
