@@ -1,4 +1,5 @@
 import EngineAPI
+import KeyValueEngine
 
 /// Serializes replies. The session has already chosen their RESP2 or RESP3 types.
 enum RESPWriter {
@@ -48,14 +49,21 @@ enum RESPWriter {
   }
 
   private static func line(_ type: Unicode.Scalar, _ text: String, _ output: inout [UInt8]) {
+    if ReplyLine.mayHaveEscapes(text) {
+      return ReplyLine.bytes(of: text).withUnsafeBufferPointer { line(type, bytes: $0, &output) }
+    }
     var text = text
-    text.withUTF8 { text in
-      output.append(atMost: text.count + 3) { line in
-        line.put(UInt8(ascii: type))
-        // Replace CR and LF, which would start another reply.
-        for byte in text { line.put(byte == 0x0A || byte == 0x0D ? 0x20 : byte) }
-        line.putLineEnd()
-      }
+    text.withUTF8 { line(type, bytes: $0, &output) }
+  }
+
+  private static func line(
+    _ type: Unicode.Scalar, bytes: UnsafeBufferPointer<UInt8>, _ output: inout [UInt8]
+  ) {
+    output.append(atMost: bytes.count + 3) { line in
+      line.put(UInt8(ascii: type))
+      // Replace CR and LF, which would start another reply.
+      for byte in bytes { line.put(byte == 0x0A || byte == 0x0D ? 0x20 : byte) }
+      line.putLineEnd()
     }
   }
 

@@ -44,6 +44,29 @@ struct RESPTests {
     #expect(reply.hasSuffix(ending), "\(reply)")
   }
 
+  /// The replies are those of Redis 7.0, with one character per byte.
+  @Test(arguments: [
+    (#"return {ok="a\255b"}"#, "+a\u{FF}b\r\n"),
+    (#"return {err="E a\255\nb"}"#, "-E a\u{FF} b\r\n"),
+    (#"return {{err="E \226\130"}}"#, "*1\r\n-E \u{E2}\u{82}\r\n"),
+    (#"return redis.status_reply("\200").ok"#, "$1\r\n\u{C8}\r\n"),
+    (#"return redis.error_reply("\200")"#, "-ERR \u{C8}\r\n"),
+    (#"return redis.error_reply("no stock")"#, "-no stock\r\n"),
+    (#"return {err="\200"}"#, "-\u{C8}\r\n"),
+    (#"error("\200")"#, "-ERR user_script:1: \u{C8} script: "),
+    // Valid text that looks like an escaped byte.
+    (
+      #"return {ok="\239\191\189\243\160\132\128"}"#,
+      "+\u{EF}\u{BF}\u{BD}\u{F3}\u{A0}\u{84}\u{80}\r\n"
+    ),
+  ])
+  func `a script's status or error keeps its bytes`(script: String, beginning: String) {
+    let harness = Harness([keyValueFamily])
+    let request = "*3\r\n$4\r\nEVAL\r\n$\(script.utf8.count)\r\n\(script)\r\n$1\r\n0\r\n"
+    let reply = harness.send(Array(request.utf8), from: harness.connect())
+    #expect(reply.starts(with: beginning.unicodeScalars.map { UInt8($0.value) }), "\(reply)")
+  }
+
   @Test func `a message that a script publishes at another shard is delivered`() throws {
     let harness = Harness([keyValueFamily])
     try harness.shard()

@@ -118,6 +118,7 @@ extension ScriptBytes {
   private mutating func append(_ text: String, as name: String) {
     beginTable(count: 1)
     append(name)
-    append(text)
+    guard ReplyLine.mayHaveEscapes(text) else { return append(text) }
+    ReplyLine.bytes(of: text).withUnsafeBytes { append(string: $0) }
   }
 }

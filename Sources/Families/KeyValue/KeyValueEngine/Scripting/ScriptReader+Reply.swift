@@ -110,6 +110,6 @@ struct ScriptReplyConverter {
 
   /// Replaces CR and LF with spaces, for a single-line reply.
   private static func line(_ text: Word) -> String {
-    String(decoding: text.map { $0 == 0x0A || $0 == 0x0D ? 0x20 : $0 }, as: UTF8.self)
+    ReplyLine.text(of: text.map { $0 == 0x0A || $0 == 0x0D ? 0x20 : $0 })
   }
 }

@@ -85,7 +85,8 @@ extension ScriptRuntime {
         return ScriptResultValues
       }
       let isStatus = function == ScriptFunctionStatusReply
-      output.append(isStatus ? .status(word.text) : .error(Self.withErrorCode(word.text)))
+      let text = ReplyLine.text(of: word.copied)
+      output.append(isStatus ? .status(text) : .error(Self.withErrorCode(text)))
       return ScriptResultValues
     case ScriptFunctionSHA1:
       var others = arguments

@@ -188,7 +188,7 @@ final class ScriptRuntime {
   private func readError(_ reader: inout ScriptReader, of name: String) -> (
     text: String, location: String
   ) {
-    let text = String(decoding: reader.text() ?? Array("ERR unknown error".utf8), as: UTF8.self)
+    let text = ReplyLine.text(of: reader.text() ?? Array("ERR unknown error".utf8))
     guard case .string(let source) = reader.next(), case .number(let line) = reader.next() else {
       return (text, "script: \(name)")
     }
