@@ -66,6 +66,20 @@ import Testing
     #expect(results == ["ok [] [1]", "ok [2] [1,2]"])
   }
 
+  @Test func `a shard map from before 0.3.0 keeps its slots for binary keys`() throws {
+    let disk = MemoryDisk()
+    _ = try ClusterBench(keyValueFamily, "sharded nodes=2", disk: disk)
+    let file = String(decoding: try #require(try disk.bytes(of: "cluster")), as: UTF8.self)
+    try disk.replace("cluster", with: Array(file.replacing(#""bytes":true,"#, with: "").utf8))
+    let bench = try ClusterBench(
+      keyValueFamily, "sharded nodes=2", disk: MemoryDisk(try disk.image()))
+    #expect(bench.run(#"n2: SET "\xff" 1"#) == "OK")
+    for line in Self.keys + ["\\split n1", "\\advance 10s"] { _ = bench.run(line) }
+    try bench.host.restart()
+    #expect(bench.run(#"GET "\xff""#).hasPrefix("1"))
+    #expect(bench.run(#"CLUSTER KEYSLOT "\xff""#) == "13381")
+  }
+
   @Test func `a clean shutdown finishes a split`() throws {
     let bench = try ClusterBench(keyValueFamily, "sharded nodes=2")
     for line in Self.keys + ["\\split n1"] { _ = bench.run(line) }

@@ -2,8 +2,16 @@
 package struct ShardKey: Hashable, Sendable {
   /// The key's text; nil for NULL.
   package var text: String?
+  /// The bytes of a key that is not valid UTF-8, and so differs from its text.
+  private var binary: [UInt8]?
 
   package init(_ text: String?) { self.text = text }
+
+  package init(bytes: [UInt8]) {
+    let text = String(decoding: bytes, as: UTF8.self)
+    self.text = text
+    if !text.utf8.elementsEqual(bytes) { binary = bytes }
+  }
 
   /// The key's position in range order. Numbers compare numerically and sort before strings.
   package var point: ShardPoint {
@@ -17,7 +25,7 @@ package struct ShardKey: Hashable, Sendable {
   ///
   /// **Source:** Redis Cluster's specification: CRC16 (XMODEM) modulo 16384.
   package var slot: Int {
-    let all = Array((text ?? "").utf8)
+    let all = binary ?? Array((text ?? "").utf8)
     var hashed = all[...]
     if let open = all.firstIndex(of: UInt8(ascii: "{")),
       let close = all[open...].firstIndex(of: UInt8(ascii: "}")), close > open + 1

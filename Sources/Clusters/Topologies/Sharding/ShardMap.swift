@@ -31,6 +31,8 @@ package struct ShardMap: Equatable, Sendable {
   /// For list partitioning: the shard of all unlisted values; nil if each is assigned on first use.
   private(set) var defaultShard: Int?
   package private(set) var epoch = 1
+  /// False for a map from before 0.3.0, whose keys were hashed with invalid UTF-8 replaced.
+  package private(set) var hashesBytes = true
 
   /// Creates a hash map that divides the slots evenly.
   init(shardCount: Int) {
@@ -175,6 +177,7 @@ extension ShardMap {
   var json: JSON {
     .object([
       .init("spread", .string(partitioning.rawValue)), .init("epoch", .int(epoch)),
+      .init("bytes", .bool(hashesBytes)),
       .init("rest", defaultShard.map { .int($0) } ?? .null),
       .init(
         "parts", .array(ranges.map { .array([Self.json(of: $0.start), .int($0.shard)]) })),
@@ -192,6 +195,7 @@ extension ShardMap {
       case .array(let parts)? = json["parts"], case .array(let listed)? = json["places"]
     else { return nil }
     (self.partitioning, self.epoch, defaultShard) = (spread, epoch, json["rest"]?.intValue)
+    hashesBytes = json["bytes"] == true
     for case .array(let pair) in parts {
       guard pair.count == 2, let start = Self.point(of: pair[0]), let shard = pair[1].intValue
       else { return nil }

@@ -232,7 +232,7 @@ final class KeyValueRouter: ShardRouter {
   {
     let words = command.map { String(decoding: $0, as: UTF8.self) }
     switch (words.dropFirst().first?.uppercased(), words.count) {
-    case ("KEYSLOT", 3): return .integer(Int64(ShardKey(words[2]).slot))
+    case ("KEYSLOT", 3): return .integer(Int64(cluster.map.wholeKey(command[2]).slot))
     case ("INFO", 2):
       return .text(
         "cluster_state:ok\r\ncluster_slots_assigned:\(ShardMap.slotCount)\r\n"
@@ -327,8 +327,11 @@ final class KeyValueRouter: ShardRouter {
 extension ShardMap {
   /// With `list=`, the shard key is the prefix up to the first colon: `eu` for `eu:cart:7`.
   fileprivate func key(of name: [UInt8]) -> ShardKey {
-    let part = partitioning == .list ? name.prefix { $0 != UInt8(ascii: ":") } : name[...]
-    return ShardKey(String(decoding: part, as: UTF8.self))
+    wholeKey(partitioning == .list ? Array(name.prefix { $0 != UInt8(ascii: ":") }) : name)
+  }
+
+  fileprivate func wholeKey(_ name: [UInt8]) -> ShardKey {
+    hashesBytes ? ShardKey(bytes: name) : ShardKey(String(decoding: name, as: UTF8.self))
   }
 
   /// The unit that the keys of one command must share. Without hashing, that is the whole shard.
