@@ -33,6 +33,16 @@ struct CursorSource {
   }
 }
 
+extension CursorTable.Cursor {
+  /// Whether MongoDB runs the whole command in its query layer. Other pipelines read ahead.
+  fileprivate var isPlainQuery: Bool {
+    guard command.firstName == "aggregate" else { return command.firstName == "find" }
+    return (command["pipeline"]?.stages ?? []).allSatisfy {
+      ["$match", "$sort", "$skip", "$limit", "$project"].contains($0.name)
+    }
+  }
+}
+
 /// A cursor ends with its session, its transaction, its collection or its index.
 ///
 /// `cursorTimeoutMillis` applies only to cursors without a session. Drivers and mongosh give each
@@ -98,11 +108,35 @@ extension DocumentEngine {
     cursor.context.batchNumber += 1
   }
 
+  /// A router has no collections to check its cursors against, so it marks them when it has routed
+  /// a command that drops or renames theirs.
+  func failRoutedCursors(after command: InterceptedCommand, reply: BSONDocument) {
+    func fail(_ reason: String, where isAffected: (Namespace) -> Bool) {
+      guard reply["ok"]?.isTrue == true else { return }
+      for cursor in cursors.all
+      where cursor.shardFailure == nil && isAffected(cursor.namespace) && cursor.isPlainQuery {
+        cursor.shardFailure = reason
+      }
+    }
+    let dropped = "collection dropped."
+    switch command.name {
+    // The reply for a view has no index count, and a view's cursors read another collection.
+    case "drop" where reply["nIndexesWas"] != nil:
+      fail(dropped) { $0.text == reply["ns"]?.text }
+    case "dropDatabase": fail(dropped) { $0.database == command.database }
+    case "renameCollection":
+      let (old, new) = (command[command.name]?.text ?? "", command["to"]?.text ?? "")
+      fail("collection renamed from '\(old)' to '\(new)'.") { $0.text == old }
+      fail(dropped) { $0.text == new }
+    default: break
+    }
+  }
+
   private func planError(of cursor: CursorTable.Cursor) -> EngineError? {
     // A pipeline that has read all of its input no longer has a query plan.
     let isFinished = (cursor.stream as? DocumentStream)?.isFinished == true
-    guard !isFinished || cursor.command.firstName == "find" else { return nil }
-    return cursor.source?.failure(in: catalog).map {
+    let source = !isFinished || cursor.command.firstName == "find" ? cursor.source : nil
+    return (cursor.shardFailure ?? source?.failure(in: catalog)).map {
       .server(
         .queryPlanKilled, $0,
         hint: "A cursor needs its collection and index for every batch. Run the query again.")

@@ -14,6 +14,8 @@ struct CursorTable {
     var lastUseMilliseconds: Int64
     /// Whether the cursor's session has expired or was killed.
     var hasLostSession = false
+    /// In a router: why the shards could not have continued the query.
+    var shardFailure: String?
 
     init(id: Int64, _ namespace: Namespace, _ command: Command, _ stream: any BatchSource) {
       self.id = id

@@ -39,10 +39,12 @@ extension DocumentEngine {
     }
     // A deferred reply must contain its documents.
     if isClusterClient { client.takesBatches = false }
-    return try interceptor(
-      InterceptedCommand(
-        name: name, document: document, database: database, entry: entry, engine: self,
-        client: client))
+    let command = InterceptedCommand(
+      name: name, document: document, database: database, entry: entry, engine: self,
+      client: client)
+    let reply = try interceptor(command)
+    failRoutedCursors(after: command, reply: reply)
+    return reply
   }
 
   /// As in MongoDB's `opcounters`, each document or statement of a batch counts as an operation.
