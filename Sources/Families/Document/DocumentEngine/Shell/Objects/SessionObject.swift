@@ -55,7 +55,11 @@ final class SessionObject: HostObject {
       command: 1, "txnNumber": .int64(Int64(number)), "autocommit": false,
     ]
     for (name, value) in endingFields { request.append(name, value) }
-    _ = try shell.run(request, in: "admin", connection)
+    do throws(EngineError) { _ = try shell.send(request, in: "admin", connection) } catch {
+      // As in the drivers, a script can abort a transaction that an error has already aborted.
+      if command == "abortTransaction", error.code == ErrorCode.noSuchTransaction.name { return }
+      throw shell.scriptError(error)
+    }
   }
 
   private func start(options: ScriptValue) throws(ScriptError) {
