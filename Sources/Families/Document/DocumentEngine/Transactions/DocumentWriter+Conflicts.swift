@@ -41,8 +41,12 @@ extension DocumentWriter {
       if transaction == nil, rollBack == nil {
         rollBack = engine.catalog.savepoint(of: collection.namespace)
       }
-      let isTaken = try hasChangedKey(in: other.catalog.collection(id: collection.id)) {
+      var isTaken = try hasChangedKey(in: other.catalog.collection(id: collection.id)) {
         other.hasWritten($0, collection.id)
+      }
+      if !isTaken, let document, !other.supersededKeys.isEmpty {
+        isTaken = try collection.uniqueKeys(of: document, at: record)
+          .contains(where: other.supersededKeys.contains)
       }
       guard isTaken || record.map({ other.hasWritten($0, collection.id) }) == true,
         engine.keepsLocks(other)

@@ -44,11 +44,17 @@ final class DocumentWriter {
     if engine.oldestTransactionMilliseconds != nil { updated.append((collection.id, record)) }
   }
 
-  /// Remembers the unique keys of a document that is about to change. An open transaction cannot
+  /// Remembers the unique keys of a document that is about to change. A concurrent writer cannot
   /// take them, even if neither its snapshot nor the current version has them.
   private func noteKeys(of record: Int, in collection: Collection) throws(EngineError) {
-    guard transaction == nil, engine.oldestTransactionMilliseconds != nil,
-      !engine.openTransactions.isEmpty, let old = collection.records.document(record)
+    if let transaction {
+      guard transaction.hasWritten(record, collection.id),
+        let old = collection.records.document(record)
+      else { return }
+      return transaction.supersededKeys.formUnion(try collection.uniqueKeys(of: old, at: record))
+    }
+    guard engine.oldestTransactionMilliseconds != nil, !engine.openTransactions.isEmpty,
+      let old = collection.records.document(record)
     else { return }
     overwrittenKeys += try collection.uniqueKeys(of: old, at: record)
   }
@@ -123,6 +129,7 @@ final class DocumentWriter {
   func remove(_ record: Int, from collection: Collection) throws(EngineError) {
     try checkConflicts(record, nil, in: collection)
     guard let old = collection.records.document(record) else { return }
+    try noteKeys(of: record, in: collection)
     if let transaction {
       try collection.remove(record)
       transaction.recordWrite(record, collection.id)
@@ -130,7 +137,6 @@ final class DocumentWriter {
       changeCount += 1
       return
     }
-    try noteKeys(of: record, in: collection)
     begin()
     batch.delete(record, old, from: collection)
     try collection.remove(record)

@@ -24,6 +24,9 @@ final class Transaction {
   var overwritten: [Int: Set<Int>] = [:]
   /// The unique keys of the documents that others have updated or deleted since the snapshot.
   var overwrittenKeys: Set<UniqueKey> = []
+  /// The unique keys of the versions that the transaction wrote and then replaced or deleted. They
+  /// stay locked until it ends, like their uncommitted index entries in WiredTiger.
+  var supersededKeys: Set<UniqueKey> = []
   /// The collections with lower IDs are from the snapshot. The transaction created the others.
   let firstOwnCollectionID: Int
 
