@@ -21,7 +21,26 @@ extension Realm {
     let (left, right) = (try operand(a, beside: b), try operand(b, beside: a))
     if let x = ScriptString(left) { return try concatenate(x, try string(of: right)).value }
     if let y = ScriptString(right) { return try concatenate(try string(of: left), y).value }
+    let decimals = (a.object?.host?.decimal, b.object?.host?.decimal)
+    if decimals.0 != nil || decimals.1 != nil,
+      let x = decimals.0 ?? left.number.flatMap(Self.printedValue),
+      let y = decimals.1 ?? right.number.flatMap(Self.printedValue)
+    {
+      let sum = x + y
+      guard let printed = Self.printedValue(of: sum.double), BigDecimal.compare(printed, sum) == 0
+      else {
+        throw unsupported(
+          "this decimal sum has more digits than a JavaScript number holds: use $add in a"
+            + " pipeline, or Number(value) to round")
+      }
+      return .number(sum.double)
+    }
     return try arithmetic(.plus, left, right)
+  }
+
+  /// The decimal number that a double prints as; nil for NaN and the infinities.
+  private static func printedValue(of number: Double) -> BigDecimal? {
+    number.isFinite ? BigDecimal(NumberText.text(of: number).utf8) : nil
   }
 
   func checkTextLength(_ count: Int) throws(ScriptError) {

@@ -259,6 +259,8 @@ public protocol HostObject: AnyObject {
   func inspected(in realm: Realm) throws(ScriptError) -> String?
   /// The primitive value used by operators and key comparisons; nil for an ordinary object.
   func primitive(in realm: Realm) -> ScriptValue?
+  /// The value of a finite decimal number, which `+` must not round; nil for any other object.
+  var decimal: BigDecimal? { get }
   /// A function that yields the object's successive values; nil if the object is not iterable.
   func iterator(in realm: Realm) -> (() throws(ScriptError) -> ScriptValue?)?
   /// Whether the object can be called as a function.
@@ -274,6 +276,8 @@ extension HostObject {
   public func inspected(in realm: Realm) throws(ScriptError) -> String? { nil }
 
   public func primitive(in realm: Realm) -> ScriptValue? { nil }
+
+  public var decimal: BigDecimal? { nil }
 
   public func iterator(in realm: Realm) -> (() throws(ScriptError) -> ScriptValue?)? { nil }
 

@@ -45,6 +45,10 @@ final class BSONScalar: HostObject {
     }
   }
 
+  var decimal: BigDecimal? {
+    if case .decimal128(let number) = value { number.bigDecimal } else { nil }
+  }
+
   /// The result of `toString()`.
   var plainText: String {
     switch value {
