@@ -9,12 +9,16 @@ import Simulation
 extension RingCluster {
   private static let hintsPerMessage = 128
 
+  /// - Parameter isRequired: ignores the hint settings, like Cassandra's batch log replay.
   /// - Returns: false if hints are disabled, or the target has been down beyond the window.
-  func storeHint(_ update: PartitionData, for target: Int, on node: Int, _ run: StatementRun?)
-    -> Bool
-  {
-    guard settings.storesHints, let peer = gossip.views[node][target] else { return false }
-    if let since = peer.downSinceMicroseconds,
+  func storeHint(
+    _ update: PartitionData, for target: Int, on node: Int, isRequired: Bool = false,
+    _ run: StatementRun?
+  ) -> Bool {
+    guard settings.storesHints || isRequired, let peer = gossip.views[node][target] else {
+      return false
+    }
+    if !isRequired, let since = peer.downSinceMicroseconds,
       network.microseconds - since > Int64(settings.hintWindow / 1000)
     {
       network.detail("Not hinting \(members[target].name): down beyond the hint window", at: node)
@@ -48,15 +52,24 @@ extension RingCluster {
     }
   }
 
-  /// Sends an update in the background, and stores a hint for each replica that stays silent.
-  /// - Parameter rank: the position of the one replica that gets it; nil for all of them.
-  package func forward(_ update: PartitionData, from node: Int, toReplicaAt rank: Int? = nil) {
+  /// The view replica that a base replica updates: itself if possible. The others pair up in ring
+  /// order. A node that has no partner updates all view replicas.
+  ///
+  /// **Source:** Cassandra 4.0, `ViewUtils.getViewNaturalEndpoint`.
+  private static func partners(of node: Int, among base: [Int], in view: [Int]) -> [Int] {
+    if base.contains(node), view.contains(node) { return [node] }
+    let pairs = zip(base.filter { !view.contains($0) }, view.filter { !base.contains($0) })
+    return pairs.first { $0.0 == node }.map { [$0.1] } ?? view
+  }
+
+  /// Sends a view update in the background, and stores a hint for each replica that stays silent.
+  /// - Parameter base: the replicas of the base row; empty to update all view replicas.
+  package func forward(_ update: PartitionData, from node: Int, among base: [Int] = []) {
     guard let table = database.table(update.table) else { return }
     let plan = plan(table, token: update.token, at: .any, from: node, isWrite: true)
-    let paired = rank.flatMap { plan.replicas.indices.contains($0) ? [plan.replicas[$0]] : nil }
-    for target in (paired ?? plan.replicas) + plan.pending {
+    for target in Self.partners(of: node, among: base, in: plan.replicas) + plan.pending {
       guard plan.live.contains(target) else {
-        _ = storeHint(update, for: target, on: node, nil)
+        _ = storeHint(update, for: target, on: node, isRequired: true, nil)
         continue
       }
       var isConfirmed = false
@@ -69,7 +82,7 @@ extension RingCluster {
         isConfirmed = true
       }
       network.after(Self.writeTimeout, on: node) { [self] in
-        if !isConfirmed { _ = storeHint(update, for: target, on: node, nil) }
+        if !isConfirmed { _ = storeHint(update, for: target, on: node, isRequired: true, nil) }
       }
     }
   }
@@ -77,16 +90,15 @@ extension RingCluster {
   /// Stores an update on the reachable replicas at once, and as a hint for each of the others.
   /// Nothing stays in flight, so a sync of the nodes makes the update durable.
   /// - Parameters:
-  ///   - rank: the position of the one replica that gets it; nil for all of them.
+  ///   - base: the replicas of the base row; empty to update all view replicas.
   ///   - ready: the nodes that have the update's table.
   package func storeOrHint(
-    _ update: PartitionData, from member: RingMember, toReplicaAt rank: Int?, ready: NodeSet
+    _ update: PartitionData, from member: RingMember, among base: [Int], ready: NodeSet
   ) throws(EngineError) {
     guard let table = database.table(update.table) else { return }
     try environment.budget.checkLimits(taking: update.sizeBytes)
     let plan = plan(table, token: update.token, at: .any, from: member.id, isWrite: true)
-    let paired = rank.flatMap { plan.replicas.indices.contains($0) ? [plan.replicas[$0]] : nil }
-    for target in (paired ?? plan.replicas) + plan.pending {
+    for target in Self.partners(of: member.id, among: base, in: plan.replicas) + plan.pending {
       if let replica = members[target].replica, ready.contains(target),
         network.areLinked(member.id, target)
       {

@@ -163,9 +163,8 @@ extension RingCluster {
     let derived = try process.replica.apply(update, isBulkLoad: false)
     network.detail("Stored the update of " + table.qualifiedName, at: node)
     guard !derived.isEmpty else { return }
-    // The k-th replica of the base row updates the k-th replica of the view row.
-    let rank = placement.replicas(of: update.token, table.strategy).firstIndex(of: node)
-    for update in derived { forward(update, from: node, toReplicaAt: rank) }
+    let base = placement.replicas(of: update.token, table.strategy)
+    for update in derived { forward(update, from: node, among: base) }
   }
 
   /// Counts an acknowledgment. Late ones are recorded too, so that their replicas get no hint.

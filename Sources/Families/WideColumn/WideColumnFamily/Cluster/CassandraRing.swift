@@ -134,12 +134,12 @@ final class CassandraRing: RingDatabase {
     try member.cassandra.node.buildViews(since: earlier) {
       (mutation, baseToken) throws(EngineError) in
       for update in mutation.partitions {
+        guard let strategy = table(update.table)?.strategy else { continue }
+        let base = cluster.placement.replicas(of: baseToken, strategy)
         // Until a cleanup, a node keeps outdated rows of the tokens that it has given up.
-        guard let strategy = table(update.table)?.strategy,
-          let rank = cluster.placement.replicas(of: baseToken, strategy).firstIndex(of: member.id)
-        else { continue }
+        guard base.contains(member.id) else { continue }
         try cluster.storeOrHint(
-          update, from: member, toReplicaAt: isLate ? rank : nil, ready: agreeing)
+          update, from: member, among: isLate ? base : [], ready: agreeing)
         needsSync = true
       }
     }
