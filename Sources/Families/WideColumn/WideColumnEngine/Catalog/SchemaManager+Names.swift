@@ -21,9 +21,12 @@ extension SchemaManager {
       let nearest = NearestName.find(keyspace, among: catalog.keyspaces.keys.sorted())
       throw .unknownKeyspace(keyspace, at: name.span, nearest: nearest)
     }
-    guard let table = schema.tables[name.name] else {
+    guard var table = schema.tables[name.name] else {
       let nearest = NearestName.find(name.name, among: schema.tables.keys.sorted())
       throw .unknownTable(name.name, at: name.span, nearest: nearest)
+    }
+    if let base = table.view.flatMap({ schema.tables[$0.baseName] }) {
+      table.hasStrictLiveness = table.firstValueSlot > base.firstValueSlot
     }
     return table
   }

@@ -145,10 +145,12 @@ package final class StorageNode {
         for entry in (try? maintenance.entries(for: change)) ?? [] { own.add(entry, to: id) }
       }
     }
+    if !updatesViews { core.clock.noteLoadedViews() }
     if updatesViews, !core.schema.views(of: table).isEmpty {
       do throws(EngineError) {
         derived = try core.node.locally { () throws(EngineError) in
-          try core.derived.viewChanges(of: table, changes, core.context(keyspace: table.keyspace))
+          try core.derived.viewChanges(
+            of: table, changes, isReplica: true, core.context(keyspace: table.keyspace))
         }
       } catch {
         // A row that is not valid in the view must not block its base row.

@@ -76,6 +76,8 @@ final class RowReader {
       }
       if isReversed { try cursor.previous() } else { try cursor.next() }
     } while isInRange
+    // A stale replica may still write to a view row that the other replicas have deleted.
+    if table.hasStrictLiveness, row.marker == nil { return nil }
     if isReversed { row.reverseElements() }
     return row.isEmpty ? nil : row
   }

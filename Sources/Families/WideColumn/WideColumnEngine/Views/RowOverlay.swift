@@ -8,6 +8,8 @@ import Storage
 struct RowOverlay {
   let before: Row?
   let after: Row?
+  /// The mutation's timestamp, if it is higher than that of every stored cell and tombstone.
+  let supersedingTimestamp: Int64?
 
   /// - Parameters:
   ///   - prefix: the row's key prefix.
@@ -27,14 +29,19 @@ struct RowOverlay {
       try cursor.next()
     }
     before = Self.row(cells, prefix, table, now: now)
-    var oldest: Int64?
+    let newestCell = cells.values.map { Self.timestamp(of: $0) }.max() ?? .min
+    let newestChange = changes.compactMap { Self.timestamp(of: $0, in: range) }.max() ?? .min
+    var oldest = newestChange
     for case .put(let key, let cell) in changes
     where cells[key]?.lexicographicallyPrecedes(cell) ?? true {
       cells[key] = cell
-      oldest = min(oldest ?? .max, Self.timestamp(of: cell))
+      oldest = min(oldest, Self.timestamp(of: cell))
     }
-    let stored = oldest.flatMap { store.trees[table.id]?.rangeTombstones(over: range, hiding: $0) }
-    for case .delete(let deleted, let timestamp, _) in changes + (stored ?? [])
+    let stored = store.trees[table.id]?.rangeTombstones(over: range, hiding: oldest) ?? []
+    let newestStored = stored.compactMap { Self.timestamp(of: $0, in: range) }.reduce(
+      newestCell, max)
+    supersedingTimestamp = newestChange > newestStored ? newestChange : nil
+    for case .delete(let deleted, let timestamp, _) in changes + stored
     where deleted.overlaps(range) {
       cells = cells.filter { !deleted.contains($0.key) || Self.timestamp(of: $0.value) > timestamp }
     }
@@ -43,6 +50,14 @@ struct RowOverlay {
 
   private static func timestamp(of cell: [UInt8]) -> Int64 {
     StoredCell.Header(cell)?.timestamp ?? .min
+  }
+
+  /// Nil for a range tombstone that does not touch the row.
+  private static func timestamp(of change: Mutation.Change, in row: KeyRange) -> Int64? {
+    switch change {
+    case .put(_, let cell): timestamp(of: cell)
+    case .delete(let range, let timestamp, _): range.overlaps(row) ? timestamp : nil
+    }
   }
 
   private static func row(

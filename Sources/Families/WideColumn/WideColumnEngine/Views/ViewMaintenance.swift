@@ -7,6 +7,9 @@ import EngineAPI
 /// expires with the row instead. Its value is then the whole base cell, so that `TTL()` is the same
 /// in both tables.
 ///
+/// The replicas of a cluster give the updates for one write the same timestamp where they can. The
+/// prefix then breaks the tie, so a value that a stale replica copies to a new view row loses.
+///
 /// **Source:** Cassandra, "Materialized Views" (CASSANDRA-6477). **Differs:** Cassandra keeps the
 /// base's timestamps and needs shadowable tombstones for that.
 struct ViewMaintenance {
@@ -17,8 +20,9 @@ struct ViewMaintenance {
   private var now: Int64 { context.nowMilliseconds }
 
   /// Computes the view updates for a mutation of the base table.
+  /// - Parameter isReplica: whether other replicas compute updates for the same mutation.
   func changes(
-    of base: TableSchema, _ changes: [Mutation.Change], views: [ViewPlan]
+    of base: TableSchema, _ changes: [Mutation.Change], views: [ViewPlan], isReplica: Bool
   ) throws(EngineError) -> Mutation {
     var result = Mutation()
     let byRow = ChangesByRow(changes, base)
@@ -30,7 +34,12 @@ struct ViewMaintenance {
         for plan in views {
           let old = row.before.flatMap { plan.row(of: view(base, partition, $0)) }
           let new = row.after.flatMap { plan.row(of: view(base, partition, $0)) }
-          if old != new { try add(old, new, plan.view, to: &result) }
+          guard old != new else { continue }
+          let timestamp =
+            isReplica
+            ? clock.nextForView(preferring: row.supersedingTimestamp, nowMilliseconds: now)
+            : clock.next(nowMilliseconds: now)
+          try add(old, new, plan.view, at: timestamp, to: &result)
         }
       }
     }
@@ -76,7 +85,8 @@ struct ViewMaintenance {
     _ row: Row, _ partition: PartitionKey, _ plan: ViewPlan, to result: inout Mutation
   ) throws(EngineError) {
     guard let new = plan.row(of: view(plan.base, partition, row)) else { return }
-    try add(nil, new, plan.view, isBackdated: clock.source != nil, to: &result)
+    let timestamp = clock.next(nowMilliseconds: now)
+    try add(nil, new, plan.view, at: timestamp, isBackdated: clock.source != nil, to: &result)
   }
 
   private func view(_ base: TableSchema, _ partition: PartitionKey, _ row: Row) -> RowView {
@@ -140,7 +150,7 @@ struct ViewMaintenance {
   // MARK: - View rows
 
   private func add(
-    _ old: ViewPlan.ViewRow?, _ new: ViewPlan.ViewRow?, _ view: TableSchema,
+    _ old: ViewPlan.ViewRow?, _ new: ViewPlan.ViewRow?, _ view: TableSchema, at timestamp: Int64,
     isBackdated: Bool = false, to result: inout Mutation
   ) throws(EngineError) {
     if let new {
@@ -148,7 +158,6 @@ struct ViewMaintenance {
       _ = try PartitionKey(checked: new.partition.values)
       for value in new.row.clustering { try ClusteringKey.check(value) }
     }
-    let timestamp = clock.next(nowMilliseconds: now)
     let oldPrefix = old.map {
       view.rowPrefix(in: $0.partition.prefix, clustering: $0.row.clustering)
     }

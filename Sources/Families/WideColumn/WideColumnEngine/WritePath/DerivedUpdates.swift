@@ -21,16 +21,18 @@ struct DerivedUpdates {
           }
         }
       }
-      mutation.append(try viewChanges(of: table, part.changes, context))
+      mutation.append(try viewChanges(of: table, part.changes, isReplica: false, context))
     }
   }
 
-  func viewChanges(of table: TableSchema, _ changes: [Mutation.Change], _ context: StatementContext)
-    throws(EngineError) -> Mutation
-  {
+  func viewChanges(
+    of table: TableSchema, _ changes: [Mutation.Change], isReplica: Bool,
+    _ context: StatementContext
+  ) throws(EngineError) -> Mutation {
     let views = try viewPlans(of: table, context)
     guard !views.isEmpty else { return Mutation() }
-    return try viewMaintenance(context).changes(of: table, changes, views: views)
+    return try viewMaintenance(context).changes(
+      of: table, changes, views: views, isReplica: isReplica)
   }
 
   func viewMaintenance(_ context: StatementContext) -> ViewMaintenance {
