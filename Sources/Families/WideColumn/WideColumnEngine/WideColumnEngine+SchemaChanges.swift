@@ -7,6 +7,7 @@ extension WideColumnEngine {
   func changeSchemaAndNotify(
     _ statement: Statement, _ context: StatementContext
   ) throws(EngineError) -> SchemaChange? {
+    try schema.checkSpellings(in: statement, context)
     let change = SchemaChange(statement, context, schema)
     let count = schema.changeCount
     var hasChanged = false

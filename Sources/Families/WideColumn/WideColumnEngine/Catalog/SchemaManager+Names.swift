@@ -25,6 +25,7 @@ extension SchemaManager {
       let nearest = NearestName.find(name.name, among: schema.tables.keys.sorted())
       throw .unknownTable(name.name, at: name.span, nearest: nearest)
     }
+    try Spelling.check(name.quotedNames, against: table.spellings)
     if let base = table.view.flatMap({ schema.tables[$0.baseName] }) {
       table.hasStrictLiveness = table.firstValueSlot > base.firstValueSlot
     }
@@ -61,5 +62,6 @@ extension SchemaManager {
       let nearest = NearestName.find(name.text, among: catalog.keyspaces.keys.sorted())
       throw .unknownKeyspace(name.text, at: name.span, nearest: nearest)
     }
+    try Spelling.check([name], against: [catalog.keyspaces[name.text]?.name ?? name.text])
   }
 }

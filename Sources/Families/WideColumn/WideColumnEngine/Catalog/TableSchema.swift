@@ -89,7 +89,7 @@ struct TableSchema: Equatable, Sendable {
   /// Unlike ``slot(of:)``, this does not accept another Unicode spelling of the name. A table never
   /// has two such spellings, but the stored definition of a view or an index may use either.
   func exactSlot(of name: String) -> Int? {
-    slot(of: name).flatMap { columns[$0].name.utf8.elementsEqual(name.utf8) ? $0 : nil }
+    slot(of: name).flatMap { columns[$0].name.isSpelled(as: name) ? $0 : nil }
   }
 
   func slot(ofID id: UInt16) -> Int? {

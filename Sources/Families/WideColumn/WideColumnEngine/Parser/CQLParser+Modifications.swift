@@ -2,6 +2,7 @@ import EngineAPI
 
 extension CQLParser {
   mutating func insert() throws(EngineError) -> InsertStatement {
+    let start = position
     try expect("INSERT")
     try expect("INTO")
     let table = try qualifiedName()
@@ -20,8 +21,10 @@ extension CQLParser {
       try expect("NOT")
       try expect("EXISTS")
     }
-    return InsertStatement(
+    var statement = InsertStatement(
       table: table, source: source, isConditional: isConditional, attributes: try attributes())
+    statement.table.quotedNames = quotedNames(in: start..<position)
+    return statement
   }
 
   private mutating func jsonSource() throws(EngineError) -> InsertStatement.Source {
@@ -66,6 +69,7 @@ extension CQLParser {
   }
 
   mutating func update() throws(EngineError) -> UpdateStatement {
+    let start = position
     try expect("UPDATE")
     let table = try qualifiedName()
     let attributes = try attributes()
@@ -80,9 +84,11 @@ extension CQLParser {
       assignments.append(next)
     }
     try expect("WHERE")
-    return UpdateStatement(
+    var statement = UpdateStatement(
       table: table, attributes: attributes, assignments: assignments,
       relations: try relations(), condition: try modificationCondition())
+    statement.table.quotedNames = quotedNames(in: start..<position)
+    return statement
   }
 
   private mutating func assignment() throws(EngineError) -> UpdateStatement.Assignment {
@@ -135,6 +141,7 @@ extension CQLParser {
   }
 
   mutating func delete() throws(EngineError) -> DeleteStatement {
+    let start = position
     try expect("DELETE")
     let targets =
       isAt("FROM")
@@ -143,9 +150,11 @@ extension CQLParser {
     let table = try qualifiedName()
     let attributes = try timestampAttribute()
     try expect("WHERE")
-    return DeleteStatement(
+    var statement = DeleteStatement(
       targets: targets, table: table, attributes: attributes, relations: try relations(),
       condition: try modificationCondition())
+    statement.table.quotedNames = quotedNames(in: start..<position)
+    return statement
   }
 
   private mutating func deletionTarget() throws(EngineError) -> DeleteStatement.Target {

@@ -2,6 +2,7 @@ import EngineAPI
 
 extension CQLParser {
   mutating func select() throws(EngineError) -> SelectStatement {
+    let start = position
     try expect("SELECT")
     let isJSON = isAt("JSON") && isAtSelectorStart(ahead: 1)
     if isJSON { position += 1 }
@@ -17,6 +18,7 @@ extension CQLParser {
       allowsFiltering: false)
     try acceptConsistencyClause()
     try selectTail(of: &statement)
+    statement.table.quotedNames = quotedNames(in: start..<position)
     return statement
   }
 

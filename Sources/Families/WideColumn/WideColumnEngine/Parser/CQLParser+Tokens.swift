@@ -86,6 +86,13 @@ extension CQLParser {
     return Identifier(text: name, span: span(of: token))
   }
 
+  /// The quoted identifiers among some tokens.
+  func quotedNames(in positions: Range<Int>) -> [Identifier] {
+    tokens[positions].filter { $0.kind == .quotedName }.map {
+      Identifier(text: QuotedText.content(of: text[$0.range]), span: span(of: $0))
+    }
+  }
+
   mutating func keyspaceName() throws(EngineError) -> Identifier { asKeyspace(try identifier()) }
 
   /// Records that an identifier names a keyspace. The parser may read it again after backtracking.

@@ -77,6 +77,7 @@ extension WideColumnSession {
     _ copy: CopyStatement, _ context: StatementContext
   ) throws(EngineError) -> Outcome {
     let table = try engine.schema.table(copy.table, context)
+    try Spelling.check(copy.columns ?? [], against: table.spellings)
     var names: [Identifier] = []
     let all = table.columns.map { Identifier(text: $0.name, span: copy.table.span) }
     for name in copy.columns ?? all {

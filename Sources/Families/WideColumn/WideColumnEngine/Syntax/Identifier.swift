@@ -12,6 +12,8 @@ struct QualifiedName: Equatable, Sendable {
   var keyspace: String?
   var name: String
   var span: SourceSpan
+  /// For the table of a query or a write: all quoted identifiers of that statement.
+  var quotedNames: [Identifier] = []
 
   /// `keyspace.name`, or just `name` if it is unqualified.
   var text: String { keyspace.map { "\($0).\(name)" } ?? name }

@@ -152,7 +152,8 @@ extension CQLType {
     }
     var fields = [[UInt8]?](repeating: nil, count: type.fields.count)
     for member in members {
-      guard let index = type.index(of: Self.columnName(ofJSON: member.name)) else {
+      let name = Self.columnName(ofJSON: member.name)
+      guard let index = type.fields.firstIndex(where: { $0.name.isSpelled(as: name) }) else {
         throw .invalidRequest(
           "Unknown field '\(member.name)' in value of user defined type \(type.name)")
       }

@@ -20,12 +20,12 @@ enum JSONRow {
     var result: [(slot: Int, change: ColumnChange)] = []
     var rest = members
     for (slot, column) in table.columns.enumerated() {
-      guard let index = rest.lastIndex(where: { name(of: $0) == column.name }) else {
+      guard let index = rest.lastIndex(where: { name(of: $0).isSpelled(as: column.name) }) else {
         if !defaultsToUnset || column.isPrimaryKey { result.append((slot, .set(nil))) }
         continue
       }
       let value = rest[index].value
-      rest.removeAll { name(of: $0) == column.name }
+      rest.removeAll { name(of: $0).isSpelled(as: column.name) }
       do throws(EngineError) {
         result.append((slot, .set(try column.type.value(of: value))))
       } catch {
