@@ -276,7 +276,7 @@ extension Compiler {
       let evaluate = try value(expression, named: fixed)
       if fixed == "__proto__", case .value = part.value {
         return { scope, object throws(ScriptError) in
-          if case .object(let prototype) = try evaluate(scope) { object.prototype = prototype }
+          try scope.realm.setPrototype(of: object, to: try evaluate(scope))
         }
       }
       let key = try self.key(part.key)

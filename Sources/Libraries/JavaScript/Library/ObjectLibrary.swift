@@ -96,8 +96,8 @@ extension Realm {
       },
       "assign": { call throws(ScriptError) in
         let target = try call.realm.object(from: call[0])
-        for source in call.arguments.dropFirst() {
-          guard case .object(let object) = source else { continue }
+        for source in call.arguments.dropFirst() where !source.isNullish {
+          let object = try call.realm.object(from: source)
           try call.realm.forEachProperty(of: object) { name, value throws(ScriptError) in
             try call.realm.set(.object(target), .name(name), value)
           }
@@ -147,19 +147,13 @@ extension Realm {
         }
         return .object(object)
       },
-      "getPrototypeOf": { call throws(ScriptError) in
-        guard case .object(let object) = call[0] else {
-          return .object(try call.realm.prototype(of: call[0]))
-        }
-        return object.prototype.map { .object($0) } ?? .null
-      },
+      "getPrototypeOf": { call throws(ScriptError) in try call.realm.prototypeValue(of: call[0]) },
       "setPrototypeOf": { call throws(ScriptError) in
-        var holder = call[1].object
-        while let current = holder {
-          if current === call[0].object { throw call.realm.typeError("Cyclic __proto__ value") }
-          holder = current.prototype
+        guard call[1].object != nil || call[1] === .null else {
+          throw call.realm.typeError(
+            "Object prototype may only be an Object or null: \(try call.realm.text(of: call[1]))")
         }
-        call[0].object?.prototype = call[1].object
+        if let object = call[0].object { try call.realm.setPrototype(of: object, to: call[1]) }
         return call[0]
       },
       "getOwnPropertyNames": { call throws(ScriptError) in

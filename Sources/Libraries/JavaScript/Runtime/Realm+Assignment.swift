@@ -42,14 +42,18 @@ extension Realm {
         return try setGuarded(object, slot, key, value, receiver: base, isStrict)
       }
     }
-    var holder = object.prototype
+    var (holder, root) = (object.prototype, object)
     while let current = holder {
       if current.keys.hasGuards, let slot = current.keys.slot(of: key),
         !current.keys.flags[slot].isDisjoint(with: [.isAccessor, .isReadOnly])
       {
         return try setGuarded(current, slot, key, value, receiver: base, isStrict)
       }
-      holder = current.prototype
+      (holder, root) = (current.prototype, current)
+    }
+    // A stored accessor in `Object.prototype` would slow down every new property.
+    if root === objectPrototype, case .name("__proto__") = key {
+      return try setPrototype(of: object, to: value)
     }
     guard object.integrity == .open else {
       guard isStrict else { return }
@@ -57,6 +61,24 @@ extension Realm {
     }
     try charge(bytes: 32)
     object.define(key, value)
+  }
+
+  /// Evaluates `object.__proto__ = value`, which ignores any value but an object or null.
+  func setPrototype(of object: ScriptObject, to value: ScriptValue) throws(ScriptError) {
+    guard value.object != nil || value === .null, value.object !== object.prototype else { return }
+    guard object !== objectPrototype else {
+      throw typeError(
+        "Immutable prototype object 'Object.prototype' cannot have their prototype set")
+    }
+    guard object.integrity == .open else {
+      throw typeError("\(shortText(of: .object(object))) is not extensible")
+    }
+    var holder = value.object
+    while let current = holder {
+      if current === object { throw typeError("Cyclic __proto__ value") }
+      holder = current.prototype
+    }
+    object.prototype = value.object
   }
 
   static func shown(_ key: PropertyKey) -> String {

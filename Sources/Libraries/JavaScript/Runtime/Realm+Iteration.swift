@@ -115,10 +115,7 @@ extension Realm {
         names.append(String(index))
       }
     case .host: names = (0..<(object.content.typedArray?.count ?? 0)).map(String.init)
-    case .wrapper(let wrapped):
-      if case .string(let text) = wrapped.value {
-        names = (0..<text.utf16.count).map(String.init)
-      }
+    case .wrapper: names = (0..<(object.wrappedString?.unitCount ?? 0)).map(String.init)
     default: break
     }
     let slots = object.slots { includesHidden || !$0.contains(.isNonEnumerable) }
@@ -127,7 +124,7 @@ extension Realm {
       if key.isPrivate, object.keys.flags[slot].contains(.isNonEnumerable) { continue }
       if case .name(let name) = key { names.append(name) }
     }
-    if includesHidden, object.isArray { names.append("length") }
+    if includesHidden, object.isArray || object.wrappedString != nil { names.append("length") }
     return names
   }
 
@@ -154,7 +151,7 @@ extension Realm {
   ) throws(ScriptError) {
     try countScan(bytes: 64 * object.values.count)
     if object.keys.hasIndexKeys || object.keys.hasGuards || object.isArray
-      || object.content.typedArray != nil
+      || object.content.typedArray != nil || object.wrappedString != nil
     {
       for name in ownNames(of: object) { try body(name, try get(object, name)) }
       return
@@ -172,12 +169,8 @@ extension Realm {
   func copyProperties(of source: ScriptValue, to target: ScriptObject, except: [PropertyKey])
     throws(ScriptError)
   {
-    if let text = source.string {
-      for (index, character) in text.enumerated() {
-        target.define(String(index), .string(String(character)))
-      }
-    }
-    guard case .object(let object) = source else { return }
+    if source.isNullish { return }
+    let object = try object(from: source)
     try forEachProperty(of: object) { name, value throws(ScriptError) in
       if !except.contains(.name(name)) {
         try charge(bytes: 32)

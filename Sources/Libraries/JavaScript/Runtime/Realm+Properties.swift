@@ -32,6 +32,12 @@ extension Realm {
     }
   }
 
+  /// Evaluates `Object.getPrototypeOf(value)`.
+  func prototypeValue(of value: ScriptValue) throws(ScriptError) -> ScriptValue {
+    guard case .object(let object) = value else { return .object(try prototype(of: value)) }
+    return object.prototype.map { .object($0) } ?? .null
+  }
+
   /// Looks up a property along the prototype chain. A getter is called with `receiver` as `this`.
   public func get(_ object: ScriptObject, _ name: String, for receiver: ScriptValue? = nil)
     throws(ScriptError) -> ScriptValue
@@ -50,6 +56,9 @@ extension Realm {
       if let value = virtualProperty(holder, name) { return value }
       guard let next = holder.prototype else { break }
       holder = next
+    }
+    if holder === objectPrototype, name == "__proto__" {
+      return try prototypeValue(of: receiver ?? .object(object))
     }
     if case .host(let host) = object.content {
       return try host.missingProperty(name, in: self) ?? .undefined
@@ -87,11 +96,11 @@ extension Realm {
         return .object(prototype)
       default: return nil
       }
-    case .wrapper(let wrapped):
-      guard case .string(let text) = wrapped.value else { return nil }
-      if name == "length" { return .number(Double(text.utf16.count)) }
+    case .wrapper:
+      guard let text = object.wrappedString else { return nil }
+      if name == "length" { return .number(Double(text.unitCount)) }
       guard let index = PropertyKey.index(of: name), index < text.unitCount else { return nil }
-      return ScriptString.flat(text).character(at: index)
+      return text.character(at: index)
     case .host:
       guard let array = object.content.typedArray else { return nil }
       if name == "length" { return .number(Double(array.count)) }
@@ -158,7 +167,9 @@ extension Realm {
   func has(_ object: ScriptObject, _ key: PropertyKey) throws(ScriptError) -> Bool {
     var holder: ScriptObject? = object
     while let current = holder {
-      if hasOwn(current, key) { return true }
+      if hasOwn(current, key) || current === objectPrototype && key == .name("__proto__") {
+        return true
+      }
       holder = current.prototype
     }
     guard case .name(let name) = key, case .host(let host) = object.content else { return false }

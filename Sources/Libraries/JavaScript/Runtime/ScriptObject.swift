@@ -117,6 +117,11 @@ public final class ScriptObject {
 
   public var host: (any HostObject)? { if case .host(let host) = content { host } else { nil } }
 
+  /// The string in a `String` object.
+  var wrappedString: ScriptString? {
+    if case .wrapper(let wrapped) = content { ScriptString(wrapped.value) } else { nil }
+  }
+
   // Direct access to own properties, which never calls getters or setters.
 
   /// An own property's stored value and flags.
