@@ -120,13 +120,21 @@ import Testing
   }
 
   @Test(arguments: [
-    ("let index = message.prev", "votedFor = null; let index = message.prev", "logs diverge"),
-    ("snapshot.index > commitIndex", "snapshot.index > snapshot.index", "applied out of order"),
+    ("let index = message.prev", "votedFor = null; let index = message.prev", 601, "logs diverge"),
+    (
+      "snapshot.index > commitIndex", "snapshot.index > snapshot.index", 601, "applied out of order"
+    ),
+    (
+      "index > commitIndex) install", "index > commitIndex && log.splice(1)) install", 691,
+      "logs diverge"
+    ),
   ])
-  func `a withheld message exposes a mistake`(old: String, new: String, reason: String) throws {
+  func `a withheld message exposes a mistake`(old: String, new: String, seed: Int, reason: String)
+    throws
+  {
     let judge = try LabJudge(
       NodeProgram(path: "a.js", text: Self.labFile("raft-snapshots.js").replacing(old, with: new)),
-      settings: ["down=1", "retries=on", "saved=4000", "seed=601", "schedules=30"],
+      settings: ["down=1", "retries=on", "saved=4000", "seed=\(seed)", "schedules=30"],
       budget: StatementBudget(interrupt: InterruptFlag()),
       callDepthMax: Environment.smallCallDepthMax)
     #expect(try judge.report(shrinks: false).violation?.name == reason)

@@ -62,4 +62,30 @@ extension ScheduleGenerator {
     awaitLeader()
     addOperations(1, writes: 0)
   }
+
+  /// A follower gets a snapshot of a prefix of its log. Only then does its acknowledgment of the
+  /// later entries reach the leader, which commits them and is cut off.
+  mutating func addLateSnapshot() {
+    awaitLeader()
+    addOperations(1 + random.below(8), writes: 100)
+    // Both followers get a first batch, and the leader hears from neither.
+    add(.pause(2))
+    add(.cutOneWay(1, to: 0))
+    addRequest(at: 0, writes: 100, count: pick(10, 20, 40))
+    addDelay(6)
+    // Only role 1 gets a second batch. In 5 ms a message arrives, but its response does not.
+    add(.isolate([2]))
+    addRequest(at: 0, writes: 100, count: 2)
+    addDelay(5)
+    // The leader commits the first batch with role 2, compacts it, and sends role 1 the snapshot.
+    add(.isolate([1]))
+    add(.recover)
+    addDelay(5)
+    add(.isolate([0]))
+    addDelay(90, 130)
+    add(.redeliver(1, percent: 100, count: 1))
+    add(.redeliver(0, percent: 100, count: 4))
+    awaitLeader()
+    addOperations(2, writes: 100)
+  }
 }

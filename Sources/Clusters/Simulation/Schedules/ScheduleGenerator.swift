@@ -22,7 +22,7 @@ package struct ScheduleGenerator {
   private enum Pattern {
     case mixture, longMixture, outage, partialWrites, takeovers, succession, forgetfulVoter
     case splitElection, comeback, laggingFollower
-    case unnoticedElection, lateCandidate, lateAcknowledgments, backlog
+    case unnoticedElection, lateCandidate, lateAcknowledgments, backlog, lateSnapshot
 
     /// Most quorum bugs need the fewest faults on three nodes. Four nodes test the size of a
     /// majority, and only five have a minority with a follower.
@@ -30,7 +30,7 @@ package struct ScheduleGenerator {
       switch self {
       case .takeovers, .forgetfulVoter, .laggingFollower: [3, 3, 3, 3, 3, 3, 3, 3, 4, 5]
       case .comeback: [3, 3, 5, 5, 5]
-      case .unnoticedElection, .lateCandidate, .lateAcknowledgments, .backlog: [3]
+      case .unnoticedElection, .lateCandidate, .lateAcknowledgments, .backlog, .lateSnapshot: [3]
       default: [3, 3, 3, 4, 5, 5]
       }
     }
@@ -64,6 +64,7 @@ package struct ScheduleGenerator {
   private static func patterns(for design: Design, seed: UInt64) -> [Pattern] {
     switch design {
     case .log where seed % 700 > 690: [.backlog]
+    case .compactedLog where seed % 700 > 690: [.lateSnapshot]
     case .log where seed % 700 > 600, .compactedLog where seed % 700 > 600:
       [.unnoticedElection, .lateCandidate, .lateAcknowledgments]
     case .available:
@@ -118,6 +119,7 @@ package struct ScheduleGenerator {
     case .lateCandidate: addLateCandidate()
     case .lateAcknowledgments: addLateAcknowledgments()
     case .backlog: addBacklog()
+    case .lateSnapshot: addLateSnapshot()
     }
   }
 
