@@ -51,7 +51,12 @@ struct ExplainCommand {
   {
     switch statement {
     case .query, .insert, .update, .delete, .merge:
-      return try session.plan(statement, values)
+      guard let inputs = session.routines.utilityInputs.take() else {
+        return try session.plan(statement, values)
+      }
+      let binder = Binder(session: session, parameterTypes: inputs.types)
+      binder.variables = inputs.scope
+      return (try StatementPlan(BoundStatement(statement, binder), for: values, session), values)
     case .execute(let execute):
       return try session.prepared.plan(execute)
     case .declareCursor(let declare):

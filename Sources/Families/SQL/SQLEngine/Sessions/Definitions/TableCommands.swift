@@ -117,7 +117,7 @@ struct TableCommands {
     }
     try session.types.requireUnusedRowTypeName(name, in: schema)
     let known = types + Array(repeating: nil, count: max(0, values.count - types.count))
-    let inputs = session.routines.tableQueryInputs.take()
+    let inputs = session.routines.utilityInputs.take()
     let binder = Binder(session: session, parameterTypes: inputs?.types ?? known)
     binder.variables = inputs?.scope
     binder.lookup.readsRows = table.withData

@@ -11,8 +11,9 @@ import SQLSyntax
 /// 3. An error loses its source position when it leaves a routine, because the position does not
 ///    refer to the caller's text.
 final class RoutineRunner: RoutineCaller {
-  /// The parameters of the CREATE TABLE AS that a routine is about to run. Binding clears them.
-  var tableQueryInputs: (types: [SQLType?], scope: (any VariableScope)?)?
+  /// The parameters of the CREATE TABLE AS or EXPLAIN that a routine is about to run. Binding
+  /// clears them.
+  var utilityInputs: (types: [SQLType?], scope: (any VariableScope)?)?
   /// The maximum number of context lines in an error.
   static let contextMax = 120
   /// The maximum number of cached compiled bodies.

@@ -44,12 +44,14 @@ extension PLpgSQLFrame {
     switch source {
     case .fixed(let code):
       if case .explain = code.syntax.statement {
-        return try lines(ofExplain: code.syntax.statement)
+        return try lines(
+          ofExplain: code.syntax.statement, variables, self.code.variables.map(\.type),
+          scope: PLpgSQLScope(code.namespace, self))
       }
       return (try code.plan(self), variables)
     case .dynamic(let text, let using):
       let (statement, values, types) = try dynamic(text, using)
-      if case .explain = statement { return try lines(ofExplain: statement) }
+      if case .explain = statement { return try lines(ofExplain: statement, values, types) }
       guard statement.isPlanned else {
         throw .sql(.invalidCursorDefinition, "cannot open \(statement.commandName) query as cursor")
       }

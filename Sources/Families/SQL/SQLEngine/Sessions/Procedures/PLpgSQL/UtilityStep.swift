@@ -22,15 +22,19 @@ final class UtilityStep: PLpgSQLStep {
 }
 
 extension PLpgSQLFrame {
-  private func outcome(of statement: Statement, _ values: [SQLValue]) throws(EngineError) -> Outcome
-  {
+  /// Only CREATE TABLE AS and EXPLAIN can use the parameters.
+  private func outcome(
+    of statement: Statement, _ values: [SQLValue], _ types: [SQLType], _ scope: PLpgSQLScope?
+  ) throws(EngineError) -> Outcome {
     if sharedVisibility != nil {
       throw .sql(
         .featureNotSupported, "\(statement.commandName) is not allowed in a non-volatile function")
     }
+    if statement.takesParameters { session.routines.utilityInputs = (types, scope) }
+    defer { session.routines.utilityInputs = nil }
     do throws(EngineError) {
       return try session.nested(nil) { (_) throws(EngineError) in
-        try session.perform(statement, values)
+        try session.perform(statement, statement.takesParameters ? values : [])
       }
     } catch {
       throw error.withoutPosition
@@ -38,8 +42,11 @@ extension PLpgSQLFrame {
   }
 
   /// Runs an EXPLAIN, and returns a query that produces its lines, with that query's parameters.
-  func lines(ofExplain statement: Statement) throws(EngineError) -> (PreparedPlan, [SQLValue]) {
-    guard case .rows(let source) = try outcome(of: statement, []) else {
+  func lines(
+    ofExplain statement: Statement, _ values: [SQLValue], _ types: [SQLType],
+    scope: PLpgSQLScope? = nil
+  ) throws(EngineError) -> (PreparedPlan, [SQLValue]) {
+    guard case .rows(let source) = try outcome(of: statement, values, types, scope) else {
       throw .internalError("EXPLAIN returned no rows")
     }
     var lines: [SQLValue] = []
@@ -57,20 +64,12 @@ extension PLpgSQLFrame {
     )
   }
 
-  /// Runs a utility statement. Only CREATE TABLE AS can use the parameters.
+  /// Runs a utility statement.
   func performUtility(
     _ statement: Statement, _ values: [SQLValue], _ types: [SQLType], scope: PLpgSQLScope? = nil,
     into: IntoCode?
   ) throws(EngineError) {
-    var parameters: [SQLValue] = []
-    if case .createTableAs(let table) = statement, case .query = table.source,
-      !table.isMaterializedView
-    {
-      parameters = values
-      session.routines.tableQueryInputs = (types, scope)
-    }
-    defer { session.routines.tableQueryInputs = nil }
-    let outcome = try outcome(of: statement, parameters)
+    let outcome = try outcome(of: statement, values, types, scope)
     guard case .rows(let source) = outcome else {
       rowCount = outcome.affectedCount
       return
@@ -85,6 +84,16 @@ extension PLpgSQLFrame {
     }
     rowCount = row == nil ? 0 : 1
     try assign(row, columns, to: into.targets)
+  }
+}
+
+extension Statement {
+  fileprivate var takesParameters: Bool {
+    switch self {
+    case .createTableAs(let table): table.source.isQuery && !table.isMaterializedView
+    case .explain(let explain): explain.statement.isPlanned || explain.statement.takesParameters
+    default: false
+    }
   }
 }
 
