@@ -24,6 +24,46 @@ struct InheritanceAlteration {
 
   /// Alters a table and, without ONLY, its descendants.
   func alter(_ table: Relation, _ actions: [AlterTableAction], isOnly: Bool) throws(EngineError) {
+    try alterHierarchy(table, actions, isOnly: isOnly)
+    for case .alterType(let column, _, _, _) in actions {
+      let retyped = Set(session.catalog.hierarchy(of: table.id).map(\.id))
+      for root in session.catalog.userRelations where root.isPartitioned && !root.isPartition {
+        try renameAdoptedKeys(below: root.id, using: column.text, of: retyped)
+      }
+    }
+  }
+
+  /// PostgreSQL recreates the foreign keys of a retyped column, so each partition's copy gets the
+  /// name of its parent's.
+  private func renameAdoptedKeys(
+    below id: ObjectID, using column: String, of tables: Set<ObjectID>
+  ) throws(EngineError) {
+    func hasColumn(_ table: ObjectID, among attributes: [Int]) -> Bool {
+      guard tables.contains(table) else { return false }
+      return session.catalog.relation(table)?.attribute(named: column).map(attributes.contains)
+        ?? false
+    }
+    guard let parent = session.catalog.relation(id) else { return }
+    for child in session.catalog.children(of: id).compactMap(session.catalog.relation) {
+      for (own, original) in child.adoptedKeys(under: parent) {
+        guard case .foreignKey(let key) = original.kind,
+          hasColumn(id, among: original.columns) || hasColumn(key.target, among: key.targetColumns)
+        else { continue }
+        try session.lock(child.id, .accessExclusive)
+        session.catalogEditor.change(child.id) { table in
+          guard let position = table.constraints.firstIndex(where: { $0.id == own.id }) else {
+            return
+          }
+          table.constraints[position].name = original.name
+        }
+      }
+      try renameAdoptedKeys(below: child.id, using: column, of: tables)
+    }
+  }
+
+  private func alterHierarchy(_ table: Relation, _ actions: [AlterTableAction], isOnly: Bool)
+    throws(EngineError)
+  {
     guard session.catalog.hasChildren(table.id) else {
       return try TableAlteration(session: session, relation: table).run(actions)
     }
