@@ -19,6 +19,8 @@ final class AggregateRun {
   private var rows: [Batch] = []
   private var groups: [Int32] = []
   private let keepsRows: Bool
+  /// Whether several calls have side effects, whose order shows if a batch has several rows.
+  private let stepsRowByRow: Bool
   /// Reused for every batch: the identity selection, and the group numbers when there are no keys.
   private var allRows: [Int32] = []
   private var onlyGroup: [Int32] = []
@@ -39,6 +41,7 @@ final class AggregateRun {
         : nil
     }
     keepsRows = calls.contains { $0.needsAllRows || !$0.direct.isEmpty }
+    stepsRowByRow = calls.flatMap(\.call.expressions).count { $0.effectCount > 0 } > 1
     // Without keys there is one group, even if the input is empty.
     if set.isEmpty { _ = table.insert([], count: 1) }
     for (index, call) in calls.enumerated() where !call.needsAllRows && call.direct.isEmpty {
@@ -50,6 +53,11 @@ final class AggregateRun {
   }
 
   func add(_ batch: Batch) throws(EngineError) {
+    guard stepsRowByRow else { return try step(batch) }
+    for row in 0..<batch.count { try step(batch.gathering([row])) }
+  }
+
+  private func step(_ batch: Batch) throws(EngineError) {
     while allRows.count < batch.count {
       allRows.append(Int32(truncatingIfNeeded: allRows.count))
       onlyGroup.append(0)
