@@ -45,10 +45,14 @@ final class Binder: BindingJob {
   var access: AccessBinder { AccessBinder(binder: self) }
 
   func bindStatement(_ statement: Statement) throws(EngineError) -> BoundQuery {
-    if case .query(let query) = statement {
+    do throws(EngineError) {
+      guard case .query(let query) = statement else { return try writes.bindChange(statement) }
       return try queries.bindQuery(query, parent: nil)
+    } catch {
+      // A dropped type matches no operator, function or column.
+      guard error.code.hasPrefix("42"), let type = lookup.droppedType else { throw error }
+      throw .droppedType(type)
     }
-    return try writes.bindChange(statement)
   }
 }
 

@@ -16,6 +16,8 @@ final class ObjectLookup {
   var resolvedNames = NameTable()
   /// Whether the statement will read rows. False if it only defines a view.
   var readsRows = true
+  /// The user-defined types that the statement names.
+  private var namedTypes: [TypeID] = []
 
   init(_ session: any BindingContext) { self.session = session }
 
@@ -79,6 +81,9 @@ final class ObjectLookup {
     }
   }
 
+  /// A type that the statement names, and that another session dropped during a lock wait.
+  var droppedType: TypeID? { namedTypes.first { session.typeCatalog.typeInfo($0) == nil } }
+
   /// Resolves a type name in the current context.
   func type(named name: TypeName) throws(EngineError) -> SQLType {
     let key = NameTable.key(name.name)
@@ -86,6 +91,7 @@ final class ObjectLookup {
     if storedNames == nil, type.id >= .firstUserDefined {
       let element = session.typeCatalog.typeInfo(type.id)?.elementID
       resolvedNames.types[key] = name.isArray ? element ?? type.id : type.id
+      namedTypes.append(type.id)
     }
     return type
   }
