@@ -40,6 +40,8 @@ final class Execution {
   private var lastTag = "SELECT 0"
   /// The statement is the FETCH for an Execute, so it reports as the cursor's query.
   var isCursorPortal = false
+  /// The portal was described as returning no rows, so those of a rule's SELECT are dropped.
+  var expectsNoRows = false
   /// The columns that the client expects, if the statement may run under another catalog.
   var describedColumns: [Column]?
 
@@ -117,6 +119,9 @@ final class Execution {
     case .tag(let tag, _):
       stage = .ended
       complete(tag)
+    case .rows(let source) where expectsNoRows && Self.isWrite(source.tag):
+      stage = .ended
+      complete(source.tag ?? "")
     case .rows(let source):
       if let describedColumns, source.tag?.hasPrefix("SELECT") != false,
         source.columns.map(ResultColumn.init) != describedColumns.map(ResultColumn.init)
@@ -132,6 +137,10 @@ final class Execution {
         .featureNotSupported, .unsupported, "this statement is supported only at the prompt")
     }
     return nil
+  }
+
+  private static func isWrite(_ tag: String?) -> Bool {
+    ["INSERT", "UPDATE", "DELETE"].contains { tag?.hasPrefix($0) == true }
   }
 
   private func describe(_ columns: [Column]) {

@@ -87,6 +87,7 @@ final class PortalRun: Activity {
           formats: portal.formats,
           describesRows: false, of: handler)
       portal.execution = execution
+      execution.expectsNoRows = portal.outline.columns == nil
       if handler.preparer?.isGateway == true { execution.describedColumns = portal.outline.columns }
     }
     execution.resume(rowCountMax: rowCountMax)

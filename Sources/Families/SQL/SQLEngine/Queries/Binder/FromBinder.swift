@@ -22,6 +22,9 @@ struct FromBinder: BindingJob {
   }
 
   func bindFrom(_ items: [TableExpression]) throws(EngineError) -> FromItem {
+    if let scope = binder.variables as? RuleScope, items.first == RuleScope.writtenRows {
+      return try scope.bindJoin(with: Array(items.dropFirst()), binder)
+    }
     var result: FromItem?
     for item in items {
       let next = try bindTableExpression(item, left: result?.source ?? Source())

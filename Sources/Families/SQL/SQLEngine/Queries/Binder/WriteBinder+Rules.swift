@@ -5,9 +5,9 @@ import SQLSyntax
 extension WriteBinder {
   /// - Parameters:
   ///   - row: the written row of the base relation.
-  ///   - old: the scanned columns of that relation.
+  ///   - changed: the rows that an UPDATE or DELETE scans.
   func addRules(
-    of target: WriteTarget, over row: SourceTable, old: [SourceColumn] = [],
+    of target: WriteTarget, over row: SourceTable, changed: ChangedRows? = nil,
     to node: inout ModifyNode
   ) throws(EngineError) {
     let operations = node.operations
@@ -16,10 +16,13 @@ extension WriteBinder {
         $0.rule != nil && $0.isEnabled(in: session) && operations.contains($0.operations[0])
       }
     }
+    let firstFilter = target.levels.firstIndex { $0.core.filter != nil }
     for (index, level) in target.levels.enumerated() where hasRules(level.view) {
       let view = try projectThroughViews(target.narrowed(toLevel: index), over: row, alias: nil)
       node.ruleTargets.append(
-        .init(relation: level.view.id, columns: view.columns.map(\.expression)))
+        .init(
+          relation: level.view.id, columns: view.columns.map(\.expression),
+          isFiltered: index > firstFilter ?? index))
     }
     if hasRules(target.relation) {
       if case .insert(_, .some) = node.action {
@@ -28,10 +31,14 @@ extension WriteBinder {
           "INSERT with ON CONFLICT clause cannot be used with table that has INSERT or UPDATE rules"
         )
       }
-      node.ruleTargets.append(.init(relation: target.relation.id))
+      node.ruleTargets.append(.init(relation: target.relation.id, isFiltered: firstFilter != nil))
     }
-    guard !node.ruleTargets.isEmpty else { return }
-    for (live, column) in zip(target.relation.liveColumns, old) {
+    guard !node.ruleTargets.isEmpty, let changed else { return }
+    if changed.condition.columns.isDisjoint(with: changed.types.keys) {
+      node.ruleSource =
+        changed.source.tables.count > 1 ? .otherTables : .condition(changed.condition)
+    }
+    for (live, column) in zip(target.relation.liveColumns, changed.columns) {
       if case .column(let id, _) = column.expression { node.oldRow.append((live.index, id)) }
     }
   }

@@ -34,11 +34,10 @@ extension WriteBinder {
     var node = ModifyNode(
       relation: target.relation.id, input: .project(changed.plan, items),
       action: .update(version: changed.version, values), rowColumns: [])
-    node.isUnconditional = update.filter == nil && update.from.isEmpty && target.levels.isEmpty
     node.joined = JoinedRows(Array(changed.source.tables.dropFirst()))
     node.viewRow = changed.viewRow
     let row = rowTable(target.relation, alias: target.relation.name, &node)
-    try addRules(of: target, over: row, old: changed.columns, to: &node)
+    try addRules(of: target, over: row, changed: changed, to: &node)
     node.viewChecks = try viewChecks(target, over: row)
     node.policyChecks = try binder.access.policyChecks(target, [.updated], over: row, reads: reads)
     changed.source.replaceFirst(
@@ -65,11 +64,10 @@ extension WriteBinder {
     var node = ModifyNode(
       relation: target.relation.id, input: changed.plan,
       action: .delete(version: changed.version), rowColumns: [])
-    node.isUnconditional = delete.filter == nil && delete.using.isEmpty && target.levels.isEmpty
     node.joined = JoinedRows(Array(changed.source.tables.dropFirst()))
     node.viewRow = changed.viewRow
     let row = rowTable(target.relation, alias: target.relation.name, &node)
-    try addRules(of: target, over: row, old: changed.columns, to: &node)
+    try addRules(of: target, over: row, changed: changed, to: &node)
     changed.source.replaceFirst(
       with: try projectThroughViews(target, over: row, alias: changed.alias))
     level.source = changed.source
@@ -106,6 +104,8 @@ extension WriteBinder {
     var viewRow: [ColumnID]?
     /// The columns of the base relation.
     var columns: [SourceColumn] = []
+    /// The statement's own WHERE clause.
+    var condition = BoundExpression.constant(.bool(true), .bool)
 
     func type(of id: ColumnID) -> SQLType {
       types[id] ?? source.allColumns.first { $0.id == id }?.type ?? .unknown
@@ -198,14 +198,13 @@ extension WriteBinder {
     level.source = rows.source
     guard let filter else { return rows }
     if case .currentOf(let cursor) = filter.kind {
-      rows.plan = .filter(
-        rows.plan, try session.currentRow(of: cursor, target, rows.version))
-      return rows
+      rows.condition = try session.currentRow(of: cursor, target, rows.version)
+    } else {
+      rows.condition = try inClause(.whereClause) { () throws(EngineError) in
+        try binder.bindCondition(filter, of: "WHERE")
+      }
     }
-    let condition = try inClause(.whereClause) { () throws(EngineError) in
-      try binder.bindCondition(filter, of: "WHERE")
-    }
-    rows.plan = .filter(rows.plan, condition)
+    rows.plan = .filter(rows.plan, rows.condition)
     return rows
   }
 }

@@ -27,6 +27,8 @@ final class ExecutionContext {
   var meter: PlanMeter?
   /// The number of rows inserted, updated or deleted.
   var affectedCount = 0
+  /// The results of the SELECT actions that the statement's rules have run.
+  var ruleResults: [RuleSet.QueryResult] = []
   /// The index of the input row that is being written, if rows are written one by one.
   var writtenRow: Int?
   /// During a ``RowRecheck``, the row version that each scan must return, keyed by its version

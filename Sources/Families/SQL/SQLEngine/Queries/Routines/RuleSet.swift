@@ -9,18 +9,27 @@ import SQLSyntax
 /// Each command sees the earlier ones, and has its own ``AfterTriggerQueue``. The write skips the
 /// rows that an INSTEAD rule takes.
 ///
-/// **Source:** PostgreSQL 15, `RewriteQuery`. **Differs:** an action is not joined with the write's
-/// rows, but runs for each of them, within one command. An INSERT computes its rows only once.
+/// **Source:** PostgreSQL 15, `RewriteQuery`. **Differs:** an action is joined with the write's
+/// rows only if its result depends on that. Otherwise it runs for each of them, within one command.
+/// An INSERT computes its rows only once.
 final class RuleSet {
   /// OLD and NEW, as rows of the base relation.
   typealias Change = (old: [SQLValue]?, new: [SQLValue]?)
   /// See ``ModifyNode/RuleTarget``.
-  typealias Target = (relation: ObjectID, columns: [any Evaluator]?)
+  typealias Target = (relation: ObjectID, columns: [any Evaluator]?, isFiltered: Bool)
+  /// The rows of a SELECT action.
+  typealias QueryResult = (columns: [PlanColumn], rows: [[SQLValue]])
+  /// Counts the rows of the write's WHERE clause without its target, as one command sees them.
+  /// Returns nil if the clause reads the target.
+  typealias UnjoinedCount = (ExecutionContext) throws(EngineError) -> Int?
+  /// One run of an action. `change` is the index of its written row, if it has exactly one.
+  private typealias Call = (change: Int?, values: RuleScope.Arguments)
 
   private struct Rule {
     let compiled: CompiledTrigger
     let relation: Relation
     let columns: [any Evaluator]?
+    let isFiltered: Bool
     /// The generated columns that it reads. The write computes them only after its triggers.
     let generated: [(attribute: Int, value: any Evaluator)]
 
@@ -31,13 +40,10 @@ final class RuleSet {
   private let operation: Trigger.Operation
   private let statement: ExecutionContext
   private var commandCount = 0
-  /// If the write has no WHERE, the number of times that it runs. An action that reads neither OLD
-  /// nor NEW then runs as often, because PostgreSQL does not join it with the written table.
-  var unconditionalCallCount: Int?
   /// The row count of the last INSTEAD action that has the write's own kind.
   private(set) var affectedCount = 0
   /// The rows that an action's RETURNING has supplied, as rows of the relation.
-  private(set) var returned: [(change: Int, row: [SQLValue])] = []
+  private(set) var returned: [(change: Int?, row: [SQLValue])] = []
 
   init(_ targets: [Target], _ operation: Trigger.Operation, _ statement: ExecutionContext)
     throws(EngineError)
@@ -58,7 +64,9 @@ final class RuleSet {
           generated.append((index, try compiler.compile(value.bound)))
         }
         rules.append(
-          Rule(compiled: rule, relation: relation, columns: target.columns, generated: generated))
+          Rule(
+            compiled: rule, relation: relation, columns: target.columns,
+            isFiltered: target.isFiltered, generated: generated))
       }
     }
     (self.rules, self.operation, self.statement) = (rules, operation, statement)
@@ -132,7 +140,8 @@ final class RuleSet {
 
   /// - Parameter read: gives the write's rows, as one command sees them.
   func runActions(
-    wantsRows: Bool = false, _ read: (ExecutionContext) throws(EngineError) -> [Change]
+    wantsRows: Bool = false, unjoinedCount: UnjoinedCount,
+    _ read: (ExecutionContext) throws(EngineError) -> [Change]
   ) throws(EngineError) {
     for rule in rules {
       for action in rule.compiled.actions {
@@ -143,7 +152,9 @@ final class RuleSet {
         let command = nextCommand()
         let changes = try read(command)
         do throws(EngineError) {
-          let count = try run(wantsRows ? action : action.withoutReturning, rule, changes, command)
+          let action = wantsRows ? action : action.withoutReturning
+          let (plan, calls) = try plan(action, rule, changes, command, unjoinedCount)
+          let count = try run(plan, rule, calls, command)
           if rule.isInstead, action.commandName == operation.rawValue { affectedCount = count }
         } catch {
           throw error.withoutPosition
@@ -162,96 +173,135 @@ final class RuleSet {
     }
   }
 
-  /// - Returns: the number of affected rows.
-  private func run(
-    _ action: Statement, _ rule: Rule, _ changes: [Change], _ command: ExecutionContext
-  ) throws(EngineError) -> Int {
-    var matches: [(change: Int, values: [SQLValue])] = []
+  /// Plans an action for the write's rows, and lists the runs of that plan.
+  private func plan(
+    _ action: Statement, _ rule: Rule, _ changes: [Change], _ command: ExecutionContext,
+    _ unjoinedCount: UnjoinedCount
+  ) throws(EngineError) -> (PreparedPlan, [Call]) {
+    let session = statement.session
+    var calls: [Call] = []
     for (number, change) in changes.enumerated() {
       try command.checkInterrupt()
-      if let values = try arguments(of: rule, change, command) { matches.append((number, values)) }
+      if let values = try arguments(of: rule, change, command) { calls.append((number, values)) }
     }
-    guard !matches.isEmpty || rule.compiled.condition == nil else { return 0 }
-    let (plan, use) = try prepare(action, rule)
-    for node in use.aggregations where matches.count != 1 {
-      let calls = matches.map { plan.context($0.values, command.session, command.visibility) }
-      if try hasSeparateGroups(node, calls) { continue }
-      throw .unsupported("an aggregate over OLD or NEW for a write of \(matches.count) rows")
-        .withHint("Replace the rule with a statement trigger that has a transition table.")
+    var use = RuleRowUse(.single)
+    var bound = try bind(action, rule, RuleScope(rule.compiled)) {
+      use = RuleRowUse($0, select: action.topSelect)
+      return $0
     }
-    if let count = unconditionalCallCount, !use.readsOld, !use.readsNew,
-      rule.compiled.condition == nil, !action.hasReturning || !matches.isEmpty
+    // PostgreSQL joins an action with the target only if the rule or the WHERE clause reads it.
+    if !use.readsOld, !use.readsNew, !rule.isFiltered, try !conditionReadsRow(rule),
+      let count = try unjoinedCount(command)
     {
-      matches = Array(repeating: (0, [.null, .null]), count: count)
+      let values = try arguments(of: rule, (nil, nil), command)
+      calls = values.map { Array(repeating: (nil, $0), count: count) } ?? []
     }
-    guard !matches.isEmpty else { return 0 }
-    let enclosing = statement.operatorState.enclosingRules + [rule.compiled.definition.id]
-    func call(_ values: [SQLValue]) -> ExecutionContext {
-      let context = plan.context(values, command.session, command.visibility)
-      context.afterTriggers = command.afterTriggers
-      context.operatorState.enclosingRules = enclosing
-      return context
+    let once: [Call] = [(nil, [.null, .null])]
+    if calls.count != 1, use.combinesRows || use.hasSharedEffects && !calls.isEmpty,
+      let joined = try bindJoined(action, rule, calls)
+    {
+      (bound, calls) = (joined, once)
     }
-    func keep(_ rows: [[SQLValue]], of change: Int) throws(EngineError) {
-      for row in rows { returned.append((change, try converted(row, of: plan, to: rule.relation))) }
+    if calls.isEmpty {
+      (bound, calls) = (try bind(action, rule, RuleScope(rule.compiled), \.withoutInputRows), once)
     }
-    if let nested = plan.node.rowOperator as? RowChanges, nested.hasRules {
-      let calls = matches.map { call($0.values) }
-      for (match, rows) in zip(matches, try nested.runWithRules(calls)) {
-        try keep(rows, of: match.change)
-      }
-      return calls.reduce(0) { $0 + $1.affectedCount }
+    let plan = try asOwner(of: rule) { () throws(EngineError) in
+      let plan = try PreparedPlan(bound, bound.planner(session))
+      try plan.authorize(session)
+      return plan
     }
-    var count = 0
-    try command.asOneWrite { () throws(EngineError) in
-      for match in matches {
-        try command.checkInterrupt()
-        let context = call(match.values)
-        let rows = try plan.node.collect(context)
-        count += context.affectedCount
-        if action.hasReturning { try keep((0..<rows.count).map { rows.row($0) }, of: match.change) }
-      }
-    }
-    return count
+    return (plan, calls)
   }
 
-  /// Whether each group belongs to one written row, so that the action can run row by row.
-  private func hasSeparateGroups(_ node: AggregateNode, _ calls: [ExecutionContext])
-    throws(EngineError) -> Bool
+  private func conditionReadsRow(_ rule: Rule) throws(EngineError) -> Bool {
+    guard let condition = rule.compiled.definition.condition else { return false }
+    let compiler = TriggerCompiler(session: statement.session)
+    return try !compiler.bindCondition(condition, rule.relation).columns.isEmpty
+  }
+
+  /// Binds an action as one statement over all written rows.
+  /// - Returns: nil for a rule that has a meaning only row by row, which PostgreSQL would not have
+  ///   created: it reads OLD or NEW in WITH or LIMIT, or beside an aggregate without grouping it.
+  private func bindJoined(_ action: Statement, _ rule: Rule, _ calls: [Call]) throws(EngineError)
+    -> BoundStatement?
   {
-    guard !node.keys.isEmpty, node.sets == nil else { return false }
-    let keys = node.keys.map(\.expression).filter {
-      $0.columns.isEmpty && !$0.hasSubquery && !$0.isVolatile
+    guard let joined = action.joiningWrittenRows else {
+      throw .unsupported("a volatile subquery in this rule for a write of \(calls.count) rows")
+        .withHint("Write the action as one INSERT … SELECT, or replace the rule with a trigger.")
     }
-    guard !keys.isEmpty, !calls.isEmpty else { return calls.isEmpty }
-    var columns: [ColumnVector] = []
-    for key in keys {
-      let evaluator = try ExpressionCompiler([], statement.session.plainPlanner()).compile(key)
-      let values = try calls.map { (call) throws(EngineError) in try evaluator.value([], call) }
-      columns.append(ColumnVector(values, type: key.type))
+    let scope = RuleScope(rule.compiled, rows: calls.map(\.values))
+    do throws(EngineError) {
+      let bound = try bind(joined, rule, scope) { $0 }
+      return scope.readsParameters ? nil : bound
+    } catch {
+      guard error.sqlState == .groupingError else { throw error }
+      return nil
     }
-    var groups = KeyTable(types: keys.map(\.type.comparedAs))
-    _ = try groups.insert(columns, count: calls.count, statement.budget)
-    return groups.count == calls.count
   }
 
-  /// Plans an action with the privileges of the relation's owner.
-  private func prepare(_ action: Statement, _ rule: Rule) throws(EngineError) -> (
-    PreparedPlan, RuleRowUse
-  ) {
+  private func bind(
+    _ action: Statement, _ rule: Rule, _ scope: RuleScope,
+    _ shaping: @escaping (LogicalPlan) -> LogicalPlan
+  ) throws(EngineError) -> BoundStatement {
+    try asOwner(of: rule) { () throws(EngineError) in
+      let binder = Binder(
+        session: statement.session, parameterTypes: [scope.rowType, scope.rowType])
+      binder.variables = scope
+      return try BoundStatement(action, binder) { query, _ in
+        BoundQuery(plan: shaping(query.plan), columns: query.columns, source: query.source)
+      }
+    }
+  }
+
+  /// An action has the privileges of the relation's owner.
+  private func asOwner<T>(of rule: Rule, _ work: () throws(EngineError) -> T) throws(EngineError)
+    -> T
+  {
     let session = statement.session
     let (outer, owner) = (
       session.security.ruleOwner, session.privileges.owner(of: rule.relation.id)
     )
     session.security.ruleOwner = owner
     defer { session.security.ruleOwner = outer }
-    let scope = RuleScope(rule.compiled)
-    let binder = Binder(session: session, parameterTypes: [scope.rowType, scope.rowType])
-    binder.variables = scope
-    let bound = try BoundStatement(action, binder)
-    let plan = try PreparedPlan(bound, bound.planner(session))
-    try plan.authorize(session)
-    return (plan, RuleRowUse(bound.query.plan))
+    return try work()
+  }
+
+  /// - Returns: the number of affected rows.
+  private func run(
+    _ plan: PreparedPlan, _ rule: Rule, _ calls: [Call], _ command: ExecutionContext
+  ) throws(EngineError) -> Int {
+    let enclosing = statement.operatorState.enclosingRules + [rule.compiled.definition.id]
+    func context(_ call: Call) -> ExecutionContext {
+      let context = plan.context(call.values, command.session, command.visibility)
+      context.afterTriggers = command.afterTriggers
+      context.operatorState.enclosingRules = enclosing
+      return context
+    }
+    func keep(_ rows: [[SQLValue]], of change: Int?) throws(EngineError) {
+      for row in rows { returned.append((change, try converted(row, of: plan, to: rule.relation))) }
+    }
+    if let nested = plan.node.rowOperator as? RowChanges, nested.hasRules {
+      let contexts = calls.map(context)
+      for (call, rows) in zip(calls, try nested.runWithRules(contexts)) {
+        try keep(rows, of: call.change)
+      }
+      statement.ruleResults += contexts[0].ruleResults
+      return contexts.reduce(0) { $0 + $1.affectedCount }
+    }
+    var (count, selected) = (0, [[SQLValue]]())
+    try command.asOneWrite { () throws(EngineError) in
+      for call in calls {
+        try command.checkInterrupt()
+        let context = context(call)
+        let batch = try plan.node.collect(context)
+        let rows = (0..<batch.count).map { batch.row($0) }
+        count += context.affectedCount
+        if plan.isQuery { selected += rows.map { row in plan.outputPositions.map { row[$0] } } }
+        if plan.statement.hasReturning { try keep(rows, of: call.change) }
+      }
+    }
+    if plan.isQuery { statement.ruleResults.append((plan.columns, selected)) }
+    return count
   }
 
   /// The values of OLD and NEW; nil if they fail the rule's condition.
@@ -288,49 +338,6 @@ final class RuleSet {
     }
     return row
   }
-}
-
-/// How a bound action uses OLD and NEW.
-struct RuleRowUse {
-  private(set) var readsOld = false
-  private(set) var readsNew = false
-  /// The aggregations outside of subqueries that read them, and so may need all rows at once.
-  private(set) var aggregations: [AggregateNode] = []
-
-  init(_ action: LogicalPlan) {
-    var pending = [action]
-    while let plan = pending.popLast() {
-      pending += plan.subplans
-      let numbers = plan.expressions.flatMap(\.parameterNumbers)
-      (readsOld, readsNew) = (readsOld || numbers.contains(1), readsNew || numbers.contains(2))
-    }
-    pending = [action]
-    while let plan = pending.popLast() {
-      pending += plan.inputs
-      guard case .aggregate(let node) = plan else { continue }
-      let numbers = node.calls.flatMap(\.expressions).flatMap(\.parameterNumbers)
-      if !numbers.isEmpty { aggregations.append(node) }
-    }
-  }
-}
-
-/// Resolves OLD and NEW to the two parameters of a rule's action.
-final class RuleScope: VariableScope {
-  let conflict = VariableConflict.useColumn
-  let rowType: SQLType
-  private let rowFields: [TypeInfo.Field]
-
-  init(_ rule: CompiledTrigger) { (rowType, rowFields) = (SQLType(rule.rowType), rule.fields) }
-
-  func variable(_ name: String) -> BoundExpression? {
-    ["old", "new"].firstIndex(of: name).map { .parameter($0 + 1, rowType) }
-  }
-
-  func variable(_ qualifiers: [String], _ name: String) throws(EngineError) -> BoundExpression? {
-    nil
-  }
-
-  func fields(ofParameter number: Int) -> [TypeInfo.Field]? { rowFields }
 }
 
 extension Statement {

@@ -119,8 +119,32 @@ final class StatementPlan: ReusablePlan {
     let affected = isQuery ? count : context.affectedCount
     session.recorder.note(self, context, rowCount: affected, since: start, session)
     let tag = affected == 1 ? singleRowTag : "\(tagWord) \(affected)"
-    if columns.isEmpty, !isQuery { return session.tag(tag) }
+    if columns.isEmpty, !isQuery { return try outcome(ofRules: context.ruleResults, tag, session) }
     return .rows(RowList(columns: displayColumns, batch: rows, tag: tag))
+  }
+
+  /// The outcome of a write without RETURNING. As in PostgreSQL, a client gets the rows of a rule's
+  /// SELECT, and a routine does not.
+  private func outcome(ofRules results: [RuleSet.QueryResult], _ tag: String, _ session: SQLSession)
+    throws(EngineError) -> Outcome
+  {
+    guard let result = results.last, session.routines.depth == 0 else { return session.tag(tag) }
+    if results.count > 1 {
+      session.warn(
+        "rules ran \(results.count) SELECT actions, but Loupe returns only the last result")
+    }
+    var rows = RowBatch(columnCount: result.columns.count)
+    // Only a simple query sends these rows, so they are always text.
+    let forms = session.resultFormats.map { _ in ResultFormats() }
+    for row in result.rows {
+      for (index, value) in row.enumerated() {
+        let type = result.columns[index].type
+        rows.append(value.isNull ? nil : try session.results.cell(value, type, at: index, forms))
+      }
+      if row.isEmpty { rows.appendEmptyRow() }
+    }
+    let columns = result.columns.map { session.columnDescriber.column($0.name, $0.type) }
+    return .rows(RowList(columns: columns, batch: rows, tag: tag))
   }
 
   /// Appends a batch from ``node`` to the result, in the requested formats.

@@ -31,8 +31,7 @@ struct ModifyNode: Sendable {
   var viewRow: [ColumnID]?
   /// The relations whose rules apply, from the one that the statement names down to the table.
   var ruleTargets: [RuleTarget] = []
-  /// Whether this is an UPDATE or DELETE of a whole relation: without WHERE, FROM or USING.
-  var isUnconditional = false
+  var ruleSource = RuleSource.target
   /// The input columns of OLD, if an UPDATE or DELETE has rules.
   var oldRow: [(attribute: Int, value: ColumnID)] = []
   /// The WITH CHECK OPTION conditions of the views that the statement writes through.
@@ -44,6 +43,18 @@ struct ModifyNode: Sendable {
     var relation: ObjectID
     /// For a view that the statement writes through: its columns, over ``ModifyNode/rowColumns``.
     var columns: [BoundExpression]?
+    /// Whether the write reaches the relation through a view that has a WHERE clause.
+    var isFiltered: Bool
+  }
+
+  /// The rows for which a rule runs if it reads neither OLD nor NEW.
+  enum RuleSource: Sendable {
+    /// The written rows.
+    case target
+    /// One row if the condition holds: the write has no FROM, and its WHERE ignores the target.
+    case condition(BoundExpression)
+    /// The rows of FROM or USING, which no condition joins with the target.
+    case otherTables
   }
 
   struct ViewCheck: Sendable {

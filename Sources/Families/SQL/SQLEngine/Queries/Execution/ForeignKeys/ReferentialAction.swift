@@ -54,7 +54,8 @@ struct ReferentialAction {
       session: session, visibility: check.visibility(keepingSnapshot: false), parameters: [])
     session.transaction?.commandID += 1
     let (child, assignments) = (check.child, try assignments())
-    let rules = try RuleSet([(child.id, nil)], assignments.isEmpty ? .delete : .update, context)
+    let rules = try RuleSet(
+      [(child.id, nil, true)], assignments.isEmpty ? .delete : .update, context)
     var changes: [RuleSet.Change] = []
     for search in try check.searches(in: child, check.constraint.columns, for: old) {
       let attributes = (session.catalog.relation(search.table) ?? child).attributes(matching: child)
@@ -74,7 +75,7 @@ struct ReferentialAction {
           + "\"\(check.constraint.name)\" on \"\(child.name)\" gave unexpected result",
         hint: "This is most likely due to a rule having rewritten the query.")
     }
-    try rules.runActions { _ in changes }
+    try rules.runActions(unjoinedCount: { _ in nil }, { _ in changes })
   }
 
   private func changeReferencingRows() throws(EngineError) {

@@ -19,6 +19,8 @@ final class RowChanges: RowOperator {
   private let checks: CompiledChecks?
   private let policies: CompiledPolicies?
   private let ruleTargets: [RuleSet.Target]
+  /// See ``ModifyNode/RuleSource/condition(_:)``.
+  private let ruleCondition: (any Evaluator)?
 
   /// Decides whether an input row is written.
   private typealias RowGate = (ModifiedRow) throws(EngineError) -> Bool
@@ -42,8 +44,14 @@ final class RowChanges: RowOperator {
     checks = try CompiledChecks(node, planner)
     policies = try CompiledPolicies(node, planner)
     ruleTargets = try node.ruleTargets.map { (target) throws(EngineError) -> RuleSet.Target in
-      guard let columns = target.columns else { return (target.relation, nil) }
-      return (target.relation, try ExpressionCompiler(node.rowColumns, planner).compile(columns))
+      guard let columns = target.columns else { return (target.relation, nil, target.isFiltered) }
+      let compiler = ExpressionCompiler(node.rowColumns, planner)
+      return (target.relation, try compiler.compile(columns), target.isFiltered)
+    }
+    if case .condition(let condition) = node.ruleSource {
+      ruleCondition = try ExpressionCompiler([], planner).compile(condition)
+    } else {
+      ruleCondition = nil
     }
   }
 
@@ -76,7 +84,6 @@ final class RowChanges: RowOperator {
     let statement = calls[0]
     let rules = try RuleSet(ruleTargets, operations[0], statement)
     try rules.validate(hasReturning: node.returning != nil)
-    if node.isUnconditional { rules.unconditionalCallCount = calls.count }
     let isInsert = operations[0] == .insert
     var (sources, isRead) = ([(call: Int, row: ModifiedRow)](), false)
     var rows = calls.map { _ in [[SQLValue]]() }
@@ -98,7 +105,11 @@ final class RowChanges: RowOperator {
     if isInsert { try writeRemainder() }
     let wantsRows = rules.replacesWrite && node.returning != nil
     var returningSources = sources
-    try rules.runActions(wantsRows: wantsRows) { (command) throws(EngineError) in
+    func countRows(_ command: ExecutionContext) throws(EngineError) -> Int? {
+      try unjoinedCount(calls.map { rules.context(of: $0, in: command) })
+    }
+    try rules.runActions(wantsRows: wantsRows, unjoinedCount: countRows) {
+      (command) throws(EngineError) in
       if !isInsert || !isRead {
         (sources, isRead) = ([], true)
         for (number, call) in calls.enumerated() {
@@ -113,12 +124,40 @@ final class RowChanges: RowOperator {
     if !isInsert { try writeRemainder() }
     guard rules.replacesWrite else { return rows }
     if node.isCounted { statement.affectedCount += rules.affectedCount }
+    return try returnedRows(of: rules, returningSources, calls)
+  }
+
+  /// Evaluates RETURNING on the rows that an INSTEAD action has supplied.
+  private func returnedRows(
+    of rules: RuleSet, _ sources: [(call: Int, row: ModifiedRow)], _ calls: [ExecutionContext]
+  ) throws(EngineError) -> [[[SQLValue]]] {
+    var rows = calls.map { _ in [[SQLValue]]() }
     let system = [SQLValue](repeating: .null, count: node.systemColumns.count)
+    let absent = [SQLValue](repeating: .null, count: input.outputs.count)
+    let read = Planner.referencedColumns(in: node.returning?.map(\.expression) ?? [])
     for (number, values) in rules.returned {
-      let (call, source) = returningSources[number]
-      rows[call].append(try returning.values(returningInput(values, source, system), calls[call]))
+      let source = number.map { sources[$0] }
+      guard source != nil || read.isDisjoint(with: input.outputs) else {
+        throw .unsupported("RETURNING a column of FROM or USING through this rule")
+          .withHint("Return only the columns of the target, or replace the rule with a trigger.")
+      }
+      let call = source?.call ?? 0
+      let row = returningInput(values, source?.row.row ?? absent, system)
+      rows[call].append(try returning.values(row, calls[call]))
     }
     return rows
+  }
+
+  /// See ``RuleSet/UnjoinedCount``.
+  private func unjoinedCount(_ calls: [ExecutionContext]) throws(EngineError) -> Int? {
+    if case .otherTables = node.ruleSource {
+      throw .unsupported("a rule without OLD or NEW for a write that does not join its tables")
+        .withHint("Add a WHERE condition that joins the target with the tables in FROM or USING.")
+    }
+    guard let ruleCondition else { return nil }
+    var count = 0
+    for call in calls where try ruleCondition.isTrue([], call) { count += 1 }
+    return count
   }
 
   /// A row before and after the statement's own assignments.
@@ -146,7 +185,8 @@ final class RowChanges: RowOperator {
       if try accepts(source), let values = try change(source, writer, &touched) {
         if let checks, !values.isEmpty { try checks.run(values, writer) }
         if node.returning != nil {
-          let row = returningInput(values, source, returnsSystemColumns ? writer.systemValues : [])
+          let row = returningInput(
+            values, source.row, returnsSystemColumns ? writer.systemValues : [])
           written.append(returnsEachRow ? try returning.values(row, context) : row)
         }
         if node.isCounted { context.affectedCount += 1 }
@@ -191,9 +231,9 @@ final class RowChanges: RowOperator {
 
   /// The row on which RETURNING is evaluated. A view may have fewer columns than the written row.
   private func returningInput(
-    _ values: [SQLValue], _ source: ModifiedRow, _ system: [SQLValue] = []
+    _ values: [SQLValue], _ source: [SQLValue], _ system: [SQLValue] = []
   ) -> [SQLValue] {
-    node.rowColumns.indices.map { $0 < values.count ? values[$0] : .null } + source.row + system
+    node.rowColumns.indices.map { $0 < values.count ? values[$0] : .null } + source + system
   }
 
   /// Passes each row to a view's INSTEAD OF triggers.
@@ -225,7 +265,7 @@ final class RowChanges: RowOperator {
       let values = try triggers.fireRow(
         .insteadOf, operations[0], old: old, new: operations[0] == .delete ? nil : new)
       guard let values else { return }
-      if node.returning != nil { written.append(returningInput(values, source)) }
+      if node.returning != nil { written.append(returningInput(values, source.row)) }
       if node.isCounted { context.affectedCount += 1 }
     }
     try triggers.end(operations)

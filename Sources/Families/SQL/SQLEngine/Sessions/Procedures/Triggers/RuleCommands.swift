@@ -96,10 +96,6 @@ struct RuleCommands {
         .invalidObjectDefinition,
         "rules with WHERE conditions can only have SELECT, INSERT, UPDATE, or DELETE actions")
     }
-    guard statement.actions.contains(where: \.isQuery) else { return }
-    session.warn(
-      "in Loupe, the SELECT in rule \"\(statement.name.text)\" runs but returns no rows to the "
-        + "client; use RETURNING to get rows from a write")
   }
 
   func dropRules(_ statement: DropStatement) throws(EngineError) -> Outcome {
