@@ -26,14 +26,15 @@ extension Realm {
       let x = decimals.0 ?? left.number.flatMap(Self.printedValue),
       let y = decimals.1 ?? right.number.flatMap(Self.printedValue)
     {
-      let sum = x + y
-      guard let printed = Self.printedValue(of: sum.double), BigDecimal.compare(printed, sum) == 0
-      else {
-        throw unsupported(
-          "this decimal sum has more digits than a JavaScript number holds: use $add in a"
-            + " pipeline, or Number(value) to round")
+      for term in [x, y] {
+        guard let held = Self.printedValue(of: term.double), BigDecimal.compare(held, term) == 0
+        else {
+          throw unsupported(
+            "this decimal has more digits than a JavaScript number holds: use $add in a"
+              + " pipeline, or Number(value) to round")
+        }
       }
-      return .number(sum.double)
+      return .number((x + y).double)
     }
     return try arithmetic(.plus, left, right)
   }
