@@ -78,10 +78,23 @@ import Testing
     }
     let changelog = client.engine.queries.running[0].joinChangelog
     let log = try client.engine.broker.topic(changelog).partitions[0]
-    #expect(try JoinChangelog(reading: log).items.map(\.message.offset) == [19])
+    #expect(try JoinChangelog(reading: log).entries.map(\.item.message.offset) == [19])
     #expect(throws: EngineError.self) { try client.run("topic delete \(changelog)") }
     try client.run("TERMINATE CSAS_J_1;")
     #expect(client.engine.broker.topics[changelog] == nil)
+  }
+
+  @Test(arguments: [false, true])
+  func `a record that is read twice matches twice`(crashes: Bool) throws {
+    var random = SeededRandom(seed: 1)
+    let client = try client(running: [Self.windowed, "produce a key=k {}"])
+    let group = client.engine.queries.running[0].group
+    try client.run("group reset-offsets \(group) topic=a to=earliest")
+    if crashes { try client.crash(&random) }
+    try client.run("produce a key=other {}")
+    if crashes { try client.crash(&random) }
+    try client.run("produce b key=k {}")
+    #expect(try client.values(of: "J").joined().count == 2)
   }
 
   @Test func `a join of an earlier release is rebuilt from its sources`() throws {

@@ -80,6 +80,24 @@ import Testing
     #expect(values.compactMap { Int($0) } == expected)
   }
 
+  @Test func `a join keeps two records that an unclean election gave one offset`() throws {
+    let bench = try ClusterBench(streamFamily, "cluster")
+    let lines = [
+      "topic create a replica.assignment=2:3 unclean.leader.election.enable=true",
+      Self.joinSources[0],
+      "CREATE STREAM b (k VARCHAR KEY) WITH (KAFKA_TOPIC='b', VALUE_FORMAT='JSON', PARTITIONS=1);",
+      "CREATE STREAM j AS SELECT a.k, a.v FROM a JOIN b WITHIN 1 HOUR ON a.k = b.k;",
+      #"\stop n3"#, #"\advance 15s"#, "INSERT INTO a VALUES ('x', 1);", #"\advance 1s"#,
+      #"\stop n2"#, #"\start n3"#, #"\advance 15s"#,
+      // This step moves the query's offset back to the end of the truncated log.
+      "produce b key=y {}", "INSERT INTO a VALUES ('x', 2);", #"\start n2"#, #"\advance 15s"#,
+      #"\crash"#, #"\advance 10s"#, "produce b key=x {}", #"\advance 1s"#,
+    ]
+    for line in lines { #expect(!bench.run(line).hasPrefix("error"), "\(line)") }
+    let values = bench.run("SELECT v FROM j;").split { !$0.isNumber }
+    #expect(values.compactMap { Int($0) } == [1, 2])
+  }
+
   @Test func `a join changelog is replicated even if its sink is not`() throws {
     let bench = try ClusterBench(streamFamily, "cluster")
     for line in Self.joinSources + [#"\stop n2"#, #"\advance 20s"#] { _ = bench.run(line) }

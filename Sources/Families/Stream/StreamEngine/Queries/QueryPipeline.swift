@@ -213,13 +213,14 @@ final class QueryPipeline {
   }
 
   /// Adds a record to the join state without emitting rows.
-  func addToJoinState(_ message: Message, partition: Int, input: Int) {
+  /// - Parameter number: a stream record's sequence number in the changelog.
+  func addToJoinState(_ message: Message, partition: Int, input: Int, number: Int? = nil) {
     if plan.source.isTable {
       _ = tables.update(message, partition: partition, input: input)
     } else if input > 0, plan.joins[input - 1].kind == .table {
       streams.update(message, partition: partition, join: input - 1)
     } else if let row = plan.sources[input].row(message, partition: partition) {
-      streams.restore(row, at: plan.sources[input].time(row), isRight: input > 0)
+      streams.restore(row, at: plan.sources[input].time(row), isRight: input > 0, number: number)
     }
     collectJoinChanges()
   }

@@ -299,8 +299,9 @@ final class RunningQuery {
     joinRecords = []
     if state == nil { try restoreJoinsFromSources(broker) }
     isJoinStateStale = false
-    for item in state?.items ?? [] where (0...plan.joins.count).contains(item.input) {
-      pipeline.addToJoinState(item.message, partition: item.partition, input: item.input)
+    for (item, number) in state?.entries ?? [] where (0...plan.joins.count).contains(item.input) {
+      pipeline.addToJoinState(
+        item.message, partition: item.partition, input: item.input, number: number)
       // A key that moved to a task with a later stream time can lose records here.
       logJoinChanges(causedBy: item, broker, onlyRemovals: true)
     }

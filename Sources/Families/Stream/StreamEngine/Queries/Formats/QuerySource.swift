@@ -79,11 +79,6 @@ struct QuerySource: Equatable {
   /// Returns a row's `ROWTIME`.
   func time(_ row: [QueryValue]) -> Int64 { row[columns.count].integerValue ?? 0 }
 
-  /// Returns a row's `ROWPARTITION:ROWOFFSET`.
-  func position(_ row: [QueryValue]) -> String {
-    "\(row[columns.count + 1].integerValue ?? 0):\(row[columns.count + 2].integerValue ?? 0)"
-  }
-
   /// Deserializes a key into one value per key column.
   func keyValues(_ key: [UInt8]?) -> [QueryValue] {
     let columns = keyColumns

@@ -4,7 +4,7 @@ import EngineAPI
 struct JoinChange {
   /// 0 for the query's source, followed by the joined sources.
   var input: Int
-  /// The key of a table row, or the partition and offset of a stream record.
+  /// The key of a table row, or the sequence number of a stream record.
   var name: String
   /// Whether the entry was removed. Otherwise it now holds the input record.
   var isRemoval = false
@@ -23,8 +23,9 @@ struct JoinChange {
 /// leave the changelog ahead of the query's group. Their key is `@topic-partition`, their value is
 /// the offset, and their header `metadata` is the ``QueryProgress``.
 struct JoinChangelog {
-  /// The input records that the state holds, in arrival order.
-  let items: [SourceReader.Item]
+  /// The input records that the state holds, in arrival order. For a stream record, `number` is
+  /// its sequence number.
+  let entries: [(item: SourceReader.Item, number: Int?)]
   let offsets: [TopicPartition: CommittedOffset]
 
   init(reading log: PartitionLog) throws(EngineError) {
@@ -35,7 +36,9 @@ struct JoinChangelog {
       latest[message.key] = message.value == nil ? nil : message
     }
     let messages = latest.values.sorted { $0.offset < $1.offset }
-    items = messages.compactMap(Self.item)
+    entries = messages.compactMap { message in
+      Self.item(in: message).map { ($0, Self.number(in: message)) }
+    }
     offsets = Dictionary(messages.compactMap(Self.offset)) { $1 }
   }
 
@@ -78,6 +81,12 @@ struct JoinChangelog {
       partition,
       CommittedOffset(offset: offset, metadata: metadata, commitMilliseconds: message.timestamp)
     )
+  }
+
+  /// A client can write to this topic, so a number that could overflow is ignored.
+  private static func number(in message: Message) -> Int? {
+    let number = text(message.key).split(separator: ":", maxSplits: 1).last.flatMap { Int($0) }
+    return number.flatMap { $0 < .max / 2 ? $0 : nil }
   }
 
   private static func item(in message: Message) -> SourceReader.Item? {

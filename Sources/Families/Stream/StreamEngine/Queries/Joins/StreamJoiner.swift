@@ -19,6 +19,9 @@ struct StreamJoiner {
   private var tables: [NameTable<[QueryValue]>]
   /// One task per source partition. The hash of a join key selects its task.
   private var tasks: [TaskState]
+  /// The sequence number of the next stream record, which identifies it in the changelog. Its
+  /// offset does not: an unclean election or an offset reset can deliver an offset twice.
+  private var nextNumber = 0
   /// The changes to the state that the pipeline has not collected yet.
   var stateChanges: [JoinChange] = []
 
@@ -66,34 +69,41 @@ struct StreamJoiner {
   }
 
   /// Restores an already processed record to the join window without joining it again.
-  mutating func restore(_ row: [QueryValue], at time: Int64, isRight: Bool) {
+  /// - Parameter number: the record's sequence number, if it comes from the changelog.
+  mutating func restore(_ row: [QueryValue], at time: Int64, isRight: Bool, number: Int?) {
+    let entry = entry(row, at: time, number: number)
     guard let join = plan.joins.first, case .stream(let span) = join.kind,
       let key = (isRight ? join.rightKey : join.leftKey).value(row, meter).plainText
     else { return }
     guard advanceTime(of: task(of: key), to: time, span) else {
-      return noteChange(of: row, input: isRight ? 1 : 0, isRemoval: true)
+      return noteChange(of: entry, input: isRight ? 1 : 0, isRemoval: true)
     }
-    add(row, at: time, for: key, isRight: isRight)
+    add(entry, for: key, isRight: isRight)
   }
 
-  private mutating func noteChange(of row: [QueryValue], input: Int, isRemoval: Bool) {
-    let name = (input == 0 ? plan.source : plan.joins[0].source).position(row)
-    stateChanges.append(JoinChange(input: input, name: name, isRemoval: isRemoval))
+  private mutating func entry(_ row: [QueryValue], at time: Int64, number: Int? = nil)
+    -> StreamWindow.Entry
+  {
+    let number = number ?? nextNumber
+    nextNumber = max(nextNumber, number + 1)
+    return StreamWindow.Entry(time: time, row: row, number: number)
+  }
+
+  private mutating func noteChange(of entry: StreamWindow.Entry, input: Int, isRemoval: Bool) {
+    stateChanges.append(JoinChange(input: input, name: "\(entry.number)", isRemoval: isRemoval))
   }
 
   private func task(of key: String) -> Int {
     tasks.count == 1 ? 0 : Murmur2.partition(of: Array(key.utf8), among: tasks.count)
   }
 
-  private mutating func add(
-    _ row: [QueryValue], at time: Int64, for key: String, isRight: Bool
-  ) {
+  private mutating func add(_ entry: StreamWindow.Entry, for key: String, isRight: Bool) {
     let task = task(of: key)
-    noteChange(of: row, input: isRight ? 1 : 0, isRemoval: false)
+    noteChange(of: entry, input: isRight ? 1 : 0, isRemoval: false)
     if isRight {
-      tasks[task].right.add(row, at: time, for: key)
+      tasks[task].right.add(entry, for: key)
     } else {
-      tasks[task].left.add(row, at: time, for: key)
+      tasks[task].left.add(entry, for: key)
     }
   }
 
@@ -110,10 +120,10 @@ struct StreamJoiner {
     tasks[task].time = max(tasks[task].time, time)
     let oldest = tasks[task].time.subtractingClamped(kept)
     for entry in tasks[task].left.evict(before: oldest, every: kept / 4) {
-      noteChange(of: entry.row, input: 0, isRemoval: true)
+      noteChange(of: entry, input: 0, isRemoval: true)
     }
     for entry in tasks[task].right.evict(before: oldest, every: kept / 4) {
-      noteChange(of: entry.row, input: 1, isRemoval: true)
+      noteChange(of: entry, input: 1, isRemoval: true)
     }
     return time >= oldest
   }
@@ -133,7 +143,7 @@ struct StreamJoiner {
       return (isRight ? tasks[task].left : tasks[task].right)
         .entries(of: key, in: first...time.later(by: isRight ? before : after))
     }
-    if let key { add(row, at: time, for: key, isRight: isRight) }
+    if let key { add(entry(row, at: time), for: key, isRight: isRight) }
     if let partners, !partners.isEmpty {
       return partners.map {
         Joined(row: isRight ? $0.row + row : row + $0.row, time: max(time, $0.time))

@@ -10,17 +10,14 @@ struct StreamWindow {
     var number: Int
   }
 
-  private var count = 0
   /// Each list is sorted by time.
   private var entries: NameTable<[Entry]> = [:]
   /// The cutoff time of the last eviction.
   private var lastEvictionTime: Int64 = .min
 
-  mutating func add(_ row: [QueryValue], at time: Int64, for key: String) {
-    let position = entries[key]?.partitionPoint { $0.time <= time } ?? 0
-    entries[ExactText(key), default: []].insert(
-      Entry(time: time, row: row, number: count), at: position)
-    count += 1
+  mutating func add(_ entry: Entry, for key: String) {
+    let position = entries[key]?.partitionPoint { $0.time <= entry.time } ?? 0
+    entries[ExactText(key), default: []].insert(entry, at: position)
   }
 
   /// Returns a key's records within a time range, in arrival order.
