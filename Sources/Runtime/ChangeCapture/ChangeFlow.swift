@@ -52,6 +52,8 @@ public struct ChangeFlow: Sendable {
   private var shift: Int?
   /// Whether the source has started over, and its truncation has not been sent yet.
   private var awaitsTruncation = false
+  /// Whether the source still has to start over. A failed attempt may have ended its capture.
+  private var mustStartOver = false
 
   /// The name of the source family.
   public var sourceFamily: String { source.family }
@@ -243,7 +245,7 @@ public struct ChangeFlow: Sendable {
   {
     try source.end(databases)
     try source.begin(shape, isResnapshot: true, databases)
-    awaitsTruncation = true
+    (awaitsTruncation, mustStartOver) = (true, false)
   }
 
   /// Whether some changes were made under a definition that the table has since left again, and no
@@ -267,12 +269,12 @@ public struct ChangeFlow: Sendable {
     var hasStartedOver = false
     do throws(EngineError) {
       while true {
+        if mustStartOver { try startOver(shape, databases) }
         let changes = try source.pendingChanges(type(of: topic).batchCount, databases)
         sourceStage.fault = nil
         if changes.isEmpty { return }
         if !hasStartedOver, try hasMissedDefinition(in: changes, databases) {
-          try startOver(shape, databases)
-          hasStartedOver = true
+          (mustStartOver, hasStartedOver) = (true, true)
           continue
         }
         for change in changes { try send(change, databases) }

@@ -21,6 +21,16 @@ struct RenamedFlowTests {
     #expect(run("kv HGET t:1 v") == "a")
   }
 
+  @Test(arguments: ["log", "trigger"])
+  func `a new snapshot that has to wait for a transaction is retried`(method: String) {
+    startFlow(by: method)
+    run(#"\flow pause"#, "ALTER TABLE t RENAME v TO w;", "INSERT INTO t VALUES (2, 'b');")
+    run("ALTER TABLE t RENAME w TO v;", #"\session b"#, "BEGIN;", "INSERT INTO t VALUES (3, 'c');")
+    run(#"\session a"#, #"\flow resume"#, #"\session b"#, "COMMIT;")
+    #expect(run("kv HGET t:2 v") == "b")
+    #expect(run("INSERT INTO t VALUES (4, 'd');", "kv HGET t:4 v") == "d")
+  }
+
   @Test func `a trigger follows a renamed key`() {
     startFlow(by: "trigger")
     #expect(
