@@ -341,7 +341,7 @@ final class RuleSet {
 }
 
 extension Statement {
-  fileprivate var hasReturning: Bool {
+  var hasReturning: Bool {
     switch self {
     case .insert(let insert): !insert.returning.isEmpty
     case .update(let update): !update.returning.isEmpty

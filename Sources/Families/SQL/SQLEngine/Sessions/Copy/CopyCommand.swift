@@ -101,7 +101,9 @@ struct CopyCommand {
     defer { session.resultFormats = forms }
     let encoding = try format.encoding(
       default: forms == nil ? nil : session.settings.clientEncoding)
-    guard case .rows(let rows) = try session.performPlan(source, []) else {
+    let outcome = try session.performPlan(source, [])
+    // A write without RETURNING can have the rows of a rule's SELECT.
+    guard case .rows(let rows) = outcome, source.isQuery || source.hasReturning else {
       throw .sql(.featureNotSupported, "COPY query must have a RETURNING clause")
     }
     return .rows(CopiedLines(rows, format, encoding: encoding))
