@@ -163,8 +163,10 @@ extension RingCluster {
     let derived = try process.replica.apply(update, isBulkLoad: false)
     network.detail("Stored the update of " + table.qualifiedName, at: node)
     guard !derived.isEmpty else { return }
-    let base = placement.replicas(of: update.token, table.strategy)
-    for update in derived { forward(update, from: node, among: base) }
+    let base = plan(table, token: update.token, at: .any, from: node, isWrite: true)
+    // A pending replica may lack the rest of the row, and would then delete a live view row.
+    guard !base.pending.contains(node) else { return }
+    for update in derived { forward(update, from: node, among: base.replicas) }
   }
 
   /// Counts an acknowledgment. Late ones are recorded too, so that their replicas get no hint.
