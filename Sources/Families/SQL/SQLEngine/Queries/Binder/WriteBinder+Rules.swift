@@ -35,11 +35,26 @@ extension WriteBinder {
     }
     guard !node.ruleTargets.isEmpty, let changed else { return }
     if changed.condition.columns.isDisjoint(with: changed.types.keys) {
-      node.ruleSource =
-        changed.source.tables.count > 1 ? .otherTables : .condition(changed.condition)
+      node.ruleSource = try unjoinedSource(of: changed)
     }
     for (live, column) in zip(target.relation.liveColumns, changed.columns) {
       if case .column(let id, _) = column.expression { node.oldRow.append((live.index, id)) }
     }
+  }
+
+  /// The rows of a write whose WHERE clause ignores its target.
+  private func unjoinedSource(of changed: ChangedRows) throws(EngineError) -> ModifyNode.RuleSource
+  {
+    guard let first = changed.clauses.from.first else { return .condition(changed.condition) }
+    // A rule's scope can bind its written rows only once.
+    guard first != RuleScope.writtenRows else { return .target }
+    var count = FunctionCall(QualifiedName(schema: Identifier("pg_catalog"), Identifier("count")))
+    count.isStar = true
+    var select = changed.clauses
+    select.items = [SelectItem(Expression(.call(count)))]
+    return .count(
+      try inClause(.whereClause) { () throws(EngineError) in
+        try binder.bind(Expression(.subquery(Query(.select(select)))))
+      })
   }
 }

@@ -106,6 +106,8 @@ extension WriteBinder {
     var columns: [SourceColumn] = []
     /// The statement's own WHERE clause.
     var condition = BoundExpression.constant(.bool(true), .bool)
+    /// The statement's FROM or USING and its WHERE, as written.
+    var clauses = SelectCore()
 
     func type(of id: ColumnID) -> SQLType {
       types[id] ?? source.allColumns.first { $0.id == id }?.type ?? .unknown
@@ -180,6 +182,7 @@ extension WriteBinder {
     filter: Expression?, policies: [PolicyStatement.Command]
   ) throws(EngineError) -> ChangedRows {
     var rows = try scanned(target, reference, policies: policies)
+    (rows.clauses.from, rows.clauses.filter) = (from, filter)
     if !from.isEmpty {
       let outer = level.source
       var hidden = rows.source

@@ -40,6 +40,8 @@ final class RuleSet {
   private let operation: Trigger.Operation
   private let statement: ExecutionContext
   private var commandCount = 0
+  /// Whether RETURNING reads FROM or USING, so that each returned row needs its written row.
+  var needsSourceRows = false
   /// The row count of the last INSTEAD action that has the write's own kind.
   private(set) var affectedCount = 0
   /// The rows that an action's RETURNING has supplied, as rows of the relation.
@@ -197,10 +199,15 @@ final class RuleSet {
       calls = values.map { Array(repeating: (nil, $0), count: count) } ?? []
     }
     let once: [Call] = [(nil, [.null, .null])]
-    if calls.count != 1, use.combinesRows || use.hasSharedEffects && !calls.isEmpty,
-      let joined = try bindJoined(action, rule, calls)
-    {
-      (bound, calls) = (joined, once)
+    if calls.count != 1, use.combinesRows || use.hasSharedEffects && !calls.isEmpty {
+      let canJoin = use.combinesRows || !needsSourceRows || !action.hasReturning
+      if canJoin, let joined = try bindJoined(action, rule, calls) {
+        (bound, calls) = (joined, once)
+      } else if use.hasSharedEffects, !calls.isEmpty {
+        // Most functions are volatile only by default, and then the result is the same.
+        session.notice(
+          "Loupe evaluates this rule's volatile subquery for each row; PostgreSQL does so once")
+      }
     }
     if calls.isEmpty {
       (bound, calls) = (try bind(action, rule, RuleScope(rule.compiled), \.withoutInputRows), once)
@@ -220,15 +227,13 @@ final class RuleSet {
   }
 
   /// Binds an action as one statement over all written rows.
-  /// - Returns: nil for a rule that has a meaning only row by row, which PostgreSQL would not have
-  ///   created: it reads OLD or NEW in WITH or LIMIT, or beside an aggregate without grouping it.
+  /// - Returns: nil if the action cannot have a FROM clause, or has a meaning only row by row: it
+  ///   reads OLD or NEW in WITH or LIMIT, or beside an aggregate without grouping it. PostgreSQL
+  ///   would not have created the latter.
   private func bindJoined(_ action: Statement, _ rule: Rule, _ calls: [Call]) throws(EngineError)
     -> BoundStatement?
   {
-    guard let joined = action.joiningWrittenRows else {
-      throw .unsupported("a volatile subquery in this rule for a write of \(calls.count) rows")
-        .withHint("Write the action as one INSERT … SELECT, or replace the rule with a trigger.")
-    }
+    guard let joined = action.joiningWrittenRows else { return nil }
     let scope = RuleScope(rule.compiled, rows: calls.map(\.values))
     do throws(EngineError) {
       let bound = try bind(joined, rule, scope) { $0 }

@@ -121,7 +121,7 @@ extension ModifyNode {
     found += viewChecks.map(\.condition) + policyChecks.map(\.condition)
     found += sharedValues.map(\.expression)
     found += ruleTargets.flatMap { $0.columns ?? [] }
-    if case .condition(let condition) = ruleSource { found.append(condition) }
+    if let expression = ruleSource.expression { found.append(expression) }
     switch action {
     case .insert(_, let conflict?):
       found += conflict.update?.assignments.map(\.value) ?? []

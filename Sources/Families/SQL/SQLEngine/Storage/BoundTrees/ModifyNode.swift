@@ -53,8 +53,15 @@ struct ModifyNode: Sendable {
     case target
     /// One row if the condition holds: the write has no FROM, and its WHERE ignores the target.
     case condition(BoundExpression)
-    /// The rows of FROM or USING, which no condition joins with the target.
-    case otherTables
+    /// This many rows of FROM or USING, which no condition joins with the target.
+    case count(BoundExpression)
+
+    var expression: BoundExpression? {
+      switch self {
+      case .target: nil
+      case .condition(let expression), .count(let expression): expression
+      }
+    }
   }
 
   struct ViewCheck: Sendable {

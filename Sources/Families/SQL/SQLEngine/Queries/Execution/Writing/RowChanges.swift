@@ -19,8 +19,8 @@ final class RowChanges: RowOperator {
   private let checks: CompiledChecks?
   private let policies: CompiledPolicies?
   private let ruleTargets: [RuleSet.Target]
-  /// See ``ModifyNode/RuleSource/condition(_:)``.
-  private let ruleCondition: (any Evaluator)?
+  /// See ``ModifyNode/RuleSource``.
+  private let ruleSource: (any Evaluator)?
 
   /// Decides whether an input row is written.
   private typealias RowGate = (ModifiedRow) throws(EngineError) -> Bool
@@ -48,10 +48,10 @@ final class RowChanges: RowOperator {
       let compiler = ExpressionCompiler(node.rowColumns, planner)
       return (target.relation, try compiler.compile(columns), target.isFiltered)
     }
-    if case .condition(let condition) = node.ruleSource {
-      ruleCondition = try ExpressionCompiler([], planner).compile(condition)
+    if let expression = node.ruleSource.expression {
+      ruleSource = try ExpressionCompiler([], planner).compile(expression)
     } else {
-      ruleCondition = nil
+      ruleSource = nil
     }
   }
 
@@ -104,6 +104,7 @@ final class RowChanges: RowOperator {
     }
     if isInsert { try writeRemainder() }
     let wantsRows = rules.replacesWrite && node.returning != nil
+    rules.needsSourceRows = wantsRows && returnsInputColumns
     var returningSources = sources
     func countRows(_ command: ExecutionContext) throws(EngineError) -> Int? {
       try unjoinedCount(calls.map { rules.context(of: $0, in: command) })
@@ -127,6 +128,11 @@ final class RowChanges: RowOperator {
     return try returnedRows(of: rules, returningSources, calls)
   }
 
+  private var returnsInputColumns: Bool {
+    !Planner.referencedColumns(in: node.returning?.map(\.expression) ?? [])
+      .isDisjoint(with: input.outputs)
+  }
+
   /// Evaluates RETURNING on the rows that an INSTEAD action has supplied.
   private func returnedRows(
     of rules: RuleSet, _ sources: [(call: Int, row: ModifiedRow)], _ calls: [ExecutionContext]
@@ -134,10 +140,10 @@ final class RowChanges: RowOperator {
     var rows = calls.map { _ in [[SQLValue]]() }
     let system = [SQLValue](repeating: .null, count: node.systemColumns.count)
     let absent = [SQLValue](repeating: .null, count: input.outputs.count)
-    let read = Planner.referencedColumns(in: node.returning?.map(\.expression) ?? [])
+    let needsSource = returnsInputColumns
     for (number, values) in rules.returned {
       let source = number.map { sources[$0] }
-      guard source != nil || read.isDisjoint(with: input.outputs) else {
+      guard source != nil || !needsSource else {
         throw .unsupported("RETURNING a column of FROM or USING through this rule")
           .withHint("Return only the columns of the target, or replace the rule with a trigger.")
       }
@@ -150,13 +156,15 @@ final class RowChanges: RowOperator {
 
   /// See ``RuleSet/UnjoinedCount``.
   private func unjoinedCount(_ calls: [ExecutionContext]) throws(EngineError) -> Int? {
-    if case .otherTables = node.ruleSource {
-      throw .unsupported("a rule without OLD or NEW for a write that does not join its tables")
-        .withHint("Add a WHERE condition that joins the target with the tables in FROM or USING.")
-    }
-    guard let ruleCondition else { return nil }
+    guard let ruleSource else { return nil }
     var count = 0
-    for call in calls where try ruleCondition.isTrue([], call) { count += 1 }
+    for call in calls {
+      if case .count = node.ruleSource {
+        if case .int(let rowCount) = try ruleSource.value([], call) { count += Int(rowCount) }
+      } else if try ruleSource.isTrue([], call) {
+        count += 1
+      }
+    }
     return count
   }
 
