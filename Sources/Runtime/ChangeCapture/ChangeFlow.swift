@@ -58,6 +58,7 @@ public struct ChangeFlow: Sendable {
   /// The name of the source family.
   public var sourceFamily: String { source.family }
   public var table: String { shape.table }
+  package var usesTrigger: Bool { source.method == .trigger }
   /// The source, the stream, and the targets.
   package var families: [String] { [source.family, topic.family] + targets.map(\.family) }
   /// How many changes have moved from the source to the stream. Deliveries do not count, because

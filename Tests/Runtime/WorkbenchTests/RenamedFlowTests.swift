@@ -31,6 +31,18 @@ struct RenamedFlowTests {
     #expect(run("INSERT INTO t VALUES (4, 'd');", "kv HGET t:4 v") == "d")
   }
 
+  @Test func `a trigger's name does not replace another function`() {
+    let long = String(repeating: "n", count: 58)
+    run(
+      "sql", "CREATE FUNCTION flow_t() RETURNS int RETURN 1;", "CREATE VIEW v AS SELECT flow_t();")
+    for name in ["t", long + "a", long + "b"] { run("CREATE TABLE \(name) (id int PRIMARY KEY);") }
+    #expect(run(#"\flow sql t to kv by trigger"#).contains("already exists"))
+    #expect(run("TABLE v;") == "flow_t\n1")
+    run("\\flow sql \(long)a to kv by trigger")
+    #expect(run("\\flow sql \(long)b to kv by trigger").contains("already exists"))
+    #expect(run("INSERT INTO \(long)a VALUES (1);", "kv EXISTS \(long)a:1") == "1")
+  }
+
   @Test func `a trigger follows a renamed key`() {
     startFlow(by: "trigger")
     #expect(

@@ -38,11 +38,11 @@ package struct LiveFlow {
   /// The lineages of the source and of the stream.
   var upstream: ArraySlice<Int> { lineages.prefix(2) }
 
-  /// A capture must follow a new definition before the next write, which it might otherwise fail or
-  /// misread. Changes that are pending when rows move between shards arrive only as their net
-  /// effect, so none are deferred around a move.
+  /// A trigger must follow a new definition before the next write, which it might otherwise fail.
+  /// Changes that are pending when rows move between shards arrive only as their net effect, so
+  /// none are deferred around a move.
   fileprivate func canDefer(on source: EngineHost) -> Bool {
-    guard source.catalogVersion == lastCatalogVersion else { return false }
+    if flow.usesTrigger, source.catalogVersion != lastCatalogVersion { return false }
     guard let cluster = source.shardedCluster else { return true }
     return !cluster.isMovingRows && cluster.map.epoch == lastSourceVersion?.shardEpoch
   }
@@ -219,7 +219,9 @@ extension Workbench {
       for (host, stack) in zip(hosts, redoStacks) { host.redoStack = stack }
     }
     flows[index].lastSourceVersion = sourceVersion(of: flows[index].flow.sourceFamily)
-    flows[index].lastCatalogVersion = host(ofLineage: flows[index].lineages[0])?.catalogVersion
+    if flows[index].flow.usesTrigger {
+      flows[index].lastCatalogVersion = host(ofLineage: flows[index].lineages[0])?.catalogVersion
+    }
     (flows[index].isComplete, flows[index].backlog) = (isComplete, nil)
     flows[index].awaitsCluster = !isComplete && !areClustersSettled(of: flows[index])
     flows[index].lastStreamVersion = isComplete ? streamVersion(of: flows[index]) : []

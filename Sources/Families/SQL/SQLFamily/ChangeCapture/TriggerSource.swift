@@ -16,11 +16,10 @@ struct TriggerSource: ChangeSource {
   let methodDescription = "a trigger"
   let table: String
 
-  private var name: String { "flow_" + FlowShape(table: table).plainName }
+  /// The name of the trigger and its function, cut to the length of an identifier.
+  private var name: String { String(("flow_" + FlowShape(table: table).plainName).prefix(63)) }
   private var trigger: String { SQLTable.quoted(name) }
   private var entity: String { SQLTable.literal(table) }
-  /// Also drops the triggers, even if their table has been renamed.
-  private var dropStatement: String { "DROP FUNCTION IF EXISTS \(trigger)() CASCADE" }
 
   func isCapturing(_ databases: any Databases) throws(EngineError) -> Bool {
     try !databases.rows(
@@ -36,6 +35,8 @@ struct TriggerSource: ChangeSource {
   func begin(_ shape: FlowShape, isResnapshot: Bool, _ databases: any Databases) throws(EngineError)
   {
     if try isCapturing(databases) { return }
+    // A renamed table may still have the triggers.
+    try end(databases)
     let number = try SQLTable.lastNumber(databases)
     let function = try functionDefinition(shape, databases)
     _ = try databases.run("BEGIN", in: family)
@@ -136,7 +137,6 @@ struct TriggerSource: ChangeSource {
         operation text NOT NULL, key jsonb NOT NULL, row jsonb)
       """,
       "SELECT setval('\(Self.outbox)_number_seq', \(max(1, number)), \(number > 0))",
-      dropStatement,
       function,
       """
       CREATE TRIGGER \(trigger) AFTER INSERT OR UPDATE OR DELETE ON \(table)
@@ -185,6 +185,13 @@ struct TriggerSource: ChangeSource {
   }
 
   func end(_ databases: any Databases) throws(EngineError) {
-    _ = try databases.run(dropStatement, in: family)
+    // The user, or the flow of a table with a similar long name, may have a function of this name.
+    let own = try databases.rows(
+      """
+      SELECT 1 FROM pg_proc WHERE oid = to_regprocedure(\(SQLTable.literal(trigger + "()")))
+        AND strpos(prosrc, '\(Self.outbox)') > 0 AND strpos(prosrc, \(SQLTable.literal(entity))) > 0
+      """, in: family)
+    // CASCADE drops the triggers, even if their table has been renamed.
+    if !own.isEmpty { _ = try databases.run("DROP FUNCTION \(trigger)() CASCADE", in: family) }
   }
 }
