@@ -10,6 +10,11 @@ import EngineAPI
 /// later. Consumed changes are therefore deleted one by one, never by range.
 struct TriggerSource: ChangeSource {
   static let outbox = "flow_outbox"
+  /// The trigger's table, for its function. It may be renamed, and TG_RELID can be a partition.
+  private static let currentTable = """
+    (SELECT tgrelid::regclass FROM pg_trigger WHERE tgname = TG_NAME AND tgparentid = 0
+      AND tgfoid = (SELECT tgfoid FROM pg_trigger WHERE tgname = TG_NAME AND tgrelid = TG_RELID))
+    """
 
   let family = "sql"
   let method: ChangeFlow.Capture? = .trigger
@@ -67,11 +72,6 @@ struct TriggerSource: ChangeSource {
   {
     // The writer may have another search path.
     let outbox = try SQLTable(name: Self.outbox).qualifiedName(databases)
-    // The table may be renamed, and TG_RELID can be one of its partitions.
-    let table =
-      "(SELECT tgrelid::regclass FROM pg_trigger WHERE tgname = TG_NAME AND tgparentid = 0"
-      + " AND tgfoid = (SELECT tgfoid FROM pg_trigger"
-      + " WHERE tgname = TG_NAME AND tgrelid = TG_RELID))"
     let keys = shape.columns.filter(\.isKey).map(\.name)
     func key(of row: String) -> String { SQLTable.key(keys, of: row) }
     func columns(_ prefix: String) -> String {
@@ -110,7 +110,7 @@ struct TriggerSource: ChangeSource {
         IF pg_trigger_depth() > flow_depth THEN
           PERFORM set_config(\(depth), pg_trigger_depth()::text, true);
         ELSIF pg_trigger_depth() < flow_depth THEN
-          EXECUTE \(SQLTable.literal(changedKeys)) || ' LEFT JOIN ' || \(table)
+          EXECUTE \(SQLTable.literal(changedKeys)) || ' LEFT JOIN ' || \(Self.currentTable)
             || \(SQLTable.literal(" t USING (\(columns("")))"))
             USING TG_OP, \(columns("OLD.")), \(columns("NEW."));
         END IF;
