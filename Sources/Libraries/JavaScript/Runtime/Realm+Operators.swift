@@ -34,7 +34,8 @@ extension Realm {
               + " pipeline, or Number(value) to round")
         }
       }
-      return .number((x + y).double)
+      // A `BigDecimal` has no negative zero.
+      if !x.isZero || !y.isZero { return .number((x + y).double) }
     }
     return try arithmetic(.plus, left, right)
   }
