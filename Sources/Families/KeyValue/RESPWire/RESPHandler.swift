@@ -101,11 +101,13 @@ final class RESPHandler: ProtocolHandler {
     switch response {
     case .success(let outcome): write(outcome)
     case .failure(let error):
-      if error.message == "ERR max number of clients reached" { isQuitting = true }
+      if error.category == .limit, error.message == "ERR max number of clients reached" {
+        isQuitting = true
+      }
       // A script chooses the first word of its error, which need not be in uppercase.
       let isCoded =
         error.message.prefix { $0.isUppercase }.count > 1
-        || error.category == .usage && error.message.split(separator: " ").first == error.code[...]
+        || error.category == .usage && error.message.prefix { $0 != " " } == error.code
       RESPWriter.write(
         .error(isCoded ? error.message : "ERR \(error.message)"), to: &connection.output)
     }

@@ -54,6 +54,14 @@ struct RESPTests {
     (#"return redis.error_reply("no stock")"#, "-no stock\r\n"),
     (#"return {err="\200"}"#, "-\u{C8}\r\n"),
     (#"error("\200")"#, "-ERR user_script:1: \u{C8} script: "),
+    (#"return {err=""}"#, "-\r\n"),
+    (#"return {err="\na"}"#, "- a\r\n"),
+    (#"return {err="a b\r\n"}"#, "-a b\r\n"),
+    (#"return {ok="a\0b c"}"#, "+a\r\n"),
+    (#"return redis.error_reply("a\0b c")"#, "-ERR a\r\n"),
+    (#"return redis.error_reply("a \nb\n").err"#, "$3\r\na b\r\n"),
+    (#"return redis.error_reply("a \204\129b")"#, "-a \u{CC}\u{81}b\r\n"),
+    (#"error({err="a b\0c"})"#, "-a b script: "),
     // Valid text that looks like an escaped byte.
     (
       #"return {ok="\239\191\189\243\160\132\128"}"#,
@@ -65,6 +73,13 @@ struct RESPTests {
     let request = "*3\r\n$4\r\nEVAL\r\n$\(script.utf8.count)\r\n\(script)\r\n$1\r\n0\r\n"
     let reply = harness.send(Array(request.utf8), from: harness.connect())
     #expect(reply.starts(with: beginning.unicodeScalars.map { UInt8($0.value) }), "\(reply)")
+  }
+
+  @Test func `a script's error does not close the connection`() {
+    let harness = Harness([keyValueFamily])
+    let request = "EVAL \"return {err='ERR max number of clients reached'}\" 0\r\nPING\r\n"
+    let reply = harness.send(Array(request.utf8), from: harness.connect())
+    #expect(reply == Array("-ERR max number of clients reached\r\n+PONG\r\n".utf8))
   }
 
   @Test func `a message that a script publishes at another shard is delivered`() throws {

@@ -51,6 +51,15 @@ package enum ReplyLine {
     return bytes
   }
 
+  /// Redis reads a script's status or error as a C string.
+  static func beforeNUL(_ bytes: [UInt8]) -> [UInt8] { Array(bytes.prefix { $0 != 0 }) }
+
+  static func isLineBreak(_ byte: UInt8) -> Bool { byte == 0x0A || byte == 0x0D }
+
+  static func withoutFinalLineBreaks(_ bytes: [UInt8]) -> [UInt8] {
+    bytes.dropLast(bytes.reversed().prefix(while: isLineBreak).count)
+  }
+
   /// A quick test for the first byte of a selector. If it fails, the text's UTF-8 is its bytes.
   package static func mayHaveEscapes(_ text: String) -> Bool { text.utf8.contains(0xF3) }
 }

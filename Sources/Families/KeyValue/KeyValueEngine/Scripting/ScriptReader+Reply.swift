@@ -61,8 +61,12 @@ struct ScriptReplyConverter {
       var reader = reader.moved(to: offset)
       return reader.next()
     }
-    if case .string(let text) = value("err") { return .error(Self.line(text)) }
-    if case .string(let text) = value("ok") { return .status(Self.line(text)) }
+    if case .string(let text) = value("err") {
+      return .error(Self.line(ReplyLine.withoutFinalLineBreaks(ReplyLine.beforeNUL(text.copied))))
+    }
+    if case .string(let text) = value("ok") {
+      return .status(Self.line(ReplyLine.beforeNUL(text.copied)))
+    }
     if case .number(let number) = value("double") {
       let text = NumberText.text(number)
       return clientProtocol == 3 ? .double(text) : .text(text)
@@ -75,7 +79,7 @@ struct ScriptReplyConverter {
       return clientProtocol == 3 ? .set(members) : .array(members)
     }
     if case .string(let digits) = value("big_number") {
-      return clientProtocol == 3 ? .big(Self.line(digits)) : .bulk(digits.copied)
+      return clientProtocol == 3 ? .big(Self.line(digits.copied)) : .bulk(digits.copied)
     }
     return fields["verbatim_string"].flatMap { verbatim(reader.moved(to: $0)) }
   }
@@ -109,7 +113,7 @@ struct ScriptReplyConverter {
   }
 
   /// Replaces CR and LF with spaces, for a single-line reply.
-  private static func line(_ text: Word) -> String {
-    ReplyLine.text(of: text.map { $0 == 0x0A || $0 == 0x0D ? 0x20 : $0 })
+  private static func line(_ text: [UInt8]) -> String {
+    ReplyLine.text(of: text.map { ReplyLine.isLineBreak($0) ? 0x20 : $0 })
   }
 }

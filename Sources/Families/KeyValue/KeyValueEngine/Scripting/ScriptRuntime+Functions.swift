@@ -85,8 +85,8 @@ extension ScriptRuntime {
         return ScriptResultValues
       }
       let isStatus = function == ScriptFunctionStatusReply
-      let text = ReplyLine.text(of: word.copied)
-      output.append(isStatus ? .status(text) : .error(Self.withErrorCode(text)))
+      let text = ReplyLine.text(of: isStatus ? word.copied : Self.withErrorCode(word.copied))
+      output.append(isStatus ? .status(text) : .error(text))
       return ScriptResultValues
     case ScriptFunctionSHA1:
       var others = arguments
@@ -122,9 +122,13 @@ extension ScriptRuntime {
   }
 
   /// Prefixes an error message with `ERR` unless it already has an error code.
-  private static func withErrorCode(_ text: String) -> String {
-    let text = text.hasPrefix("-") ? String(text.dropFirst()) : text
-    return text.contains(" ") ? text : "ERR " + text
+  private static func withErrorCode(_ bytes: [UInt8]) -> [UInt8] {
+    var text = ReplyLine.beforeNUL(bytes)
+    if text.first == UInt8(ascii: "-") { text.removeFirst() }
+    if !text.contains(0x20) { text = Array("ERR ".utf8) + text }
+    let start = text.prefix { $0 != 0x20 }.count + 1
+    let message = text[start...].drop(while: ReplyLine.isLineBreak)
+    return Array(text[..<start]) + ReplyLine.withoutFinalLineBreaks(Array(message))
   }
 
   private func setProtocol(_ arguments: ScriptReader, _ output: inout ScriptBytes) -> Int {

@@ -188,7 +188,8 @@ final class ScriptRuntime {
   private func readError(_ reader: inout ScriptReader, of name: String) -> (
     text: String, location: String
   ) {
-    let text = ReplyLine.text(of: reader.text() ?? Array("ERR unknown error".utf8))
+    let bytes = reader.text() ?? Array("ERR unknown error".utf8)
+    let text = ReplyLine.text(of: ReplyLine.beforeNUL(bytes))
     guard case .string(let source) = reader.next(), case .number(let line) = reader.next() else {
       return (text, "script: \(name)")
     }
