@@ -50,6 +50,27 @@ struct RenamedFlowTests {
     )
   }
 
+  @Test(
+    arguments: [
+      ("INSERT INTO t VALUES (2, 'b');", ["t:1", "t:2"]), ("UPDATE t SET k = 3;", ["t:3"]),
+      ("DELETE FROM t;", []), ("TRUNCATE t;", []),
+    ],
+    [
+      ["BEGIN;", "COMMIT;"], ["BEGIN;", "ALTER TABLE t RENAME k TO id;", "COMMIT;"],
+      [#"\flow pause"#, #"\flow resume"#],
+      [#"\flow pause"#, "ALTER TABLE t RENAME k TO id;", #"\flow resume"#],
+    ])
+  func `a table can be written before its flow has seen a renamed key`(
+    write: (statement: String, keys: [String]), surrounding: [String]
+  ) {
+    startFlow(by: "trigger")
+    run(surrounding[0], "ALTER TABLE t RENAME id TO k;", write.statement)
+    for line in surrounding.dropFirst() { run(line) }
+    run("INSERT INTO t VALUES (9, 'z');")
+    let keys = run("kv KEYS t:*").split(separator: "\n").map(String.init)
+    #expect(keys.sorted() == write.keys + ["t:9"])
+  }
+
   @Test func `a renamed table can be written, and loses its triggers with the flow`() {
     startFlow(by: "trigger")
     run(

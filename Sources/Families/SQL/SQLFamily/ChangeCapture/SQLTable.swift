@@ -23,6 +23,17 @@ struct SQLTable {
     return "jsonb_build_object(\(pairs))"
   }
 
+  /// The SQL expression that takes the key from a jsonb row, by the table's current definition.
+  /// Without a primary key, it is the whole row.
+  static func currentKey(of row: String, in tableOID: String) -> String {
+    """
+    coalesce((SELECT jsonb_object_agg(a.attname, \(row) -> a.attname::text)
+      FROM pg_catalog.pg_index i
+      JOIN pg_catalog.pg_attribute a ON a.attrelid = i.indrelid AND \(isKeyColumn)
+      WHERE i.indrelid = \(tableOID) AND i.indisprimary), \(row))
+    """
+  }
+
   func exists(_ databases: any Databases) throws(EngineError) -> Bool {
     let rows = try databases.rows("SELECT to_regclass(\(Self.literal(name)))", in: "sql")
     return rows.first?.first.flatMap { $0 } != nil

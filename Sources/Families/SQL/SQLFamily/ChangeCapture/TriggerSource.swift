@@ -82,7 +82,6 @@ struct TriggerSource: ChangeSource {
     }
     let depth = "'flow.depth_\(String(StableHash.hash(table, seed: 0), radix: 16))'"
     let into = "INSERT INTO \(outbox) (entity, operation, key, row)"
-    let deleteAll = "\(into) SELECT \(entity), 'delete', \(key(of: "t")), NULL FROM "
     let changedKeys = """
       \(into) SELECT \(entity),
         CASE WHEN (\(columns("t."))) IS NULL THEN 'delete' ELSE 'update' END,
@@ -92,11 +91,9 @@ struct TriggerSource: ChangeSource {
       """
     let body = """
       DECLARE flow_depth int := coalesce(nullif(current_setting(\(depth), true), ''), '1');
+        flow_row jsonb;
       BEGIN
-        IF TG_OP = 'TRUNCATE' THEN
-          EXECUTE \(SQLTable.literal(deleteAll)) || TG_RELID::regclass || ' t';
-          RETURN NULL;
-        END IF;
+      \(recordingWithoutNames(keys, into))
         IF TG_OP = 'DELETE' THEN
           \(into) VALUES (\(entity), 'delete', \(key(of: "OLD")), NULL);
         ELSIF TG_OP = 'UPDATE' THEN
@@ -105,7 +102,7 @@ struct TriggerSource: ChangeSource {
           END IF;
         END IF;
         IF TG_OP <> 'DELETE' THEN
-          \(into) VALUES (\(entity), lower(TG_OP), \(key(of: "NEW")), to_jsonb(NEW));
+          \(into) VALUES (\(entity), lower(TG_OP), \(key(of: "NEW")), flow_row);
         END IF;
         IF pg_trigger_depth() > flow_depth THEN
           PERFORM set_config(\(depth), pg_trigger_depth()::text, true);
@@ -121,6 +118,32 @@ struct TriggerSource: ChangeSource {
     return """
       CREATE FUNCTION \(trigger)() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER
       \(formatClauses(shape))AS \(SQLTable.literal(body))
+      """
+  }
+
+  /// The start of the function, which sets `flow_row`. It handles TRUNCATE, and writes after a key
+  /// column has been renamed or dropped, which the flow answers with a new snapshot.
+  private func recordingWithoutNames(_ keys: [String], _ into: String) -> String {
+    let names = "ARRAY[\(keys.map(SQLTable.literal).joined(separator: ", "))]"
+    let pairs = keys.map(SQLTable.literal).map { "\($0), r -> \($0)" }.joined(separator: ", ")
+    let deleteAll = """
+      \(into) SELECT \(entity), 'delete',
+        CASE WHEN r ?& \(names) THEN jsonb_build_object(\(pairs))
+          ELSE \(SQLTable.currentKey(of: "r", in: "$1")) END, NULL
+      FROM (SELECT to_jsonb(t.*) r FROM\u{20}
+      """
+    return """
+        IF TG_OP = 'TRUNCATE' THEN
+          EXECUTE \(SQLTable.literal(deleteAll)) || TG_RELID::regclass || ' t) t' USING TG_RELID;
+          RETURN NULL;
+        END IF;
+        IF TG_OP = 'DELETE' THEN flow_row := to_jsonb(OLD); ELSE flow_row := to_jsonb(NEW); END IF;
+        IF NOT flow_row ?& \(names) THEN
+          \(into) VALUES (\(entity), lower(TG_OP),
+            \(SQLTable.currentKey(of: "flow_row", in: "TG_RELID")),
+            CASE WHEN TG_OP <> 'DELETE' THEN flow_row END);
+          RETURN NULL;
+        END IF;
       """
   }
 
