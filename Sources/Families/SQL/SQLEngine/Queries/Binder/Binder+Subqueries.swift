@@ -18,19 +18,23 @@ extension Binder {
     }
   }
 
+  func value(of subquery: BoundSubquery) -> BoundExpression {
+    .subquery(sharedRuleParts?.shared(subquery, self) ?? subquery)
+  }
+
   private func bindQuery(in expression: Expression) throws(EngineError) -> BoundExpression {
     switch expression.kind {
     case .exists(let query):
       let bound = try bindInner(query)
-      return .subquery(
-        BoundSubquery(kind: .exists, plan: PlanBox(bound.plan), columns: [], type: .bool))
+      return value(
+        of: BoundSubquery(kind: .exists, plan: PlanBox(bound.plan), columns: [], type: .bool))
     case .subquery(let query):
       let bound = try bindInner(query)
       guard bound.columns.count == 1 else {
         throw .syntax("subquery must return only one column", at: expression.span)
       }
-      return .subquery(
-        BoundSubquery(
+      return value(
+        of: BoundSubquery(
           kind: .scalar, plan: PlanBox(bound.plan), columns: bound.columns.map(\.id),
           type: bound.columns[0].type.asColumn))
     case .arrayQuery(let query):
@@ -45,8 +49,8 @@ extension Binder {
           "could not find array type for data type \(typeName(bound.columns[0].type))",
           at: expression.span)
       }
-      return .subquery(
-        BoundSubquery(
+      return value(
+        of: BoundSubquery(
           kind: .array, plan: PlanBox(bound.plan), columns: bound.columns.map(\.id),
           type: SQLType(id).collated(bound.columns[0].type.asColumn.collation)))
     case .inQuery(let operand, let query, let negated):
@@ -87,8 +91,8 @@ extension Binder {
       throw .sql(
         .datatypeMismatch, "operator \(name.symbol) must return type boolean", at: name.span)
     }
-    return .subquery(
-      BoundSubquery(
+    return value(
+      of: BoundSubquery(
         kind: kind, plan: PlanBox(bound.plan), columns: bound.columns.map(\.id),
         test: test, type: .bool))
   }

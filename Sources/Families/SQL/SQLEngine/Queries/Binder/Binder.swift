@@ -23,6 +23,8 @@ final class Binder: BindingJob {
   /// The parameters and variables of the enclosing routine.
   var variables: (any VariableScope)?
   var nextCommonTable = 0
+  /// Set for a rule's action that has volatile parts and runs row by row.
+  var sharedRuleParts: SharedRuleParts?
   /// Whether a function name may have resolved to a user-defined function.
   var callsRoutines = false
 

@@ -60,6 +60,8 @@ struct FromBinder: BindingJob {
     try session.checkStack()
     var bound = try bindItem(item, left: left)
     if case .join = item { return bound }
+    // A locked row must be read again after a wait.
+    if level.locking.isEmpty { binder.sharedRuleParts?.share(&bound.plan, of: item, binder) }
     if bound.isLateral, !level.locking.isEmpty, bound.plan.isSimpleSubquery {
       var outer: Set<ColumnID> = []
       bound.plan.collectFreeColumns(into: &outer)

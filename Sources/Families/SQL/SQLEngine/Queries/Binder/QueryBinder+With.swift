@@ -12,7 +12,9 @@ extension QueryBinder {
     }
     var tables: [CommonTable] = []
     for item in with.isRecursive ? try Self.ordered(with.items) : with.items {
-      tables.append(try bindCommonTable(item, isRecursive: with.isRecursive))
+      var table = try bindCommonTable(item, isRecursive: with.isRecursive)
+      binder.sharedRuleParts?.share(&table)
+      tables.append(table)
     }
     return tables
   }

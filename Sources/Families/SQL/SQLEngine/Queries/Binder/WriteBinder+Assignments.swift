@@ -146,7 +146,7 @@ extension WriteBinder {
     -> [BoundExpression]
   {
     func scalar(_ plan: LogicalPlan, _ id: ColumnID, _ type: SQLType) -> BoundExpression {
-      .subquery(BoundSubquery(kind: .scalar, plan: PlanBox(plan), columns: [id], type: type))
+      binder.value(of: BoundSubquery(kind: .scalar, plan: PlanBox(plan), columns: [id], type: type))
     }
     guard query.plan.isVolatile else {
       return query.columns.map { scalar(query.plan, $0.id, $0.type) }

@@ -57,6 +57,8 @@ final class ExecutionContext {
   final class OperatorState {
     /// The results of common table expressions, by CTE index.
     var commonTables: [Int: CommonTableState] = [:]
+    /// Holds the CTEs that are ``CommonTable/isShared`` between the runs of a rule's action.
+    var shared: OperatorState?
     /// Cached values of constant expressions, by evaluator.
     var constants: [ObjectIdentifier: ColumnVector] = [:]
     /// The lookup tables of IN lists, by evaluator.

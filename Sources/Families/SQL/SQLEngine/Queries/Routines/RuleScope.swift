@@ -116,15 +116,10 @@ struct RuleRowUse {
       return plan.expressions.contains { expression in
         expression.contains { part in
           guard case .subquery(let subquery) = part, subquery.isClosed else { return false }
-          return subquery.plan.plan.isVolatile && !readsParameters(subquery.plan.plan)
+          return subquery.plan.plan.isVolatile && !subquery.plan.plan.readsParameters
         }
       }
     }
-  }
-
-  private static func readsParameters(_ plan: LogicalPlan) -> Bool {
-    plan.expressions.contains { !$0.parameterNumbers.isEmpty }
-      || plan.subplans.contains(where: readsParameters)
   }
 }
 

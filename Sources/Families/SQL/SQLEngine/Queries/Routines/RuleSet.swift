@@ -119,6 +119,7 @@ final class RuleSet {
     let context = ExecutionContext(
       session: statement.session, visibility: visibility, parameters: statement.parameters)
     context.operatorState.commonTables = statement.operatorState.commonTables
+    context.operatorState.shared = ExecutionContext.OperatorState()
     return context
   }
 
@@ -129,6 +130,7 @@ final class RuleSet {
     let context = ExecutionContext(
       session: call.session, visibility: command.visibility, parameters: call.parameters)
     context.afterTriggers = command.afterTriggers
+    context.operatorState.shared = command.operatorState.shared
     return context
   }
 
@@ -204,9 +206,8 @@ final class RuleSet {
       if canJoin, let joined = try bindJoined(action, rule, calls) {
         (bound, calls) = (joined, once)
       } else if use.hasSharedEffects, !calls.isEmpty {
-        // Most functions are volatile only by default, and then the result is the same.
-        session.notice(
-          "Loupe evaluates this rule's volatile subquery for each row; PostgreSQL does so once")
+        let parts = SharedRuleParts(of: action)
+        bound = try bind(action, rule, RuleScope(rule.compiled), sharing: parts) { $0 }
       }
     }
     if calls.isEmpty {
@@ -245,13 +246,13 @@ final class RuleSet {
   }
 
   private func bind(
-    _ action: Statement, _ rule: Rule, _ scope: RuleScope,
+    _ action: Statement, _ rule: Rule, _ scope: RuleScope, sharing parts: SharedRuleParts? = nil,
     _ shaping: @escaping (LogicalPlan) -> LogicalPlan
   ) throws(EngineError) -> BoundStatement {
     try asOwner(of: rule) { () throws(EngineError) in
       let binder = Binder(
         session: statement.session, parameterTypes: [scope.rowType, scope.rowType])
-      binder.variables = scope
+      (binder.variables, binder.sharedRuleParts) = (scope, parts)
       return try BoundStatement(action, binder) { query, _ in
         BoundQuery(plan: shaping(query.plan), columns: query.columns, source: query.source)
       }
@@ -276,10 +277,12 @@ final class RuleSet {
     _ plan: PreparedPlan, _ rule: Rule, _ calls: [Call], _ command: ExecutionContext
   ) throws(EngineError) -> Int {
     let enclosing = statement.operatorState.enclosingRules + [rule.compiled.definition.id]
+    let shared = ExecutionContext.OperatorState()
     func context(_ call: Call) -> ExecutionContext {
       let context = plan.context(call.values, command.session, command.visibility)
       context.afterTriggers = command.afterTriggers
       context.operatorState.enclosingRules = enclosing
+      context.operatorState.shared = shared
       return context
     }
     func keep(_ rows: [[SQLValue]], of change: Int?) throws(EngineError) {

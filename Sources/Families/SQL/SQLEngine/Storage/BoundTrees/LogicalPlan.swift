@@ -154,6 +154,8 @@ struct CommonTable: Sendable {
   var recursion: Recursion?
   /// Whether this is a data-modifying CTE, which runs to completion even if it is never read.
   var isModifying = false
+  /// Whether the runs of a rule's action for all written rows read the same result.
+  var isShared = false
   /// The types of ``columns``, if the plan may replace its only reference.
   var inlinedTypes: [SQLType]?
 

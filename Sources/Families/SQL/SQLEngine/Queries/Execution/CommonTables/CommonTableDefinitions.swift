@@ -51,9 +51,13 @@ struct CommonTableDefinitions: RowOperator {
     let isCounted = context.meter?.isExact == true
     for definition in definitions {
       let index = definition.table.index
-      if keptTables.contains(index), context.operatorState.commonTables[index] != nil { continue }
-      let table = CommonTableState(definition, stepsByRow: !isCounted, types)
-      context.operatorState.commonTables[index] = table
+      let state = context.operatorState
+      let shared = definition.table.isShared ? state.shared : nil
+      let keeper = shared ?? (keptTables.contains(index) ? state : nil)
+      let table =
+        keeper?.commonTables[index] ?? CommonTableState(definition, stepsByRow: !isCounted, types)
+      state.commonTables[index] = table
+      shared?.commonTables[index] = table
     }
   }
 

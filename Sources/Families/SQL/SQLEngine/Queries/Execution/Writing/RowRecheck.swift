@@ -29,6 +29,7 @@ struct RowRecheck {
       session: context.session, visibility: context.visibility, parameters: context.parameters)
     (again.outer, again.afterTriggers) = (context.outer, context.afterTriggers)
     again.operatorState.commonTables = context.operatorState.commonTables
+    again.operatorState.shared = context.operatorState.shared
     again.operatorState.subqueryResults = context.operatorState.subqueryResults
     for column in joined.versions {
       guard let columnIndex = input.outputs.firstIndex(of: column) else { continue }
