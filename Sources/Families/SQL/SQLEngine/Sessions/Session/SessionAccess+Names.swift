@@ -15,6 +15,17 @@ extension SessionAccess {
     session.textSearch.shownName(ofConfiguration: name)
   }
 
+  /// Splits a qualified name, and removes the current database's name from it.
+  func path(of name: String) throws(EngineError) -> [String] {
+    let parts = IdentifierList.names(inList: name, separatedBy: ".")
+    guard parts.count > 2 else { return parts }
+    if parts.count == 3, parts[0] == session.databaseName { return Array(parts[1...]) }
+    let text = parts.joined(separator: ".")
+    throw parts.count == 3
+      ? .sql(.featureNotSupported, "cross-database references are not implemented: \(text)")
+      : .sql(.syntaxError, "improper qualified name (too many dotted names): \(text)")
+  }
+
   func objectID(named name: String, as type: TypeID, _ context: inout EvaluationContext)
     throws(EngineError) -> Int64?
   {

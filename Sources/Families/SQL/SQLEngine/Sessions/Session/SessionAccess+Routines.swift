@@ -6,29 +6,35 @@ extension SessionAccess {
   /// - Parameter text: a function name (`f`) or signature (`f(integer, text)`).
   /// - Throws: 42883 if no function matches, 42725 if a bare name is ambiguous.
   func routineID(of text: String, withTypes: Bool) throws(EngineError) -> UInt32 {
-    let name = text.prefix { $0 != "(" }
-    let parts = IdentifierList.names(inList: String(name), separatedBy: ".")
-    var types: [TypeID]?
-    if withTypes {
-      guard let end = text.lastIndex(of: ")"), name.endIndex < end else {
-        throw .sql(.invalidTextRepresentation, "expected a left parenthesis")
-      }
-      types = []
-      for part in text[text.index(after: name.endIndex)..<end].split(separator: ",") {
-        guard let type = RegistryNames.typeID(part.trimmingBlanks, self) else {
-          throw .sql(.undefinedObject, "type \"\(part.trimmingBlanks)\" does not exist")
-        }
-        types?.append(type)
-      }
-    }
-    let found = routines(parts).filter { types == nil || $0.types == types }
+    let signature = SignatureText(text)
+    let types = withTypes ? try argumentTypes(of: signature) : nil
+    let found = routines(try path(of: signature.name)).filter { types == nil || $0.types == types }
     guard let first = found.first else {
       throw .sql(.undefinedFunction, "function \"\(text)\" does not exist")
     }
     if found.count > 1, types == nil {
       throw .sql(.ambiguousFunction, "more than one function named \"\(text)\"")
     }
+    if !withTypes, signature.arguments != nil {
+      try refuse(.sql(.undefinedFunction, "function \"\(text)\" does not exist"))
+    }
     return first.id
+  }
+
+  private func argumentTypes(of signature: SignatureText) throws(EngineError) -> [TypeID] {
+    func expected(_ part: String) -> EngineError {
+      .sql(.invalidTextRepresentation, "expected a \(part)")
+    }
+    guard let arguments = signature.arguments else { throw expected("left parenthesis") }
+    guard let suffix = signature.suffix else { throw expected("right parenthesis") }
+    if !suffix.isEmpty { try refuse(expected("right parenthesis")) }
+    if arguments.count > 1, arguments.contains("") { try refuse(expected("type name")) }
+    return try arguments.filter { !$0.isEmpty }.map { (name) throws(EngineError) in
+      guard let type = RegistryNames.typeID(name, self) else {
+        throw .sql(.undefinedObject, "type \"\(name)\" does not exist")
+      }
+      return type
+    }
   }
 
   /// The overload of a function that best fits some argument types.
@@ -38,25 +44,37 @@ extension SessionAccess {
     return (best ?? found.first)?.id
   }
 
-  /// The functions that a name can refer to, including built-in ones.
-  private func routines(_ path: [String]) -> [(id: UInt32, types: [TypeID])] {
+  private typealias Overload = (id: UInt32, types: [TypeID])
+
+  /// The functions that a name can refer to, including built-in ones. A function hides those with
+  /// the same argument types in later schemas of the search path.
+  private func routines(_ path: [String]) -> [Overload] {
     guard let name = path.last else { return [] }
-    let schemas =
-      path.count > 1 ? [session.names.schema(named: path[0]) ?? 0] : session.names.searchPath
-    var found: [(id: UInt32, types: [TypeID])] = []
-    if schemas.contains(Catalog.systemSchema) || path.count == 1 {
+    if path.count > 1 { return routines(name, in: session.names.schema(named: path[0]) ?? 0) }
+    var found: [Overload] = []
+    // A temporary function never hides another.
+    let temporary = session.temporarySchema
+    for schema in session.names.searchPath.filter({ $0 != temporary }) + [temporary] {
+      let taken = found.map(\.types)
+      found += routines(name, in: schema).filter { !taken.contains($0.types) }
+    }
+    return found
+  }
+
+  private func routines(_ name: String, in schema: ObjectID) -> [Overload] {
+    var found: [Overload] = []
+    if schema == Catalog.systemSchema {
       for id in SystemTables.builtinFunctionIDs[name] ?? [] {
         found.append((id, SystemTables.builtinFunction(id)?.arguments ?? []))
       }
     }
-    for function in ExtensionFunction.all where function.definition.name == name {
-      guard
-        session.installedExtensions.schema(ofMembersOf: function.owner).map(schemas.contains)
-          == true
-      else { continue }
+    for function in ExtensionFunction.all
+    where function.definition.name == name
+      && session.installedExtensions.schema(ofMembersOf: function.owner) == schema
+    {
       found.append((function.id, function.definition.arguments))
     }
-    for routine in session.catalog.routines(named: name) where schemas.contains(routine.schema) {
+    for routine in session.catalog.routines(named: name) where routine.schema == schema {
       found.append((routine.id, routine.arguments.map(\.type.id)))
     }
     return found
@@ -66,9 +84,10 @@ extension SessionAccess {
     let name: String
     let types: [SQLType]
     if let routine = session.catalog.routine(id) {
-      let isVisible = session.describer.isVisible(.routine(routine))
-      name =
-        isVisible ? Deparser.quoted(routine.name) : session.printer.qualifiedName(.routine(routine))
+      let visible = routines([routine.name]).map(\.id)
+      let schema = session.catalog.schemaName(routine.schema) ?? ""
+      let isEnough = withTypes ? visible.contains(id) : visible == [id]
+      name = (isEnough ? "" : Deparser.quoted(schema) + ".") + Deparser.quoted(routine.name)
       types = routine.arguments.map(\.type)
     } else if let function = ExtensionFunction.find(id) {
       name = session.installedExtensions.displayName(
@@ -76,10 +95,49 @@ extension SessionAccess {
       types = function.definition.arguments.map { SQLType($0) }
     } else {
       guard let function = SystemTables.builtinFunction(id) else { return nil }
-      (name, types) = (function.name, function.arguments.map { SQLType($0) })
+      let isHidden =
+        !session.catalog.routines(named: function.name).isEmpty
+        && !routines([function.name]).contains { $0.id == id }
+      name = (isHidden ? "pg_catalog." : "") + function.name
+      types = function.arguments.map { SQLType($0) }
     }
     guard withTypes else { return name }
     return
       "\(name)(\(types.map { TypeNames.display(SQLType($0.id), self) }.joined(separator: ",")))"
+  }
+}
+
+/// The parts of a text such as `"f(x"(numeric(10, 2), text)`.
+private struct SignatureText {
+  private(set) var name: String
+  /// Nil without a left parenthesis.
+  private(set) var arguments: [String]?
+  /// The text after the right parenthesis; nil without one.
+  private(set) var suffix: String?
+
+  init(_ text: String) {
+    name = text
+    let bytes = Array(text.utf8)
+    var (isQuoted, depth, start) = (false, 0, 0)
+    func take(upTo end: Int) -> String {
+      defer { start = end + 1 }
+      return String(decoding: Blanks.trimmed(Array(bytes[start..<end])), as: UTF8.self)
+    }
+    for (index, byte) in bytes.enumerated() {
+      switch Unicode.Scalar(byte) {
+      case "\"": isQuoted.toggle()
+      case _ where isQuoted: break
+      case "(":
+        if depth == 0 { (name, arguments) = (take(upTo: index), []) }
+        depth += 1
+      case "," where depth == 1: arguments?.append(take(upTo: index))
+      case ")" where depth == 1:
+        arguments?.append(take(upTo: index))
+        suffix = take(upTo: bytes.count)
+        return
+      case ")" where depth > 1: depth -= 1
+      default: break
+      }
+    }
   }
 }

@@ -129,7 +129,7 @@ final class SessionAccess: TypeCatalog {
   }
 
   func relationID(named name: String) throws(EngineError) -> UInt32? {
-    let parts = IdentifierList.names(inList: name, separatedBy: ".")
+    let parts = try path(of: name)
     guard let last = parts.last else { return nil }
     if parts.first == "pg_toast", let oid = ObjectID(last.dropFirst("pg_toast_".count)) {
       return catalog.relation(session.oids.id(of: oid)).flatMap(session.toastID)

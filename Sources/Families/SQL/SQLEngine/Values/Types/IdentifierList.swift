@@ -4,7 +4,8 @@ import SQLSyntax
 /// Names that arrive as text, as in `search_path` or a `regclass` literal.
 enum IdentifierList {
 
-  /// Splits an identifier list such as `a, "B c"`, folding unquoted names to lowercase.
+  /// Splits an identifier list such as `a, "B c"`, folding unquoted names to lowercase and
+  /// truncating long ones, as the lexer does.
   /// - Parameter separator: `.` to split a qualified name.
   static func names(inList text: String, separatedBy separator: Unicode.Scalar = ",") -> [String] {
     var names: [String] = []
@@ -14,11 +15,9 @@ enum IdentifierList {
     func finished() -> String {
       var bytes = current
       if !wasQuoted {
-        while bytes.first == UInt8(ascii: " ") { bytes.removeFirst() }
-        while bytes.last == UInt8(ascii: " ") { bytes.removeLast() }
-        bytes = bytes.map { $0 &- 65 < 26 ? $0 + 32 : $0 }
+        bytes = Blanks.trimmed(bytes).map { $0 &- 65 < 26 ? $0 + 32 : $0 }
       }
-      return String(decoding: bytes, as: UTF8.self)
+      return String(decoding: ScalarText.fitName(bytes), as: UTF8.self)
     }
     for byte in text.utf8 {
       if byte == UInt8(ascii: "\"") {
