@@ -292,4 +292,24 @@ import Testing
     #expect(engine == nil)
     #expect(session == nil)
   }
+
+  @Test(arguments: [
+    ("WITH w AS MATERIALIZED (TABLE t) SELECT max(a) FROM w", "3000"),
+    ("WITH w AS MATERIALIZED (TABLE t) SELECT a FROM w LIMIT 1", "1"),
+    ("WITH w AS (SELECT a, random() FROM t) SELECT a FROM w LIMIT 1", "1"),
+    ("WITH w AS (DELETE FROM t RETURNING a) SELECT count(*) FROM w", "3000"),
+    ("WITH RECURSIVE w (n) AS (SELECT 1 UNION SELECT n + 1 FROM w) TABLE w LIMIT 1", "1"),
+    ("WITH RECURSIVE w (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM w) TABLE w LIMIT 1", "1"),
+  ])
+  func `a query with a CTE releases its state`(query: String, result: String) throws {
+    weak var session: SQLSession?
+    do {
+      let harness = try Harness()
+      _ = harness.run("CREATE TABLE t AS SELECT generate_series(1, 3000) a")
+      #expect(harness.rows(query, in: "main") == [result])
+      session = harness.engine.sessions.first
+      #expect(session != nil)
+    }
+    #expect(session == nil)
+  }
 }

@@ -119,6 +119,7 @@ extension SQLSession {
 
   /// Releases the locks and resources of a finished transaction.
   private func finish(_ transaction: Transaction) {
+    transaction.keptCommonTables.close()
     database.rowLocks.releaseAll(owner: transaction.id)
     database.locks.releaseTransaction(owner: number)
     if !transaction.storages.isEmpty {

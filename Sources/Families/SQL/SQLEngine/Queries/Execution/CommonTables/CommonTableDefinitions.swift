@@ -23,8 +23,12 @@ struct CommonTableDefinitions: RowOperator {
   let keptTables: Set<Int>
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    define(context)
-    return try isModifying ? .over(runWithWrites(context)) : body.open(context)
+    let scope = define(context)
+    let rows: BatchStream = try isModifying ? .over(runWithWrites(context)) : body.open(context)
+    return BatchStream { () throws(EngineError) in
+      defer { extendLifetime(scope) }
+      return try rows.next()
+    }
   }
 
   private var isModifying: Bool { definitions.contains { $0.table.isModifying } }
@@ -45,26 +49,36 @@ struct CommonTableDefinitions: RowOperator {
     return rows
   }
 
-  private func define(_ context: ExecutionContext) {
-    for key in dependentSubqueries { context.operatorState.subqueryResults[key] = nil }
+  private func define(_ context: ExecutionContext) -> CommonTableScope {
+    let (scope, state) = (CommonTableScope(), context.operatorState)
+    for key in dependentSubqueries { state.subqueryResults[key] = nil }
     // The row-at-a-time path bypasses the plan nodes, so EXPLAIN ANALYZE disables it.
     let isCounted = context.meter?.isExact == true
     for definition in definitions {
       let index = definition.table.index
-      let state = context.operatorState
       let shared = definition.table.isShared ? state.shared : nil
       let keeper = shared ?? (keptTables.contains(index) ? state : nil)
-      let table =
-        keeper?.commonTables[index] ?? CommonTableState(definition, stepsByRow: !isCounted, types)
+      if let kept = keeper?.commonTables[index] {
+        state.commonTables[index] = kept
+        continue
+      }
+      let table = CommonTableState(definition, stepsByRow: !isCounted, types)
       state.commonTables[index] = table
       shared?.commonTables[index] = table
+      if keeper == nil {
+        scope.tables.append(table)
+      } else {
+        context.session.transaction?.keptCommonTables.add(table)
+      }
     }
+    return scope
   }
 
   var canPush: Bool { body.canPush }
 
   func push(_ context: ExecutionContext, to take: RowConsumer) throws(EngineError) {
-    define(context)
+    let scope = define(context)
+    defer { extendLifetime(scope) }
     if isModifying { return try BatchStream.over(runWithWrites(context)).push(to: take) }
     try body.push(context, to: take)
   }

@@ -1,6 +1,9 @@
 import EngineAPI
 
 /// The rows of a common table expression, materialized on demand.
+///
+/// While its query runs, it forms a reference cycle with the execution context. A query that is not
+/// read to its end must therefore be stopped, by ``CommonTableScope`` or ``KeptCommonTables``.
 final class CommonTableState {
   private let definition: CommonTableDefinitions.Definition
   private let stepsByRow: Bool
@@ -23,6 +26,18 @@ final class CommonTableState {
 
   func complete(_ context: ExecutionContext) throws(EngineError) {
     while !isComplete { try advance(context) }
+  }
+
+  /// Stops an unfinished query. The next read starts it again.
+  fileprivate func reset() {
+    if !isComplete { (batches, source) = ([], nil) }
+  }
+
+  /// Stops an unfinished query that must not run twice.
+  fileprivate func close() {
+    source = BatchStream { () throws(EngineError) in
+      throw .internalError("a CTE was read after the end of its transaction")
+    }
   }
 
   /// Streams the rows from the beginning, computing them on demand.
@@ -55,7 +70,11 @@ final class CommonTableState {
 
   private func advance(_ context: ExecutionContext) throws(EngineError) {
     if source == nil { source = try start(context) }
-    if let batch = try source?.next() { batches.append(batch) } else { isComplete = true }
+    if let batch = try source?.next() {
+      batches.append(batch)
+    } else {
+      (isComplete, source) = (true, nil)
+    }
   }
 
   private func start(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
@@ -100,6 +119,28 @@ final class CommonTableState {
       return next.count > 0 ? next : nil
     }
   }
+}
+
+/// Stops the unfinished CTEs of one run of a WITH clause when that run releases it.
+final class CommonTableScope {
+  var tables: [CommonTableState] = []
+
+  deinit { for table in tables { table.reset() } }
+}
+
+/// The volatile CTEs of a transaction. They outlive a run of their WITH clause, because another run
+/// must see the same rows.
+struct KeptCommonTables {
+  private struct Entry { weak var table: CommonTableState? }
+
+  private var entries: [Entry] = []
+
+  mutating func add(_ table: CommonTableState) {
+    while let last = entries.last, last.table == nil { entries.removeLast() }
+    entries.append(Entry(table: table))
+  }
+
+  func close() { for entry in entries { entry.table?.close() } }
 }
 
 extension LogicalPlan {
