@@ -85,8 +85,14 @@ struct RuleRowUse {
   private(set) var hasSharedEffects = false
 
   /// - Parameter select: the action's ``Statement/topSelect``.
-  init(_ action: LogicalPlan, select: SelectCore? = nil) {
+  init(
+    _ action: LogicalPlan, select: SelectCore? = nil,
+    isView: (QualifiedName) -> Bool = { _ in false }
+  ) {
     for case .query in select?.from ?? [] { hasSharedEffects = action.isVolatile }
+    for case .table(let table) in select?.from ?? [] where isView(table.name) {
+      hasSharedEffects = action.isVolatile
+    }
     var pending = [action]
     while let plan = pending.popLast() {
       pending += plan.subplans

@@ -190,7 +190,10 @@ final class RuleSet {
     }
     var use = RuleRowUse(.single)
     var bound = try bind(action, rule, RuleScope(rule.compiled)) {
-      use = RuleRowUse($0, select: action.topSelect)
+      use = RuleRowUse($0, select: action.topSelect) { name in
+        guard case .relation(let relation)? = session.names.findRelation(name) else { return false }
+        return relation.kind == .view
+      }
       return $0
     }
     // PostgreSQL joins an action with the target only if the rule or the WHERE clause reads it.
