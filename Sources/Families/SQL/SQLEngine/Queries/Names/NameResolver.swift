@@ -282,14 +282,15 @@ struct NameResolver {
   /// the longer of the table part and the column part.
   private static func joined(_ parts: [String], _ suffix: String) -> String {
     guard parts.count > 1, let label = parts.last else { return parts.joined(separator: "_") }
-    var first = Array((parts.first ?? "").utf8)
-    var second = Array(parts.dropFirst().dropLast().joined(separator: "_").utf8)
+    let first = Array((parts.first ?? "").utf8)
+    let second = Array(parts.dropFirst().dropLast().joined(separator: "_").utf8)
     let available =
       Catalog.nameByteCountMax - label.utf8.count - suffix.utf8.count - (second.isEmpty ? 1 : 2)
-    while first.count + second.count > available {
-      if first.count > second.count { first.removeLast() } else { second.removeLast() }
+    var sizes = [first.count, second.count]
+    while sizes[0] + sizes[1] > available { sizes[sizes[0] > sizes[1] ? 0 : 1] -= 1 }
+    let pieces = zip([first, second], sizes).filter { $1 > 0 }.map {
+      String(decoding: ScalarText.fitName($0, sizeBytes: $1), as: UTF8.self)
     }
-    let pieces = [first, second].filter { !$0.isEmpty }.map { String(decoding: $0, as: UTF8.self) }
     return (pieces + [label + suffix]).joined(separator: "_")
   }
 }

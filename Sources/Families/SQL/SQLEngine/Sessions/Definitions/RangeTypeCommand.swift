@@ -129,7 +129,8 @@ struct RangeTypeCommand {
     if let start = bytes.indices.first(where: { bytes[$0...].starts(with: "range".utf8) }) {
       bytes.insert(contentsOf: "multi".utf8, at: start)
     } else {
-      bytes = bytes.prefix(Catalog.nameByteCountMax - 11) + Array("_multirange".utf8)
+      bytes = ScalarText.fitName(bytes, sizeBytes: Catalog.nameByteCountMax - 11)
+      bytes += "_multirange".utf8
     }
     var result = (name: String(decoding: ScalarText.fitName(bytes), as: UTF8.self), schema: schema)
     if let given {

@@ -8,7 +8,13 @@ extension SessionAccess {
   func routineID(of text: String, withTypes: Bool) throws(EngineError) -> UInt32 {
     let signature = SignatureText(text)
     let types = withTypes ? try argumentTypes(of: signature) : nil
-    let found = routines(try path(of: signature.name)).filter { types == nil || $0.types == types }
+    let path = try path(of: signature.name)
+    func matches(_ overload: Overload) -> Bool { types == nil || overload.types == types }
+    var found = routines(path).filter(matches)
+    // Unlike PostgreSQL, Loupe finds a temporary function without its schema, but only last.
+    if found.isEmpty, path.count == 1 {
+      found = routines(path[0], in: session.temporarySchema).filter(matches)
+    }
     guard let first = found.first else {
       throw .sql(.undefinedFunction, "function \"\(text)\" does not exist")
     }
@@ -52,9 +58,7 @@ extension SessionAccess {
     guard let name = path.last else { return [] }
     if path.count > 1 { return routines(name, in: session.names.schema(named: path[0]) ?? 0) }
     var found: [Overload] = []
-    // A temporary function never hides another.
-    let temporary = session.temporarySchema
-    for schema in session.names.searchPath.filter({ $0 != temporary }) + [temporary] {
+    for schema in session.names.searchPath where schema != session.temporarySchema {
       let taken = found.map(\.types)
       found += routines(name, in: schema).filter { !taken.contains($0.types) }
     }
@@ -85,13 +89,15 @@ extension SessionAccess {
     let types: [SQLType]
     if let routine = session.catalog.routine(id) {
       let visible = routines([routine.name]).map(\.id)
-      let schema = session.catalog.schemaName(routine.schema) ?? ""
+      let schema = session.catalog.schemaName(routine.schema)
       let isEnough = withTypes ? visible.contains(id) : visible == [id]
       name = (isEnough ? "" : Deparser.quoted(schema) + ".") + Deparser.quoted(routine.name)
       types = routine.arguments.map(\.type)
     } else if let function = ExtensionFunction.find(id) {
-      name = session.installedExtensions.displayName(
-        function.definition.name, ofMemberOf: function.owner)
+      let own = function.definition.name
+      let schema = session.installedExtensions.schema(ofMembersOf: function.owner)
+      let qualifier = routines([own]).contains { $0.id == id } ? nil : schema
+      name = qualifier.map { Deparser.quoted(session.catalog.schemaName($0)) + "." + own } ?? own
       types = function.definition.arguments.map { SQLType($0) }
     } else {
       guard let function = SystemTables.builtinFunction(id) else { return nil }

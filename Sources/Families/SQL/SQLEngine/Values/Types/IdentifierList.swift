@@ -17,6 +17,9 @@ enum IdentifierList {
       if !wasQuoted {
         bytes = Blanks.trimmed(bytes).map { $0 &- 65 < 26 ? $0 + 32 : $0 }
       }
+      let whole = String(decoding: bytes, as: UTF8.self)
+      // Earlier releases cut generated names inside a character, which made them too long.
+      if whole.unicodeScalars.contains("\u{FFFD}") { return whole }
       return String(decoding: ScalarText.fitName(bytes), as: UTF8.self)
     }
     for byte in text.utf8 {

@@ -35,10 +35,10 @@ extension ScalarText {
     return Array(text[..<end])
   }
 
-  /// Truncates a text to the 63 bytes of a `name`, at a character boundary.
-  static func fitName(_ text: [UInt8]) -> [UInt8] {
-    guard text.count > 63 else { return text }
-    var end = 63
+  /// Truncates a text to the 63 bytes of a `name` or fewer, at a character boundary.
+  static func fitName(_ text: [UInt8], sizeBytes: Int = 63) -> [UInt8] {
+    guard text.count > sizeBytes else { return text }
+    var end = sizeBytes
     while end > 0, text[end] & 0xC0 == 0x80 { end -= 1 }
     return Array(text[..<end])
   }
