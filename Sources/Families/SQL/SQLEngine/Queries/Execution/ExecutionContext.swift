@@ -14,6 +14,8 @@ final class ExecutionContext {
   var outerFailures: [ColumnID: EngineError] = [:]
   /// Created lazily, because single-row statements do not need it.
   private(set) lazy var operatorState = OperatorState()
+  /// The context's owner closes them once it reads no more rows.
+  var keptCommonTables = KeptCommonTables()
   /// Work counters for the execution so far.
   var work = WorkCounts()
   /// The session's page accesses before the statement.

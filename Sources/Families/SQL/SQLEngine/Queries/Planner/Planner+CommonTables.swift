@@ -14,13 +14,12 @@ extension Planner {
     pullsRows = isPulled
     let main = try plan(body)
     let inputs = definitions.flatMap { [$0.base, $0.step].compactMap { $0 } } + [main]
-    let volatile = Set(tables.filter { !$0.isModifying && $0.plan.isVolatile }.map(\.index))
     let result = PlanNode(
       "CTE", main.outputs, inputs: inputs,
       running: CommonTableDefinitions(
         definitions: definitions, body: main, types: columnTypes,
         dependentSubqueries: cacheKeys(of: subplans[first...], dependingOn: tables),
-        keptTables: volatile.isEmpty ? [] : volatile.subtracting(varying(tables))))
+        keptTables: kept(tables)))
     result.facts = main.facts
     result.detail.commonTables = tables.map {
       NodeDetail.CommonTableName(name: $0.name, isRecursive: $0.recursion != nil)
@@ -37,6 +36,17 @@ extension Planner {
     let varying = varying(tables)
     return subqueries.filter { !$0.query.plan.freeCommonTables.isDisjoint(with: varying) }
       .flatMap { [ObjectIdentifier($0.query), ObjectIdentifier($0.node)] }
+  }
+
+  /// See ``CommonTableDefinitions/keptTables``.
+  private func kept(_ tables: [CommonTable]) -> Set<Int> {
+    var kept = Set(tables.filter { !$0.isModifying && $0.plan.isVolatile }.map(\.index))
+    guard !kept.isEmpty else { return [] }
+    kept.subtract(varying(tables))
+    for table in tables.reversed() where kept.contains(table.index) {
+      kept.formUnion(LogicalPlan.with([table], .single).freeCommonTables)
+    }
+    return kept.subtracting(tables.filter(\.isModifying).map(\.index))
   }
 
   private func varying(_ tables: [CommonTable]) -> Set<Int> {

@@ -107,6 +107,8 @@ final class PreparedPlan: ReusablePlan {
       self.context = context
     }
 
+    deinit { context.keptCommonTables.close() }
+
     var columns: [PlanColumn] { plan.columns }
 
     /// How many rows the statement changed.

@@ -87,6 +87,7 @@ final class Transaction {
   var snapshot: MVCCSnapshot?
   /// Snapshots that hold back VACUUM: those of open cursors and large objects, and exported ones.
   var heldSnapshots: [MVCCSnapshot] = []
+  /// Closed at its end, for the contexts that no statement closes, such as those of cursors.
   var keptCommonTables = KeptCommonTables()
   /// The snapshots exported by `pg_export_snapshot()`, by identifier.
   var exportedSnapshots: [String: MVCCSnapshot] = [:]

@@ -114,6 +114,7 @@ final class StatementPlan: ReusablePlan {
         return .rows(source)
       }
     }
+    context.keptCommonTables.close()
     // Other sessions can meet the locks of a statement that is about to commit.
     if !isReadOnly, session.transaction?.isExplicit == false { try session.pauseAfterSnapshot() }
     let affected = isQuery ? count : context.affectedCount

@@ -20,6 +20,7 @@ struct CommonTableDefinitions: RowOperator {
   /// The keys of the cached subquery results that are valid for only one run.
   let dependentSubqueries: [ObjectIdentifier]
   /// The volatile CTEs that use no outer value, and so keep their rows if the clause runs again.
+  /// It includes the CTEs that they read, because their queries may be unfinished.
   let keptTables: Set<Int>
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
@@ -68,6 +69,7 @@ struct CommonTableDefinitions: RowOperator {
       if keeper == nil {
         scope.tables.append(table)
       } else {
+        context.keptCommonTables.add(table)
         context.session.transaction?.keptCommonTables.add(table)
       }
     }

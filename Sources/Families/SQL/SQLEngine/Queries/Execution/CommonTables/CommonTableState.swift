@@ -36,7 +36,7 @@ final class CommonTableState {
   /// Stops an unfinished query that must not run twice.
   fileprivate func close() {
     source = BatchStream { () throws(EngineError) in
-      throw .internalError("a CTE was read after the end of its transaction")
+      throw .internalError("a CTE was read after the end of its query")
     }
   }
 
@@ -128,8 +128,7 @@ final class CommonTableScope {
   deinit { for table in tables { table.reset() } }
 }
 
-/// The volatile CTEs of a transaction. They outlive a run of their WITH clause, because another run
-/// must see the same rows.
+/// The CTEs that outlive a run of their WITH clause, because another run must see the same rows.
 struct KeptCommonTables {
   private struct Entry { weak var table: CommonTableState? }
 
