@@ -72,6 +72,8 @@ final class ExecutionContext {
     /// Runtime filters that joins push down to the scans being opened.
     var runtimeFilters: [JoinRuntimeFilter] = []
     var hashScans: [ObjectIdentifier: HashScan.Table] = [:]
+    /// How often each ``Alternatives`` has run its direct plan.
+    var runCounts: [ObjectIdentifier: Int] = [:]
     /// The rows of each ``RowsFromFunctions`` that runs only once.
     var functionRows: [ObjectIdentifier: [Batch]] = [:]
     /// The rows of each uncorrelated ``Gather`` that has run.

@@ -123,18 +123,18 @@ struct AccessPathSearch {
   func best() -> AccessPath {
     var best = sequential()
     var bestCost = cost(of: best)
+    // A partial index limits the scan by its predicate alone.
+    let found = table.indexes.compactMap { IndexPath.path($0, table, conditions) }.filter {
+      $0.hasConditions || $0.index.predicate != nil
+    }
     // A gateway fetches and locks the whole table unless a B-tree condition limits the scan.
-    let needsKeys = planner.session.database.remote != nil
+    let needsKeys = planner.session.database.remote != nil || seeksCorrelatedRange(found)
     func consider(_ path: AccessPath) {
       let price = cost(of: path)
       if needsKeys && path.isKeyed != best.isKeyed ? path.isKeyed : price < bestCost {
         best = path
         bestCost = price
       }
-    }
-    // A partial index limits the scan by its predicate alone.
-    let found = table.indexes.compactMap { IndexPath.path($0, table, conditions) }.filter {
-      $0.hasConditions || $0.index.predicate != nil
     }
     // Only a bitmap scan can fall back to reading the table if a pattern has no prefix.
     for path in found.filter({ !$0.dependsOnPatterns }) + ordered(found) {
@@ -147,6 +147,15 @@ struct AccessPathSearch {
       consider(nearest(path))
     }
     return best
+  }
+
+  /// Whether a subquery wants any first rows of a range that an index has. A sequential scan only
+  /// seems as fast: the rows of a range are often adjacent, and for some outer rows there are none.
+  private func seeksCorrelatedRange(_ found: [IndexPath]) -> Bool {
+    guard let wanted, wanted.stopsEarly, wanted.terms.isEmpty, settings.allowsIndexScan else {
+      return false
+    }
+    return found.contains { $0.bounds.contains { $0.values.contains(where: planner.isOuterValue) } }
   }
 
   /// A path's effective cost: includes a sort if the order is wrong, and otherwise counts only the

@@ -14,6 +14,12 @@ struct JoinOrder {
     var tables: UInt64
     var selectivity: Double
     var isEquality: Bool
+    /// Whether it is an inequality that an index can apply.
+    var isIndexedRange = false
+
+    func connects(_ a: UInt64, _ b: UInt64) -> Bool {
+      tables & ~(a | b) == 0 && tables & a != 0 && tables & b != 0
+    }
   }
 
   /// A table's row count after its own filters, and the cost of scanning it.
@@ -58,10 +64,7 @@ struct JoinOrder {
   }
 
   private func areLinked(_ a: UInt64, _ b: UInt64) -> Bool {
-    links.contains { link in
-      link.isEquality && link.tables & ~(a | b) == 0 && link.tables & a != 0
-        && link.tables & b != 0
-    }
+    links.contains { ($0.isEquality || $0.isIndexedRange) && $0.connects(a, b) }
   }
 
   /// A subset of the tables and its best join tree.
@@ -79,7 +82,12 @@ struct JoinOrder {
     let (less, more) = isLess ? (a, b) : (b, a)
     let hash =
       less.rows * (settings.row + settings.operation) + more.rows * settings.operation * 1.5
-    var cost = a.best.cost + b.best.cost + hash
+    // Without its index, a range is tested on every pair that the equalities leave.
+    var pairs = rows
+    for link in links where link.isIndexedRange && link.connects(a.set, b.set) {
+      pairs /= max(link.selectivity, 1e-9)
+    }
+    var cost = a.best.cost + b.best.cost + hash + (pairs - rows) * settings.row
     for (outer, inner) in [(a, b), (b, a)] where inner.set & (inner.set - 1) == 0 {
       for lookup in tables[inner.set.trailingZeroBitCount].lookups
       where lookup.tables & ~outer.set == 0 {

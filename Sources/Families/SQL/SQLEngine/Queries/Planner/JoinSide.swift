@@ -65,7 +65,7 @@ struct JoinConditions {
 
 extension Planner {
   /// Without an equality on an index's first key, lookups are planned only if reading the whole
-  /// inner side costs this much for each outer row.
+  /// inner side costs this much for each outer row, or if many pairs would be compared.
   private static let probeCostMin = 40.0
 
   /// Returns a join input in the given order: unchanged, with another access path, or with a sort.
@@ -84,14 +84,15 @@ extension Planner {
   /// pushed into it. Returns nil if no index can apply them.
   /// - Parameter isSemiOrAnti: whether the side's columns are not output, so projections can be
   ///   skipped.
+  /// - Parameter testsManyPairs: whether other join methods compare each outer row with many rows.
   func parameterizedScan(
     _ side: JoinSide, _ on: [BoundExpression], _ outer: Set<ColumnID>, loops: Double,
-    isSemiOrAnti: Bool, allowsScan: Bool
+    isSemiOrAnti: Bool, allowsScan: Bool, testsManyPairs: Bool
   ) throws(EngineError) -> PlanNode? {
     guard var source = side.source,
       allowsScan && source.plan.isTable || mayLookUp(source.plan, side.columns, on, outer)
-        || loops * Self.probeCostMin < side.node.facts.cost && source.plan.canBeProbed
-          && !on.isEmpty
+        || (testsManyPairs || loops * Self.probeCostMin < side.node.facts.cost)
+          && source.plan.canBeProbed && !on.isEmpty
           && on.allSatisfy({ $0.isLeakproof(for: side.columns) || source.plan.isTable })
     else { return nil }
     let usable = on.filter { !$0.isVolatile && !$0.hasSubquery }

@@ -92,6 +92,9 @@ extension Planner {
   func planPulledScan(_ scan: TableScan, _ conditions: [BoundExpression])
     throws(EngineError) -> PlanNode
   {
+    if wantedOrder == nil, conditions.contains(where: isCorrelatedRange) {
+      wantedOrder = RequiredOrdering(terms: [], rowLimit: pulledRowLimit ?? 1)
+    }
     let served = indexedConditionPositions(scan, conditions)
     var early: [BoundExpression] = []
     var late: [BoundExpression] = []

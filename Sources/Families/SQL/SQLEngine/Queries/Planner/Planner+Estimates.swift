@@ -112,19 +112,21 @@ extension Planner {
     return ranges.reduce(result) { $0 * $1.share }
   }
 
-  /// Matches an inequality between a column that has statistics and a constant.
+  /// Matches an inequality between a column that has statistics and a constant or outer value.
   private func rangeBound(_ condition: BoundExpression) -> (column: ColumnID, isLower: Bool)? {
     guard case .call(let call) = condition, call.isOperator, call.arguments.count == 2,
       ["<", "<=", ">", ">="].contains(call.name)
     else { return nil }
     let isUpper = call.name.hasPrefix("<")
     if case .column(let id, let type) = call.arguments[0].withoutRelabeling,
-      statistics(of: .column(id, type)) != nil, call.arguments[1].isFixed
+      statistics(of: .column(id, type)) != nil,
+      call.arguments[1].isFixed || isOuterValue(call.arguments[1])
     {
       return (id, !isUpper)
     }
     if case .column(let id, let type) = call.arguments[1].withoutRelabeling,
-      statistics(of: .column(id, type)) != nil, call.arguments[0].isFixed
+      statistics(of: .column(id, type)) != nil,
+      call.arguments[0].isFixed || isOuterValue(call.arguments[0])
     {
       return (id, isUpper)
     }
@@ -138,7 +140,10 @@ extension Planner {
     case .or(let parts): return 1 - parts.reduce(1) { $0 * (1 - selectivity($1)) }
     case .not(let operand): return 1 - selectivity(operand)
     case .isNull(let operand, let isNegated):
-      let share = statistics(of: operand)?.nullFraction ?? 0.005
+      var share = statistics(of: operand)?.nullFraction ?? 0.005
+      for side in nullExtended where !side.columns.isDisjoint(with: operand.columns) {
+        share += (1 - share) * side.share
+      }
       return isNegated ? 1 - share : share
     case .call(let call) where call.arguments.count == 2:
       return matchSelectivity(call)

@@ -18,9 +18,11 @@ extension Planner {
     var rest: [BoundExpression] = []
     /// The columns that parent nodes reference.
     var kept: Set<ColumnID>
-    /// The estimated output rows. `pairs` estimates the row pairs with equal keys.
+    /// The estimated output rows. `pairs` estimates the row pairs that satisfy all conditions, and
+    /// `keyPairs` those with equal keys.
     var rows = 1.0
     var pairs = 1.0
+    var keyPairs = 1.0
 
     init(
       _ kind: JoinNode.Kind, _ left: JoinSide, _ right: JoinSide, _ on: [BoundExpression],
@@ -47,7 +49,7 @@ extension Planner {
       guard let turned = kind.swapped else { return nil }
       var result = JoinTask(turned, right, left, on, keeping: kept)
       result.rows = rows
-      result.pairs = pairs
+      (result.pairs, result.keyPairs) = (pairs, keyPairs)
       return result
     }
   }
@@ -108,6 +110,7 @@ extension Planner {
         .compactMap { side, keys in side.source.flatMap { uniqueCount(of: $0.plan, by: keys) } }
       if let count = counts.min() { share = max(share, 1 / count) }
     }
+    task.keyPairs = max(1, leftRows * rightRows * share)
     for condition in task.rest where !condition.isEquality { share *= selectivity(condition) }
     let pairs = max(1, leftRows * rightRows * share)
     task.pairs = pairs
@@ -116,19 +119,26 @@ extension Planner {
     case .left: task.rows = max(pairs, leftRows)
     case .right: task.rows = max(pairs, rightRows)
     case .full: task.rows = max(pairs, leftRows, rightRows)
-    case .semi, .anti:
-      // Estimate the fraction of left rows whose key occurs on the right.
-      var matchedFraction = 1.0
-      for (a, b) in zip(task.leftKeys, task.rightKeys) {
-        let mine = distinctCount([a], among: leftRows)
-        let theirs = distinctCount([b], among: rightRows)
-        matchedFraction *=
-          min(1, theirs / max(mine, 1)) * (1 - (statistics(of: a)?.nullFraction ?? 0))
-      }
-      if task.leftKeys.isEmpty { matchedFraction = 0.5 }
-      let semi = max(1, leftRows * matchedFraction)
-      task.rows = task.kind == .semi ? semi : max(1, leftRows - semi, leftRows * 0.1)
+    case .semi: task.rows = matchedRowCount(task)
+    case .anti: task.rows = unmatchedRowCount(task)
     }
+  }
+
+  /// Estimates the left rows whose key occurs on the right.
+  private func matchedRowCount(_ task: JoinTask) -> Double {
+    let leftRows = task.left.node.facts.rows
+    var share = task.leftKeys.isEmpty ? 0.5 : 1
+    for (a, b) in zip(task.leftKeys, task.rightKeys) {
+      let mine = distinctCount([a], among: leftRows)
+      let theirs = distinctCount([b], among: task.right.node.facts.rows)
+      share *= min(1, theirs / max(mine, 1)) * (1 - (statistics(of: a)?.nullFraction ?? 0))
+    }
+    return max(1, leftRows * share)
+  }
+
+  func unmatchedRowCount(_ task: JoinTask) -> Double {
+    let leftRows = task.left.node.facts.rows
+    return max(1, leftRows - matchedRowCount(task), leftRows * 0.1)
   }
 
   /// The table's row count if the columns include a unique key; otherwise nil.
@@ -161,7 +171,7 @@ extension Planner {
       right.facts.cost + right.facts.rows * (settings.operation * keys + settings.row)
       + PlannerSettings.penalty(settings.allowsHashJoin)
     let probe = left.facts.rows * settings.operation * keys * 1.5
-    let tests = settings.operation * Double(task.rest.count) * task.pairs
+    let tests = settings.operation * Double(task.rest.count) * task.keyPairs
     let start = build + left.facts.startCost
     return Method(
       startupCost: start,
@@ -200,7 +210,7 @@ extension Planner {
     let terms = { (keys: [BoundExpression]) in keys.map(SortTerm.init(ascending:)) }
     let leftSorted = try ordered(task.left, by: terms(task.leftKeys))
     let rightSorted = try ordered(task.right, by: terms(task.rightKeys))
-    let tests = settings.operation * Double(task.rest.count) * task.pairs
+    let tests = settings.operation * Double(task.rest.count) * task.keyPairs
     let cost =
       leftSorted.facts.cost + rightSorted.facts.cost + rowWork + tests
       + task.rows * settings.row + penalty

@@ -15,6 +15,7 @@ extension Planner {
     if join.isLateral, join.kind == .inner, let items = join.right.singleRowItems {
       return try planComputed(join, items, conditions)
     }
+    if let node = try planAntiJoin(join, conditions, keeping: order) { return node }
     var parts = JoinConditions(join, conditions)
     parts.addImplied(of: join, session)
     // Each side must output the columns that this join and the nodes above it need.
@@ -23,7 +24,11 @@ extension Planner {
     wantedOrder = order?.restricted(to: Set(join.left.outputs))
     let left = try side(join.left, parts.left, wanted)
     wantedOrder = nil
-    let right = try side(join.right, parts.right, wanted)
+    let right =
+      join.isLateral
+      ? try correlating(join.right) { () throws(EngineError) in
+        try side(join.right, parts.right, wanted)
+      } : try side(join.right, parts.right, wanted)
     if join.kind == .full, !FullJoinRule(left: left.columns, right: right.columns).accepts(parts.on)
     {
       try session.typeCatalog.refuse(
@@ -40,7 +45,8 @@ extension Planner {
       for condition in parts.above { condition.collectDeep(into: &outputs) }
       node = try joined(join.kind, left, right, parts.on, keeping: outputs, inOrder: order != nil)
     }
-    return try filtered(node, parts.above)
+    return try filtered(
+      node, parts.above, above: JoinTask(join.kind, left, right, parts.on, keeping: []))
   }
 
   /// Plans one input of a join with the conditions pushed down to it.
@@ -194,15 +200,17 @@ extension Planner {
       for (number, table) in parts.tables.enumerated() where !table.isDisjoint(with: columns) {
         set |= 1 << UInt64(number)
       }
+      var hasLookup = false
       for number in tables.indices where set >> UInt64(number) & 1 == 1 {
-        if let price = lookupCost(condition, number, parts) {
+        if let price = lookupCost(condition, number, parts, among: conditions) {
+          hasLookup = true
           tables[number].lookups.append(
             JoinOrder.Lookup(tables: set & ~(1 << UInt64(number)), cost: price))
         }
       }
       return JoinOrder.Link(
         tables: set, selectivity: joinSelectivity(condition, parts),
-        isEquality: condition.isEquality)
+        isEquality: condition.isEquality, isIndexedRange: hasLookup && !condition.isEquality)
     }
     correctForCompositeKeys(&links, of: conditions, parts)
     for columns in parts.implied.map(\.columns) {
@@ -241,9 +249,22 @@ extension Planner {
 
   /// The cost function for index lookups into a table by a join condition; nil if there is no
   /// index.
-  private func lookupCost(_ condition: BoundExpression, _ number: Int, _ parts: JoinInputs)
+  private func lookupCost(
+    _ condition: BoundExpression, _ number: Int, _ parts: JoinInputs,
+    among conditions: [BoundExpression]
+  )
     -> ((Double) -> Double)?
   {
+    if !condition.isEquality {
+      guard let id = rangeKey(of: condition, number, parts),
+        let relation = origins[id].flatMap({ session.catalog.relation($0.relation) })
+      else { return nil }
+      let others = parts.tables.filter { !$0.isDisjoint(with: condition.columns) }.joined()
+      let bounds = conditions.filter {
+        rangeKey(of: $0, number, parts) == id && $0.columns.allSatisfy(others.contains)
+      }
+      return lookupCost(parts.sources[number], tableSize(relation), share: selectivity(bounds))
+    }
     let source = parts.sources[number]
     let own = parts.tables[number]
     guard source.plan.isTable || source.plan.canBeProbed || source.plan.isSystemView,
@@ -255,6 +276,12 @@ extension Planner {
     if relation.isSystem { return { _ in Self.systemLookupCost } }
     let size = tableSize(relation)
     let share = statistics(of: inner)?.equalitySelectivity ?? 1 / max(size.rows, 1)
+    return lookupCost(source, size, share: share)
+  }
+
+  private func lookupCost(_ source: JoinSide.Source, _ size: TableSize, share: Double)
+    -> (Double) -> Double
+  {
     let settings = settings
     let penalty = PlannerSettings.penalty(settings.allowsNestedLoop && settings.allowsIndexScan)
     return { loops in

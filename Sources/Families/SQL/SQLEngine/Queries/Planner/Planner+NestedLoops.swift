@@ -2,6 +2,9 @@ import EngineAPI
 
 /// Nested loop joins, whose inner side is scanned or probed through an index.
 extension Planner {
+  /// Comparing an outer row with fewer rows than this is as fast as an index lookup.
+  private static let testedRowCountMin = 50.0
+
   func loopJoin(_ task: JoinTask) -> Method? {
     let (left, right) = (task.left.node, task.right.node)
     let penalty = PlannerSettings.penalty(settings.allowsNestedLoop)
@@ -36,7 +39,9 @@ extension Planner {
     guard
       let inner = try parameterizedScan(
         task.right, task.on, task.left.columns, loops: left.facts.rows,
-        isSemiOrAnti: task.kind == .semi || task.kind == .anti, allowsScan: allowsScan)
+        isSemiOrAnti: task.kind == .semi || task.kind == .anti, allowsScan: allowsScan,
+        testsManyPairs: !task.rest.isEmpty
+          && task.keyPairs > Self.testedRowCountMin * left.facts.rows)
     else { return nil }
     let share = task.kind == .semi || task.kind == .anti ? 0.6 : 1
     let cost =

@@ -54,6 +54,10 @@ final class Planner {
   var lockedVersions: Set<ColumnID> = []
   /// The outer columns by which a ``HashScan`` may search a plan, keyed by the plan's first column.
   var hashScanKeys: [ColumnID: Set<ColumnID>] = [:]
+  var correlation = Correlation()
+  /// While a filter above an outer join is planned: the columns of each nullable side, and the
+  /// fraction of the rows that have no match there.
+  var nullExtended: [(columns: Set<ColumnID>, share: Double)] = []
   var sharding = ShardPlanning()
   private var nextColumn: ColumnID
   /// The locks of the statement's tables, and of the partitions and children that the plan scans.

@@ -223,9 +223,11 @@ struct ExpressionCompiler {
 
   private func compile(_ subquery: BoundSubquery) throws(EngineError) -> any Evaluator {
     let plan = try planner.requiring(planner.needed) { () throws(EngineError) in
-      planner.pullsRows = subquery.kind == .exists
-      return try planner.plan(
-        planner.pullsRows ? planner.firstRow(of: subquery.plan.plan) : subquery.plan.plan)
+      try planner.correlating(subquery.plan.plan) { () throws(EngineError) in
+        planner.pullsRows = subquery.kind == .exists
+        return try planner.plan(
+          planner.pullsRows ? planner.firstRow(of: subquery.plan.plan) : subquery.plan.plan)
+      }
     }
     let compiler = ExpressionCompiler(plan.outputs, planner)
     let test = try compiler.compile(ifAny: subquery.test)
@@ -250,8 +252,11 @@ struct ExpressionCompiler {
         try compile(left), plan, columnIndex: plan.outputs.firstIndex(of: column) ?? 0,
         type: left.type.comparedAs)
     }
+    let candidates = isClosed ? try planner.hashedCandidates(of: subquery, plan) : nil
+    isHashed = candidates != nil
     return SubqueryEvaluator(
-      subquery, plan, test: test, outerReferences: free.sorted().map { ($0, layout[$0]) },
+      subquery, candidates ?? plan, test: test,
+      outerReferences: free.sorted().map { ($0, layout[$0]) },
       isVolatile: BoundExpression.subquery(subquery).isVolatile,
       isUncorrelated: isClosed && test == nil,
       access: planner.session.typeCatalog)
