@@ -89,6 +89,22 @@ extension RangeCluster {
     directory.ranges(of: relation).reduce(0) { $0 + ($1.newestState?.rows.liveCount ?? 0) }
   }
 
+  /// The row that currently follows `offset` others in a span. Like ``rowCount(of:)``, it is an
+  /// estimate that needs no messages or locks.
+  package func row(at offset: Int, in span: KeySpan, of relation: Int, isDescending: Bool)
+    -> RangeRow?
+  {
+    let ranges = directory.ranges(of: relation, in: span)
+    var skipped = offset
+    for range in isDescending ? Array(ranges.reversed()) : Array(ranges) {
+      guard let part = span.intersection(range.span), let rows = range.newestState?.rows,
+        let row = rows.row(after: &skipped, in: part, isDescending: isDescending)
+      else { continue }
+      return row
+    }
+    return nil
+  }
+
   /// The rows of all decided commits, without messages or locks.
   package func inspect(_ span: KeySpan = .all, of relation: Int) -> [RangeRow] {
     directory.ranges(of: relation, in: span).flatMap { range -> [RangeRow] in

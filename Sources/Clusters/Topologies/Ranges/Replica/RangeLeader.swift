@@ -6,6 +6,10 @@ import Simulation
 /// A request stays in ``queue`` until its final reply, and is tried again after each change.
 /// Every request is idempotent, because its sender repeats it until then.
 final class RangeLeader {
+  /// Only this many waiting requests learn at once that a lock has a new holder. The others learn
+  /// it when they are repeated, so that the messages per commit do not grow with the queue.
+  private static let notifiedCountMax = 8
+
   unowned let store: RangeCluster
   let replica: RangeReplica
   let range: ReplicatedRange
@@ -165,9 +169,10 @@ final class RangeLeader {
       continueMaintenance()
       var done: Set<ObjectIdentifier> = []
       let waiting = queue
-      for request in waiting {
+      for (position, request) in waiting.enumerated() {
+        let isNearFront = position - done.count < Self.notifiedCountMax
         let outer = exchange(&network.activity, with: request.activity)
-        if attempt(request) { done.insert(ObjectIdentifier(request)) }
+        if attempt(request, reportsChanges: isNearFront) { done.insert(ObjectIdentifier(request)) }
         network.activity = outer
       }
       if !done.isEmpty { queue.removeAll { done.contains(ObjectIdentifier($0)) } }
@@ -175,12 +180,13 @@ final class RangeLeader {
   }
 
   /// - Returns: whether the request has its final reply.
-  private func attempt(_ request: RangeRequest) -> Bool {
+  private func attempt(_ request: RangeRequest, reportsChanges: Bool = true) -> Bool {
     guard isServing, let reply = respond(to: request), isActive else { return false }
     guard case .waiting(let blocker) = reply else {
       request.reply(reply)
       return true
     }
+    guard reportsChanges || request.reportedBlocker == nil else { return false }
     if exchange(&request.reportedBlocker, with: .some(blocker)) != .some(blocker) {
       request.reply(reply)
     }

@@ -37,6 +37,18 @@ struct VersionStore {
     }
   }
 
+  /// The live row that follows `skipped` others in a span. Subtracts the rows that it passes.
+  func row(after skipped: inout Int, in span: KeySpan, isDescending: Bool) -> RangeRow? {
+    let indexes = span.indexes(in: rows) { $0.key }
+    for step in 0..<indexes.count {
+      let row = rows[isDescending ? indexes.upperBound - 1 - step : indexes.lowerBound + step]
+      guard let value = row.versions.last?.value else { continue }
+      if skipped == 0 { return (row.key, value) }
+      skipped -= 1
+    }
+    return nil
+  }
+
   /// - Parameter writes: sorted by key.
   mutating func apply(_ writes: [KeyChange], at timestamp: Tick) {
     var added: [(index: Int, row: Row)] = []

@@ -10,7 +10,9 @@ import Topologies
 /// A statement that is a whole transaction is run again if it loses a conflict, as Spanner's client
 /// libraries and CockroachDB do. It keeps its age, so it eventually wins.
 final class GatewayConnection: ClusterConnection {
-  private static let attemptCountMax = 100
+  /// A statement gets these attempts, and one more for each session that may be ahead of it.
+  private static let attemptCountMin = 100
+  private static let backoffMillisecondsMax = 100
 
   let client: ClientIdentity
   /// The result of `pg_backend_pid()`.
@@ -158,9 +160,11 @@ final class GatewayConnection: ClusterConnection {
   private func finish(_ result: Result<Outcome, EngineError>) {
     guard let pending = current else { return }
     if case .failure(let error) = result, error.code == SQLState.serializationFailure.rawValue,
-      attempt.mayRepeat, gateway.isIdle, store.allowsRetry, attempt.count < Self.attemptCountMax
+      attempt.mayRepeat, gateway.isIdle, store.allowsRetry,
+      attempt.count < Self.attemptCountMin + gateways.connections.count
     {
-      return cluster.network.after((attempt.count - 1) * Ticks.millisecond, on: node) { [self] in
+      let delay = min(attempt.count - 1, Self.backoffMillisecondsMax)
+      return cluster.network.after(delay * Ticks.millisecond, on: node) { [self] in
         if current === pending { run(pending) }
       }
     }

@@ -8,6 +8,9 @@ import Topologies
 ///
 /// A query outside a transaction block starts at a snapshot, without locks. If it turns out to
 /// write or to lock rows, its reads are repeated with locks, and must give the same entries.
+///
+/// Writers of one row all get shared locks, and only the oldest survives their upgrade. A retry
+/// therefore reads with exclusive locks where the statement has tried to write, and waits its turn.
 final class RangeStore: GatewayStore {
   private typealias Read = (spans: [KeySpan], relation: Int, entries: [StoredEntry])
 
@@ -23,6 +26,8 @@ final class RangeStore: GatewayStore {
   /// The transaction that the current statement has ended last. A retry inherits its age.
   private var previous: RangeTransaction?
   private var attempt = (isRetry: false, hasConflict: false, hasCommitted: false)
+  /// The keyspaces that the current statement's earlier attempts have tried to write.
+  private var contended: Set<UInt32> = []
   /// The conflict that has doomed the transaction, even if a handler has caught the error.
   private var conflict: EngineError?
 
@@ -38,7 +43,7 @@ final class RangeStore: GatewayStore {
 
   func beginAttempt(isRetry: Bool) {
     attempt = (isRetry, false, false)
-    if !isRetry { previous = nil }
+    if !isRetry { (previous, contended) = (nil, []) }
   }
 
   // MARK: - The catalog
@@ -142,6 +147,7 @@ final class RangeStore: GatewayStore {
       return spans.flatMap { store.inspect($0, of: relation) }
     }
     guard let transaction, snapshotReads != nil, !isExclusive else {
+      let isExclusive = isExclusive || attempt.isRetry && contended.contains(keyspace)
       return try read(spans, relation, try lockingTransaction(), isExclusive: isExclusive)
     }
     let entries = try read(spans, relation, transaction)
@@ -174,6 +180,7 @@ final class RangeStore: GatewayStore {
   }
 
   func commit(_ set: WriteSet) throws(EngineError) {
+    defer { if attempt.hasConflict { contended.formUnion(set.writes.lazy.map(\.keyspace)) } }
     if let conflict { throw conflict }
     if set.writes.isEmpty, transaction == nil || snapshotReads != nil { return }
     let locking = try lockingTransaction()
@@ -278,6 +285,12 @@ final class RangeStore: GatewayStore {
   func newRowKey() -> [UInt8] { connection.gateways.newRowKey(at: store.timestamp) }
 
   func rowCount(in keyspace: UInt32) -> Int { store.rowCount(of: Int(keyspace)) }
+
+  func entry(at offset: Int, in interval: KeyInterval, of keyspace: UInt32, isBackward: Bool)
+    -> StoredEntry?
+  {
+    store.row(at: offset, in: KeySpan(interval), of: Int(keyspace), isDescending: isBackward)
+  }
 
   func require(_ feature: GatewayFeature) throws(EngineError) { try feature.requireSupport() }
 

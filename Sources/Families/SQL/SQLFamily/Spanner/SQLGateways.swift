@@ -19,7 +19,7 @@ final class SQLGateways: RangeDatabase {
   }
 
   unowned let ranges: RangeCluster
-  private var connections: [GatewayConnection] = []
+  private(set) var connections: [GatewayConnection] = []
   private var nextObjectIDOfClosed: UInt32 = 0
   private var knownSchema = Schema()
   /// Has no rows, and resolves the names and keys of commands and views.

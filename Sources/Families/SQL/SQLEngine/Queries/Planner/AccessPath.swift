@@ -27,6 +27,15 @@ struct AccessPath {
   /// Expressions that are constant across the output rows.
   var fixed: [BoundExpression] = []
 
+  /// Whether a LIMIT can stop the scan before it has read all its rows.
+  func stopsEarly(for wanted: RequiredOrdering?) -> Bool {
+    guard let wanted, wanted.stopsEarly else { return false }
+    switch method {
+    case .sequential, .index, .indexOnly: return wanted.terms.isSatisfied(by: order, fixed: fixed)
+    case .bitmap, .nearest, .tuples, .ranges: return false
+    }
+  }
+
   /// Whether conditions on the keys of B-trees select the rows.
   var isKeyed: Bool {
     switch method {
@@ -128,10 +137,17 @@ struct AccessPathSearch {
       $0.hasConditions || $0.index.predicate != nil
     }
     // A gateway fetches and locks the whole table unless a B-tree condition limits the scan.
-    let needsKeys = planner.session.database.remote != nil || seeksCorrelatedRange(found)
+    let isRemote = planner.session.database.remote != nil
+    let seeksRange = seeksCorrelatedRange(found)
+    let needsKeys = isRemote || seeksRange
+    let fetchesPages = isRemote && wanted?.stopsEarly == true
+    func rank(_ path: AccessPath) -> Int {
+      guard needsKeys else { return 0 }
+      return path.isKeyed ? 2 : fetchesPages && path.stopsEarly(for: wanted) ? 1 : 0
+    }
     func consider(_ path: AccessPath) {
       let price = cost(of: path)
-      if needsKeys && path.isKeyed != best.isKeyed ? path.isKeyed : price < bestCost {
+      if rank(path) != rank(best) ? rank(path) > rank(best) : price < bestCost {
         best = path
         bestCost = price
       }
@@ -140,7 +156,8 @@ struct AccessPathSearch {
     for path in found.filter({ !$0.dependsOnPatterns }) + ordered(found) {
       for way in indexAccessPaths(path) { consider(way) }
     }
-    if let path = bitmap(found) { consider(path) }
+    // A bitmap scan cannot stop early.
+    if !(best.isKeyed && (fetchesPages || seeksRange)), let path = bitmap(found) { consider(path) }
     if let path = tuplePath() { consider(path) }
     for path in RangePath.all(table, conditions) { consider(accessPath(path)) }
     for path in NearestPath.all(table, conditions, wanted, planner.session) {

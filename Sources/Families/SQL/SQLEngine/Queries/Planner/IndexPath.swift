@@ -40,6 +40,8 @@ struct IndexPath {
   var excludesNulls = false
   /// Whether the index is scanned backward.
   var isBackward = false
+  /// On a gateway, the rows to fetch first if a LIMIT may stop the scan; nil to fetch all at once.
+  var firstRowCount: Int?
 
   /// The number of comparisons for each index entry. A partial index's predicate needs none.
   var keyTestCount: Int { covered.subtracting(implied).count + 2 * prefixes.count }

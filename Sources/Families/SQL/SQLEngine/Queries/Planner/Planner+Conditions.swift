@@ -92,8 +92,10 @@ extension Planner {
   func planPulledScan(_ scan: TableScan, _ conditions: [BoundExpression])
     throws(EngineError) -> PlanNode
   {
-    if wantedOrder == nil, conditions.contains(where: isCorrelatedRange) {
-      wantedOrder = RequiredOrdering(terms: [], rowLimit: pulledRowLimit ?? 1)
+    if isBelowLimit, wantedOrder == nil,
+      session.database.remote != nil || conditions.contains(where: isCorrelatedRange)
+    {
+      wantedOrder = RequiredOrdering(terms: [], rowLimit: pulledRowLimit, isLimited: true)
     }
     let served = indexedConditionPositions(scan, conditions)
     var early: [BoundExpression] = []

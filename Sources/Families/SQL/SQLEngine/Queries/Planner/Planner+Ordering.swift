@@ -68,7 +68,8 @@ extension Planner {
     let wanted = RequiredOrdering(terms: [], rowLimit: rowLimit(node), isLimited: node.count != nil)
     let first = subplans.count
     (pullsRows, pulledRowLimit) = (wanted.isLimited, wanted.rowLimit)
-    defer { pulledRowLimit = nil }
+    let wasBelowLimit = exchange(&isBelowLimit, with: wanted.isLimited)
+    defer { (pulledRowLimit, isBelowLimit) = (nil, wasBelowLimit) }
     let input = try plan(node.input)
     guard input.facts.startCost > Self.replannedCostMin, wanted.rowLimit ?? 1 < input.facts.rows
     else { return input }

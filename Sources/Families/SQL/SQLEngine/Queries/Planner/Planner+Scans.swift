@@ -52,7 +52,7 @@ extension Planner {
       return try lookup(path, reading, size)
     }
     noteParameters(in: conditions, of: table, best)
-    let node = try pinned(try makeNode(best, reading), reading)
+    let node = try pinned(try makeNode(best, reading, for: wanted), reading)
     node.facts.rows = rows
     if case .tuples(let path) = best.method { node.facts.rows = path.rowCount(size, self) }
     node.facts.startCost = best.startupCost
@@ -111,13 +111,21 @@ extension Planner {
     return labeled(node, reading.table.relation, reading.table.scan)
   }
 
-  private func makeNode(_ path: AccessPath, _ reading: TableReading) throws(EngineError)
-    -> PlanNode
+  private func makeNode(_ path: AccessPath, _ reading: TableReading, for wanted: RequiredOrdering?)
+    throws(EngineError) -> PlanNode
   {
-    switch path.method {
-    case .sequential: try tableScan(reading)
-    case .index(let index): try indexScan(index, reading)
-    case .indexOnly(let index): try indexOnlyScan(index, reading)
+    var firstRowCount: Int?
+    if session.database.remote != nil, path.stopsEarly(for: wanted) {
+      firstRowCount = wanted?.rowLimit.map { Int(min($0, 1e9)) } ?? PagedFetch.defaultRowCount
+    }
+    func paged(_ index: consuming IndexPath) -> IndexPath {
+      index.firstRowCount = firstRowCount
+      return index
+    }
+    return switch path.method {
+    case .sequential: try tableScan(reading, firstRowCount: firstRowCount)
+    case .index(let index): try indexScan(paged(index), reading)
+    case .indexOnly(let index): try indexOnlyScan(paged(index), reading)
     case .nearest(let nearest): try nearestScan(nearest, reading)
     case .tuples(let tuples): try tupleScan(tuples, reading)
     case .ranges(let ranges): try rangeScan(ranges, reading)
@@ -190,11 +198,17 @@ extension Planner {
     return result
   }
 
-  private func tableScan(_ reading: TableReading) throws(EngineError) -> PlanNode {
+  private func tableScan(_ reading: TableReading, firstRowCount: Int? = nil) throws(EngineError)
+    -> PlanNode
+  {
     let filter = try RowFilter(reading, reading.conditions, self)
+    let whole = SequentialScan(reading: reading, filter: filter, mayReadAhead: isReadOnly)
+    let operation: any PlanOperator =
+      if let firstRowCount { PagedTableScan(whole: whole, firstRowCount: firstRowCount) } else {
+        whole
+      }
     let node = PlanNode(
-      "Seq Scan", reading.columns, scanned: reading.relationID,
-      running: SequentialScan(reading: reading, filter: filter, mayReadAhead: isReadOnly))
+      "Seq Scan", reading.columns, scanned: reading.relationID, running: operation)
     node.detail.filter = reading.conditions
     return node
   }

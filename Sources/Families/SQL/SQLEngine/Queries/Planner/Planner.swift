@@ -37,6 +37,8 @@ final class Planner {
   var commonTableRows: [Int: Double] = [:]
   /// The constant LIMIT that ``pullsRows`` comes from, if any.
   var pulledRowLimit: Double?
+  /// Whether ``pullsRows`` comes from a LIMIT or an EXISTS, and not from a cursor or side effects.
+  var isBelowLimit = false
   /// Whether the statement has no side effects, so that when and how many rows it reads is
   /// unobservable.
   private(set) var isReadOnly = false

@@ -55,6 +55,24 @@ final class CachedTable {
     remember(wanted, in: index)
   }
 
+  /// See ``RemoteStorage/fetchNext(_:of:)``.
+  func fetchNext(_ scan: inout PagedFetch, from store: any GatewayStore) throws(EngineError)
+    -> [UInt8]?
+  {
+    let (keyspace, rest) = (scan.index ?? layout.keyspace, scan.rest)
+    guard !isComplete || statement.isExclusive, layout.keyspaces.contains(keyspace),
+      !missing([rest], in: keyspace).isEmpty,
+      let last = store.entry(
+        at: scan.rowCount - 1, in: rest, of: keyspace, isBackward: scan.isBackward),
+      let page = scan.takePage(through: last.key)
+    else {
+      try fetch([rest], in: keyspace, from: store)
+      return nil
+    }
+    try fetch([page], in: keyspace, from: store)
+    return keyspace == layout.keyspace ? last.key : last.key.dropLast(last.value.count)
+  }
+
   private func missing(_ intervals: [KeyInterval], in keyspace: ObjectID) -> [KeyInterval] {
     var seen: Set<KeyInterval> = []
     return intervals.filter { interval in

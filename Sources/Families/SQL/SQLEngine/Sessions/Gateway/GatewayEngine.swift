@@ -13,7 +13,7 @@ import SQLSyntax
 /// 3. A transaction commits here only after it has committed in the store.
 ///
 /// **Source:** Taft et al., "CockroachDB: The Resilient Geo-Distributed SQL Database", SIGMOD 2020.
-/// **Differs:** no filter, limit or aggregate is pushed down, and writes are buffered until the
+/// **Differs:** no filter or aggregate is pushed down, and writes are buffered until the
 /// commit, as in Spanner.
 package final class GatewayEngine {
   package static let stalenessSetting = "spanner.read_only_staleness"
@@ -264,6 +264,11 @@ extension GatewayEngine: RemoteStorage {
   func fetch(_ intervals: [KeyInterval], in index: ObjectID, of heap: ObjectID) throws(EngineError)
   {
     if let store { try table(heap)?.fetch(intervals, in: index, from: store) }
+  }
+
+  func fetchNext(_ scan: inout PagedFetch, of heap: ObjectID) throws(EngineError) -> [UInt8]? {
+    guard let store, let table = table(heap) else { return nil }
+    return try table.fetchNext(&scan, from: store)
   }
 
   func fetchState(of relation: Relation) throws(EngineError) {

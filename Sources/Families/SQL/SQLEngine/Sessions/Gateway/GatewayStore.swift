@@ -27,6 +27,10 @@ package protocol GatewayStore: AnyObject {
   /// A key for a row of a table without a primary key. All such keys have the same length.
   func newRowKey() -> [UInt8]
   func rowCount(in keyspace: UInt32) -> Int
+  /// The entry that probably follows `offset` others in an interval. It only decides where a read
+  /// ends, so it takes no lock.
+  func entry(at offset: Int, in interval: KeyInterval, of keyspace: UInt32, isBackward: Bool)
+    -> StoredEntry?
   func require(_ feature: GatewayFeature) throws(EngineError)
   /// The rows of `loupe_ranges`.
   var ranges: [RangeStatus] { get }

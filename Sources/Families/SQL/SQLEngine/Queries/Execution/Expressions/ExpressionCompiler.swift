@@ -223,7 +223,9 @@ struct ExpressionCompiler {
 
   private func compile(_ subquery: BoundSubquery) throws(EngineError) -> any Evaluator {
     let plan = try planner.requiring(planner.needed) { () throws(EngineError) in
-      try planner.correlating(subquery.plan.plan) { () throws(EngineError) in
+      let wasBelowLimit = exchange(&planner.isBelowLimit, with: subquery.kind == .exists)
+      defer { planner.isBelowLimit = wasBelowLimit }
+      return try planner.correlating(subquery.plan.plan) { () throws(EngineError) in
         planner.pullsRows = subquery.kind == .exists
         return try planner.plan(
           planner.pullsRows ? planner.firstRow(of: subquery.plan.plan) : subquery.plan.plan)

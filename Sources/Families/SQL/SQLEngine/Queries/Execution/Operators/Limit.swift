@@ -19,7 +19,7 @@ struct Limit: RowOperator {
     var (skip, left) = try limit.offsetAndLimit(context)
     // A sort or an aggregate does its work when it is opened.
     guard left != 0 else { return BatchStream { nil } }
-    if let left, readsIndex { context.wantedRowCount = min(skip, 1024) + min(left, 1024) }
+    if let left, readsIndex { context.wantedRowCount = skip + left }
     defer { context.wantedRowCount = nil }
     let stream = try input.open(context)
     return BatchStream { () throws(EngineError) in
@@ -40,7 +40,7 @@ struct Limit: RowOperator {
   func push(_ context: ExecutionContext, to take: RowConsumer) throws(EngineError) {
     var (skip, left) = try limit.offsetAndLimit(context)
     guard left != 0 else { return }
-    if let left, readsIndex { context.wantedRowCount = min(skip, 1024) + min(left, 1024) }
+    if let left, readsIndex { context.wantedRowCount = skip + left }
     defer { context.wantedRowCount = nil }
     try input.push(context) { (row) throws(EngineError) in
       skip -= 1

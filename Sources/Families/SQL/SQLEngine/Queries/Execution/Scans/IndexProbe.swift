@@ -36,6 +36,8 @@ final class IndexProbe {
   let isBackward: Bool
   /// Whether it looks up one value of a unique key.
   let isUnique: Bool
+  /// See ``IndexPath/firstRowCount``.
+  let firstRowCount: Int?
   private let equal: [(value: any Evaluator, isArray: Bool)]
   private let bounds: [(values: [any Evaluator], isStart: Bool, isInclusive: Bool)]
   /// The positions of the keys that must be NULL.
@@ -44,7 +46,7 @@ final class IndexProbe {
   private let order: KeyOrder
 
   init(_ path: IndexPath, _ compiler: ExpressionCompiler) throws(EngineError) {
-    storage = path.index.storage
+    (storage, firstRowCount) = (path.index.storage, path.firstRowCount)
     (isBackward, isUnique) = (path.isBackward, path.isUnique)
     excludesNulls = path.excludesNulls || !path.bounds.isEmpty
     var equal: [(value: any Evaluator, isArray: Bool)] = []

@@ -20,12 +20,14 @@ final class IndexScanRun {
   private var pages: PageReader
   /// Whether ``pages`` has descended the index for the current range.
   private var hasDescended = false
+  /// Replaces ``ranges`` on a gateway, if a LIMIT may stop the scan.
+  private var pager: IndexPager?
 
   init(_ probe: IndexProbe, _ heap: Heap, _ context: ExecutionContext) throws(EngineError) {
     let index = try context.session.database.tree(probe.storage)
     self.heap = heap
-    batchSize = max(1, min(context.wantedRowCount ?? .max, Self.initialBatchSize))
-    context.wantedRowCount = nil
+    let wanted = context.wantedRowCount.take()
+    batchSize = max(1, min(wanted ?? .max, Self.initialBatchSize))
     self.index = index
     self.context = context
     storage = probe.storage
@@ -35,7 +37,7 @@ final class IndexScanRun {
     let remote = context.session.database.remote
     if reads != nil || remote != nil || !probe.isSingleLookup {
       ranges = try probe.ranges(context)[...]
-      try remote?.fetch(ranges.compactMap { $0.interval(index.order) }, in: storage, of: heap.id)
+      if let remote { try fetch(from: remote, pageSize: probe.firstRowCount.map { wanted ?? $0 }) }
     } else if let key = try probe.key([], context) {
       (from, end) = isBackward ? (.above(key), .below(key)) : (.below(key), .above(key))
     }
@@ -43,9 +45,21 @@ final class IndexScanRun {
     heap.recorder?.noteSearch(of: storage, in: heap)
   }
 
+  /// Fetches the ranges now, or prepares to fetch a single one in pages.
+  private func fetch(from remote: any RemoteStorage, pageSize: Int?) throws(EngineError) {
+    let intervals = ranges.compactMap { $0.interval(index.order) }
+    guard let pageSize, !isUnique, ranges.count == 1, let keys = intervals.first,
+      let range = ranges.popFirst()
+    else { return try remote.fetch(intervals, in: storage, of: heap.id) }
+    pager = IndexPager(
+      PagedFetch(keys, in: storage, isBackward: isBackward, rowCount: pageSize), of: heap.id,
+      lower: index.lowerKey(range.lower, isInclusive: range.isLowerInclusive),
+      upper: index.upperKey(range.upper, isInclusive: range.isUpperInclusive))
+  }
+
   /// Returns the next batch of visible row versions, or nil at the end of the scan.
   func nextVersions() throws(EngineError) -> [Int]? {
-    if from == nil, !beginNextRange() { return nil }
+    if from == nil, try !beginNextRange() { return nil }
     let start = isBackward || hasDescended ? nil : from
     if let start, let dead = index.deadRange, dead.contains(start) { from = dead.upperBound }
     var hiddenCount = 0
@@ -57,6 +71,7 @@ final class IndexScanRun {
       hiddenCount += found.count
       found.removeAll { !isVisible($0) }
       hiddenCount -= found.count
+      if let pager { found = found.filter(pager.isNew) }
       // PostgreSQL has pruned or marked most of a unique key's old versions.
       if isUnique { pages.fetch(found) }
       index.usage.fetchCount += found.count
@@ -91,6 +106,7 @@ final class IndexScanRun {
       index.usage.fetchCount += fetchCount
       if reads != nil { try recordReads(found.map(\.version)) }
       found.removeAll { !isVisible($0.version) }
+      if let pager { found = found.filter { pager.isNew($0.version) } }
     }
   }
 
@@ -104,7 +120,7 @@ final class IndexScanRun {
     var batch: [Item] = []
     while batch.isEmpty || batch.count < batchSize && from != nil {
       try context.budget.check(taking: batchSize << 10)
-      if from == nil, !beginNextRange() { return nil }
+      if from == nil, try !beginNextRange() { return nil }
       var found: [Item] = []
       found.reserveCapacity(min(batchSize, Self.initialBatchSize))
       readLeaf(limit: batchSize - batch.count, into: &found)
@@ -132,7 +148,8 @@ final class IndexScanRun {
   /// Returns all row versions in the scanned ranges without checking visibility, for bitmap scans.
   func allVersions() throws(EngineError) -> [Int] {
     var found: [Int] = []
-    while from != nil || beginNextRange() {
+    while true {
+      if from == nil, try !beginNextRange() { break }
       try context.checkInterrupt()
       readLeaf(limit: .max, into: &found)
     }
@@ -142,8 +159,14 @@ final class IndexScanRun {
   }
 
   /// Advances to the next index range. Returns false if none is left.
-  private func beginNextRange() -> Bool {
-    guard let stretch = ranges.popFirst() else { return false }
+  private func beginNextRange() throws(EngineError) -> Bool {
+    guard let stretch = ranges.popFirst() else {
+      guard let pager, let remote = context.session.database.remote,
+        let part = try pager.next(from: remote)
+      else { return false }
+      (from, end, hasDescended) = (part.from, part.end, false)
+      return true
+    }
     let lower = index.lowerKey(stretch.lower, isInclusive: stretch.isLowerInclusive)
     let upper = index.upperKey(stretch.upper, isInclusive: stretch.isUpperInclusive)
     hasDescended = false
