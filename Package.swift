@@ -1,11 +1,5 @@
-// swift-tools-version: 6.2
+// swift-tools-version: 6.3
 import PackageDescription
-
-#if os(Linux)
-  import Glibc
-#else
-  import Darwin
-#endif
 
 /// The list of families, in the order in which ports are listed. Scripts/run reads these lines.
 let families = [
@@ -72,48 +66,19 @@ let rules: [SwiftSetting] =
 let inlinedModules = ["BSON"]
 let inlining = SwiftSetting.unsafeFlags(["-enable-cmo-everything"], .when(configuration: .release))
 
-/// Makes the Swift runtime skip its search for a backtracer. See `CStartup`.
-let startupWrapper = "--wrap=swift_copyAuxiliaryExecutablePath"
-
-/// Loading shared libraries takes half of the startup time. So a release build is fully static
-/// where the system has the archives, and otherwise links only Swift's libraries statically.
-let staticLinking = LinkerSetting.unsafeFlags(
-  hasArchives
-    ? ["-static-executable", "-ltinfo", "-lbsd", "-lmd", "-Xlinker", startupWrapper]
-    : ["-static-stdlib", "-Xclang-linker", "-no-pie"],
-  .when(platforms: [.linux], configuration: .release))
-
-/// Test builds (`Scripts/test`) link dynamically, because Swift Testing has no static library.
-let linking = Context.environment["LOUPE_TESTS"] == nil ? [staticLinking] : []
-
-/// Whether all system libraries are available as static archives. On Debian they come with the
-/// packages that Scripts/needs installs.
-var hasArchives: Bool {
-  let required = [
-    "edit", "tinfo", "bsd", "md", "stemmer", "pcre2-8", "utf8proc", "z", "zstd", "lz4", "snappy",
-    "c",
-  ]
-  let optional = (luaLibrary.map { [$0] } ?? []) + (hasOpenSSL ? ["ssl", "crypto"] : [])
-  return (required + optional).allSatisfy { hasLibrary($0, endings: ["a"]) }
+/// The words of an environment variable; nil if it is unset.
+func words(in variable: String) -> [String]? {
+  Context.environment[variable]?.split { $0 == " " || $0 == "," }.map(String.init)
 }
 
-/// The name of the Lua 5.1 library on this system. Without it, only kv's scripts are unavailable.
-var luaLibrary: String? { ["lua5.1", "lua-5.1", "lua.5.1"].first { hasLibrary($0) } }
-var hasLua: Bool { luaLibrary != nil }
+// Scripts/compile sets these three variables to match the system. An empty list of libraries leaves
+// out kv's scripts or TLS.
+let luaLibraries = words(in: "LOUPE_LUA_LIBRARIES") ?? ["lua5.1", "m"]
+let tlsLibraries = words(in: "LOUPE_TLS_LIBRARIES") ?? ["ssl", "crypto"]
+let releaseLinkFlags = words(in: "LOUPE_RELEASE_LINK_FLAGS") ?? []
 
-/// Without OpenSSL, everything works except TLS.
-var hasOpenSSL: Bool { hasLibrary("ssl") && hasLibrary("crypto") }
-
-/// Searches the linker's folders. `Scripts/libraries` adds pkg-config's folders to `LIBRARY_PATH`.
-func hasLibrary(_ name: String, endings: [String] = ["so", "dylib"]) -> Bool {
-  let added = (Context.environment["LIBRARY_PATH"] ?? "").split(separator: ":").map(String.init)
-  let system = ["lib/x86_64-linux-gnu", "lib/aarch64-linux-gnu", "lib64", "lib"].map {
-    "/usr/\($0)"
-  }
-  return (added + system).contains { folder in
-    endings.contains { access("\(folder)/lib\(name).\($0)", R_OK) == 0 }
-  }
-}
+/// The test targets that Scripts/test builds: all if it is empty, and nil in any other build.
+let chosenTests = words(in: "LOUPE_TESTS")
 
 /// The name of a target is the last component of its path.
 func name(of path: String) -> String { path.split(separator: "/").last.map(String.init) ?? path }
@@ -130,15 +95,18 @@ func module(_ path: String, uses: [String] = [], library: String? = nil, embedsT
     plugins: embedsText ? ["EmbedText"] : [])
 }
 
-/// A module's test target, at the same path in `Tests`. Its `Scripts` folder holds golden scripts.
+/// A module's test target, at the same path in `Tests`.
 /// - Parameter uses: dependencies other than the module, TestKit and the modules that they import.
-func tests(of path: String, uses: [String] = []) -> Target {
-  let folder = "Tests/\(path)Tests"
-  let hasScripts = access("\(Context.packageDirectory)/\(folder)/Scripts", R_OK) == 0
-  return .testTarget(
-    name: name(of: folder),
-    dependencies: ([name(of: path), "TestKit"] + uses).map { .byName(name: $0) }, path: folder,
-    exclude: hasScripts ? ["Scripts"] : [], swiftSettings: rules)
+func tests(of path: String, uses: [String] = [], exclude: [String] = []) -> Target {
+  .testTarget(
+    name: name(of: path) + "Tests",
+    dependencies: ([name(of: path), "TestKit"] + uses).map { .byName(name: $0) },
+    path: "Tests/\(path)Tests", exclude: exclude, swiftSettings: rules)
+}
+
+/// A test target with golden scripts, which are in its `Scripts` folder.
+func goldenTests(of path: String, uses: [String] = []) -> Target {
+  tests(of: path, uses: uses, exclude: ["Scripts"])
 }
 
 func dependencies(of target: Target) -> [String] {
@@ -154,11 +122,9 @@ func narrow(_ package: Package) {
   // Remove the tests that depend on a family that is no longer in the list.
   let defined = Set(package.targets.map(\.name))
   package.targets.removeAll { $0.isTest && !dependencies(of: $0).allSatisfy(defined.contains) }
-  let isComplete = chosenFamilies.count == families.count
-  let names = isComplete ? Context.environment["LOUPE_TESTS"] : "loupe"
-  guard let names, !names.isEmpty else { return }
-  var kept: Set<String> = []
-  var pending = names.split(separator: ",").map(String.init)
+  var pending = chosenFamilies.count == families.count ? chosenTests ?? [] : ["loupe"]
+  guard !pending.isEmpty else { return }
+  var kept: Set = ["RunnerAnchor"]
   while let name = pending.popLast() {
     guard kept.insert(name).inserted, let target = package.targets.first(where: { $0.name == name })
     else { continue }
@@ -172,11 +138,9 @@ func narrow(_ package: Package) {
 /// The families that `LOUPE_FAMILIES` (comma-separated) names; all if it is unset or empty.
 let chosenFamilies: [Family] = {
   let known = families.map(\.name)
-  let chosen = (Context.environment["LOUPE_FAMILIES"] ?? "").split(separator: ",").map(String.init)
+  let chosen = words(in: "LOUPE_FAMILIES") ?? []
   if let unknown = chosen.first(where: { !known.contains($0) }) {
-    let message = "unknown family '\(unknown)' (valid: \(known.joined(separator: ", ")))\n"
-    write(STDERR_FILENO, message, message.utf8.count)
-    exit(2)
+    fatalError("unknown family '\(unknown)' (valid: \(known.joined(separator: ", ")))")
   }
   return families.filter { chosen.isEmpty || chosen.contains($0.name) }
 }()
@@ -184,7 +148,7 @@ let chosenFamilies: [Family] = {
 let everyFamily = families.map(\.export)
 
 let libraries: [Target] = [
-  module("Base/Core", uses: ["CChecksum"]),
+  module("Base/Core", uses: ["CChecksum", "POSIX"]),
   module("Base/EngineAPI", uses: ["CFibers", "Core"]),
   module("Base/Experiments", uses: ["EngineAPI"]),
   module("Libraries/Collations", uses: ["Core", "UnicodeText"]),
@@ -262,7 +226,7 @@ let interface: [Target] = [
       "Core", "DataFormats", "EngineAPI", "EngineHost", "JavaScript", "Labs", "RegularExpressions",
       "Rendering", "Shell", "Workbench",
     ]),
-  module("Interface/LineEditor", uses: ["CEdit", "Core", "EngineAPI", "Rendering"]),
+  module("Interface/LineEditor", uses: ["CEdit", "Core", "EngineAPI", "POSIX", "Rendering"]),
   module("Interface/Rendering", uses: ["DataFormats", "DateTime", "EngineAPI"]),
   module("Interface/Samples", uses: ["EngineAPI"]),
   module(
@@ -276,7 +240,8 @@ let interface: [Target] = [
 ]
 
 let platform: [Target] = [
-  module("Platform/Sockets", uses: ["CSockets", "EngineAPI", "TLS"]),
+  module("Platform/POSIX"),
+  module("Platform/Sockets", uses: ["CSockets", "EngineAPI", "POSIX", "TLS"]),
   module("Platform/TLS", uses: ["COpenSSL", "Digests", "EngineAPI"]),
   .systemLibrary(name: "CAllocator", path: "Sources/Platform/C/CAllocator"),
   .target(name: "CChecksum", path: "Sources/Platform/C/CChecksum"),
@@ -285,12 +250,12 @@ let platform: [Target] = [
   .target(name: "CFibers", path: "Sources/Platform/C/CFibers"),
   .target(
     name: "CLua", path: "Sources/Platform/C/CLua",
-    cSettings: hasLua ? [.define("LOUPE_HAS_LUA")] : [],
-    linkerSettings: luaLibrary.map { [.linkedLibrary($0), .linkedLibrary("m")] } ?? []),
+    cSettings: luaLibraries.isEmpty ? [] : [.define("LOUPE_HAS_LUA")],
+    linkerSettings: luaLibraries.map { .linkedLibrary($0) }),
   .target(
     name: "COpenSSL", path: "Sources/Platform/C/COpenSSL",
-    cSettings: hasOpenSSL ? [.define("LOUPE_HAS_OPENSSL")] : [],
-    linkerSettings: hasOpenSSL ? [.linkedLibrary("ssl"), .linkedLibrary("crypto")] : []),
+    cSettings: tlsLibraries.isEmpty ? [] : [.define("LOUPE_HAS_OPENSSL")],
+    linkerSettings: tlsLibraries.map { .linkedLibrary($0) }),
   .systemLibrary(name: "CCompression", path: "Sources/Platform/C/CCompression"),
   .systemLibrary(name: "CPCRE2", path: "Sources/Platform/C/CPCRE2"),
   .systemLibrary(name: "CUTF8Proc", path: "Sources/Platform/C/CUTF8Proc"),
@@ -308,21 +273,31 @@ let plugins: [Target] = [
 
 let programModules = [
   "BundledLessons", "CAllocator", "CStartup", "ConsistencyCheckers", "Core", "Demos", "EngineHost",
-  "Lessons", "LineEditor", "RemoteClient", "Rendering", "Server", "Shell", "Simulation", "Sockets",
-  "Storage", "TLS", "Topologies", "Workbench",
+  "Lessons", "LineEditor", "POSIX", "RemoteClient", "Rendering", "Server", "Shell", "Simulation",
+  "Sockets", "Storage", "TLS", "Topologies", "Workbench",
 ]
 
 let program: Target = .executableTarget(
   name: "loupe",
   dependencies: (programModules + chosenFamilies.map(\.export)).map { .byName(name: $0) },
-  swiftSettings: rules + (hasLua ? [] : [.define("WITHOUT_LUA")])
-    + (hasOpenSSL ? [] : [.define("WITHOUT_OPENSSL")]), linkerSettings: linking,
+  swiftSettings: rules + (luaLibraries.isEmpty ? [.define("WITHOUT_LUA")] : [])
+    + (tlsLibraries.isEmpty ? [.define("WITHOUT_OPENSSL")] : []),
+  linkerSettings: [.unsafeFlags(releaseLinkFlags, .when(configuration: .release))],
   plugins: ["ListFamilies"])
+
+/// Only Scripts/test builds these. A plain `swift run` needs the package to have one executable, and
+/// a plain `swift test` needs the standard test runner.
+let scriptOnlyTargets: [Target] = [
+  .executableTarget(
+    name: "LineEditorDemo", dependencies: ["Core", "LineEditor", "POSIX"],
+    path: "Tests/Interface/LineEditorDemo", swiftSettings: rules),
+  .testTarget(name: "RunnerAnchor", path: "Tests/Runner/RunnerAnchor", swiftSettings: rules),
+]
 
 let testTargets: [Target] = [
   .target(
-    name: "TestKit", dependencies: ["Core", "EngineHost", "Rendering"], path: "Tests/TestKit",
-    swiftSettings: rules),
+    name: "TestKit", dependencies: ["Core", "EngineHost", "POSIX", "Rendering"],
+    path: "Tests/TestKit", swiftSettings: rules),
   .target(
     name: "ServerKit", dependencies: ["RemoteClient", "Server", "Shell", "TestKit", "Topologies"],
     path: "Tests/ServerKit", swiftSettings: rules),
@@ -341,44 +316,41 @@ let testTargets: [Target] = [
   tests(of: "Libraries/DateTime"),
   tests(of: "Libraries/Digests"),
   tests(of: "Libraries/Geo"),
-  tests(of: "Libraries/JavaScript"),
+  goldenTests(of: "Libraries/JavaScript"),
   tests(of: "Libraries/RegularExpressions"),
-  tests(of: "Libraries/Storage"),
+  goldenTests(of: "Libraries/Storage"),
   tests(of: "Libraries/TextAnalysis"),
   tests(of: "Families/SQL/SQLSyntax"),
-  tests(of: "Families/SQL/SQLEngine"),
-  tests(of: "Families/Document/DocumentEngine"),
-  tests(of: "Families/KeyValue/KeyValueEngine", uses: ["Shell"]),
-  tests(of: "Families/WideColumn/WideColumnEngine"),
-  tests(of: "Families/Graph/GraphEngine"),
-  tests(of: "Families/Search/SearchEngine"),
-  tests(of: "Families/Stream/StreamEngine"),
-  tests(of: "Families/Queue/QueueEngine"),
-  tests(of: "Families/SQL/SQLFamily", uses: ["ServerKit"]),
-  tests(of: "Families/Document/DocumentFamily", uses: ["ServerKit"]),
-  tests(of: "Families/KeyValue/KeyValueFamily", uses: ["ServerKit"]),
-  tests(of: "Families/WideColumn/WideColumnFamily", uses: ["ServerKit"]),
-  tests(of: "Families/Graph/GraphFamily", uses: ["ServerKit"]),
-  tests(of: "Families/Search/SearchFamily", uses: ["ServerKit"]),
-  tests(of: "Families/Stream/StreamFamily", uses: ["ServerKit"]),
-  tests(of: "Families/Queue/QueueFamily", uses: ["ServerKit"]),
-  tests(of: "Runtime/EngineHost", uses: ["Storage"]),
-  tests(of: "Runtime/Server", uses: ["ServerKit"] + everyFamily),
+  goldenTests(of: "Families/SQL/SQLEngine"),
+  goldenTests(of: "Families/Document/DocumentEngine"),
+  goldenTests(of: "Families/KeyValue/KeyValueEngine", uses: ["Shell"]),
+  goldenTests(of: "Families/WideColumn/WideColumnEngine"),
+  goldenTests(of: "Families/Graph/GraphEngine"),
+  goldenTests(of: "Families/Search/SearchEngine"),
+  goldenTests(of: "Families/Stream/StreamEngine"),
+  goldenTests(of: "Families/Queue/QueueEngine"),
+  goldenTests(of: "Families/SQL/SQLFamily", uses: ["ServerKit"]),
+  goldenTests(of: "Families/Document/DocumentFamily", uses: ["ServerKit"]),
+  goldenTests(of: "Families/KeyValue/KeyValueFamily", uses: ["ServerKit"]),
+  goldenTests(of: "Families/WideColumn/WideColumnFamily", uses: ["ServerKit"]),
+  goldenTests(of: "Families/Graph/GraphFamily", uses: ["ServerKit"]),
+  goldenTests(of: "Families/Search/SearchFamily", uses: ["ServerKit"]),
+  goldenTests(of: "Families/Stream/StreamFamily", uses: ["ServerKit"]),
+  goldenTests(of: "Families/Queue/QueueFamily", uses: ["ServerKit"]),
+  goldenTests(of: "Runtime/EngineHost", uses: ["Storage"]),
+  goldenTests(of: "Runtime/Server", uses: ["ServerKit"] + everyFamily),
   tests(of: "Runtime/Workbench", uses: ["ServerKit", "loupe"] + everyFamily),
   tests(of: "Runtime/ChangeCapture", uses: ["Demos"] + everyFamily),
   tests(of: "Clusters/Simulation", uses: ["SQLFamily"]),
-  tests(of: "Clusters/Topologies", uses: ["ServerKit"] + everyFamily),
+  goldenTests(of: "Clusters/Topologies", uses: ["ServerKit"] + everyFamily),
   tests(of: "Clusters/ConsistencyCheckers"),
   tests(of: "Teaching/Labs"),
   tests(of: "Teaching/Demos", uses: everyFamily),
-  tests(of: "Interface/ImportExport", uses: ["Shell"] + everyFamily),
+  goldenTests(of: "Interface/ImportExport", uses: ["Shell"] + everyFamily),
   tests(of: "Interface/Lessons", uses: everyFamily),
-  .executableTarget(
-    name: "LineEditorDemo", dependencies: ["Core", "LineEditor"],
-    path: "Tests/Interface/LineEditorDemo", swiftSettings: rules),
-  tests(of: "Interface/LineEditor", uses: ["LineEditorDemo"]),
+  tests(of: "Interface/LineEditor", uses: chosenTests == nil ? [] : ["LineEditorDemo"]),
   tests(of: "Interface/Rendering"),
-  tests(of: "Interface/Shell"),
+  goldenTests(of: "Interface/Shell"),
   tests(of: "loupe"),
 ]
 
@@ -394,7 +366,7 @@ let package = Package(
     .library(name: "Simulation", targets: ["Simulation"]),
   ],
   targets: libraries + families.flatMap { targets(of: $0) } + runtime + clusters + teaching
-    + interface + platform
-    + plugins + [program] + testTargets
+    + interface + platform + plugins + [program] + testTargets
+    + (chosenTests == nil ? [] : scriptOnlyTargets)
 )
 narrow(package)

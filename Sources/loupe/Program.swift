@@ -2,15 +2,11 @@ import BundledLessons
 import EngineAPI
 import EngineHost
 import Lessons
-import Simulation
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 import RemoteClient
 import Rendering
 import Shell
+import Simulation
 import Workbench
 
 /// One invocation of `loupe`, from parsing the command line to the exit status.

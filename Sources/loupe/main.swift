@@ -1,9 +1,5 @@
 import CStartup
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 
 var commandLine: [String] = []
 while let argument = loupe_argument(Int32(commandLine.count + 1)) {

@@ -6,7 +6,7 @@ enum ImportRules {
     SourceTree.shared.swiftFiles.filter { !$0.isTest }.map { ($0.module, $0.group) }
   ) { first, _ in first }
 
-  private static let system = ["Glibc", "Darwin"]
+  private static let system = ["POSIX"]
 
   /// The system modules and C wrappers that a module may import.
   private static let outside: [String: [String]] = [
@@ -14,7 +14,7 @@ enum ImportRules {
     "Compression": ["CCompression"], "Digests": ["CDigests"],
     "RegularExpressions": ["CPCRE2"], "UnicodeText": ["CUTF8Proc"], "TextAnalysis": ["CStemmer"],
     "KeyValueEngine": ["CLongDouble", "CLua", "CPrefetch"], "SQLEngine": ["CPrefetch"],
-    "SearchEngine": ["CPrefetch"], "TLS": ["COpenSSL"],
+    "SearchEngine": ["CPrefetch"], "TLS": ["COpenSSL"], "POSIX": ["Glibc", "Darwin"],
     // Signal handlers use atomic counters.
     "LineEditor": system + ["CEdit", "Synchronization"],
     // A thread other than the engine thread may request that a statement stop.
@@ -55,24 +55,25 @@ enum ImportRules {
 
   /// Individual files that may import more than the rest of their module.
   private static let exceptions: [String: [String]] = [
-    "Sources/Base/Core/Numbers/Math.swift": ["Glibc", "Darwin"],
+    "Sources/Base/Core/Numbers/Math.swift": system,
     "Sources/Base/Core/Bytes/CRC32C.swift": ["CChecksum"],
     // A separate thread draws the progress line while a statement runs.
     "Sources/loupe/Interactive/ProgressIndicator.swift": ["Synchronization"],
     "Sources/loupe/System/SecondThread.swift": ["Synchronization"],
     // Its signal handler reads an atomic.
-    "Tests/TestKit/Properties/Fuzzing.swift": ["Glibc", "Darwin", "Synchronization"],
+    "Tests/TestKit/Properties/Fuzzing.swift": system + ["Synchronization"],
   ]
 
   /// Folders that may import more than their module. The pseudo-terminal needs system calls.
   private static let folderExceptions: [String: [String]] = [
-    "Tests/TestKit/Terminal/": ["Glibc", "Darwin"]
+    "Tests/TestKit/Terminal/": system
   ]
 
   /// Returns the rule that an import violates, or nil if it is allowed.
   static func violation(importing imported: String, in file: SourceFile) -> String? {
-    let group = groups[imported]
-    if file.isTest {
+    // The list of system modules decides who imports POSIX, whatever its folder allows.
+    let group = system.contains(imported) ? nil : groups[imported]
+    if file.isTest, !["Glibc", "Darwin"].contains(imported) {
       guard let group, group.hasPrefix("Families/"), file.group.hasPrefix("Families/"),
         group != file.group
       else { return nil }
@@ -88,7 +89,8 @@ enum ImportRules {
   private static func advice(_ imported: String) -> String {
     switch imported {
     case "Foundation": "use the standard library and Core; Foundation costs every start 6 ms"
-    case "Glibc", "Darwin": "mathematics comes from Core's Math, files from Environment.disk"
+    case "Glibc", "Darwin": "only the POSIX module chooses between C libraries"
+    case "POSIX": "mathematics comes from Core's Math, files from Environment.disk"
     case "Synchronization": "engines have one owner; Core's InterruptFlag is the only shared state"
     case "Shell", "Rendering": "return values (Outcome, Figure), and let Rendering write them"
     default: "dependencies point down only (ARCHITECTURE.md, Invariants)"

@@ -60,6 +60,7 @@ import Testing
     ("Families/SQL/SQLEngine", "KeyValueEngine"), ("Families/SQL/SQLEngine", "Workbench"),
     ("Families/SQL/PostgresWire", "Demos"), ("Families/SQL/SQLFamily", "Shell"),
     ("Libraries/Storage", "EngineHost"), ("Base/Core", "Storage"), ("Teaching/Demos", "Foundation"),
+    ("loupe", "Glibc"), ("Platform/TLS", "POSIX"), ("Base/Core", "POSIX"),
   ])
   func `the import rules reject a dependency that points up or sideways`(
     folder: String, imported: String

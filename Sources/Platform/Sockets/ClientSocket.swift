@@ -1,10 +1,6 @@
 import CSockets
 import EngineAPI
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 
 /// A blocking client connection to a server, for use by one thread.
 public final class ClientSocket {

@@ -1,10 +1,6 @@
 import CSockets
 import EngineAPI
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 import Synchronization
 
 /// A connection that a thread is opening, because resolving a name blocks too.

@@ -1,9 +1,5 @@
 import CSockets
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 
 /// A thread with all signals blocked, so that signals interrupt the main thread's waits.
 public struct QuietThread {
@@ -27,11 +23,7 @@ public struct QuietThread {
     pthread_attr_init(&attributes)
     defer { pthread_attr_destroy(&attributes) }
     pthread_attr_setstacksize(&attributes, Self.stackSizeBytes)
-    #if canImport(Glibc)
-      var made = pthread_t()
-    #else
-      var made: pthread_t?
-    #endif
+    var made = zeroed(ThreadIDStorage.self)
     let work = Unmanaged.passRetained(Work(run))
     let status = pthread_create(&made, &attributes, { QuietThread.run($0) }, work.toOpaque())
     guard status == 0, let thread = made as pthread_t? else {

@@ -1,10 +1,6 @@
 import CSockets
 import EngineAPI
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 import TLS
 
 /// An accepted connection and its buffer of unsent output.

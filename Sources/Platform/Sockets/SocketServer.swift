@@ -1,10 +1,6 @@
 import CSockets
 import EngineAPI
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 import Synchronization
 import TLS
 

@@ -1,13 +1,8 @@
 import ConsistencyCheckers
 import EngineAPI
+import POSIX
 import Rendering
 import Shell
-
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
 
 /// `loupe histories FILE…`: a line of verdicts for each history, in order.
 struct HistoriesCommand {

@@ -1,11 +1,7 @@
 import EngineAPI
-import Simulation
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 import Shell
+import Simulation
 
 /// `loupe maelstrom`: runs one node, which exchanges newline-delimited messages with Maelstrom.
 final class MaelstromHost {

@@ -1,9 +1,5 @@
 import EngineAPI
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 import Shell
 
 /// A ``SessionFile`` whose process has ended. It stays locked while this exists.
@@ -22,11 +18,7 @@ final class EndedSession: EarlierSession {
     guard fstat(descriptor, &status) == 0, status.st_mode & S_IFMT == S_IFREG,
       status.st_uid == geteuid(), flock(descriptor, LOCK_EX | LOCK_NB) == 0
     else { return nil }
-    #if canImport(Glibc)
-      let time = status.st_mtim
-    #else
-      let time = status.st_mtimespec
-    #endif
+    let time = status.modificationTime
     (self.path, modifiedNanoseconds) = (path, time.tv_sec &* 1_000_000_000 &+ time.tv_nsec)
   }
 

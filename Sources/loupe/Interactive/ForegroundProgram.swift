@@ -1,9 +1,5 @@
 import EngineAPI
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 import Shell
 
 /// Runs the user's shell or editor on the terminal, in the directory that `\cd` chose.
@@ -72,10 +68,6 @@ struct ForegroundProgram {
   private func modificationTime(of path: String) -> [Int] {
     var status = stat()
     guard stat(path, &status) == 0 else { return [] }
-    #if canImport(Glibc)
-      return [status.st_mtim.tv_sec, status.st_mtim.tv_nsec]
-    #else
-      return [status.st_mtimespec.tv_sec, status.st_mtimespec.tv_nsec]
-    #endif
+    return [status.modificationTime.tv_sec, status.modificationTime.tv_nsec]
   }
 }

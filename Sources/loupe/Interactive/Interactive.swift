@@ -1,11 +1,7 @@
 import Demos
 import EngineAPI
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
 import LineEditor
+import POSIX
 import Rendering
 import Shell
 import Workbench

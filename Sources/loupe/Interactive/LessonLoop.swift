@@ -1,12 +1,8 @@
 import BundledLessons
 import EngineAPI
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
 import Lessons
 import LineEditor
+import POSIX
 import Rendering
 import Shell
 import Workbench

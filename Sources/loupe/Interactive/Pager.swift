@@ -1,10 +1,5 @@
 import EngineAPI
-
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 
 /// Shows long output in `$PAGER`, or in `less` if that is not set.
 struct Pager {

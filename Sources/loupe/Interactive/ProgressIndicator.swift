@@ -1,14 +1,9 @@
 import EngineAPI
-import Sockets
-import Synchronization
-
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 import Rendering
 import Shell
+import Sockets
+import Synchronization
 
 /// The progress line shown below a long-running statement:
 ///

@@ -1,13 +1,8 @@
 import EngineAPI
 import LineEditor
+import POSIX
 import Rendering
 import Shell
-
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
 
 /// Shows a ``Screen`` on the terminal, and connects it to the line editor.
 ///

@@ -1,9 +1,5 @@
 import EngineAPI
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 import Shell
 
 /// Logs a session's statements to a file next to the history file, so that `\recover` can replay

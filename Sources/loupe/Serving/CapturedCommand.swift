@@ -1,12 +1,7 @@
 import EngineAPI
 import LineEditor
+import POSIX
 import Server
-
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
 
 /// A command that runs in its own process group, with its output in a temporary file. The processes
 /// and the file end with this object.

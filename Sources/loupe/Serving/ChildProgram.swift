@@ -1,8 +1,4 @@
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 
 /// A child process whose environment variables point it to the served databases.
 struct ChildProgram {
@@ -16,11 +12,7 @@ struct ChildProgram {
     var arguments: [UnsafeMutablePointer<CChar>?] = words.map { strdup($0) }
     defer { for argument in arguments { free(argument) } }
     arguments.append(nil)
-    #if canImport(Glibc)
-      var (actions, attributes) = (posix_spawn_file_actions_t(), posix_spawnattr_t())
-    #else
-      var (actions, attributes): (posix_spawn_file_actions_t?, posix_spawnattr_t?) = (nil, nil)
-    #endif
+    var (actions, attributes) = (zeroed(SpawnActions.self), zeroed(SpawnAttributes.self))
     posix_spawn_file_actions_init(&actions)
     posix_spawnattr_init(&attributes)
     defer {

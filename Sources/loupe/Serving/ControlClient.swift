@@ -1,9 +1,5 @@
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
 import EngineAPI
+import POSIX
 import Shell
 import Sockets
 

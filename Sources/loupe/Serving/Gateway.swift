@@ -1,10 +1,6 @@
 import EngineAPI
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
 import LineEditor
+import POSIX
 import Server
 import Shell
 import Sockets

@@ -1,8 +1,4 @@
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 
 /// Reads the state of child process groups from Linux's `/proc`. Without it, no group is found.
 /// A process counts for a group if it or one of its ancestors is a member.

@@ -1,12 +1,7 @@
 import EngineAPI
+import POSIX
 import Shell
 import Workbench
-
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
 
 /// Runs the commands of `--setup`, and the search of `--shake` or `--replay`.
 struct ShakeRunner {

@@ -1,12 +1,7 @@
 import EngineAPI
+import POSIX
 import Server
 import Workbench
-
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
 
 /// The processes of one run of `loupe serve --shake`.
 ///

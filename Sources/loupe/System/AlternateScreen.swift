@@ -1,10 +1,5 @@
 import LineEditor
-
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 
 /// The terminal's alternate screen, with mouse reports on and line wrapping off.
 ///

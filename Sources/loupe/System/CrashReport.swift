@@ -1,11 +1,6 @@
 import EngineAPI
 import LineEditor
-
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 
 /// The crash handler. It restores the terminal, prints the last statement and recovery instructions
 /// to standard error, and then lets the signal take its normal action.

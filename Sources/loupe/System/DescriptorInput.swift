@@ -1,9 +1,5 @@
 import EngineAPI
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 import Shell
 
 /// Reads from a file descriptor. Handles `O_NONBLOCK`, which any process that shares the descriptor

@@ -1,9 +1,5 @@
 import EngineAPI
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 import Rendering
 
 /// Writes text to a file descriptor through a 64 KiB buffer.

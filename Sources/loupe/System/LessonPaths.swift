@@ -1,10 +1,6 @@
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
 import EngineAPI
 import Lessons
+import POSIX
 
 /// Recognizes lesson files, and locates the file that records a learner's progress.
 enum LessonPaths {

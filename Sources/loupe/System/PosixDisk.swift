@@ -1,10 +1,6 @@
 import EngineAPI
 import EngineHost
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 
 /// A `Disk` backed by a real directory, used by one engine in one process.
 ///

@@ -1,11 +1,6 @@
 import CAllocator
 import EngineAPI
-
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 
 /// Measures the process's memory use against its limits.
 ///
@@ -74,12 +69,7 @@ final class ProcessMemory: MemoryGauge {
 
   private static func processorMicroseconds(ofChildren: Bool) -> (user: Int, system: Int) {
     var used = rusage()
-    let target = ofChildren ? RUSAGE_CHILDREN : RUSAGE_SELF
-    #if canImport(Glibc)
-      getrusage(target.rawValue, &used)
-    #else
-      getrusage(target, &used)
-    #endif
+    getrusage(ofChildren ? SystemConstant.childrenUsage : SystemConstant.ownUsage, &used)
     func microseconds(_ time: timeval) -> Int { Int(time.tv_sec) * 1_000_000 + Int(time.tv_usec) }
     return (microseconds(used.ru_utime), microseconds(used.ru_stime))
   }
@@ -132,11 +122,7 @@ final class ProcessMemory: MemoryGauge {
   }
 
   static func addressSpaceLimit() -> Int {
-    #if canImport(Glibc)
-      let kind = __rlimit_resource_t(RLIMIT_AS.rawValue)
-    #else
-      let kind = RLIMIT_AS
-    #endif
+    let kind = SystemConstant.addressSpaceLimit
     var limit = rlimit()
     guard getrlimit(kind, &limit) == 0, limit.rlim_cur < rlim_t(Int64.max) else { return .max }
     return Int(limit.rlim_cur)

@@ -1,12 +1,7 @@
 import EngineAPI
+import POSIX
 import Sockets
 import Synchronization
-
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
 
 /// Runs submitted jobs on a second core, in FIFO order.
 ///

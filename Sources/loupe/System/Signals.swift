@@ -1,10 +1,6 @@
 import EngineAPI
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
 import LineEditor
+import POSIX
 
 /// The process's signal handlers and the flags that they set.
 ///
@@ -106,11 +102,7 @@ enum Signals {
   ) -> sigaction {
     var (action, previous) = (sigaction(), sigaction())
     action.sa_flags = flags
-    #if canImport(Glibc)
-      action.__sigaction_handler.sa_handler = handler
-    #else
-      action.__sigaction_u.__sa_handler = handler
-    #endif
+    action.handler = handler
     sigaction(number, &action, &previous)
     return previous
   }
@@ -118,12 +110,7 @@ enum Signals {
   private static func isIgnored(_ number: Int32) -> Bool {
     var action = sigaction()
     sigaction(number, nil, &action)
-    #if canImport(Glibc)
-      let handler = action.__sigaction_handler.sa_handler
-    #else
-      let handler = action.__sigaction_u.__sa_handler
-    #endif
-    return unsafeBitCast(handler, to: Int.self) == unsafeBitCast(SIG_IGN, to: Int.self)
+    return unsafeBitCast(action.handler, to: Int.self) == unsafeBitCast(SIG_IGN, to: Int.self)
   }
 
   /// Stops the timer and clears its interrupt, so that more statements can run.
@@ -153,10 +140,6 @@ enum Signals {
 
   private static func setTimer(_ value: itimerval) {
     var timer = value
-    #if canImport(Glibc)
-      setitimer(__itimer_which_t(ITIMER_REAL.rawValue), &timer, nil)
-    #else
-      setitimer(ITIMER_REAL, &timer, nil)
-    #endif
+    setitimer(SystemConstant.realTimer, &timer, nil)
   }
 }

@@ -1,10 +1,5 @@
 import EngineAPI
-
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 
 /// Manages the process's stack size limit (`RLIMIT_STACK`).
 enum StackLimit {
@@ -13,11 +8,7 @@ enum StackLimit {
   /// The call depth that fits in `desiredBytes` of stack, even in a debug build.
   private static let callDepth = 1_000
 
-  #if canImport(Glibc)
-    private static let kind = __rlimit_resource_t(RLIMIT_STACK.rawValue)
-  #else
-    private static let kind = RLIMIT_STACK
-  #endif
+  private static let kind = SystemConstant.stackLimit
 
   /// The limit that the process started with.
   private static let inherited = current

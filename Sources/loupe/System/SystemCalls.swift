@@ -1,8 +1,4 @@
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 
 // Wrappers for system calls whose names are shadowed by methods in this module.
 
@@ -20,12 +16,3 @@ func systemWrite(_ descriptor: Int32, _ buffer: UnsafeRawPointer?, _ count: Int)
 
 @discardableResult
 func systemClose(_ descriptor: Int32) -> Int32 { close(descriptor) }
-
-/// Makes a file's contents durable, with `fdatasync` or with `F_FULLFSYNC` on macOS.
-func systemSync(_ descriptor: Int32) -> Int32 {
-  #if canImport(Glibc)
-    fdatasync(descriptor)
-  #else
-    fcntl(descriptor, F_FULLFSYNC)
-  #endif
-}

@@ -1,9 +1,5 @@
 import EngineAPI
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 
 /// The operating system's wall clock and monotonic clock.
 final class SystemClock: WaitingClock {

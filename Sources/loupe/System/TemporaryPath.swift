@@ -1,8 +1,4 @@
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 
 /// Names for a file or folder that is renamed once it is complete.
 enum TemporaryPath {

@@ -1,10 +1,6 @@
 import EngineAPI
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
 import EngineHost
+import POSIX
 import Shell
 import Workbench
 

@@ -1,12 +1,7 @@
 // A standalone line editor without a database, driven by the terminal tests.
 
 import LineEditor
-
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 
 func say(_ text: String) {
   let bytes = Array((text + "\n").utf8)

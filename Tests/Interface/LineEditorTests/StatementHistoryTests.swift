@@ -2,11 +2,7 @@ import Testing
 
 @testable import LineEditor
 
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 
 @Suite struct StatementHistoryTests {
   private func check<Value: Equatable & Sendable>(_ value: Value, _ expected: Value, _ name: String)

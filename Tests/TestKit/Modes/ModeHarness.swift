@@ -14,6 +14,8 @@ public final class ModeHarness {
     public var hadEffect = false
     /// Describes the first unexplained difference.
     public var difference: String?
+
+    public init() {}
   }
 
   private static let syntax: TextPattern = "'[^']*'|[a-z_]\\w*"

@@ -4,11 +4,12 @@ import Foundation
 /// Controls how thorough random tests and sweeps are.
 ///
 /// A test states the effort of `make test`. `SEEDS=N` multiplies it, as `make test-long` does, and
-/// `SEED=N` repeats one seed of a test that failed.
+/// `SEED=N` repeats one seed of a test that failed. `FIRST_SEED=N` adds N to all seeds.
 public enum Effort {
   /// The value of `SEEDS`.
   public static let multiplier = number(in: "SEEDS", minimum: 1) ?? 1
   private static let onlySeed = number(in: "SEED", minimum: 0)
+  private static let seedOffset = UInt64(number(in: "FIRST_SEED", minimum: 0) ?? 0)
 
   /// Whether this run is more thorough than `make test`.
   public static var isLong: Bool { multiplier > 1 }
@@ -16,7 +17,7 @@ public enum Effort {
   /// The seeds to try: `count` of them, times the multiplier.
   public static func seeds(_ count: Int, from first: UInt64 = 0) -> Range<UInt64> {
     if let onlySeed { return UInt64(onlySeed)..<UInt64(onlySeed) + 1 }
-    return first..<first + UInt64(times(count))
+    return seedOffset + first..<seedOffset + first + UInt64(times(count))
   }
 
   /// A number of random inputs or rounds, times the multiplier.

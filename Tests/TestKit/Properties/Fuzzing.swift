@@ -1,13 +1,8 @@
 import EngineAPI
 import Foundation
+import POSIX
 import Synchronization
 import Testing
-
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
 
 /// Runs a fuzzer on a large stack. If the process crashes, the seed is printed.
 public enum Fuzzing {

@@ -1,8 +1,4 @@
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 
 /// Runs a program in a pseudo-terminal and emulates its screen.
 ///
@@ -29,7 +25,7 @@ public final class PseudoTerminal {
     _ program: String, arguments: [String] = [], environment: [String: String] = [:],
     screen: VirtualScreen = VirtualScreen()
   ) {
-    guard let (master, name) = Self.open() else { return nil }
+    guard let (master, name) = openPseudoTerminal() else { return nil }
     _ = fcntl(master, F_SETFD, FD_CLOEXEC)
     self.master = master
     self.screen = screen
@@ -131,35 +127,6 @@ public final class PseudoTerminal {
     return true
   }
 
-  /// Opens a pseudo-terminal.
-  /// - Returns: the master's file descriptor and the slave's path.
-  private static func open() -> (master: Int32, name: String)? {
-    #if os(Linux)
-      // Glibc does not expose posix_openpt() to Swift, so do its steps directly.
-      let master = Glibc.open("/dev/ptmx", O_RDWR | O_NOCTTY | O_CLOEXEC)
-      var number: UInt32 = 0
-      var isLocked: Int32 = 0
-      guard master >= 0, ioctl(master, unlockRequest, &isLocked) == 0,
-        ioctl(master, numberRequest, &number) == 0
-      else { return nil }
-      return (master, "/dev/pts/\(number)")
-    #else
-      let master = posix_openpt(O_RDWR | O_NOCTTY)
-      guard master >= 0, grantpt(master) == 0, unlockpt(master) == 0, let name = ptsname(master)
-      else { return nil }
-      return (master, String(cString: name))
-    #endif
-  }
-
-  #if os(Linux)
-    /// TIOCSPTLCK, TIOCGPTN and POSIX_SPAWN_SETSID, which the Glibc module lacks.
-    private static let unlockRequest: UInt = 0x4004_5431
-    private static let numberRequest: UInt = 0x8004_5430
-    private static let spawnsInNewSession: Int16 = 0x80
-  #else
-    private static let spawnsInNewSession = Int16(POSIX_SPAWN_SETSID)
-  #endif
-
   private static func setSize(of descriptor: Int32, _ columns: Int, _ rows: Int) {
     var size = winsize(
       ws_row: UInt16(rows), ws_col: UInt16(columns), ws_xpixel: 0, ws_ypixel: 0)
@@ -176,14 +143,7 @@ public final class PseudoTerminal {
   private static func start(
     _ program: String, _ arguments: [String], _ variables: [String], terminal: String
   ) -> pid_t? {
-    #if canImport(Glibc)
-      var actions = posix_spawn_file_actions_t()
-      var attributes = posix_spawnattr_t()
-    #else
-      // Darwin declares both as pointers.
-      var actions: posix_spawn_file_actions_t?
-      var attributes: posix_spawnattr_t?
-    #endif
+    var (actions, attributes) = (zeroed(SpawnActions.self), zeroed(SpawnAttributes.self))
     posix_spawn_file_actions_init(&actions)
     posix_spawnattr_init(&attributes)
     defer {
@@ -197,7 +157,8 @@ public final class PseudoTerminal {
     sigfillset(&all)
     posix_spawnattr_setsigmask(&attributes, &none)
     posix_spawnattr_setsigdefault(&attributes, &all)
-    let flags = spawnsInNewSession | Int16(POSIX_SPAWN_SETSIGMASK) | Int16(POSIX_SPAWN_SETSIGDEF)
+    let flags =
+      SystemConstant.spawnInNewSession | Int16(POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF)
     posix_spawnattr_setflags(&attributes, flags)
     posix_spawn_file_actions_addopen(&actions, 0, terminal, O_RDWR, 0)
     posix_spawn_file_actions_adddup2(&actions, 0, 1)

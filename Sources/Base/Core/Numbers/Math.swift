@@ -1,8 +1,4 @@
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 
 /// The single entry point to the C math library, so that callers need not import the rest of libc.
 public enum Math {

@@ -1,10 +1,5 @@
 import CEdit
-
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 
 /// Registers the editor's commands and key bindings with libedit.
 extension LineEditor {

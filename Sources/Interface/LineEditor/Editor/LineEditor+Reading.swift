@@ -1,10 +1,5 @@
 import CEdit
-
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 
 /// Supplies input characters to libedit.
 extension LineEditor {
@@ -16,7 +11,7 @@ extension LineEditor {
   func supply(_ character: UnsafeMutablePointer<wchar_t>?) -> Int32 {
     recordCommand()
     guard editing.outcome == nil, let scalar = nextScalar() else { return 0 }
-    character?.pointee = wchar_t(bitPattern: scalar.value)
+    character?.pointee = wchar_t(scalar.value)
     return 1
   }
 

@@ -1,10 +1,5 @@
 import CEdit
-
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 
 /// A multiline statement editor for terminals. libedit holds the text, and Swift code draws it.
 ///
@@ -195,6 +190,6 @@ public final class LineEditor: LineSource {
 extension String {
   /// The text as a null-terminated wide string for libedit.
   var wideCharacters: [wchar_t] {
-    unicodeScalars.filter { $0.value != 0 }.map { wchar_t(bitPattern: $0.value) } + [0]
+    unicodeScalars.filter { $0.value != 0 }.map { wchar_t($0.value) } + [0]
   }
 }

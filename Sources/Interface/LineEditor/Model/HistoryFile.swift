@@ -1,10 +1,5 @@
 import EngineAPI
-
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 
 /// The file that persists a ``StatementHistory``.
 struct HistoryFile {

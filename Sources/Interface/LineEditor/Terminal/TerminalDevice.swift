@@ -1,8 +1,4 @@
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 
 /// The size of a terminal, in character cells.
 public struct TerminalSize: Equatable, Sendable {

@@ -1,10 +1,5 @@
+import POSIX
 import Synchronization
-
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
 
 /// Handles the terminal signals SIGWINCH (resize) and SIGCONT (resume after a stop).
 ///

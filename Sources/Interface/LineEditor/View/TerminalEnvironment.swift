@@ -1,8 +1,4 @@
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
+import POSIX
 
 /// The environment variables that describe the terminal.
 public struct TerminalEnvironment: Equatable, Sendable {

@@ -12,15 +12,20 @@
 
 int checksum_is_in_hardware(void) { return __builtin_cpu_supports("sse4.2") != 0; }
 
-#elif defined(__aarch64__) && defined(__ARM_FEATURE_CRC32)
+#elif defined(__aarch64__)
 
-#include <arm_acle.h>
+#define HARDWARE __attribute__((target("crc")))
+#define STEP_WORD(checksum, word) __builtin_arm_crc32cd((checksum), (word))
+#define STEP_BYTE(checksum, byte) __builtin_arm_crc32cb((checksum), (byte))
 
-#define HARDWARE
-#define STEP_WORD(checksum, word) __crc32cd((checksum), (word))
-#define STEP_BYTE(checksum, byte) __crc32cb((checksum), (byte))
-
+#ifdef __ARM_FEATURE_CRC32
 int checksum_is_in_hardware(void) { return 1; }
+#else
+#include <sys/auxv.h>
+
+// The instructions are optional in ARMv8.0.
+int checksum_is_in_hardware(void) { return (getauxval(AT_HWCAP) & HWCAP_CRC32) != 0; }
+#endif
 
 #else
 

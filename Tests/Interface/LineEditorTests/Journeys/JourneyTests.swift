@@ -1,14 +1,11 @@
+import POSIX
 import TestKit
 import Testing
 
-#if canImport(Glibc)
-  import Glibc
-#else
-  import Darwin
-#endif
-
 @Suite struct JourneyTests {
-  @Test(arguments: Journey.editing + Journey.history + Journey.pasting + Journey.screens)
+  @Test(
+    .enabled(if: access(program, X_OK) == 0, "only `make test` builds LineEditorDemo"),
+    arguments: Journey.editing + Journey.history + Journey.pasting + Journey.screens)
   func `each scenario shows the expected screens`(journey: Journey) throws {
     let path = "/tmp/loupe-journey-\(getpid())-\(UInt64.random(in: 0...UInt64.max))"
     defer { unlink(path) }

@@ -7,7 +7,8 @@ extension Array {
     uninitializedCapacity capacity: Int,
     _ initialize: (_ target: UnsafeMutableBufferPointer<Element>, _ count: inout Int) -> Void
   ) {
-    #if compiler(>=6.3)
+    // A cross build uses an older standard library (Scripts/sysroot).
+    #if !SWIFT_6_2_LIBRARY
       self.init()
       append(addingCapacity: capacity) { span in
         span.withUnsafeMutableBufferPointer { target, count in
