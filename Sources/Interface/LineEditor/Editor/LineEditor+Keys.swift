@@ -99,7 +99,7 @@ extension LineEditor {
     }
     let count = line.lastchar - start
     let scalars = UnsafeBufferPointer(start: start, count: count).map {
-      Unicode.Scalar(UInt32(bitPattern: $0)) ?? "\u{FFFD}"
+      Unicode.Scalar(UInt32(truncatingIfNeeded: $0)) ?? "\u{FFFD}"
     }
     return EditBuffer(scalars: scalars, cursor: min(max(0, line.cursor - start), count))
   }
