@@ -16,6 +16,8 @@ import Testing
       let name =
         isKnown ? Gen.oneOf(&random, names) : String(UnicodeScalar(UInt8(97 + names.count)))
       if !isKnown { names.append(name) }
+      // A second clause may use a relationship again.
+      if random.chance(1, in: 3) { text += " MATCH (\(names[0]))" }
       let link = Gen.oneOf(
         &random, ["-[:R]->", "<-[:S]-", "--", "-[:R|S]-", "-[:R*1..2]->", "-[:S {v: 1}]->"])
       text += link + (isKnown ? "(\(name))" : node(name, &random))
@@ -25,7 +27,8 @@ import Testing
         &random,
         [
           "\(name).v = \(random.below(4))", "\(name).v > 1", "\(name).v IN [0, 2]", "\(name):B",
-          "(\(name))-[:R]->()",
+          "(\(name))-[:R]->()", "(\(name).v = 1 OR \(name).v IN [3, null] OR a.i = \(name).v)",
+          "(\(name).v = 2 OR \(name).v IN range(0, 1))", "\(name):A",
         ])
     }
     let filter = conditions.isEmpty ? "" : " WHERE " + conditions.joined(separator: " AND ")
@@ -49,6 +52,46 @@ import Testing
 
   private static func node(_ name: String, _ random: inout SeededRandom) -> String {
     "(" + name + Gen.oneOf(&random, ["", ":A", ":B", ":A {v: \(random.below(4))}"]) + ")"
+  }
+
+  private static func parts() throws -> GraphSession {
+    let environment = Environment(
+      time: VirtualClock(), disk: MemoryDisk(), interrupt: InterruptFlag(), seed: 1)
+    let session = GraphSession(name: "main", try GraphDatabase(environment))
+    _ = try session.execute("CREATE INDEX FOR (p:Part) ON (p.code);")
+    _ = try session.execute("UNWIND range(1, 50) AS n CREATE (:Part {code: n})<-[:HAS]-(:Box);")
+    return session
+  }
+
+  @Test(arguments: [
+    ("MATCH (b:Box) MATCH (b)-[:HAS]->(p:Part {code: 7})", 1),
+    ("MATCH (b:Box)-->(p) MATCH (p:Part) WHERE p.code = 7", 1),
+    ("MATCH (p:Part) MATCH (b:Box) MATCH (b)-->(p) WHERE 7 = p.code", 1),
+    ("MATCH (b)-[:HAS]->(p) MATCH (p:Part {code: 7})<-[:HAS]-(same)", 1),
+    ("MATCH (p:Part) WHERE p.code = 7 OR 9 = p.code OR p.code = 7.0", 2),
+    ("MATCH (p:Part) WHERE p.code IN [1, 2] OR p.code IN range(2, 4) OR p.code IN null", 4),
+    ("MATCH (b)-->(p) WHERE p:Part AND p.code < 3", 2),
+    ("MATCH (b:Box)-->(p) WHERE 0 = id(p)", 1),
+  ])
+  func `every spelling of a lookup starts at a seek`(match: String, count: Int) throws {
+    let session = try Self.parts()
+    #expect(try Rows.all(match + " RETURN count(*);", in: session) == ["\(count)"])
+    let operations = session.last?.plan?.lines.map(\.operation) ?? []
+    #expect(operations.first?.contains("Seek") == true, "\(operations)")
+    #expect(!operations.contains { $0.contains("Scan") }, "\(operations)")
+  }
+
+  @Test(arguments: ["(p:Part)", "(:Box)-->(:Part)", "(:Box), (:Part {code: 1})"])
+  func `a random condition is evaluated for each match`(pattern: String) throws {
+    let query = "MATCH \(pattern) WHERE rand() < 0.5 WITH count(*) AS n RETURN 5 < n < 45;"
+    #expect(try Rows.all(query, in: try Self.parts()) == ["true"])
+  }
+
+  @Test func `a clause cannot use a variable of the next`() throws {
+    let session = try Self.parts()
+    #expect(throws: EngineError.self) {
+      try session.execute("MATCH (b:Box) WHERE p.code = 7 MATCH (b)-->(p) RETURN b;")
+    }
   }
 
   @Test func `every plan returns the same rows, with and without indexes`() {
@@ -76,7 +119,8 @@ import Testing
         let expected = try Rows.sorted(query, in: database)
         for seed in 0..<4 as Range<UInt64> {
           database.choices = PlannerChoices(
-            usesIndexes: seed % 2 == 0, usesBatches: seed < 2, seed: seed)
+            usesIndexes: seed % 2 == 0, usesBatches: seed < 2, separatesClauses: seed == 3,
+            seed: seed)
           let found = try Rows.sorted(query, in: database)
           if found != expected {
             return "\(query)\n\(expected.count) rows, and \(found.count) with plan \(seed)"

@@ -66,6 +66,12 @@ extension Expression {
     }
   }
 
+  /// Whether it calls a function such as `rand()`, whose result differs for each row.
+  var isVolatile: Bool {
+    if case .function(_, let arguments, _) = kind, arguments.isEmpty { return !isRepeatable }
+    return parts.contains(where: \.isVolatile)
+  }
+
   /// Whether it calls a function that reads more of the graph than its arguments' IDs.
   var callsGraphReader: Bool {
     if case .function(let name, _, _) = kind,

@@ -64,13 +64,14 @@ extension QueryCompiler {
     var columns: [CompiledQuery.Column]?
     var hasDeferred = false
     var order = ClauseOrder(separatesAll: choices.separatesClauses)
-    for (index, clause) in part.clauses.enumerated() {
+    var remaining = part.clauses[...]
+    var followsMatch = false
+    while let clause = takeClause(from: &remaining, in: scope) {
       try checkDepth()
       if order.needsBarrier(before: clause, footprint(of: clause, in: scope)) {
         stages += line("Eager", "", [barrier(keeping: scope.variables.map(\.slot))])
       }
-      let following = part.clauses.dropFirst(index + 1).first
-      let followsMatch = if index > 0, case .match = part.clauses[index - 1] { true } else { false }
+      let following = remaining.first
       let (more, next, returned) = try compile(
         clause, before: following, followsMatch: followsMatch, in: scope)
       stages += more
@@ -81,10 +82,22 @@ extension QueryCompiler {
       }
       scope = next
       columns = returned
+      followsMatch = if case .match = clause { true } else { false }
     }
     return CompiledQuery(
       stages: guardingStack(stages), columns: columns, slotCount: slotCount,
       isWriting: part.clauses.contains(where: \.isWriting))
+  }
+
+  /// Removes the next clause, together with the MATCH clauses that can be merged into it.
+  private func takeClause(from clauses: inout ArraySlice<Clause>, in scope: Scope) -> Clause? {
+    let first = clauses.popFirst()
+    guard case .match(var match)? = first, !choices.separatesClauses else { return first }
+    while case .match(let next)? = clauses.first, let merged = match.merged(with: next, in: scope) {
+      match = merged
+      clauses.removeFirst()
+    }
+    return .match(match)
   }
 
   /// Validates the order of the clauses in a query part.

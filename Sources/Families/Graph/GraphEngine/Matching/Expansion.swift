@@ -29,7 +29,7 @@ struct Expansion {
     isOutgoing = direction != .left
     isIncoming = direction != .right
     types = TypeFilter(edge.pattern.types, store)
-    usedSlots = used.filter(edge.mayShareRelationships(with:)).map(\.slot)
+    usedSlots = used.filter(edge.needsUniquenessCheck(with:)).map(\.slot)
     self.isReversed = !isForward
   }
 

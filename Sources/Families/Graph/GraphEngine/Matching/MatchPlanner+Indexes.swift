@@ -61,7 +61,25 @@ extension MatchPlanner {
       }
     case .binary(.isIn, let left, let right): return key(left).map { ($0, .oneOf, right) }
     case .binary(.startsWith, let left, let right): return key(left).map { ($0, .prefix, right) }
+    case .binary(.or, let left, let right):
+      guard expression.isRepeatable, let first = list(allowedBy: left, of: variable),
+        let second = list(allowedBy: right, of: variable), first.key.isSameName(as: second.key)
+      else { return nil }
+      return (
+        first.key, .oneOf, Expression(first.values.joined(second.values), at: expression.span)
+      )
     default: return nil
+    }
+  }
+
+  /// The values that an equality, an IN, or an OR of those allows for a property, as a list.
+  private func list(allowedBy expression: Expression, of variable: String)
+    -> (key: String, values: Expression)?
+  {
+    switch test(expression, of: variable) {
+    case (let key, .equal, let value)?: (key, Expression(.list([value]), at: value.span))
+    case (let key, .oneOf, let values)?: (key, values)
+    default: nil
     }
   }
 
@@ -127,5 +145,19 @@ extension MatchPlanner {
         index: found.index, bounds: .range(lower: lower, upper: upper),
         words: name + " \(operation.rawValue) …")
     }
+  }
+}
+
+extension Expression {
+  /// The elements of two lists, where a null list has none.
+  fileprivate func joined(_ other: Expression) -> Kind {
+    if case .list(let first) = kind, case .list(let second) = other.kind {
+      return .list(first + second)
+    }
+    func orEmpty(_ list: Expression) -> Expression {
+      let arguments = [list, Expression(.list([]), at: list.span)]
+      return Expression(.function("coalesce", arguments, isDistinct: false), at: list.span)
+    }
+    return .binary(.add, orEmpty(self), orEmpty(other))
   }
 }

@@ -7,6 +7,9 @@ import EngineAPI
 /// expands the edge with the lowest estimated fan-out. The plan with the fewest total intermediate
 /// rows wins.
 struct MatchPlanner {
+  /// With more open nodes, the start is chosen without estimating the expansions from each.
+  static let comparedNodeCountMax = 12
+
   private(set) var graph: PatternGraph
   let store: GraphStore
   let statistics: PlanStatistics
@@ -46,7 +49,7 @@ struct MatchPlanner {
 
   mutating func plan(_ budget: StatementBudget) throws(EngineError) {
     addReadySteps()
-    while knownNodes.count < graph.nodes.count || doneEdges.count < graph.edges.count {
+    while !isComplete {
       if budget.interrupt.isSet { throw .interrupted() }
       if let edge = nextEdge(from: knownNodes, done: doneEdges) {
         try take(edge)
@@ -59,6 +62,10 @@ struct MatchPlanner {
     guard doneConditions.count == graph.conditions.count else {
       throw .argument("A condition of this pattern can't be evaluated. Move it to a WITH.")
     }
+  }
+
+  private var isComplete: Bool {
+    knownNodes.count == graph.nodes.count && doneEdges.count == graph.edges.count
   }
 
   // MARK: - Steps
@@ -78,6 +85,8 @@ struct MatchPlanner {
     }
     for (index, condition) in graph.conditions.enumerated()
     where !doneConditions.contains(index) && condition.slots.isSubset(of: known) {
+      // `rand() < 0.1` samples the matches, so it is evaluated for each of them.
+      guard isComplete || !condition.expression.isVolatile else { continue }
       doneConditions.insert(index)
       if !soughtConditions.contains(index) { rows *= condition.expression.selectivity }
       add(.filter(index))
@@ -174,7 +183,7 @@ struct MatchPlanner {
     let open = graph.nodes.indices.filter { !knownNodes.contains($0) }
     if choices.seed != nil { return open[random.below(open.count)] }
     if let hinted = open.first(where: { !hints(for: $0).isEmpty }) { return hinted }
-    guard open.count > 1, open.count <= 12 else {
+    guard open.count > 1, open.count <= Self.comparedNodeCountMax else {
       return open.min { startRows($0) < startRows($1) } ?? 0
     }
     var best = (node: open[0], cost: Double.infinity)
@@ -199,6 +208,9 @@ struct MatchPlanner {
 
   private func startRows(_ node: Int) -> Double {
     if seek(for: node) != nil { return 2 }
+    if graph.conditions.contains(where: { wantedID(in: $0.expression, of: node) != nil }) {
+      return 1
+    }
     let (count, runs) = (count(of: node), rows * incomingRows)
     guard runs > 1, count >= Double(ValueJoin.nodeCountMin),
       equalities(for: node).contains(where: { !$0.outer.freeVariables.isEmpty })
@@ -340,15 +352,26 @@ struct MatchPlanner {
     return found
   }
 
+  /// The known value that a condition compares a node's ID with, on either side.
+  private func wantedID(in condition: Expression, of node: Int) -> Expression? {
+    guard case .comparison(let left, let others) = condition.kind, others.count == 1,
+      others[0].operation == .equal
+    else { return nil }
+    for (call, value) in [(left, others[0].right), (others[0].right, left)] {
+      guard case .function(let name, let arguments, _) = call.kind,
+        ["id", "elementid"].contains(name.lowercased()), arguments.count == 1,
+        case .variable(graph.nodes[node].name) = arguments[0].kind, isBound(value)
+      else { continue }
+      return value
+    }
+    return nil
+  }
+
   /// A lookup by node ID, for a condition such as `id(n) = 5` or `elementId(n) = $id`.
   private func numberSeek(for node: Int) throws(EngineError) -> Evaluator? {
     for condition in graph.conditions {
-      guard case .comparison(let left, let others) = condition.expression.kind, others.count == 1,
-        others[0].operation == .equal, case .function(let name, let arguments, _) = left.kind,
-        ["id", "elementid"].contains(name.lowercased()), arguments.count == 1,
-        case .variable(graph.nodes[node].name) = arguments[0].kind, isBound(others[0].right)
-      else { continue }
-      let wanted = try compile(others[0].right, graph.scope)
+      guard let value = wantedID(in: condition.expression, of: node) else { continue }
+      let wanted = try compile(value, graph.scope)
       // The condition stays as a filter, so this only has to find the one candidate.
       return { (frame) throws(EngineError) in
         switch try wanted(frame) {

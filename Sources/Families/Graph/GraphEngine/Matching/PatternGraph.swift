@@ -8,6 +8,7 @@ struct PatternGraph {
     var slot: Int
     /// Whether an earlier clause has bound the variable.
     var isBound: Bool
+    /// The label expressions that the node must meet, from its patterns or a WHERE.
     var labels: [LabelExpression] = []
   }
 
@@ -126,8 +127,9 @@ extension QueryCompiler {
     for index in graph.edges.indices {
       let isOfPath = graph.paths.contains { $0.edges.contains(index) }
       // With several edges, the list is needed to enforce relationship uniqueness.
-      graph.edges[index].isNeeded =
-        isOfPath || graph.edges.count > 1 || !graph.edges[index].name.hasPrefix(" ")
+      let clause = graph.edges[index].pattern.clauseNumber
+      let hasOthers = graph.edges.count { $0.pattern.clauseNumber == clause } > 1
+      graph.edges[index].isNeeded = isOfPath || hasOthers || !graph.edges[index].name.hasPrefix(" ")
     }
     return graph
   }
@@ -149,6 +151,12 @@ extension QueryCompiler {
 
   /// Compiles a predicate and adds it to the graph's conditions.
   private func add(_ expression: Expression, to graph: inout PatternGraph) throws(EngineError) {
+    if case .hasLabels(let owner, let labels) = expression.kind,
+      case .variable(let name) = owner.kind,
+      let node = graph.nodes.firstIndex(where: { $0.name == name })
+    {
+      graph.nodes[node].labels.append(labels)
+    }
     let slots = expression.freeVariables.compactMap { graph.scope[$0]?.slot }
     graph.conditions.append(
       .init(
@@ -206,7 +214,6 @@ extension QueryCompiler {
       }
     }
     if let labels = pattern.labels {
-      graph.nodes[index].labels.append(labels)
       let owner = Expression(.variable(name), at: pattern.span)
       try add(Expression(.hasLabels(owner, labels), at: pattern.span), to: &graph)
     }

@@ -212,7 +212,7 @@ extension QueryCompiler {
   ) -> Stage {
     let (start, end) = (graph.nodes[edge.start].slot, graph.nodes[edge.end].slot)
     let types = TypeFilter(edge.pattern.types, store)
-    let usedSlots = used.map(\.slot)
+    let usedSlots = used.filter(edge.needsUniquenessCheck(with:)).map(\.slot)
     let (filter, direction) = (edge.filter, edge.pattern.direction)
     let isOpen = (
       !graph.nodes[edge.start].isBound

@@ -73,6 +73,9 @@ struct RelationshipPattern: Equatable, Sendable {
   /// The quantified path pattern used instead of a relationship; `length` is its quantifier.
   var group: RepeatedPath?
   var span: CypherSpan
+  /// Tells apart the MATCH clauses that were merged into one. Relationships are unique only within
+  /// a clause.
+  var clauseNumber = 0
 }
 
 /// A quantified path pattern such as `((a)-[r]->(b) WHERE a.x < b.x){1,3}`. Outside the pattern,

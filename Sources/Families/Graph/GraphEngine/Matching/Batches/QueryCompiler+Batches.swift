@@ -99,7 +99,7 @@ extension QueryCompiler {
         let edge = graph.edges[edge]
         needed.formUnion([graph.nodes[edge.start].slot, graph.nodes[edge.end].slot])
         for case .expand(let other, _, _) in steps[..<index]
-        where edge.mayShareRelationships(with: graph.edges[other]) {
+        where edge.needsUniquenessCheck(with: graph.edges[other]) {
           needed.insert(graph.edges[other].slot)
         }
       case .start(_, .scan), .startAtEdge, .ends, .shortest, .path: break
@@ -163,7 +163,7 @@ extension QueryCompiler {
       target: isInto ? columnIndex(of: far) : nil,
       isOutgoing: direction != .left, isIncoming: direction != .right,
       types: TypeFilter(edge.pattern.types, store),
-      used: used.filter(edge.mayShareRelationships(with:)).compactMap { columnIndex(of: $0.slot) },
+      used: used.filter(edge.needsUniquenessCheck(with:)).compactMap { columnIndex(of: $0.slot) },
       farSeek: edge.farSeek)
     return {
       BatchExpansion(
@@ -233,8 +233,9 @@ extension QueryCompiler {
 }
 
 extension PatternGraph.Edge {
-  /// Whether one relationship could match both edges, which requires a uniqueness check.
-  func mayShareRelationships(with other: PatternGraph.Edge) -> Bool {
+  /// Whether one relationship could match both edges although it must not, which requires a check.
+  func needsUniquenessCheck(with other: PatternGraph.Edge) -> Bool {
+    guard pattern.clauseNumber == other.pattern.clauseNumber else { return false }
     guard let types = pattern.types?.alternatives, let others = other.pattern.types?.alternatives
     else { return true }
     return types.contains(where: others.contains)
