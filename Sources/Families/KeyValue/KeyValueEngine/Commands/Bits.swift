@@ -191,29 +191,30 @@ enum BitCommands {
   // MARK: - BITOP
 
   static func combine(_ call: Call) throws(EngineError) -> Reply {
-    let isNot = call.isWord(1, "not")
-    let isKnown = isNot || call.isWord(1, "and") || call.isWord(1, "or") || call.isWord(1, "xor")
-    guard isKnown else { throw .syntax }
+    let (isNot, isAnd, isOr) = (call.isWord(1, "not"), call.isWord(1, "and"), call.isWord(1, "or"))
+    guard isNot || isAnd || isOr || call.isWord(1, "xor") else { throw .syntax }
     guard !isNot || call.count == 4 else {
       throw .reply("ERR BITOP NOT must be called with a single source key.")
     }
-    var sources: [[UInt8]] = []
-    for key in call.words(from: 3) {
+    var result: [UInt8] = []
+    for (index, key) in call.words(from: 3).enumerated() {
       let entry = try call.findString(key)
       try call.reserveIfLarge(entry?.stringSize ?? 0)
-      sources.append(entry.map { $0.withString(\.copied) } ?? [])
-    }
-    var result = [UInt8](repeating: 0, count: sources.map(\.count).max() ?? 0)
-    for index in result.indices {
-      if index & 0xFFFF == 0xFFFF { try call.reserve(0) }
-      var byte = byte(sources[0], index)
-      if isNot { byte = ~byte }
-      for source in sources.dropFirst() {
-        let other = self.byte(source, index)
-        byte =
-          call.isWord(1, "and") ? byte & other : call.isWord(1, "or") ? byte | other : byte ^ other
+      // A shorter string counts as padded with zeros.
+      let size = entry?.stringSize ?? 0
+      result += repeatElement(0, count: max(0, size - result.count))
+      if isAnd { result[size...].withUnsafeMutableBufferPointer { $0.update(repeating: 0) } }
+      entry?.withString { source in
+        if isNot {
+          merge(source, into: &result) { ~$1 }
+        } else if isOr || index == 0 {
+          merge(source, into: &result, |)
+        } else if isAnd {
+          merge(source, into: &result, &)
+        } else {
+          merge(source, into: &result, ^)
+        }
       }
-      result[index] = byte
     }
     let present = call.findForWriting(call[2])
     if result.isEmpty {
@@ -229,7 +230,12 @@ enum BitCommands {
     return .integer(Int64(result.count))
   }
 
-  private static func byte(_ bytes: [UInt8], _ index: Int) -> UInt8 {
-    index < bytes.count ? bytes[index] : 0
+  @inline(__always)
+  private static func merge(
+    _ source: Word, into result: inout [UInt8], _ operation: (UInt8, UInt8) -> UInt8
+  ) {
+    result.withUnsafeMutableBufferPointer { result in
+      for index in 0..<source.count { result[index] = operation(result[index], source[index]) }
+    }
   }
 }
