@@ -32,7 +32,7 @@ extension DocumentEngine: BrowsableEngine {
   /// An operation's key is its timestamp, as one number.
   private var operationList: ItemList? {
     guard operations.operationCount > 0,
-      let panel = OperationLogViewModel(self, entryCountMax: 0).listPanel()
+      let panel = OperationLogViewModel(self, shownCount: 0).listPanel()
     else { return nil }
     return ItemList(
       panel, collection: "oplog",

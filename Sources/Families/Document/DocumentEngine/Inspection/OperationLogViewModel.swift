@@ -25,16 +25,12 @@ struct OperationLogViewModel: ViewModel {
   /// A collection name that is not in use.
   var freeName: String
 
-  /// - Parameter entryCountMax: the number of oplog entries to decode.
-  init(_ engine: DocumentEngine, entryCountMax: Int = Self.operationsShownMax) {
+  /// - Parameter shownCount: the number of operations to decode.
+  init(_ engine: DocumentEngine, shownCount: Int = Self.operationsShownMax) {
+    newest = engine.operations.newestDocuments(count: shownCount).compactMap(Entry.init)
     let log = engine.operations
     operationCount = log.operationCount
     (sizeBytes, sizeLimitBytes) = (log.sizeBytes, log.sizeLimitBytes)
-    var entries: [Entry] = []
-    for entry in log.live.suffix(entryCountMax) {
-      entries += OperationLog.documents(of: entry).compactMap(Entry.init)
-    }
-    newest = entries.suffix(Self.operationsShownMax)
     var number = 0
     while engine.catalog.collection(Namespace(database: "proof", collection: "c\(number)")) != nil {
       number += 1

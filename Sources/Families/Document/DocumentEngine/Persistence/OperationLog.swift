@@ -103,6 +103,18 @@ struct OperationLog {
     return found
   }
 
+  /// Decodes the newest operations, oldest first.
+  mutating func newestDocuments(count: Int) -> [BSONDocument] {
+    var found: [BSONDocument] = []
+    for index in live.indices.reversed() {
+      for block in (0...(entries[index].count - 1) / Self.blockCountMax).reversed() {
+        guard found.count < count else { return found.suffix(count) }
+        found = documents(inBlock: block, ofEntry: index) + found
+      }
+    }
+    return found.suffix(count)
+  }
+
   /// Decodes one block of an entry, which may hold a million operations.
   /// - Parameter index: an index of ``live``.
   mutating func documents(inBlock block: Int, ofEntry index: Int) -> [BSONDocument] {
