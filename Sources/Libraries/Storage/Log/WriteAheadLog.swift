@@ -150,7 +150,8 @@ public final class WriteAheadLog {
     }
     hasFailedWrite = false
     writtenLSN += LSN(buffer.count)
-    buffer.removeAll(keepingCapacity: true)
+    // One huge record must not keep its memory.
+    buffer.removeAll(keepingCapacity: buffer.capacity <= 16 << 20)
     assertLSNOrder()
   }
 

@@ -27,6 +27,12 @@ extension DocumentEngine {
 
   func checkpointIfDue() {
     guard walFailure == nil, wal?.isCheckpointDue == true else { return }
+    // An oversized entry stays in the oplog until the next write, and would be written twice.
+    let newestSizeBytes = operations.live.last?.bytes.count ?? 0
+    if newestSizeBytes > OperationLog.sizeBytesMax, wal?.segmentSizeBytes ?? 0 < 2 * newestSizeBytes
+    {
+      return
+    }
     do throws(EngineError) { try checkpoint() } catch { wal?.postponeCheckpoint() }
   }
 

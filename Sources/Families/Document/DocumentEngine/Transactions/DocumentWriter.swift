@@ -235,9 +235,14 @@ final class DocumentWriter {
       "uid": .binary(Digest.sha256.hash([]), subtype: 0),
     ]
     batch.session(["txnNumber": .int64(Int64(transaction.number)), "lsid": session])
-    var undo: [Undo] = []
+    var (remaining, undo) = (transaction.takeChanges(), [Undo]())
+    var sizeBytes = 0
+    for case .put(_, _, let document, _) in remaining { sizeBytes += document.sizeBytes + 16 }
+    batch.reserve(sizeBytes: sizeBytes + 256)
+    // Each change is freed as soon as it is applied, so that a large import is not held twice.
+    remaining.reverse()
     do throws(EngineError) {
-      for change in transaction.changes { try redo(change, &undo) }
+      while let change = remaining.popLast() { try redo(change, &undo) }
     } catch {
       // Each undo step restores a previously valid state, so none can fail.
       for step in undo.reversed() { try step.run() }

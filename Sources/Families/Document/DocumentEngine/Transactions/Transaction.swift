@@ -10,7 +10,7 @@ import EngineAPI
 /// the second fails immediately.
 final class Transaction {
   let number: Int
-  let catalog: Catalog
+  private(set) var catalog: Catalog
   let startMilliseconds: Int64
   /// The level of its read concern, if it has one.
   let readLevel: String?
@@ -50,6 +50,12 @@ final class Transaction {
       command["txnNumber"] == nil || command["comment"]?.text == WriteCommands.importComment
     (self.catalog, firstOwnCollectionID) = (catalog.copy(), catalog.nextID)
     self.startMilliseconds = startMilliseconds
+  }
+
+  /// Hands the changes to the commit, and frees the snapshot, which has a second copy of them.
+  func takeChanges() -> [Change] {
+    catalog = Catalog()
+    return exchange(&changes, with: [])
   }
 
   func hasWritten(_ record: Int, _ collection: Int) -> Bool {
