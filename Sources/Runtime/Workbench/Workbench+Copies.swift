@@ -8,31 +8,38 @@ extension Workbench {
   /// sessions and their transactions. It has each family's current fork or, for a cluster, the fork
   /// that the cluster started from.
   /// - Throws: a `history` error if a journal cannot reproduce its engine's state.
-  package func copied() throws(EngineError) -> Workbench {
+  package func copied() throws(EngineError) -> Workbench { try copier()() }
+
+  /// Captures the present state for later copies. No engine runs until a copy is made.
+  package func copier() throws(EngineError) -> () throws(EngineError) -> Workbench {
     try expectLocalEngine(currentFamilyIndex)
     // In a folder, families that have not been opened yet can have data too.
     for index in families.indices where !isOpen(index) {
       if disks.folder?.hasData(of: families[index]) == true { _ = try openedHost(index) }
     }
-    let now = VirtualClock(startMilliseconds: clock.nowMilliseconds)
+    let (startMilliseconds, steps) = (clock.nowMilliseconds, steps.copied())
     var options = options
     (options.keepsJournal, options.expectsGoingBack) = (true, false)
-    let copy = Workbench(
-      families: families, disks: .memory, clock: WorkbenchClock(virtual: now), budget: budget,
-      options: options)
-    // The copied journals continue the same step numbering.
-    copy.steps = steps.copied()
-    (copy.strictMode.isOn, copy.strictMode.isSilent) = (strictMode.isOn, strictMode.isSilent)
     var snapshot = try snapshot(taking: snapshotForCopy)
     snapshot.clockMovedMilliseconds = 0
-    try copy.restore(snapshot, starting: copy.start)
-    if let lastSession {
-      copy.lastSession = copy.host(ofLineage: lastSession.host.lineage)?.existingSession(
-        named: lastSession.name)
+    let strictness = (strictMode.isOn, strictMode.isSilent)
+    let last = lastSession.map { (lineage: $0.host.lineage, name: $0.name) }
+    let current = (family: currentFamilyIndex, session: currentSessionName)
+    return { [families, budget, lastFailure, baselines] () throws(EngineError) in
+      let clock = WorkbenchClock(virtual: VirtualClock(startMilliseconds: startMilliseconds))
+      let copy = Workbench(
+        families: families, disks: .memory, clock: clock, budget: budget, options: options)
+      // The copied journals continue the same step numbering.
+      copy.steps = steps.copied()
+      (copy.strictMode.isOn, copy.strictMode.isSilent) = strictness
+      try copy.restore(snapshot, starting: copy.start)
+      copy.lastSession = last.flatMap {
+        copy.host(ofLineage: $0.lineage)?.existingSession(named: $0.name)
+      }
+      (copy.lastFailure, copy.baselines) = (lastFailure, baselines)
+      copy.switchTo(family: current.family, session: current.session)
+      return copy
     }
-    (copy.lastFailure, copy.baselines) = (lastFailure, baselines)
-    copy.switchTo(family: currentFamilyIndex, session: currentSessionName)
-    return copy
   }
 
   /// A workbench with the same families and limits, and no data.

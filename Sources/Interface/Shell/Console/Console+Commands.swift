@@ -159,17 +159,28 @@ extension Console {
   /// affect this one.
   public func copied(output: any TextOutput, errors: any TextOutput) throws(EngineError) -> Console
   {
+    try copier()(output, errors)
+  }
+
+  typealias Copier = (_ output: any TextOutput, _ errors: any TextOutput) throws(EngineError) ->
+    Console
+
+  /// Captures the present state for later copies. No engine runs until a copy is made.
+  func copier() throws(EngineError) -> Copier {
     var presentation = printer.presentation
     presentation.hasPrompt = false
-    let copy = Console(
-      workbench: try workbench.copied(), presentation: presentation, output: output, errors: errors,
-      files: files, stopwatch: stopwatch, timeLimit: timeLimit)
-    copy.printer.errorRenderer = printer.errorRenderer
-    copy.script.variables = script.variables
-    copy.script.operations = script.operations
-    copy.watch = watch
-    copy.script.keepsGoing = script.keepsGoing
-    copy.script.picksFamilyByExtension = script.picksFamilyByExtension
-    return copy
+    let (copyWorkbench, errorRenderer) = (try workbench.copier(), printer.errorRenderer)
+    let (variables, operations) = (script.variables, script.operations)
+    let modes = (script.keepsGoing, script.picksFamilyByExtension)
+    return { [files, stopwatch, timeLimit, watch] (output, errors) throws(EngineError) in
+      let copy = Console(
+        workbench: try copyWorkbench(), presentation: presentation, output: output, errors: errors,
+        files: files, stopwatch: stopwatch, timeLimit: timeLimit)
+      copy.printer.errorRenderer = errorRenderer
+      (copy.script.variables, copy.script.operations) = (variables, operations)
+      (copy.script.keepsGoing, copy.script.picksFamilyByExtension) = modes
+      copy.watch = watch
+      return copy
+    }
   }
 }

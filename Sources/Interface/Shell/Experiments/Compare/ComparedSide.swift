@@ -85,15 +85,16 @@ final class ComparedSide {
   }
 
   /// A copy without faults. If the data is in a cluster, all of its replicas take part in reads.
-  private static func reference(for console: Console) throws(EngineError) -> Console {
+  private static func reference(for console: Console) throws(EngineError) -> ReferenceEngine.Origin
+  {
+    let nodes = console.workbench.nodeNames(of: console.workbench.currentFamilyIndex)
+    guard !nodes.isEmpty else { return try .init(console) }
     let origin = try console.copied(output: TextBuffer(), errors: TextBuffer())
-    let nodes = origin.workbench.nodeNames(of: origin.workbench.currentFamilyIndex)
-    guard !nodes.isEmpty else { return origin }
     let strongest = origin.workbench.currentFamily?.shellSupport.namedSettings["all"]
     for line in ["\\heal"] + nodes.map({ "\\start \($0)" }) + ["\\advance 10s", strongest ?? ""] {
       _ = origin.runText(line)
     }
-    return origin
+    return try .init(origin)
   }
 
   /// Tries the statements on a copy, to learn which of them affect only their session.
@@ -102,8 +103,22 @@ final class ComparedSide {
     .Statement]
   {
     guard !statements.isEmpty else { return [] }
+    // A named setting that works without data does not depend on it, and a copy can take seconds.
+    if statements.allSatisfy(\.isNamed), !workbench.isReplicated(family),
+      workbench.currentSessionIfOpen?.isInTransaction != true
+    {
+      let empty = workbench.blank()
+      empty.switchTo(family: family)
+      if let setup = try? classify(statements, on: empty), settingNotices.isEmpty { return setup }
+      (sessionSetup, settingNotices) = ([], [])
+    }
+    return try classify(statements, on: try workbench.copied())
+  }
+
+  private func classify(_ statements: [SideSetting.Statement], on trial: Workbench)
+    throws(EngineError) -> [SideSetting.Statement]
+  {
     var setup: [SideSetting.Statement] = []
-    let trial = try workbench.copied()
     let session = try trial.currentSession()
     for statement in statements {
       let before = session.host.engine.changeCount

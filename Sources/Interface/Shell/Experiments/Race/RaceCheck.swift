@@ -24,9 +24,9 @@ struct RaceCheck {
   private let transactions: [RecordedTransaction]
 
   /// - Parameter origin: the state before the race.
-  init(_ play: RacePlay, clients: [String], origin: Console) {
+  init(_ play: RacePlay, clients: [String], origin: Console) throws(EngineError) {
     (self.origin, self.clients, self.play) = (origin, clients, play)
-    context = SerialRun.Context(origin: origin)
+    context = SerialRun.Context(origin: try ReferenceEngine.Origin(origin))
     // A client that has found nothing may have written before, so its earlier results count.
     let empty = play.operations.filter { play.emptyTimes.contains($0.time) }
     let failed = play.stopped.subtracting(empty.map(\.session))
@@ -65,7 +65,7 @@ struct RaceCheck {
       clients.firstIndex(of: $0.session)
     }
     if clients.allSatisfy({ client in transactions.count { $0.last.session == client } <= 1 }) {
-      let check = HistoryCheck(origin: origin, isSharded: false)
+      let check = HistoryCheck(origin: context.origin, isSharded: false)
       check.update(transactions.filter { clients.contains($0.last.session) })
       if let found = check.anomaly, found.isAboutIsolation {
         return .anomaly(name: found.name, explanation: found.explanation, graph: graph)

@@ -335,7 +335,7 @@ struct RaceExploration {
   {
     let (key, order) = (play.results, (run.schedule, isStepwise))
     if let known = verdicts[key] { return known }
-    let check = RaceCheck(play, clients: clients, origin: origin)
+    let check = try RaceCheck(play, clients: clients, origin: origin)
     var verdict = try check.verdict(given: serialResults.map(\.pattern))
     let matching = serialResults.filter { $0.pattern.matches(key) }
     let expected = matching.map(\.generated)

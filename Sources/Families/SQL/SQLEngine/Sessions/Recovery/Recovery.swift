@@ -124,6 +124,9 @@ final class Recovery {
     case .change(let change, let writer):
       note(writer, record, lsn)
       try redo(change, writer)
+      if case .insert(let heap, _, let rows) = change, rows.count > 1 {
+        database.log.loadedSizeBytes[heap, default: 0] += rows.bytes.count
+      }
     case .object(let images, let writer):
       note(writer, record, lsn)
       changeNumber += 1

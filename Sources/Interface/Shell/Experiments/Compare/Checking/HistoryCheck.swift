@@ -28,7 +28,7 @@ final class HistoryCheck {
   private(set) var reasons: [String] = []
 
   /// - Parameter origin: the state before the history, without faults.
-  init(origin: Console, isSharded: Bool) {
+  init(origin: ReferenceEngine.Origin, isSharded: Bool) {
     (context, self.isSharded) = (SerialRun.Context(origin: origin), isSharded)
   }
 

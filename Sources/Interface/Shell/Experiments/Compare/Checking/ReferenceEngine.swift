@@ -25,9 +25,19 @@ final class ReferenceEngine {
 
   private var workbench: Workbench { console.workbench }
 
-  init(from origin: Console, variant: Int) throws(EngineError) {
-    console = try origin.copied(output: TextBuffer(), errors: TextBuffer())
-    (self.variant, sideClockMilliseconds) = (variant, origin.workbench.clock.nowMilliseconds)
+  /// The state before a history, from which each reference engine starts.
+  struct Origin {
+    let copy: Console.Copier
+    let stopwatch: any TimeSource
+
+    init(_ console: Console) throws(EngineError) {
+      (copy, stopwatch) = (try console.copier(), console.stopwatch)
+    }
+  }
+
+  init(from origin: Origin, variant: Int) throws(EngineError) {
+    console = try origin.copy(TextBuffer(), TextBuffer())
+    (self.variant, sideClockMilliseconds) = (variant, console.workbench.clock.nowMilliseconds)
   }
 
   /// A counter that increases when data changes.

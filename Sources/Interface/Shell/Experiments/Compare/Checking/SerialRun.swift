@@ -10,7 +10,7 @@ final class SerialRun {
     private static let engineCountMax = 1500
     private static let nanosecondsMax: UInt64 = 10_000_000_000
 
-    let origin: Console
+    let origin: ReferenceEngine.Origin
     /// Operations whose results are not compared, by ``RecordedOperation/time``.
     var exempt: Set<Int> = []
     /// Operations that have matched in at least one order.
@@ -22,7 +22,7 @@ final class SerialRun {
     private var engineCount = 0
     private var startNanoseconds: UInt64 = 0
 
-    init(origin: Console) { self.origin = origin }
+    init(origin: ReferenceEngine.Origin) { self.origin = origin }
 
     func resetLimits() {
       (engineCount, startNanoseconds) = (0, origin.stopwatch.monotonicNanoseconds)
