@@ -35,34 +35,40 @@ struct ColumnSurvey {
   private var booleansSeen: (hasTrue: Bool, hasFalse: Bool) = (false, false)
 
   mutating func add(_ record: Record, _ index: Int, _ classifier: inout CellClassifier) {
+    record.bytes.withUnsafeBufferPointer {
+      add(record.cell(index, in: $0), of: record, index, &classifier)
+    }
+  }
+
+  /// - Parameter cell: the text of the record's cell at `index`.
+  mutating func add(
+    _ cell: UnsafeBufferPointer<UInt8>, of record: Record, _ index: Int,
+    _ classifier: inout CellClassifier
+  ) {
     let form = record.form(index)
     guard form != .missing else { return }
     valueCount += 1
     // An empty string counts as NULL unless the column is text.
-    if form == .text, record[index].isEmpty {
+    if form == .text, cell.isEmpty {
       hasEmptyText = true
       return
     }
-    if MissingValueWord.matches(record[index]) {
+    if MissingValueWord.matches(cell) {
       placeholder = placeholder ?? (record.text(index), form == .plain)
       return
     }
     if form != .text { hasOnlyTexts = false }
     if form == .json { hasNested = true }
-    let own = classifier.candidates(of: record, index)
-    if form == .text {
-      let plain = classifier.candidates(of: record[index])
-      textCandidates = textCandidates?.intersection(plain) ?? plain
-    } else {
-      textCandidates = []
-    }
+    let plain = form == .json ? [] : classifier.candidates(of: cell)
+    let own = plain.restricted(to: form, of: cell)
+    textCandidates = form == .text ? textCandidates?.intersection(plain) ?? plain : []
     if own == .json { hasStructure = true }
     if own == .tf || own == .yesNo {
-      let isTrue = record[index].first.map { $0 | 0x20 == 116 || $0 | 0x20 == 121 } ?? false
+      let isTrue = cell.first.map { $0 | 0x20 == 116 || $0 | 0x20 == 121 } ?? false
       if isTrue { booleansSeen.hasTrue = true } else { booleansSeen.hasFalse = true }
     }
-    if ambiguous == nil,
-      ColumnConverter.isAmbiguousNumber(own) || ColumnConverter.isAmbiguousDate(own)
+    if ColumnConverter.isAmbiguousNumber(own) || ColumnConverter.isAmbiguousDate(own),
+      ambiguous == nil
     {
       ambiguous = record.text(index)
     }
@@ -70,12 +76,12 @@ struct ColumnSurvey {
     // `tight` and `narrow` are only qualifiers, not types.
     if common.subtracting([.tight, .narrow]).isEmpty {
       outlierCount += 1
-      if firstOutlier == nil { firstOutlier = (record.line, String(record.text(index).prefix(30))) }
+      if outlierCount == 1 { firstOutlier = (record.line, String(record.text(index).prefix(30))) }
       if hasOnlyAmountOutliers, outlierCount <= Self.amountSampleCount {
         hasOnlyAmountOutliers = NumberText.isAmount(record[index])
       }
       hasSingleOutlierText =
-        hasSingleOutlierText && firstOutlier?.text.utf8.elementsEqual(record[index]) == true
+        hasSingleOutlierText && firstOutlier?.text.utf8.elementsEqual(cell) == true
     } else {
       candidates = common
     }

@@ -17,91 +17,94 @@ struct Record {
     case json
   }
 
+  private struct Cell {
+    var range: Range<Int>
+    var form: Form
+  }
+
+  /// The text of all cells, and possibly separators and quotes between them.
   private(set) var bytes: [UInt8] = []
-  private var ends: [Int] = []
-  private var forms: [Form] = []
+  private var cells: [Cell] = []
   /// The 1-based line on which the row starts, or the row number in a worksheet.
   var line = 0
   /// Whether a cell has an explicit word for NULL, so the row is not blank even if it has no
   /// values.
   private var hasExplicitNull = false
 
-  var count: Int { ends.count }
+  var count: Int { cells.count }
 
-  subscript(index: Int) -> ArraySlice<UInt8> {
-    bytes[(index == 0 ? 0 : ends[index - 1])..<ends[index]]
+  subscript(index: Int) -> ArraySlice<UInt8> { bytes[cells[index].range] }
+
+  /// A cell without reference counting; empty if the row is shorter.
+  /// - Parameter bytes: the contents of ``bytes``.
+  func cell(_ index: Int, in bytes: UnsafeBufferPointer<UInt8>) -> UnsafeBufferPointer<UInt8> {
+    UnsafeBufferPointer(rebasing: bytes[index < cells.count ? cells[index].range : 0..<0])
   }
 
-  func form(_ index: Int) -> Form { index < forms.count ? forms[index] : .missing }
+  func form(_ index: Int) -> Form { index < cells.count ? cells[index].form : .missing }
 
   /// The number of cells up to and including the last one that has a value.
-  var filledCount: Int { (forms.lastIndex { $0 != .missing } ?? -1) + 1 }
+  var filledCount: Int { (cells.lastIndex { $0.form != .missing } ?? -1) + 1 }
 
-  var valueCount: Int { forms.count { $0 != .missing } }
+  var valueCount: Int { cells.count { $0.form != .missing } }
 
-  var isBlank: Bool { !hasExplicitNull && forms.allSatisfy { $0 == .missing } }
+  var isBlank: Bool { !hasExplicitNull && cells.allSatisfy { $0.form == .missing } }
+
+  var isValidUTF8: Bool {
+    bytes.withUnsafeBufferPointer { $0.reduce(0, |) < 0x80 }
+      || String(validating: bytes, as: UTF8.self) != nil
+  }
 
   mutating func begin(line: Int) {
     bytes.removeAll(keepingCapacity: true)
-    ends.removeAll(keepingCapacity: true)
-    forms.removeAll(keepingCapacity: true)
+    cells.removeAll(keepingCapacity: true)
     hasExplicitNull = false
     self.line = line
   }
 
-  // Appends bytes to the current cell, until `endCell` finishes it.
-
-  mutating func append(_ piece: ArraySlice<UInt8>) { bytes.append(contentsOf: piece) }
-
-  mutating func append(_ byte: UInt8) { bytes.append(byte) }
-
-  /// Modifies the bytes of the current cell.
-  mutating func changeCell(_ change: (inout [UInt8]) -> Void) {
-    var cell = Array(bytes[(ends.last ?? 0)...])
-    change(&cell)
-    bytes.removeSubrange((ends.last ?? 0)...)
-    bytes += cell
-  }
-
-  /// The bytes appended to the current cell so far.
-  var currentCell: ArraySlice<UInt8> { bytes[(ends.last ?? 0)...] }
-
-  mutating func trimTrailingSpaces() {
-    let start = ends.last ?? 0
-    while bytes.count > start, bytes[bytes.count - 1] == 0x20 { bytes.removeLast() }
-  }
-
-  mutating func endCell(_ form: Form) {
-    if form == .missing { bytes.removeSubrange((ends.last ?? 0)...) }
-    ends.append(bytes.count)
-    forms.append(form)
-  }
-
   mutating func add(_ cell: some Sequence<UInt8>, _ form: Form) {
-    bytes.append(contentsOf: cell)
-    endCell(form)
+    let start = bytes.count
+    if form != .missing { bytes.append(contentsOf: cell) }
+    cells.append(Cell(range: start..<bytes.count, form: form))
   }
 
-  /// Ends the current cell as an explicit NULL.
-  mutating func endMissing() {
+  mutating func addEmpty(_ form: Form) { cells.append(Cell(range: 0..<0, form: form)) }
+
+  /// Adds an explicit NULL.
+  mutating func addNull() {
     hasExplicitNull = true
-    endCell(.missing)
+    addEmpty(.missing)
+  }
+
+  /// Adds a cell whose text ``finish(_:)`` supplies, so that a whole row is copied at once.
+  mutating func add(at range: Range<Int>, _ form: Form) {
+    cells.append(Cell(range: range, form: form))
+  }
+
+  mutating func finish(_ text: UnsafeBufferPointer<UInt8>) {
+    assert(bytes.isEmpty, "the ranges count from the start of the text")
+    bytes.append(contentsOf: text)
+  }
+
+  mutating func replace(_ index: Int, with cell: [UInt8]) {
+    cells[index].range = bytes.count..<bytes.count + cell.count
+    bytes += cell
   }
 
   /// Pads the row with missing cells until it has `count` cells.
   mutating func pad(to count: Int) {
-    while ends.count < count { endCell(.missing) }
+    while cells.count < count { addEmpty(.missing) }
   }
 
   /// Treats the quoted cells of the given columns as strings.
   mutating func treatQuotedAsText(in columns: [Int]) {
-    for column in columns where form(column) == .quoted { forms[column] = .text }
+    for column in columns where form(column) == .quoted { cells[column].form = .text }
   }
 
   /// Marks the cells that equal one of `words` as NULL.
   mutating func markNull(_ words: [[UInt8]]) {
-    for index in forms.indices where words.contains(where: { self[index].elementsEqual($0) }) {
-      forms[index] = .missing
+    for index in cells.indices where words.contains(where: { self[index].elementsEqual($0) }) {
+      cells[index].form = .missing
       hasExplicitNull = true
     }
   }

@@ -14,19 +14,20 @@ extension TableFile {
     var last = Record()
     (rowCount, sizeBytes) = (0, 0)
     while try rows.next(&record) {
-      if record.bytes.contains(where: { $0 >= 0x80 }),
-        String(validating: record.bytes, as: UTF8.self) == nil
-      {
-        return record.line
-      }
+      guard record.isValidUTF8 else { return record.line }
       if rowCount == 0, findsKey { keys = try keySurvey(of: rows) }
       if record.count > columns.count {
         columns += repeatElement(ColumnSurvey(), count: record.count - columns.count)
       }
-      for index in 0..<record.count { columns[index].add(record, index, &classifier) }
+      record.bytes.withUnsafeBufferPointer { bytes in
+        for index in 0..<record.count {
+          let cell = record.cell(index, in: bytes)
+          columns[index].add(cell, of: record, index, &classifier)
+          sizeBytes += cell.count
+        }
+      }
       try keys?.add(record)
       rowCount += 1
-      sizeBytes += record.bytes.count
       swap(&record, &last)
     }
     if case .documents(let reader) = rows.reader, case .documents(_, let encoding) = plan {

@@ -5,7 +5,7 @@ import EngineAPI
 ///
 ///     bytes ─► encoding ─► separator, header ─► every row: each cell's candidates ─► types
 ///                                                          │ second pass, on demand
-///                                                          └─► TableRows ─► a family's statements
+///                                                          └─► TableRows ─► a family's batches
 ///
 /// The file is streamed twice: first to infer the columns, and then to read the rows. Each column's
 /// type therefore fits all of its cells, and memory use is independent of the file's size. A

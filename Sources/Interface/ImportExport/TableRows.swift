@@ -18,7 +18,7 @@ public final class TableRows: RowSource {
   private let file: TableFile
   private let readings: [ColumnConverter]
   private var rows: RowStream
-  private var record = Record()
+  private var converted: [UInt8] = []
 
   init(_ file: TableFile, _ rows: RowStream, _ readings: [ColumnConverter]) {
     self.file = file
@@ -37,28 +37,25 @@ public final class TableRows: RowSource {
 
   private func readBatch() throws(EngineError) -> RowBatch? {
     var batch = RowBatch(columnCount: readings.count)
-    var cell: [UInt8] = []
-    var sizeBytes = 0
-    var firstLine = 0
-    var lastLine = 0
-    while batch.rowCount < Self.batchRowCount, sizeBytes < Self.batchSizeBytes,
+    // Locals avoid reference counting on the properties for each cell.
+    var (record, firstLine, lastLine) = (Record(), 0, 0)
+    let (positions, readings) = (file.positions, readings)
+    while batch.rowCount < Self.batchRowCount, batch.sizeBytes < Self.batchSizeBytes,
       try rows.next(&record)
     {
       if batch.rowCount == 0 { firstLine = record.line }
       lastLine = max(firstLine, record.line)
-      for (index, reading) in readings.enumerated() {
-        let position = file.positions[index]
-        let form = record.form(position)
-        let isEmpty = form == .missing || record[position].isEmpty && !keepsEmptyText(reading.type)
-        guard !isEmpty, !isPlaceholder(index) else {
-          batch.append(nil as [UInt8]?)
-          continue
+      try record.bytes.withUnsafeBufferPointer { (bytes) throws(EngineError) in
+        for index in readings.indices {
+          let (cell, form) = (
+            record.cell(positions[index], in: bytes), record.form(positions[index])
+          )
+          if form != .missing, readings[index].keeps(cell) {
+            batch.append(copying: cell)
+          } else {
+            try convert(index, of: record, into: &batch)
+          }
         }
-        cell.removeAll(keepingCapacity: true)
-        guard reading.convert(record[position], form, into: &cell) else { throw mismatch(index) }
-        noteLoss(in: cell, index)
-        batch.append(cell)
-        sizeBytes += cell.count
       }
     }
     guard batch.rowCount > 0 else { return nil }
@@ -66,30 +63,45 @@ public final class TableRows: RowSource {
     return batch
   }
 
+  private func convert(_ index: Int, of record: Record, into batch: inout RowBatch)
+    throws(EngineError)
+  {
+    let (position, reading) = (file.positions[index], readings[index])
+    let form = record.form(position)
+    let isEmpty = form == .missing || record[position].isEmpty && !keepsEmptyText(reading.type)
+    guard !isEmpty, !isPlaceholder(index, of: record) else { return batch.append(nil as [UInt8]?) }
+    converted.removeAll(keepingCapacity: true)
+    guard reading.convert(record[position], form, into: &converted) else {
+      throw mismatch(index, of: record)
+    }
+    noteLoss(index, of: record)
+    batch.append(converted)
+  }
+
   private func keepsEmptyText(_ type: ValueType) -> Bool {
     if case .json = file.plan, type == .json { return true }
     return type == .text
   }
 
-  private func isPlaceholder(_ index: Int) -> Bool {
+  private func isPlaceholder(_ index: Int, of record: Record) -> Bool {
     let (cell, type) = (record[file.positions[index]], readings[index].type)
     guard type != .text, type != .json, MissingValueWord.matches(cell) else { return false }
-    note(.placeholder(Array(cell)), "is read as NULL", index)
+    note(.placeholder(Array(cell)), "is read as NULL", index, of: record)
     return true
   }
 
-  private func noteLoss(in converted: [UInt8], _ index: Int) {
+  private func noteLoss(_ index: Int, of record: Record) {
     switch readings[index].type {
     case .real where !DecimalDigits.fitsDouble(converted[...]):
-      note(.rounded, "is rounded to a double", index)
+      note(.rounded, "is rounded to a double", index, of: record)
     case .time, .timestamp, .instant:
       guard DecimalDigits.fractionCount(ofTime: record[file.positions[index]]) > 6 else { return }
-      note(.truncated, "is truncated to microseconds", index)
+      note(.truncated, "is truncated to microseconds", index, of: record)
     default: break
     }
   }
 
-  private func note(_ change: Change, _ effect: String, _ index: Int) {
+  private func note(_ change: Change, _ effect: String, _ index: Int, of record: Record) {
     guard changes.insert(change).inserted else { return }
     let (text, column) = (record.text(file.positions[index]).prefix(40), columns[index].name)
     inferredSettings.append(
@@ -97,7 +109,7 @@ public final class TableRows: RowSource {
         "`\(text)` in \(column) \(effect)", otherwise: ImportOptions.option(column, as: .text)))
   }
 
-  private func mismatch(_ index: Int) -> EngineError {
+  private func mismatch(_ index: Int, of record: Record) -> EngineError {
     let text = String(record.text(file.positions[index]).prefix(40))
     let column = columns[index].name
     return .file(

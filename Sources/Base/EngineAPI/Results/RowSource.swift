@@ -93,6 +93,31 @@ public struct RowBatch: Equatable, Sendable {
     if columnCount > 0, ends.count == (rowCount + 1) * columnCount { rowCount += 1 }
   }
 
+  /// Appends a cell that is not NULL.
+  package mutating func append(copying cell: UnsafeBufferPointer<UInt8>) {
+    bytes.append(contentsOf: cell)
+    ends.append(bytes.count)
+    if ends.count == (rowCount + 1) * columnCount { rowCount += 1 }
+  }
+
+  /// The total size of the cells.
+  package var sizeBytes: Int { bytes.count }
+
+  /// Calls `body` for each cell in row-major order, with nil for NULL. Unlike
+  /// ``cell(row:column:)``, it counts no references.
+  package func forEachCell(
+    _ body: (_ column: Int, _ cell: UnsafeBufferPointer<UInt8>?) throws(EngineError) -> Void
+  ) throws(EngineError) {
+    try bytes.withUnsafeBufferPointer { (bytes) throws(EngineError) in
+      var (start, column) = (0, 0)
+      for end in ends {
+        try body(column, end < 0 ? nil : UnsafeBufferPointer(rebasing: bytes[start..<end]))
+        if end >= 0 { start = end }
+        column = column + 1 == columnCount ? 0 : column + 1
+      }
+    }
+  }
+
   /// Reserves room for some rows of short values, which avoids regrowing small buffers.
   public mutating func reserve(rowCount: Int) {
     ends.reserveCapacity(rowCount * columnCount)

@@ -16,7 +16,6 @@ final class DelimitedReader {
   private let dialect: Dialect
   private let csv: CSVDialect
   private var buffer: [UInt8]
-  private var scratch: [UInt8] = []
   private var isAtEnd = false
   private var position = 0
   private var end = 0
@@ -43,97 +42,145 @@ final class DelimitedReader {
   }
 
   private func readRow(_ record: inout Record) throws(EngineError) -> Bool {
-    record.begin(line: line)
-    guard let first = peek() else {
+    guard peek() != nil else {
+      record.begin(line: line)
       if let failure = source.failure { throw failure }
       return false
     }
-    if first == 10 || first == 13 {
-      endLine()
-      record.endCell(.missing)
-      return true
-    }
     while true {
-      if try readCell(&record) { return true }
+      record.begin(line: line)
+      let scan = try buffer.withUnsafeBufferPointer { (buffer) throws(EngineError) in
+        try scanRow(UnsafeBufferPointer(rebasing: buffer[position..<end]), into: &record)
+      }
+      guard let scan else {
+        fill()
+        continue
+      }
+      for (index, cell) in scan.changedCells { record.replace(index, with: cell) }
+      (position, line) = (position + scan.sizeBytes, line + scan.innerLineCount)
+      unquotedCount += scan.unquotedCount
+      quotedCount += scan.quotedCount
+      if position < end { endLine() }
+      return true
     }
   }
 
-  /// - Returns: whether the cell was the last of its row.
-  private func readCell(_ record: inout Record) throws(EngineError) -> Bool {
-    while let byte = peek(), byte == 0x20 { position += 1 }
-    let field = try nextField()
-    record.append(field.isCopied ? scratch[field.range] : buffer[field.range])
-    position = field.end
-    if field.isQuoted {
-      endQuoted(&record)
-    } else {
-      record.trimTrailingSpaces()
-      if record.currentCell.isEmpty {
-        record.endCell(.missing)
-      } else if Self.isMissing(record.currentCell) {
-        record.endMissing()
+  /// What a row adds to the reader's state, once it has been scanned to its end.
+  private struct RowScan {
+    var sizeBytes = 0
+    var innerLineCount = 0
+    var unquotedCount = 0
+    var quotedCount = 0
+    /// The cells whose values differ from their text in the file.
+    var changedCells: [(index: Int, value: [UInt8])] = []
+  }
+
+  /// Scans the row at the start of a text, up to its line end.
+  /// - Returns: nil if the row may continue beyond the text.
+  private func scanRow(_ text: UnsafeBufferPointer<UInt8>, into record: inout Record)
+    throws(EngineError) -> RowScan?
+  {
+    var (scan, offset, scratch) = (RowScan(), 0, [UInt8]())
+    while true {
+      while offset < text.count, text[offset] == 0x20 { offset += 1 }
+      let field = csv.field(in: text, from: offset, scratch: &scratch)
+      guard try isComplete(field, in: text, line: line + scan.innerLineCount) else { return nil }
+      if field.isQuoted {
+        let trims = text[field.end - 1] != Self.quote
+        if field.isCopied {
+          scratch.withUnsafeBufferPointer { addQuoted($0, field, trims: trims, &record, &scan) }
+        } else {
+          addQuoted(text, field, trims: trims, &record, &scan)
+        }
       } else {
-        if dialect.hasBackslashes { record.changeCell(Self.unescapeBackslashes) }
-        unquotedCount += 1
-        record.endCell(.plain)
+        addUnquoted(text, offset..<field.end, &record, &scan)
       }
+      offset = field.end
+      if offset == text.count || text[offset] == 10 || text[offset] == 13 { break }
+      offset += 1
     }
-    guard let byte = peek() else { return true }
-    if byte == 10 || byte == 13 {
-      endLine()
-      return true
+    record.finish(UnsafeBufferPointer(rebasing: text[..<offset]))
+    scan.sizeBytes = offset
+    return scan
+  }
+
+  /// Whether a field cannot continue beyond the text that has been read.
+  @inline(__always)
+  private func isComplete(
+    _ field: CSVDialect.Field, in text: UnsafeBufferPointer<UInt8>, line: Int
+  ) throws(EngineError) -> Bool {
+    if field.isQuoted, field.range.count > Self.cellSizeBytesMax {
+      throw .file(line: line, "a quoted cell is longer than 64 MiB, or its quote is never closed")
     }
-    position += 1
-    // A separator at the end of the file is followed by an empty cell.
-    if peek() == nil { record.endCell(.missing) }
-    return peek() == nil
+    if field.end < text.count { return true }
+    if let failure = source.failure { throw failure }
+    if field.isUnterminated, isAtEnd {
+      throw .file(
+        line: line, "a quote is opened and never closed",
+        hint: "To start a cell with a literal quote, write three quotes: \"\"\".")
+    }
+    return isAtEnd
+  }
+
+  @inline(__always)
+  private func addUnquoted(
+    _ text: UnsafeBufferPointer<UInt8>, _ whole: Range<Int>, _ record: inout Record,
+    _ scan: inout RowScan
+  ) {
+    let range = Self.trimmed(whole, in: text)
+    let cell = UnsafeBufferPointer(rebasing: text[range])
+    if cell.isEmpty { return record.addEmpty(.missing) }
+    if Self.isMissing(cell) { return record.addNull() }
+    if dialect.hasBackslashes, cell.contains(UInt8(ascii: "\\")) {
+      var value = Array(cell)
+      Self.unescapeBackslashes(&value)
+      scan.changedCells.append((record.count, value))
+    }
+    scan.unquotedCount += 1
+    record.add(at: range, .plain)
+  }
+
+  /// - Parameters:
+  ///   - text: the bytes that the field's range refers to.
+  ///   - trims: whether text follows the closing quote, without its trailing spaces.
+  private func addQuoted(
+    _ text: UnsafeBufferPointer<UInt8>, _ field: CSVDialect.Field, trims: Bool,
+    _ record: inout Record, _ scan: inout RowScan
+  ) {
+    let range = trims ? Self.trimmed(field.range, in: text) : field.range
+    let cell = UnsafeBufferPointer(rebasing: text[range])
+    var (form, hasCarriageReturn) = (Record.Form.text, false)
+    let separator = dialect.separator ?? 10
+    if cell.first == 0x20 || cell.last == 0x20 { form = .quoted }
+    for byte in cell where byte == separator || byte == Self.quote || byte == 10 || byte == 13 {
+      form = .quoted
+      if byte == 10 { scan.innerLineCount += 1 }
+      if byte == 13 { hasCarriageReturn = true }
+    }
+    if dialect.quotesEverything { form = cell.isEmpty ? .missing : .plain }
+    let normalizes = hasCarriageReturn && dialect.lineEnd != .lineFeed
+    if normalizes || field.isCopied {
+      var value = Array(cell)
+      if normalizes { Self.normalizeLineEnds(&value) }
+      scan.changedCells.append((record.count, value))
+    }
+    scan.quotedCount += 1
+    record.add(at: range, form)
+  }
+
+  /// A range without its trailing spaces.
+  private static func trimmed(_ range: Range<Int>, in text: UnsafeBufferPointer<UInt8>) -> Range<
+    Int
+  > {
+    var end = range.upperBound
+    while end > range.lowerBound, text[end - 1] == 0x20 { end -= 1 }
+    return range.lowerBound..<end
   }
 
   /// Whether a cell is `\N` or `NULL`, as databases write a null.
-  private static func isMissing(_ cell: ArraySlice<UInt8>) -> Bool {
-    cell.count == 2 && cell.elementsEqual("\\N".utf8)
-      || cell.count == 4 && cell.elementsEqual("NULL".utf8)
-  }
-
-  /// Scans a field, and scans it again if it may continue beyond the buffer.
-  private func nextField() throws(EngineError) -> CSVDialect.Field {
-    while true {
-      if !scratch.isEmpty { scratch.removeAll(keepingCapacity: true) }
-      let field = buffer.withUnsafeBufferPointer {
-        csv.field(in: UnsafeBufferPointer(rebasing: $0[..<end]), from: position, scratch: &scratch)
-      }
-      if field.isQuoted, field.range.count > Self.cellSizeBytesMax {
-        throw .file(
-          line: line, "a quoted cell is longer than 64 MiB, or its quote is never closed")
-      }
-      if field.end < end { return field }
-      if let failure = source.failure { throw failure }
-      if field.isUnterminated, isAtEnd {
-        throw .file(
-          line: line, "a quote is opened and never closed",
-          hint: "To start a cell with a literal quote, write three quotes: \"\"\".")
-      }
-      if isAtEnd { return field }
-      fill()
-    }
-  }
-
-  private func endQuoted(_ record: inout Record) {
-    quotedCount += 1
-    if buffer[position - 1] != Self.quote { record.trimTrailingSpaces() }
-    var (form, hasCarriageReturn) = (Record.Form.text, false)
-    let separator = dialect.separator ?? 10
-    record.currentCell.withUnsafeBufferPointer { cell in
-      if cell.first == 0x20 || cell.last == 0x20 { form = .quoted }
-      for byte in cell where byte == separator || byte == Self.quote || byte == 10 || byte == 13 {
-        form = .quoted
-        if byte == 10 { line += 1 }
-        if byte == 13 { hasCarriageReturn = true }
-      }
-      if dialect.quotesEverything { form = cell.isEmpty ? .missing : .plain }
-    }
-    if hasCarriageReturn, dialect.lineEnd != .lineFeed { record.changeCell(Self.normalizeLineEnds) }
-    record.endCell(form)
+  private static func isMissing(_ cell: UnsafeBufferPointer<UInt8>) -> Bool {
+    cell.count == 2 && cell[1] == UInt8(ascii: "N") && cell[0] == UInt8(ascii: "\\")
+      || cell.count == 4 && cell[0] == UInt8(ascii: "N") && cell.elementsEqual("NULL".utf8)
   }
 
   private func endLine() {
@@ -148,7 +195,7 @@ final class DelimitedReader {
     return position < end ? buffer[position] : nil
   }
 
-  /// Reads until the unconsumed bytes have doubled, so that rescanning a field takes linear time.
+  /// Reads until the unconsumed bytes have doubled, so that rescanning a row takes linear time.
   private func fill() {
     let kept = end - position
     buffer.replaceSubrange(..<kept, with: Array(buffer[position..<end]))

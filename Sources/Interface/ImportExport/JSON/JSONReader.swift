@@ -58,7 +58,7 @@ final class JSONReader {
     }
     for memberIndex in memberIndexes {
       if memberIndex < 0 {
-        record.endCell(.missing)
+        record.addEmpty(.missing)
       } else {
         record.add(members[memberIndex].value)
       }

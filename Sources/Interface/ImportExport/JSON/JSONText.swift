@@ -22,7 +22,7 @@ extension Record {
   /// Appends a JSON value as a cell.
   mutating func add(_ value: JSON) {
     switch value {
-    case .null: endMissing()
+    case .null: addNull()
     case .bool(let flag): add((flag ? "true" : "false").utf8, .value)
     case .number(let digits): add(digits.utf8, .value)
     case .string(let text): add(text.utf8, .text)

@@ -83,6 +83,19 @@ struct ColumnConverter: Equatable {
       || !candidates.contains(.stampYMD) && candidates.contains([.stampDMY, .stampMDY])
   }
 
+  /// Whether ``convert(_:_:into:)`` would certainly append the cell unchanged.
+  func keeps(_ cell: UnsafeBufferPointer<UInt8>) -> Bool {
+    switch type {
+    case .text: return true
+    case .integer: return CanonicalText(cell) == .integer
+    case .decimal:
+      let text = CanonicalText(cell)
+      return text == .integer || text == .decimal && !hasComma
+    case .date: return CanonicalText(cell) == .date
+    default: return false
+    }
+  }
+
   /// Appends a cell in the canonical text format of the column's type.
   /// - Returns: false if the cell is not a valid value of that type.
   func convert(_ cell: ArraySlice<UInt8>, _ form: Record.Form, into output: inout [UInt8]) -> Bool {

@@ -33,17 +33,18 @@ enum DateText {
   }
 
   /// Whether the text starts with the first three letters of an English month name.
-  static func startsWithMonth(_ text: ArraySlice<UInt8>) -> Bool {
+  static func startsWithMonth(_ text: some RandomAccessCollection<UInt8>) -> Bool {
     guard text.count >= 3, text[text.startIndex] >= 65 else { return false }
-    return monthCodes.contains(code(of: text))
+    let code = code(of: text)
+    return any(monthCodes .== code)
   }
 
   /// Packs the first three letters into an integer, ignoring case.
-  private static func code(of text: ArraySlice<UInt8>) -> UInt32 {
+  private static func code(of text: some Collection<UInt8>) -> UInt32 {
     text.prefix(3).reduce(0) { $0 << 8 | UInt32($1 | 0x20) }
   }
 
-  private static let monthCodes = months.map { code(of: ArraySlice($0.utf8)) }
+  private static let monthCodes = SIMD16(months.map { code(of: $0.utf8) } + [0, 0, 0, 0])
 
   fileprivate static let months = [
     "jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec",

@@ -6,8 +6,10 @@ enum MissingValueWord {
   private static let words = ["NA", "N/A", "n/a", "#N/A", "<NA>", "None", "null", "nan", "NaT"]
     .map { Array($0.utf8) }
 
-  static func matches(_ cell: ArraySlice<UInt8>) -> Bool {
-    guard cell.count <= 4, let last = cell.last, last > UInt8(ascii: "9") else { return false }
+  static func matches(_ cell: some RandomAccessCollection<UInt8>) -> Bool {
+    guard cell.count <= 4, let first = cell.first,
+      first | 0x20 == UInt8(ascii: "n") || first == UInt8(ascii: "#") || first == UInt8(ascii: "<")
+    else { return false }
     return words.contains { $0.elementsEqual(cell) }
   }
 }

@@ -43,6 +43,21 @@ struct TypeCandidates: OptionSet, Equatable {
   static let dates: TypeCandidates = [.ymd, .dmy, .mdy]
   /// The types to which a string can be converted without losing information.
   static let exact: TypeCandidates = [.ymd, .stampYMD, .instant]
+
+  /// The candidates of a cell's text that its form leaves.
+  func restricted(to form: Record.Form, of cell: UnsafeBufferPointer<UInt8>) -> TypeCandidates {
+    switch form {
+    case .missing: return []
+    case .plain, .quoted: return self
+    case .text:
+      // A string becomes a date only without changing: `2024-12-31`, optionally with a full time.
+      let hyphen = UInt8(ascii: "-")
+      let isExact = (cell.count == 10 || cell.count >= 19) && cell[4] == hyphen && cell[7] == hyphen
+      return isExact ? intersection(.exact) : []
+    case .value: return subtracting([.comma, .wholeComma, .dmy, .mdy])
+    case .json: return .json
+    }
+  }
 }
 
 /// The order of a date's fields. The year may have two digits unless it comes first.
@@ -75,58 +90,45 @@ struct CellClassifier {
   private var scratch: [UInt8] = []
 
   mutating func candidates(of record: Record, _ index: Int) -> TypeCandidates {
-    switch record.form(index) {
-    case .missing: return []
-    case .plain, .quoted: return candidates(of: record[index])
-    case .text:
-      return Self.isExact(record[index]) ? candidates(of: record[index]).intersection(.exact) : []
-    case .value:
-      return candidates(of: record[index]).subtracting([.comma, .wholeComma, .dmy, .mdy])
-    case .json: return .json
+    record.bytes.withUnsafeBufferPointer {
+      let cell = record.cell(index, in: $0)
+      return candidates(of: cell).restricted(to: record.form(index), of: cell)
     }
-  }
-
-  /// Whether a string can become a date without changing: `2024-12-31`, optionally with a full
-  /// time.
-  private static func isExact(_ cell: ArraySlice<UInt8>) -> Bool {
-    let hyphen = UInt8(ascii: "-")
-    return (cell.count == 10 || cell.count >= 19) && cell[cell.startIndex + 4] == hyphen
-      && cell[cell.startIndex + 7] == hyphen
   }
 
   mutating func candidates(of cell: ArraySlice<UInt8>) -> TypeCandidates {
+    cell.withUnsafeBufferPointer { candidates(of: $0) }
+  }
+
+  /// The types that a cell could have if it were written without quotes.
+  mutating func candidates(of cell: UnsafeBufferPointer<UInt8>) -> TypeCandidates {
     guard let first = cell.first else { return [] }
     if first == UInt8(ascii: "{") || first == UInt8(ascii: "[") || first == UInt8(ascii: "\"") {
-      return JSONText.candidates(cell)
+      return JSONText.candidates(ArraySlice(cell))
     }
     guard cell.count <= Self.sizeBytesMax else { return [] }
-    if cell.count <= 18, first != UInt8(ascii: "0"), cell.allSatisfy({ $0 &- 48 < 10 }) {
-      return .integer
-    }
-    if Self.isPlainDecimal(cell) { return [.point, .real, .tight, .json] }
     let isLetter = (first | 0x20) &- 97 < 26
     if isLetter {
       let word = Self.word(cell)
-      return word.isEmpty && DateText.startsWithMonth(cell) ? dateCandidates(of: cell) : word
+      let mayBeDate = word.isEmpty && DateText.startsWithMonth(cell)
+      return mayBeDate ? dateCandidates(of: ArraySlice(cell)) : word
     }
+    return CanonicalText(cell)?.candidates ?? parsedCandidates(of: ArraySlice(cell))
+  }
+
+  /// The number and date types of a cell in any format.
+  mutating func parsedCandidates(of cell: ArraySlice<UInt8>) -> TypeCandidates {
     let numbers = numberCandidates(of: cell)
     return numbers.isEmpty ? dateCandidates(of: cell) : numbers
   }
 
-  /// Whether a cell is a simple decimal such as `12.50`, whose point cannot be a thousands
-  /// separator.
-  private static func isPlainDecimal(_ cell: ArraySlice<UInt8>) -> Bool {
-    guard let point = cell.firstIndex(of: UInt8(ascii: ".")) else { return false }
-    let whole = cell[..<point]
-    let decimals = cell[(point + 1)...]
-    guard !decimals.isEmpty, decimals.count != 3 || whole.count > 3 else { return false }
-    let hasZero = whole.first == UInt8(ascii: "0") && whole.count > 1
-    return !whole.isEmpty && !hasZero && whole.allSatisfy { $0 &- 48 < 10 }
-      && decimals.allSatisfy { $0 &- 48 < 10 }
-  }
-
-  private static func word(_ cell: ArraySlice<UInt8>) -> TypeCandidates {
-    switch cell.count > 8 ? "" : String(decoding: cell, as: UTF8.self) {
+  private static func word(_ cell: UnsafeBufferPointer<UInt8>) -> TypeCandidates {
+    guard cell.count <= 8 else { return [] }
+    switch Unicode.Scalar(cell[0] | 0x20) {
+    case "t", "f", "y", "n", "i": break
+    default: return []
+    }
+    return switch String(decoding: cell, as: UTF8.self) {
     case "true", "false": [.trueFalse, .json]
     case "TRUE", "FALSE", "True", "False": .trueFalse
     case "t", "f": .tf

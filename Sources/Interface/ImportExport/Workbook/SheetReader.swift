@@ -45,7 +45,7 @@ final class SheetReader {
       if row > lastRow + 1 {
         pendingRow = record
         record.begin(line: lastRow + 1)
-        record.endCell(.missing)
+        record.addEmpty(.missing)
       }
       lastRow = row
       return true
@@ -104,8 +104,8 @@ final class SheetReader {
   {
     switch String(decoding: type, as: UTF8.self) {
     // An empty inline string is deliberate, so it is text instead of NULL.
-    case "inlineStr" where value.isEmpty: record.endCell(.text)
-    case _ where value.isEmpty: record.endCell(.missing)
+    case "inlineStr" where value.isEmpty: record.addEmpty(.text)
+    case _ where value.isEmpty: record.addEmpty(.missing)
     case "s":
       let index = Int(String(decoding: value, as: UTF8.self))
       guard let text = index.flatMap({ workbook.strings[$0] }) else {
@@ -117,7 +117,7 @@ final class SheetReader {
     case "b": record.add((value == [49] ? "true" : "false").utf8, .value)
     case "e":
       firstError = firstError ?? (record.line, String(decoding: value.prefix(20), as: UTF8.self))
-      record.endCell(.missing)
+      record.addEmpty(.missing)
     case "d": record.add(value, .value)
     default: add(number: value, style, to: &record)
     }
