@@ -31,10 +31,49 @@ import Testing
       harness.reply("SELECT \(query) AS r FROM t;") == "r\n" + expected, "\(report.prefix(200))")
   }
 
+  /// The reader's buffer ends at a different byte of a row each time it is refilled.
+  @Test func `a row may cross the end of the buffer anywhere`() {
+    let harness = ImportHarness()
+    let rows = (0..<6000).map {
+      "\($0), \"a,\"\"b\r\nc\" ,NULL,\(String(repeating: "x", count: $0 % 53)) "
+    }
+    harness.files.contents["t.csv"] = Array(("id,q,n,x\r\n" + rows.joined(separator: "\r\n")).utf8)
+    _ = harness.reply("sql\n\\import t.csv")
+    let query = #"SELECT count(*) FROM t WHERE q = E'a,"b\nc' AND n IS NULL"#
+    #expect(harness.reply(query + " AND coalesce(length(x), 0) = id % 53;") == "count\n6000")
+  }
+
+  @Test(arguments: [
+    ("cql", "quorum", "SELECT count(*) FROM imported.big;"),
+    ("cql", "raft", "SELECT count(*) FROM imported.big;"),
+    ("cypher", "cluster", "MATCH (n:Big) RETURN count(n);"),
+    ("cypher", "raft", "MATCH (n:Big) RETURN count(n);"),
+    ("search", "cluster", "GET /big/_count"), ("doc", "cluster", "db.big.countDocuments()"),
+  ])
+  func `a cluster takes the same batches`(family: String, topology: String, count: String) {
+    let harness = ImportHarness()
+    let rows = (0..<1100).map { "\($0),it's; \($0)\n" }
+    harness.files.contents["big.csv"] = Array(("id,text\n" + rows.joined()).utf8)
+    _ = harness.reply("\(family)\n\\topology \(family) \(topology)")
+    #expect(harness.reply("\\import big.csv").contains("1100 rows"))
+    #expect(harness.reply(count).contains("1100"))
+    #expect(harness.reply("\\undo") == "undone: \\import big.csv")
+  }
+
+  @Test func `an error that aborts the transaction is not reported as a failed rollback`() {
+    let harness = ImportHarness()
+    _ = harness.reply("file k.csv :START_ID,:END_ID\\na,b\\n")
+    let reply = harness.reply("cypher \\import k.csv")
+    #expect(reply.contains("No imported node") && !reply.contains("could not be rolled back"))
+  }
+
   static let families = [
     ("sql", "select count(*) from big", "select count(*) from before"),
     ("kv", "EXISTS big:7", "EXISTS before:1"),
     ("cql", "select text from imported.big where id = 7", "select * from imported.before"),
+    ("doc", "db.big.countDocuments()", "db.before.countDocuments()"),
+    ("cypher", "MATCH (n:Big) RETURN count(n);", "MATCH (n:Before) RETURN n.x;"),
+    ("search", "GET /big/_count", "GET /before/_count"),
   ]
 
   @Test func `a canceled import into a queue with a consumer is a step`() {

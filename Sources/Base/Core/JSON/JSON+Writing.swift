@@ -35,19 +35,23 @@ extension JSON {
   /// Appends a quoted string, escaping DEL and the characters that JSON requires.
   public static func write(_ text: String, to output: inout [UInt8]) {
     var text = text
-    text.withUTF8 { bytes in
-      output.append(UInt8(ascii: "\""))
-      // Copy each run of unescaped bytes in one operation.
-      var start = 0
-      while true {
-        let end = plainEnd(of: bytes, from: start)
-        output.append(contentsOf: UnsafeBufferPointer(rebasing: bytes[start..<end]))
-        guard end < bytes.count else { break }
-        write(escaped: bytes[end], to: &output)
-        start = end + 1
-      }
-      output.append(UInt8(ascii: "\""))
+    text.withUTF8 { write(utf8: $0, to: &output) }
+  }
+
+  /// Writes valid UTF-8 as a JSON string.
+  @inline(__always)
+  public static func write(utf8 bytes: UnsafeBufferPointer<UInt8>, to output: inout [UInt8]) {
+    output.append(UInt8(ascii: "\""))
+    // Copy each run of unescaped bytes in one operation.
+    var start = 0
+    while true {
+      let end = plainEnd(of: bytes, from: start)
+      output.append(contentsOf: UnsafeBufferPointer(rebasing: bytes[start..<end]))
+      guard end < bytes.count else { break }
+      write(escaped: bytes[end], to: &output)
+      start = end + 1
     }
+    output.append(UInt8(ascii: "\""))
   }
 
   /// The index of the next byte that needs escaping, or the end of the text.

@@ -56,7 +56,8 @@ public struct InferredSetting: Equatable, Sendable {
 ///       └───────────┴─── an error, Ctrl-C ───┴──────► rollback
 ///
 /// The shell runs them like any other statements, so they are logged, journaled and covered by
-/// `\undo`.
+/// `\undo`. A batch is not spelled out in the query language. It follows a short statement in the
+/// form that the engine's write path takes, such as BSON or CQL's binary values.
 public protocol BulkLoader: AnyObject {
   /// A description of the import's destination, such as `table stock`.
   var target: String { get }

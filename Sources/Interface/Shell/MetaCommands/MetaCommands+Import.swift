@@ -138,11 +138,11 @@ private struct ImportRun {
     // If this fails, there is nothing to roll back, and the target may belong to another client.
     let opening = intake.setupStatements
     try execute(Array(opening.prefix(1)))
+    let hasTransaction = hostedSession.isInTransaction
     do throws(EngineError) {
       try execute(Array(opening.dropFirst()))
       while let batch = try rows.nextBatch() {
-        let statements = try intake.statements(adding: batch)
-        do throws(EngineError) { try execute(statements) } catch {
+        do throws(EngineError) { try execute(try intake.statements(adding: batch)) } catch {
           throw withFileLineNumbers(error, rows.lines)
         }
         didLoadBatch()
@@ -152,7 +152,8 @@ private struct ImportRun {
       // A position refers to a statement that the user has not seen.
       var error = error
       error.span = nil
-      throw rollBack(intake, after: error)
+      throw rollBack(
+        intake, after: error, isAborted: hasTransaction && !hostedSession.isInTransaction)
     }
   }
 
@@ -167,11 +168,15 @@ private struct ImportRun {
   }
 
   /// Rolls back a partial import, also after Ctrl-C.
-  private func rollBack(_ intake: any BulkLoader, after error: EngineError) -> EngineError {
+  /// - Parameter isAborted: whether the error has ended the import's transaction.
+  private func rollBack(_ intake: any BulkLoader, after error: EngineError, isAborted: Bool)
+    -> EngineError
+  {
     let wasAsked = workbench.interrupt.isSet
     workbench.interrupt.clear()
     defer { if wasAsked { workbench.interrupt.set() } }
     do throws(EngineError) { try execute(intake.rollbackStatements) } catch let second {
+      guard !isAborted else { return error }
       return error.adding(detail: "The import could not be rolled back: \(second.message)")
     }
     return (intake as? any DetailedLoader)?.remainder.map { error.adding(detail: $0) } ?? error

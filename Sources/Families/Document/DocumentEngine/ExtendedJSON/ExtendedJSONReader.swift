@@ -24,8 +24,8 @@ struct ExtendedJSONReader {
   }
 
   /// Parses text that contains exactly one value.
-  static func value(_ text: String) throws(EngineError) -> BSONValue {
-    var reader = ExtendedJSONReader(Array(text.utf8))
+  static func value(_ text: String, keepsDigits: Bool = false) throws(EngineError) -> BSONValue {
+    var reader = ExtendedJSONReader(Array(text.utf8), keepsDigits: keepsDigits)
     let value = try reader.readValue()
     guard reader.scanner.peek() == nil else {
       throw reader.parseError("unexpected text after the value")

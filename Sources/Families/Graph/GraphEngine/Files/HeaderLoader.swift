@@ -21,6 +21,15 @@ final class HeaderLoader: BulkLoader {
     var name: String
     var role: Role
 
+    /// The type of the property; nil if the column is not stored as one.
+    var storedType: String? {
+      switch role {
+      case .id: "string"
+      case .property(let type): type
+      case .start, .end, .labels, .type, .ignored: nil
+      }
+    }
+
     init(_ header: String) {
       let parts = header.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
       name = String(parts[0])
@@ -82,84 +91,64 @@ final class HeaderLoader: BulkLoader {
   var rollbackStatements: [RawStatement] { [.text(":rollback")] }
 
   func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement] {
-    let rows = (0..<batch.rowCount).map { text(of: batch, row: $0) }.joined(separator: ", ")
-    if isNodeFile {
-      return [
-        .text(
-          "UNWIND [\(rows)] AS row CALL apoc.create.node(row.labels, row.properties) YIELD node "
-            + "RETURN count(node) AS count;")
-      ]
-    }
-    func space(_ isStart: Bool) -> String {
-      for field in fields {
-        if case .start(let space) = field.role, isStart { return quoted(space) }
-        if case .end(let space) = field.role, !isStart { return quoted(space) }
+    let stored = fields.indices.filter { fields[$0].storedType != nil }
+    var entities = EntityBatch(keys: stored.map { fields[$0].name }, capacity: 2 * batch.sizeBytes)
+    var previousLabels: [String]?
+    for row in 0..<batch.rowCount {
+      var (names, type) = ([defaultLabel], defaultType)
+      var ends: [(space: String, id: GraphValue)] = [("", .null), ("", .null)]
+      for (column, field) in fields.enumerated() where field.storedType == nil {
+        let text = batch.cell(row: row, column: column).map { String(decoding: $0, as: UTF8.self) }
+        switch field.role {
+        case .start(let space): ends[0] = (space, text.map { .text($0) } ?? .null)
+        case .end(let space): ends[1] = (space, text.map { .text($0) } ?? .null)
+        case .labels: names = text?.split(separator: ";").map(String.init) ?? names
+        case .type: type = text ?? type
+        case .id, .property, .ignored: break
+        }
       }
-      return "''"
-    }
-    return [
-      .text(
-        "UNWIND [\(rows)] AS row WITH row, db.import.node(\(space(true)), row.start) AS a, "
-          + "db.import.node(\(space(false)), row.end) AS b "
-          + "CALL apoc.create.relationship(a, row.type, row.properties, b) YIELD rel "
-          + "RETURN count(rel) AS count;")
-    ]
-  }
-
-  private func quoted(_ text: String) -> String { ValueText.text(of: .text(text)) }
-
-  private func text(of batch: RowBatch, row: Int) -> String {
-    var (properties, ends): ([String], [String]) = ([], [])
-    var (names, type) = ([defaultLabel], defaultType)
-    for (column, field) in fields.enumerated() {
-      guard let cell = batch.cell(row: row, column: column) else { continue }
-      let text = String(decoding: cell, as: UTF8.self)
-      switch field.role {
-      case .id: properties.append("\(ValueText.name(field.name)): \(quoted(text))")
-      case .start: ends.append("start: \(quoted(text))")
-      case .end: ends.append("end: \(quoted(text))")
-      case .labels: names = text.split(separator: ";").map(String.init)
-      case .type: type = text
-      case .ignored: break
-      case .property(let type):
-        properties.append("\(ValueText.name(field.name)): \(literal(text, type))")
+      if isNodeFile {
+        if let first = names.first, !labels.contains(first) { labels.append(first) }
+        entities.beginNode(labels: names == previousLabels ? nil : names)
+        previousLabels = names
+      } else {
+        entities.beginRelationship(type: type, ends: ends)
+      }
+      for column in stored {
+        guard let cell = batch.cell(row: row, column: column) else {
+          entities.append(.null)
+          continue
+        }
+        let text = String(decoding: cell, as: UTF8.self)
+        entities.append(try value(of: text, fields[column].storedType ?? "string"))
       }
     }
-    let map = "properties: {\(properties.joined(separator: ", "))}"
-    guard isNodeFile else {
-      return "{\(ends.joined(separator: ", ")), type: \(quoted(type)), \(map)}"
-    }
-    if let first = names.first, !labels.contains(first) { labels.append(first) }
-    return "{labels: [\(names.map(quoted).joined(separator: ", "))], \(map)}"
+    return [entities.statement]
   }
 
-  private func literal(_ text: String, _ type: String) -> String {
+  private func value(of text: String, _ type: String) throws(EngineError) -> GraphValue {
     if type.hasSuffix("[]") {
-      let items = text.split(separator: ";").map { literal(String($0), String(type.dropLast(2))) }
-      return "[\(items.joined(separator: ", "))]"
+      return .list(
+        try text.split(separator: ";").map { (item) throws(EngineError) in
+          try value(of: String(item), String(type.dropLast(2)))
+        })
     }
     switch type {
-    case "int", "long", "short", "byte":
-      return Int64(text).map(String.init) ?? fallbackLiteral(text, type)
-    case "float", "double":
-      return Double(text)?.isFinite == true
-        ? "toFloat(\(quoted(text)))" : fallbackLiteral(text, type)
-    case "boolean": return text.lowercased() == "true" ? "true" : "false"
+    case "string", "char": return .text(text)
+    case "int", "long", "short", "byte": if let number = Int64(text) { return .integer(number) }
+    case "float", "double": if let number = Double(text), number.isFinite { return .float(number) }
+    case "boolean": return .boolean(text.lowercased() == "true")
     case "date", "time", "localtime", "datetime", "localdatetime", "duration":
-      return "\(type)(\(quoted(text)))"
-    case "string", "char": return quoted(text)
-    default: return fallbackLiteral(text, type)
+      let kinds: [Temporal.Kind] = [.date, .time, .localTime, .dateTime, .localDateTime]
+      return try .temporal(parsing: Array(text.utf8), as: kinds.first { $0.name == type })
+    default: break
     }
-  }
-
-  /// The string literal for a value that cannot be read as its column's type.
-  private func fallbackLiteral(_ text: String, _ type: String) -> String {
     if inferredSettings.isEmpty {
       inferredSettings = [
         InferredSetting("`\(text.prefix(40))` is stored as a string, not as \(type)")
       ]
     }
-    return quoted(text)
+    return .text(text)
   }
 }
 
@@ -172,23 +161,28 @@ enum ImportedNodes {
 
   static let functions: [GraphFunction] = [
     .many("db.import.node", 2...2, .node) { (arguments, frame) throws(EngineError) in
-      let space = ValueText.plain(arguments[0])
-      let wanted = StoredValue(arguments[1])
-      defer { wanted.release() }
-      for index in frame.store.indexes
-      where !index.definition.isForRelationships
-        && index.definition.labels.map({ ImportedNodes.index(of: space, $0) }) == [
-          index.definition.name
-        ]
-      {
-        for number in index.entries.find(wanted.hash).numbers {
-          let found = frame.store.nodeProperties[Int(number)].find(index.keys[0])
-          if found?.pointee.isSame(as: wanted) == true { return .node(NodeID(number: number)) }
-        }
-      }
-      throw .argument(
-        "No imported node has the identifier \(ValueText.text(of: arguments[1]))"
-          + (arguments[0].isNull ? "" : " in \(ValueText.text(of: arguments[0]))"))
+      .node(try find(arguments[1], in: arguments[0], frame.store))
     }
   ]
+
+  static func find(_ id: GraphValue, in space: GraphValue, _ store: GraphStore) throws(EngineError)
+    -> NodeID
+  {
+    let (name, wanted) = (ValueText.plain(space), StoredValue(id))
+    defer { wanted.release() }
+    for index in store.indexes
+    where !index.definition.isForRelationships
+      && index.definition.labels.map({ ImportedNodes.index(of: name, $0) }) == [
+        index.definition.name
+      ]
+    {
+      for number in index.entries.find(wanted.hash).numbers {
+        let found = store.nodeProperties[Int(number)].find(index.keys[0])
+        if found?.pointee.isSame(as: wanted) == true { return NodeID(number: number) }
+      }
+    }
+    throw .argument(
+      "No imported node has the identifier \(ValueText.text(of: id))"
+        + (space.isNull ? "" : " in \(ValueText.text(of: space))"))
+  }
 }

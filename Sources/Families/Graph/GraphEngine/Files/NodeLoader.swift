@@ -10,8 +10,8 @@ final class NodeLoader: BulkLoader {
 
   init(_ table: TableShape) {
     columns = table.columns
-    label = ValueText.name(Self.label(for: table.name))
-    target = "nodes :\(label)"
+    label = Self.label(for: table.name)
+    target = "nodes :\(ValueText.name(label))"
   }
 
   static func label(for name: String) -> String { name.prefix(1).uppercased() + name.dropFirst() }
@@ -19,40 +19,42 @@ final class NodeLoader: BulkLoader {
   var setupStatements: [RawStatement] { [.text(":begin")] }
 
   func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement] {
-    var text = "UNWIND ["
-    for row in 0..<batch.rowCount {
-      if row > 0 { text += ", " }
-      let cells = columns.indices.compactMap { column in
-        batch.cell(row: row, column: column).map { cell in
-          ValueText.name(columns[column].name) + ": "
-            + literal(Array(cell), columns[column])
-        }
-      }
-      text += "{" + cells.joined(separator: ", ") + "}"
+    var nodes = EntityBatch(keys: columns.map(\.name), capacity: 2 * batch.sizeBytes)
+    var labels: [String]? = [label]
+    let types = columns.map(\.type)
+    try batch.forEachCell { (column, cell) throws(EngineError) in
+      if column == 0 { nodes.beginNode(labels: labels.take()) }
+      guard let cell else { return nodes.append(.null) }
+      guard types[column] != .text else { return nodes.append(text: cell) }
+      nodes.append(try value(of: cell, types[column], column))
     }
-    return [.text(text + "] AS row CREATE (n:\(label)) SET n = row;")]
+    return [nodes.statement]
   }
 
-  private func literal(_ cell: [UInt8], _ column: TableShape.Column) -> String {
-    let text = String(decoding: cell, as: UTF8.self)
-    let quoted = ValueText.text(of: .text(cell))
-    switch column.type {
-    case .boolean: return ["t", "true"].contains(text.lowercased()) ? "true" : "false"
-    case .integer: return Int64(text) == nil ? quoted : text
+  private func value(
+    of cell: UnsafeBufferPointer<UInt8>, _ type: EngineAPI.ValueType, _ column: Int
+  )
+    throws(EngineError) -> GraphValue
+  {
+    var text: String { String(decoding: cell, as: UTF8.self) }
+    var instant: [UInt8] { cell.map { $0 == 0x20 ? UInt8(ascii: "T") : $0 } }
+    switch type {
+    case .boolean: return .boolean(["t", "true"].contains(text.lowercased()))
+    case .integer: return Int64(text).map { .integer($0) } ?? .text(Array(cell))
     case .decimal, .real:
-      if column.type == .decimal, !DecimalDigits.fitsDouble(cell[...]) {
-        note("long numbers in \(column.name) are rounded to floats")
+      if type == .decimal, cell.count > 15, !DecimalDigits.fitsDouble(ArraySlice(cell)) {
+        note("long numbers in \(columns[column].name) are rounded to floats")
       }
-      return Self.float(text)
-    case .date: return "date(\(quoted))"
-    case .time: return "localtime(\(quoted))"
-    case .timestamp: return "localdatetime(\(Self.instant(text)))"
-    case .instant: return "datetime(\(Self.instant(text)))"
-    case .text: return quoted
+      return Double(text).map { .float($0) } ?? .null
+    case .date: return try .temporal(parsing: Array(cell), as: .date)
+    case .time: return try .temporal(parsing: Array(cell), as: .localTime)
+    case .timestamp: return try .temporal(parsing: instant, as: .localDateTime)
+    case .instant: return try .temporal(parsing: instant, as: .dateTime)
+    case .text: return .text(Array(cell))
     case .json:
-      if let property = (try? JSON(parsing: cell)).flatMap(Self.property) { return property }
-      note("objects and mixed lists in \(column.name) are stored as JSON strings")
-      return quoted
+      if let property = (try? JSON(parsing: Array(cell))).flatMap(Self.property) { return property }
+      note("objects and mixed lists in \(columns[column].name) are stored as JSON strings")
+      return .text(Array(cell))
     }
   }
 
@@ -62,44 +64,30 @@ final class NodeLoader: BulkLoader {
     }
   }
 
-  private static func float(_ text: String) -> String {
-    let special = ["NaN": "(0.0 / 0.0)", "Infinity": "(1.0 / 0.0)", "-Infinity": "(-1.0 / 0.0)"]
-    return special[text] ?? "toFloat('\(text)')"
-  }
-
-  /// The literal of a scalar or of a list of one scalar type; nil if no property holds the value
-  /// unchanged.
-  private static func property(_ json: JSON) -> String? {
-    guard case .array(let items) = json else { return scalar(json)?.literal }
+  /// A scalar or a list of one scalar type; nil if no property holds the value unchanged.
+  private static func property(_ json: JSON) -> GraphValue? {
+    guard case .array(let items) = json else { return scalar(json) }
     var scalars = items.compactMap { scalar($0) }
-    if scalars.contains(where: { $0.type == .real }) {
+    if scalars.contains(where: { if case .float = $0 { true } else { false } }) {
       scalars = items.compactMap { scalar($0, prefersFloat: true) }
     }
-    guard scalars.count == items.count, scalars.allSatisfy({ $0.type == scalars[0].type }) else {
-      return nil
-    }
-    return "[\(scalars.map(\.literal).joined(separator: ", "))]"
+    let isUniform = scalars.allSatisfy { $0.typeName == scalars[0].typeName }
+    return scalars.count == items.count && isUniform ? .list(scalars) : nil
   }
 
-  private static func scalar(_ json: JSON, prefersFloat: Bool = false)
-    -> (literal: String, type: EngineAPI.ValueType)?
-  {
+  private static func scalar(_ json: JSON, prefersFloat: Bool = false) -> GraphValue? {
     switch json {
-    case .bool(let flag): return ("\(flag)", .boolean)
-    case .string(let text): return (ValueText.text(of: .text(text)), .text)
+    case .bool(let flag): return .boolean(flag)
+    case .string(let text): return .text(text)
     case .number(let digits):
-      if !prefersFloat, let integer = Int64(digits) { return ("\(integer)", .integer) }
+      if !prefersFloat, let integer = Int64(digits) { return .integer(integer) }
       let bytes = ArraySlice(digits.utf8)
       // Many programs print a double with 17 digits, where fewer would identify it.
       let isPrintedDouble = digits.contains(".") && DecimalDigits.significant(in: bytes).count == 17
-      return isPrintedDouble || DecimalDigits.fitsDouble(bytes) ? (float(digits), .real) : nil
+      guard isPrintedDouble || DecimalDigits.fitsDouble(bytes) else { return nil }
+      return Double(digits).map { .float($0) }
     case .null, .array, .object: return nil
     }
-  }
-
-  /// A timestamp as an ISO 8601 string literal, with a `T` between date and time.
-  private static func instant(_ text: String) -> String {
-    ValueText.text(of: .text(String(text.map { $0 == " " ? "T" : $0 })))
   }
 
   var finishStatements: [RawStatement] { [.text(":commit")] }

@@ -45,19 +45,21 @@ struct StatementFiles {
       hint: "Download the file into the current folder, and load it as 'file:///NAME'.")
   }
 
+  func attachment(named name: String) -> [UInt8]? { files.first { $0.name == name }?.content }
+
   func content(of address: GraphValue) throws(EngineError) -> [UInt8] {
     guard case .text(let text) = address else {
       throw .type("A file URL must be a String, not \(address.typeNameWithArticle)")
     }
     if let singleFile { return singleFile }
     let path = try Self.path(of: String(decoding: text, as: UTF8.self))
-    guard let file = files.first(where: { $0.name == path }) else {
+    guard let content = attachment(named: path) else {
       throw EngineError(
         "ExternalResourceFailed", .unsupported, "cannot open the file: \(path)",
         hint: "The file name must be a string literal or a parameter (:param)."
       )
     }
-    return file.content
+    return content
   }
 }
 

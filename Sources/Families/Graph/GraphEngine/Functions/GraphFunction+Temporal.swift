@@ -66,12 +66,7 @@ extension GraphFunction {
   {
     switch argument {
     case .null: return .null
-    case .text(let text):
-      guard let value = TemporalReader.read(text, as: kind) else {
-        throw .argument(
-          "Text cannot be parsed to a \(kind.name): '\(String(decoding: text, as: UTF8.self))'")
-      }
-      return .temporal(value)
+    case .text(let text): return try .temporal(parsing: text, as: kind)
     case .map(let map):
       // A map with only `timezone` means the current time in that zone.
       if map.entries.count == 1, map.entries[0].name.lowercased() == "timezone" {
@@ -136,12 +131,7 @@ extension GraphFunction {
       .one("duration", [], .temporal) { (value, _) throws(EngineError) in
         switch value {
         case .map(let map): return .temporal(.duration(try duration(of: map)))
-        case .text(let text):
-          guard let duration = DurationReader.read(text) else {
-            throw .argument(
-              "Text cannot be parsed to a Duration: '\(String(decoding: text, as: UTF8.self))'")
-          }
-          return .temporal(.duration(duration))
+        case .text(let text): return try .temporal(parsing: text, as: nil)
         case .temporal(.duration): return value
         default: throw .type("duration() takes a map or a string")
         }
@@ -171,4 +161,19 @@ extension GraphFunction {
             unixSeconds: Int(seconds), nanoseconds: Int(rest) * 1_000_000, zone: .utc))
       },
     ]
+}
+
+extension GraphValue {
+  /// - Parameter kind: nil for a duration.
+  static func temporal(parsing text: [UInt8], as kind: Temporal.Kind?) throws(EngineError) -> Self {
+    let value =
+      if let kind { TemporalReader.read(text, as: kind) } else {
+        DurationReader.read(text).map(Temporal.duration)
+      }
+    guard let value else {
+      let text = String(decoding: text, as: UTF8.self)
+      throw .argument("Text cannot be parsed to a \(kind?.name ?? "Duration"): '\(text)'")
+    }
+    return .temporal(value)
+  }
 }

@@ -77,7 +77,7 @@ extension GraphProcedure {
           }
         }
       },
-      loadCSV, loadXML, importGraphML, importWholeGraphML, importEdges,
+      loadCSV, loadXML, importGraphML, importWholeGraphML, importEdges, EntityBatch.procedure,
     ]
     + GraphWriter.Form.allCases.filter { $0 != .gv }.flatMap { form in
       [

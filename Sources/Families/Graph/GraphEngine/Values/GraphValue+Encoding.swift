@@ -79,6 +79,12 @@ extension GraphValue {
     case null, no, yes, integer, float, text, list, temporal, point, bytes
   }
 
+  static func appendStored(text: UnsafeBufferPointer<UInt8>, to bytes: inout [UInt8]) {
+    bytes.append(StoredKind.text.rawValue)
+    bytes.append(count: text.count)
+    bytes.append(contentsOf: text)
+  }
+
   func appendStored(to bytes: inout [UInt8]) {
     func kind(_ kind: StoredKind) { bytes.append(kind.rawValue) }
     switch self {
@@ -89,9 +95,7 @@ extension GraphValue {
     case .float(let value):
       kind(.float)
       withUnsafeBytes(of: value.bitPattern.littleEndian) { bytes.append(contentsOf: $0) }
-    case .text(let text):
-      kind(.text)
-      bytes.append(sized: text)
+    case .text(let text): text.withUnsafeBufferPointer { Self.appendStored(text: $0, to: &bytes) }
     case .bytes(let content):
       kind(.bytes)
       bytes.append(sized: content)

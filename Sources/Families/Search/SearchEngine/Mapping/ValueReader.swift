@@ -94,7 +94,7 @@ enum ValueReader {
       }
       return Int64(clampedTo: value)
     }
-    guard let value = Double(text.trimmed) else { throw notANumber(text) }
+    guard let value = Double(text) ?? Double(text.trimmed) else { throw notANumber(text) }
     let isFinite =
       field.type == .float
       ? Float(value).isFinite : field.type == .halfFloat ? value.magnitude < 65_520 : value.isFinite

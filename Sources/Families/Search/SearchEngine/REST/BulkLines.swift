@@ -147,8 +147,10 @@ struct BulkLines {
 
   /// One operation from an imported file, read from one or two lines.
   enum Item {
-    /// - Parameter isNew: whether the write fails if the ID exists.
-    case document(id: String?, JSON, isNew: Bool = false)
+    /// - Parameters:
+    ///   - isNew: whether the write fails if the ID exists.
+    ///   - text: the document as the file has it, unless the file has more around it.
+    case document(id: String?, JSON, isNew: Bool = false, text: [UInt8]? = nil)
     case deletion(id: String)
     /// An update with a partial document or a script.
     case update(id: String, JSON)
@@ -182,11 +184,11 @@ struct BulkLines {
         throw .parsing("line \(number) has the action [\(action.name)], but no document follows it")
       }
       number += 1
-      let body = try Self.parsed(Array(text[source]), line: number)
+      let (body, bytes) = try Self.parsedWithText(Array(text[source]), line: number)
       if action.name == "update", let id {
         items.append(.update(id: id, body))
       } else {
-        items.append(.document(id: id, body, isNew: action.name == "create"))
+        items.append(.document(id: id, body, isNew: action.name == "create", text: bytes))
       }
     }
     return items
@@ -212,7 +214,13 @@ struct BulkLines {
   }
 
   private static func parsed(_ text: [UInt8], line: Int) throws(SearchError) -> JSON {
-    do throws(JSON.SyntaxError) { return try ConsoleText.parse(text).json } catch {
+    try parsedWithText(text, line: line).json
+  }
+
+  private static func parsedWithText(_ text: [UInt8], line: Int) throws(SearchError)
+    -> (json: JSON, bytes: [UInt8])
+  {
+    do throws(JSON.SyntaxError) { return try ConsoleText.parse(text) } catch {
       throw .parsing("line \(line) is not valid JSON: \(error.message)")
     }
   }

@@ -14,9 +14,12 @@ extension Router {
     let isStream = call.catalog.dataStream(name) != nil
     var options = try WriteOptions(url: call.url)
     try options.readDestination(call.url)
-    for item in items {
+    // A batch is one of many, for an index that has a field for every column.
+    let isBatch = try call.url.flag("batch") ?? false
+    for item in items where !isBatch {
       switch item {
-      case .document(_, let source, _): addFractionPaths(in: source, "", to: &options.doubleFields)
+      case .document(_, let source, _, _):
+        addFractionPaths(in: source, "", to: &options.doubleFields)
       case .update(_, let body):
         for source in [body["doc"], body["upsert"]] {
           addFractionPaths(in: source ?? .null, "", to: &options.doubleFields)
@@ -24,7 +27,7 @@ extension Router {
       case .deletion: break
       }
     }
-    // The session has read the file, and an import always refreshes.
+    // The session has read the file, and an import decides when to refresh.
     try call.url.hint(.text, "file", "refresh")
     // The client deletes a new index if the import fails.
     let isNewIndex = try call.url.flag("new_index") ?? false
@@ -53,7 +56,9 @@ extension Router {
       throw importError(error, "document \(number): " + error.reason + cause)
     }
     for name in Set(outcomes.map(\.index)).sorted() {
-      call.catalog.indices[name]?.refresh(now: call.now, call.context.budget)
+      // A segment for each batch would be merged several times.
+      guard let index = call.catalog.indices[name], !isBatch || index.isFull else { continue }
+      index.refresh(now: call.now, call.context.budget)
     }
     return Response(status: 200, ["imported": .int(items.count), "index": .string(name)])
   }
@@ -83,9 +88,9 @@ extension Router {
     var options = options
     options.operation = isStream ? "create" : "index"
     switch item {
-    case .document(let id, let source, let isNew):
+    case .document(let id, let source, let isNew, let text):
       if isNew { options.operation = "create" }
-      return try writer.put(source, id: id, in: name, options)
+      return try writer.put(source, text, id: id, in: name, options)
     case .deletion(let id): return try writer.delete(id, in: name, options)
     case .update(let id, let body):
       let update = try UpdateRequest(body, &options)

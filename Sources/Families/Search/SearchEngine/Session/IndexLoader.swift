@@ -67,15 +67,22 @@ final class IndexLoader: DetailedLoader {
     return [.text("PUT /\(name)\n" + body.serialized())]
   }
 
-  var finishStatements: [RawStatement] { body.isEmpty && !table.holdsDocuments ? [] : [request] }
+  /// The fields inside JSON values get their types from all documents of one request.
+  private var sendsBatches: Bool { isNew && !columns.contains { $0.type == .json } }
+
+  var finishStatements: [RawStatement] {
+    if sendsBatches { return [.text("POST /\(name)/_refresh")] }
+    return body.isEmpty && !table.holdsDocuments ? [] : [request]
+  }
 
   var rollbackStatements: [RawStatement] {
     isNew ? [.text("DELETE /\(name)?ignore_unavailable=true")] : []
   }
 
   private var request: RawStatement {
-    .text(
-      Array("POST /\(name)/_import\(isNew ? "?new_index=true" : "")\n".utf8)
+    let options = (isNew ? "?new_index=true" : "") + (sendsBatches ? "&batch=true" : "")
+    return .text(
+      Array("POST /\(name)/_import\(options)\n".utf8)
         + (body.isEmpty ? Array("[]".utf8) : body))
   }
 
@@ -94,16 +101,13 @@ final class IndexLoader: DetailedLoader {
   }
 
   func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement] {
-    for row in 0..<batch.rowCount {
-      if table.holdsDocuments {
-        add(line: batch.cell(row: row, column: 0) ?? [])
-      } else {
-        add(row, of: batch)
-      }
+    if table.holdsDocuments {
+      for row in 0..<batch.rowCount { add(line: batch.cell(row: row, column: 0) ?? []) }
+    } else {
+      try add(rowsOf: batch)
     }
-    // The fields inside JSON values get their types from all documents of one request.
-    guard isNew, !columns.contains(where: { $0.type == .json }) else { return [] }
-    defer { body = [] }
+    guard sendsBatches else { return [] }
+    defer { body.removeAll(keepingCapacity: true) }
     return [request]
   }
 
@@ -124,31 +128,48 @@ final class IndexLoader: DetailedLoader {
     }
   }
 
-  private func add(_ row: Int, of batch: RowBatch) {
-    func cell(_ column: Int) -> String? {
-      batch.cell(row: row, column: column).map { String(decoding: $0, as: UTF8.self) }
+  /// Writes each row as the source that the index stores.
+  private func add(rowsOf batch: RowBatch) throws(EngineError) {
+    let types = columns.map(\.type)
+    let names = columns.map { $0.name == "_id" ? [] : JSON.string($0.name).bytes + ":".utf8 }
+    var (lines, row, isFirst) = (exchange(&body, with: []), 0, true)
+    try batch.forEachCell { column, cell in
+      if column == 0 {
+        // `create` refuses to replace a document.
+        lines += #"{"create":{"#.utf8
+        if let key = keyIndex.flatMap({ batch.cell(row: row, column: $0) }) {
+          lines += #""_id":"#.utf8
+          key.withUnsafeBufferPointer { JSON.write(utf8: $0, to: &lines) }
+        }
+        lines += "}}\n{".utf8
+        (row, isFirst) = (row + 1, true)
+      }
+      if let cell, !names[column].isEmpty {
+        if !isFirst { lines.append(UInt8(ascii: ",")) }
+        isFirst = false
+        lines += names[column]
+        write(cell, types[column], to: &lines)
+      }
+      if column == types.count - 1 { lines += "}\n".utf8 }
     }
-    let key = keyIndex.flatMap(cell).map { [JSON.Member("_id", .string($0))] } ?? []
-    // `create` refuses to replace a document.
-    JSON.object([.init("create", .object(key))]).write(to: &body)
-    body.append(0x0A)
-    let members = columns.indices.filter { columns[$0].name != "_id" }.compactMap { index in
-      cell(index).map { JSON.Member(columns[index].name, value($0, columns[index].type)) }
-    }
-    JSON.object(members).write(to: &body)
-    body.append(0x0A)
+    body = lines
   }
 
-  private func value(_ cell: String, _ type: ValueType) -> JSON {
+  private func write(_ cell: UnsafeBufferPointer<UInt8>, _ type: ValueType, to text: inout [UInt8])
+  {
     switch type {
-    case .boolean: return .bool(cell.hasPrefix("t"))
+    case .boolean: text += cell
     case .integer, .decimal, .real:
-      if case .number(let digits)? = try? JSON(parsing: cell) { return .number(digits) }
+      if cell.last.map(ASCII.isDigit) == true { return text += cell }
       recordInferredSetting("NaN and Infinity are stored as null, because JSON has no such numbers")
-      return .null
-    case .timestamp, .instant: return .string(String(cell.map { $0 == " " ? "T" : $0 }))
-    case .json: return (try? JSON(parsing: cell)) ?? .string(cell)
-    case .date, .time, .text: return .string(cell)
+      text += "null".utf8
+    case .timestamp, .instant:
+      let instant = cell.map { $0 == 0x20 ? UInt8(ascii: "T") : $0 }
+      instant.withUnsafeBufferPointer { JSON.write(utf8: $0, to: &text) }
+    case .json:
+      guard let json = try? JSON(parsing: Array(cell)) else { fallthrough }
+      json.write(to: &text)
+    case .date, .time, .text: JSON.write(utf8: cell, to: &text)
     }
   }
 

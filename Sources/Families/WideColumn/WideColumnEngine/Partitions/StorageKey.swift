@@ -52,10 +52,12 @@ enum StorageKey {
   }
 
   static func column(_ id: UInt16, in row: [UInt8], path: [UInt8] = []) -> [UInt8] {
-    var bytes = row
-    appendColumn(id, to: &bytes)
-    bytes.append(contentsOf: path)
-    return bytes
+    [UInt8](unsafeUninitializedCapacity: row.count + 2 + path.count) { bytes, count in
+      let end = bytes.initialize(fromContentsOf: row)
+      bytes.initializeElement(at: end, to: UInt8(id >> 8))
+      bytes.initializeElement(at: end + 1, to: UInt8(id & 0xFF))
+      count = path.isEmpty ? end + 2 : bytes[(end + 2)...].initialize(fromContentsOf: path)
+    }
   }
 
   /// The key prefix of a partition's static columns.

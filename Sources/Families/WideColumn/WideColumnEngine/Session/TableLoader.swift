@@ -7,7 +7,6 @@ import EngineAPI
 /// number. It cannot load into an existing table, because writes are upserts and could not be
 /// rolled back.
 final class TableLoader: BulkLoader {
-  private static let rowsPerBatch = 100
   /// The keyspace to use if the session has none.
   fileprivate static let keyspaceName = "imported"
   private static let rowNumberColumnName = "row"
@@ -15,25 +14,24 @@ final class TableLoader: BulkLoader {
   let target: String
   let columns: [TableShape.Column]
   private(set) var inferredSettings: [InferredSetting] = []
-  private let name: String
+  private let copy: String
   private let creations: [String]
   private let removals: [String]
   private let numberColumn: String?
   private let keyIndex: Int?
-  private let batchBytesMax: Int
   private var rowCount = 0
 
   init(_ table: TableShape, in session: WideColumnSession) throws(EngineError) {
     let parts = Self.parts(of: table.name)
     let keyspace = parts.count == 2 ? parts[0] : session.keyspace ?? Self.keyspaceName
     let tableName = parts.last ?? table.name
-    name = "\(CQLType.quotedIfNeeded(keyspace)).\(CQLType.quotedIfNeeded(tableName))"
+    let name = "\(CQLType.quotedIfNeeded(keyspace)).\(CQLType.quotedIfNeeded(tableName))"
     guard session.engine.schema.catalog.table(keyspace, tableName) == nil else {
       throw .tableAlreadyExists(name)
     }
     columns = table.columns.map { TableShape.Column(Self.folded($0.name), $0.type) }
     let names = columns.map { CQLType.quotedIfNeeded($0.name) }
-    var types = zip(names, columns).map { "\($0) \(Self.typeName($1.type))" }
+    var types = zip(names, columns).map { "\($0) \(Self.type(for: $1.type).name)" }
     if let index = table.keyIndex {
       numberColumn = nil
       types[index] += " PRIMARY KEY"
@@ -51,9 +49,8 @@ final class TableLoader: BulkLoader {
     }
     target = "table \(name)"
     keyIndex = table.keyIndex
-    // In a cluster, the coordinator may be a node that still has the default.
-    let limit = session.engine.store.thresholds.batchSizeFailureKibibytes
-    batchBytesMax = min(limit, Thresholds().batchSizeFailureKibibytes) << 10
+    let list = ((numberColumn.map { [$0] } ?? []) + names).joined(separator: ", ")
+    copy = "COPY \(name) (\(list)) FROM STDIN;"
     var creations = ["CREATE TABLE \(name) (\(types.joined(separator: ", ")))"]
     var removals = ["DROP TABLE IF EXISTS \(name)"]
     if session.engine.schema.catalog.keyspaces[keyspace] == nil, parts.count < 2 {
@@ -82,16 +79,16 @@ final class TableLoader: BulkLoader {
     name.utf8.allSatisfy({ ASCII.isWord($0) }) ? name.lowercased() : name
   }
 
-  private static func typeName(_ type: ValueType) -> String {
+  private static func type(for type: ValueType) -> CQLType {
     switch type {
-    case .boolean: "boolean"
-    case .integer: "bigint"
-    case .decimal: "decimal"
-    case .real: "double"
-    case .date: "date"
-    case .time: "time"
-    case .timestamp, .instant: "timestamp"
-    case .json, .text: "text"
+    case .boolean: .boolean
+    case .integer: .bigint
+    case .decimal: .decimal
+    case .real: .double
+    case .date: .date
+    case .time: .time
+    case .timestamp, .instant: .timestamp
+    case .json, .text: .text
     }
   }
 
@@ -99,29 +96,18 @@ final class TableLoader: BulkLoader {
 
   func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement] {
     try checkTimestamps(in: batch)
-    var (statements, row) = ([RawStatement](), 0)
-    while row < batch.rowCount {
-      var text = Array("BEGIN UNLOGGED BATCH\n".utf8)
-      let start = row
-      var sizeBytes = 0
-      while row < min(start + Self.rowsPerBatch, batch.rowCount) {
-        sizeBytes += sizeBound(batch, row)
-        if row > start, sizeBytes > batchBytesMax { break }
-        appendInsert(batch, row, to: &text)
-        row += 1
+    var rows = ImportBatch(capacity: 2 * batch.sizeBytes)
+    let types = columns.map { Self.type(for: $0.type) }
+    try batch.forEachCell { (column, cell) throws(EngineError) in
+      if column == 0, numberColumn != nil {
+        rowCount += 1
+        BigEndian.bytes(Int64(rowCount)).withUnsafeBufferPointer { rows.append($0) }
       }
-      statements.append(.text(text + Array("APPLY BATCH;".utf8)))
+      guard let cell, types[column] != .text else { return rows.append(cell) }
+      let value = try types[column].value(parsing: String(decoding: cell, as: UTF8.self))
+      value.withUnsafeBufferPointer { rows.append($0) }
     }
-    return statements
-  }
-
-  /// An upper bound on a row's contribution to the batch size. A short number may take 8 bytes.
-  private func sizeBound(_ batch: RowBatch, _ row: Int) -> Int {
-    columns.indices.reduce(BatchSize.rowOverheadBytes) { size, column in
-      size
-        + (batch.cell(row: row, column: column).map { $0.count + 8 + BatchSize.cellOverheadBytes }
-          ?? 0)
-    }
+    return [.text(rows.attached(to: copy))]
   }
 
   /// Timestamps have millisecond precision, so rows whose keys differ by less would overwrite each
@@ -140,30 +126,6 @@ final class TableLoader: BulkLoader {
       let note = InferredSetting("times in \(column.name) are truncated to milliseconds")
       if !inferredSettings.contains(note) { inferredSettings.append(note) }
     }
-  }
-
-  private func appendInsert(_ batch: RowBatch, _ row: Int, to text: inout [UInt8]) {
-    rowCount += 1
-    var names = numberColumn.map { [$0] } ?? []
-    var values = numberColumn == nil ? [] : Array(String(rowCount).utf8)
-    for (index, column) in columns.enumerated() {
-      guard let cell = batch.cell(row: row, column: index) else { continue }
-      names.append(CQLType.quotedIfNeeded(column.name))
-      if !values.isEmpty { values += Array(", ".utf8) }
-      switch column.type {
-      case .boolean, .integer, .decimal, .real: values += cell
-      default:
-        values.append(UInt8(ascii: "'"))
-        for byte in cell {
-          if byte == UInt8(ascii: "'") { values.append(byte) }
-          values.append(byte)
-        }
-        values.append(UInt8(ascii: "'"))
-      }
-    }
-    text += Array("INSERT INTO \(name) (\(names.joined(separator: ", "))) VALUES (".utf8)
-    text += values
-    text += Array(");\n".utf8)
   }
 
   var finishStatements: [RawStatement] { [] }

@@ -85,6 +85,13 @@ extension WideColumnSession {
       names.append(name)
     }
     try replicaRequirement?.check(table)
+    if !copy.isExport, let batch = ImportBatch(attachedTo: copy.data) {
+      let slots = names.compactMap { table.slot(of: $0.text) }
+      try tracingWrite { () throws(EngineError) in
+        try engine.modifications.execute(batch, into: table, slots: slots, context)
+      }
+      return outcome(ofWrite: nil)
+    }
     guard copy.isExport else { return try importRows(copy, names, table, context) }
     let items = names.map {
       SelectItem(selector: Selector(kind: .column($0), span: $0.span), alias: nil)

@@ -106,6 +106,20 @@ final class ModificationExecutor {
     return (nil, warning.map { [$0] } ?? [])
   }
 
+  /// Writes the rows of an import as one unlogged batch, without the limit on a batch's size.
+  func execute(
+    _ batch: ImportBatch, into table: TableSchema, slots: [Int], _ context: StatementContext
+  )
+    throws(EngineError)
+  {
+    try checkWritable(table)
+    let time = try WriteTime(
+      Attributes(), table: table, timestamp: timestamp(for: context), context: context)
+    let mutation = try batch.mutation(of: table, slots: slots, at: time)
+    try partitionReader.budget.checkLimits(taking: 4 * mutation.sizeBytes)
+    try mutationWriter.commit(mutation, context)
+  }
+
   private func check(
     _ batch: BatchStatement, _ plans: [ModificationPlan]
   ) throws(EngineError) {

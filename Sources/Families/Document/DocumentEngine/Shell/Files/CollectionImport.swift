@@ -14,8 +14,6 @@ final class CollectionImport {
   /// The arguments of `importStep`, which ``DocumentLoader`` calls.
   enum Step: String { case begin, add, commit, rollBack }
 
-  /// The name under which the documents of an `add` step are attached.
-  static let batchFileName = "documents"
   private static let batchCountMax = 1000
   private static let batchSizeBytesMax = 4 << 20
 
@@ -191,7 +189,11 @@ extension CollectionObject {
       try? earlier?.rollBack()
       shell.activeImport = nil
       shell.activeImport = try CollectionImport(into: self)
-    case (.add, let work?): try work.add(shell.files[CollectionImport.batchFileName] ?? [], .jsonl)
+    case (.add, let work?):
+      // The documents are attached under the name of their format.
+      for format in [FileFormat.bson, .jsonl] {
+        try work.add(shell.files[format.rawValue] ?? [], format)
+      }
     case (.commit, let work?):
       let result = try work.commit()
       shell.activeImport = nil

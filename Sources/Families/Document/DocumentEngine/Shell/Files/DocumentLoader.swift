@@ -1,7 +1,7 @@
 import DataFormats
 import EngineAPI
 
-/// Turns the rows of a file into Extended JSON, and sends them to a ``CollectionImport``.
+/// Turns the rows of a file into BSON, and sends them to a ``CollectionImport``.
 ///
 ///     No.,size.unit         {"No.": 1, "size": {"unit": "cm"}}
 ///     1,cm           ──►
@@ -59,23 +59,26 @@ final class DocumentLoader: BulkLoader {
   }
 
   func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement] {
-    var text: [UInt8] = []
+    var content: [UInt8] = []
     for row in 0..<batch.rowCount {
       if table.holdsDocuments {
-        write(json: batch.cell(row: row, column: 0) ?? [], to: &text)
+        let json = batch.cell(row: row, column: 0) ?? []
+        noteNumbers(in: json)
+        content += json
+        content.append(0x0A)
       } else {
-        write(fields(of: batch, row), to: &text)
+        content += try document(of: fields(of: batch, row)).bytes
       }
-      text.append(0x0A)
     }
-    let file = (CollectionImport.batchFileName, text)
-    return [.text(AttachedFiles.joined(Array(statement(.add).utf8), [file]))]
+    let format: FileFormat = table.holdsDocuments ? .jsonl : .bson
+    return [.text(AttachedFiles.joined(Array(statement(.add).utf8), [(format.rawValue, content)]))]
   }
 
   private typealias Field = (path: ArraySlice<String>, column: Int, cell: ArraySlice<UInt8>)
 
   private func fields(of batch: RowBatch, _ row: Int) -> [Field] {
     var fields: [Field] = []
+    fields.reserveCapacity(columns.count + 1)
     for (index, column) in columns.enumerated() {
       guard let cell = batch.cell(row: row, column: index) else { continue }
       if index == keyIndex { fields.insert((["_id"], index, cell), at: 0) }
@@ -93,45 +96,51 @@ final class DocumentLoader: BulkLoader {
     return fields
   }
 
-  private func write(_ fields: [Field], to text: inout [UInt8]) {
-    text.append(UInt8(ascii: "{"))
+  private func document(of fields: [Field]) throws(EngineError) -> BSONDocument {
+    var writer = BSONWriter(capacity: 32 * fields.count)
     var parents: Set<String> = []
-    for (index, field) in fields.enumerated() {
+    for field in fields {
       let name = field.path.first ?? ""
-      if field.path.count > 1, !parents.insert(name).inserted { continue }
-      if index > 0 { text.append(UInt8(ascii: ",")) }
-      JSON.write(name, to: &text)
-      text.append(UInt8(ascii: ":"))
-      if field.path.count > 1 {
-        let children = fields.filter { $0.path.first == name }
-        write(children.map { ($0.path.dropFirst(), $0.column, $0.cell) }, to: &text)
-      } else {
-        write(field.cell, columns[field.column], to: &text)
+      guard field.path.count > 1 else {
+        writer.append(name, try value(of: field.cell, field.column))
+        continue
       }
+      guard parents.insert(name).inserted else { continue }
+      let children = fields.filter { $0.path.first == name }
+      let nested = try document(of: children.map { ($0.path.dropFirst(), $0.column, $0.cell) })
+      // A column such as `_id.$oid` is flattened Extended JSON.
+      writer.append(name, try ExtendedJSONReader.unwrapped(nested) ?? .document(nested))
     }
-    text.append(UInt8(ascii: "}"))
+    return writer.finish()
   }
 
-  private func write(_ cell: ArraySlice<UInt8>, _ column: TableShape.Column, to text: inout [UInt8])
-  {
+  private func value(of cell: ArraySlice<UInt8>, _ column: Int) throws(EngineError) -> BSONValue {
     var string: String { String(decoding: cell, as: UTF8.self) }
-    switch column.type {
+    func wrapped(in name: String, _ text: String) throws(EngineError) -> BSONValue {
+      try ExtendedJSONReader.unwrapped([name: .string(text)]) ?? .null
+    }
+    switch columns[column].type {
     case .decimal where !DecimalDigits.fitsDouble(cell):
       noteDecimal(cell)
-      text += "{\"$numberDecimal\":\"\(string)\"}".utf8
-    case .real: text += "{\"$numberDouble\":\"\(string)\"}".utf8
-    case .boolean, .integer, .decimal: text += cell
-    case .json: write(json: cell, to: &text)
+      return try wrapped(in: "$numberDecimal", string)
+    case .real: return .double(Double(string) ?? .nan)
+    case .boolean: return .bool(cell.first == UInt8(ascii: "t"))
+    case .integer, .decimal: return ExtendedJSONReader.number(cell, keepsDigits: true)
+    case .json:
+      noteNumbers(in: cell)
+      return try ExtendedJSONReader.value(string, keepsDigits: true)
     case .date, .timestamp, .instant:
       if DecimalDigits.fractionCount(ofTime: cell) > 3 {
-        note(.truncated, "times in \(column.name) are truncated to milliseconds")
+        note(.truncated, "times in \(columns[column].name) are truncated to milliseconds")
       }
-      text += "{\"$date\":\"\(string)\"}".utf8
+      guard let time = ISODate.milliseconds(of: string) else {
+        return try wrapped(in: "$date", string)
+      }
+      return .date(time)
     case .text where Self.isObjectID(cell):
       note(.objectID, "values such as `\(string)` are stored as ObjectIds")
-      text += "{\"$oid\":\"".utf8
-      text += cell.dropFirst(9).dropLast() + "\"}".utf8
-    case .time, .text: JSON.write(string, to: &text)
+      return try wrapped(in: "$oid", String(string.dropFirst(9).dropLast()))
+    case .time, .text: return .string(string)
     }
   }
 
@@ -141,9 +150,8 @@ final class DocumentLoader: BulkLoader {
       && Hexadecimal.bytes(of: Array(cell.dropFirst(9).dropLast())) != nil
   }
 
-  /// Copies JSON text, and notes its numbers that do not fit a double.
-  private func write(json: ArraySlice<UInt8>, to text: inout [UInt8]) {
-    text += json
+  /// Notes the numbers of a JSON text that do not fit a double.
+  private func noteNumbers(in json: ArraySlice<UInt8>) {
     var (index, isQuoted) = (json.startIndex, false)
     while index < json.endIndex {
       let byte = json[index]

@@ -159,20 +159,25 @@ struct CopyText {
   static func append(
     _ cell: ArraySlice<UInt8>, delimiter: UInt8 = UInt8(ascii: "\t"), to line: inout [UInt8]
   ) {
+    cell.withUnsafeBufferPointer { append($0, delimiter: delimiter, to: &line) }
+  }
+
+  static func append(
+    _ bytes: UnsafeBufferPointer<UInt8>, delimiter: UInt8 = UInt8(ascii: "\t"),
+    to line: inout [UInt8]
+  ) {
     let backslash = UInt8(ascii: "\\")
-    cell.withUnsafeBufferPointer { bytes in
-      var copied = 0
-      for index in bytes.indices {
-        let byte = bytes[index]
-        let isControl = byte &- 8 < 6
-        guard isControl || byte == backslash || byte == delimiter else { continue }
-        line.append(contentsOf: bytes[copied..<index])
-        line.append(backslash)
-        line.append(isControl ? controlLetters[Int(byte - 8)] : byte)
-        copied = index + 1
-      }
-      line.append(contentsOf: bytes[copied...])
+    var copied = 0
+    for index in bytes.indices {
+      let byte = bytes[index]
+      let isControl = byte &- 8 < 6
+      guard isControl || byte == backslash || byte == delimiter else { continue }
+      line.append(contentsOf: bytes[copied..<index])
+      line.append(backslash)
+      line.append(isControl ? controlLetters[Int(byte - 8)] : byte)
+      copied = index + 1
     }
+    line.append(contentsOf: UnsafeBufferPointer(rebasing: bytes[copied...]))
   }
 
   /// The escape letters for bytes 8 (backspace) through 13 (carriage return).

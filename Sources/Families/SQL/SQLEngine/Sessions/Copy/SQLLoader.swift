@@ -123,16 +123,15 @@ final class SQLLoader: BulkLoader {
 
   func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement] {
     var text = Array(copy.utf8)
-    for row in 0..<batch.rowCount {
-      for column in stored {
-        if column != stored.first { text.append(9) }
-        if let cell = batch.cell(row: row, column: column) {
-          CopyText.append(cell, to: &text)
-        } else {
-          text.append(contentsOf: "\\N".utf8)
-        }
+    text.reserveCapacity(text.count + batch.sizeBytes + 3 * batch.rowCount * batch.columnCount + 3)
+    let isStored = columns.indices.map(stored.contains)
+    let (first, last) = (stored.first, columns.count - 1)
+    try batch.forEachCell { column, cell in
+      if isStored[column] {
+        if column != first { text.append(9) }
+        if let cell { CopyText.append(cell, to: &text) } else { text += "\\N".utf8 }
       }
-      text.append(10)
+      if column == last { text.append(10) }
     }
     text.append(contentsOf: "\\.\n".utf8)
     return [.text(text)]
