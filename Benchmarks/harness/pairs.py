@@ -10,6 +10,9 @@ from typing import Any
 
 from harness.servers import Server
 
+STEADY_ROUNDS = 5
+WARMUPS_MAX = 60
+
 
 @dataclass(frozen=True)
 class Job:
@@ -52,22 +55,47 @@ def run_job(server: Server, job: Job) -> tuple[Sample, object]:
     return Sample(server.cpu_seconds() - cpu_before, elapsed), job.summarize(result)
 
 
+def is_steady(history: Sequence[Sample]) -> bool:
+    """Whether a job's last rounds were less than 5% faster than the same number before them."""
+    if len(history) < 2 * STEADY_ROUNDS:
+        return False
+    seconds = [sample.cpu_seconds or sample.elapsed_seconds for sample in history]
+    before, last = seconds[-2 * STEADY_ROUNDS : -STEADY_ROUNDS], seconds[-STEADY_ROUNDS:]
+    return statistics.median(last) > 0.95 * statistics.median(before)
+
+
 def measure(
-    servers: Sequence[Server], jobs: Sequence[Sequence[Job]], warmups: int, rounds: int
+    servers: Sequence[Server], jobs: Sequence[Sequence[Job]], warmups: int | None, rounds: int
 ) -> tuple[dict[str, list[list[Sample]]], dict[str, str]]:
-    """Returns each job's samples by server, and its mismatch. `jobs` has one list per server."""
+    """Returns each job's samples by server, and its mismatch. `jobs` has one list per server.
+
+    Without a number of warm-up rounds, they continue until no job gets faster on any server.
+    """
     samples: dict[str, list[list[Sample]]] = {job.name: [[] for _ in servers] for job in jobs[0]}
+    histories = [history for sides in samples.values() for history in sides]
     mismatches: dict[str, str] = {}
     sides = list(range(len(servers)))
-    for number in range(warmups + rounds):
+
+    def run_round() -> None:
+        order = sides[::-1] if len(histories[0]) % 2 else sides
         for pair in zip(*jobs, strict=True):
             results = {}
-            for side in reversed(sides) if number % 2 else sides:
+            for side in order:
                 sample, results[side] = run_job(servers[side], pair[side])
-                if number >= warmups:
-                    samples[pair[side].name][side].append(sample)
+                samples[pair[side].name][side].append(sample)
             if mismatch := difference(results[0], results[sides[-1]]):
                 mismatches.setdefault(pair[0].name, mismatch)
+
+    for _ in range(WARMUPS_MAX if warmups is None else warmups):
+        run_round()
+        if warmups is None and all(map(is_steady, histories)):
+            break
+    state = "steady" if all(map(is_steady, histories)) else "not known to be steady"
+    print(f"Warm-up rounds: {len(histories[0])}, {state}", flush=True)
+    for history in histories:
+        history.clear()
+    for _ in range(rounds):
+        run_round()
     return samples, mismatches
 
 
