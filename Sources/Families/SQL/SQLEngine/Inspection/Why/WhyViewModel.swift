@@ -77,7 +77,9 @@ struct WhyViewModel: ViewModel {
     } else if last.plan.statement.isQuery {
       emptiness = Self.emptiness(of: tree)
     }
-    guard session.recorder.lastQuery.step == last.step, let trace = try? StepsViewModel.of(session),
+    // The request monitor explains drivers' queries unasked, and a trace can take seconds.
+    guard !session.isDriver, session.recorder.lastQuery.step == last.step,
+      let trace = try? StepsViewModel.of(session),
       !trace.isOutdated, !trace.isVolatile
     else { return }
     emptyingClause = trace.emptyingStep?.emptiness
