@@ -92,6 +92,17 @@ import Testing
     ("SELECT count(*) FROM u WHERE id + 0.0 NOT IN (SELECT who FROM v WHERE who > 0)", "100"),
   ]
 
+  @Test(arguments: [
+    "SELECT FROM v a, v b, v c WHERE a.id = b.id AND b.id = c.id AND a.id = c.id",
+    "SELECT FROM (SELECT DISTINCT id, nothing FROM w) d", "SELECT FROM w GROUP BY id, nothing",
+  ])
+  func `a redundant equality or an empty column does not lower an estimate`(query: String) throws {
+    let harness = try Harness()
+    let table = "CREATE TABLE w AS SELECT id, NULL::int nothing FROM v"
+    for statement in Self.definitions + [table, "ANALYZE"] { _ = harness.run(statement) }
+    #expect(harness.rows("EXPLAIN " + query).first?.contains("rows=1500 ") == true)
+  }
+
   @Test func `the work grows with the tables, not with their product`() throws {
     let harness = try Harness()
     for statement in Self.definitions { #expect(!harness.run(statement).contains("ERROR")) }

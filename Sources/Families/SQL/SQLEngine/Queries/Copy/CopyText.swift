@@ -159,25 +159,30 @@ struct CopyText {
   static func append(
     _ cell: ArraySlice<UInt8>, delimiter: UInt8 = UInt8(ascii: "\t"), to line: inout [UInt8]
   ) {
-    cell.withUnsafeBufferPointer { append($0, delimiter: delimiter, to: &line) }
+    line.append(atMost: 2 * cell.count) { line in
+      cell.withUnsafeBufferPointer { write($0, delimiter: delimiter, to: &line) }
+    }
   }
 
-  static func append(
-    _ bytes: UnsafeBufferPointer<UInt8>, delimiter: UInt8 = UInt8(ascii: "\t"),
-    to line: inout [UInt8]
+  /// - Parameter cell: nil for the default NULL, `\N`.
+  @inline(__always)
+  static func write(
+    _ cell: UnsafeBufferPointer<UInt8>?, delimiter: UInt8 = UInt8(ascii: "\t"),
+    to line: inout ByteWriter
   ) {
     let backslash = UInt8(ascii: "\\")
-    var copied = 0
-    for index in bytes.indices {
-      let byte = bytes[index]
-      let isControl = byte &- 8 < 6
-      guard isControl || byte == backslash || byte == delimiter else { continue }
-      line.append(contentsOf: bytes[copied..<index])
-      line.append(backslash)
-      line.append(isControl ? controlLetters[Int(byte - 8)] : byte)
-      copied = index + 1
+    guard let cell else {
+      line.put(backslash)
+      return line.put(UInt8(ascii: "N"))
     }
-    line.append(contentsOf: UnsafeBufferPointer(rebasing: bytes[copied...]))
+    func isEscaped(_ byte: UInt8) -> Bool {
+      byte &- 8 < 6 || byte == backslash || byte == delimiter
+    }
+    guard cell.contains(where: isEscaped) else { return line.put(UnsafeRawBufferPointer(cell)) }
+    for byte in cell {
+      if isEscaped(byte) { line.put(backslash) }
+      line.put(byte &- 8 < 6 ? controlLetters[Int(byte - 8)] : byte)
+    }
   }
 
   /// The escape letters for bytes 8 (backspace) through 13 (carriage return).

@@ -16,6 +16,8 @@ struct JoinOrder {
     var isEquality: Bool
     /// Whether it is an inequality that an index can apply.
     var isIndexedRange = false
+    /// Nil unless the join has ``JoinOrder/equalColumns``.
+    var pair: EqualColumns.Pair?
 
     func connects(_ a: UInt64, _ b: UInt64) -> Bool {
       tables & ~(a | b) == 0 && tables & a != 0 && tables & b != 0
@@ -47,6 +49,7 @@ struct JoinOrder {
   let tables: [Table]
   let links: [Link]
   let settings: PlannerSettings
+  var equalColumns: EqualColumns?
 
   private struct Best {
     var tree: Tree
@@ -59,7 +62,11 @@ struct JoinOrder {
     for table in self.tables.indices where tables >> UInt64(table) & 1 == 1 {
       count *= max(self.tables[table].rows, 1)
     }
-    for link in links where link.tables & ~tables == 0 { count *= link.selectivity }
+    var known = equalColumns
+    for link in links where link.tables & ~tables == 0 {
+      if let pair = link.pair, known?.add(pair) == false { continue }
+      count *= link.selectivity
+    }
     return max(count, 1)
   }
 

@@ -245,7 +245,8 @@ extension Planner {
     var count = 1.0
     for key in keys {
       let guess = key.isFixed ? 1 : isSystemKey(key) ? rows : max(1, rows / 10)
-      count *= statistics(of: key)?.distinctCount ?? guess
+      // A column that is always NULL has no values, but forms one group.
+      count *= max(1, statistics(of: key)?.distinctCount ?? guess)
     }
     return max(1, min(count, rows))
   }

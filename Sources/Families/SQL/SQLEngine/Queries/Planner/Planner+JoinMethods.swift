@@ -63,10 +63,10 @@ extension Planner {
 
   func joined(
     _ kind: JoinNode.Kind, _ left: JoinSide, _ right: JoinSide, _ on: [BoundExpression],
-    keeping kept: Set<ColumnID>, inOrder: Bool = false
+    keeping kept: Set<ColumnID>, inOrder: Bool = false, knowing known: EqualColumns? = nil
   ) throws(EngineError) -> PlanNode {
     var task = JoinTask(kind, left, right, on, keeping: kept)
-    estimate(&task)
+    estimate(&task, knowing: known)
     if inOrder, let method = try indexLoop(task, allowsScan: true) {
       return try node(of: method, task)
     }
@@ -97,11 +97,12 @@ extension Planner {
     return node
   }
 
-  private func estimate(_ task: inout JoinTask) {
+  private func estimate(_ task: inout JoinTask, knowing known: EqualColumns? = nil) {
     let leftRows = task.left.node.facts.rows
     let rightRows = task.right.node.facts.rows
-    var share = 1.0
-    for (a, b) in zip(task.leftKeys, task.rightKeys) {
+    var (share, known) = (1.0, known)
+    for (condition, (a, b)) in zip(task.equalities, zip(task.leftKeys, task.rightKeys)) {
+      if let pair = known?.pair(of: condition), known?.add(pair) == false { continue }
       share /= max(distinctCount([a], among: leftRows), distinctCount([b], among: rightRows), 1)
     }
     if task.leftKeys.count > 1 {

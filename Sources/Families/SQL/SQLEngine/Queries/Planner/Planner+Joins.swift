@@ -140,7 +140,8 @@ extension Planner {
         .init(plan: input, conditions: own.filter { !$0.hasSubquery }, required: wanted))
     }
     let parts = JoinInputs(
-      nodes: nodes, sources: sources, tables: tables, all: all, implied: implied)
+      nodes: nodes, sources: sources, tables: tables, all: all, implied: implied,
+      equalColumns: EqualColumns(ifRedundant: pending))
     let later = volatile + halves.compactMap(\.condition)
     let first = tables.firstIndex { ordering?.restricted(to: $0) != nil }
     let tree = first.map { chain(from: $0, of: parts, pending) } ?? order(of: parts, pending)
@@ -184,6 +185,7 @@ extension Planner {
     let all: Set<ColumnID>
     /// Equalities that connect tables, and that the tables' own conditions already guarantee.
     var implied: [BoundExpression] = []
+    var equalColumns: EqualColumns?
   }
 
   private func order(of parts: JoinInputs, _ conditions: [BoundExpression]) -> JoinOrder.Tree {
@@ -210,7 +212,8 @@ extension Planner {
       }
       return JoinOrder.Link(
         tables: set, selectivity: joinSelectivity(condition, parts),
-        isEquality: condition.isEquality, isIndexedRange: hasLookup && !condition.isEquality)
+        isEquality: condition.isEquality, isIndexedRange: hasLookup && !condition.isEquality,
+        pair: parts.equalColumns?.pair(of: condition))
     }
     correctForCompositeKeys(&links, of: conditions, parts)
     for columns in parts.implied.map(\.columns) {
@@ -218,7 +221,9 @@ extension Planner {
       let set = linked.reduce(UInt64(0)) { $0 | 1 << UInt64($1) }
       links.append(JoinOrder.Link(tables: set, selectivity: 1, isEquality: true))
     }
-    return JoinOrder(tables: tables, links: links, settings: settings).best()
+    return JoinOrder(
+      tables: tables, links: links, settings: settings, equalColumns: parts.equalColumns
+    ).best()
   }
 
   /// Corrects the underestimate for a join on a composite unique key, whose columns are not
@@ -323,9 +328,10 @@ extension Planner {
     pending.removeAll { $0.columns.isDisjoint(with: missing) }
     var kept = required
     for condition in pending + later { condition.collectDeep(into: &kept) }
-    return JoinSide(
-      node: try joined(.inner, left, right, usable, keeping: kept, inOrder: inOrder), columns: ids,
-      source: nil)
+    let node = try joined(
+      .inner, left, right, usable, keeping: kept, inOrder: inOrder,
+      knowing: parts.equalColumns?.within(left.columns, right.columns))
+    return JoinSide(node: node, columns: ids, source: nil)
   }
 
   /// A lateral join, whose right side runs once for each left row.
