@@ -72,6 +72,7 @@ import Testing
     ("MATCH (p:Part) WHERE p.code IN [1, 2] OR p.code IN range(2, 4) OR p.code IN null", 4),
     ("MATCH (b)-->(p) WHERE p:Part AND p.code < 3", 2),
     ("MATCH (b:Box)-->(p) WHERE 0 = id(p)", 1),
+    ("MATCH (b:Box) MATCH (b)-->(p:Part {code: 7}) WHERE p.code % 2 = 1", 1),
   ])
   func `every spelling of a lookup starts at a seek`(match: String, count: Int) throws {
     let session = try Self.parts()
@@ -85,6 +86,17 @@ import Testing
   func `a random condition is evaluated for each match`(pattern: String) throws {
     let query = "MATCH \(pattern) WHERE rand() < 0.5 WITH count(*) AS n RETURN 5 < n < 45;"
     #expect(try Rows.all(query, in: try Self.parts()) == ["true"])
+  }
+
+  @Test(arguments: [
+    "MATCH (p) WHERE 10 / (p.code - 1) > 0", "MATCH (q:Part {code: 10 / (p.code - 1)})",
+    "MATCH (q:Part) WHERE q.code = 10 / (p.code - 1)",
+  ])
+  func `a clause does not see the rows that an earlier one rejects`(clause: String) throws {
+    let session = try Self.parts()
+    _ = try session.execute("MATCH (:Part {code: 3})<--(b) SET b.open = true;")
+    let query = "MATCH (p:Part)<--(b) WHERE p.code < 4 AND b.open = true \(clause) RETURN p.code;"
+    #expect(try Rows.all(query, in: session) == ["3"])
   }
 
   @Test func `a clause cannot use a variable of the next`() throws {

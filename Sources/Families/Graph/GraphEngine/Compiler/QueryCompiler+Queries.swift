@@ -94,8 +94,9 @@ extension QueryCompiler {
     let first = clauses.popFirst()
     guard case .match(var match)? = first, !choices.separatesClauses else { return first }
     while case .match(let next)? = clauses.first, let merged = match.merged(with: next, in: scope) {
-      match = merged
+      match = merged.match
       clauses.removeFirst()
+      if let filter = merged.filter { clauses.insert(.match(filter), at: clauses.startIndex) }
     }
     return .match(match)
   }
