@@ -32,6 +32,17 @@ private func record(_ number: Int) -> [UInt8] {
 }
 
 @Suite struct LogTests {
+  @Test func `a huge record that bypasses the buffer stays in order`() throws {
+    let (disk, huge) = (MemoryDisk(), [UInt8](repeating: 7, count: 17 << 20))
+    let log = try openLog(disk)
+    log.append(record(1))
+    try log.write(appending: huge)
+    try log.write(appending: record(2))
+    try log.sync()
+    let isComplete = Opened(disk).payloads == [record(1), huge, record(2)]
+    #expect(isComplete)
+  }
+
   @Test func `a reopened log has all synced records, however the rest was torn`() {
     forAll(seeds: 50) { random in
       let disk = MemoryDisk()

@@ -135,10 +135,10 @@ final class DocumentEngine {
   func log(_ bytes: [UInt8], _ timestamp: BSONTimestamp, count: Int, isDurable: Bool)
     throws(EngineError)
   {
-    wal?.append(bytes)
     do throws(StorageError) {
       // Always flush the buffer, because a later error would discard its contents.
-      if isDurable { try syncWAL() } else { try wal?.write() }
+      try wal?.write(appending: bytes)
+      if isDurable { try syncWAL() }
     } catch {
       rollBack(after: error)
       throw error.engineError

@@ -50,6 +50,8 @@ public final class WriteAheadLog {
   /// The highest LSN that any write, even a failed one, has tried to reach.
   private var highestLSN: LSN
   private(set) var buffer: [UInt8] = []
+  /// One huge record must not keep its memory.
+  private static let keptBufferSizeBytesMax = 16 << 20
   /// The number of records that have not been synced yet.
   public private(set) var unsyncedRecordCount = 0
   public private(set) var syncCount = 0
@@ -111,15 +113,40 @@ public final class WriteAheadLog {
   /// Adds a record to the buffer, copying the payload from a pointer, and returns its LSN.
   @discardableResult
   public func append(_ payload: UnsafeBufferPointer<UInt8>) -> LSN {
+    defer { buffer.append(contentsOf: payload) }
+    return beginRecord(of: payload)
+  }
+
+  /// Adds a record and writes it, as ``append(_:)`` and ``write()`` do, but does not copy a large
+  /// payload into the buffer.
+  public func write(appending payload: [UInt8]) throws(StorageError) {
+    payload.withUnsafeBufferPointer { _ = beginRecord(of: $0) }
+    if payload.count > Self.keptBufferSizeBytesMax {
+      let end = endLSN + LSN(payload.count)
+      highestLSN = max(highestLSN, end)
+      // After a failure, the buffered write below tries again and reports the error.
+      if (try? file.write(buffer, at: fileOffset(of: writtenLSN))) != nil,
+        (try? file.write(payload, at: fileOffset(of: endLSN))) != nil
+      {
+        (writtenLSN, hasFailedWrite) = (end, false)
+        return buffer.removeAll(keepingCapacity: true)
+      }
+    }
+    buffer += payload
+    try write()
+  }
+
+  /// Adds the header of a record, whose payload must follow.
+  private func beginRecord(of payload: UnsafeBufferPointer<UInt8>) -> LSN {
     precondition(payload.count <= LogFormat.payloadSizeMax, "a record has at most 1 GiB")
     unsyncedRecordCount += 1
     segmentRecordCount += 1
-    let lsn = append(payload, size: UInt32(payload.count))
+    let lsn = appendHeader(of: payload, size: UInt32(payload.count))
     newest.append(lsn: lsn, sizeBytes: LogFormat.recordHeaderSize + payload.count)
     return lsn
   }
 
-  private func append(_ payload: UnsafeBufferPointer<UInt8>, size: UInt32) -> LSN {
+  private func appendHeader(of payload: UnsafeBufferPointer<UInt8>, size: UInt32) -> LSN {
     let lsn = endLSN
     // Recovery uses this size to find out which earlier records were already durable.
     let unsyncedSize = UInt32(min(lsn - durableLSN, LSN(UInt32.max)))
@@ -130,7 +157,6 @@ public final class WriteAheadLog {
       header.put(littleEndian: size)
       header.put(littleEndian: unsyncedSize)
     }
-    buffer.append(contentsOf: payload)
     return lsn
   }
 
@@ -150,8 +176,7 @@ public final class WriteAheadLog {
     }
     hasFailedWrite = false
     writtenLSN += LSN(buffer.count)
-    // One huge record must not keep its memory.
-    buffer.removeAll(keepingCapacity: buffer.capacity <= 16 << 20)
+    buffer.removeAll(keepingCapacity: buffer.capacity <= Self.keptBufferSizeBytesMax)
     assertLSNOrder()
   }
 
@@ -185,7 +210,7 @@ public final class WriteAheadLog {
   public func mark() throws(StorageError) {
     try sync()
     guard endLSN > segmentBase else { return }
-    _ = append(UnsafeBufferPointer(start: nil, count: 0), size: LogFormat.markSize)
+    _ = appendHeader(of: UnsafeBufferPointer(start: nil, count: 0), size: LogFormat.markSize)
     try write()
   }
 
