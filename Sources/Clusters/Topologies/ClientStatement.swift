@@ -16,7 +16,8 @@ package struct ClientStatement: Sendable {
 
   package init(_ text: [UInt8], _ parameters: Parameters = .none) {
     content = .text(text, parameters)
-    label = Self.label(of: text)
+    // A NUL begins the attached files, which may be binary.
+    label = Self.label(of: text.firstIndex(of: 0).map { Array(text[..<$0]) } ?? text)
   }
 
   package init(words: [[UInt8]]) {

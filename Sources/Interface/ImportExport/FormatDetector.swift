@@ -34,6 +34,8 @@ enum FormatDetector {
     let text = head.lazy.filter { $0 > 0x20 && $0 < 0x80 }
     var marks = text.prefix(2).makeIterator()
     guard let first = marks.next() else {
+      // Ctrl-C also looks like the end of the input.
+      try file.budget.checkLimits()
       if isNamedJSON { return .json }
       // Text in a non-Latin script may have no ASCII characters at all.
       if head.dropFirst(3).contains(where: { $0 >= 0x80 }) || !needsHeader { return .delimited }

@@ -56,6 +56,9 @@ import Testing
     harness.files.contents["big.csv"] = Array(("id,text\n" + rows.joined()).utf8)
     _ = harness.reply("\(family)\n\\topology \(family) \(topology)")
     #expect(harness.reply("\\import big.csv").contains("1100 rows"))
+    for view in ["quorum", "replication"] {
+      #expect(!harness.reply("\\view \(view)").contains("\\x00"))
+    }
     #expect(harness.reply(count).contains("1100"))
     #expect(harness.reply("\\undo") == "undone: \\import big.csv")
   }

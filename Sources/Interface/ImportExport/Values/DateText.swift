@@ -33,18 +33,17 @@ enum DateText {
   }
 
   /// Whether the text starts with the first three letters of an English month name.
-  static func startsWithMonth(_ text: some RandomAccessCollection<UInt8>) -> Bool {
-    guard text.count >= 3, text[text.startIndex] >= 65 else { return false }
-    let code = code(of: text)
-    return any(monthCodes .== code)
+  static func startsWithMonth(_ text: UnsafeBufferPointer<UInt8>) -> Bool {
+    guard text.count >= 3, text[0] >= 65 else { return false }
+    return monthCodes.contains(code(text[0], text[1], text[2]))
   }
 
-  /// Packs the first three letters into an integer, ignoring case.
-  private static func code(of text: some Collection<UInt8>) -> UInt32 {
-    text.prefix(3).reduce(0) { $0 << 8 | UInt32($1 | 0x20) }
+  /// Packs three letters into an integer, ignoring case.
+  private static func code(_ first: UInt8, _ second: UInt8, _ third: UInt8) -> UInt32 {
+    UInt32(first) << 16 | UInt32(second) << 8 | UInt32(third) | 0x20_2020
   }
 
-  private static let monthCodes = SIMD16(months.map { code(of: $0.utf8) } + [0, 0, 0, 0])
+  private static let monthCodes = months.map { Array($0.utf8) }.map { code($0[0], $0[1], $0[2]) }
 
   fileprivate static let months = [
     "jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec",
@@ -126,7 +125,7 @@ extension DateScanner {
 
   /// Parses an English month name, in full or abbreviated to three letters.
   private mutating func readMonth() -> Int? {
-    guard !isAtDigit, DateText.startsWithMonth(rest) else { return nil }
+    guard !isAtDigit, rest.withUnsafeBufferPointer(DateText.startsWithMonth) else { return nil }
     let letters = rest.prefix { $0 | 0x20 >= 97 && $0 | 0x20 <= 122 }
     guard letters.count >= 3 else { return nil }
     let word = String(decoding: letters, as: UTF8.self).lowercased()

@@ -152,8 +152,9 @@ private struct ImportRun {
       // A position refers to a statement that the user has not seen.
       var error = error
       error.span = nil
-      throw rollBack(
-        intake, after: error, isAborted: hasTransaction && !hostedSession.isInTransaction)
+      // The error may have rolled back the import's transaction already.
+      throw hasTransaction && !hostedSession.isInTransaction
+        ? error : rollBack(intake, after: error)
     }
   }
 
@@ -168,15 +169,11 @@ private struct ImportRun {
   }
 
   /// Rolls back a partial import, also after Ctrl-C.
-  /// - Parameter isAborted: whether the error has ended the import's transaction.
-  private func rollBack(_ intake: any BulkLoader, after error: EngineError, isAborted: Bool)
-    -> EngineError
-  {
+  private func rollBack(_ intake: any BulkLoader, after error: EngineError) -> EngineError {
     let wasAsked = workbench.interrupt.isSet
     workbench.interrupt.clear()
     defer { if wasAsked { workbench.interrupt.set() } }
     do throws(EngineError) { try execute(intake.rollbackStatements) } catch let second {
-      guard !isAborted else { return error }
       return error.adding(detail: "The import could not be rolled back: \(second.message)")
     }
     return (intake as? any DetailedLoader)?.remainder.map { error.adding(detail: $0) } ?? error

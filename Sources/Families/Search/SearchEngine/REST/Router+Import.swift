@@ -14,7 +14,7 @@ extension Router {
     let isStream = call.catalog.dataStream(name) != nil
     var options = try WriteOptions(url: call.url)
     try options.readDestination(call.url)
-    // A batch is one of many, for an index that has a field for every column.
+    // A batch follows an earlier one, for an index that has a field for every column.
     let isBatch = try call.url.flag("batch") ?? false
     for item in items where !isBatch {
       switch item {

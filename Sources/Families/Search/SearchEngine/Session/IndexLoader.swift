@@ -16,6 +16,7 @@ final class IndexLoader: DetailedLoader {
   /// The bulk lines that have not been sent yet.
   private var body: [UInt8] = []
   private var itemCount = 0
+  private var batchCount = 0
   /// Whether the previous line is a bulk action that needs a document.
   private var awaitsSource = false
 
@@ -67,11 +68,8 @@ final class IndexLoader: DetailedLoader {
     return [.text("PUT /\(name)\n" + body.serialized())]
   }
 
-  /// The fields inside JSON values get their types from all documents of one request.
-  private var sendsBatches: Bool { isNew && !columns.contains { $0.type == .json } }
-
   var finishStatements: [RawStatement] {
-    if sendsBatches { return [.text("POST /\(name)/_refresh")] }
+    if batchCount > 1 { return [.text("POST /\(name)/_refresh")] }
     return body.isEmpty && !table.holdsDocuments ? [] : [request]
   }
 
@@ -80,7 +78,7 @@ final class IndexLoader: DetailedLoader {
   }
 
   private var request: RawStatement {
-    let options = (isNew ? "?new_index=true" : "") + (sendsBatches ? "&batch=true" : "")
+    let options = (isNew ? "?new_index=true" : "") + (batchCount > 1 ? "&batch=true" : "")
     return .text(
       Array("POST /\(name)/_import\(options)\n".utf8)
         + (body.isEmpty ? Array("[]".utf8) : body))
@@ -106,7 +104,9 @@ final class IndexLoader: DetailedLoader {
     } else {
       try add(rowsOf: batch)
     }
-    guard sendsBatches else { return [] }
+    // The fields inside JSON values get their types from all documents of one request.
+    guard isNew, !columns.contains(where: { $0.type == .json }) else { return [] }
+    batchCount += 1
     defer { body.removeAll(keepingCapacity: true) }
     return [request]
   }

@@ -3,7 +3,8 @@ import EngineAPI
 /// A batch of `\import`: rows of binary values, which follow a `COPY … FROM STDIN` in place of CSV.
 ///
 /// Each value is a flag and, unless it is null, its sized bytes. The table has one partition key
-/// column, no clustering columns and no collections.
+/// column, no clustering columns and no collections. Replication logs store batches, so this format
+/// must stay readable.
 struct ImportBatch {
   private static let fileName = "rows"
 

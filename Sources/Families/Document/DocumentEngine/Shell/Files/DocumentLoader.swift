@@ -27,6 +27,9 @@ final class DocumentLoader: BulkLoader {
     target = "collection \(table.name)"
     columns = table.columns
     let names = table.columns.map(\.name)
+    guard !names.contains(where: { $0.utf8.contains(0) }) else {
+      throw .server(.failedToParse, "a field name contains a null byte")
+    }
     let paths = names.map(Self.path)
     let indexes = Dictionary(zip(names, names.indices)) { first, _ in first }
     self.paths = paths

@@ -122,18 +122,20 @@ final class SQLLoader: BulkLoader {
   }
 
   func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement] {
-    var text = Array(copy.utf8)
-    text.reserveCapacity(text.count + batch.sizeBytes + 3 * batch.rowCount * batch.columnCount + 3)
     let isStored = columns.indices.map(stored.contains)
     let (first, last) = (stored.first, columns.count - 1)
-    try batch.forEachCell { column, cell in
-      if isStored[column] {
-        if column != first { text.append(9) }
-        if let cell { CopyText.append(cell, to: &text) } else { text += "\\N".utf8 }
+    var text = Array(copy.utf8)
+    // An escaped byte takes two bytes, and a NULL with its delimiter and a line end four.
+    text.append(atMost: 2 * batch.sizeBytes + 4 * batch.rowCount * batch.columnCount + 3) { line in
+      try? batch.forEachCell { column, cell in
+        if isStored[column] {
+          if column != first { line.put(9) }
+          CopyText.write(cell, to: &line)
+        }
+        if column == last { line.put(10) }
       }
-      if column == last { text.append(10) }
+      for byte in "\\.\n".utf8 { line.put(byte) }
     }
-    text.append(contentsOf: "\\.\n".utf8)
     return [.text(text)]
   }
 
