@@ -65,16 +65,17 @@ extension Usage {
     Page(
       command: "histories", summary: "check histories for consistency anomalies",
       forms: [("FILE…", "check Jepsen histories for linearizability and isolation")],
-      options: [.explain], note: "The page docs/histories.md describes the files."),
+      options: [.explain], note: "The page docs/reference/histories.md describes the files."),
     Page(
       command: "maelstrom", summary: "run as a node in a Maelstrom test",
       forms: [("--workload NAME", "exchange messages on standard input and output")],
-      options: [.workload, .seed], note: "The page docs/histories.md lists the workloads."),
+      options: [.workload, .seed], note: "The page docs/reference/histories.md lists the workloads."
+    ),
     Page(
       command: "pipe", summary: "read requests and write results as JSON",
       forms: [("[OPTION]…", "respond to each line of standard input")],
       options: [.family, .workspace, .connect, .seed, .clock, .timeout, .memory],
-      note: "The page docs/scripting.md describes the protocol."),
+      note: "The page docs/reference/scripting.md describes the protocol."),
   ]
 
   private static func rows(_ kinds: [Option.Kind], for command: String = "") -> [(String, String)] {

@@ -68,7 +68,7 @@ extension Gateway {
     return variables
   }
 
-  /// The output of `loupe control --addresses`, which docs/serve-reference.md describes.
+  /// The output of `loupe control --addresses`, which docs/reference/serve-reference.md describes.
   var addresses: JSON {
     let families = familyPorts.map { family -> JSON.Member in
       let nodes = family.nodePorts.map { node, port -> JSON in

@@ -2,8 +2,8 @@
 
     python Tests/EndToEnd/drivers/cypher_scenarios.py PROGRAM
 
-The expectations follow Neo4j's manual (see docs/clusters/cypher.md). They were not recorded from a
-real cluster, which needs the Enterprise Edition.
+The expectations follow Neo4j's manual (see docs/reference/clusters/cypher.md). They were not
+recorded from a real cluster, which needs the Enterprise Edition.
 """
 
 import logging

@@ -3,7 +3,7 @@
     python Tests/EndToEnd/drivers/stream_checks.py PROGRAM [NAME…]
 
 Unlike the scenarios of other families, these were not recorded from the real system. They assert
-the behavior for which docs/clusters/stream.md cites Kafka's manual and source.
+the behavior for which docs/reference/clusters/stream.md cites Kafka's manual and source.
 """
 
 import sys

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Shell
 
-/// Generates `docs/commands.md` from `\help`. `UPDATE_GOLDEN=1` rewrites the file.
+/// Generates `docs/reference/commands.md` from `\help`. `UPDATE_GOLDEN=1` rewrites the file.
 @Suite struct CommandReferenceTests {
   private static let introduction = """
     # Command reference
@@ -16,7 +16,7 @@ import Testing
 
   @Test func `the command reference matches the help pages`() throws {
     let generated = try reference()
-    let file = DocsPage.root.appending(path: "docs/commands.md")
+    let file = DocsPage.root.appending(path: "docs/reference/commands.md")
     if ProcessInfo.processInfo.environment["UPDATE_GOLDEN"] == "1" {
       try Data(generated.utf8).write(to: file)
     }

@@ -1,5 +1,5 @@
-/// A task for the learner, and the tests that judge an answer. `docs/writing-lessons.md` describes
-/// the blocks that it is read from.
+/// A task for the learner, and the tests that judge an answer. `docs/reference/writing-lessons.md`
+/// describes the blocks that it is read from.
 struct Exercise: Equatable, Sendable {
   /// A statement, and the tests of its output.
   struct Check: Equatable, Sendable {

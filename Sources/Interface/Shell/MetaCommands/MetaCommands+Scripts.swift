@@ -54,7 +54,7 @@ extension MetaCommand {
           + "exercise has three parts: a `- [ ] TASK` line, a `<!-- check` block that lists "
           + "statements and their expected rows, and a solution. `loupe test FILE` verifies "
           + "the lesson. The page "
-          + "docs/writing-lessons.md describes the format.",
+          + "docs/reference/writing-lessons.md describes the format.",
       ],
       examples: [.init("\\learn mvcc", "starts the lesson on MVCC")]
     ) { (call) throws(EngineError) in

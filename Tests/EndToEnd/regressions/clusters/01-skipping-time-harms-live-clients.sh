@@ -1,5 +1,5 @@
 # what: skipping a failover's wait with \advance does not make a healthy cluster lose a driver's next write
-# source: docs/serve.md offers \advance as the way to skip a wait; the same program passes if it sleeps instead, and when it does not skip
+# source: docs/reference/serve.md offers \advance as the way to skip a wait; the same program passes if it sleeps instead, and when it does not skip
 # needs: python:cassandra
 # timing: sensitive
 cat >program.py <<'END'

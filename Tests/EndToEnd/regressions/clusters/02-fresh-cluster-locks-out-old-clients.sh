@@ -1,5 +1,5 @@
 # what: after a failover test, the documented reset (repeating \topology) leaves an application's long-lived client working
-# source: docs/serve.md, "Example: failover in pytest"; the MongoDB manual advises one MongoClient for each process
+# source: docs/reference/serve.md, "Example: failover in pytest"; the MongoDB manual advises one MongoClient for each process
 # needs: python:pymongo
 # timing: sensitive
 cat >program.py <<'END'

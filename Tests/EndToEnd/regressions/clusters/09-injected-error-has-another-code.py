@@ -1,5 +1,5 @@
 # what: an injected error arrives with the code that was asked for, so that the driver's failover handling runs
-# source: docs/commands.md: "CODE is one of the real system's error codes"; MongoDB's own failCommand does so
+# source: docs/reference/commands.md: "CODE is one of the real system's error codes"; MongoDB's own failCommand does so
 # needs: python:pymongo
 import os
 import subprocess

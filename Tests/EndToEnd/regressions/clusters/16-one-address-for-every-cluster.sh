@@ -1,5 +1,5 @@
 # what: with LOUPE_PRIMARY_ONLY=1, SQLAlchemy and asyncpg connect, even if the cluster has no primary
-# source: docs/serve-reference.md
+# source: docs/reference/serve-reference.md
 # needs: python:asyncpg python:sqlalchemy python:psycopg
 cat >app.py <<'END'
 import asyncio, os, asyncpg, sqlalchemy

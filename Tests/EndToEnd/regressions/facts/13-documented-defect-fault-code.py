@@ -1,5 +1,5 @@
 # what: a MongoDB client receives the error code that \fault was given.
-# source: \help fault: "CODE is one of the real system's error codes"; docs/serve.md describes the defect instead
+# source: \help fault: "CODE is one of the real system's error codes"; docs/reference/serve.md describes the defect instead
 # needs: python:pymongo
 
 import os

@@ -1,5 +1,5 @@
 # what: --shake finds that a blind retry pays twice, prints a replay that fails too, and passes the version with an idempotency key
-# source: docs/faults.md
+# source: docs/reference/faults.md
 # needs: python:psycopg
 echo 'CREATE TABLE payments (key text UNIQUE, amount int);' >schema.sql
 cat >pay.py <<'END'

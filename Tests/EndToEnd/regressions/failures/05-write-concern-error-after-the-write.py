@@ -1,5 +1,5 @@
 # what: an injected write concern error arrives as a writeConcernError, after the write has been applied
-# source: MongoDB's manual, Write Concern; docs/faults.md
+# source: MongoDB's manual, Write Concern; docs/reference/faults.md
 # needs: python:pymongo
 import os
 import subprocess

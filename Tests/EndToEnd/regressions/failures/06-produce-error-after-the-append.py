@@ -1,5 +1,5 @@
 # what: an injected NOT_ENOUGH_REPLICAS_AFTER_APPEND leaves the record stored, so a producer without idempotence stores it twice
-# source: Kafka 3.7.0, Partition.checkEnoughReplicasReachOffset; docs/faults.md
+# source: Kafka 3.7.0, Partition.checkEnoughReplicasReachOffset; docs/reference/faults.md
 # needs: python:confluent_kafka
 import os
 import subprocess

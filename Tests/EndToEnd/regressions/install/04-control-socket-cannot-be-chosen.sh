@@ -1,5 +1,5 @@
 # what: a second process with the same environment can control a server that has no program, as with `docker exec` or a CI service
-# source: docs/serve.md: `loupe control` finds the server through LOUPE_CONTROL
+# source: docs/reference/serve.md: `loupe control` finds the server through LOUPE_CONTROL
 # timing: sensitive
 # shellcheck disable=SC2046
 export LOUPE_CONTROL=$PWD/control

@@ -1,5 +1,5 @@
 # what: gossip that saves its values passes, and the same gossip without saving fails
-# source: docs/labs.md; both programs were run in a separate simulator
+# source: docs/reference/labs.md; both programs were run in a separate simulator
 cat >right.js <<'END'
 // workload: broadcast
 const values = new Set()

@@ -1,5 +1,5 @@
 # what: a store that syncs its log passes, and one that does not fails
-# source: docs/labs.md; both programs were run in a separate simulator
+# source: docs/reference/labs.md; both programs were run in a separate simulator
 cat >right.js <<'END'
 // workload: store
 const data = new Map()

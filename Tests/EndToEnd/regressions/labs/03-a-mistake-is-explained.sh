@@ -1,5 +1,5 @@
 # what: an exception names the line inside the function, and a node that never answers fails
-# source: docs/labs.md
+# source: docs/reference/labs.md
 # shellcheck disable=SC2015
 cat >typo.js <<'END'
 // workload: ids

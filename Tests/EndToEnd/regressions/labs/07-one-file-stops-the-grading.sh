@@ -1,5 +1,5 @@
 # what: an endless loop that copies a growing array fails its file within 25 seconds of CPU time, and the next file is graded
-# source: docs/labs.md; docs/writing-lessons.md
+# source: docs/reference/labs.md; docs/reference/writing-lessons.md
 # timing: sensitive
 printf '%s\n' '// workload: ids' 'function request(node, id) { let log = []; for (let i = 0; i < 3; ) log = [...log, i] }' > a.js
 printf '%s\n' '// workload: ids' 'function request(node, id) { node.reply(id, id) }' > b.js

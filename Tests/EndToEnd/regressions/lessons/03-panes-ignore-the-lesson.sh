@@ -1,5 +1,5 @@
 # what: with --panes, the lesson on join algorithms shows the plan view in a pane once the lesson has introduced it, not only the family's default panes.
-# source: docs/screen.md ("displays the lesson's text and exercise next to its views")
+# source: docs/reference/screen.md ("displays the lesson's text and exercise next to its views")
 # needs: tmux
 # timing: sensitive
 T="tmux -S $PWD/socket"; trap '$T kill-server' EXIT

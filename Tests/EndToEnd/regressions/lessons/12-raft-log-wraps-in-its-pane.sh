@@ -1,5 +1,5 @@
 # what: in an-election at 120 columns, the raft pane keeps each node's log on one row. Today the last entries wrap to a row of their own, under the wrong index.
-# source: docs/screen.md (panes stand beside the prompt from 120 columns)
+# source: docs/reference/screen.md (panes stand beside the prompt from 120 columns)
 # needs: tmux
 # timing: sensitive
 T="tmux -S $PWD/socket"; trap '$T kill-server' EXIT

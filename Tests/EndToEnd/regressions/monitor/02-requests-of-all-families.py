@@ -1,5 +1,5 @@
 # what: the request monitor shows reads, errors and the requests of two families together, and folds a repeated query
-# source: docs/screen.md
+# source: docs/reference/screen.md
 # needs: python:psycopg python:redis
 import os
 import subprocess

@@ -1,5 +1,5 @@
 # what: the request monitor distinguishes two queries that share a long column list, as an ORM's queries do
-# source: docs/screen.md
+# source: docs/reference/screen.md
 # needs: tmux python:psycopg
 # timing: sensitive
 export LC_ALL=C.UTF-8

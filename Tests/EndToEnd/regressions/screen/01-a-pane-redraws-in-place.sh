@@ -1,5 +1,5 @@
 # what: a pane stands to the right of the prompt, follows each statement in place, and has color
-# source: docs/screen.md
+# source: docs/reference/screen.md
 # needs: tmux
 # timing: sensitive
 T="tmux -S $PWD/socket"; trap '$T kill-server' EXIT

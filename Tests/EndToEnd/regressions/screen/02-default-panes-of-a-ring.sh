@@ -1,5 +1,5 @@
 # what: the default panes of a cql cluster show the ring at 80 by 24, and follow a fault
-# source: docs/screen.md
+# source: docs/reference/screen.md
 # needs: tmux
 # timing: sensitive
 T="tmux -S $PWD/socket"; trap '$T kill-server' EXIT

@@ -1,5 +1,5 @@
 # what: without a file, \compare runs each typed line on both sides and shows both results on one row
-# source: docs/screen.md
+# source: docs/reference/screen.md
 # needs: tmux
 # timing: sensitive
 T="tmux -S $PWD/socket"; trap '$T kill-server' EXIT

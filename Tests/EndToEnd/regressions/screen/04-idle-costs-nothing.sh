@@ -1,5 +1,5 @@
 # what: an open screen uses no processor while nothing happens
-# source: docs/screen.md
+# source: docs/reference/screen.md
 # needs: tmux
 # timing: sensitive
 T="tmux -S $PWD/socket"; trap '$T kill-server' EXIT

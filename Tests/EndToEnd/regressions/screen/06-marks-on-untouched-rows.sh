@@ -1,5 +1,5 @@
 # what: after an UPDATE of one product, no other product is marked as added or changed
-# source: docs/screen.md: + marks a row that the last statement added, and ~ a row that it changed
+# source: docs/reference/screen.md: + marks a row that the last statement added, and ~ a row that it changed
 # needs: tmux
 # timing: sensitive
 T="tmux -S $PWD/socket"; trap '$T kill-server' EXIT

@@ -1,5 +1,5 @@
 # what: the collection pane shows the document that was just updated
-# source: docs/screen.md
+# source: docs/reference/screen.md
 # needs: tmux
 # timing: sensitive
 # shellcheck disable=SC2016

@@ -1,5 +1,5 @@
 # what: a maximized keyspace pane with 45 free rows lists at least 20 of 95 keys
-# source: docs/screen.md
+# source: docs/reference/screen.md
 # needs: tmux
 # timing: sensitive
 T="tmux -S $PWD/socket"; trap '$T kill-server' EXIT

@@ -1,5 +1,5 @@
 # what: at 120 by 35, the query that \sample suggests shows the records' values
-# source: docs/screen.md
+# source: docs/reference/screen.md
 # needs: tmux
 # timing: sensitive
 T="tmux -S $PWD/socket"; trap '$T kill-server' EXIT

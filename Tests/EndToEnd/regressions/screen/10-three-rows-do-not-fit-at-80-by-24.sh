@@ -1,5 +1,5 @@
 # what: at 80 by 24 with panes, a result of three short rows is visible with its headings
-# source: docs/screen.md
+# source: docs/reference/screen.md
 # needs: tmux
 # timing: sensitive
 T="tmux -S $PWD/socket"; trap '$T kill-server' EXIT

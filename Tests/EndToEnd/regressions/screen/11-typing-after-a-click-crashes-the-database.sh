@@ -1,5 +1,5 @@
 # what: a user who clicks the log pane and then types a statement keeps the data
-# source: docs/screen.md; lazygit's design principles (ask before a destructive action)
+# source: docs/reference/screen.md; lazygit's design principles (ask before a destructive action)
 # needs: tmux
 # timing: sensitive
 T="tmux -S $PWD/socket"; trap '$T kill-server' EXIT

@@ -1,5 +1,5 @@
 # what: while an application writes to sql and kv in turn, the screen holds still
-# source: docs/screen.md
+# source: docs/reference/screen.md
 # needs: tmux python:psycopg python:redis
 # timing: sensitive
 T="tmux -S $PWD/socket"; trap '$T kill-server' EXIT

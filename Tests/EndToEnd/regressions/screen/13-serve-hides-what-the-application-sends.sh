@@ -1,5 +1,5 @@
 # what: under serve --panes, a client's failed query appears on the screen
-# source: docs/screen.md; pg_activity, Redis MONITOR and PostgreSQL's log all show a client's statements
+# source: docs/reference/screen.md; pg_activity, Redis MONITOR and PostgreSQL's log all show a client's statements
 # needs: tmux python:psycopg
 # timing: sensitive
 T="tmux -S $PWD/socket"; trap '$T kill-server' EXIT

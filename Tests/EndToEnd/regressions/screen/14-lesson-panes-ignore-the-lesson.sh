@@ -1,5 +1,5 @@
 # what: the lesson on publish and subscribe has a pane with its channels
-# source: docs/screen.md
+# source: docs/reference/screen.md
 # needs: tmux
 # timing: sensitive
 T="tmux -S $PWD/socket"; trap '$T kill-server' EXIT

@@ -1,5 +1,5 @@
 # what: after a replica set has elected a primary, the panes show the election
-# source: docs/screen.md; the raft topology shows its votes
+# source: docs/reference/screen.md; the raft topology shows its votes
 # needs: tmux
 # timing: sensitive
 T="tmux -S $PWD/socket"; trap '$T kill-server' EXIT

@@ -1,5 +1,5 @@
 # what: at 80 by 24, where two of three panes are hidden, the screen names Tab once a pane has the focus
-# source: docs/screen.md: hidden panes are selected with Tab, and the last row lists the keys that work
+# source: docs/reference/screen.md: hidden panes are selected with Tab, and the last row lists the keys that work
 # needs: tmux
 # timing: sensitive
 T="tmux -S $PWD/socket"; trap '$T kill-server' EXIT

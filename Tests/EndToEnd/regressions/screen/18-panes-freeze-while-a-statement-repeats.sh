@@ -1,5 +1,5 @@
 # what: the panes follow a statement that \watch repeats
-# source: docs/screen.md
+# source: docs/reference/screen.md
 # needs: tmux
 # timing: sensitive
 export LC_ALL=C.UTF-8

@@ -1,5 +1,5 @@
 # what: \race finds write skew in a file's transactions, finds no anomaly at SERIALIZABLE, and leaves the data unchanged
-# source: docs/races.md
+# source: docs/reference/races.md
 cat >both.sql <<'END'
 sql/A BEGIN;
 sql/A SELECT count(*) FROM oncall;

@@ -1,5 +1,5 @@
 # what: While one client reads a very long result slowly, SELECT 1 on another connection is answered.
-# source: PostgreSQL 15; docs/serve.md, "Long statements": other sessions read
+# source: PostgreSQL 15; docs/reference/serve.md, "Long statements": other sessions read
 # needs: python:psycopg
 # timing: sensitive
 import os

@@ -1,5 +1,5 @@
 # what: When the disk fills up, an insert with write concern w=1 either fails or is kept.
-# source: docs/saving-data.md, "Durability": the log reaches the operating system before a result does, so acknowledged writes survive
+# source: docs/reference/saving-data.md, "Durability": the log reaches the operating system before a result does, so acknowledged writes survive
 # needs: python:pymongo
 # timing: sensitive
 cat > write.py <<'END'

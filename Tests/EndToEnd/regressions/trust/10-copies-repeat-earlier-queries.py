@@ -1,5 +1,5 @@
 # what: Making a per-test copy of one row does not run the queries of earlier clients again.
-# source: docs/serve.md, "A copy of the data for each test": the cost depends on the size of the data
+# source: docs/reference/serve.md, "A copy of the data for each test": the cost depends on the size of the data
 # needs: python:psycopg
 import os
 

@@ -1,5 +1,5 @@
 # what: \compare off frees the copies of the data.
-# source: docs/compare.md
+# source: docs/reference/compare.md
 "$PYTHON" - <<'END'
 import os, subprocess, sys
 

@@ -132,7 +132,8 @@ extension Options {
   /// The value type that ``ignoreHint(_:_:)`` requires.
   package enum HintType { case bool, flag, number, string, document, any }
 
-  /// Accepts an option that cannot change a result on one node. `docs/families/doc.md` lists them.
+  /// Accepts an option that cannot change a result on one node. `docs/reference/families/doc.md`
+  /// lists them.
   package func ignoreHint(_ name: String, _ type: HintType) throws(EngineError) {
     switch type {
     case .bool: _ = try bool(name)

@@ -1,7 +1,7 @@
 import EngineAPI
 import Workbench
 
-/// A parsed workload file. docs/design-challenges.md describes the format.
+/// A parsed workload file. docs/reference/design-challenges.md describes the format.
 ///
 /// The file holds no expected results. They come from its reference implementation, which runs each
 /// call alone on one node without faults.
