@@ -54,3 +54,9 @@ dist: $(if $(LOUPE),,build)
 
 clean:
 	@rm -rf .build dist Benchmarks/.build
+
+# The manual as a static site, in .build/site. LOUPE=PROGRAM plays the tours with an existing program.
+.PHONY: site
+site:
+	@$(if $(LOUPE),,Scripts/build debug)
+	@Scripts/site '$(or $(LOUPE),.build/debug/loupe)'
