@@ -99,7 +99,7 @@ struct EagerAnalyzer {
       if let labels = node.labels {
         touch.nodes.formUnion(labels.touched)
       } else if isAlone, isNew(node) {
-        touch.nodes = .all
+        touch.nodes.formUnion(.all)
       }
       touch.formUnion(comparesProperties(node.properties))
       touch.formUnion(reads(node.condition))

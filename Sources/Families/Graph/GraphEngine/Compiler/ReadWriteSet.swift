@@ -5,6 +5,8 @@ enum NameSet: Equatable {
 
   static let none = NameSet.some([])
 
+  /// Inlined into `EagerAnalyzer.reads`, this crashes the optimizer of Swift 6.3.1 for aarch64.
+  @inline(never)
   mutating func formUnion(_ other: NameSet) {
     guard case .some(let own) = self, case .some(let others) = other else {
       self = .all
