@@ -1,9 +1,12 @@
 # Loupe: `make run` opens the workbench, `make test` runs every test. Both install what is missing.
 # `make test-long` runs the tests optimized, with SEEDS times as many random cases.
 # `make run FAMILIES=kv,sql` builds and runs only those families.
+# `make dist ARCH=aarch64` makes the packages for 64-bit Arm, also on x86-64.
 
 SWIFT ?= swift
 PREFIX ?= /usr/local
+# Only the command line sets this: in the environment, ARCH is often meant for other builds.
+ARCH =
 SOURCES = Package.swift Plugins Sources Tests Benchmarks
 export SWIFT PREFIX DESTDIR
 
@@ -46,11 +49,10 @@ uninstall:
 	@Scripts/install remove
 
 # LOUPE=PROGRAM packages a program that is already built.
-package: $(if $(LOUPE),,build)
-	@Scripts/package
-
-dist: $(if $(LOUPE),,build)
-	@Scripts/dist
+package dist: BUILD = $(or $(filter-out $(shell uname -m),$(ARCH)),release)
+package dist:
+	@$(if $(LOUPE),,Scripts/build $(BUILD))
+	@LOUPE='$(or $(LOUPE),.build/$(BUILD)/loupe)' Scripts/$@
 
 clean:
 	@rm -rf .build dist Benchmarks/.build
