@@ -12,10 +12,10 @@ extension FamilyModes {
       ordering: "sort",
       internals:
         #"explain|stats\W*[(:]|serverStatus|profiling|profile\b|currentOp|validate\b|Size\("#,
-      topologies: ["cluster", "raft", "sharded"],
+      topologies: ["cluster", "cluster shards=2", "multileader", "raft", "sharded"],
       deployment:
         #"\b(rs|sh)\.|hello|isMaster|replSet|oplog|RWConcern|\bw\W*: *[2-9]|shutdown|show dbs|listDatabases"#,
-      refusal: "not supported|ShardKeyNotFound|shard key|sharded collection|can't shard",
+      refusal: "not support|ShardKeyNotFound|shard key|sharded collection|can't shard",
       clusterFields: ["$clusterTime", "operationTime", "opTime", "electionId"],
       ownModes: [
         .forcing(.general, as: "general"), .forcing(.noIndexes, as: "scans"),

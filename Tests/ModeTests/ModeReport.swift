@@ -2,6 +2,11 @@ import TestKit
 
 /// Counts what each mode has compared and left out.
 struct ModeReport {
+  /// The floors of a mode in a sample: the steps that it compares, and their share of all steps.
+  /// Without them, a mode that refuses nearly every statement would pass.
+  static let comparedCountMin = 10
+  static let comparedPercentMin = 40
+
   private var counts: [String: [String: Int]] = [:]
 
   mutating func add(_ verdict: ModeHarness.Verdict, in mode: String, knownAs reason: String?) {
@@ -18,6 +23,19 @@ struct ModeReport {
   }
 
   func hasRun(_ mode: String) -> Bool { counts[mode]?["steps agree"] ?? 0 > 0 }
+
+  /// The number of steps that a mode has compared and left out.
+  func stepCounts(of mode: String) -> (compared: Int, leftOut: Int) {
+    let counts = counts[mode] ?? [:]
+    let leftOut = counts.filter { $0.key.hasPrefix("steps left out") }.values.reduce(0, +)
+    return (counts["steps agree"] ?? 0, leftOut)
+  }
+
+  func reachesFloors(_ mode: String) -> Bool {
+    let (compared, leftOut) = stepCounts(of: mode)
+    return compared >= Self.comparedCountMin
+      && 100 * compared >= Self.comparedPercentMin * (compared + leftOut)
+  }
 
   var lines: [String] {
     counts.sorted { $0.key < $1.key }.flatMap { mode, counts in

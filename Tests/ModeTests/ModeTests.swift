@@ -56,8 +56,10 @@ struct ModeTests {
     cases = cases.filter { chosenCases?.matches($0.name) ?? true }
     if isSample { cases = inSampleOrder(cases.filter(isSmall)) }
     for (index, testCase) in cases.enumerated() {
-      // A sample goes on until each mode has applied to a case.
-      if isSample, index >= subject.sampleCount { modes.removeAll { report.hasRun($0.name) } }
+      // A sample goes on until each mode has reached the floors.
+      if isSample, index >= subject.sampleCount {
+        modes.removeAll { report.reachesFloors($0.name) }
+      }
       if modes.isEmpty { break }
       // Unbuffered, so that the log names the case that crashed.
       FileHandle.standardError.write(Data("running \(testCase.name)\n".utf8))
@@ -80,7 +82,21 @@ struct ModeTests {
     for mode in modes where chosenCases == nil && !report.hasRun(mode.name) {
       failures.append("the mode \(mode.name) applies to no case of \(subject.family.name)")
     }
+    for mode in modes where isSample && !report.reachesFloors(mode.name) {
+      let (compared, leftOut) = report.stepCounts(of: mode.name)
+      failures.append(
+        "the mode \(mode.name) of \(subject.family.name) is below its floors: "
+          + "it compares \(compared) steps, and leaves out \(leftOut)")
+    }
     return (report, failures)
+  }
+
+  @Test(arguments: [(9, 0, false), (10, 15, true), (100, 151, false)])
+  func `a mode that compares too few steps is caught`(compared: Int, leftOut: Int, passes: Bool) {
+    var (verdict, report) = (ModeHarness.Verdict(), ModeReport())
+    (verdict.sameCount, verdict.leftOut, verdict.hadEffect) = (compared, ["refused": leftOut], true)
+    report.add(verdict, in: "mode", knownAs: nil)
+    #expect(report.reachesFloors("mode") == passes)
   }
 
   @Test func `a mode that loses a write is caught`() throws {
