@@ -1,6 +1,7 @@
 # what: a copied program trusts the certificate authorities of Fedora and RHEL, which are in /etc/pki/tls/certs/ca-bundle.crt
 # source: docs/installation.md (copy the program to another Linux machine); static Go programs search these paths (crypto/x509, root_linux.go)
 # needs: openssl namespaces
+# build: optimized
 mkdir -p root/proc root/dev root/tmp
 cp "$(realpath "$(command -v loupe)")" root/loupe
 mkdir -p root/etc/pki/tls/certs
