@@ -37,6 +37,12 @@ import Testing
     ),
     ("SELECT count(*) FROM s WHERE NOT EXISTS (SELECT FROM v WHERE v.id > lo AND n = 1)", "8"),
     ("SELECT sum((SELECT sum(n) FROM v WHERE at BETWEEN lo AND hi)) FROM s", "1106"),
+    // Inputs whose sizes are guessed far too low.
+    (
+      "WITH c AS MATERIALIZED (SELECT id, 1 x FROM v) SELECT count(*) FROM c a, c b, c d"
+        + " WHERE a.id = b.id AND a.id = d.id AND b.x = 1 AND d.x = 1",
+      "1500"
+    ),
     // The unmatched rows of an outer join.
     (
       "WITH a AS (SELECT v.id FROM v LEFT JOIN u ON u.id = who WHERE u.id IS NULL GROUP BY"
@@ -94,12 +100,17 @@ import Testing
 
   @Test(arguments: [
     "SELECT FROM v a, v b, v c WHERE a.id = b.id AND b.id = c.id AND a.id = c.id",
+    "SELECT FROM skewed WHERE n = ANY ('{0, 1}')",
     "SELECT FROM (SELECT DISTINCT id, nothing FROM w) d", "SELECT FROM w GROUP BY id, nothing",
   ])
-  func `a redundant equality or an empty column does not lower an estimate`(query: String) throws {
+  func `an estimate allows for redundant equalities, empty columns and common values`(query: String)
+    throws
+  {
     let harness = try Harness()
+    let skewed =
+      "CREATE TABLE skewed AS SELECT greatest(g - 1499, 0) n FROM generate_series(1, 2000) g"
     let table = "CREATE TABLE w AS SELECT id, NULL::int nothing FROM v"
-    for statement in Self.definitions + [table, "ANALYZE"] { _ = harness.run(statement) }
+    for statement in Self.definitions + [table, skewed, "ANALYZE"] { _ = harness.run(statement) }
     #expect(harness.rows("EXPLAIN " + query).first?.contains("rows=1500 ") == true)
   }
 

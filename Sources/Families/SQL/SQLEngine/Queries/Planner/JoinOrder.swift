@@ -8,6 +8,8 @@
 struct JoinOrder {
   /// With more tables than this, the greedy search is used.
   static let exhaustiveCountMax = 10
+  /// About the cost of a million rows.
+  private static let riskCost = 10_000.0
 
   /// A join predicate: the tables that it refers to and its selectivity.
   struct Link {
@@ -28,6 +30,8 @@ struct JoinOrder {
   struct Table {
     var rows: Double
     var cost: Double = 0
+    /// Whether it is a subquery or a CTE, whose filters have no statistics.
+    var isGuessed = false
     /// The indexes that a nested loop can probe with rows from other tables.
     var lookups: [Lookup] = []
   }
@@ -70,6 +74,10 @@ struct JoinOrder {
     return max(count, 1)
   }
 
+  private func isGuessed(_ set: UInt64) -> Bool {
+    tables.indices.contains { set >> UInt64($0) & 1 == 1 && tables[$0].isGuessed }
+  }
+
   private func areLinked(_ a: UInt64, _ b: UInt64) -> Bool {
     links.contains { ($0.isEquality || $0.isIndexedRange) && $0.connects(a, b) }
   }
@@ -95,6 +103,8 @@ struct JoinOrder {
       pairs /= max(link.selectivity, 1e-9)
     }
     var cost = a.best.cost + b.best.cost + hash + (pairs - rows) * settings.row
+    // If two guesses are too low, their cross product is too low by both factors.
+    if isGuessed(a.set), isGuessed(b.set), !areLinked(a.set, b.set) { cost += Self.riskCost }
     for (outer, inner) in [(a, b), (b, a)] where inner.set & (inner.set - 1) == 0 {
       for lookup in tables[inner.set.trailingZeroBitCount].lookups
       where lookup.tables & ~outer.set == 0 {

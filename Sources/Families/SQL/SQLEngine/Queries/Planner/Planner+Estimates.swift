@@ -150,8 +150,15 @@ extension Planner {
         ?? (call.isOperator ? selectivity(of: call) : DefaultEstimate.other)
     case .quantified(let quantified):
       guard !quantified.isAll, let count = length(of: quantified.array) else { return 0.5 }
-      let each = statistics(of: quantified.left)?.equalitySelectivity ?? DefaultEstimate.equality
-      return min(1, each * Double(count))
+      let found = statistics(of: quantified.left)
+      // The listed values may be far more common than the average one.
+      if let found, !found.mostCommon.isEmpty, count <= 100, quantified.call.name == "=",
+        found.type != .date, found.type != .timestamp, found.type != .timestamptz,
+        case .array(let list)? = constant(quantified.array)
+      {
+        return min(1, list.elements.reduce(0) { $0 + found.selectivity(equalTo: $1) })
+      }
+      return min(1, (found?.equalitySelectivity ?? DefaultEstimate.equality) * Double(count))
     case .column: return statistics(of: condition)?.selectivity(equalTo: .bool(true)) ?? 0.5
     case .isTruth(let operand, let flag?, let isNegated):
       guard case .column = operand, let found = statistics(of: operand) else {

@@ -195,7 +195,9 @@ extension Planner {
     guard count <= 60 else {
       return (1..<count).reduce(.table(0)) { .join($0, .table($1)) }
     }
-    var tables = parts.nodes.map { JoinOrder.Table(rows: $0.facts.rows, cost: $0.facts.cost) }
+    var tables = zip(parts.nodes, parts.sources).map {
+      JoinOrder.Table(rows: $0.facts.rows, cost: $0.facts.cost, isGuessed: !$1.plan.isTable)
+    }
     var links = conditions.map { condition in
       var set: UInt64 = 0
       let columns = condition.columns
