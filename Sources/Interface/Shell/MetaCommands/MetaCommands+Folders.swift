@@ -60,8 +60,8 @@ extension MetaCommand {
         "While your data is only in memory, Loupe logs statements to a recovery file next "
           + "to the history file. The file stays if Loupe is killed, or if you leave with unsaved "
           + "changes; of the latter, the last five are kept. `\\recover` replays the newest file. "
-          + "Timestamps and random values are regenerated. Statements that contain passwords are "
-          + "not logged.",
+          + "As a session's first command, it also repeats the timestamps and random values. "
+          + "Statements that contain passwords are not logged.",
         "`list` numbers the files, and `drop` discards one. `loupe --no-history` writes none.",
       ], examples: [.init("\\recover 2", "replays the second newest file")]
     ) { (call) throws(EngineError) in try RecoverCommand.run(call) },

@@ -127,7 +127,7 @@ extension Console {
     else {
       throw .usage(
         "\\play FILE needs a terminal's prompt, outside of a lesson",
-        hint: "`\\run \(path)` runs the whole file.")
+        hint: Tour.all.contains { $0.name == path } ? nil : "`\\run \(path)` runs the whole file.")
     }
     guard !workbench.families.isEmpty else { throw .noFamilies() }
     if let tour = Tour.all.first(where: { $0.name == path }), (try? files.open(path)) == nil {
