@@ -40,7 +40,7 @@ import Testing
     // Inputs whose sizes are guessed far too low.
     (
       "WITH c AS MATERIALIZED (SELECT id, 1 x FROM v) SELECT count(*) FROM c a, c b, c d"
-        + " WHERE a.id = b.id AND a.id = d.id AND b.x = 1 AND d.x = 1",
+        + " WHERE a.id = b.id AND a.id = d.id AND b.x = 1 AND d.x = 1 AND b.id > 0 AND d.id > 0",
       "1500"
     ),
     // The unmatched rows of an outer join.
