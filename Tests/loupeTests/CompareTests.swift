@@ -187,6 +187,13 @@ import Testing
         + "\\advance 2s / \\load off / \\heal / \\advance 9s / GET c",
       ["alike, but the results of step 7 differ"]
     ),
+    ("kv", partition + " / \\compare", ["✓ none\n succeeded"]),
+    ("kv", partition + " / kv@n1 INCR x / \\compare", ["? not all tracked"]),
+    (
+      "kv",
+      "\\compare raft vs \"quorum r=1 w=1\" / \\partition n1 / kv@n1 RPUSH l a / kv@n2 RPUSH l b / "
+        + "\\compare", ["? not all tracked"]
+    ),
     ("kv", "\\load 5/s / \\compare raft vs default", ["Your load does not run here"]),
     ("doc", rollback, ["doc replicaset", "✗ 1 lost (step 2)", "✓ none"]),
     (

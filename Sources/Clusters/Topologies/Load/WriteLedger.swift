@@ -7,6 +7,8 @@ package final class WriteReceipt {
   var interval: Int?
   fileprivate var lostPartCount = 0
   fileprivate var isAcknowledged = false
+  /// Whether the request changed data.
+  package fileprivate(set) var hasWrites = false
 
   /// Whether a crash or a failover has destroyed any of the writes.
   package var isLost: Bool { lostPartCount > 0 }
@@ -109,6 +111,7 @@ package final class WriteLedger {
   /// Records the position of a write.
   /// - Parameter makeLog: runs for the first write under this name.
   package func add(_ receipt: WriteReceipt, at position: Int, in name: String, makeLog: () -> Log) {
+    receipt.hasWrites = true
     let log = logs[name] ?? makeLog()
     if log.kept.isEmpty { logs[name] = log }
     if log.kept.count >= Self.entryCountMax {
@@ -121,6 +124,7 @@ package final class WriteLedger {
 
   /// Records a write that is in no log. It is checked whenever a node has stopped or started.
   func add(_ receipt: WriteReceipt, isKept: @escaping (Audit) -> Bool?) {
+    receipt.hasWrites = true
     if unordered.count >= Self.entryCountMax / 2 {
       unordered.removeFirst(Self.entryCountMax / 4)
       hasDroppedUnordered = true

@@ -163,7 +163,8 @@ final class ComparedSide {
     verdict.metrics.mayHaveConflicts =
       inOwnFamily { (workbench.currentEngine as? ClusterEngine)?.resolvesConflicts == true }
       && verdict.succeededCount > 0
-      && operations.contains { $0.kind == .command(RecordedOperation.clockFault) }
+      && (hasWriteSinceAnomaly
+        || operations.contains { $0.kind == .command(RecordedOperation.clockFault) })
     if let finalRead {
       inOwnFamily {
         load = load.map { FinalRead.completing($0, of: workbench, on: finalRead) }
@@ -177,6 +178,12 @@ final class ComparedSide {
     if inheritsLoad { verdict.notChecked.append(ComparisonVerdict.loadReason) }
     if let load, inheritsLoad || operations.contains(where: \.startsLoad) { verdict.add(load) }
     return verdict
+  }
+
+  /// Such a write may rest on a stale value, as an `INCR` on each side of a partition does.
+  private var hasWriteSinceAnomaly: Bool {
+    guard let start = check.anomaly?.witness.last?.start else { return false }
+    return lostWrites.receipts.contains { $0.key >= start && $0.value.hasWrites }
   }
 
   /// The write that a stale read has missed, if no replica has it after all faults have ended.
