@@ -107,8 +107,11 @@ extension Workbench {
 
   /// Returns to the fork that a family's cluster started from. Unless that is a fork in memory,
   /// this deletes the family's saved clusters.
+  /// - Parameter confirm: asks the user before files are deleted.
   /// - Returns: message lines that say what was deleted; nil if there was no cluster.
-  package func leaveCluster(_ familyIndex: Int) throws(EngineError) -> String? {
+  package func leaveCluster(_ familyIndex: Int, confirm: ((String) -> Bool)? = nil)
+    throws(EngineError) -> String?
+  {
     let family = families[familyIndex]
     advanceFlows()
     let isFromFork = slots[familyIndex].cluster?.isFromMain == false
@@ -118,6 +121,12 @@ extension Workbench {
     else {
       return dropCluster(familyIndex) ? "" : nil
     }
+    let count = (try? store.entries())?.count ?? 1
+    let clusters = count > 1 ? "\(count) \(family.name) clusters" : "\(family.name) cluster"
+    let saved = "the \(clusters) saved in \(folderPath ?? "")"
+    if count > 0, confirm?("Delete \(saved)? \\undo cannot restore the data.") == false {
+      throw .usage("nothing was deleted", hint: "`\\fork main` shows the single node's data.")
+    }
     // Takes the lock without opening the cluster, which may be damaged.
     let folder = Subfolder(of: family, in: tree)
     var opened: EngineHost?
@@ -126,12 +135,10 @@ extension Workbench {
         opened = try openStandalone(family, folder, try folder.open(for: .locking), on: disks)
       } catch { throw Self.besideCluster(error) }
     }
-    let count = (try? store.entries())?.count ?? 1
     try store.removeAll()
     if let opened { slots[familyIndex].add(opened, named: Self.mainFork) }
     guard dropCluster(familyIndex) || count > 0 else { return nil }
-    let clusters = count > 1 ? "\(count) \(family.name) clusters" : "\(family.name) cluster"
-    return "Deleted the \(clusters) saved in \(folderPath ?? "").\n"
+    return "Deleted \(saved).\n"
   }
 
   /// Drops a family's running cluster. A copy of it is an ordinary fork and is kept.

@@ -119,12 +119,14 @@ extension Workbench {
 
   /// Drops a fork and everything in it. Dropping a cluster is the same as leaving it.
   /// - Returns: message lines that say which files were deleted; nil if there is no such fork.
-  package func dropFork(_ familyIndex: Int, named name: String) throws(EngineError) -> String? {
+  package func dropFork(_ familyIndex: Int, named name: String, confirm: ((String) -> Bool)? = nil)
+    throws(EngineError) -> String?
+  {
     cachedSession = nil
     if !isInMemory, let cluster = slots[familyIndex].cluster, cluster.isFromMain,
       cluster.name == name
     {
-      return try leaveCluster(familyIndex)
+      return try leaveCluster(familyIndex, confirm: confirm)
     }
     let lineage = slots[familyIndex].layout.forks.first { $0.name == name }?.lineage
     // Dropping the current fork leads to the main one, unless that does not open.

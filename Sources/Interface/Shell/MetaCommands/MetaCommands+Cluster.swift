@@ -303,7 +303,8 @@ private enum TopologyCommand {
     }
     let name = workbench.familyNames[family]
     if words == ["standalone"] || words == ["off"] {
-      guard let deleted = try workbench.leaveCluster(family) else { throw .noCluster(name) }
+      guard let deleted = try workbench.leaveCluster(family, confirm: call.console?.hooks.confirm)
+      else { throw .noCluster(name) }
       return Outcome.message("\(name) runs on a single node again, with its original data").after(
         deleted)
     }

@@ -132,7 +132,8 @@ private enum ForkCommand {
     case 0: return list(workbench, family)
     case 1: return try switchToFork(call.arguments[0], workbench, family)
     case 2 where call.arguments[0] == "drop":
-      guard let deleted = try workbench.dropFork(family, named: call.arguments[1]) else {
+      let (name, confirm) = (call.arguments[1], call.console?.hooks.confirm)
+      guard let deleted = try workbench.dropFork(family, named: name, confirm: confirm) else {
         throw unknown(call.arguments[1], workbench, family)
       }
       return Outcome.message("dropped \(call.arguments[1])").after(deleted)
