@@ -276,6 +276,10 @@ struct Program {
     if options.opensPanes { console.showDefaultPanes() }
     var status = play(options, console)
     if status == .ok { status = console.expectNoOpenRace() }
+    // The picture's prompt and panes are those of the script's family.
+    if picture != nil, let family = console.script.lastScriptFamilyIndex {
+      console.workbench.switchTo(family: family)
+    }
     return picture?.finish(status) ?? status
   }
 

@@ -22,6 +22,26 @@ import Testing
     ("z", "kv/B> (nil)"),
   ]
 
+  @Test func `a saved cluster is deleted only after a question`() throws {
+    let home = try ScratchHome([:])
+    let shown = try home.start("\"$LOUPE\" data")
+    try shown.type("\\topology raft\rSET a 41\r", until: "OK")
+    try shown.type("\\topology off\r", until: "[y/N]")
+    try shown.type("n\r", until: "nothing was deleted")
+    try shown.type("INCR a\r", until: "42")
+    try shown.type("\\clear\r\\fork drop @raft\r", until: "[y/N]")
+    try shown.type("y\r", until: "Deleted the kv cluster")
+  }
+
+  @Test func `Ctrl-C on typed text leaves a wait alone`() throws {
+    let home = try ScratchHome([:])
+    let shown = try home.start("\"$LOUPE\"")
+    try shown.type("BLPOP jobs 0\r", until: "(waits)")
+    try shown.type("mistake", until: "mistake")
+    try shown.type("\u{3}", until: "^C")
+    try shown.type("kv/B RPUSH jobs seven\r", until: "\"seven\"")
+  }
+
   @Test func `results fit the window, and long statements show progress`() throws {
     let home = FileManager.default.temporaryDirectory.appending(path: "loupe-\(UUID())")
     try FileManager.default.createDirectory(at: home, withIntermediateDirectories: true)

@@ -137,7 +137,7 @@ struct Interactive {
       rewriter.discardDraft()
       if !hadText { console.endTool() }
     }
-    console.cancelCurrentWait()
+    if !hadText { console.cancelCurrentWait() }
     console.showsNextImport = false
   }
 

@@ -33,6 +33,13 @@ import Testing
     #expect(!svg.contains("tiger") && !svg.contains("<b>"))
   }
 
+  @Test func `the panes show the family of the script`() throws {
+    let home = try ScratchHome(["s.sql": "CREATE TABLE t (a int);\n"])
+    _ = try home.run(["run", "s.sql", "--panes", "--svg", "s.svg"])
+    let svg = try #require(home.text(of: "s.svg"))
+    #expect(svg.contains("sql&gt;") && !svg.contains("kv&gt;"))
+  }
+
   @Test(
     arguments: ["sql", "doc", "kv", "cql", "cypher", "search", "stream", "queue"],
     ["80x24", "120x35"])

@@ -32,10 +32,10 @@ extension EngineError {
 
   static func stillWaiting(_ label: String) -> EngineError {
     EngineError(
-      "waiting", .conflict, "\(label) is still waiting, and no remaining statement can unblock it",
+      "waiting", .conflict, "\(label) is still waiting, and only another session can unblock it",
       hint:
-        "Unblock it from another session, move time with \\advance, "
-        + "or cancel it with Ctrl-C."
+        "Type in another session with \\session NAME, move time with \\advance, "
+        + "or cancel the wait with Ctrl-C."
     )
   }
 }
