@@ -29,8 +29,9 @@ import Testing
     try shown.type("\\topology off\r", until: "[y/N]")
     try shown.type("n\r", until: "nothing was deleted")
     try shown.type("INCR a\r", until: "42")
-    try shown.type("\\clear\r\\fork drop @raft\r", until: "[y/N]")
-    try shown.type("y\r", until: "Deleted the kv cluster")
+    shown.send("\\fork drop @raft\r")
+    #expect(shown.wait { $0.lastLine.contains("[y/N]") })
+    try shown.type("y\r", until: "dropped @raft")
   }
 
   @Test func `Ctrl-C on typed text leaves a wait alone`() throws {
