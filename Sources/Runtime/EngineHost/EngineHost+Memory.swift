@@ -21,13 +21,14 @@ extension EngineHost {
 
   /// Of these words, the first one in a statement decides whether it adds data.
   private static let growingWords: Set<String> = [
-    "insert", "update", "merge", "copy", "create", "insertone", "insertmany", "updateone",
-    "updatemany",
-    "replaceone", "bulkwrite", "put", "_bulk", "_doc", "_update", "produce", "producer", "publish",
+    "insert", "update", "merge", "copy", "create", "set", "insertone", "insertmany", "updateone",
+    "updatemany", "replaceone", "bulkwrite", "findoneandupdate", "findoneandreplace", "put",
+    "_bulk", "_doc", "_create", "_update", "_update_by_query", "_reindex", "produce", "producer",
+    "publish",
   ]
   private static let otherWords: Set<String> = [
     "select", "delete", "drop", "truncate", "explain", "find", "findone", "aggregate", "deleteone",
-    "deletemany", "get", "_search", "consume",
+    "deletemany", "get", "_search", "consume", "alter",
   ]
 
   /// Frees the copy that trails a cluster, or else the oldest image with its events.
@@ -62,7 +63,10 @@ extension EngineHost {
   package var isAddingData: Bool {
     let words = configuration.budget.statement.bytes.split { !ASCII.isWord($0) }.lazy
       .map { String(decoding: $0, as: UTF8.self).lowercased() }
-    let growing = family.support(OwnMemoryLimit.self)?.growingCommands ?? Self.growingWords
+    let own = family.support(OwnMemoryLimit.self)?.growingCommands
+    // A leading SET changes a setting. After MATCH, it writes properties.
+    guard own != nil || words.first != "set" else { return false }
+    let growing = own ?? Self.growingWords
     return words.first { growing.contains($0) || Self.otherWords.contains($0) }
       .map(growing.contains) == true
   }

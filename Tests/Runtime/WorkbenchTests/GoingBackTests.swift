@@ -105,6 +105,22 @@ struct GoingBackTests {
     #expect(!sitting.run("topic create u", "produce u 1").contains("memory"))
   }
 
+  @Test(arguments: [
+    ("cypher", "CREATE (:N);", "MATCH (n) SET n.text = '%';", true),
+    ("doc", "db.c.insertOne({})", "db.c.findOneAndUpdate({}, {$set: {text: '%'}})", true),
+    ("search", "PUT /i", #"POST /i/_create/1 {"text": "%"}"#, true),
+    ("sql", "SELECT 1;", "SET my.text = '%';", false),
+  ])
+  func `a write that adds data is refused at the limit, however it is spelled`(
+    family: String, setup: String, statement: String, isRefused: Bool
+  ) {
+    let sitting = Sitting()
+    let long = statement.replacing("%", with: String(repeating: "x", count: 300_000))
+    sitting.run(family, setup, long)
+    sitting.memory.free = 0
+    #expect(sitting.run(long).contains("this write is refused") == isRefused)
+  }
+
   @Test func `kv warns once at the user's limit, and goes on`() {
     let sitting = Sitting()
     let put = "SET a \(String(repeating: "x", count: 300_000))"
