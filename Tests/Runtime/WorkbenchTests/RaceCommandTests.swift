@@ -43,7 +43,7 @@ import Workbench
       FROM t; SELECT n FROM t; COMMIT;
     sql/B UPDATE t SET n = 0;
 
-    0 orders: error 40P01
+    0 orders: error 40P01 (deadlock detected)
     sql CREATE TABLE t AS SELECT generate_series(1, 2) AS k, 0 AS n;
     \race
     sql/* BEGIN; UPDATE t SET n = % WHERE k = %; UPDATE t SET n = % WHERE k <> %; COMMIT;

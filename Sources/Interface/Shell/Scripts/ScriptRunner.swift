@@ -57,7 +57,9 @@ public struct ScriptRunner {
       let lineEnd = buffered ?? reader.nextLineEnd()
       // After an interrupt the line may be incomplete, so do not run it.
       if console.workbench.interrupt.isSet {
-        if status == .ok { status = console.report(.interrupted(), in: "", at: location) }
+        let error = EngineError(
+          "interrupted", .interrupted, "the script was cancelled before its next statement")
+        if status == .ok { status = console.report(error, in: "", at: location) }
         break
       }
       if lineEnd == nil, console.script.conditions.isActive, !keepsDraft() {

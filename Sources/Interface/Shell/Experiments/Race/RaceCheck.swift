@@ -101,7 +101,10 @@ struct RaceCheck {
 
   private var refusal: String? {
     if let failure = play.operations.compactMap(\.completion?.failure).first {
+      // A numeric code does not say what happened, as a name such as WriteConflict does.
+      let isNumeric = failure.code.utf8.first.map(ASCII.isDigit) == true
       return "error \(failure.code)"
+        + (isNumeric && failure.category == .conflict ? " (\(failure.message))" : "")
     }
     return transactions.contains(where: \.hasFailedCondition) ? "an aborted transaction" : nil
   }
