@@ -1,7 +1,7 @@
 /// The option table, which the parser and the help pages share.
 enum Usage {
   /// The packages take their version from `loupe --version`.
-  static let version = "0.3.0"
+  static let version = "0.4.0"
 
   #if WITHOUT_LUA
     private static let luaNotice = "built without Lua 5.1: Lua scripts are refused\n"
