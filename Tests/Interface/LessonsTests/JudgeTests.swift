@@ -78,6 +78,9 @@ import Testing
     "query": exercise(
       "<!-- query ordered\nwant: 50 counts.\nsql> INSERT INTO t VALUES ('d', 50);\n-->",
       solution: "sql> SELECT id FROM t WHERE n >= 50 ORDER BY id;"),
+    "ties": exercise(
+      "<!-- query ordered\nsql> INSERT INTO t VALUES ('d', 5);\n-->",
+      solution: "sql> SELECT id FROM t WHERE id <> 'order by' ORDER BY abs(n) LIMIT 9;"),
     "observe": exercise(
       "<!-- observe\nwant: An insert fails.\nstatement: ^sql> insert\n=~ 23505\n-->\n"
         + "<!-- forbid\n^drop\nsay: Keep the table.\n-->",
@@ -136,6 +139,10 @@ import Testing
     ("query", ["SELECT id FROM t ORDER BY 1;"], "on the lesson's data. extra: c"),
     ("query", ["VALUES ('a'), ('b');"], "hidden data set. Expected: 50 counts. missing: d"),
     ("query", ["SELECT id FROM t WHERE n >= 50 ORDER BY 1 DESC;"], "in the wrong order"),
+    ("ties", ["SELECT id FROM t ORDER BY n, id;"], "[x]"),
+    ("ties", ["SELECT id FROM t ORDER BY n, id DESC;"], "[x]"),
+    ("ties", ["SELECT id FROM t ORDER BY id;"], "in the wrong order on the lesson's data"),
+    ("ties", ["SELECT id FROM t ORDER BY id <> 'c', id;"], "in the wrong order on a second"),
     ("query", ["SELECT nothing;", "check"], "Your statement fails"),
     ("observe", ["INSERT INTO t VALUES ('b', 2);"], "[x]"),
     (

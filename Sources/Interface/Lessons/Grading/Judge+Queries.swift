@@ -22,10 +22,13 @@ extension Judge {
             evidence: isHidden ? Verdict.excerpt(answer.lines) : [])
         }
         let expected = try solutionOutput(query: index, isHidden: isHidden)
-        guard
-          let (problem, evidence) = query.difference(
-            query.rows(answer.lines), from: query.rows(expected))
-        else { continue }
+        let (rows, expectedRows) = (query.rows(answer.lines), query.rows(expected))
+        guard let (problem, evidence) = query.difference(rows, from: expectedRows) else { continue }
+        if rows.sorted() == expectedRows.sorted(), let count = expected.columnCount,
+          try differsOnlyInTies(rows, columnCount: count, query, isHidden: isHidden)
+        {
+          continue
+        }
         if let found = answer.lines.columnCount, let count = expected.columnCount, found != count {
           return .unmet(
             "Your statement returns \(counted(found, "column")), but the task asks for \(count).",
@@ -42,6 +45,28 @@ extension Judge {
       }
     }
     return nil
+  }
+
+  private func differsOnlyInTies(
+    _ rows: [String], columnCount: Int, _ query: Exercise.Query, isHidden: Bool
+  ) throws(EngineError) -> Bool {
+    guard let solution = exercise.solution.inputs.last(where: { !$0.isCommand }) else {
+      return false
+    }
+    let copy = try solvedState().copied()
+    if isHidden { for input in query.hiddenData { _ = copy.run(input) } }
+    let results = [false, true].compactMap { descending -> [String]? in
+      guard
+        let text = RowTies.breakingTies(
+          in: solution.text, columnCount: columnCount, descending: descending)
+      else { return nil }
+      var input = solution
+      input.text = text
+      let result = copy.run(input)
+      return result.hasFailed ? nil : query.rows(result.lines)
+    }
+    return results.count == 2
+      && RowTies.isInOrder(rows, ascending: results[0], descending: results[1])
   }
 
   private func solutionOutput(query index: Int, isHidden: Bool) throws(EngineError) -> [String] {
