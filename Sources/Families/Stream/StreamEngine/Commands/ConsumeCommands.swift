@@ -7,8 +7,9 @@ enum ConsumeCommands {
       name: "consume",
       syntax: "TOPIC [from=WHERE] [partition=N] [max=N] [group=NAME] [wait=MS]",
       summary:
-        "Reads all records of a topic or, with a group, those that the group has not read yet. "
-        + "\(OffsetChoice.help) A group accepts only beginning or end.",
+        "Reads all records of a topic, or those after a group's committed offsets. "
+        + "\(OffsetChoice.help) A group without offsets starts at the end, unless from=beginning. "
+        + "It commits what it reads, unless enable.auto.commit=false.",
       group: "consuming", options: ["from", "partition", "max", "group", "wait", "isolation"],
       settings: ClientKeys.consumer, flags: ["headers"], wordCount: 1...1, run: consume),
     Command(
@@ -80,7 +81,7 @@ enum ConsumeCommands {
     return group.isEmpty ? nil : group
   }
 
-  /// Reads as a member of a group, and commits the offsets of the returned records.
+  /// Reads as a member of a group, and by default commits the offsets of the returned records.
   private static func groupReader(_ topic: StreamTopic, as group: String, _ call: Call)
     throws(EngineError) -> () throws(EngineError) -> Outcome?
   {
@@ -105,7 +106,7 @@ enum ConsumeCommands {
     let countMax = call.session.remaining(
       of: try call.arguments.number("max", atLeast: 1)
         ?? Int(configuration.number(ClientKeys.maxPollRecords)))
-    let commits = call.arguments.text(ClientKeys.autoCommit.name)?.lowercased() != "false"
+    let commits = configuration.flag(ClientKeys.autoCommit)
     let session = call.session
     let consumer = try session.subscribe(to: [topic.name], group: group, configuration)
     return { () throws(EngineError) in
