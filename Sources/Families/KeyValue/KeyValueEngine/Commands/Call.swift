@@ -50,6 +50,11 @@ struct Call {
     keyspace.find(key, in: database, now: now, isRead: true, touches: client.touchesKeys)
   }
 
+  /// Counts a hit or miss like ``find(_:)``, but leaves the access clock alone.
+  func findWithoutTouching(_ key: Word) -> Entry? {
+    keyspace.find(key, in: database, now: now, isRead: true, touches: false)
+  }
+
   /// Looks up an unexpired key for writing.
   @inline(__always)
   func findForWriting(_ key: Word) -> Entry? {

@@ -65,7 +65,7 @@ enum Expiry {
   }
 
   static func remaining(_ call: Call, _ value: (Int64) -> Int64) -> Reply {
-    guard let entry = call.keyspace.peek(call[1], in: call.database, now: call.now) else {
+    guard let entry = call.findWithoutTouching(call[1]) else {
       return .integer(-2)
     }
     return .integer(entry.expiry.map { max(0, value($0)) } ?? -1)

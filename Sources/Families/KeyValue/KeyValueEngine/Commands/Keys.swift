@@ -60,13 +60,13 @@ enum KeyCommands {
   /// EXISTS. Unlike TOUCH, it does not update the last access time.
   static func exists(_ call: Call) throws(EngineError) -> Reply {
     let found = call.words(from: 1).count { key in
-      call.keyspace.find(key, in: call.database, now: call.now, isRead: true, touches: false) != nil
+      call.findWithoutTouching(key) != nil
     }
     return .integer(Int64(found))
   }
 
   static func type(_ call: Call) throws(EngineError) -> Reply {
-    let entry = call.keyspace.peek(call[1], in: call.database, now: call.now)
+    let entry = call.findWithoutTouching(call[1])
     return .status(entry?.typeName ?? "none")
   }
 

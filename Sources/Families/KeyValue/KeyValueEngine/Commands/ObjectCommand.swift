@@ -32,7 +32,7 @@ enum ObjectCommand {
     guard call.count == 3 else {
       throw .wrongArgumentCount("object|" + call[1].text.lowercased())
     }
-    guard let entry = call.keyspace.peek(call[2], in: call.database, now: call.now) else {
+    guard let entry = call.findWithoutTouching(call[2]) else {
       return .null
     }
     if call.isWord(1, "encoding") { return .text(entry.encodingName) }

@@ -17,7 +17,7 @@ enum SetCommand {
       return .ok
     }
     let options = try parse(call)
-    let present = call.findForWriting(call[1])
+    let present = options.returnsOld ? call.find(call[1]) : call.findForWriting(call[1])
     var old = Reply.null
     if options.returnsOld, let present {
       guard present.isString else { throw .wrongType }

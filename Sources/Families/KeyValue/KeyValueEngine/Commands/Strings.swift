@@ -95,14 +95,14 @@ enum StringCommands {
   }
 
   static func getAndSet(_ call: Call) throws(EngineError) -> Reply {
-    let present = try call.findString(call[1], forWriting: true)
+    let present = try call.findString(call[1])
     let old = present.map { entry in entry.withString { Reply.bulk($0.copied) } } ?? .null
     call.setString(call[1], to: call[2], present: present, expiry: nil)
     return old
   }
 
   static func getAndDelete(_ call: Call) throws(EngineError) -> Reply {
-    guard let entry = try call.findString(call[1], forWriting: true) else { return .null }
+    guard let entry = try call.findString(call[1]) else { return .null }
     let old = entry.withString { Reply.bulk($0.copied) }
     call.remove(entry)
     call.changed(call[1], "del", .generic)
@@ -126,7 +126,7 @@ enum StringCommands {
       }
       index += 1
     }
-    guard let entry = try call.findString(call[1], forWriting: true) else { return .null }
+    guard let entry = try call.findString(call[1]) else { return .null }
     let expiry = try timed.map { (timed) throws(EngineError) in
       try timed.unit.expiry(timed.word, now: call.now, command: "getex")
     }

@@ -133,8 +133,7 @@ final class Keyspace {
     return entry
   }
 
-  /// Looks up an unexpired key without updating statistics or its access clock. Used by OBJECT, TTL
-  /// and views.
+  /// Looks up an unexpired key without updating statistics or its access clock.
   @inline(__always)
   func peek(_ key: Word, in database: UnsafeMutablePointer<Database>, now: Int64) -> Entry? {
     guard let entry = database.pointee.table.find(key) else { return nil }
