@@ -62,6 +62,15 @@ struct LoadTests {
     #expect(try view().sent == before.sent)
   }
 
+  @Test func `the conclusion keeps a new load apart from earlier ones`() throws {
+    run("kv", #"\load 10/s GET a b"#, #"\advance 1s"#, #"\load off"#)
+    #expect(try view().latest == nil)
+    run(#"\load 20/s GET a"#, #"\advance 1s"#)
+    #expect(try view().failed == 10 && view().latest?.acknowledged == 20)
+    #expect(
+      try view().claim?.words.hasPrefix("in the latest load, 0 of 20 requests failed") == true)
+  }
+
   @Test func `slices of time are one step`() throws {
     run("kv", #"\load 100/s INCR a"#, #"\advance 1s"#)
     try run.workbench.advance(by: 50_000_000, stopsAtEvent: false)

@@ -101,7 +101,7 @@ package final class LoadRunner: HostedLoad {
       if !isRunning {
         disconnect()
         state.loads = []
-        state.statistics.endGaps()
+        state.statistics.endLoads()
       }
       let schedule = LoadSchedule(definition, at: now, &state.random)
       state.loads.append(schedule)

@@ -10,6 +10,8 @@ struct LoadStatistics: Sendable {
   /// The time for which loads have run.
   private(set) var now: Tick = 0
   private(set) var total = RequestTally()
+  /// The requests since the last time that no load was running; nil if there were none before.
+  private(set) var latest: RequestTally?
   /// By ``LoadAttempt/Kind``.
   private(set) var tallies = LoadAttempt.Kind.allCases.map { _ in RequestTally() }
   private(set) var (lost, retryCount) = (0, 0)
@@ -46,11 +48,13 @@ struct LoadStatistics: Sendable {
 
   mutating func arrive(_ kind: LoadAttempt.Kind) {
     total.arrive(at: now)
+    latest?.arrive(at: now)
     tallies[kind.rawValue].arrive(at: now)
   }
 
   mutating func acknowledge(_ kind: LoadAttempt.Kind, after latency: Tick) {
     total.acknowledge(after: latency, at: now)
+    latest?.acknowledge(after: latency, at: now)
     tallies[kind.rawValue].acknowledge(after: latency, at: now)
     lastAcknowledgment = now
     let (microseconds, last) = (latency / Ticks.microsecond, intervals.count - 1)
@@ -60,13 +64,15 @@ struct LoadStatistics: Sendable {
 
   mutating func fail(_ kind: LoadAttempt.Kind, _ message: String) {
     total.fail()
+    latest?.fail()
     tallies[kind.rawValue].fail()
     lastError = message
     intervals[intervals.count - 1].failed += 1
   }
 
-  /// Ends the gaps of the earlier loads, which have no requests left.
-  mutating func endGaps() {
+  /// Ends the earlier loads, which have no requests left.
+  mutating func endLoads() {
+    if total.sent > 0 { latest = RequestTally() }
     total.endGap(at: now)
     for index in tallies.indices { tallies[index].endGap(at: now) }
   }

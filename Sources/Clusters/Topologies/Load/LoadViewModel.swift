@@ -83,6 +83,8 @@ package struct LoadViewModel: ViewModel {
   /// Whether such nodes are in regions where the load has no clients.
   package internal(set) var hasRemoteWriters = false
   package let requests: LoadSummary
+  /// Those of ``loads`` alone; nil unless the totals also cover earlier loads.
+  package let latest: LoadSummary?
   /// The requests of a default load, and those of the others; nil if there were none.
   package let reads: LoadSummary?
   package let writes: LoadSummary?
@@ -125,6 +127,8 @@ package struct LoadViewModel: ViewModel {
         ? tally.summary(at: statistics.now, period: own, waitingSince: arrivals) : nil
     }
     requests = total.summary(at: statistics.now, period: period, waitingSince: open.map(\.arrival))
+    latest = statistics.latest?.summary(
+      at: statistics.now, period: period, waitingSince: open.map(\.arrival))
     (reads, writes, unchecked) = (summary(of: .read), summary(of: .write), summary(of: .other))
     (sent, acknowledged, failed) = (total.sent, total.acknowledged, total.failed)
     (waiting, lost, isLostExact) = (statistics.waiting, statistics.lost, statistics.isLostExact)
@@ -203,7 +207,14 @@ package struct LoadViewModel: ViewModel {
     } else if countsAllLosses, !marks.isEmpty || missingWrites != nil {
       parts.append(server == nil ? "no write is lost so far" : "no acknowledged write was lost")
     }
-    return Claim(parts.joined(separator: "; "), .observation)
+    let totals = parts.joined(separator: "; ")
+    guard let latest else { return Claim(totals, .observation) }
+    let count = counted(latest.acknowledged + latest.failed + waiting, "request")
+    let latency =
+      latest.p99Milliseconds > 0 ? ", with p99 \(Self.text(latest.p99Milliseconds))" : ""
+    return Claim(
+      "in the latest load, \(latest.failed) of \(count) failed\(latency). "
+        + "With earlier loads, as in the totals above: \(totals)", .observation)
   }
 
   /// What the checks have found besides lost writes, such as `3 reads were stale`.
