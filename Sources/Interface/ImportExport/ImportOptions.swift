@@ -100,8 +100,10 @@ public struct ImportOptions: Equatable, Sendable {
       guard let option = Self.all.first(where: { $0.name == name.lowercased() }) else {
         throw .option(
           "there is no option '\(name)'",
-          hint: NearestName.hint(name, among: Self.all.map(\.name))
-            ?? "Available: \(Self.all.map(\.name).joined(separator: ", "))")
+          hint: name.contains(".")
+            ? "Put a file name with spaces in quotes."
+            : NearestName.hint(name, among: Self.all.map(\.name))
+              ?? "Available: \(Self.all.map(\.name).joined(separator: ", "))")
       }
       guard let value = rest.popFirst() else {
         throw .option("'\(name)' needs a value: \(option.syntax)")

@@ -236,6 +236,12 @@ struct InferenceReport {
         ColumnConverter(column.candidatesWithoutOutliers, file.preference).type != .text
       guard isNearlyTyped || column.hasOnlyAmountOutliers else { continue }
       count += 1
+      if isNearlyTyped, NumberText.isZeroPadded(Array(odd.text.utf8)[...]) {
+        let reason = "\(shown.name) is text, to keep the leading zero of `\(odd.text)`"
+        let type = ColumnConverter(column.candidatesWithoutOutliers, file.preference).type
+        add(reason, type == .integer ? ImportOptions.option(shown.name, as: type) : "")
+        continue
+      }
       add(
         "\(shown.name) is text because of `\(odd.text)` in line \(odd.line)",
         isNearlyTyped ? "null='\(odd.text)'" : "")

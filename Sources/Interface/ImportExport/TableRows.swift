@@ -6,7 +6,7 @@ public final class TableRows: RowSource {
   private static let batchSizeBytes = 256 << 10
   private static let batchRowCount = 1024
 
-  private enum Change: Hashable { case placeholder([UInt8]), rounded, truncated }
+  private enum Change: Hashable { case placeholder([UInt8]), rounded, truncated, unpadded }
 
   public let columns: [Column]
   public private(set) var tag: String?
@@ -71,9 +71,13 @@ public final class TableRows: RowSource {
     let isEmpty = form == .missing || record[position].isEmpty && !keepsEmptyText(reading.type)
     guard !isEmpty, !isPlaceholder(index, of: record) else { return batch.append(nil as [UInt8]?) }
     converted.removeAll(keepingCapacity: true)
-    guard reading.convert(record[position], form, into: &converted) else {
-      throw mismatch(index, of: record)
+    var cell = record[position]
+    // Such a column is a number only because of an option or an existing table.
+    if reading.type == .integer, NumberText.isZeroPadded(cell) {
+      note(.unpadded, "loses its leading zeros", index, of: record)
+      while NumberText.isZeroPadded(cell) { cell.removeFirst() }
     }
+    guard reading.convert(cell, form, into: &converted) else { throw mismatch(index, of: record) }
     noteLoss(index, of: record)
     batch.append(converted)
   }

@@ -1,3 +1,5 @@
+import EngineAPI
+
 /// Parses numbers in common human and machine formats: `-12`, `1.234,56`, `1 234.5`, `1'000`,
 /// `2.5e-3`.
 ///
@@ -9,6 +11,11 @@ struct NumberText {
   /// See ``TypeCandidates/tight``.
   var isTight = true
   var hasExponent = false
+
+  /// Whether the text is digits with a redundant leading zero, such as a postal code.
+  static func isZeroPadded(_ text: ArraySlice<UInt8>) -> Bool {
+    text.count > 1 && text.first == UInt8(ascii: "0") && text.allSatisfy(ASCII.isDigit)
+  }
 
   /// Parses a number and appends it in the syntax of SQL and JSON.
   /// - Parameter hasComma: whether the decimal mark is a comma and points group digits, instead of

@@ -47,6 +47,9 @@ final class SQLLoader: BulkLoader {
       columns = zip(names, table.columns).map { TableShape.Column($0, $1.type) }
       let parts = columns.map { "\(Deparser.quoted($0.name)) \(Self.typeName($0.type))" }
       creation = "CREATE TABLE \(shown) (\(parts.joined(separator: ", ")))"
+      if let name = names.first(where: { !Self.isWord($0) }) {
+        inferredSettings = [InferredSetting("queries must quote names: \(Deparser.quoted(name))")]
+      }
     }
     let list = stored.map { [columns] in Deparser.quoted(columns[$0].name) }.joined(separator: ", ")
     copy = "COPY \(shown) (\(list)) FROM STDIN;\n"
@@ -61,8 +64,11 @@ final class SQLLoader: BulkLoader {
 
   /// Folds a name to lowercase like an unquoted identifier, unless it needs quotes.
   private static func folded(_ name: String) -> String {
-    guard name.utf8.allSatisfy({ ASCII.isWord($0) || $0 >= 0x80 }) else { return name }
-    return String(decoding: name.utf8.map(ASCII.lowercased), as: UTF8.self)
+    isWord(name) ? String(decoding: name.utf8.map(ASCII.lowercased), as: UTF8.self) : name
+  }
+
+  private static func isWord(_ name: String) -> Bool {
+    name.utf8.allSatisfy { ASCII.isWord($0) || $0 >= 0x80 }
   }
 
   private static func columns(
