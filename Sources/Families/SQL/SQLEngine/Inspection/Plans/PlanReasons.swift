@@ -228,6 +228,11 @@ struct PlanReasons {
     if !patterns.isEmpty, sentences.count == 1 {
       sentences.append("all matches start with the pattern's prefix, so they form one key range")
     }
+    if detail.index != nil, conditions.contains(where: \.isExpandedRowComparison) {
+      sentences.append(
+        "PostgreSQL can start the scan here only if the condition is written as a row comparison, "
+          + "such as (a, b) > (1, 2); given an OR, it reads and discards the earlier entries")
+    }
     if !detail.filter.isEmpty {
       let rest = names(in: detail.filter, of: node).joined(separator: ", ")
       sentences.append(
@@ -284,5 +289,13 @@ struct PlanReasons {
 
   private func name(_ node: PlanNode) -> String {
     node.detail.target?.alias ?? node.inputs.first.map { name($0) } ?? node.label
+  }
+}
+
+extension BoundExpression {
+  /// Whether an index condition has the form `a > x OR (a = x AND …)`.
+  fileprivate var isExpandedRowComparison: Bool {
+    guard case .or(let arms) = self, arms.count == 2, case .and = arms[1] else { return false }
+    return true
   }
 }
