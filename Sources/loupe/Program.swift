@@ -137,7 +137,11 @@ struct Program {
   ) -> Never {
     switch options.command {
     case .learn: finish(console, learn(options, console))
-    case .test: finish(console, test(options, console))
+    case .test:
+      if options.format != nil {
+        errors.write("loupe: --format has no effect on test; --junit FILE writes a report\n")
+      }
+      finish(console, test(options, console))
     case _ where isInteractive:
       let status = makeInteractive(console, options).run(gateway)
       gateway?.close()

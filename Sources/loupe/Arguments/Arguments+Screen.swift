@@ -31,7 +31,8 @@ extension Arguments {
     if let pagePath {
       guard runsScripts, picturePath == nil else {
         throw UsageError(
-          message: "--html draws a script, without --svg", hint: "loupe run FILE --html FILE.html")
+          message: "--html draws a script, and cannot be combined with --svg",
+          hint: "loupe run FILE --html FILE.html")
       }
       guard [".html", ".htm"].contains(where: { pagePath.lowercased().hasSuffix($0) }) else {
         throw UsageError(message: "--html needs a file name that ends in .html, not '\(pagePath)'")

@@ -22,7 +22,7 @@ extension MetaCommand {
     },
     MetaCommand(
       name: "record", group: .scripts, syntax: "FILE | all FILE | off",
-      summary: "write the sitting as a script, a draft lesson or a web page",
+      summary: "write the session as a script, a draft lesson or a web page",
       details: [
         "`\\record all FILE` writes what has happened so far. `\\record FILE` writes what "
           + "happens next, until `\\record off`.",

@@ -18,7 +18,7 @@ extension Console {
     guard comparison == nil else {
       throw .usage(
         "a recording cannot begin during a comparison",
-        hint: "\\record all FILE writes the whole sitting, with the comparison.")
+        hint: "\\record all FILE writes the whole session, with the comparison.")
     }
     guard try mayReplace(name) else { return .message("recording was not started") }
     let file = try files.create(name)
@@ -87,8 +87,8 @@ extension Console {
   func sitting(as form: SittingScript.Form) throws(EngineError) -> (String, SittingScript) {
     guard var lines = sittingLog.lines else {
       throw .usage(
-        "this sitting is too long to be kept in memory",
-        hint: "\\record FILE writes a sitting of any length as it happens.")
+        "this session is too long to be kept in memory",
+        hint: "\\record FILE writes a session of any length as it happens.")
     }
     if workbench.hasHadClients {
       lines.insert(SittingLine(.comment, "This lacks the requests of other programs."), at: 1)
@@ -158,7 +158,7 @@ extension Console {
     let status = replay.runText(text)
     if workbench.interrupt.isSet { throw .interrupted() }
     try Screen.save(try page.html(named: path, script: text), to: path, of: self)
-    guard status == .ok else { return "The page's replay had other errors than the sitting." }
+    guard status == .ok else { return "The page's replay had other errors than the session." }
     guard let verdict = experiments.verdict, comparison == nil else {
       return "Open it in a browser."
     }

@@ -103,7 +103,8 @@ final class StreamingConnection: ClusterConnection {
           .sqlclientUnableToEstablishSqlconnection, .conflict,
           "could not connect: no primary is available",
           hint: model.store == nil
-            ? "Start the primary, or run SELECT pg_promote() on a standby. See \\nodes."
+            ? "Start the primary with \\start, or promote a standby from \\nodes, as in "
+              + "`sql@n2 SELECT pg_promote();`."
             : "No standby could be promoted. \\nodes shows why."))
     }
     pending.timeout = max(pending.timeout, deadline - cluster.network.now + Ticks.second)

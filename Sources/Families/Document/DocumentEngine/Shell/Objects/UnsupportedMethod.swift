@@ -2,7 +2,7 @@ import JavaScript
 
 /// Stubs for mongosh methods that Loupe does not support. Each throws an error that names it.
 enum UnsupportedMethod {
-  static let sharding = "use \\topology to shard the data and to inspect the shards"
+  static let sharding = "\\topology shards the data, and \\view shards shows the distribution"
   static let searchIndexes = "search indexes need MongoDB Atlas; use $text with a text index"
   static let members = "`\\topology doc replicas` runs several nodes"
   static let membership = "use `\\join`, `\\leave` and the other cluster commands"
