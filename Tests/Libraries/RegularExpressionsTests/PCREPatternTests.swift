@@ -81,6 +81,9 @@ import Testing
     #expect(try PCREPattern("(a*)?b", .ecmaScript).matches(in: "b", budget: nil) == [[0..<1, nil]])
     let behind = try PCREPattern("(?<=(é+)(x)?)(b)", .ecmaScript)
     #expect(try behind.matches(in: "aééb", budget: nil) == [[5..<6, 1..<5, nil, 5..<6]])
+    let bounded = try PCREPattern(#"(?<=(\d{1,3})(\d{1,3}))$"#, .ecmaScript)
+    #expect(try bounded.matches(in: "1053", budget: nil) == [[4..<4, 0..<1, 1..<4]])
+    check([("(?<=a{1,300})b", "", "b aab", "b aa<b>")], .ecmaScript)
   }
 
   @Test func `Lucene has its own operators and takes the longest match`() {

@@ -248,12 +248,13 @@ struct PatternTranslator {
     character.isLetter || character.isNumber || character == "_" || character == "$"
   }
 
-  /// PCRE2 needs a fixed length. Any other lookbehind runs in a callout, on the reversed subject.
+  /// A lookbehind of variable length runs in a callout, on the reversed subject. PCRE2 would refuse
+  /// it, or match it forward and so capture other groups.
   private mutating func lookbehind(_ sign: String) throws(RegularExpressionError) -> Fragment {
     let body = try groupBody()
     let native = "(?<\(sign)\(body.forward))"
     let mirrored = body.backward.map { "(?\(sign)\($0))" }
-    guard PCRECode.error(in: native) == PCRE2_ERROR_LOOKBEHIND_NOT_FIXED_LENGTH else {
+    guard loupe_has_variable_lookbehind(native, native.utf8.count) else {
       return Fragment(forward: native, backward: mirrored)
     }
     guard let backward = body.backward, result.lookbehinds.count < 250 else {
