@@ -17,18 +17,14 @@ struct SourceTree: Sendable {
     let root = start.deletingLastPathComponent().deletingLastPathComponent()
       .deletingLastPathComponent().path
     self.root = root
-    let skipped: Set<String> = [".git", ".build", "Benchmarks/.build"]
-    var paths: [String] = []
-    let walker = FileManager.default.enumerator(atPath: root)
-    while let path = walker?.nextObject() as? String {
-      let first = path.split(separator: "/").first.map(String.init) ?? ""
-      if skipped.contains(path) || first.hasPrefix(".build") {
-        walker?.skipDescendants()
-      } else {
-        paths.append(path)
-      }
+    // Foundation's enumerator removes the root's text wherever it occurs, which garbles
+    // `Sources/loupe` in a checkout at `/loupe`.
+    func walk(_ folder: String) -> [String] {
+      let names = (try? FileManager.default.contentsOfDirectory(atPath: "\(root)/\(folder)")) ?? []
+      return names.filter { $0 != ".git" && !$0.hasPrefix(".build") }
+        .flatMap { [folder + $0] + walk("\(folder)\($0)/") }
     }
-    paths.sort()
+    let paths = walk("").sorted()
     func read(_ path: String) -> SourceFile? {
       guard let data = FileManager.default.contents(atPath: "\(root)/\(path)") else { return nil }
       return SourceFile(path: path, bytes: [UInt8](data))
