@@ -32,7 +32,8 @@ enum StackLimit {
     guard var limit = inherited else { return Environment.smallCallDepthMax }
     if limit.rlim_cur < desiredBytes {
       limit.rlim_cur = min(desiredBytes, limit.rlim_max)
-      guard setrlimit(kind, &limit) == 0, limit.rlim_cur == desiredBytes else {
+      // QEMU reports success without changing the limit.
+      guard setrlimit(kind, &limit) == 0, current?.rlim_cur == desiredBytes else {
         return Environment.smallCallDepthMax
       }
     }
