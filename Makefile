@@ -10,6 +10,16 @@ ARCH =
 SOURCES = Package.swift Plugins Sources Tests Benchmarks
 export SWIFT PREFIX DESTDIR
 
+# Debian's names for the architectures work too.
+CROSS = $(filter-out $(shell uname -m),$(subst arm64,aarch64,$(subst amd64,x86_64,$(ARCH))))
+ifneq ($(CROSS),)
+ifeq ($(filter dist package,$(MAKECMDGOALS)),)
+$(warning ARCH is ignored: it applies only to make dist and make package)
+else ifneq ($(CROSS),aarch64)
+$(error cannot build for '$(ARCH)'; the only cross build is for aarch64)
+endif
+endif
+
 .PHONY: run build test test-long bench conformance pictures format lint install uninstall package dist clean
 
 run:
@@ -49,7 +59,7 @@ uninstall:
 	@Scripts/install remove
 
 # LOUPE=PROGRAM packages a program that is already built.
-package dist: BUILD = $(or $(filter-out $(shell uname -m),$(ARCH)),release)
+package dist: BUILD = $(or $(CROSS),release)
 package dist:
 	@$(if $(LOUPE),,Scripts/build $(BUILD))
 	@LOUPE='$(or $(LOUPE),.build/$(BUILD)/loupe)' Scripts/$@

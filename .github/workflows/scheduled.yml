@@ -42,4 +42,4 @@ jobs:
         run: git config --global --add safe.directory "$PWD"
       - run: Scripts/check-macos
       - run: make dist ARCH=aarch64
-      - run: qemu-aarch64 .build/aarch64/loupe test Tutorials
+      - run: ulimit -S -s 65536 && qemu-aarch64 .build/aarch64/loupe test Tutorials
