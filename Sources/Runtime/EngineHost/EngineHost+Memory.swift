@@ -74,6 +74,11 @@ extension EngineHost {
   /// - Throws: `limit` if a load must not send more requests.
   package func requireRoomForLoad() throws(EngineError) {
     guard !hasRoom(warning: .background) else { return }
+    // The newest image may hold a log that the load has since replaced. A newer image frees it.
+    if configuration.hasCheapImages, journal.segments.last?.requestCount ?? 0 > 0 {
+      takeImage()
+      guard !hasRoom(warning: .background) else { return }
+    }
     throw Self.memoryError(
       "the load cannot go on", hint: "Run \\load off, and then delete data or raise --memory.")
   }

@@ -21,7 +21,8 @@ struct GoingBackTests {
 
   private final class Gauge: MemoryGauge {
     var free = Int.max
-    func freeBytes(wanted: Int) -> Int { free }
+    var isShort = { false }
+    func freeBytes(wanted: Int) -> Int { isShort() ? 0 : free }
   }
 
   private struct Sitting {
@@ -119,6 +120,18 @@ struct GoingBackTests {
     sitting.run(family, setup, long)
     sitting.memory.free = 0
     #expect(sitting.run(long).contains("this write is refused") == isRefused)
+  }
+
+  @Test func `a load goes on if a newer image frees enough memory`() throws {
+    let sitting = Sitting()
+    sitting.run("kv", "\\load 20/s", "\\advance 2s")
+    let host = try sitting.host
+    sitting.memory.isShort = { [unowned host] in
+      host.journal.segments.contains { $0.requestCount > 0 }
+    }
+    #expect(!sitting.run("\\advance 2s").contains("memory"))
+    sitting.memory.free = 0
+    #expect(sitting.run("\\advance 2s").contains("the load cannot go on"))
   }
 
   @Test func `kv warns once at the user's limit, and goes on`() {
