@@ -124,7 +124,7 @@ struct GoingBackTests {
 
   @Test func `a load goes on if a newer image frees enough memory`() throws {
     let sitting = Sitting()
-    sitting.run("kv", "\\load 20/s", "\\advance 2s")
+    sitting.run("sql", "\\load 20/s", "\\advance 2s")
     let host = try sitting.host
     sitting.memory.isShort = { [unowned host] in
       host.journal.segments.contains { $0.requestCount > 0 }
