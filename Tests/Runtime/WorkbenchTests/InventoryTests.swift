@@ -50,6 +50,20 @@ struct InventoryTests {
     }
   }
 
+  @Test(arguments: 0..<20)
+  func `a write after a failed close is not taken for damage`(operation: Int) throws {
+    let memory = MemoryDisk()
+    let faulty = FaultyDisk(memory)
+    let disk = try InventoryDisk(faulty, rule)
+    let file = try disk.open("a", create: true)
+    try file.write([1], at: 0)
+    faulty.fault = .failingFrom(faulty.operationCount + operation)
+    try? disk.close()
+    faulty.fault = nil
+    try file.write([2], at: 0)
+    #expect(try problems(on: memory) == [])
+  }
+
   @Test func `a file that is missing after a kill is found`() throws {
     let memory = MemoryDisk()
     let disk = try InventoryDisk(memory, rule)

@@ -119,7 +119,8 @@ final class InventoryDisk: Disk {
   private func rewrite(isClosed: Bool) throws(DiskError) {
     let present = try disk.names()
     inventory.names = Set(present.filter(isListable))
-    (inventory.isClosed, log) = (isClosed, nil)
+    // If this fails midway, the next change rewrites the inventory first (invariant 2).
+    (inventory.isClosed, log, hasChanges) = (isClosed, nil, false)
     let bytes = inventory.bytes
     var kept: String?
     do throws(DiskError) {
