@@ -178,7 +178,13 @@ import Testing
     try terminal.type("\u{7F}1\r", until: "SDOWN in")
     try terminal.type("\\speed faster\r\\speed faster\r\u{F} ", until: "n2 took over from n1")
     try terminal.type(" ", until: "paused at")
-    try terminal.type("\u{1B}[D", until: "\\back event")
-    #expect(terminal.screen.row(33).contains("✗ stop n1"))
+    // Where a replay is slow, Left shows a kept picture, and Enter goes back to it.
+    let (command, offer) = ("\\back event", "Enter go back to this one")
+    terminal.send("\u{1B}[D")
+    try #require(terminal.wait { $0.text.contains { $0.contains(command) || $0.contains(offer) } })
+    if terminal.screen.text.contains(where: { $0.contains(offer) }) {
+      try terminal.type("\r", until: "> \\back")
+    }
+    #expect(terminal.wait { $0.row(33).contains("✗ stop n1") })
   }
 }
