@@ -94,15 +94,17 @@ enum HyperLogLogCommands {
 
   // MARK: - Key lookup
 
-  private static func findHyperLogLog(_ call: Call, _ key: Word) throws(EngineError) -> Entry? {
-    guard let entry = try call.findString(key) else { return nil }
+  private static func findHyperLogLog(_ call: Call, _ key: Word, forWriting: Bool = false)
+    throws(EngineError) -> Entry?
+  {
+    guard let entry = try call.findString(key, forWriting: forWriting) else { return nil }
     guard entry.withString(HyperLogLog.isValid) else { throw notHyperLogLog }
     return entry
   }
 
   /// The writable blob of a key. Creates an empty HyperLogLog if the key is missing.
   private static func open(_ call: Call, _ key: Word) throws(EngineError) -> (Blob, isNew: Bool) {
-    if let entry = try findHyperLogLog(call, key) {
+    if let entry = try findHyperLogLog(call, key, forWriting: true) {
       let (target, blob) = call.database.pointee.blobForWriting(entry, reserving: entry.stringSize)
       target.payload = blob.payload
       return (blob, false)
