@@ -9,20 +9,25 @@ import Testing
 @Suite struct CarelessLearnerTests {
   struct Position: CustomTestStringConvertible {
     var lesson: Lesson
+    var variant: Int
     var step: Int
     var part: Int
     var wrong: Exercise.Answer?
 
-    var testDescription: String { "\(lesson.name), step \(step), line \(wrong?.line ?? 0)" }
+    var testDescription: String {
+      "\(lesson.name), variant \(variant), step \(step), line \(wrong?.line ?? 0)"
+    }
   }
 
   private static let positions = TutorialTests.course.lessons.filter { !$0.isLab }.flatMap { all in
-    (1...all.variantCount).map(all.variant).flatMap { lesson in
-      lesson.steps.enumerated().flatMap { number, step in
+    (1...all.variantCount).flatMap { variant in
+      all.variant(variant).steps.enumerated().flatMap { number, step in
         step.parts.enumerated().flatMap { index, part in
           let answers: [Exercise.Answer?] =
             part.exercise?.wrongAnswers ?? (part.transcript == nil ? [] : [nil])
-          return answers.map { Position(lesson: lesson, step: number, part: index, wrong: $0) }
+          return answers.map {
+            Position(lesson: all, variant: variant, step: number, part: index, wrong: $0)
+          }
         }
       }
     }
@@ -33,7 +38,8 @@ import Testing
   private func start(at position: Position) throws -> LessonPlayer {
     let player = try LessonPlayer(
       position.lesson, with: LessonFixture().configuration,
-      on: Page(output, width: 80, rowsMax: nil), progress: .init(step: position.step))
+      on: Page(output, width: 80, rowsMax: nil),
+      progress: .init(step: position.step, variant: position.variant))
     while player.partIndex <= position.part {
       if case .exercise = player.stop { try player.receive("skip") } else { try player.receive("") }
     }

@@ -101,6 +101,18 @@ import Testing
     "commit": exercise(
       "<!-- check\nsql> SELECT count(*) FROM t;\n== 4\n-->\n"
         + "<!-- wrong\nsql> BEGIN;\nsql> COMMIT;\nsay: It was empty.\n-->", solution: "sql> \(row)"),
+    "order": exercise(
+      "<!-- check\nkv> MGET x y\n=~ \"1\"\n=~ \"2\"\n-->\n"
+        + "<!-- survives crash\n> \\echo\nthen:\nkv> EXISTS x\n== (integer) 1\n-->\n"
+        + "<!-- wrong\nkv> SET y 2\nsay: Set x first.\n-->", solution: "kv> SET x 1\nkv> SET y 2"),
+    "quiet": exercise(
+      "<!-- quiet -->\n<!-- check\nsql> SELECT sum(n) FROM t;\n== 206\n-->",
+      solution: "sql> \(row)"),
+    "sessions": exercise(
+      "<!-- check\nsql/A> SHOW lock_timeout;\n== 1s\nsql/B> SHOW lock_timeout;\n== 0\n"
+        + "sql> SELECT count(*) FROM t;\n== 4\n-->\n"
+        + "<!-- wrong\nsql/A> \(row)\nsql/B> \(timeout)\nsay: B has it.\n-->",
+      solution: "sql/A> \(row)\nsql/A> \(timeout)"),
     "example": "```console\nsql> SELECT sum(n) FROM t;\n```\n",
     "choice": "<!-- predict\nHow many?\n- 3 rows | Three.\n- 1 * | One.\n- None | No.\n-->\n"
       + exercise("<!-- check\nsql> SELECT count(*) FROM t;\n== 4\n-->", solution: "sql> \(row)"),
@@ -109,6 +121,7 @@ import Testing
   ]
 
   private static let row = "INSERT INTO t VALUES ('d', 1);"
+  private static let timeout = "SET lock_timeout = '1s';"
   private static let debit = "UPDATE t SET n = n - 30 WHERE id = 'a';"
   private static let credit = "UPDATE t SET n = n + 30 WHERE id = 'b';"
 
@@ -183,6 +196,16 @@ import Testing
     ("commit", ["BEGIN;", "sql/B COMMIT;", "check"], "Not yet. The transaction in"),
     ("choice", [""], "Question skipped."),
     ("twice", ["SET z 1", "SET z 2"], "The second one."), ("twice", ["SET x 1", "SET y 1"], "[x]"),
+    ("order", ["SET y 2", "SET x 1", "SET y 2"], "[x]"),
+    (
+      "quiet",
+      ["INSERT INTO t VALUES ('d', 2);", "\(row.dropLast()) ON CONFLICT DO NOTHING;"], "[x]"
+    ),
+    ("sessions", ["sql/A \(row)", "sql/B \(timeout)"], "B has it."),
+    (
+      "sessions", ["sql/A \(row)", "sql/B \(timeout)", "sql/A \(row)", "sql/A \(timeout)"], "[x]"
+    ),
+    ("rival", ["sql/B BEGIN; LOCK t;", "DELETE FROM t;", debit], "[x]"),
     ("query", ["BEGIN;", "SELECT id FROM t WHERE n > 49 ORDER BY 1;"], "[x]"),
     ("query", [row], "is answered with a query"),
     (

@@ -19,12 +19,26 @@ extension Attempt {
   }
 
   /// Each reading runs all checks, so only the likeliest are tried after every statement.
-  private static let readingCountMax = (unasked: 8, requested: 32)
+  private static let readingCountMax = (unlikely: 2, unasked: 8, requested: 32)
+
+  /// Whether the last entry is likely to have brought some reading closer to the goal. Another one
+  /// still can: a mistake may have left an `INSERT` nothing to insert.
+  private var isLastEntryAnswer: Bool {
+    guard let last = entries.last else { return false }
+    return last.isChange || last.output.hasFailed || exercise.judgesOutput
+      || !mistakes.isEmpty && !exercise.isQuiet
+  }
 
   /// The inputs of the likeliest reading that passes.
-  func correction(isRequested: Bool) throws(EngineError) -> [[Input]]? {
-    let limit = isRequested ? Self.readingCountMax.requested : Self.readingCountMax.unasked
-    for reading in readings(isRequested: isRequested).prefix(limit) {
+  /// - Parameter restarts: the indexes of the entries with which the correction may start.
+  func correction(startingIn restarts: Range<Int>, isRequested: Bool) throws(EngineError)
+    -> [[Input]]?
+  {
+    let counts = Self.readingCountMax
+    let limit =
+      isRequested ? counts.requested : isLastEntryAnswer ? counts.unasked : counts.unlikely
+    let allowed = readings(isRequested: isRequested).filter { restarts.contains($0.restart) }
+    for reading in allowed.prefix(limit) {
       guard try keepsTransaction(reading) else { continue }
       let answer = answer(at: reading.indexes)
       if try judge.replay(answer).verdict == .passed { return answer.map(\.inputs) }

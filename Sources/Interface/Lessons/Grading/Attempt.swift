@@ -65,10 +65,12 @@ struct Attempt {
     let isPending = whole.verdict.isPending
     var reply =
       isOnTrack && !isRequested ? nil : judge.reply(toStatementsOf: latest, isPending: isPending)
-    if reply == nil, !isRightSoFar, isRequested || isLastEntryAnswer {
-      if let inputs = try correction(isRequested: isRequested) { return .corrected(inputs) }
+    // No part of a known wrong answer is a correction, but a right answer may end with one.
+    let restarts = 0..<(reply == nil ? entries.count : start)
+    if !isRightSoFar, let inputs = try correction(startingIn: restarts, isRequested: isRequested) {
+      return .corrected(inputs)
     }
-    if !isOnTrack, let (answer, verdict) = try replacement(beating: whole) {
+    if !isOnTrack, !restarts.isEmpty, let (answer, verdict) = try replacement(beating: whole) {
       goal = verdict
       let known = judge.reply(toStatementsOf: answer).map { " \($0)" } ?? ""
       if !known.isEmpty { markMistake() }
@@ -96,13 +98,6 @@ struct Attempt {
     if reply != nil || verdict.isFailure { markMistake() }
     lastReported = verdict
     return .notYet(verdict, reply: reply)
-  }
-
-  /// Whether the last entry can have brought some reading closer to the goal.
-  private var isLastEntryAnswer: Bool {
-    guard let last = entries.last else { return false }
-    return last.isChange || last.output.hasFailed || exercise.judgesOutput
-      || !mistakes.isEmpty && !exercise.isQuiet
   }
 
   private func isNews(_ verdict: Verdict) -> Bool {

@@ -6,14 +6,17 @@ extension Judge {
     [exercise.solution.inputs] + exercise.rightAnswers.map(\.inputs)
   }
 
+  private static func isSame(_ input: Input, _ other: Input) -> Bool {
+    input.canonicalText == other.canonicalText
+      && (input.isCommand || input.address == other.address)
+  }
+
   /// Whether the attempt is the beginning of a known right answer.
   func startsRightAnswer(_ attempt: [TypedStatement]) -> Bool {
     let typed = attempt.map(\.input).filter { !$0.isInspection }
     return !typed.isEmpty
       && rightInputs.contains { inputs in
-        inputs.filter { !$0.isInspection }.dropLast().starts(with: typed) {
-          $0.canonicalText == $1.canonicalText && ($0.isCommand || $0.address == $1.address)
-        }
+        inputs.filter { !$0.isInspection }.dropLast().starts(with: typed, by: Self.isSame)
       }
   }
 
@@ -22,14 +25,18 @@ extension Judge {
   ///   something else in another session.
   func reply(toStatementsOf attempt: [TypedStatement], isPending: Bool = false) -> String? {
     let earlier = attempt.dropLast().filter { !$0.input.isInspection }
-    let typed = (earlier + attempt.suffix(1)).map(\.input.canonicalText)
-    let matches = exercise.wrongAnswers.filter { answer in
+    let typed = (earlier + attempt.suffix(1)).map(\.input)
+    func isTyped(_ inputs: [Input], by isSame: (Input, Input) -> Bool) -> Bool {
       // Earlier statements, such as BEGIN, can make a wrong answer correct, but earlier queries
       // cannot.
-      let compared = exercise.queries.isEmpty ? typed : typed.suffix(answer.inputs.count)
-      return compared == answer.inputs.map(\.canonicalText)
+      let compared = exercise.queries.isEmpty ? typed[...] : typed.suffix(inputs.count)
+      return compared.elementsEqual(inputs, by: isSame)
     }
-    // The same statement can be a different mistake in another session.
+    // In other sessions, the same statements can be a right answer, or a different mistake.
+    guard !rightInputs.contains(where: { isTyped($0, by: Self.isSame) }) else { return nil }
+    let matches = exercise.wrongAnswers.filter {
+      isTyped($0.inputs) { $0.canonicalText == $1.canonicalText }
+    }
     let address = attempt.last?.input.address
     let exact = matches.first { $0.inputs.last?.address == address }
     return (exact ?? (isPending ? nil : matches.first))?.reply

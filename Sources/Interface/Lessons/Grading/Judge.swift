@@ -59,7 +59,9 @@ final class Judge {
 
   /// Judges entries as if the exercise had begun with them.
   func replay(_ entries: [TypedEntry]) throws(EngineError) -> Result {
-    if let known = results[entries.flatMap(\.statements).flatMap(\.input.lines)] { return known }
+    // A refused entry has no statements so far, but may run in the replay.
+    let lines = entries.flatMap(\.statements).flatMap(\.input.lines)
+    if !entries.contains(where: \.isRefused), let known = results[lines] { return known }
     let copy = try start.copied()
     let typed = entries.flatMap { copy.enter($0.inputs).statements }
     return try result(of: typed, leaving: copy)

@@ -25,8 +25,11 @@ struct TypedEntry {
   /// Whether the session of its first statement is in a transaction afterward.
   var isInTransaction = false
 
+  /// Whether it failed before a statement could start, as in a session that waits for a lock.
+  var isRefused: Bool { statements.isEmpty && output.hasFailed }
+
   /// Whether it only displayed something, or changed the prompt.
-  var isInspection: Bool { statements.allSatisfy(\.input.isInspection) }
+  var isInspection: Bool { !isRefused && statements.allSatisfy(\.input.isInspection) }
 }
 
 extension [TypedStatement] {

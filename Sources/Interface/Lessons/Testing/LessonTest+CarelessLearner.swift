@@ -18,7 +18,7 @@ extension LessonTest {
     if !attempt.judge.startsRightAnswer(attempt.statements) { attempt.markMistake() }
     for input in attempt.exercise.solution.inputs { attempt.append(mistake.stage.enter([input])) }
     // The solution's verdict is known, so this order saves running the checks again.
-    guard try attempt.correction(isRequested: false) == nil,
+    guard try attempt.correction(startingIn: attempt.entries.indices, isRequested: false) == nil,
       let reason = try attempt.judge.verdict(on: attempt.statements, leaving: mistake.stage).reason
     else { return }
     warnings.append((mistake.line, "the solution does not pass after this wrong answer. \(reason)"))
@@ -33,8 +33,11 @@ extension LessonTest {
     guard let number, !lesson.isLab, mismatches.isEmpty else { return }
     let output = TextBuffer()
     let page = Page(output, width: configuration.presentation.width, rowsMax: nil)
+    // The player would otherwise choose the first variant.
+    var played = lesson
+    played.variantSteps = []
     let player = try LessonPlayer(
-      lesson, with: configuration, on: page, progress: .init(step: number))
+      played, with: configuration, on: page, progress: .init(step: number))
     while case .prediction = player.stop { try player.receive("") }
     guard case .transcript(let block) = player.stop, let line = block.inputs.first?.line else {
       return
