@@ -78,7 +78,7 @@ struct LessonLoop {
       case .endOfInput: return
       case .interrupted:
         assistant.discardDraft()
-        terminal.run(nil) { tutor.console?.cancelCurrentWait() }
+        terminal.run(nil) { tutor.cancelWait() }
       case .statement(let text):
         if !footer.isEmpty { eraseFooter(footer.count, above: text, prompt, size) }
         if text.allSatisfy(\.isWhitespace) || terminal?.screen.controlsPlayback(text) == true {

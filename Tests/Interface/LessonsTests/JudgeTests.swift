@@ -105,6 +105,14 @@ import Testing
       "<!-- check\nkv> MGET x y\n=~ \"1\"\n=~ \"2\"\n-->\n"
         + "<!-- survives crash\n> \\echo\nthen:\nkv> EXISTS x\n== (integer) 1\n-->\n"
         + "<!-- wrong\nkv> SET y 2\nsay: Set x first.\n-->", solution: "kv> SET x 1\nkv> SET y 2"),
+    "surplus": exercise(
+      "<!-- check\nkv> KEYS *\n== 1) \"y\"\n-->\n"
+        + "<!-- wrong\nkv> SET x 1\nkv> SET y 1\nsay: Only y.\n-->", solution: "kv> SET y 1"),
+    "cancel": "<!-- setup\nsql/B> BEGIN;\nsql/B> LOCK t;\n-->\n"
+      + exercise(
+        "<!-- observe\nstatement: TABLE\n!~ canceled\n-->\n"
+          + "<!-- check\n> \\advance 2s\nsql> SELECT 1;\n== 1\n-->",
+        solution: "sql> \(timeout)\nsql> TABLE t;"),
     "quiet": exercise(
       "<!-- quiet -->\n<!-- check\nsql> SELECT sum(n) FROM t;\n== 206\n-->",
       solution: "sql> \(row)"),
@@ -206,6 +214,9 @@ import Testing
       "sessions", ["sql/A \(row)", "sql/B \(timeout)", "sql/A \(row)", "sql/A \(timeout)"], "[x]"
     ),
     ("rival", ["sql/B BEGIN; LOCK t;", "DELETE FROM t;", debit], "[x]"),
+    ("rival", ["sql/B BEGIN; LOCK t;", "TABLE t;", "DELETE FROM t;", debit], "[x]"),
+    ("surplus", ["SET x 1", "SET y 1"], "Only y."),
+    ("surplus", ["SET x 1", "SET y 1", "SETT"], ""),
     ("query", ["BEGIN;", "SELECT id FROM t WHERE n > 49 ORDER BY 1;"], "[x]"),
     ("query", [row], "is answered with a query"),
     (
@@ -251,6 +262,17 @@ import Testing
       let shown = output.take() + player.footer.joined()
       #expect(shown.ranges(of: "Not yet. Expected: Both are set.").count == 1, "\(line): \(shown)")
     }
+  }
+
+  @Test func `the checks see that a statement was canceled`() throws {
+    let player = try start("cancel")
+    try player.receive("TABLE t;")
+    player.cancelWait()
+    #expect(output.text.contains("(canceled)"))
+    try player.receive("SELECT 1;")
+    #expect(player.progress.passed.isEmpty, "\(output.text)")
+    for line in [Self.timeout, "TABLE t;"] { try player.receive(line) }
+    #expect(!player.progress.passed.isEmpty, "\(output.text)")
   }
 
   @Test(arguments: attempts.indices)

@@ -429,6 +429,9 @@ public final class Tutor {
       ?? "You have completed the course. Enter quits"
   }
 
+  /// Handles Ctrl-C at the prompt.
+  public func cancelWait() { player?.cancelWait() }
+
   /// Whether the text is a tutor command, which Enter submits without waiting for a statement
   /// terminator.
   public func isCommand(_ text: String) -> Bool {

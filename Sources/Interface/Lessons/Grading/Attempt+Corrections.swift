@@ -11,6 +11,7 @@ import EngineAPI
 /// 2. It includes the last entry, and keeps the order of the entries. Only an entry that has failed
 ///    can move, to the position of the one that it replaces.
 /// 3. It takes no change out of its transaction, unless a mistake was reported there.
+/// 4. It does not start in the middle of a known wrong answer that the learner has just given.
 extension Attempt {
   /// Entries by their indexes. The correction starts at `restart`, which is one of them.
   private struct Reading {
@@ -30,15 +31,11 @@ extension Attempt {
   }
 
   /// The inputs of the likeliest reading that passes.
-  /// - Parameter restarts: the indexes of the entries with which the correction may start.
-  func correction(startingIn restarts: Range<Int>, isRequested: Bool) throws(EngineError)
-    -> [[Input]]?
-  {
+  func correction(isRequested: Bool) throws(EngineError) -> [[Input]]? {
     let counts = Self.readingCountMax
     let limit =
       isRequested ? counts.requested : isLastEntryAnswer ? counts.unasked : counts.unlikely
-    let allowed = readings(isRequested: isRequested).filter { restarts.contains($0.restart) }
-    for reading in allowed.prefix(limit) {
+    for reading in readings(isRequested: isRequested).prefix(limit) {
       guard try keepsTransaction(reading) else { continue }
       let answer = answer(at: reading.indexes)
       if try judge.replay(answer).verdict == .passed { return answer.map(\.inputs) }
@@ -91,7 +88,9 @@ extension Attempt {
       }.map { (earlier: $0, later: later) }
     }
     let retyped = pairs.filter { entries[$0.earlier].text == entries[$0.later].text }
-    var all = mistakes.reversed().filter { $0 < last }.prefix(2).map { reading(from: $0 + 1) }
+    // A session that waits refuses every statement of the new answer.
+    var all = entries.indices.reversed().prefix { entries[$0].isRefused }.map { reading(from: $0) }
+    all += mistakes.reversed().filter { $0 < last }.prefix(2).map { reading(from: $0 + 1) }
     all += retyped.reversed().prefix(2).map { reading(from: $0.later, after: $0.earlier) }
     // A new answer usually begins as the first one did.
     all += pairs.filter { $0.earlier == changes.first }.prefix(3).map { reading(from: $0.later) }
@@ -112,6 +111,7 @@ extension Attempt {
     return all.filter { reading in
       let opening = entries[reading.restart...].first(where: \.isChange)
       return (mayGoBack || opening?.statements.first?.input.goesBack != true)
+        && !wrongAnswer.dropFirst().contains(reading.restart)
         && seen.insert(reading.indexes).inserted
     }
   }

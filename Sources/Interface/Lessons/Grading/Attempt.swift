@@ -20,6 +20,8 @@ struct Attempt {
   private(set) var entries: [TypedEntry] = []
   /// The indexes of the entries after which a mistake was reported.
   private(set) var mistakes: [Int] = []
+  /// The entries of a known wrong answer, until the learner makes another change.
+  private(set) var wrongAnswer = 0..<0
   /// The first unmet goal; nil before the first statement.
   private(set) var goal: Verdict?
   private var lastReported: Verdict?
@@ -37,6 +39,17 @@ struct Attempt {
   mutating func append(_ entry: TypedEntry) {
     entries.append(entry)
     isReminded = false
+    if entry.isChange { wrongAnswer = 0..<0 }
+  }
+
+  /// Adds to the output of a session's last statement, which has waited.
+  mutating func addLateOutput(_ lines: [String], in label: String) {
+    for index in entries.indices.reversed() {
+      let last = entries[index].statements.lastIndex {
+        !$0.input.isCommand && $0.input.address?.label == label
+      }
+      if let last { return entries[index].statements[last].output += lines }
+    }
   }
 
   /// Notes that the last entry ended a wrong answer.
@@ -65,12 +78,13 @@ struct Attempt {
     let isPending = whole.verdict.isPending
     var reply =
       isOnTrack && !isRequested ? nil : judge.reply(toStatementsOf: latest, isPending: isPending)
-    // No part of a known wrong answer is a correction, but a right answer may end with one.
-    let restarts = 0..<(reply == nil ? entries.count : start)
-    if !isRightSoFar, let inputs = try correction(startingIn: restarts, isRequested: isRequested) {
+    if reply != nil { wrongAnswer = start..<entries.count }
+    if !isRightSoFar, let inputs = try correction(isRequested: isRequested) {
       return .corrected(inputs)
     }
-    if !isOnTrack, !restarts.isEmpty, let (answer, verdict) = try replacement(beating: whole) {
+    if !isOnTrack, reply == nil || start > 0,
+      let (answer, verdict) = try replacement(beating: whole)
+    {
       goal = verdict
       let known = judge.reply(toStatementsOf: answer).map { " \($0)" } ?? ""
       if !known.isEmpty { markMistake() }

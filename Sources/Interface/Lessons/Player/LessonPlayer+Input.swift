@@ -32,6 +32,16 @@ extension LessonPlayer {
     if !hadMore { try handleEnter() }
   }
 
+  /// Takes Ctrl-C. An `observe` test sees the cancellation in the output of the statement.
+  func cancelWait() {
+    let (label, lines) = sandbox.cancelWait()
+    let output = (label == nil ? [] : ["(canceled)"]) + lines
+    page.showAtOnce(output)
+    guard case .exercise(var attempt) = stop, let label else { return }
+    attempt.addLateOutput(output.map(\.withoutColors), in: label)
+    stop = .exercise(attempt)
+  }
+
   /// Whether a text is for the player and not for a database.
   func isCommand(_ text: String) -> Bool {
     playerWord(in: text) != nil || isGuess(text) || lesson.isLab && isLabCommand(text.trimmed)

@@ -124,6 +124,15 @@ final class LessonSandbox {
     return StatementOutput(lines: Self.lines(of: output.take()), hasFailed: status != .ok)
   }
 
+  /// Cancels the current session's wait.
+  /// - Returns: the session's label if it was waiting, and the output of statements that went on.
+  func cancelWait() -> (label: String?, lines: [String]) {
+    let session = console.workbench.currentSessionIfOpen
+    let label = session?.isWaiting == true ? session?.label : nil
+    console.cancelCurrentWait()
+    return (label, Self.lines(of: output.take()))
+  }
+
   /// Runs every statement of a console block.
   /// - Returns: the first statement that did not succeed or fail as marked, with its output.
   func run(_ block: ConsoleBlock) -> (input: Input, answer: StatementOutput)? {
