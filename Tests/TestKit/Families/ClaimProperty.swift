@@ -41,6 +41,8 @@ public final class ClaimProperty {
         return refutation
       }
     }
+    // The workbench runs the timers that are due before it draws a view.
+    try host.advance()
     for topic in host.engine.topics where includesTopic(topic.name) {
       let isBare = topic.pane != nil && random.chance(1, in: 3)
       let arguments = isBare ? [] : arguments(of: topic, host.engine, &random)
