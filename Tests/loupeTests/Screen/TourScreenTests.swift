@@ -66,7 +66,7 @@ import Testing
     sizes.prefix(Effort.isLong ? .max : 1))
   func `no step of a demo crops a figure`(name: String, size: (Int, Int)) throws {
     try play("\\panes\r\\demo \(name)", at: size) { terminal in
-      try #require(terminal.wait(upToMilliseconds: 120_000) { $0.contains(" steps. Space") })
+      try #require(terminal.wait(upToMilliseconds: 120_000) { $0.contains("step 1 of") })
       terminal.send("\\play off\r\\back 1000\r")
       terminal.waitUntilQuiet()
       let progress = try #require(terminal.screen.text.joined().firstMatch(of: /step 1 of (\d+)/))
