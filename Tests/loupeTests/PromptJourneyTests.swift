@@ -43,6 +43,16 @@ import Testing
     try shown.type("kv/B RPUSH jobs seven\r", until: "\"seven\"")
   }
 
+  @Test func `the report of a search replaces its progress line`() throws {
+    let home = try ScratchHome()
+    let shown = try home.start(
+      "\"$LOUPE\" serve --shake 2 -- sh -c 'until [ -e go ]; do sleep 0.1; done'")
+    #expect(shown.wait { $0.lastLine == "Run 1 (at most 2)" }, "\(shown.screen.text)")
+    #expect(try home.run(shell: "touch go").status == 0)
+    #expect(shown.wait { $0.text.contains { $0.hasPrefix("Nothing was tested") } })
+    #expect(!shown.screen.text.contains { $0.contains("at most 2") }, "\(shown.screen.text)")
+  }
+
   @Test func `results fit the window, and long statements show progress`() throws {
     let home = FileManager.default.temporaryDirectory.appending(path: "loupe-\(UUID())")
     try FileManager.default.createDirectory(at: home, withIntermediateDirectories: true)

@@ -1,5 +1,6 @@
 import EngineAPI
 import POSIX
+import Rendering
 import Shell
 import Workbench
 
@@ -29,7 +30,8 @@ struct ShakeRunner {
 
   private func showProgress(_ text: String) {
     guard isatty(STDERR_FILENO) == 1 else { return }
-    errors.write("\r\u{1B}[K" + text)
+    errors.write(controls: "\r\u{1B}[K")
+    errors.write(text)
     errors.flush()
   }
 
