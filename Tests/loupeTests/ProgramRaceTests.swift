@@ -75,6 +75,22 @@ import Testing
 
         """),
     Case(
+      rule: "a replay names the faults that it did not reach, and explains its syntax",
+      script: #"""
+        serve --replay 'kv get 1 delay 1ms; kv get 2 drop; kv del 1 drop' -- ./kv GET n
+        sed -n 2p out
+        serve --replay 'kv get 1 delay 1ms' -- ./kv GET n; grep -c 'Not reached' out
+        "$LOUPE" serve --replay 'kv get 1 drop, kv get 2 drop' -- true 2>&1 | grep -o semicolons
+        """#,
+      output: """
+        0 The replay passed. It reached 1 of its 3 faults.
+        Not reached: kv get 2 drop; kv del 1 drop
+        0 The replay passed. It reached 1 of its 1 fault.
+        0
+        semicolons
+
+        """),
+    Case(
       rule: "a search in which no worker gets a job does not pass",
       script: #"""
         script work 'while sleep 0.1; do ./kv LPOP jobs; done'

@@ -59,7 +59,7 @@ extension ClientFault {
   private static func isCode(_ word: String, of family: Family) -> Bool {
     let support = family.support(FaultSupport.self)
     return support?.messages[word] != nil
-      || !word.allSatisfy { $0.isLowercase || $0 == "-" || $0 == "0" }
+      || !word.allSatisfy { $0.isLowercase || "-0,".contains($0) }
         && support?.isCode(word) != false
   }
 

@@ -70,8 +70,15 @@ package final class ApplicationShake {
       try FaultKind.parse(settings.faults, for: workbench), settings,
       seed: settings.seed ?? workbench.options.seed)
     planned = try (settings.replay ?? "").split(separator: ";").map { (text) throws(EngineError) in
-      try ClientFault(
-        parsing: text.split(separator: " ").map(String.init), in: workbench, mayCrash: true)
+      do throws(EngineError) {
+        return try ClientFault(
+          parsing: text.split(separator: " ").map(String.init), in: workbench, mayCrash: true)
+      } catch var error {
+        if error.hint == nil || text.contains(",") {
+          error.hint = "Separate faults with semicolons: kv set 1 drop; kv get 2 drop"
+        }
+        throw error
+      }
     }
     baseline = try workbench.makeBaseline()
     try begin(planned)
@@ -182,11 +189,15 @@ package final class ApplicationShake {
 
   /// The shrunk schedule, or else the current one, for ``Settings/replay``.
   package var failingSchedule: String {
-    let faults = (failure?.schedule ?? schedule).map {
+    let faults = failure?.schedule ?? schedule
+    return faults.isEmpty ? "" : schedulePrefix + text(of: faults)
+  }
+
+  private func text(of faults: [ClientFault]) -> String {
+    faults.map {
       let server = workbench.families[$0.familyIndex].name + ($0.node.map { "@n\($0 + 1)" } ?? "")
       return "\(server) \($0.event) \($0.number) \($0.action.text)"
-    }
-    return faults.isEmpty ? "" : schedulePrefix + faults.joined(separator: "; ")
+    }.joined(separator: "; ")
   }
 
   /// Why a pass may have missed a bug.
@@ -205,7 +216,12 @@ package final class ApplicationShake {
     if settings.replay != nil {
       let reach = "reached \(schedule.count) of its \(counted(planned.count, "fault"))."
       let start = verdict == .passed ? "The replay passed. It" : "Nothing was tested. The replay"
-      return ["\(start) \(reach)"]
+      let missed = planned.filter { !schedule.contains($0) }
+      guard !missed.isEmpty else { return ["\(start) \(reach)"] }
+      return [
+        "\(start) \(reach)", "Not reached: \(text(of: missed))",
+        "Check that the program sends that request that many times, and not during an outage.",
+      ]
     }
     if let lines = plan.coverage.untestedReport(runCount: runCount) { return lines }
     let clock =

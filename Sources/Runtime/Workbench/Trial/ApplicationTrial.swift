@@ -226,6 +226,7 @@ package final class ApplicationTrial {
       report = [
         "No worker was tested, because the workers sent only routine requests.",
         "Enqueue jobs in the program instead of the setup, and on a queue that a worker reads.",
+        "The worker must also send a request for the job, such as an acknowledgment.",
       ]
       return .untested
     }
