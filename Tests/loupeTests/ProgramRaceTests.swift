@@ -80,7 +80,11 @@ import Testing
         serve --replay 'kv get 1 delay 1ms; kv get 2 drop; kv del 1 drop' -- ./kv GET n
         sed -n 2p out
         serve --replay 'kv get 1 delay 1ms' -- ./kv GET n; grep -c 'Not reached' out
-        "$LOUPE" serve --replay 'kv get 1 drop, kv get 2 drop' -- true 2>&1 | grep -o semicolons
+        for faults in 'kv get 1 drop, kv get 2 drop' 'kv get 1 LOADING kv get 2 outage 1s' \
+          'doc insert 1 crash,doc insert drop, doc find drop'; do
+          "$LOUPE" serve --replay "$faults" -- true 2>&1 | grep -o semicolons
+        done
+        serve --replay 'kv get 1 ERR sorry, kv is down' -- ./kv GET n
         """#,
       output: """
         0 The replay passed. It reached 1 of its 3 faults.
@@ -88,6 +92,9 @@ import Testing
         0 The replay passed. It reached 1 of its 1 fault.
         0
         semicolons
+        semicolons
+        semicolons
+        0 The replay passed. It reached 1 of its 1 fault.
 
         """),
     Case(

@@ -70,18 +70,27 @@ package final class ApplicationShake {
       try FaultKind.parse(settings.faults, for: workbench), settings,
       seed: settings.seed ?? workbench.options.seed)
     planned = try (settings.replay ?? "").split(separator: ";").map { (text) throws(EngineError) in
-      do throws(EngineError) {
-        return try ClientFault(
-          parsing: text.split(separator: " ").map(String.init), in: workbench, mayCrash: true)
-      } catch var error {
-        if error.hint == nil || text.contains(",") {
-          error.hint = "Separate faults with semicolons: kv set 1 drop; kv get 2 drop"
-        }
-        throw error
-      }
+      try Self.requireOneFault(in: text, workbench)
+      return try ClientFault(
+        parsing: text.split(separator: " ").map(String.init), in: workbench, mayCrash: true)
     }
     baseline = try workbench.makeBaseline()
     try begin(planned)
+  }
+
+  /// An error's message is free text, so it would swallow a fault that lacks its semicolon.
+  private static func requireOneFault(in text: Substring, _ workbench: Workbench)
+    throws(EngineError)
+  {
+    let words = text.replacing(",", with: ", ").split(separator: " ").map(String.init)
+    for start in words.indices.dropFirst(3).dropLast(2)
+    where words[start - 1].hasSuffix(",") || Int(words[start + 2]) != nil {
+      let rest = words[start...].prefix(5).map { $0.replacing(",", with: "") }
+      let isFault = (3...rest.count).contains {
+        (try? ClientFault(parsing: Array(rest.prefix($0)), in: workbench, mayCrash: true)) != nil
+      }
+      if isFault { throw .usage("separate faults with semicolons: kv set 1 drop; kv get 2 drop") }
+    }
   }
 
   /// Grows while the current run makes progress.
