@@ -19,6 +19,8 @@ package final class FolderDisk: Disk {
   /// The total size beyond which no file can grow; nil for no limit.
   var capacityBytes: Int?
   var didSync: (() -> Void)?
+  /// Whether the sync of a file has failed since the last ``crash()``.
+  fileprivate(set) var hasFailedSync = false
   /// Once this returns false, changes are refused. A client can still hold a session of an engine
   /// whose node has crashed, and closing it must not write to the files of the node's next engine.
   var isAttached = { true }
@@ -108,6 +110,7 @@ package final class FolderDisk: Disk {
   }
 
   package func crash() throws(DiskError) {
+    hasFailedSync = false
     for (name, state) in states.sorted(by: { $0.key < $1.key }) {
       if !state.isNameSynced {
         try remove(name)
@@ -173,7 +176,10 @@ private final class TrackedFile: DiskFile {
 
   func sync() throws(DiskError) {
     try disk.expectAttached(.sync, name)
-    try file.sync()
+    do throws(DiskError) { try file.sync() } catch {
+      disk.hasFailedSync = true
+      throw error
+    }
     state.syncedSizeBytes = try file.sizeBytes
     if !state.isSynced { disk.didSync?() }
     state.isSynced = true

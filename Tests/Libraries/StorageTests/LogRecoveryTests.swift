@@ -205,6 +205,16 @@ import Testing
     }
   }
 
+  @Test func `a failed write leaves its records in the buffer`() throws {
+    let disk = SmallDisk(sizeBytesMax: 1_000)
+    let (log, _) = try WriteAheadLog.open(on: disk, prefix: "log", from: 0) { _, _ in }
+    try log.write(appending: [1])
+    #expect(log.bufferedRecordCount == 0)
+    for size in [0, 2_000, 3] { log.append([UInt8](repeating: 2, count: size)) }
+    #expect(throws: StorageError.self) { try log.write() }
+    #expect(log.bufferedRecordCount == 3 && log.unsyncedRecordCount == 4)
+  }
+
   @Test func `a full disk accepts a write that fits in the spare segment`() throws {
     let disk = SmallDisk(sizeBytesMax: 4_000)
     let (log, _) = try WriteAheadLog.open(on: disk, prefix: "log", from: 0) { _, _ in }

@@ -77,7 +77,7 @@ package final class Cluster {
   /// Sends requests whenever time passes. The engine's host owns it.
   weak var load: LoadRunner?
   package internal(set) var ledger = WriteLedger()
-  /// Whether the node that is being stopped keeps its unsynced writes.
+  /// Whether the node that is being stopped keeps the unsynced contents of its files.
   package internal(set) var keepsPageCache = false
   /// By node: when it will have served the requests in its queue.
   var busyUntil: [Int: Tick] = [:]
@@ -277,12 +277,19 @@ package final class Cluster {
   }
 
   /// Stops a node that cannot continue. Its clients get the error.
+  ///
+  /// Only the process ends, so the operating system still writes its files, which can hold writes
+  /// that were acknowledged without a sync. After a failed sync, it may have dropped them.
   package func crash(_ node: Int, because error: EngineError) {
     guard network.state(of: node) != .stopped else { return }
     network.note("crashes: \(error.message)", at: node)
     if isOpening, error.category == .corruption { damage[node] = error }
     faultMemory.boxes[node] = nil
+    let machine = nodes[node]
+    let isKept = machine.hasPower && !machine.disk.hasFailedSync && (try? machine.sync()) != nil
+    let wasKept = exchange(&keepsPageCache, with: isKept)
     try? stop(node, because: error)
+    keepsPageCache = wasKept
     capabilities.faults.didApply(.stop(node))
   }
 

@@ -19,8 +19,9 @@ extension RingCluster {
     }
   }
 
-  package func prepareToStop(_ node: Int, _ mode: StopMode) throws(EngineError) {
-    if mode != .power { try members[node].sync() }
+  /// A node that cannot sync loses all of its unsynced records, which ``stop(_:)`` counts.
+  package func prepareToStop(_ node: Int, _ mode: StopMode) {
+    guard mode != .power, (try? members[node].sync()) != nil else { return }
     if mode == .clean { gossip.announceShutdown(of: node) }
   }
 

@@ -240,13 +240,7 @@ extension ShardedCluster {
         try removeMovedRows(from: node)
         try resumeSessions(at: node)
       }
-    } catch {
-      // Only the process ends, so the operating system still writes its files.
-      try? cluster.nodes[node].sync()
-      cluster.keepsPageCache = true
-      cluster.crash(node, because: error)
-      cluster.keepsPageCache = false
-    }
+    } catch { cluster.crash(node, because: error) }
   }
 
   /// Completes a merge by adding the source's rows to the target. They are invisible there until

@@ -2,6 +2,20 @@ import EngineAPI
 
 /// Recovery from a write that failed because the disk was full.
 extension WriteAheadLog {
+  /// The number of records that are only in the buffer, so that the end of the process loses them.
+  /// The cost is proportional to it.
+  public var bufferedRecordCount: Int {
+    buffer.withUnsafeBytes { bytes in
+      var (offset, count) = (0, 0)
+      while offset < bytes.count {
+        let header = RecordHeader(bytes, at: offset)
+        offset += LogFormat.recordHeaderSize + header.size
+        if !header.isMark { count += 1 }
+      }
+      return count
+    }
+  }
+
   /// Truncates the partial data of a failed ``write()``, so that crash recovery cannot replay it.
   /// The buffer is unchanged: write it again when space is available, or shorten it with
   /// ``removeBuffered(from:)``.

@@ -1,4 +1,5 @@
 import EngineAPI
+import Storage
 
 /// A key in one of the numbered databases.
 package struct KeyAddress: Hashable, Comparable, Sendable {
@@ -62,6 +63,9 @@ package final class KeyValueNode {
   package func mergeShards(with merge: @escaping () throws(EngineError) -> KeyValueNode?) {
     base.mergeShards = merge
   }
+
+  /// The number of writes that are not yet in the append-only file.
+  package var bufferedWriteCount: Int { base.store.log?.bufferedRecordCount ?? 0 }
 
   /// Syncs the append-only file.
   /// - Parameter isPeriodic: only if `appendfsync everysec` has a sync ahead.

@@ -28,13 +28,16 @@ extension RedisDeployment {
   }
 
   /// A shutdown waits for lagging replicas, for at most `shutdown-timeout`.
-  func prepareToStop(_ node: Int, _ mode: StopMode) {
+  func prepareToStop(_ node: Int, _ mode: StopMode) throws(EngineError) {
     if mode == .clean {
       cluster.wait(atMost: 10 * Ticks.second) {
         running.allSatisfy { $0.primary != node || $0.link?.isUp != true || isCaughtUp($0) }
       }
     }
-    if mode != .power { servers[node]?.node.sync(isPeriodic: false) }
+    guard mode != .power else { return }
+    servers[node]?.node.sync(isPeriodic: false)
+    // On a full disk that fails, but the earlier writes are in the page cache.
+    try cluster.nodes[node].sync()
   }
 
   func didSkip(_ duration: Tick) {

@@ -145,8 +145,11 @@ final class RedisDeployment: FamilyClusterModel, PrimaryBased {
 
   func stop(_ node: Int) {
     guard let server = servers[node].take() else { return }
-    crashes[node] = (server.history, server.node.engine.unsyncedWrites.recordCount)
-    storedLineages[node] = cluster.keepsPageCache ? server.history.lineage : server.syncedLineage
+    let lostCount =
+      cluster.keepsPageCache
+      ? server.node.bufferedWriteCount : server.node.engine.unsyncedWrites.recordCount
+    crashes[node] = (server.history, lostCount)
+    storedLineages[node] = server.history.lineage.droppingLast(lostCount)
     server.stop()
     lastStopped = server
   }
