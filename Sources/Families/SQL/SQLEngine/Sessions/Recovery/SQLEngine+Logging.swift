@@ -58,8 +58,10 @@ extension SQLEngine {
       _ = log.reserve.release(on: environment.disk)
     }
     do throws(StorageError) {
+      // A cluster's node writes at once, so that a full disk fails this commit and no other.
+      let isFlushedLater = replication == nil && !environment.isClusterNode
       try log.commit(
-        durability, at: kind == .commit ? recordLSN : nil, isFlushedLater: replication == nil)
+        durability, at: kind == .commit ? recordLSN : nil, isFlushedLater: isFlushedLater)
       log.reserve.isDiskFull = false
     } catch {
       if isWriting, error.isOutOfSpace, log.withdraw(from: start, advancedSequences: moved, kind) {
