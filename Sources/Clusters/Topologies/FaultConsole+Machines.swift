@@ -25,14 +25,22 @@ extension FaultConsole {
     let usage = EngineError.cluster("usage: \\disk NODE full | size SIZE | slow TIME | wipe | ok")
     guard words.count > 1 else { throw usage }
     let node = try cluster.node(named: words[0])
+    func limit(toBytes size: Int) {
+      // In a script or a load, the logs' buffers can still hold acknowledged writes.
+      try? cluster.capabilities.hosting.flushBuffers()
+      node.disk.capacityBytes = size
+    }
     let state: String
     switch (words[1], words.count) {
-    case ("full", 2): (node.disk.capacityBytes, state) = (0, "is full")
+    case ("full", 2):
+      limit(toBytes: 0)
+      state = "is full"
     case ("ok", 2):
       (node.disk.capacityBytes, node.disk.didSync, state) = (nil, nil, "works normally")
     case ("size", 3):
       guard let size = ByteSize.bytes(of: String(words[2])) else { throw usage }
-      (node.disk.capacityBytes, state) = (size, "holds at most \(words[2])")
+      limit(toBytes: size)
+      state = "holds at most \(words[2])"
     case ("slow", 3):
       guard let delay = Ticks.parse(words[2]), delay <= ClusterCommand.advanceMax else {
         throw usage

@@ -8,7 +8,7 @@ import TestKit
 import Testing
 import Topologies
 
-/// What remains of a node's unsynced writes when an error ends its process.
+/// What remains of a node's unsynced writes after a disk error.
 struct NodeCrashTests {
   /// Writes the logs' buffers after each line, as the workbench does.
   private static func run(_ lines: [String], on bench: ClusterBench) {
@@ -58,6 +58,28 @@ struct NodeCrashTests {
     Self.run(["\\stop n1 kill", "\\disk n1 ok", "\\start n1", "\\settle"], on: bench)
     #expect(bench.run("n1: EXISTS a b") == "2" && bench.run("n1: EXISTS c") == "0")
     #expect(bench.model?.sketch.loss?.contains("without 1 unsynced write,") == true)
+  }
+
+  @Test(arguments: ["full", "size 1"])
+  func `earlier writes reach a disk before it is full`(_ limit: String) throws {
+    let bench = try ClusterBench(keyValueFamily, "replicas")
+    let lines = [
+      "SET a 1", "SET b 2", "\\disk n1 \(limit)", "\\stop n1 clean", "\\disk n1 ok", "\\start n1",
+    ]
+    for line in lines { #expect(!bench.run(line).hasPrefix("error"), "\(line)") }
+    #expect(bench.run("n1: DBSIZE") == "2")
+  }
+
+  @Test(arguments: ["on", "off"])
+  func `a shard's full disk fails only its own commits`(_ level: String) throws {
+    let bench = try ClusterBench(sqlFamily, "sharded")
+    let setup = ["CREATE TABLE t (n int PRIMARY KEY);", "SET synchronous_commit = \(level);"]
+    Self.run(setup + ["\\disk n1 full"], on: bench)
+    let kept = (1...12).filter { bench.run("INSERT INTO t VALUES (\($0));") == "INSERT 0 1" }
+    #expect((1..<12).contains(kept.count))
+    Self.run(["\\disk n1 ok"], on: bench)
+    let rows = bench.run("SELECT string_agg(n::text, ' ' ORDER BY n) FROM t;")
+    #expect(rows.hasPrefix(kept.map(String.init).joined(separator: " ") + " (sent to"), "\(rows)")
   }
 
   @Test func `a sync is not repeated after it has failed`() throws {
