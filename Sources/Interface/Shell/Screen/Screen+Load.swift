@@ -98,7 +98,11 @@ extension Screen {
     if focus.isZoomed, focus.pane == index {
       box = room.body
     } else if frame.mode == .comparison {
-      let side = box.divided(into: slots.count)[index]
+      // The most that `layOut()` gives the sides: half of the rows above the verdict.
+      let verdictRows = verdict?.layOut(in: room.body, usesASCII: false) ?? 0
+      let most = ScreenLayout(
+        size, mode: .comparison, cardRows: cardRowCount, verdictRows: verdictRows)
+      let side = (most.panes ?? size).divided(into: slots.count)[index]
       return console.comparison?.loadPanel(of: index, in: side.inner)
     } else if leadsWithLoad {
       box.rows = min(box.rows, Self.loadRows + playing.history.rows.count)

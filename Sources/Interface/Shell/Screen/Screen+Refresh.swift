@@ -28,6 +28,8 @@ extension Screen {
     }
     fitPresentation()
     refreshResult()
+    // The sides' charts are fitted to the room that the verdict leaves.
+    refreshVerdict()
     if !showsBusyFamily { refreshSlots() }
     // While one write is watched, a periodic sync must wait for the cluster's paused time.
     if slots.contains(where: \.isCombined), console.workbench.isInMemory {
@@ -37,7 +39,6 @@ extension Screen {
       playing.pictures.record(console.workbench, isPlaying: console.player.isPlaying)
     }
     refreshRequests()
-    refreshVerdict()
     if frame.mode == .data, startsStep { data.readCatalog(of: console.workbench) }
     if let index = focus.pane, index >= panes.count {
       (focus.pane, focus.isZoomed, focus.filterDraft) = (nil, false, nil)
