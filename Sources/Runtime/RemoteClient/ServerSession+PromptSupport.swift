@@ -28,10 +28,17 @@ extension ServerSession: PromptSupport {
       let columns = [Column("dump", type: "text", kind: .line)]
       return lines.map { .rows(RowList(columns: columns, batch: $0)) }
     }
-    guard let statement = relay.listingStatement(name, pattern: pattern, isLong: isLong) else {
-      return nil
-    }
-    return try execute(statement)
+    return try relay.listing(name, pattern: pattern, isLong: isLong, querying: queryCatalog)
+  }
+
+  private func queryCatalog(_ statement: String) throws(EngineError) -> Outcome {
+    let outcome = try execute(statement)
+    guard case .blocked(let holder) = outcome else { return outcome }
+    cancelWait()
+    throw EngineError(
+      "usage", .conflict,
+      "the catalog query would wait for " + (holder.map { "session \($0)" } ?? "another session"),
+      hint: "Run the command in that session, or end its transaction.")
   }
 
   func freshMirror() throws(EngineError) -> CatalogMirror {

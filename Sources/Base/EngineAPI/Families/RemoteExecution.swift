@@ -17,8 +17,12 @@ public protocol RemoteExecution: AnyObject {
     throws(EngineError) -> Outcome
   /// Runs a command that is already split into words on `server`.
   func relay(words: [[UInt8]], to server: any RemoteServer) throws(EngineError) -> Outcome
-  /// The statement that lists a part of a server's catalog, as `\dt` does; nil if there is none.
-  func listingStatement(_ name: String, pattern: String?, isLong: Bool) -> String?
+  /// Lists a part of a server's catalog, as `\dt` does; nil if the family has no such command.
+  /// - Parameter query: runs a statement on the server.
+  func listing(
+    _ name: String, pattern: String?, isLong: Bool,
+    querying query: @escaping (String) throws(EngineError) -> Outcome
+  ) throws(EngineError) -> Outcome?
   /// Converts a message pushed by the server to the family's display format.
   func formatPush(_ push: Push) -> Push
 }
@@ -28,7 +32,10 @@ extension RemoteExecution {
     throw EngineError("usage", .usage, "this family takes statements as text, not as words")
   }
 
-  public func listingStatement(_ name: String, pattern: String?, isLong: Bool) -> String? { nil }
+  public func listing(
+    _ name: String, pattern: String?, isLong: Bool,
+    querying query: @escaping (String) throws(EngineError) -> Outcome
+  ) throws(EngineError) -> Outcome? { nil }
 
   public func formatPush(_ push: Push) -> Push { push }
 }

@@ -87,7 +87,14 @@ extension MetaCommand {
       guard let listing else {
         throw .usage("'\\\(name)' needs a family with a catalog, such as sql")
       }
-      return listing
+      guard case .view(_, let description) = listing, var wide = call.console?.printer.presentation,
+        !wide.isTerminal, ![.json, .jsonl].contains(wide.format)
+      else { return listing }
+      // In a pipe, each column or constraint stays on one line.
+      wide.fit(width: 10_000, height: wide.height)
+      let text = TextBuffer()
+      Renderer(wide).render(description.figure(), to: text)
+      return .printed(text.text, then: nil)
     }
   }
 }

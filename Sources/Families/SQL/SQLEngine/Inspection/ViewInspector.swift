@@ -35,13 +35,17 @@ struct ViewInspector: Inspector {
   func listing(_ name: String, pattern: String?, isLong: Bool, _ session: SQLSession)
     throws(EngineError) -> Outcome?
   {
-    try CatalogListings(session: session).listing(name, pattern: pattern, isLong: isLong)
+    if name == "dump" { return .rows(try DumpSource(session)) }
+    return try listing(name, pattern: pattern, isLong: isLong) { (query) throws(EngineError) in
+      try session.execute(query)
+    }
   }
 
-  func listingStatement(_ name: String, pattern: String?, isLong: Bool, _ session: SQLSession)
-    -> String?
-  {
-    CatalogListings(session: session).listingStatement(name, pattern: pattern, isLong: isLong)
+  func listing(
+    _ name: String, pattern: String?, isLong: Bool,
+    querying query: @escaping (String) throws(EngineError) -> Outcome
+  ) throws(EngineError) -> Outcome? {
+    try CatalogListings(execute: query).listing(name, pattern: pattern, isLong: isLong)
   }
 
   func explain(_ statement: ExplainStatement, _ values: [SQLValue], _ session: SQLSession)

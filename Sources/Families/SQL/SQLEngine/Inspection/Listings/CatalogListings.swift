@@ -1,15 +1,14 @@
 import EngineAPI
 import SQLSyntax
 
-/// Implements psql's `\d` family of commands, which list and describe catalog objects.
+/// Implements psql's `\d` family of commands, which list and describe catalog objects. They only
+/// query the system catalogs, so they work on the built-in engine and on a real server alike.
 struct CatalogListings {
-  let session: SQLSession
+  let execute: (String) throws(EngineError) -> Outcome
 
   func listing(_ name: String, pattern: String?, isLong: Bool) throws(EngineError) -> Outcome? {
-    if name == "dump" { return .rows(try DumpSource(session)) }
     if name == "d", let pattern { return try description(pattern, isLong: isLong) }
-    guard let query = listingQuery(name, pattern, isLong) else { return nil }
-    return try session.execute(query)
+    return try listingQuery(name, pattern, isLong).map(execute)
   }
 
   /// Converts a psql name pattern to a regular expression. `*` and `?` work as in a shell, and
@@ -30,6 +29,10 @@ struct CatalogListings {
     return result + ")$"
   }
 
+  private func matching(_ pattern: String?, _ column: String) -> String? {
+    pattern.map { "\(column)::text ~ \(Deparser.literal(Self.expression($0)))" }
+  }
+
   /// Builds a WHERE condition from a `name` or `schema.name` pattern.
   private func condition(_ pattern: String?, name: String, schema: String, visible: String)
     -> String
@@ -38,73 +41,21 @@ struct CatalogListings {
       return " AND \(schema) NOT IN ('pg_catalog', 'information_schema') AND \(visible)"
     }
     let parts = pattern.split(separator: ".", maxSplits: 1).map(String.init)
-    func test(_ column: String, _ part: String) -> String {
-      " AND \(column)::text ~ \(Deparser.literal(Self.expression(part)))"
-    }
+    func test(_ column: String, _ part: String) -> String { " AND \(matching(part, column) ?? "")" }
     if parts.count == 2 { return test(schema, parts[0]) + test(name, parts[1]) }
     return test(name, pattern) + " AND \(visible)"
   }
 
-  func listingStatement(_ name: String, pattern: String?, isLong: Bool) -> String? {
-    let chosen = condition(
-      pattern, name: "c.relname", schema: "n.nspname", visible: "pg_table_is_visible(c.oid)")
-    switch name {
-    case "d" where pattern != nil: return Self.partsQuery(chosen)
-    case "du":
-      return """
-        SELECT rolname AS "Role name", concat_ws(', ', CASE WHEN rolsuper THEN 'Superuser' END,
-          CASE WHEN rolcreaterole THEN 'Create role' END, CASE WHEN rolcreatedb THEN 'Create DB'
-          END, CASE WHEN NOT rolcanlogin THEN 'Cannot login' END) AS "Attributes",
-          ARRAY(SELECT pg_get_userbyid(roleid) FROM pg_auth_members WHERE member = r.oid)
-          AS "Member of" FROM pg_roles r WHERE rolname !~ '^pg_' ORDER BY 1
-        """
-    case "dp":
-      return """
-        SELECT n.nspname AS "Schema", c.relname AS "Name", \(Self.kindWords) AS "Type",
-          c.relacl AS "Access privileges" FROM pg_class c JOIN pg_namespace n
-          ON n.oid = c.relnamespace WHERE c.relkind IN ('r','v','m','S','p')\(chosen) ORDER BY 1, 2
-        """
-    default: return listingQuery(name, pattern, isLong)
-    }
-  }
-
-  /// A query that lists relations' columns, constraints, and indexes, for a catalog accessible only
-  /// through SQL.
-  private static func partsQuery(_ chosen: String) -> String {
-    """
-    WITH chosen AS (SELECT c.oid, c.relname FROM pg_class c
-      JOIN pg_namespace n ON n.oid = c.relnamespace WHERE true\(chosen))
-    SELECT relname AS "Relation", name AS "Name", definition AS "Definition" FROM (
-      SELECT c.relname, 1 AS part, a.attnum::int AS place, a.attname::text AS name,
-        format_type(a.atttypid, a.atttypmod)
-        || CASE WHEN a.attnotnull THEN ' not null' ELSE '' END
-        || coalesce(CASE a.attgenerated WHEN '' THEN ' default ' ELSE ' generated always as ' END
-          || pg_get_expr(d.adbin, d.adrelid), '') AS definition
-      FROM chosen c JOIN pg_attribute a ON a.attrelid = c.oid
-        LEFT JOIN pg_attrdef d ON d.adrelid = c.oid AND d.adnum = a.attnum
-      WHERE a.attnum > 0 AND NOT a.attisdropped
-      UNION ALL SELECT c.relname, 2, 0, k.conname::text, pg_get_constraintdef(k.oid)
-      FROM chosen c JOIN pg_constraint k ON k.conrelid = c.oid
-      UNION ALL SELECT c.relname, 3, 0, i.indexrelid::regclass::text,
-        pg_get_indexdef(i.indexrelid)
-      FROM chosen c JOIN pg_index i ON i.indrelid = c.oid
-      WHERE NOT EXISTS (SELECT FROM pg_constraint k
-        WHERE k.conindid = i.indexrelid AND k.conrelid = c.oid)
-    ) parts ORDER BY relname, part, place, name
-    """
-  }
-
   private func listingQuery(_ name: String, _ pattern: String?, _ isLong: Bool) -> String? {
     let kinds: [String: String] = [
-      "d": "'r','p','v','m','S'", "dt": "'r','p'", "dv": "'v'", "dm": "'m'", "di": "'i'",
+      "d": "'r','p','v','m','S','f'", "dt": "'r','p'", "dv": "'v'", "dm": "'m'", "di": "'i','I'",
       "ds": "'S'",
     ]
     if let kinds = kinds[name] { return relationsQuery(kinds, pattern, isLong, name) }
     switch name {
     case "dn":
       let filter =
-        pattern.map { "nspname::text ~ \(Deparser.literal(Self.expression($0)))" }
-        ?? "nspname !~ '^pg_' AND nspname <> 'information_schema'"
+        matching(pattern, "nspname") ?? "nspname !~ '^pg_' AND nspname <> 'information_schema'"
       let extra = isLong ? ", obj_description(oid) AS \"Description\"" : ""
       return "SELECT nspname AS \"Name\", pg_get_userbyid(nspowner) AS \"Owner\"\(extra) "
         + "FROM pg_namespace WHERE \(filter) ORDER BY 1"
@@ -120,23 +71,21 @@ struct CatalogListings {
       let only = name == "dD" ? " AND t.typtype = 'd'" : " AND t.typcategory <> 'A'"
       return "SELECT n.nspname AS \"Schema\", format_type(t.oid, NULL) AS \"Name\", "
         + "obj_description(t.oid) AS \"Description\" FROM pg_type t JOIN pg_namespace n ON n.oid = "
-        + "t.typnamespace WHERE (t.typrelid = 0)" + only
+        + "t.typnamespace WHERE (t.typrelid = 0 OR t.typrelid IN (SELECT oid FROM pg_class "
+        + "WHERE relkind = 'c'))" + only
         + condition(
           pattern, name: "t.typname", schema: "n.nspname", visible: "pg_type_is_visible(t.oid)")
         + " ORDER BY 1, 2"
-    case "du":
-      return "SELECT rolname AS \"Role name\", CASE WHEN rolsuper THEN 'Superuser, Create role, "
-        + "Create DB, Replication, Bypass RLS' ELSE '' END AS \"Attributes\", '{}' AS "
-        + "\"Member of\" FROM pg_roles ORDER BY 1"
+    case "du": return rolesQuery(pattern)
     case "dO": return collationsQuery(pattern)
     case "dx":
       return "SELECT e.extname AS \"Name\", e.extversion AS \"Version\", n.nspname AS \"Schema\", "
         + "obj_description(e.oid) AS \"Description\" FROM pg_extension e JOIN pg_namespace n "
-        + "ON n.oid = e.extnamespace ORDER BY 1"
+        + "ON n.oid = e.extnamespace WHERE \(matching(pattern, "e.extname") ?? "true") ORDER BY 1"
     case "dp":
       return
         "SELECT n.nspname AS \"Schema\", c.relname AS \"Name\", \(Self.kindWords) AS \"Type\", "
-        + "NULL::text AS \"Access privileges\" FROM pg_class c JOIN pg_namespace n ON n.oid = "
+        + "c.relacl AS \"Access privileges\" FROM pg_class c JOIN pg_namespace n ON n.oid = "
         + "c.relnamespace WHERE c.relkind IN ('r','v','m','S','p')"
         + condition(
           pattern, name: "c.relname", schema: "n.nspname", visible: "pg_table_is_visible(c.oid)")
@@ -149,11 +98,27 @@ struct CatalogListings {
     }
   }
 
+  private func rolesQuery(_ pattern: String?) -> String {
+    return """
+      SELECT rolname AS "Role name", concat_ws(', ', CASE WHEN rolsuper THEN 'Superuser' END,
+        CASE WHEN NOT rolinherit THEN 'No inheritance' END,
+        CASE WHEN rolcreaterole THEN 'Create role' END, CASE WHEN rolcreatedb THEN 'Create DB'
+        END, CASE WHEN NOT rolcanlogin THEN 'Cannot login' END,
+        CASE WHEN rolreplication THEN 'Replication' END,
+        CASE WHEN rolbypassrls THEN 'Bypass RLS' END) AS "Attributes",
+        ARRAY(SELECT pg_get_userbyid(roleid) FROM pg_auth_members WHERE member = r.oid)
+        AS "Member of" FROM pg_roles r
+      WHERE \(matching(pattern, "rolname") ?? "rolname !~ '^pg_'") ORDER BY 1
+      """
+  }
+
   private func collationsQuery(_ pattern: String?) -> String {
     return """
       SELECT n.nspname AS "Schema", c.collname AS "Name", c.collcollate AS "Collate",
-        c.collctype AS "Ctype", c.colliculocale AS "ICU Locale", CASE c.collprovider
-        WHEN 'd' THEN 'default' WHEN 'c' THEN 'libc' ELSE 'icu' END AS "Provider",
+        c.collctype AS "Ctype", coalesce(to_jsonb(c) ->> 'colliculocale',
+          to_jsonb(c) ->> 'colllocale') AS "ICU Locale", CASE c.collprovider
+        WHEN 'd' THEN 'default' WHEN 'c' THEN 'libc' WHEN 'b' THEN 'builtin'
+        ELSE 'icu' END AS "Provider",
         CASE WHEN c.collisdeterministic THEN 'yes' ELSE 'no' END AS "Deterministic?"
       FROM pg_collation c JOIN pg_namespace n ON n.oid = c.collnamespace WHERE true
       """ + condition(pattern, name: "c.collname", schema: "n.nspname", visible: "true")
@@ -162,7 +127,8 @@ struct CatalogListings {
 
   private static let kindWords =
     "CASE c.relkind WHEN 'r' THEN 'table' WHEN 'p' THEN 'partitioned table' WHEN 'v' THEN 'view' "
-    + "WHEN 'm' THEN 'materialized view' WHEN 'i' THEN 'index' WHEN 'S' THEN 'sequence' END"
+    + "WHEN 'm' THEN 'materialized view' WHEN 'i' THEN 'index' WHEN 'S' THEN 'sequence' "
+    + "WHEN 'I' THEN 'partitioned index' WHEN 'f' THEN 'foreign table' END"
 
   private func relationsQuery(
     _ kinds: String, _ pattern: String?, _ isLong: Bool, _ name: String
@@ -177,9 +143,9 @@ struct CatalogListings {
     }
     if isLong {
       columns +=
-        ", CASE c.relpersistence WHEN 't' THEN 'temporary' ELSE 'permanent' END AS "
-        + "\"Persistence\", pg_table_size(c.oid) AS \"Size\", obj_description(c.oid) AS "
-        + "\"Description\""
+        ", CASE c.relpersistence WHEN 't' THEN 'temporary' WHEN 'u' THEN 'unlogged' "
+        + "ELSE 'permanent' END AS \"Persistence\", pg_table_size(c.oid) AS \"Size\", "
+        + "obj_description(c.oid) AS \"Description\""
     }
     return
       "SELECT \(columns) FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace\(joins) "
@@ -191,24 +157,11 @@ struct CatalogListings {
 
   /// Implements `\d NAME`, describing every relation that matches the pattern.
   private func description(_ pattern: String, isLong: Bool) throws(EngineError) -> Outcome {
-    let query =
-      "SELECT c.oid::int8 FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace WHERE true"
-      + condition(
-        pattern, name: "c.relname", schema: "n.nspname", visible: "pg_table_is_visible(c.oid)")
-      + " ORDER BY n.nspname, c.relname"
-    guard case .rows(let rows) = try session.execute(query) else {
-      throw .internalError("a listing without rows")
-    }
-    var figures: [Figure] = []
-    while let batch = try rows.nextBatch() {
-      for row in 0..<batch.rowCount {
-        let text = batch.cell(row: row, column: 0).map { String(decoding: $0, as: UTF8.self) }
-        guard let id = text.flatMap(ObjectID.init), let object = session.catalog.objects[id] else {
-          continue
-        }
-        figures.append(RelationDescription(session: session, isLong: isLong).figure(of: object))
-      }
-    }
+    let chosen = condition(
+      pattern, name: "c.relname", schema: "n.nspname", visible: "pg_table_is_visible(c.oid)")
+    guard case .rows(let rows) = try execute(RelationDescription.query(for: chosen, isLong: isLong))
+    else { throw .internalError("a listing without rows") }
+    let figures = RelationDescription.figures(of: try rows.cellTexts(), isLong: isLong)
     guard !figures.isEmpty else {
       throw .sql(.undefinedTable, "Did not find any relation named \"\(pattern)\".")
     }

@@ -13,8 +13,11 @@ protocol Inspector {
   /// Runs one of psql's commands, such as `\d`.
   func listing(_ name: String, pattern: String?, isLong: Bool, _ session: SQLSession)
     throws(EngineError) -> Outcome?
-  func listingStatement(_ name: String, pattern: String?, isLong: Bool, _ session: SQLSession)
-    -> String?
+  /// Does the same for the database that `query` reaches.
+  func listing(
+    _ name: String, pattern: String?, isLong: Bool,
+    querying query: @escaping (String) throws(EngineError) -> Outcome
+  ) throws(EngineError) -> Outcome?
   func explain(_ statement: ExplainStatement, _ values: [SQLValue], _ session: SQLSession)
     throws(EngineError) -> Outcome
   func column(of statement: ExplainStatement) throws(EngineError) -> Column

@@ -36,8 +36,11 @@ extension SQLSession {
     try engine.inspector.listing(name, pattern: pattern, isLong: isLong, self)
   }
 
-  func listingStatement(_ name: String, pattern: String?, isLong: Bool) -> String? {
-    engine.inspector.listingStatement(name, pattern: pattern, isLong: isLong, self)
+  func listing(
+    _ name: String, pattern: String?, isLong: Bool,
+    querying query: @escaping (String) throws(EngineError) -> Outcome
+  ) throws(EngineError) -> Outcome? {
+    try engine.inspector.listing(name, pattern: pattern, isLong: isLong, querying: query)
   }
 
   func fileTransfer(_ text: String) throws(EngineError) -> FileTransfer? {
