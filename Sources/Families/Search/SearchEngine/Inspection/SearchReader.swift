@@ -49,9 +49,12 @@ extension SegmentsViewModel {
     throws(EngineError) -> ServerReading
   {
     let all =
-      arguments.isEmpty ? try inspection.list("/_cat/indices?h=index&s=creation.date:desc") : []
-    let name = arguments.first ?? all.map { $0.text("index") }.first { !$0.hasPrefix(".") }
-    guard let name else { throw EngineError("view", .reference, "there is no index") }
+      arguments.isEmpty
+      ? try inspection.list("/_cat/indices?h=index,status&s=creation.date:desc") : []
+    let newest = all.first { $0.text("status") == "open" && !$0.text("index").hasPrefix(".") }
+    guard let name = arguments.first ?? newest?.text("index") else {
+      throw EngineError("view", .reference, "there is no open index")
+    }
     let rows = try inspection.list(
       "/_cat/segments/{}?bytes=b&h=shard,prirep,segment,docs.count,docs.deleted,size&s=generation",
       of: name)

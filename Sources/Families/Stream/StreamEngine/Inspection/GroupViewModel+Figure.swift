@@ -10,6 +10,8 @@ extension GroupViewModel {
   private static let rebalancesShownMax = 3
   private static let movesShownMax = 6
   private static let barColumns = 20
+  /// The state of a group whose members a real broker has not described.
+  static let unknownState = "unknown"
 
   func figure() -> Figure {
     let lag = partitions.reduce(Int64(0)) { $0.later(by: $1.lag ?? 0) }
@@ -70,10 +72,11 @@ extension GroupViewModel {
     let isUsable = member.map { !$0.isDriver && $0.goneInMilliseconds == nil } ?? false
     return FigureTable.Row(
       styled: cells, item: isUsable ? partition.consumer : nil,
-      explanation: Self.explanation(of: partition))
+      explanation: explanation(of: partition))
   }
 
   private func consumer(of partition: Partition, _ member: Member?) -> FigureText {
+    guard state != Self.unknownState else { return FigureText("?", .dim) }
     var text = member.map { Self.name($0.session) } ?? FigureText("none", .warning)
     if member?.goneInMilliseconds != nil { text.append(" ✗", .bad) }
     if let previous = partition.previousConsumer {
@@ -111,11 +114,11 @@ extension GroupViewModel {
     return text
   }
 
-  private static func explanation(of partition: Partition) -> String {
+  private func explanation(of partition: Partition) -> String {
     let position = partition.position.map { ", and its next poll starts at offset \($0)" } ?? ""
     let owner =
       partition.consumer.map { "\(partition.name) is assigned to \($0)\(position)." }
-      ?? "\(partition.name) has no consumer."
+      ?? "\(partition.name) has no \(state == Self.unknownState ? "known " : "")consumer."
     guard let committed = partition.committed else {
       return "\(owner) No offset is committed, so auto.offset.reset decides where a new consumer "
         + "starts."
@@ -143,7 +146,9 @@ extension GroupViewModel {
   }
 
   private var memberList: FigureText {
-    guard !members.isEmpty else { return FigureText("none", .dim) }
+    guard !members.isEmpty else {
+      return FigureText(state == Self.unknownState ? "?" : "none", .dim)
+    }
     var texts = members.prefix(Self.membersShownMax).map { member -> FigureText in
       let name = Self.name(member.session)
       if let remaining = member.goneInMilliseconds {

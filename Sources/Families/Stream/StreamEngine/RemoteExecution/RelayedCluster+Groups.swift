@@ -2,17 +2,23 @@ import EngineAPI
 
 /// Administers the consumer groups of a real Kafka cluster.
 extension RelayedCluster {
-  /// Lists groups by querying every broker, because each reports only the groups that it
-  /// coordinates.
+  /// Asks every broker, because each reports only the groups that it coordinates.
+  private func groupNamesByBroker() throws(EngineError) -> [(broker: String, names: [String])] {
+    try brokers().map { (broker) throws(EngineError) in
+      let listed = try sendRequest("ListGroups", [:], at: broker)
+      try check(listed, about: "its groups")
+      return (broker, listed.list("groups").map { $0.text("group") })
+    }
+  }
+
+  func groupNames() throws(EngineError) -> [String] { try groupNamesByBroker().flatMap(\.names) }
+
   func listGroups() throws(EngineError) -> Outcome {
     let groups = try retrying { (_) throws(EngineError) in
       var groups: [MessageFields] = []
-      for broker in try brokers() {
-        let listed = try sendRequest("ListGroups", [:], at: broker)
-        try check(listed, about: "its groups")
-        let names = listed.list("groups").map { Value.text($0.text("group")) }
-        groups += try sendRequest("DescribeGroups", ["groups": .array(names)], at: broker).list(
-          "groups")
+      for (broker, names) in try groupNamesByBroker() {
+        let request: Value = ["groups": .array(names.map(Value.text))]
+        groups += try sendRequest("DescribeGroups", request, at: broker).list("groups")
       }
       for group in groups { try check(group, about: "group '\(group.text("group"))'") }
       return groups
@@ -20,8 +26,10 @@ extension RelayedCluster {
     return .records(
       groups.sorted { $0.text("group") < $1.text("group") }.map { group in
         [
-          "group": .text(group.text("group")), "state": .text(group.text("state")),
-          "members": .number(group.list("members").count),
+          "group": .text(group.text("group")),
+          "state": .text(
+            group.isDescribedGroup ? group.text("state") : GroupViewModel.unknownState),
+          "members": group.isDescribedGroup ? .number(group.list("members").count) : .null,
         ]
       })
   }
@@ -87,4 +95,10 @@ extension RelayedCluster {
   private static func partitions(of response: MessageFields) -> [MessageFields] {
     response.list("topics").flatMap { $0.list("partitions") }
   }
+}
+
+extension MessageFields {
+  /// DescribeGroups knows only the classic protocol. It calls any other group dead, such as a
+  /// consumer group of Kafka 4 (KIP-848), as it does one that does not exist.
+  var isDescribedGroup: Bool { text("state") != "Dead" }
 }

@@ -51,9 +51,10 @@ extension RelayedCluster {
       $0.list("groups")
     }
     let offsets = try committed(by: name, in: nil)
-    guard let group = described.list("groups").first,
-      group.text("state") != "Dead" || !offsets.isEmpty
-    else { throw EngineError("view", .reference, "there is no group '\(name)'") }
+    guard let group = described.list("groups").first else { throw .malformedResponse() }
+    if !group.isDescribedGroup, offsets.isEmpty, try !groupNames().contains(name) {
+      throw EngineError("view", .reference, "there is no group '\(name)'")
+    }
     let members = group.list("members").map {
       (name: $0.text("client"), owned: ConsumerProtocol.partitions(in: $0.bytes("assignment")))
     }
@@ -70,7 +71,11 @@ extension RelayedCluster {
     let lag = partitions.reduce(Int64(0)) { $0.later(by: $1.lag ?? 0) }
     return ServerReading(
       GroupViewModel(group, members.map { ($0.name, $0.owned.count) }, partitions),
-      gaps: ["the consumers' positions, and rebalances", Self.gap(of: all.count)],
+      gaps: [
+        group.isDescribedGroup
+          ? nil : "the members and the state, because the group does not use the classic protocol",
+        "the consumers' positions, and rebalances", Self.gap(of: all.count),
+      ],
       conclusion:
         "the committed offsets are \(counted(lag, "offset")) behind the end of these partitions")
   }
@@ -82,7 +87,8 @@ extension GroupViewModel {
     _ partitions: [Partition]
   ) {
     self.init(
-      group: described.text("group"), state: described.text("state"),
+      group: described.text("group"),
+      state: described.isDescribedGroup ? described.text("state") : Self.unknownState,
       assignor: described.text("protocol"), partitions: partitions,
       members: members.map {
         Member(session: $0, partitionCount: $1, isLeader: false, mustRejoin: false, isDriver: true)

@@ -34,7 +34,17 @@ extension BTreeViewModel {
     tree.bound = tree.searchBound(in: plan)
     let model = try BTreeViewModel(tree)
     return ServerReading(
-      model, gaps: [model.height > 1 ? "the other leaves" : nil, "which entries are dead"])
+      model, gaps: [model.height > 1 ? "the other leaves" : nil, "which entries are dead"],
+      conclusion: model.fanOut > 0 ? model.serverConclusion(deduplicates: tree.deduplicates) : nil)
+  }
+
+  /// Before a leaf splits, PostgreSQL removes its dead entries and merges its equal keys.
+  private func serverConclusion(deduplicates: Bool) -> String {
+    let free = counted(fanOut - growth.usedCount, "more entry", "more entries")
+    return
+      "looking up any key takes \(counted(height, "page read")); p\(growth.leaf) has free space "
+      + "for \(free) of this size, and takes more if it can remove dead entries"
+      + (deduplicates ? " or merge equal keys (deduplication)" : "")
   }
 
   private init(_ tree: PostgresTree) throws(EngineError) {
@@ -56,7 +66,8 @@ extension BTreeViewModel {
     let (last, position) = path[path.count - 1]
     (fanOut, root) = (last.capacity, try tree.drawing(of: path[...]))
     if height == 1 {
-      (entryCount, fill) = (last.items.count, Double(last.items.count) / Double(max(1, fanOut)))
+      entryCount = last.items.reduce(0) { $0 + $1.rowCount }
+      fill = Double(last.items.count) / Double(max(1, fanOut))
     }
     growth = Growth(leaf: last.number, usedCount: last.items.count, pageCount: pageCount + 1)
     let start = max(
@@ -65,7 +76,9 @@ extension BTreeViewModel {
     leaf = Leaf(
       number: last.number,
       entries: shown.map {
-        .init(key: $1.text, isTouched: tree.bound != nil && $0 == position, isDead: false)
+        .init(
+          key: $1.text + ($1.rowCount > 1 ? "×\($1.rowCount)" : ""),
+          isTouched: tree.bound != nil && $0 == position, isDead: false)
       }, omittedBefore: start, omittedAfter: last.items.count - start - shown.count)
     touch = tree.bound.map { _ in
       Touch(
@@ -84,6 +97,8 @@ private struct PostgresTree {
     var child: Int
     /// Whether a separator has only the first column, so that no equal key is to its left.
     var isSharp: Bool
+    /// More than one for a posting list, into which deduplication has merged equal keys.
+    var rowCount: Int
   }
 
   struct Page {
@@ -103,6 +118,8 @@ private struct PostgresTree {
   let table: PostgresReader.Table
   let columns: [StoredDatum]
   let isUnique: Bool
+  /// Whether the index may merge equal keys. In a unique index, they are only versions of a row.
+  let deduplicates: Bool
   /// The type of the first column if `<` gives its order in the index.
   private let orderedType: String?
   /// Where the last query's search of this index begins.
@@ -114,7 +131,9 @@ private struct PostgresTree {
       SELECT c.relname, c.oid::regclass, t.oid, t.relname, t.oid::regclass, indisunique,
         indnkeyatts, amname,
         CASE WHEN opcdefault AND indoption[0] = 0 AND indcollation[0] IN (0, 100)
-          THEN format_type(opcintype, -1) END
+          THEN format_type(opcintype, -1) END,
+        coalesce((SELECT option_value::bool FROM pg_options_to_table(c.reloptions)
+          WHERE option_name = 'deduplicate_items'), true)
       FROM pg_index JOIN pg_class c ON c.oid = indexrelid JOIN pg_class t ON t.oid = indrelid
         JOIN pg_am a ON a.oid = c.relam JOIN pg_opclass o ON o.oid = indclass[0]
       WHERE indexrelid = \(id)
@@ -127,6 +146,9 @@ private struct PostgresTree {
     table = .init(id: row.number(2) ?? 0, name: row[3], fullName: row[4], kind: "r")
     try reader.expectReadable(table, try PostgresActivity(reader))
     columns = Array(try StoredDatum.columns(of: id, reader).prefix(row.number(6) ?? 1))
+    let meta = try reader.row(
+      "SELECT to_jsonb(m) ->> 'allequalimage' FROM \(schema).bt_metap(\(literal)) m")
+    deduplicates = row.flag(9) && !isUnique && meta[0] == "true"
     orderedType = row[8].isEmpty ? nil : row[8]
   }
 
@@ -156,7 +178,8 @@ private struct PostgresTree {
         + "FROM \(schema).bt_page_stats(\(literal), \(number))")
     page.isLeaf = header.flag(0)
     page.items = try reader.rows(
-      "SELECT ctid, nulls, data FROM \(schema).bt_page_items(\(literal), \(number))"
+      "SELECT ctid, nulls, data, jsonb_array_length(nullif(to_jsonb(i) -> 'tids', 'null')) "
+        + "FROM \(schema).bt_page_items(\(literal), \(number)) i"
     ).map { row in
       let pointer = row[0].split { !$0.isNumber }.compactMap { Int($0) }
       let data = Hexadecimal.bytes(of: row[2].utf8.filter { $0 != 0x20 }) ?? []
@@ -169,7 +192,9 @@ private struct PostgresTree {
         row.flag(1)
         ? columns.count == 1 ? "null" : "(has null)"
         : values.map { String(($0 ?? hexadecimal).prefix(24)) }.joined(separator: ",")
-      return Item(values: values, text: text, child: pointer.first ?? 0, isSharp: pointer.last == 1)
+      return Item(
+        values: values, text: text, child: pointer.first ?? 0, isSharp: pointer.last == 1,
+        rowCount: row.number(3) ?? 1)
     }
     if header.number(1) != 0, !page.items.isEmpty { page.highKey = page.items.removeFirst() }
     // `free_size` has already set aside one line pointer of 4 bytes.

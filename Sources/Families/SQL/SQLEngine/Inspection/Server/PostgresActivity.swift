@@ -12,6 +12,8 @@ struct PostgresActivity {
     var heldMilliseconds: Int64?
     var blockers: [Int]
     var isInThisDatabase: Bool
+    var application: String
+    var query: String
   }
 
   struct Lock {
@@ -28,6 +30,7 @@ struct PostgresActivity {
 
   private static let lockCountMax = 2000
   private static let blockedCountMax = 50
+  private static let queryLengthMax = 120
 
   let backends: [Backend]
   let locks: [Lock]
@@ -49,7 +52,8 @@ struct PostgresActivity {
       SELECT pid, backend_xid, backend_xmin, state,
         (extract(epoch FROM clock_timestamp() - xact_start) * 1000)::bigint,
         CASE WHEN pid = ANY ('{\(blocked.joined(separator: ","))}')
-          THEN array_to_string(pg_blocking_pids(pid), ' ') END, datname = current_database()
+          THEN array_to_string(pg_blocking_pids(pid), ' ') END, datname = current_database(),
+        application_name, CASE WHEN state IS NOT NULL THEN left(query, 1000) END
       FROM pg_stat_activity WHERE pid <> pg_backend_pid() AND datname IS NOT NULL
       ORDER BY xact_start, pid
       """
@@ -58,7 +62,7 @@ struct PostgresActivity {
         process: $0.number(0) ?? 0, transaction: $0.id(1), xmin: $0.id(2), state: $0[3],
         heldMilliseconds: Int64($0[4]),
         blockers: $0[5].split(separator: " ").compactMap { Int($0) },
-        isInThisDatabase: $0.flag(6))
+        isInThisDatabase: $0.flag(6), application: $0[7], query: $0[8])
     }
     // Without a transaction ID of its own, `age` counts from the next one.
     let ids = try reader.row(
@@ -116,6 +120,28 @@ struct PostgresActivity {
     names[process] ?? (process == 0 ? "a prepared transaction" : "pid \(process)")
   }
 
+  /// The backends with these names, each once.
+  func summaries(of sessions: [String]) -> [BackendSummary] {
+    var seen: Set<String> = []
+    return sessions.filter { seen.insert($0).inserted }.compactMap { session in
+      backends.first { name(of: $0.process) == session }.map {
+        let query = $0.query.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        let shown = ArraySlice(SecretWords.truncating(query).utf8)
+        return BackendSummary(
+          session: session, process: $0.process, application: $0.application, state: $0.state,
+          query: Excerpt.line(of: shown, lengthMax: Self.queryLengthMax))
+      }
+    }
+  }
+
+  /// What a user with few privileges cannot see of these backends.
+  static func gap(in summaries: [BackendSummary], _ reader: PostgresReader) throws(EngineError)
+    -> String?
+  {
+    guard summaries.contains(where: \.state.isEmpty) else { return nil }
+    return try reader.missingStatisticsGrant().map { "the queries of other users, until \($0)" }
+  }
+
   func isOwn(_ backend: Backend) -> Bool { names[backend.process] != nil }
 
   func blockers(of process: Int) -> [Int] {
@@ -156,9 +182,13 @@ extension LocksViewModel {
   {
     let only = arguments.isEmpty ? nil : try reader.relation(named: arguments[0], kinds: "rmp")
     let activity = try PostgresActivity(reader)
+    let model = LocksViewModel(activity, only: only?.id)
     return ServerReading(
-      LocksViewModel(activity, only: only?.id),
-      gaps: ["row locks without a waiter, which PostgreSQL keeps in the rows", activity.gap])
+      model,
+      gaps: [
+        "row locks without a waiter, which PostgreSQL keeps in the rows", activity.gap,
+        try PostgresActivity.gap(in: model.backends, reader),
+      ])
   }
 
   private init(_ activity: PostgresActivity, only: Int?) {
@@ -174,6 +204,7 @@ extension LocksViewModel {
       }
     (rows, waits) = (Array(all.prefix(Self.rowsShownMax)), activity.waits)
     (waitCount, omittedCount) = (waits.all.count, all.count - rows.count)
+    backends = activity.summaries(of: rows.flatMap { [$0.session] + $0.blockers.prefix(2) })
     let obstacles = held.compactMap { lock -> (rank: Int, Obstacle)? in
       let table = lock.target.trimmingPrefix("table ")
       guard lock.type == "advisory" || table != lock.target && lock.relation != nil else {
@@ -200,8 +231,13 @@ extension WaitsViewModel {
     -> ServerReading
   {
     let activity = try PostgresActivity(reader)
+    let model = WaitsViewModel(activity)
     return ServerReading(
-      WaitsViewModel(activity), gaps: ["deadlocks, which are in the server's log", activity.gap])
+      model,
+      gaps: [
+        "deadlocks, which are in the server's log", activity.gap,
+        try PostgresActivity.gap(in: model.backends, reader),
+      ])
   }
 
   private init(_ activity: PostgresActivity) {
@@ -216,6 +252,7 @@ extension WaitsViewModel {
     }
     (edges, waits) = (Array(all.prefix(Self.edgesShownMax)), activity.waits)
     omittedCount = all.count - edges.count
+    backends = activity.summaries(of: edges.flatMap { [$0.blocker, $0.waiter] })
   }
 }
 
@@ -231,7 +268,9 @@ extension TransactionsViewModel {
       model,
       gaps: [
         "isolation levels and whole snapshots, which PostgreSQL does not reveal",
-        try reader.missingStatisticsGrant().map { "the states of other users, until \($0)" },
+        try reader.missingStatisticsGrant().map {
+          "the states and queries of other users, until \($0)"
+        },
       ],
       conclusion: isHeldElsewhere && model.waits.all.isEmpty
         ? "a prepared transaction, a replication slot or a standby holds VACUUM back at "
@@ -257,5 +296,6 @@ extension TransactionsViewModel {
     }
     (nextID, waits) = (activity.nextID, activity.waits)
     writers = rows.filter(\.hasWritten).map(\.session)
+    backends = activity.summaries(of: rows.prefix(Self.rowsShownMax).map(\.session))
   }
 }

@@ -15,7 +15,8 @@ extension StatisticsViewModel {
       SELECT relname, reltuples, pg_stat_get_live_tuples(c.oid) + pg_stat_get_dead_tuples(c.oid),
         to_char(greatest(pg_stat_get_last_analyze_time(c.oid),
           pg_stat_get_last_autoanalyze_time(c.oid)), 'YYYY-MM-DD HH24:MI:SS'),
-        has_any_column_privilege(c.oid, 'SELECT'), quote_ident(current_user)
+        has_any_column_privilege(c.oid, 'SELECT'), quote_ident(current_user),
+        row_security_active(c.oid)
       FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE \(condition)
       ORDER BY reltuples DESC, relname LIMIT 1000
       """)
@@ -31,8 +32,17 @@ extension StatisticsViewModel {
         "view", .unsupported, "PostgreSQL shows the statistics only of columns that you may read",
         hint: "The owner can run `GRANT SELECT ON \(only.fullName) TO \(row[5]);`.")
     }
+    guard !row.flag(6) else {
+      throw EngineError(
+        "view", .unsupported,
+        "PostgreSQL hides the statistics of \(only.name), because row-level security applies",
+        hint: "Connect as a role to which it does not apply, such as one with BYPASSRLS.")
+    }
     try model.addColumns(of: only, named: arguments.dropFirst().first, reader)
-    let none = "\(only.name) has no statistics yet; run ANALYZE"
+    let none =
+      model.tables[0].columns.isEmpty && model.tables[0].sample == nil
+      ? "\(only.name) has no statistics yet; run ANALYZE"
+      : "the last ANALYZE of \(only.name) found no common values and no histogram"
     return ServerReading(model, conclusion: model.featured == nil ? none : nil)
   }
 
@@ -53,7 +63,8 @@ extension StatisticsViewModel {
       SELECT a.attname, format_type(atttypid, atttypmod), n_distinct, null_frac, avg_width,
         correlation, array_to_json(most_common_vals::text::text[]),
         array_to_json(most_common_freqs::text[]), array_to_json(histogram_bounds::text::text[]),
-        atttypid IN (20, 21, 23), atttypid IN (700, 701, 1700)
+        atttypid IN (20, 21, 23), atttypid IN (700, 701, 1700),
+        (SELECT typcategory = 'C' FROM pg_type WHERE oid = atttypid)
       FROM pg_attribute a JOIN pg_class c ON c.oid = attrelid LEFT JOIN LATERAL (
         SELECT * FROM pg_stats WHERE tablename = relname AND attname = a.attname AND schemaname =
           (SELECT nspname FROM pg_namespace WHERE oid = relnamespace) ORDER BY inherited LIMIT 1
@@ -74,7 +85,9 @@ extension StatisticsViewModel {
       let best = candidates.max(by: { $0.common.first?.share ?? 0 < $1.common.first?.share ?? 0 })
     else { return }
     let value = PostgresReader.literal(best.common.first?.value ?? best.least ?? "")
-    let condition = "\(Deparser.quoted(best.name)) = \(value)"
+    // A literal does not get the type of a composite column by itself.
+    let isComposite = all.first { $0[0] == best.name }?.flag(11) == true
+    let condition = "\(Deparser.quoted(best.name)) = \(value)\(isComposite ? "::" + best.type : "")"
     let query =
       "SELECT * FROM \(table.kind == "p" ? "" : "ONLY ")\(table.fullName) WHERE \(condition)"
     let reach = reader.reach(of: table, try PostgresActivity(reader))

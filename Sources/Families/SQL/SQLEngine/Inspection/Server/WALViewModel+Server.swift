@@ -8,12 +8,22 @@ extension WALViewModel {
   @Sendable static func read(_ reader: PostgresReader, _: [String]) throws(EngineError)
     -> ServerReading
   {
+    let version = try reader.row("SELECT current_setting('server_version_num')").number(0) ?? 0
+    guard version >= 150_000 else {
+      throw EngineError(
+        "view", .unsupported, "this view needs pg_walinspect, which came with PostgreSQL 15",
+        hint: "On the server's machine, pg_waldump prints the same records.")
+    }
     let schema = try reader.schema(ofExtension: "pg_walinspect")
+    // A standby can read only what it has replayed, and cannot name a position's file.
     let state = try reader.row(
       """
-      SELECT pg_current_wal_insert_lsn() - '0/0', flushed - '0/0', name.file_name, name.file_offset,
-        current_setting('fsync')::bool
-      FROM pg_current_wal_flush_lsn() AS flushed, pg_walfile_name_offset(flushed) AS name
+      SELECT CASE WHEN standby THEN flushed ELSE pg_current_wal_insert_lsn() END - '0/0',
+        flushed - '0/0', CASE WHEN NOT standby THEN pg_walfile_name(flushed) END,
+        (flushed - '0/0') % pg_size_bytes(current_setting('wal_segment_size')),
+        current_setting('fsync')::bool, standby
+      FROM pg_is_in_recovery() AS standby, LATERAL (SELECT CASE WHEN standby
+        THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_flush_lsn() END) AS own (flushed)
       """)
     let (end, flushed) = (UInt64(state[0]) ?? 0, UInt64(state[1]) ?? 0)
     // An older segment may have been recycled.
@@ -37,10 +47,15 @@ extension WALViewModel {
     }
     let open = try PostgresActivity(reader).backends.compactMap(\.transaction).sorted()
     let model = WALViewModel(
-      segmentFile: state[2],
+      segmentFile: state.flag(5) ? "standby" : state[2],
       segmentSizeBytes: (state.number(3) ?? 0) + Int(end - min(end, flushed)),
       endLSN: max(end, flushed), durableLSN: flushed, durabilities: [], records: rows.map(record),
       openTransactions: open)
+    guard !state.flag(5) else {
+      return ServerReading(
+        model, gaps: ["older records", "records that are received, but not replayed"],
+        conclusion: "this standby has replayed its primary's WAL up to \(text(flushed))")
+    }
     let unread = ByteText.size(Int(end - min(end, flushed)))
     return ServerReading(
       model, gaps: ["older records", end > flushed ? "\(unread) that are not flushed" : nil],

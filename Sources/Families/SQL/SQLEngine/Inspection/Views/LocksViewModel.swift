@@ -39,6 +39,7 @@ struct LocksViewModel: ViewModel {
   var waits: Waits
   /// An example of a statement that would block, or nil if no lock is held.
   var obstacle: Obstacle?
+  var backends: [BackendSummary] = []
 
   init(_ engine: SQLEngine, _ arguments: [String]) throws(EngineError) {
     let only = try arguments.first.map { (name) throws(EngineError) in
@@ -71,10 +72,11 @@ struct LocksViewModel: ViewModel {
       }, omittedCount: omittedCount, omittedWhat: "locks")
     let blocked = waiting.map { FigureNote("blocked", $0.waitText) }
     let list: Figure = rows.isEmpty ? .text("No session holds a lock.") : .table(table)
+    let parts = (blocked.isEmpty ? [] : [.notes(blocked)]) + [list] + backends.figures
     return .panel(
       Figure.Panel(
         title: "locks", subject: "sql", facts: ["\(waitCount) waiting"],
-        body: blocked.isEmpty ? list : .stack([.notes(blocked), list]), claim: claim,
+        body: parts.count == 1 ? list : .stack(parts), claim: claim,
         keys: [
           .init("s", "switch to session", "\\session {}"),
           .init("x", "close session", "\\close {}", isDraft: true),

@@ -38,6 +38,7 @@ struct TransactionsViewModel: ViewModel {
   var waits: Waits
   /// The sessions whose transactions hold back VACUUM because they have written or locked a row.
   var writers: [String]
+  var backends: [BackendSummary] = []
 
   init(_ engine: SQLEngine) {
     let database = engine.database
@@ -86,10 +87,11 @@ struct TransactionsViewModel: ViewModel {
       ] + (hasLevels ? [.init("rw")] : []), rows: Array(shown),
       omittedCount: rows.count - shown.count,
       omittedWhat: "transactions")
+    let list: Figure = backends.isEmpty ? .table(table) : .stack([.table(table)] + backends.figures)
     return .panel(
       Figure.Panel(
         title: "transactions", subject: "sql", facts: ["next T\(nextID)", "\(rows.count) open"],
-        body: rows.isEmpty ? .text("No transaction is open.") : .table(table), claim: claim,
+        body: rows.isEmpty ? .text("No transaction is open.") : list, claim: claim,
         participants: shown.indices.map { rows[$0].session }))
   }
 

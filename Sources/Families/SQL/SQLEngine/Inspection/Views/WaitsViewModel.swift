@@ -9,6 +9,7 @@ struct WaitsViewModel: ViewModel {
   var omittedCount: Int
   var waits: Waits
   var lastDeadlock: Deadlock?
+  var backends: [BackendSummary] = []
 
   init(_ engine: SQLEngine) {
     let graph = WaitGraph(engine: engine)
@@ -46,6 +47,7 @@ struct WaitsViewModel: ViewModel {
       let hint = " To see a wait, update a row after BEGIN, then update it in another session."
       parts.append(.text("No session is waiting for another." + (lastDeadlock == nil ? hint : "")))
     }
+    parts += backends.figures
     if let lastDeadlock { parts += Self.figures(of: lastDeadlock) }
     return .panel(
       Figure.Panel(
