@@ -194,7 +194,7 @@ func targets(of family: Family) -> [Target] {
 let runtime: [Target] = [
   module("Runtime/ChangeCapture", uses: ["EngineAPI"]),
   module("Runtime/EngineHost", uses: ["EngineAPI", "Experiments"]),
-  module("Runtime/RemoteClient", uses: ["EngineAPI", "Server", "TLS", "Workbench"]),
+  module("Runtime/RemoteClient", uses: ["EngineAPI", "EngineHost", "Server", "TLS", "Workbench"]),
   module(
     "Runtime/Server", uses: ["Compression", "Digests", "EngineAPI", "EngineHost", "Workbench"]),
   module(

@@ -212,7 +212,13 @@ struct Program {
       if let omitted = omittedFamilies.first(where: { $0.matches(address: address) }) {
         throw omitted.omissionError
       }
-      return try wireProtocols.family(at: address, among: families, over: SystemNetwork())
+      let isNamed = address == options.serverAddress
+      return try wireProtocols.family(
+        at: address, among: families, over: SystemNetwork(),
+        password: isNamed ? TerminalState.variable("LOUPE_PASSWORD") : nil)
+    }
+    if isatty(STDIN_FILENO) == 1, isatty(STDERR_FILENO) == 1, options.command != .pipe {
+      workbench.askPassword = TerminalState.readPassword
     }
     configureStrictMode(of: workbench, options)
     return workbench
@@ -249,9 +255,15 @@ struct Program {
       try LessonRunner(with: SandboxConfiguration(of: console), output: output, errors: errors)
         .finalizeDraft(path)
     }
-    console.hooks.sleep = { milliseconds in
+    console.hooks.sleep = { [budget = workbench.budget] milliseconds in
+      let clock = SystemClock()
+      let end = clock.monotonicNanoseconds + UInt64(max(1, milliseconds)) * 1_000_000
       // A signal ends the sleep early.
-      poll(nil, 0, Int32(clamping: max(1, milliseconds)))
+      while case let now = clock.monotonicNanoseconds, now < end {
+        let left = Int32(clamping: (end - now + 999_999) / 1_000_000)
+        let slice = budget.backgroundWork?.step() == true ? 1 : left
+        guard poll(nil, 0, slice) == 0, !Signals.interrupt.isSet else { break }
+      }
     }
     return console
   }

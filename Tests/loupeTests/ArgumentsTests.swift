@@ -9,6 +9,8 @@ import Testing
   static let accepted: [(words: String, change: @Sendable (inout Arguments) -> Void)] = [
     ("", { _ in }),
     ("data", { $0.directory = "data" }),
+    ("host=db dbname=shop", { $0.serverAddress = "host=db dbname=shop" }),
+    ("./host=db", { $0.directory = "./host=db" }),
     ("-c A -f b --command=C", { $0.inputs = [.text("A"), .file("b"), .text("C")] }),
     (
       "run a b --keep-going",

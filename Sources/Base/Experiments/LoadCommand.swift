@@ -3,7 +3,7 @@ package struct LoadDefinition: Sendable {
   package var rate = 0
   package var keyCount: Int?
   package var isSkewed = false
-  /// Whether each write has its own key, so that no later write can hide its loss.
+  /// Whether each write takes the next key, so that later writes do not soon hide its loss.
   package var writesNewKeys = false
   /// Nil for a pool that grows, up to ``connectionCountMax``.
   package var clientCount: Int?

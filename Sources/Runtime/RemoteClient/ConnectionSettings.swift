@@ -9,6 +9,14 @@ package struct ConnectionSettings: Sendable {
   package typealias Reader =
     @Sendable (inout ConnectionSettings, inout AddressOptions) throws(EngineError) -> Void
 
+  /// Why Loupe opens a connection.
+  package enum Purpose: Equatable, Sendable {
+    case user, view, load
+    /// For a race. The login fails unless the server confirms this database.
+    case scratch(database: String)
+  }
+
+  package var purpose = Purpose.user
   package var address: ServerAddress
   var encryption = Encryption()
   /// The timeout for connecting and for each step of authentication.
@@ -33,10 +41,12 @@ package struct ConnectionSettings: Sendable {
   let negotiatesTLS: Bool
 
   /// Validates and applies the address's options and environment variables.
+  /// - Parameter password: applies if neither the address nor the system's own variable has one.
   /// - Throws: `usage` for an option or variable that is invalid or not supported.
-  init(_ address: ServerAddress, of system: WireProtocol, _ network: any Network)
-    throws(EngineError)
-  {
+  init(
+    _ address: ServerAddress, of system: WireProtocol, _ network: any Network,
+    password: String? = nil
+  ) throws(EngineError) {
     self.address = address
     negotiatesTLS = system.tlsNegotiation != nil
     var options = AddressOptions(address.options, network)
@@ -44,8 +54,7 @@ package struct ConnectionSettings: Sendable {
     self.address.password = try options.text("password") ?? address.password
     try system.readOptions(&self, &options)
     self.address.password =
-      self.address.password ?? system.passwordVariable.flatMap(network.variable)
-      ?? network.variable("LOUPE_PASSWORD")
+      self.address.password ?? system.passwordVariable.flatMap(network.variable) ?? password
     encryption = try Encryption(scheme: address.scheme, of: system, &options, request: tlsRequest)
     timeoutMilliseconds =
       try options.timeout(seconds: ["connect_timeout"], milliseconds: ["connecttimeoutms"])

@@ -1,5 +1,6 @@
 import EngineAPI
 import TLS
+import Workbench
 
 /// Opens the connections of one session. A driver's updates to the address, such as the selected
 /// database and discovered nodes, also apply to the next connection.
@@ -14,6 +15,8 @@ package final class Dialer {
   package let budget: StatementBudget
   /// The driver's warnings that the session has not shown yet.
   package var notices: [Notice] = []
+  /// Nil if no person can be asked.
+  var askPassword: PasswordPrompt?
   /// When the current request stops retrying. It outlasts a reconnect.
   var retryDeadlineMilliseconds: Int64 = 0
   /// Loading certificates is slow, so the session's connections share them.
@@ -99,11 +102,40 @@ package final class Dialer {
   /// The password for the login.
   /// - Throws: if neither the address nor an environment variable supplies one.
   package func password() throws(EngineError) -> String {
-    guard let password = address.password else {
-      throw EngineError(
-        "password", .usage, "the server requires a password",
-        hint: "Use \(address.scheme)://USER:PASSWORD@HOST, or set LOUPE_PASSWORD.")
-    }
+    guard let password = address.password else { throw missingPassword }
     return password
+  }
+
+  /// For a client that has tried to log in without a password, and was refused.
+  /// - Throws: if the user can be asked for one.
+  package func requestPassword() throws(EngineError) {
+    if address.password == nil, canAskForPassword { throw missingPassword }
+  }
+
+  package var canAskForPassword: Bool { askPassword != nil }
+
+  private var missingPassword: EngineError {
+    EngineError(
+      "password", .usage, "the server requires a password",
+      hint: "Use \(address.scheme)://USER:PASSWORD@HOST, or set LOUPE_PASSWORD and run "
+        + "`loupe ADDRESS`.")
+  }
+
+  /// Runs a login. If it needs a password, asks for one and runs it again, on a new connection,
+  /// because a server does not wait long.
+  package func askingForPassword<Result>(_ logIn: () throws(EngineError) -> Result)
+    throws(EngineError) -> Result
+  {
+    do throws(EngineError) { return try logIn() } catch {
+      guard error == missingPassword, let ask = askPassword.take() else { throw error }
+      defer { askPassword = ask }
+      let user = address.user.map { "\($0) at " } ?? ""
+      address.password = ask("Password for \(user)\(address.endpoints[0]): ")
+      if budget.interrupt.isSet { throw .interrupted() }
+      do throws(EngineError) { return try logIn() } catch {
+        address.password = nil
+        throw error
+      }
+    }
   }
 }

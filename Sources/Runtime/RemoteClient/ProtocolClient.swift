@@ -23,7 +23,7 @@ package protocol ProtocolClient: RemoteServer {
   var isWaiting: Bool { get }
   /// Whether the server may push unsolicited messages.
   var isListening: Bool { get }
-  /// The ID of the server process for this connection, if the protocol has one.
+  /// The ID of the server process that has run the last statement, if the protocol has one.
   var serverProcess: Int? { get }
   /// The nodes that accept writes.
   var primaries: [ServerAddress.ServerEndpoint] { get }
@@ -31,8 +31,10 @@ package protocol ProtocolClient: RemoteServer {
   var lockWaitMilliseconds: Int64 { get }
   /// What views need to know about this connection.
   var inspected: ServerInspection.Session { get }
-  /// Receives the server processes of the other sessions, whose locks a statement may wait for.
-  func note(otherProcesses: [Int])
+  /// Receives the other sessions of this shell, whose locks a statement may wait for.
+  func note(siblings: [SiblingSession])
+  /// The result columns of a statement, which is not run.
+  func columns(of statement: [UInt8]) throws(EngineError) -> [Column]
   /// Reads the messages that the server has sent since the last response.
   /// - Parameter milliseconds: how long to wait for a blocked statement to finish.
   func takeEvents(withinMilliseconds milliseconds: Int) throws(EngineError) -> [DriverEvent]
@@ -43,6 +45,15 @@ package protocol ProtocolClient: RemoteServer {
   func dump() throws(EngineError) -> RowBatch?
   /// Sends the protocol's termination message, if it has one.
   func close()
+}
+
+/// Another session of the same shell on the same server.
+package struct SiblingSession {
+  package let name: String
+  package let process: Int?
+  /// Whether it has a transaction or a running statement. Otherwise, a pooler may have given its
+  /// process to another client.
+  package let isActive: Bool
 }
 
 /// An unsolicited message from the server.
@@ -76,7 +87,11 @@ extension ProtocolClient {
 
   package var inspected: ServerInspection.Session { .init() }
 
-  package func note(otherProcesses: [Int]) {}
+  package func note(siblings: [SiblingSession]) {}
+
+  package func columns(of statement: [UInt8]) throws(EngineError) -> [Column] {
+    throw .builtInOnly("describing a statement")
+  }
 
   /// A request-response server sends nothing between requests, except to close the connection.
   package func takeEvents(withinMilliseconds milliseconds: Int) throws(EngineError) -> [DriverEvent]

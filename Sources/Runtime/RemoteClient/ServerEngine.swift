@@ -25,6 +25,7 @@ final class ServerEngine: RemoteEngine {
   private var lastPollMilliseconds: Int64 = 0
   /// The number of statements so far.
   var useCount = 0
+  var askPassword: PasswordPrompt?
   private lazy var inspector = ServerInspector(
     family.support(ServerViews.self) ?? ServerViews([]), of: self)
 
@@ -51,8 +52,8 @@ final class ServerEngine: RemoteEngine {
     try ServerEngine(system, settings, family, network, environment)
   }
 
-  func makeTask() -> BackgroundTask {
-    BackgroundTask(over: network, callDepthMax: environment.callDepthMax)
+  func makeTask(_ budget: StatementBudget) -> BackgroundTask {
+    BackgroundTask(over: network, budget, callDepthMax: environment.callDepthMax)
   }
 
   var nowMilliseconds: Int64 { network.nowMilliseconds }
@@ -75,6 +76,18 @@ final class ServerEngine: RemoteEngine {
     settings.address.endpoints += endpoints.filter { !settings.address.endpoints.contains($0) }
   }
 
+  /// Keeps a password that the user has typed, for the other sessions.
+  func notePassword(of address: ServerAddress) {
+    guard settings.address.password == nil, address.user == settings.address.user else { return }
+    settings.address.password = address.password
+  }
+
+  /// Sleeps for a moment, after a turn of the loads and panes.
+  func wait() {
+    environment.budget.backgroundWork?.step()
+    pause()
+  }
+
   private static func emptyEngine(
     _ family: Family, _ environment: Environment, _ budget: StatementBudget, _ network: any Network
   ) throws(EngineError) -> any Engine {
@@ -87,30 +100,21 @@ final class ServerEngine: RemoteEngine {
   }
 
   func openSession(named name: String) throws(EngineError) -> any Session {
-    let session = try ServerSession(name, of: self, on: makeTask(), environment.budget)
+    let session = try ServerSession(name, of: self, environment.budget)
     sessions.append(session)
     return session
   }
 
   func comparable(_ lines: [String]) -> [String] { system.comparable(lines) }
 
-  func background(like session: any Session) throws(EngineError)
-    -> (server: any BackgroundServer, setup: [String], state: [UInt8])
-  {
-    guard let model = session as? ServerSession, !model.transactionStatus.isOpen,
-      let setup = model.localSession.restoreStatements
-    else {
-      throw EngineError(
-        "usage", .usage,
-        "a load cannot copy the settings of a session that has an open transaction or cursor",
-        hint: "Start the load first, or in another session.")
+  func background(like session: any Session) throws(EngineError) -> any BackgroundServer {
+    guard let rules = system.loadRules, let model = session as? ServerSession else {
+      throw .builtInOnly("a load in this family", hint: "`\\load there` works in sql, doc and kv.")
     }
-    model.noteUse()
-    // Only a shell that runs here keeps settings on the client's side.
-    let state = system.isStateless ? model.localSession.savedState : []
-    return (try BackgroundEngine(like: model), system.isStateless ? setup : [], state)
+    return try BackgroundEngine(like: model, rules)
   }
 
+  /// Random hexadecimal digits for a name on the server. They do not depend on the seed.
   func uniqueWord() -> String { String(StableHash.hash(network.nonce()) >> 24, radix: 16) }
 
   func makeScratchDatabase() throws(EngineError) -> any ScratchDatabase {
@@ -144,6 +148,12 @@ final class ServerEngine: RemoteEngine {
   func latestViewModel(of topic: String, arguments: [String]) throws(EngineError)
     -> (any ViewModel)?
   { try inspector.latest(topic, arguments: arguments) }
+
+  var isReadingViews: Bool { inspector.isBusy }
+
+  func advanceViews() { inspector.advance() }
+
+  func releaseViewConnection() { inspector.releaseConnection() }
 
   var topics: [Topic] { inspector.views.all.map(\.topic) }
 

@@ -6,6 +6,8 @@ import EngineAPI
 /// 1. One view is read at a time, in the background, and a silent server fails it within seconds.
 /// 2. A pane gets the last result at once. Its request is repeated at most once a second, and only
 ///    while the pane keeps asking.
+/// 3. Without a pane, the connection ends before the user's next statement, which it could keep
+///    from dropping or copying the database.
 final class ServerInspector {
   private struct Request: Hashable {
     let topic: String
@@ -21,13 +23,17 @@ final class ServerInspector {
   private unowned let engine: ServerEngine
   let views: ServerViews
   private let task: BackgroundTask
+  /// Ctrl-C at the prompt must not end a pane's query.
+  private let budget = StatementBudget(interrupt: InterruptFlag())
+  /// When a pane has last asked for a view.
+  private var lastPaneMilliseconds: Int64?
   private var connected: (client: any ProtocolClient, address: ServerAddress)?
   private var results: [Request: (result: Reading, startMilliseconds: Int64)] = [:]
   /// The first one is being read.
   private var queue: [Request] = []
 
   init(_ views: ServerViews, of engine: ServerEngine) {
-    (self.views, self.engine, task) = (views, engine, engine.makeTask())
+    (self.views, self.engine, task) = (views, engine, engine.makeTask(budget))
   }
 
   var isBusy: Bool { !queue.isEmpty }
@@ -43,13 +49,14 @@ final class ServerInspector {
         close()
         throw .interrupted()
       }
-      engine.pause()
+      engine.wait()
     }
   }
 
   /// - Returns: nil until the server has answered for the first time.
   func latest(_ topic: String, arguments: [String]) throws(EngineError) -> (any ViewModel)? {
     let request = Request(topic: topic, arguments: arguments)
+    lastPaneMilliseconds = task.nowMilliseconds
     let age = results[request].map { task.nowMilliseconds - $0.startMilliseconds }
     if age ?? .max >= Self.refreshMilliseconds, !queue.contains(request) { queue.append(request) }
     advance()
@@ -71,6 +78,18 @@ final class ServerInspector {
         queue.removeFirst()
       }
     }
+  }
+
+  /// Closes the connection, unless a pane still needs it.
+  func releaseConnection() {
+    guard let address = connected?.address else { return }
+    let hasPane = lastPaneMilliseconds.map { task.nowMilliseconds - $0 < Self.refreshMilliseconds }
+    if hasPane != true || !isWanted(address) { close() }
+  }
+
+  private func isWanted(_ address: ServerAddress) -> Bool {
+    let wanted = engine.currentSettings.address
+    return (address.path, address.user) == (wanted.path, wanted.user)
   }
 
   func close() {
@@ -99,8 +118,7 @@ final class ServerInspector {
   private func connect() throws(EngineError) -> any ProtocolClient {
     var settings = engine.currentSettings
     let wanted = settings.address
-    if let (client, address) = connected,
-      (address.path, address.user) == (wanted.path, wanted.user),
+    if let (client, address) = connected, isWanted(address),
       (try? client.takeEvents(withinMilliseconds: 0)) != nil
     {
       return client
@@ -111,8 +129,8 @@ final class ServerInspector {
       Self.timeoutMilliseconds, 0
     )
     if views.namesClientAtLogin { settings.clientName = ServerViews.clientName }
-    let client = try engine.system.makeClient(
-      Dialer(settings, task, StatementBudget(interrupt: InterruptFlag())))
+    settings.purpose = .view
+    let client = try engine.system.makeClient(Dialer(settings, task, budget))
     connected = (client, wanted)
     return client
   }

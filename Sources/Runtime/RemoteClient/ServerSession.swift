@@ -1,15 +1,17 @@
 import EngineAPI
+import EngineHost
 import Workbench
 
 /// A session on a real server, which survives the loss of its connection.
 ///
 /// | connection lost | effect |
 /// | --- | --- |
-/// | between statements | the next one reconnects, restores the settings and reports it |
+/// | with nothing that it alone knew | the next statement reconnects |
+/// | with ``WireProtocol/unrestoredState`` | statements fail until the user has been told |
 /// | in a transaction, or with watched keys | statements fail until the transaction is ended |
 /// | with state that cannot be restored | statements fail until `\connect` starts a new session |
 /// | while a statement runs | it fails and is not retried, because it may have taken effect |
-final class ServerSession: Session, RemoteServer {
+final class ServerSession: RemoteSession, RemoteServer {
   /// How long a statement that may wait for another session runs before it counts as blocked.
   private static let blockingMilliseconds: Int64 = 500
 
@@ -24,6 +26,8 @@ final class ServerSession: Session, RemoteServer {
   private(set) var driver: (any ProtocolClient)?
   /// The state of the lost connection, until it is restored or discarded.
   private var lostState = SessionState()
+  /// Whether the user has yet to learn that the connection's other state is gone.
+  private var isLossUnreported = false
   /// A mirror of the server's object names for completion; nil until it is first needed.
   var mirror: CatalogMirror?
   /// The engine's ``ServerEngine/useCount`` at this session's last statement.
@@ -33,18 +37,22 @@ final class ServerSession: Session, RemoteServer {
   /// Whether its owner runs all of its work on ``task``.
   private let isBackground: Bool
 
-  /// - Parameter setup: requests that set up the connection.
+  /// - Parameters:
+  ///   - backgroundTask: the task on which the owner runs all of this session's work, if it does.
+  ///   - setup: requests that set up the connection.
   init(
-    _ name: String, of engine: ServerEngine, on task: BackgroundTask, _ budget: StatementBudget,
-    isBackground: Bool = false, setup: [[[UInt8]]] = []
+    _ name: String, of engine: ServerEngine, _ budget: StatementBudget,
+    backgroundTask: BackgroundTask? = nil, setup: [[[UInt8]]] = []
   ) throws(EngineError) {
     localEngine = try engine.emptyEngine(budget)
     localSession = try localEngine.openSession(named: name)
     guard let relay = localSession as? any RemoteExecution else {
       throw .builtInOnly("this family")
     }
-    (self.relay, self.engine, self.task, self.isBackground) = (relay, engine, task, isBackground)
+    (self.relay, self.engine) = (relay, engine)
+    (task, isBackground) = (backgroundTask ?? engine.makeTask(budget), backgroundTask != nil)
     (dialer, lostState.setup) = (Dialer(engine.settings, task, budget), setup)
+    dialer.askPassword = engine.askPassword
     do throws(EngineError) { _ = try connect() } catch {
       localSession.close()
       var error = error
@@ -69,6 +77,16 @@ final class ServerSession: Session, RemoteServer {
 
   var name: String { localSession.name }
 
+  var loginSummary: String {
+    let (database, user) = (dialer.address.path, dialer.address.user)
+    return [database.isEmpty ? nil : "database \(database)", user.map { "user \($0)" }]
+      .compactMap(\.self).joined(separator: ", ")
+  }
+
+  func columns(of statement: [UInt8]) throws(EngineError) -> [Column] {
+    try withConnection { (driver) throws(EngineError) in try driver.columns(of: statement) }
+  }
+
   /// A shell that runs here, as MongoDB's does, keeps its transactions itself.
   var transactionStatus: TransactionStatus {
     guard let driver, driver.isInTransaction else { return localSession.transactionStatus }
@@ -80,10 +98,11 @@ final class ServerSession: Session, RemoteServer {
   }
 
   func execute(_ statement: Span<UInt8>, parameters: Parameters) throws(EngineError) -> Outcome {
+    beginStatement()
     defer { finishStatement() }
     guard engine.system.hidesLockWaits, !isBackground,
       engine.sessions.contains(where: { $0 !== self && $0.transactionStatus.isOpen })
-    else { return namingLockHolder(try relay.relay(statement, parameters: parameters, to: self)) }
+    else { return try relay.relay(statement, parameters: parameters, to: self) }
     let text = statement.withUnsafeBufferPointer { Array($0) }
     task.start { [self] in
       taskResult = Result { () throws(EngineError) in
@@ -97,20 +116,26 @@ final class ServerSession: Session, RemoteServer {
   /// Waits until the statement ends, or one of its requests seems to wait for a lock.
   private func awaitTask() {
     while task.isRunning, (driver?.lockWaitMilliseconds ?? 0) < Self.blockingMilliseconds {
-      engine.pause()
+      engine.wait()
       task.step()
     }
   }
 
   func execute(words: [[UInt8]]) throws(EngineError) -> Outcome {
+    beginStatement()
     defer { finishStatement() }
-    return namingLockHolder(try relay.relay(words: words, to: self))
+    return try relay.relay(words: words, to: self)
+  }
+
+  private func beginStatement() {
+    guard !isBackground else { return }
+    noteUse()
+    engine.releaseViewConnection()
   }
 
   private func finishStatement() {
     mirror?.isStale = true
     guard !isBackground else { return }
-    noteUse()
     takeEvents()
     // The results of the statements that this one has unblocked follow its own.
     var waitingCount: Int
@@ -122,13 +147,6 @@ final class ServerSession: Session, RemoteServer {
     } while engine.sessions.count(where: \.isWaiting) < waitingCount
   }
 
-  /// Reports a lock wait with the name of the session that holds the lock.
-  private func namingLockHolder(_ outcome: Outcome) -> Outcome {
-    guard case .blocked(let process?) = outcome else { return outcome }
-    let holder = engine.sessions.first { $0.driver?.serverProcess == Int(process) }
-    return .blocked(waitsFor: holder?.name)
-  }
-
   // Connection handling.
 
   func sendRequest(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
@@ -137,21 +155,19 @@ final class ServerSession: Session, RemoteServer {
     if lostState.hasTransaction, let ending {
       lostState.hasTransaction = false
       guard case .rollback(let tag) = ending else {
-        throw .connection("the transaction was lost with its connection; nothing was committed")
+        throw refusal("the transaction was lost with its connection; nothing was committed")
       }
       return .tag(tag, notices: [])
     }
-    let isNewSession = engine.system.startsNewSession(words)
-    let before = lostState
-    if isNewSession { lostState = SessionState() }
+    let (isNewSession, wasLost) = (engine.system.startsNewSession(words), driver == nil)
+    let before = (state: lostState, isUnreported: isLossUnreported)
+    if isNewSession { (lostState, isLossUnreported) = (SessionState(), false) }
     do throws(EngineError) {
       return try withConnection { (driver) throws(EngineError) in try driver.sendRequest(words) }
     } catch {
       // The user has ended the transaction, whatever its outcome.
       if ending != nil { lostState.hasTransaction = false }
-      if isNewSession, before.hasTransaction || before.unrestorable != nil {
-        (driver, lostState) = (nil, before)
-      }
+      if isNewSession, wasLost { (driver, (lostState, isLossUnreported)) = (nil, before) }
       throw error
     }
   }
@@ -167,41 +183,79 @@ final class ServerSession: Session, RemoteServer {
     readEvents()
     try refuseIfStateIsLost()
     let driver = if let driver { driver } else { try reconnect() }
-    driver.note(otherProcesses: otherProcesses)
+    driver.note(siblings: siblings)
     let state = driver.sessionState
     do throws(EngineError) { return try work(driver) } catch {
       // Closing an AMQP channel also aborts its transaction.
       if error.scope == .channel { lostState.hasTransaction = state.hasTransaction }
       guard error.endsConnection else { throw error }
-      (self.driver, lostState) = (nil, state)
+      lose(state, isOwnChoice: error.category == .interrupted)
       var error = error
+      if isLossUnreported { error.lostSession = "" }
       if error.category == .device {
         error.hint =
-          error.hint ?? "The statement may have taken effect. The next statement will reconnect."
+          error.hint ?? "The statement may have taken effect."
+          + (isLossUnreported ? "" : " The next statement will reconnect.")
       }
       throw error
     }
   }
 
-  private var otherProcesses: [Int] {
-    engine.sessions.compactMap { $0 === self ? nil : $0.driver?.serverProcess }
+  private var siblings: [SiblingSession] {
+    engine.sessions.compactMap { other in
+      guard other !== self, let driver = other.driver else { return nil }
+      return SiblingSession(
+        name: other.name, process: driver.serverProcess,
+        isActive: driver.isInTransaction || driver.isWaiting)
+    }
   }
+
+  /// - Parameter isOwnChoice: whether Loupe has given up the connection, to stop a statement.
+  private func lose(_ state: SessionState, isOwnChoice: Bool = false) {
+    (driver, lostState) = (nil, state)
+    isLossUnreported =
+      engine.system.unrestoredState != nil && (!isOwnChoice || engine.system.hidesSessionState)
+  }
+
+  /// Checks an idle connection, without sending anything.
+  func hasLostConnection() -> Bool {
+    readEvents()
+    return driver == nil
+  }
+
+  func acknowledgeLoss() { isLossUnreported = false }
 
   private func refuseIfStateIsLost() throws(EngineError) {
     if lostState.hasTransaction {
-      throw .connection(
+      throw refusal(
         "the transaction was lost with its connection; this statement was not sent",
         hint: "Run \(engine.system.rollbackCommand), then retry the transaction.")
     }
     if let name = lostState.unrestorable {
-      throw .connection(
+      throw refusal(
         "the session's \(name) were lost with its connection; this statement was not sent",
         hint: "Run \\connect ADDRESS to start a new session.")
     }
+    guard isLossUnreported else { return }
+    throw refusal(
+      "the connection was lost; this statement was not sent",
+      hint: "At the prompt, the next statement starts a new session"
+        + (lostState.setup.isEmpty
+          ? "." : ", and first repeats the settings that you typed."))
+  }
+
+  private func refusal(_ message: String, hint: String? = nil) -> EngineError {
+    var error = EngineError.connection(message, hint: hint)
+    guard isLossUnreported else { return error }
+    error.lostSession = engine.family.name + HostedSession.suffix(of: name)
+    error.detail = engine.system.unrestoredState.map { "The session has lost any \($0)." }
+    return error
   }
 
   private func connect() throws(EngineError) -> any ProtocolClient {
-    let made = try engine.system.makeClient(dialer)
+    let made = try dialer.askingForPassword { () throws(EngineError) in
+      try engine.system.makeClient(dialer)
+    }
     for request in lostState.setup {
       do throws(EngineError) { _ = try made.sendRequest(request) } catch {
         made.close()
@@ -212,16 +266,17 @@ final class ServerSession: Session, RemoteServer {
     }
     (driver, lostState) = (made, SessionState())
     engine.discover(dialer.address.endpoints)
+    engine.notePassword(of: dialer.address)
     engine.connection = RemoteConnection(
       product: made.product, endpoint: "\(made.wire.endpoint)", isEncrypted: made.wire.isEncrypted)
     return made
   }
 
   private func reconnect() throws(EngineError) -> any ProtocolClient {
-    let restored = lostState.setup.isEmpty ? "" : " and restored the session's settings"
+    let repeated = lostState.setup.isEmpty ? "" : " and repeated the settings that you typed"
     let made = try connect()
     if !engine.system.isStateless, !isBackground {
-      engine.notices.append("reconnected to \(made.wire.endpoint)\(restored)")
+      engine.notices.append("reconnected to \(made.wire.endpoint)\(repeated)")
     }
     return made
   }
@@ -237,7 +292,7 @@ final class ServerSession: Session, RemoteServer {
     let end = task.nowMilliseconds + (mayBeUnblocked ? Self.blockingMilliseconds : 0)
     task.step()
     while task.isRunning, task.nowMilliseconds < end {
-      engine.pause()
+      engine.wait()
       task.step()
     }
     if let result = taskResult.take() { engine.events.append(.init(session: name, result: result)) }
@@ -246,7 +301,7 @@ final class ServerSession: Session, RemoteServer {
   /// Also detects a closed connection.
   private func readEvents(withinMilliseconds milliseconds: Int = 0) {
     guard let driver else { return }
-    driver.note(otherProcesses: otherProcesses)
+    driver.note(siblings: siblings)
     let (wasWaiting, wasListening) = (driver.isWaiting, driver.isListening)
     var state = driver.sessionState
     // AMQP may have lost the transaction with a channel already.
@@ -259,7 +314,7 @@ final class ServerSession: Session, RemoteServer {
         }
       }
     } catch {
-      (self.driver, lostState) = (nil, state)
+      lose(state)
       if wasWaiting {
         engine.events.append(.init(session: name, result: .failure(error)))
       } else if wasListening {
@@ -273,7 +328,7 @@ final class ServerSession: Session, RemoteServer {
     task.cancel()
     taskResult = nil
     guard let driver, driver.isWaiting, !isBackground, !driver.cancelWait() else { return }
-    (self.driver, lostState) = (nil, driver.sessionState)
+    lose(driver.sessionState, isOwnChoice: true)
   }
 
   func close() {

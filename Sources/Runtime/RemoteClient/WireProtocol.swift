@@ -1,5 +1,6 @@
 import EngineAPI
 import Server
+import Workbench
 
 /// Describes one wire protocol: the service that `loupe serve` offers, and the client that
 /// `\connect` uses. Each wire module exports one such value.
@@ -18,6 +19,8 @@ public struct WireProtocol: Sendable {
   package var schemePorts: [String: Int] = [:]
   /// The characters that separate the options of an address.
   package var optionSeparators = "&"
+  /// Whether `host=db dbname=shop` is an address of this system.
+  package var readsKeywordAddresses = false
   /// The environment variable in which the system's own client looks for a password.
   package var passwordVariable: String?
   /// Common driver options that affect neither TLS, the target nor write safety. They are ignored
@@ -40,6 +43,12 @@ public struct WireProtocol: Sendable {
   package var rollbackCommand = "ROLLBACK"
   /// A connection holds no state, so reconnecting is not reported.
   package var isStateless = false
+  /// What the server keeps for a connection that Loupe cannot restore, such as "subscriptions". If
+  /// it is set, the loss of a connection stops a script.
+  package var unrestoredState: String?
+  /// Whether a statement can change such state without the client's knowledge. If not, a connection
+  /// that Loupe itself has closed, as after Ctrl-C, is simply opened again.
+  package var hidesSessionState = false
   /// The statement that selects the address's database in the local session, if one is needed.
   package var localSessionSetup: @Sendable (_ database: String) -> String? = { _ in nil }
   /// Normalizes output for comparison; see ``RemoteEngine/comparable(_:)``.
@@ -49,6 +58,8 @@ public struct WireProtocol: Sendable {
   package var hidesLockWaits = false
   /// Set if `\race there` works with this system.
   package var scratchRules: ScratchRules?
+  /// Set if `\load there` works with this system.
+  package var loadRules: (any LoadRules)?
 
   // Completion and files.
 
@@ -74,7 +85,12 @@ public struct WireProtocol: Sendable {
 
   /// Parses an address that has one of this protocol's schemes.
   func address(_ text: String) throws(EngineError) -> ServerAddress {
-    try ServerAddress(
+    guard !KeywordAddress.isOne(text) else {
+      var address = try ServerAddress(schemes[0] + "://", defaultPort: service.port)
+      address.options = try KeywordAddress.options(in: text)
+      return address
+    }
+    return try ServerAddress(
       text, defaultPort: schemePorts[ServerAddress.scheme(of: text)] ?? service.port,
       optionSeparators: optionSeparators)
   }
@@ -82,15 +98,19 @@ public struct WireProtocol: Sendable {
 
 extension [WireProtocol] {
   /// Returns a family that sends its statements to the server at an address. Nothing is sent yet.
-  /// - Parameter families: includes the address's family, which parses the statements.
+  /// - Parameters:
+  ///   - families: includes the address's family, which parses the statements.
+  ///   - password: applies if neither the address nor the system's own variable has one.
   /// - Throws: `usage` for an invalid address or an unsupported option.
   public func family(
-    at text: String, among families: [Family], over network: any Network & Sendable
-  )
-    throws(EngineError) -> Family
-  {
-    let scheme = ServerAddress.scheme(of: text)
-    guard let system = first(where: { $0.schemes.contains(scheme) }),
+    at text: String, among families: [Family], over network: any Network & Sendable,
+    password: String? = nil
+  ) throws(EngineError) -> Family {
+    let (scheme, hasKeywords) = (ServerAddress.scheme(of: text), KeywordAddress.isOne(text))
+    guard
+      let system = first(where: {
+        hasKeywords ? $0.readsKeywordAddresses : $0.schemes.contains(scheme)
+      }),
       let own = families.first(where: { $0.name == system.service.family })
     else {
       throw EngineError(
@@ -98,7 +118,8 @@ extension [WireProtocol] {
         hint: "An address begins with one of "
           + map { $0.schemes[0] + "://" }.joined(separator: ", ") + ".")
     }
-    let settings = try ConnectionSettings(try system.address(text), of: system, network)
+    let settings = try ConnectionSettings(
+      try system.address(text), of: system, network, password: password)
     var family = own
     family.open = { (environment) throws(EngineError) in
       try ServerEngine(system, settings, own, network, environment)

@@ -222,7 +222,10 @@ extension Workbench {
     if isReplicated(currentFamilyIndex) { return try host(currentFamilyIndex) }
     for index in families.indices { try openSavedCluster(index) }
     let replicated = families.indices.filter(isReplicated)
-    guard replicated.count == 1 else { throw .noCluster(families[currentFamilyIndex].name) }
+    guard replicated.count == 1 else {
+      try expectLocalEngine(currentFamilyIndex, for: "a simulated cluster")
+      throw .noCluster(families[currentFamilyIndex].name)
+    }
     return try host(replicated[0])
   }
 

@@ -21,7 +21,7 @@ extension Workbench {
 
   /// Runs the timers that are due, such as timeouts and periodic syncs.
   public func advanceDue() throws(EngineError) {
-    for server in servers { server.load?.advance() }
+    if !servers.isEmpty { serverBackground.step() }
     let now = clock.nowMilliseconds
     try forEach(timedHosts) { (host) throws(EngineError) in
       if let deadline = host.nextDeadlineMilliseconds, deadline <= now { try host.advance() }

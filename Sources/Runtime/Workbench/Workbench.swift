@@ -118,6 +118,10 @@ public final class Workbench {
   package internal(set) var servers: [ConnectedServer] = []
   /// Returns the family for a server address; nil if there is no network.
   public var findServer: ((_ address: String) throws(EngineError) -> Family)?
+  /// Asks for a password that a server requires; nil without a terminal.
+  public var askPassword: PasswordPrompt?
+  /// Keeps the servers' loads and views running.
+  public private(set) lazy var serverBackground = ServerBackground(self)
   /// Notifies the user of damage that opening has found. After a repair, the engine has a
   /// `FAMILY.repair` topic.
   public var reportDamage: ((Notice) -> Void)?

@@ -221,7 +221,10 @@ struct Arguments: Equatable {
         throw UsageError(message: "maelstrom needs --workload NAME", hint: Self.workloadHint)
       }
     case "help": parseHelp(others)
-    case _ where first.drop { $0 != ":" }.hasPrefix("://"):
+    case _ where KeywordAddress.isOne(first) && kind(first) != .folder:
+      // Without quotes, the shell passes each keyword as an argument of its own.
+      serverAddress = positionals.joined(separator: " ")
+    case _ where first.contains("://"):
       serverAddress = first
       try rejectExtraArguments(others)
     case _ where Usage.unimplementedCommands.contains(first): command = .unimplemented(first)
@@ -284,7 +287,7 @@ struct Arguments: Equatable {
   private func rejectExtraArguments(_ words: [String]) throws(UsageError) {
     guard let word = words.first else { return }
     // An address may contain a password.
-    guard !word.contains("://") else {
+    guard !word.contains("://"), !word.contains("password=") else {
       throw UsageError(message: "unexpected address", hint: "To connect to a server: loupe ADDRESS")
     }
     let hint =

@@ -108,7 +108,8 @@ extension Usage {
   static var articles: [HelpArticle] {
     let variables: [(String, String)] = [
       ("LOUPE_STRICT=1", "fail as the real system does, instead of warning"),
-      ("LOUPE_HISTORY", "the history file"), ("LOUPE_PASSWORD", "the password for a real server"),
+      ("LOUPE_HISTORY", "the history file"),
+      ("LOUPE_PASSWORD", "the password for the command line's ADDRESS"),
       ("LOUPE_CONTROL", "the control socket"), ("NO_COLOR=1", "turn colors off"),
     ]
     let all = HelpArticle(

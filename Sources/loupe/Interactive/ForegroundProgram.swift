@@ -5,6 +5,8 @@ import Shell
 /// Runs the user's shell or editor on the terminal, in the directory that `\cd` chose.
 struct ForegroundProgram {
   let files: any FileStore
+  /// Goes on beside the program, which may be another client of the same server.
+  let background: any BackgroundWork
 
   private var directory: String { files.realPath(".") ?? "." }
 
@@ -24,7 +26,7 @@ struct ForegroundProgram {
         throw .interrupted()
       }
       Signals.interrupt.clear()
-      poll(nil, 0, 20)
+      poll(nil, 0, background.step() ? 1 : 20)
     }
   }
 

@@ -12,8 +12,18 @@ struct Greeting {
   /// Whether the prompt shares the window with the panes, which leaves it few rows and columns.
   var isBesidePanes = false
   var menu: StartMenu?
+  /// The real server that receives the statements, and the database and user there.
+  var server: (summary: String, login: String?)?
 
   var blocks: [HelpBlock] {
+    if let server {
+      let login = server.login.map { ", \($0)" } ?? ""
+      return (isBesidePanes ? [] : [title("a client of a real server.")]) + [
+        .paragraph("Connected to \(server.summary)\(login)."),
+        .paragraph("Statements run on that server, and their changes are final."),
+        .paragraph("Type \\view to list its views, \\help for help, or \\q to quit."),
+      ]
+    }
     guard !isBesidePanes else {
       return [
         .paragraph("Type a statement, or try \\sample shop."),

@@ -85,6 +85,7 @@ struct Interactive {
     console.hooks.learn = { (arguments) throws(EngineError) in
       var options = options
       options.seed = nil
+      console.workbench.serverBackground.settle()
       try LessonLoop(console, source, terminal).run(arguments, options)
     }
     let assistant = AssistantBridge(rewriter) { menuEntry(for: $0) != nil }
@@ -105,6 +106,7 @@ struct Interactive {
       if let terminal { terminal.wait(milliseconds, using: sleep) } else { sleep(milliseconds) }
     }
     console.hooks.repaint = { terminal?.repaintDuringCommand() }
+    console.hooks.repaintServerPanes = { terminal?.repaintServerPanes() }
     gateway?.didServeBetweenSlices = { terminal?.repaintRequestsIfDue() }
     console.workbench.fiberScheduler?.mayWait = false
     while !console.isQuitting, !console.printer.output.isClosed {
@@ -147,10 +149,11 @@ struct Interactive {
     let output = console.printer.output
     console.printer.presentation.hasPrompt = true
     console.printer.runMeter = runningLine
-    let (source, terminal) = (source, terminal)
+    let (source, terminal, background) = (source, terminal, console.workbench.serverBackground)
     let readReply = { (prompt: String, choices: [String]) -> String? in
       runningLine.hide()
       output.flush()
+      background.settle()
       let entry = source.readStatement(
         prompt: prompt, continuationPrompt: prompt, assistant: ChoiceAssistant(choices))
       terminal.run(nil) {}
@@ -163,14 +166,28 @@ struct Interactive {
       if terminal?.isOpen == true {
         return readReply(question + " [y/N] ", [])?.lowercased().hasPrefix("y") ?? false
       }
+      background.settle()
       output.write(question + " [y/N] ")
       output.flush()
       return TerminalState.readInputLine().lowercased().hasPrefix("y")
     }
+    installLendingCallbacks()
+  }
+
+  /// Installs the callbacks that give the terminal to another program, or turn its echo off.
+  private func installLendingCallbacks() {
+    let background = console.workbench.serverBackground
     console.hooks.page = { (write) throws(EngineError) in
+      background.settle()
       try lendTerminal { () throws(EngineError) in try Pager().show(write) }
     }
-    let program = ForegroundProgram(files: console.files)
+    console.workbench.askPassword = { prompt in
+      background.settle()
+      var password: String?
+      try? lendTerminal { password = TerminalState.readPassword(after: prompt) }
+      return password
+    }
+    let program = ForegroundProgram(files: console.files, background: background)
     console.hooks.edit = { (path) throws(EngineError) in
       try lendTerminal { () throws(EngineError) in
         if let path { return rewriter.editedText = try program.edit(file: path) }
@@ -205,7 +222,7 @@ struct Interactive {
     guard console.workbench.isInMemory else { return }
     let sessions = EndedSession.all(beside: historyPath, files: files)
       .filter { $0.hasExited || !$0.entries.isEmpty }
-    if let index = sessions.firstIndex(where: { !$0.hasExited }) {
+    if let index = sessions.firstIndex(where: { !$0.hasExited }), options.serverAddress == nil {
       console.printer.output.write(
         "\\recover\(index == 0 ? "" : " \(index + 1)") restores the \(sessions[index].summary) "
           + "of a session that ended unexpectedly.\n")
@@ -313,7 +330,10 @@ struct Interactive {
     let greeting = Greeting(
       families: builtFamilies, folder: workbench.folderPath,
       isBesidePanes: terminal?.isOpen == true,
-      menu: menu)
+      menu: menu,
+      server: workbench.chosenServer(of: workbench.currentFamilyIndex).map {
+        ($0.engine.connection.summary, workbench.loginSummary)
+      })
     let presentation: Presentation = console.printer.presentation
     let page = HelpPage(greeting.blocks, for: presentation)
     Renderer(presentation).render(page.figure(), to: console.printer.output)

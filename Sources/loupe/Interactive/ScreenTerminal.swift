@@ -147,6 +147,18 @@ final class ScreenTerminal: EditorSurface {
     if SystemClock().monotonicNanoseconds - last >= interval { repaintIfDue() }
   }
 
+  /// Keeps the panes of real servers moving while a statement waits for one.
+  func repaintServerPanes() {
+    let start = SystemClock().monotonicNanoseconds
+    let last = max(commandStartNanoseconds, refreshed.atNanoseconds)
+    guard screen.isOpen, prompt == nil,
+      start - last >= max(200_000_000, 10 * refreshed.costNanoseconds)
+    else { return }
+    screen.refreshServerPanes()
+    paint()
+    refreshed = (paintedNanoseconds, paintedNanoseconds - start)
+  }
+
   /// Waits inside a command such as `\watch`, while the panes and a load keep moving.
   func wait(_ milliseconds: Int, using sleep: (Int) -> Void) {
     repaintIfDue()

@@ -27,6 +27,22 @@ enum TerminalState {
     return String(decoding: line, as: UTF8.self)
   }
 
+  /// Shows a prompt on standard error, and reads a line without echoing it.
+  /// - Returns: nil for an empty line, and after Ctrl-C.
+  static func readPassword(after prompt: String) -> String? {
+    var original = termios()
+    guard tcgetattr(STDIN_FILENO, &original) == 0 else { return nil }
+    var silent = original
+    silent.c_lflag = silent.c_lflag & ~tcflag_t(ECHO) | tcflag_t(ECHONL)
+    tcsetattr(STDIN_FILENO, TCSAFLUSH, &silent)
+    defer { tcsetattr(STDIN_FILENO, TCSANOW, &original) }
+    let errors = DescriptorOutput(STDERR_FILENO)
+    errors.write(TerminalText.escaped(prompt, keepsColors: false))
+    errors.flush()
+    let line = readInputLine()
+    return line.isEmpty ? nil : line
+  }
+
   /// The default output format for a descriptor: colored boxes on a terminal, and plain TSV
   /// otherwise.
   static func presentation(of descriptor: Int32) -> Presentation {

@@ -18,6 +18,15 @@ struct ServerTests {
   }
 
   @Test(arguments: [
+    ("host=h  dbname = shop ", ["host": "h", "dbname": "shop"]),
+    (#"password='a \' b' user=x\ y port=''"#, ["password": "a ' b", "user": "x y"]),
+    ("host=a host=b", ["host": "b"]), ("host=h shop", nil), ("password='open", nil),
+  ])
+  func `a connection string is read as libpq reads it`(text: String, options: [String: String]?) {
+    #expect((try? KeywordAddress.options(in: text)) == options)
+  }
+
+  @Test(arguments: [
     ("redis://:pw@h:1/2", "redis://@h:1/2"), ("\\c amqp://a:p@ss@h x", "\\c amqp://a@h x"),
     ("postgresql://a:p/w@h/db", "postgresql://a@h/db"),
     ("http://h?ApiKey=k&ca=f", "http://h?ca=f"), ("bolt://h?password=p", "bolt://h"),

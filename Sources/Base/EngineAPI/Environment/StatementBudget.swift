@@ -30,6 +30,8 @@ public final class StatementBudget {
   public private(set) var memoryStopCount = 0
   /// Pauses long statements; nil if no other client can be waiting.
   public var scheduler: (any StatementScheduler)?
+  /// Gets a turn after each batch; nil unless a real server is connected.
+  public var backgroundWork: (any BackgroundWork)?
   /// See ``forces(_:)``.
   public var forcedPath: ForcedPath?
   /// Set while engines open files that are likely to be opened again.
@@ -74,7 +76,10 @@ public final class StatementBudget {
   /// - Returns: nil if it may, or else the reason to stop.
   public func poll(taking sizeBytes: Int = batchSizeBytes, endsBatch: Bool = true) -> Stop? {
     if interrupt.isPauseRequested { scheduler?.pause() }
-    if endsBatch { pollCount &+= 1 }
+    if endsBatch {
+      pollCount &+= 1
+      backgroundWork?.step()
+    }
     allocatedBytes &+= sizeBytes
     if allocatedBytes >= intervalBytes, let stop = readMemory(sizeBytes) { return stop }
     return interrupt.isSet ? interrupt.cause.map { .interrupted($0) } : nil

@@ -46,62 +46,82 @@ package struct LoadFindings: Equatable, Sendable {
   }
 }
 
+/// An acknowledged write that a final read did not find, and what it found instead.
+typealias MissingWrite = (value: Int, found: String)
+
+extension LoadFindings {
+  func adding(_ missing: [MissingWrite], of history: LoadHistory) -> LoadFindings {
+    var findings = self
+    findings.missingWrites = missing.count
+    findings.missingWitness = missing.min { $0.value < $1.value }.map { value, found in
+      let time = Ticks.clockText(history.writes[value]?.acknowledgment ?? 0)
+      return "the write of \(value) was acknowledged at \(time), but \(found)"
+    }
+    return findings
+  }
+}
+
+extension LoadHistory {
+  /// Compares the writes to registers that were acknowledged by a time with the stored values.
+  /// - Parameter readers: each returns the values of a key, or nil if the read fails.
+  func missingWrites(until end: Tick, readers: [(Int) -> [Int]?]) -> [MissingWrite]? {
+    let acknowledged = writes.filter { $0.value.acknowledgment ?? .max <= end }
+    let byKey = Dictionary(grouping: acknowledged, by: \.value.key)
+    var missing: [MissingWrite] = []
+    for (key, own) in byKey.sorted(by: { $0.key < $1.key }) {
+      var (rest, values) = (own, [Int]())
+      for read in readers where !rest.isEmpty {
+        guard let found = read(key) else { return nil }
+        values = found
+        // A write that was never acknowledged may have taken effect at any later time.
+        let stored = versions(values, of: key).map { version in
+          writes[version].map { $0.acknowledgment ?? .max } ?? .min
+        }
+        rest.removeAll { $0.value.start <= stored.max() ?? .min }
+      }
+      let found = values.first.map { "key \(key) still has the older \($0)" }
+      missing += rest.map { ($0.key, found ?? "key \(key) has no value") }
+    }
+    return missing
+  }
+}
+
 extension LoadRunner {
   /// Compares the acknowledged writes with the data. Call it on a copy that has been healed.
   /// - Parameters:
   ///   - end: the time up to which acknowledgments count.
   ///   - readers: each runs a statement, and returns nil if that fails. A write is missing only if
   ///     none of them finds it.
-  ///   - noteMissing: receives the time at which each missing write was acknowledged.
   /// - Returns: nil if a read fails, or if the load is not checked.
-  package func finalFindings(
-    until end: Tick, readers: [(String) -> RecordedValue?], noteMissing: (Tick) -> Void = { _ in }
-  )
+  package func finalFindings(until end: Tick, readers: [(String) -> RecordedValue?])
     -> LoadFindings?
   {
     guard let history = state.history else { return nil }
     var findings = history.findings
-    let acknowledged = history.writes.filter { $0.value.acknowledgment ?? .max <= end }
-    var missing: [(value: Int, found: String)] = []
-    if let listing = history.check.listing {
-      guard let values = readers[0](listing).map(history.check.values),
-        values.count < history.check.listedCountMax
-      else { return nil }
-      var (seen, newest) = (Set(history.writes.filter(\.value.isReceived).keys), [Int: Tick]())
-      for value in values {
-        guard let write = history.writes[value] else { continue }
-        let isRepeated = !seen.insert(value).inserted
-        findings.noteMessage(value, write, isRepeated: isRepeated, after: newest[write.key] ?? .min)
-        newest[write.key] = max(newest[write.key] ?? .min, write.start)
-      }
-      missing = acknowledged.keys.filter { !seen.contains($0) }.map {
-        ($0, "no consumer can get it")
-      }
-    } else {
-      for (key, own) in Dictionary(grouping: acknowledged, by: \.value.key).sorted(by: {
-        $0.key < $1.key
-      }) {
-        let text = LoadDefinition.filling(state.registerRead, with: [("key", key)])
-        var (rest, values) = (own, [Int]())
-        for read in readers where !rest.isEmpty {
-          guard let result = read(String(decoding: text, as: UTF8.self)) else { return nil }
-          values = history.check.values(in: result)
-          // A write that was never acknowledged may have taken effect at any later time.
-          let stored = history.versions(values, of: key).map { version in
-            history.writes[version].map { $0.acknowledgment ?? .max } ?? .min
-          }
-          rest.removeAll { $0.value.start <= stored.max() ?? .min }
+    guard let listing = history.check.listing else {
+      let keyReaders = readers.map { read in
+        { [template = state.registerRead] (key: Int) -> [Int]? in
+          let text = LoadDefinition.filling(template, with: [("key", key)])
+          return read(String(decoding: text, as: UTF8.self)).map(history.check.values)
         }
-        let found = values.first.map { "key \(key) still has the older \($0)" }
-        missing += rest.map { ($0.key, found ?? "key \(key) has no value") }
+      }
+      return history.missingWrites(until: end, readers: keyReaders).map {
+        findings.adding($0, of: history)
       }
     }
-    findings.missingWrites = missing.count
-    for (value, _) in missing { noteMissing(history.writes[value]?.acknowledgment ?? 0) }
-    findings.missingWitness = missing.min { $0.value < $1.value }.map { value, found in
-      let time = Ticks.clockText(history.writes[value]?.acknowledgment ?? 0)
-      return "the write of \(value) was acknowledged at \(time), but \(found)"
+    guard let values = readers[0](listing).map(history.check.values),
+      values.count < history.check.listedCountMax
+    else { return nil }
+    var (seen, newest) = (Set(history.writes.filter(\.value.isReceived).keys), [Int: Tick]())
+    for value in values {
+      guard let write = history.writes[value] else { continue }
+      let isRepeated = !seen.insert(value).inserted
+      findings.noteMessage(value, write, isRepeated: isRepeated, after: newest[write.key] ?? .min)
+      newest[write.key] = max(newest[write.key] ?? .min, write.start)
     }
-    return findings
+    let missing = history.writes.filter {
+      $0.value.acknowledgment ?? .max <= end && !seen.contains($0.key)
+    }
+    return findings.adding(missing.keys.map { ($0, "no consumer can get it") }, of: history)
   }
 }

@@ -152,7 +152,7 @@ extension LoadRunner {
       return fail(request.attempt, of: client, error, isFinal: true)
     }
     acknowledge(request, at: time)
-    if request.attempt.kind == .write, let node = newPrimary?(client.identity.name) {
+    if request.attempt.kind == .write, let node = server?.newPrimary(client.identity.name) {
       state.statistics.mark(.failover, node)
     }
     clients.release(client)
@@ -191,6 +191,7 @@ extension LoadRunner {
       abort(with: error)
       throw error
     }
+    if server?.hasLostConnection(client.identity.name) == true { disconnect(client) }
     guard client.connected == nil, let session = try engine?.openSession(for: client.identity)
     else { return [] }
     let reading: RecordedResult.Reading =
@@ -211,7 +212,7 @@ extension LoadRunner {
     let (receipt, start) = (position < 0 || attempt.kind == .read ? nil : request.receipt, now)
     if position == 0, attempt.kind == .write {
       state.history?.beginWrite(attempt.value, key: attempt.key, at: start)
-      if newPrimary != nil { writtenKeys.insert(attempt.key) }
+      if server != nil { writtenKeys.insert(attempt.key) }
     }
     let read =
       position == 0 && attempt.kind == .read

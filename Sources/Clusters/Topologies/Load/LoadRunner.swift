@@ -48,8 +48,8 @@ package final class LoadRunner: HostedLoad {
   var failure: EngineError?
   /// Receives the number of each acknowledged request, so that a test can look for its write.
   package var didAcknowledge: ((Int) -> Void)?
-  /// On a real server: the node that has acknowledged a session's write, if it is a new primary.
-  package var newPrimary: ((_ session: String) -> String?)?
+  /// Set on a real server.
+  package var server: RealServer?
   /// The keys that a load on a real server has tried to write, which its removal needs.
   package internal(set) var writtenKeys: Set<Int> = []
   let ledger: WriteLedger

@@ -55,8 +55,10 @@ struct LoadSchedule: Sendable {
     return backlogs.reduce(time) { min($0, $1.first.map { $0.start + timeout } ?? .max) }
   }
 
-  /// If so, a read takes one of the last ten keys.
-  var writesNewKeys: Bool { definition.writesNewKeys }
+  /// Whether no write has replaced another one.
+  var hasOnlyNewKeys: Bool {
+    definition.writesNewKeys && (arrivedCount + 1) / 2 <= LoadRunner.newKeyCountMax
+  }
 
   mutating func dropWaiting() { (backlogs, retries) = (backlogs.map { _ in [] }, []) }
 
@@ -68,13 +70,17 @@ struct LoadSchedule: Sendable {
     let kind: LoadAttempt.Kind =
       definition.check == nil ? .other : arrivedCount.isMultiple(of: 2) ? .read : .write
     defer { scheduleArrival(&random) }
-    let newest = (arrivedCount + 1) / 2
-    let key =
-      !writesNewKeys
-      ? definition.drawKey(&random) : newest - (kind == .read ? random.below(min(newest, 10)) : 0)
+    let key = definition.writesNewKeys ? nextKey(for: kind, &random) : definition.drawKey(&random)
     return LoadAttempt(
       number: arrivedCount, key: key, kind: kind, arrival: dueTime,
       start: dueTime, value: arrivedCount)
+  }
+
+  /// The writes go around a ring of keys, and a read takes one of the last ten.
+  private func nextKey(for kind: LoadAttempt.Kind, _ random: inout SeededRandom) -> Int {
+    let writeCount = (arrivedCount + 1) / 2
+    let age = kind == .read ? random.below(min(writeCount, 10)) : 0
+    return (writeCount - age - 1) % LoadRunner.newKeyCountMax + 1
   }
 
   private mutating func scheduleArrival(_ random: inout SeededRandom) {

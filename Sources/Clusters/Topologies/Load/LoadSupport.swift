@@ -35,10 +35,6 @@ package struct LoadSupport: Sendable {
   /// The part of a session's saved state that several clients can share.
   package var settings: @Sendable ([UInt8]) -> [UInt8] = { $0 }
 
-  /// The statement that removes the simple load's data from a real server. With `:key`, it runs
-  /// for each key. Nil if loads cannot run there.
-  package var removal: String?
-
   /// The connections that a node accepts from the loads.
   package var connectionCountMax = 1000
 

@@ -59,6 +59,8 @@ package struct LoadViewModel: ViewModel {
     package var skippedMilliseconds: Int
     /// Whether the final read can find every write, because none has replaced another.
     package var keepsEveryWrite: Bool
+    /// Why a missing value proves no fault, if that is so.
+    package var uncheckedReason: String?
   }
 
   package internal(set) var server: Server?
@@ -264,7 +266,7 @@ package struct LoadViewModel: ViewModel {
     guard let server else { return [] }
     let losses =
       findings == nil
-      ? "lost writes"
+      ? "lost writes" + (server.uncheckedReason.map { ", because \($0)" } ?? "")
       : missingWrites == nil
         ? "lost writes, until \\load off"
         : server.keepsEveryWrite ? nil : "lost writes whose keys were written again"

@@ -3,11 +3,9 @@ import Topologies
 
 extension LoadSupport {
   static var mongoDB: LoadSupport {
-    var support = LoadSupport(
+    LoadSupport(
       setup: ["db.createCollection('load_items')"],
       write: "db.load_items.updateOne({_id: :key}, {$set: {n: :n}}, {upsert: true})",
       read: "db.load_items.findOne({_id: :key})", check: LoadCheck(.registers, field: "n"))
-    support.removal = "db.load_items.drop()"
-    return support
   }
 }

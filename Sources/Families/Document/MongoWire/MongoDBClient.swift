@@ -149,9 +149,15 @@ final class MongoDBClient: ProtocolClient {
       writeStartMilliseconds = dialer.network.nowMilliseconds
     }
     runningSession = command["lsid"]
-    defer { (writeStartMilliseconds, runningSession) = (nil, nil) }
-    do throws(EngineError) { return try sendWithRetries(command) } catch {
+    defer { writeStartMilliseconds = nil }
+    do throws(EngineError) {
+      let outcome = try sendWithRetries(command)
+      runningSession = nil
+      return outcome
+    } catch {
       if error.category == .interrupted { _ = cancelWait() }
+      // After its connection has ended, the command may still run, and can still be canceled.
+      if !error.endsConnection { runningSession = nil }
       throw error
     }
   }

@@ -38,6 +38,7 @@ public let mongoWire: WireProtocol = {
     }
   }
   wire.localSessionSetup = { $0.isEmpty ? nil : "use \($0)" }
+  wire.loadRules = MongoDBLoadRules()
   wire.importsFiles = true
   wire.catalog = CatalogQuery.all
   return wire

@@ -110,11 +110,16 @@ final class BoltClient: ProtocolClient {
       hello.append(.init("routing", dialer.settings.routingContext(at: wire.endpoint)))
     }
     let fields = PackStreamWriter.encoded(.document(version.hasLogon ? hello : hello + login))
-    var greeting = PackStreamReader(try exchange(.hello, [fields], over: wire)[0])
-    if version.hasLogon {
-      _ = try exchange(.logOn, [PackStreamWriter.encoded(.document(login))], over: wire)
+    do throws(EngineError) {
+      var greeting = PackStreamReader(try exchange(.hello, [fields], over: wire)[0])
+      if version.hasLogon {
+        _ = try exchange(.logOn, [PackStreamWriter.encoded(.document(login))], over: wire)
+      }
+      return (try? greeting.metadata())?["server"]?.string
+    } catch {
+      if error.code.hasSuffix("Unauthorized") { try dialer.requestPassword() }
+      throw error
     }
-    return (try? greeting.metadata())?["server"]?.string
   }
 
   /// - Parameter words: `begin`, `commit`, `rollback`, `use NAME` or `run QUERY PARAMETERS`.

@@ -52,15 +52,23 @@ final class RESPClient: ProtocolClient {
       wire = try dialer.dial(login: begin)
     }
     home = wire.endpoint
-    if let line = info.split(whereSeparator: \.isNewline).first(where: {
-      $0.hasPrefix("redis_version:")
-    }) {
-      product += " " + line.drop { $0 != ":" }.dropFirst()
-    }
+    // Valkey also reports the version of Redis that it was forked from.
+    let fields = Self.fields(of: info)
+    product =
+      fields["valkey_version"].map { "Valkey \($0)" }
+      ?? fields["redis_version"].map { "Redis \($0)" } ?? "Redis"
     // Discover the cluster's nodes, so that a later connection can use any of them.
     let members = (try? clusterNodes()) ?? []
     primaries = members.isEmpty ? [home] : members.filter(\.ownsSlots).map(\.endpoint)
     dialer.discover(primaries + members.map(\.endpoint))
+  }
+
+  /// The values in a reply to `INFO`.
+  static func fields(of information: String) -> [String: String] {
+    information.split(whereSeparator: \.isNewline).reduce(into: [:]) { fields, line in
+      let parts = line.split(separator: ":", maxSplits: 1)
+      if parts.count == 2 { fields[String(parts[0])] = String(parts[1]) }
+    }
   }
 
   /// Authenticates and configures a connection. Returns the `INFO server` text, or an empty string
@@ -73,19 +81,25 @@ final class RESPClient: ProtocolClient {
       // Without AUTH, commands would run as the default user. redis-cli takes the word for a
       // password, and drivers take it for a user.
       do throws(EngineError) { _ = try wire.run(["AUTH", user, ""]) } catch {
-        guard !error.endsConnection, (try? wire.run(["AUTH", user])) != nil else { throw error }
+        guard !error.endsConnection else { throw error }
+        if (try? wire.run(["AUTH", user])) == nil {
+          try dialer.requestPassword()
+          throw error
+        }
       }
     }
-    if dialer.settings.usesRESP3 { _ = try wire.run(["HELLO", "3"]) }
-    if let name = dialer.settings.clientName { _ = try wire.run(["CLIENT", "SETNAME", name]) }
-    if !["", "0"].contains(address.path) { _ = try wire.run(["SELECT", address.path]) }
-    do throws(EngineError) { return try wire.run(["INFO", "server"]).bytes.text } catch {
+    var information = ""
+    do throws(EngineError) { information = try wire.run(["INFO", "server"]).bytes.text } catch {
       // INFO may be denied by an ACL, or the user may run AUTH later.
       guard !error.endsConnection else { throw error }
       // The server sends this reply to a new connection, and closes it.
       if error.message.contains("max number of clients") { throw error }
-      return ""
+      if error.code == "NOAUTH" { try dialer.requestPassword() }
     }
+    if dialer.settings.usesRESP3 { _ = try wire.run(["HELLO", "3"]) }
+    if let name = dialer.settings.clientName { _ = try wire.run(["CLIENT", "SETNAME", name]) }
+    if !["", "0"].contains(address.path) { _ = try wire.run(["SELECT", address.path]) }
+    return information
   }
 
   var promptMark: String {
@@ -151,6 +165,41 @@ final class RESPClient: ProtocolClient {
       isAsking = isPassing
     }
     throw EngineError("MOVED", .conflict, "too many cluster redirects")
+  }
+
+  /// Sends commands without waiting for each reply, with one round trip for each node.
+  /// - Throws: the first error reply. Commands must be safe to repeat, and change no session state.
+  func pipeline(_ commands: [[String]]) throws(EngineError) -> [Reply] {
+    let requests = commands.map { $0.map { Array($0.utf8) } }
+    var replies = [Reply](repeating: .null, count: commands.count)
+    var batches = [(endpoint: wire.endpoint, indexes: Array(commands.indices))]
+    var failed: [Int] = []
+    for round in 0... {
+      guard round < batches.count else { break }
+      let (endpoint, indexes) = batches[round]
+      // The slots of a node that is down may have a new owner by now.
+      guard (try? switchConnection(to: endpoint)) != nil else {
+        failed += indexes
+        continue
+      }
+      var bytes: [UInt8] = []
+      for index in indexes { RESPWriter.write(.array(requests[index].map(Reply.bulk)), to: &bytes) }
+      try wire.send(bytes)
+      for index in indexes {
+        replies[index] = try wire.reply()
+        guard case .error(let text) = replies[index] else { continue }
+        if round == 0, let (owner, isPassing) = redirection(text), !isPassing, owner != endpoint {
+          if !batches.contains(where: { $0.endpoint == owner }) { batches.append((owner, [])) }
+          batches.firstIndex { $0.endpoint == owner }.map { batches[$0].indexes.append(index) }
+        } else {
+          failed.append(index)
+        }
+      }
+    }
+    for index in failed {
+      if case .reply(let reply) = try sendRequest(requests[index]) { replies[index] = reply }
+    }
+    return replies
   }
 
   /// Reads the reply to a command, queuing any pub/sub or MONITOR messages that precede it.

@@ -25,6 +25,8 @@ public let respWire: WireProtocol = {
   wire.tlsSchemes = ["rediss"]
   wire.ending = RESPClient.ending
   wire.rollbackCommand = "DISCARD"
+  wire.unrestoredState = "subscriptions, MONITOR and client-side caching"
+  wire.loadRules = RedisLoadRules()
   wire.catalog = CatalogQuery.all
   return wire
 }()

@@ -60,7 +60,11 @@ struct AMQPFrames {
     login.long(mechanism == "PLAIN" ? Array(credentials.utf8) : [])
     login.short("en_US")
     try send(login, on: 0)
-    var tune = try expect(30)
+    var tune: Method
+    do throws(EngineError) { tune = try expect(30) } catch {
+      if error.code == "403", mechanism == "PLAIN" { try dialer.requestPassword() }
+      throw error
+    }
     let limits = Record(try tune.fields("channels:2 size:4"))
     let own = dialer.settings.amqp
     func least(_ limits: Int...) -> Int { limits.filter { $0 > 0 }.min() ?? 0 }

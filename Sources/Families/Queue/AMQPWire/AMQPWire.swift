@@ -23,6 +23,7 @@ public let amqpWire: WireProtocol = {
   wire.tlsSchemes = ["amqps"]
   wire.ending = AMQPClient.ending
   wire.rollbackCommand = "tx.rollback"
+  wire.unrestoredState = "consumers and unacknowledged deliveries"
   wire.comparable = { $0.map(AMQPClient.withoutRoute) }
   return wire
 }()

@@ -13,6 +13,8 @@ final class PostgreSQLClient: ProtocolClient {
   private static let lockCheckMilliseconds = (first: 10, longest: 200)
   /// How long the statement that released a lock waits for the one that it has unblocked.
   private static let unblockedMillisecondsMax = 2000
+  /// How long a statement may be silent if the server cannot be asked whether it is blocked.
+  private static let silentMillisecondsMax = 1000
   private static let cancelTimeoutMilliseconds = 5000
 
   let dialer: Dialer
@@ -27,10 +29,11 @@ final class PostgreSQLClient: ProtocolClient {
   private var isTracking = true
   private var events: [DriverEvent] = []
   private(set) var isListening = false
-  /// The backend process IDs of this shell's other sessions.
-  private var siblingProcesses: [Int] = []
-  /// The connection that asks who blocks this one.
-  private var observer: PostgreSQLClient?
+  private var route: BackendRoute
+  /// The response to the prelude, which precedes that of the statement.
+  private var prelude: PostgreSQLResponse?
+  private var siblings: [SiblingSession] = []
+  private var observer = LockObserver()
   private var lastQuery: (text: [UInt8], plan: [String])?
 
   /// Connects, and waits for a server that is still starting.
@@ -42,6 +45,19 @@ final class PostgreSQLClient: ProtocolClient {
       try Self.connectToTarget(dialer)
     }
     self.init(dialer, found.wire, found.login)
+    if case .scratch(let name) = dialer.settings.purpose { try expect(database: name) }
+  }
+
+  private func expect(database name: String) throws(EngineError) {
+    // The first prelude shows whether the later ones must repeat the settings.
+    try send(Array("SELECT pg_catalog.current_database()".utf8), data: nil, hasPrelude: true)
+    let found = try Self.rows(of: try finish()).first?.first ?? ""
+    guard found != name else { return }
+    close()
+    throw EngineError(
+      "usage", .usage,
+      "\(wire.endpoint) leads to the database \(found) instead of \(name), so nothing was run",
+      hint: "A pooler can give one database any name. Connect to PostgreSQL itself.")
   }
 
   /// Connects to the first host that satisfies `target_session_attrs`.
@@ -65,12 +81,13 @@ final class PostgreSQLClient: ProtocolClient {
     return found
   }
 
-  private convenience init(_ dialer: Dialer, over wire: Wire) throws(EngineError) {
+  convenience init(_ dialer: Dialer, over wire: Wire) throws(EngineError) {
     self.init(dialer, wire, try PostgreSQLLogin(wire, dialer))
   }
 
   private init(_ dialer: Dialer, _ wire: Wire, _ login: PostgreSQLLogin) {
     (self.dialer, self.wire, self.login) = (dialer, wire, login)
+    route = BackendRoute(dialer.settings.purpose, announcedProcess: login.process)
   }
 
   /// - Throws: `connection` unless the session is of a kind that `target_session_attrs` names.
@@ -92,15 +109,20 @@ final class PostgreSQLClient: ProtocolClient {
 
   var sessionState: SessionState { tracker.state }
 
-  var process: Int { login.process }
+  var serverProcess: Int? { route.process }
 
-  var serverProcess: Int? { process }
+  /// Whether a pooler is between this client and the server.
+  func isPooled() throws(EngineError) -> Bool {
+    try firstCells("SELECT pg_catalog.pg_backend_pid()") != ["\(login.process)"]
+  }
 
-  func note(otherProcesses: [Int]) { siblingProcesses = otherProcesses }
+  func note(siblings: [SiblingSession]) { self.siblings = siblings }
 
   var inspected: ServerInspection.Session {
     var session = ServerInspection.Session()
-    (session.process, session.settings) = (process, tracker.settings)
+    // Between transactions, a pooler's backend may serve another client.
+    let isOwn = route.isPooled != true || isInTransaction || isWaiting
+    (session.process, session.settings) = (isOwn ? route.process : nil, tracker.settings)
     (session.lastQuery, session.lastPlan) = (lastQuery?.text, lastQuery?.plan ?? [])
     return session
   }
@@ -119,7 +141,9 @@ final class PostgreSQLClient: ProtocolClient {
   func sendRequest(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
     let text = words.first ?? []
     if Self.isConnect(words) { return try reconnect(to: text.text) }
-    try send(text, data: words.count > 1 ? words[1] : nil)
+    try send(text, data: words.count > 1 ? words[1] : nil, hasPrelude: true)
+    // An idle connection could keep a later statement from dropping or copying the database.
+    defer { if !siblings.contains(where: \.isActive) { observer.close() } }
     do throws(EngineError) {
       return try awaitResultOrLock().get()
     } catch {
@@ -136,18 +160,56 @@ final class PostgreSQLClient: ProtocolClient {
     return try finish()
   }
 
+  /// Runs a query and returns its cells, with an empty string for NULL.
+  func rows(_ query: String) throws(EngineError) -> [[String]] { try Self.rows(of: try run(query)) }
+
   /// Runs a query and returns its first column.
   func firstCells(_ query: String) throws(EngineError) -> [String] {
-    guard case .rows(let rows) = try run(query) else { return [] }
-    return try rows.texts().compactMap(\.first)
+    try rows(query).compactMap(\.first)
   }
 
-  private func send(_ text: [UInt8], data: [UInt8]?) throws(EngineError) {
-    guard !text.contains(0) else {
-      throw EngineError(
-        .characterNotInRepertoire, .usage, "invalid byte sequence for encoding \"UTF8\": 0x00")
-    }
+  private static func rows(of outcome: Outcome) throws(EngineError) -> [[String]] {
+    if case .rows(let rows) = outcome { try rows.texts() } else { [] }
+  }
+
+  func columns(of statement: [UInt8]) throws(EngineError) -> [Column] {
+    try Self.expectText(statement)
     var message: [UInt8] = []
+    MessageWriter.write("P", to: &message) { $0 += [0] + statement + [0, 0, 0] }
+    MessageWriter.write("D", to: &message) { $0 += [UInt8(ascii: "S"), 0] }
+    MessageWriter.write("S", to: &message)
+    try wire.send(message)
+    (response, isTracking) = (PostgreSQLResponse(to: statement, data: nil), false)
+    defer { isTracking = true }
+    var (result, types) = (Result<Outcome, EngineError>?.none, [String]())
+    while result == nil {
+      types = response?.columnTypes.map { "format_type(\($0.id), \($0.modifier))" } ?? []
+      result = try readMessage()
+    }
+    guard case .rows(let described)? = try result?.get(), !types.isEmpty else { return [] }
+    let names = try rows("SELECT " + types.joined(separator: ", ")).first ?? []
+    return zip(described.columns, names).map { Column($0.name, type: $1, kind: $0.kind) }
+  }
+
+  private static func expectText(_ text: [UInt8]) throws(EngineError) {
+    guard text.contains(0) else { return }
+    throw EngineError(
+      .characterNotInRepertoire, .usage, "invalid byte sequence for encoding \"UTF8\": 0x00")
+  }
+
+  private func send(_ text: [UInt8], data: [UInt8]?, hasPrelude: Bool = false) throws(EngineError) {
+    try Self.expectText(text)
+    var message: [UInt8] = []
+    let mayShareLocks = { [siblings] in
+      !siblings.isEmpty || PostgreSQLSessionTracker.mayKeepLocks(after: text)
+    }
+    if hasPrelude,
+      let query = route.prelude(
+        status: state, settings: tracker.state.setup, mayShareLocks: mayShareLocks)
+    {
+      MessageWriter.write("Q", to: &message) { MessageWriter.append(query, to: &$0) }
+      prelude = PostgreSQLResponse(to: [], data: nil)
+    }
     MessageWriter.write("Q", to: &message) { $0 += text + [0] }
     try wire.send(message)
     response = PostgreSQLResponse(to: text, data: data)
@@ -171,6 +233,7 @@ final class PostgreSQLClient: ProtocolClient {
         "channel": .text(channel), "payload": .text(payload), "process": .int64(process),
       ]
       events.append(.pushed(.record(fields)))
+    case "Z" where prelude != nil: prelude.take().map { route.receive($0.result) }
     case "Z":
       state = try reader.integer(UInt8.self)
       defer { response = nil }
@@ -187,11 +250,19 @@ final class PostgreSQLClient: ProtocolClient {
     case "E":
       let remark = try ServerNotice(&reader)
       guard !remark.isFatal else { throw .connection(remark.message) }
-      response?.receive(error: remark)
-    default:
-      do throws(EngineError) { try response?.receive(letter, &reader) } catch {
-        throw .malformedResponse(error.message)
+      if prelude != nil {
+        prelude?.receive(error: remark)
+      } else {
+        response?.receive(error: remark)
       }
+    default:
+      do throws(EngineError) {
+        if prelude != nil {
+          try prelude?.receive(letter, &reader)
+        } else {
+          try response?.receive(letter, &reader)
+        }
+      } catch { throw .malformedResponse(error.message) }
     }
     return nil
   }
@@ -214,65 +285,59 @@ final class PostgreSQLClient: ProtocolClient {
   private func awaitResultOrLock(limitMilliseconds limit: Int = .max) throws(EngineError)
     -> Result<Outcome, EngineError>
   {
-    var (interval, waited) = (Self.lockCheckMilliseconds.first, 0)
+    // Over a slow link, every response takes a while, and asking would double that.
+    let (first, longest) = Self.lockCheckMilliseconds
+    var (interval, waited, canAsk) = (max(first, min(login.durationMilliseconds, longest)), 0, true)
     while waited < limit {
-      if try siblingProcesses.isEmpty ? true : wire.hasPostgreSQLMessage(within: interval) {
+      if try siblings.isEmpty ? true : wire.hasPostgreSQLMessage(within: interval) {
         if let result = try readMessage() { return result }
         continue
       }
       if limit == .max, dialer.budget.interrupt.isSet { throw .interrupted() }
-      if let holder = lockHolder() { return .success(.blocked(waitsFor: "\(holder)")) }
-      (waited, interval) = (
-        waited + interval, min(2 * interval, Self.lockCheckMilliseconds.longest)
-      )
+      (waited, interval) = (waited + interval, min(2 * interval, longest))
+      if canAsk, let process = route.process {
+        switch observer.find(blockerOf: process, among: siblings, dialer, at: wire.endpoint) {
+        case .blocked(let name): return .success(.blocked(waitsFor: name))
+        case .notBlocked: continue
+        case .unknown: canAsk = false
+        }
+      }
+      // The statement may wait for a sibling's lock, or for the backend that the sibling has.
+      if waited >= Self.silentMillisecondsMax, siblings.contains(where: \.isActive) { break }
     }
     return .success(.blocked(waitsFor: nil))
-  }
-
-  /// The other session of this shell that the statement waits for. In a deadlock there is none,
-  /// because the server will end it by itself.
-  private func lockHolder() -> Int? {
-    if observer == nil {
-      _ = try? dialer.dial(wire.endpoint) { (wire) throws(EngineError) in
-        observer = try PostgreSQLClient(dialer, over: wire)
-      }
-    }
-    let query = """
-      WITH RECURSIVE blockers (pid) AS (SELECT unnest(pg_blocking_pids(\(process)))
-        UNION SELECT unnest(pg_blocking_pids(pid)) FROM blockers)
-      SELECT pid FROM blockers
-      """
-    guard let holders = (try? observer?.firstCells(query))?.compactMap({ Int($0) }) else {
-      observer = nil
-      return nil
-    }
-    return holders.contains(process) ? nil : holders.first(where: siblingProcesses.contains)
   }
 
   /// Sends a CancelRequest on a separate connection, then reads the statement's outcome.
   private func cancel() throws(EngineError) -> Outcome {
     _ = try dialer.dial(wire.endpoint) { (wire) throws(EngineError) in
+      (wire.isInterruptible, wire.waitLimitMilliseconds) = (false, Self.cancelTimeoutMilliseconds)
       try wire.send(
         BigEndian.bytes(Int32(16)) + BigEndian.bytes(StartupRequest.cancelCode) + login.key)
+      // A pooler drops the request if its client leaves first, so libpq waits too.
+      _ = try wire.readToEnd()
     }
     (wire.isInterruptible, wire.waitLimitMilliseconds) = (false, Self.cancelTimeoutMilliseconds)
-    defer { (wire.isInterruptible, wire.waitLimitMilliseconds) = (true, nil) }
+    defer {
+      wire.isInterruptible = true
+      wire.waitLimitMilliseconds = dialer.settings.responseTimeoutMilliseconds
+    }
     return try finish()
   }
 
   func cancelWait() -> Bool {
-    _ = try? cancel()
+    if isWaiting { _ = try? cancel() }
     return !isWaiting
   }
 
   func takeEvents(withinMilliseconds milliseconds: Int) throws(EngineError) -> [DriverEvent] {
-    if isWaiting, milliseconds > 0, !siblingProcesses.isEmpty, !dialer.budget.interrupt.isSet {
+    if isWaiting, milliseconds > 0, !siblings.isEmpty, !dialer.budget.interrupt.isSet {
       let result = try awaitResultOrLock(limitMilliseconds: Self.unblockedMillisecondsMax)
       if !isWaiting { events.append(.finished(result)) }
     }
     while events.count < Self.eventCountMax,
       try wire.hasPostgreSQLMessage(
-        within: isWaiting && siblingProcesses.isEmpty ? milliseconds : 0)
+        within: isWaiting && siblings.isEmpty ? milliseconds : 0)
     {
       if let result = try readMessage() { events.append(.finished(result)) }
     }
@@ -288,7 +353,9 @@ final class PostgreSQLClient: ProtocolClient {
     dialer.address.path = names.first.flatMap { $0 } ?? before.path
     dialer.address.user = names.dropFirst().first.flatMap { $0 } ?? before.user
     let other: PostgreSQLClient
-    do throws(EngineError) { other = try PostgreSQLClient(dialer) } catch {
+    do throws(EngineError) {
+      other = try logIn(isOtherUser: dialer.address.user != before.user)
+    } catch {
       dialer.address = before
       var failure = EngineError(
         .sqlclientUnableToEstablishSqlconnection, error.category, error.message,
@@ -298,14 +365,28 @@ final class PostgreSQLClient: ProtocolClient {
     }
     close()
     (wire, login, state, isListening) = (other.wire, other.login, other.state, false)
-    tracker = PostgreSQLSessionTracker()
+    (tracker, route) = (PostgreSQLSessionTracker(), other.route)
     return .tag(
       "You are now connected to database \"\(login.database)\" as user \"\(login.user)\".",
       notices: [])
   }
 
+  private func logIn(isOtherUser: Bool) throws(EngineError) -> PostgreSQLClient {
+    try dialer.askingForPassword { () throws(EngineError) in
+      do throws(EngineError) { return try PostgreSQLClient(dialer) } catch {
+        guard isOtherUser, error.sqlState == .invalidPassword, dialer.canAskForPassword else {
+          throw error
+        }
+        // The password was that of the earlier user.
+        dialer.address.password = nil
+        try dialer.requestPassword()
+        throw error
+      }
+    }
+  }
+
   func close() {
-    observer.take()?.close()
+    observer.close()
     try? wire.send([UInt8(ascii: "X"), 0, 0, 0, 4])
   }
 }

@@ -19,6 +19,8 @@ struct PostgreSQLLogin {
   private(set) var version = ""
   /// The backend process ID and secret key, which a cancel request must send.
   private(set) var key: [UInt8] = []
+  /// How long the login took, which is at least one round trip.
+  private(set) var durationMilliseconds = 0
   private var scram: SCRAM?
   private var method = "none"
   private var isChannelBound = false
@@ -32,10 +34,20 @@ struct PostgreSQLLogin {
     (self.wire, self.dialer) = (wire, dialer)
     user = dialer.address.user ?? dialer.network.variable("USER") ?? "postgres"
     database = dialer.address.path.isEmpty ? user : dialer.address.path
+    let start = dialer.network.nowMilliseconds
+    defer { durationMilliseconds = Int(dialer.network.nowMilliseconds - start) }
     try encrypt()
     var body = BigEndian.bytes(UInt32(3 << 16))
     let parameters = ["user", user, "database", database, "client_encoding", "UTF8"]
-    for text in parameters + settings.parameters + [""] { MessageWriter.append(text, to: &body) }
+    let name =
+      switch dialer.settings.purpose {
+      case .view: ServerViews.clientName
+      case .load: settings.applicationName + "-load"
+      case .user, .scratch: settings.applicationName
+      }
+    for text in parameters + ["application_name", name] + settings.parameters + [""] {
+      MessageWriter.append(text, to: &body)
+    }
     try wire.send(BigEndian.bytes(Int32(truncatingIfNeeded: body.count + 4)) + body)
     var isAuthenticated = false
     while true {

@@ -20,6 +20,8 @@ struct PostgreSQLResponse {
   /// The input data for COPY FROM STDIN.
   private let data: [UInt8]?
   private var columns: [Column]?
+  /// The OID and the modifier of each column's type.
+  private(set) var columnTypes: [(id: UInt32, modifier: Int32)] = []
   private var batch = RowBatch(columnCount: 0)
   private var notices: [Notice] = []
   private(set) var error: EngineError?
@@ -44,14 +46,16 @@ struct PostgreSQLResponse {
   {
     switch letter {
     case "T":
-      begin(
-        try reader.list { (reader) throws(EngineError) in
-          let name = try reader.text()
-          _ = try reader.take(6)
-          let type = Self.types[try reader.integer(UInt32.self)] ?? ("text", .text)
-          _ = try reader.take(8)
-          return Column(name, type: type.name, kind: type.kind)
-        })
+      let described = try reader.list { (reader) throws(EngineError) in
+        let name = try reader.text()
+        _ = try reader.take(6)
+        let (id, _) = (try reader.integer(UInt32.self), try reader.take(2))
+        let (modifier, _) = (try reader.integer(Int32.self), try reader.take(2))
+        let type = Self.types[id] ?? ("text", .text)
+        return (column: Column(name, type: type.name, kind: type.kind), type: (id, modifier))
+      }
+      begin(described.map(\.column))
+      columnTypes = described.map(\.type)
     case "D":
       guard Int(try reader.integer(UInt16.self)) == batch.columnCount else {
         throw .malformedResponse("a row does not match its column description")

@@ -3,8 +3,9 @@ import RemoteClient
 
 /// Derives a connection's ``SessionState`` from the statements that ran on it.
 ///
-/// `SET` and `RESET` can be replayed. Temporary tables, advisory locks and settings changed in any
-/// other way cannot. Only the text of a statement is inspected, not the functions that it calls.
+/// `SET`, `RESET` and plain calls of `set_config` can be replayed. Temporary tables, advisory locks
+/// and settings changed in any other way cannot. Only the text of a statement is inspected, not the
+/// functions that it calls, so no reconnection goes unreported.
 struct PostgreSQLSessionTracker {
   private static let advisoryLocks = [
     "pg_advisory_lock", "pg_advisory_lock_shared", "pg_try_advisory_lock",
@@ -26,10 +27,13 @@ struct PostgreSQLSessionTracker {
   ///   - isInTransaction: whether a transaction is open after the statement.
   mutating func record(_ text: [UInt8], tag: String?, isInTransaction: Bool) {
     let words = Self.leadingWords(of: text)
-    let isSetting = words.first == "set" || words.first == "reset"
-    let isScript = text.drop { $0 != UInt8(ascii: ";") }.contains(where: ASCII.isWord)
+    let isCall = words.first == "select" && Self.isSetConfig(text)
+    let isSetting = words.first == "set" || words.first == "reset" || isCall
+    let isScript = Self.isScript(text)
     // A lock outlives the failure of the statement that took it.
-    if let found = Self.unrestorable(in: text, mayHideSet: words.first == "do" || isScript) {
+    if !isCall || isScript,
+      let found = Self.unrestorable(in: text, mayHideSet: words.first == "do" || isScript)
+    {
       state.unrestorable = found
     }
     if tag == "DISCARD ALL" {
@@ -44,8 +48,39 @@ struct PostgreSQLSessionTracker {
     }
     state.hasTransaction = isInTransaction
     guard !isInTransaction || tag == "COMMIT" else { return }
-    if tag != nil, tag != "ROLLBACK" { for text in uncommitted { state.remember([text]) } }
+    if tag != nil, tag != "ROLLBACK" { for text in uncommitted { remember(text) } }
     (uncommitted, ofTransaction) = ([], [])
+  }
+
+  private mutating func remember(_ text: [UInt8]) {
+    guard Self.leadingWords(of: text) == ["reset", "all"] else { return state.remember([text]) }
+    // `RESET ALL` keeps the role.
+    state.setup.removeAll { request in
+      !request[0].text.lowercased().contains(/role|authorization/)
+    }
+  }
+
+  /// Whether a query only calls `set_config` with constants, for the whole session, as dumps do.
+  private static func isSetConfig(_ text: [UInt8]) -> Bool {
+    guard text.count < 4096, Array(text.prefix(40)).text.lowercased().contains("set_config") else {
+      return false
+    }
+    let calls =
+      #/
+      \s* select (?: \s* (?:pg_catalog\.)? set_config
+        \( \s* '[^']*' \s*,\s* '(?:[^']|'')*' \s*,\s* false \s* \) \s* ,? )+ [\s;]*
+      /#
+    return text.text.wholeMatch(of: calls.ignoresCase()) != nil
+  }
+
+  /// Whether a statement outside a transaction may leave locks behind.
+  static func mayKeepLocks(after text: [UInt8]) -> Bool {
+    ["begin", "start"].contains(leadingWords(of: text).first) || isScript(text)
+      || unrestorable(in: text, mayHideSet: false) != nil
+  }
+
+  private static func isScript(_ text: [UInt8]) -> Bool {
+    text.drop { $0 != UInt8(ascii: ";") }.contains(where: ASCII.isWord)
   }
 
   /// Whether a statement ends a transaction.

@@ -37,7 +37,8 @@ struct PostgreSQLSettings: Sendable {
 
   private static let loginMethods = ["password", "md5", "scram-sha-256", "none", "gss", "sspi"]
 
-  /// Names and values for the startup message, alternating.
+  var applicationName = "loupe"
+  /// Further names and values for the startup message, alternating.
   var parameters: [String] = []
   /// `target_session_attrs`
   var target = "any"
@@ -69,6 +70,8 @@ struct PostgreSQLSettings: Sendable {
     own.channelBinding =
       try options.keyword("channel_binding", among: ["disable", "prefer", "require"]) ?? "prefer"
     own.allowedMethods = try readAllowedMethods(&options)
+    let fallback = try options.text("fallback_application_name") ?? own.applicationName
+    own.applicationName = try options.text("application_name") ?? fallback
     own.parameters = try readParameters(&options)
     settings.postgreSQL = own
   }
@@ -110,8 +113,7 @@ struct PostgreSQLSettings: Sendable {
   private static func readParameters(_ options: inout AddressOptions) throws(EngineError)
     -> [String]
   {
-    let fallback = try options.text("fallback_application_name") ?? "loupe"
-    var parameters = ["application_name", try options.text("application_name") ?? fallback]
+    var parameters: [String] = []
     if let value = try options.text("options") { parameters += ["options", value] }
     for name in ["timezone", "datestyle", "geqo"] {
       guard let value = try options.text(name), value.lowercased() != "default" else { continue }

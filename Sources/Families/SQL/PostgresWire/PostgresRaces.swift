@@ -15,7 +15,8 @@ package var postgresRaces: ProgramRaceSupport {
       ("show", _), ("deallocate", _):
       return .local
     // Frameworks send these on each new connection.
-    case ("select", "set_config"), ("select", "pg_catalog.version"), ("select", "current_schema"):
+    case ("select", "set_config"), ("select", "pg_catalog.version"), ("select", "current_schema"),
+      ("select", "pg_catalog.pg_backend_pid"):
       return words.contains { $0.lowercased() == "from" } ? .shared : .local
     default: return .shared
     }

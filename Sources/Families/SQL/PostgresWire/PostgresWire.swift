@@ -38,7 +38,12 @@ public let postgresWire: WireProtocol = {
   wire.comparable = { lines in
     lines.map { $0.replacing(/(\{"channel": .*), "process": \d+\}$/) { $0.1 + "}" } }
   }
-  wire.scratchRules = .postgreSQL
+  wire.readsKeywordAddresses = true
+  wire.unrestoredState =
+    "settings that functions made, temporary tables, prepared statements, cursors, advisory locks "
+    + "and LISTEN channels"
+  wire.hidesSessionState = true
+  (wire.scratchRules, wire.loadRules) = (.postgreSQL, PostgreSQLLoadRules())
   wire.importsFiles = true
   wire.importNeedsCatalog = true
   wire.catalog = CatalogQuery.all

@@ -5,14 +5,34 @@ extension ScratchRules {
   static let postgreSQL = ScratchRules(
     create: { "CREATE DATABASE \($0) TEMPLATE template0" },
     drop: { "DROP DATABASE \($0) WITH (FORCE)" },
-    clear: """
-      DO $$ DECLARE name text; BEGIN
-        FOR name IN SELECT nspname FROM pg_namespace WHERE nspname !~ '^pg_|^information_schema$'
-        LOOP EXECUTE format('DROP SCHEMA %I CASCADE', name); END LOOP;
-        CREATE SCHEMA public;
-        PERFORM lo_unlink(oid) FROM pg_largeobject_metadata;
-      END $$
-      """, isAboutRoles: isAboutRoles, serverWideWords: serverWideWords)
+    clear: clear, isAboutRoles: isAboutRoles, serverWideWords: serverWideWords)
+
+  /// Before PostgreSQL 15, the schema `public` belongs to a superuser, so other roles can only drop
+  /// what is in it. Dropping one object can take others along.
+  @Sendable private static func clear(_ database: String) -> String {
+    """
+    DO $$ DECLARE name text; BEGIN
+      IF current_database() <> '\(database)' THEN
+        RAISE 'the connection leads to the database % instead of \(database)', current_database();
+      END IF;
+      FOR name IN SELECT nspname FROM pg_namespace WHERE nspname !~ '^pg_|^information_schema$'
+        AND pg_has_role(nspowner, 'USAGE')
+      LOOP EXECUTE format('DROP SCHEMA %I CASCADE', name); END LOOP;
+      IF to_regnamespace('public') IS NULL THEN CREATE SCHEMA public; END IF;
+      LOOP
+        SELECT replace(type, 'statistics object', 'statistics') || ' ' || identity INTO name
+        FROM pg_depend d, pg_identify_object(classid, objid, 0)
+        WHERE refclassid = 'pg_namespace'::regclass AND refobjid = 'public'::regnamespace
+          AND NOT EXISTS (SELECT FROM pg_depend
+            WHERE (classid, objid) = (d.classid, d.objid) AND deptype IN ('i', 'e'))
+        LIMIT 1;
+        EXIT WHEN name IS NULL;
+        EXECUTE 'DROP ' || replace(name, 'composite type ', 'type ') || ' CASCADE';
+      END LOOP;
+      PERFORM lo_unlink(oid) FROM pg_largeobject_metadata;
+    END $$
+    """
+  }
 
   private static let sharedObjects: Set<Substring> = [
     "database", "role", "user", "group", "tablespace", "subscription", "system", "owned",

@@ -8,7 +8,6 @@ extension LoadSupport {
       write: "INSERT INTO load_items VALUES (:key, :n) ON CONFLICT (id) DO UPDATE SET n = :n;",
       read: "SELECT n FROM load_items WHERE id = :key;")
     support.settings = sqlSettings
-    support.removal = "DROP TABLE IF EXISTS load_items;"
     // Of the default `max_connections`, ten remain for other sessions.
     support.connectionCountMax = 90
     return support

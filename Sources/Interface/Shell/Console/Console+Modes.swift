@@ -4,7 +4,7 @@ import Workbench
 /// A state that changes what the prompt does, and that `quit` and Ctrl-D leave.
 enum PromptMode: CaseIterable {
   // A lesson, which has its own prompt, is outside all of them.
-  case data, comparison, script, playback, race, liveView, pane, grid, producer
+  case data, comparison, script, playback, race, liveView, pane, grid, producer, refusedBlock
 
   var name: String {
     switch self {
@@ -17,6 +17,7 @@ enum PromptMode: CaseIterable {
     case .grid: "grid"
     case .pane: "pane"
     case .producer: "producer"
+    case .refusedBlock: "refused block"
     }
   }
 }
@@ -32,6 +33,7 @@ extension Console {
       case .playback: player.playback != nil && screen?.isOpen == true
       case .race: script.race != nil
       case .producer: tools.producer != nil
+      case .refusedBlock: script.refusedBlock != nil
       case .liveView: screen?.focus.closesScreen == true
       case .grid: screen?.data.focus != nil
       case .pane: screen?.focus.pane != nil && screen?.focus.closesScreen == false
@@ -62,6 +64,7 @@ extension Console {
       script.race = nil
       printer.output.write("The race is discarded.\n")
     case .producer: tools.producer = nil
+    case .refusedBlock: script.refusedBlock = nil
     case .pane: _ = screen?.moveFocus(to: nil)
     case .liveView: _ = runText("\\panes off")
     case .grid:

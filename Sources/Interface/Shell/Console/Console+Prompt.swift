@@ -22,6 +22,7 @@ extension Console {
   /// An unused family has no markers, and is opened only if it has a saved cluster.
   public var prompt: String {
     if script.race != nil { return "race> " }
+    if let block = script.refusedBlock { return "\(block.name) (refused)> " }
     if tools.producer != nil { return "> " }
     if let comparison { return comparison.prompt }
     guard let family = workbench.currentFamily else { return "> " }

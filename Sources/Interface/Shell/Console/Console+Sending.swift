@@ -65,7 +65,7 @@ extension Console {
         return run { [self] outcome throws(EngineError) in
           try setVariables(from: outcome, prefix: word, in: session)
         }
-      case "\\gdesc": return run(into: describe)
+      case "\\gdesc": return describe(text, in: session, at: location)
       case "\\gexec":
         var texts: [[UInt8]] = []
         let failure = run { [self] outcome throws(EngineError) in texts = try values(of: outcome) }
@@ -152,15 +152,41 @@ extension Console {
         continue
       }
       worst = failure
-      guard script.continuesAfterFailure else { break }
+      guard script.continues(after: failure) else { break }
     }
     return worst
   }
 
-  private func describe(_ outcome: Outcome) throws(EngineError) {
-    let source = try rows(of: outcome)
+  /// As in psql, the statement is only prepared, and a following `\g` runs it.
+  private func describe(
+    _ statement: [UInt8], in hosted: HostedSession, at location: ScriptLocation?
+  )
+    -> ExitStatus?
+  {
+    script.previous.set(statement.span, family: hosted.host.family.name, session: hosted.name)
+    do throws(EngineError) { try describe(statement, in: hosted) } catch {
+      return report(error, in: text(statement.span), at: location)
+    }
+    return nil
+  }
+
+  private func describe(_ statement: [UInt8], in hosted: HostedSession) throws(EngineError) {
+    try workbench.waitForStatements()
+    guard !hosted.isWaiting else { throw .stillWaiting(hosted.label) }
+    let described: [Column]
+    if let remote = hosted.session as? any RemoteSession {
+      described = try remote.columns(of: statement)
+    } else if let preparer = hosted.session.statementPreparer {
+      described = try preparer.outline(of: statement.span, parameterTypes: []).columns ?? []
+    } else {
+      throw .notSupportedYet("\\gdesc in this topology")
+    }
+    guard !described.isEmpty else {
+      return try render(
+        .message("The command has no result, or the result has no columns."), to: printer.target)
+    }
     var batch = RowBatch(columnCount: 2)
-    for column in source.columns {
+    for column in described {
       batch.append(column.name)
       batch.append(column.type)
     }

@@ -89,6 +89,9 @@ public final class Console {
     isVerbatim: Bool = false, into consumer: Consumer? = nil
   ) -> ExitStatus? {
     if script.race != nil { return collect(statement, at: location) }
+    let isAtServer = !workbench.servers.isEmpty && workbench.isAtServer(hostedSession)
+    if isAtServer { workbench.serverBackground.didStep = hooks.repaintServerPanes }
+    defer { if isAtServer { workbench.serverBackground.didStep = nil } }
     if script.typedEntry != nil, let (text, own) = listener(replacing: statement, in: hostedSession)
     {
       return run(text.span, in: own, at: location, isVerbatim: isVerbatim, into: consumer)
@@ -186,7 +189,7 @@ public final class Console {
     for range in hostedSession.session.statementRanges(in: text.span) {
       if let status = runExactly(text.span.extracting(range), in: hostedSession, at: location) {
         worst = status
-        guard script.continuesAfterFailure else { break }
+        guard script.continues(after: status) else { break }
       }
     }
     return worst
@@ -306,6 +309,11 @@ public final class Console {
     // limit.
     if error.category == .interrupted, workbench.interrupt.isSet {
       return timeLimit.isSet ? .timeLimit : .interrupted
+    }
+    if let label = error.lostSession {
+      // The errors of a file that `\compare` runs are not shown as such.
+      if comparedRun == nil { workbench.acknowledgeLoss(of: label) }
+      return .cannotOpen
     }
     return error == workbench.openingError ? .cannotOpen : .statementFailed
   }

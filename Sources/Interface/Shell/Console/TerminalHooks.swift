@@ -37,4 +37,6 @@ public struct TerminalHooks {
   public var sleep: (_ milliseconds: Int) -> Void = { _ in }
   /// Keeps the panes moving during a command that waits.
   public var repaint: () -> Void = {}
+  /// Keeps the panes of real servers moving while a statement waits for one.
+  public var repaintServerPanes: () -> Void = {}
 }

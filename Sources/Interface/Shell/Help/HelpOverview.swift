@@ -23,14 +23,29 @@ enum HelpOverview {
     ("", "loupe serve", "accept your application's drivers (\\help serve)"),
   ]
 
+  private static let commandsAtServer: [(label: String, name: String, text: String)] = [
+    ("Inspect", "\\view", "list the views that the server offers"),
+    ("", "\\panes", "show them live"),
+    ("", "\\why", "explain the last query, without running it again"),
+    ("", "\\conninfo", "show where statements go"),
+    ("Try out", "\\session B", "open another connection"),
+    ("", "\\load there 50/s", "send requests in the background (sql, doc, kv)"),
+    ("Files", "\\export", "write a query's result to a file"),
+    ("", "\\dump FILE", "copy the database to a script (sql, kv)"),
+    ("Leave", "\\connect here", "switch to the built-in engine, where all commands work"),
+    ("", "\\disconnect", "close the connections"),
+  ]
+
   /// The page of `\help`, which fits an 80×24 screen and leads to all other pages.
   static func tasks(in workbench: Workbench) -> [HelpBlock] {
     let other: String = workbench.families.prefix(2).last?.name ?? ""
     let own: String = workbench.currentFamily?.name ?? other
+    let server = workbench.chosenServer(of: workbench.currentFamilyIndex)?.engine.connection
     return [
       .paragraph(
-        "Type a statement. `\(other)` switches to \(other); \\families lists the databases."),
-      .blank, .labeledRows(commandsByTask), .blank,
+        server.map { "Statements run on \($0.summary), and are final." }
+          ?? "Type a statement. `\(other)` switches to \(other); \\families lists the databases."),
+      .blank, .labeledRows(server == nil ? commandsByTask : commandsAtServer), .blank,
       .paragraph("\\help WORDS searches all help, and so does `? WORDS`. \\q quits."),
       .paragraph(
         "Try \\help \(own), \\help commands, \\help faults, \\help prompt or \\help keys."),

@@ -77,6 +77,9 @@ struct MetaCommand: Sendable {
   /// A released spelling that still works, but is not taught.
   var olderSyntax: String?
   var strictness = Strictness.refuses
+  /// Whether it would mislead or harm while the current family's statements go to a real server.
+  var isBuiltInOnly = false
+  var laterLines = LaterLines.unaffected
   /// A one-line description for command lists.
   var summary: String
   /// Further help text, one paragraph per element.
@@ -97,6 +100,9 @@ struct MetaCommand: Sendable {
     [.engine, .faults].contains(group)
       || ["clients", "echo", "families", "help", "view"].contains(name)
   }
+
+  /// Whether the command runs as usual among the statements of a race or of a refused block.
+  var runsInsideBlocks: Bool { ["help", "quit", "echo", "pane", "panes"].contains(name) }
 
   private static let independentNames: Set = [
     "clients", "echo", "families", "help", "history", "pane", "panes", "qecho", "quit", "session",
@@ -161,6 +167,9 @@ struct MetaCall {
   func run() throws(EngineError) -> Outcome? {
     if console?.script.restriction != nil, command.name != "unrestrict" {
       throw .usage("commands are restricted; only \\unrestrict KEY is allowed")
+    }
+    if command.isBuiltInOnly {
+      try workbench.expectLocalEngine(workbench.currentFamilyIndex, for: "\\" + command.name)
     }
     if !command.runsBesideStatements { try workbench.waitForStatements() }
     workbench.budget.statement.set(Array("\\\(command.name) \(rest)".utf8).span)

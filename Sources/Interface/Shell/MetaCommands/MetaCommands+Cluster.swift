@@ -12,7 +12,7 @@ extension MetaCommand {
   private static let topologyCommands: [MetaCommand] = [
     MetaCommand(
       name: "topology", group: .cluster,
-      syntax: "[[FAMILY] (KIND [SETTING …] | off)]",
+      syntax: "[[FAMILY] (KIND [SETTING …] | off)]", laterLines: .redirected,
       summary: "run a family as a simulated cluster",
       details: [
         "`cluster` runs the kind of cluster that the real system runs, with its failures and "

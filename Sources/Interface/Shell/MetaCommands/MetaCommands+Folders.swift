@@ -4,7 +4,7 @@ import Workbench
 extension MetaCommand {
   static let folderCommands: [MetaCommand] = [
     MetaCommand(
-      name: "save", group: .data, syntax: "DIR",
+      name: "save", group: .data, syntax: "DIR", isBuiltInOnly: true,
       summary: "save all data to a new folder and store later changes there",
       details: [
         "The data of each family that you have used is written to a subfolder of DIR, as "
@@ -21,7 +21,8 @@ extension MetaCommand {
         .after(unsaved)
     },
     MetaCommand(
-      name: "open", group: .data, syntax: "DIR", summary: "open a saved folder",
+      name: "open", group: .data, syntax: "DIR", isBuiltInOnly: true, laterLines: .redirected,
+      summary: "open a saved folder",
       details: [
         "DIR is a folder created by \\save or `loupe DIR`. Opening it closes all current "
           + "sessions. The "

@@ -7,7 +7,7 @@ import Workbench
 extension MetaCommand {
   /// `\sample`: loads sample data.
   static let sampleCommand = MetaCommand(
-    name: "sample", group: .data, syntax: "[NAME [SEED]]",
+    name: "sample", group: .data, syntax: "[NAME [SEED]]", isBuiltInOnly: true,
     summary: "load sample data into the current family",
     details: [
       "With no argument, \\sample lists the available samples.",

@@ -54,7 +54,7 @@ extension MetaCommand {
       return .message("went back \(steps), to before: \(text)")
     },
     MetaCommand(
-      name: "fork", group: .time, syntax: "[NAME | drop NAME]",
+      name: "fork", group: .time, syntax: "[NAME | drop NAME]", laterLines: .redirected,
       summary:
         "switch to a fork (a copy) of the current database; with no argument, list the forks",
       details: [
@@ -71,6 +71,8 @@ extension MetaCommand {
     ) { (call) throws(EngineError) in try ForkCommand.run(call) },
     MetaCommand(
       name: "baseline", group: .time, syntax: "(save | restore | reset) [NAME]",
+      isBuiltInOnly: true,
+      laterLines: .redirected,
       summary: "remember the data of all families, or return to it, as before each test",
       details: [
         "`restore` discards every change since `save`, with all sessions, forks, clusters, faults "

@@ -34,7 +34,8 @@ extension Screen {
     }
     drawCard(prompt, footer: frame.layout.framesTranscript ? "" : scrollNote, on: &canvas)
     // A lesson's history includes its hidden setup, such as the cause of an incident.
-    let hidesTimeline = lessonPanes != nil && console.player.playback == nil && focus.pane == nil
+    let hidesTimeline =
+      console.player.playback == nil && (lessonPanes != nil && focus.pane == nil || showsServer)
     frame.timelineBar =
       hidesTimeline
       ? TimelineBar()

@@ -122,7 +122,9 @@ extension Screen {
     }
     hints +=
       viewHints + (lists ? [("D", "drawing")] : []) + [("z", "zoom")]
-    hints.append(playing.clock.hasEvents ? (".", "step") : ("←→", "back, forward"))
+    if !showsServer {
+      hints.append(playing.clock.hasEvents ? (".", "step") : ("←→", "back, forward"))
+    }
     let canGoBack = isNested(index) || !filter(ofPane: index).isEmpty
     let leave =
       canGoBack ? ("Esc", "back") : focus.closesScreen ? ("q", "close") : ("Esc", "prompt")
@@ -146,6 +148,11 @@ extension Screen {
     ("mouse", "click a row, session or step; the wheel scrolls"),
   ]
 
+  /// The keys that move through time are described by their commands, which a server refuses.
+  private var availableKeys: [Hint] {
+    Self.keys.filter { !showsServer || !$0.effect.contains("(\\") }
+  }
+
   var keysFigure: Figure {
     let own = focus.pane.map { panes[$0].panel.keys } ?? []
     let rows =
@@ -155,7 +162,7 @@ extension Screen {
           String(key.character),
           "\(key.label): \(command)\(key.isDraft || Self.isDestructive(key.command) ? " …" : "")"
         )
-      } + (data.focus == nil ? Self.keys : Self.dataKeys)
+      } + (data.focus == nil ? availableKeys : Self.dataKeys)
     return .table(
       FigureTable(
         [], rows: rows.map { .init(styled: [FigureText($0.keys, .accent), FigureText($0.effect)]) })

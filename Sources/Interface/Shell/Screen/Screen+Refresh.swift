@@ -107,6 +107,25 @@ extension Screen {
     }
   }
 
+  /// Whether the current family is on a real server, which has no steps to go back to.
+  var showsServer: Bool {
+    console.workbench.chosenServer(of: console.workbench.currentFamilyIndex) != nil
+  }
+
+  /// Reads the panes of real servers, which is safe while a statement waits for one.
+  public func refreshServerPanes() {
+    let workbench = console.workbench
+    guard isOpen, frame.mode != .comparison, console.player.playback == nil else { return }
+    for (index, slot) in slots.enumerated() {
+      guard let view = slot.view, workbench.chosenServer(of: view.familyIndex) != nil,
+        view.shared == nil || view.shared == .load, !isHiddenViewOfServer(view, index)
+      else { continue }
+      var figure = loadFigure(inPane: index) ?? view.figure(in: workbench, mayWait: false)
+      if case .panel(let panel) = figure { figure = .panel(slot.titled(panel)) }
+      slot.pane.update(figure, title: view.topic, startsStep: false)
+    }
+  }
+
   /// A real server is asked only for the panes that can be seen.
   private func isHiddenViewOfServer(_ view: Watch.View, _ index: Int) -> Bool {
     console.workbench.chosenServer(of: view.familyIndex) != nil && view.shared == nil

@@ -1,3 +1,6 @@
+import EngineAPI
+import Workbench
+
 /// The stack of open `\if` blocks, which determines whether script lines run.
 ///
 ///     \if :is_new   … runs if the text is true
@@ -58,5 +61,39 @@ struct Conditions {
       return false
     }
     return nil
+  }
+}
+
+extension ScriptRunner {
+  /// Handles `\if`, `\elif`, `\else` and `\endif`.
+  mutating func runConditional(
+    _ word: Substring, _ line: String, at location: ScriptLocation?
+  ) -> Bool {
+    let conditions = console.script.conditions
+    var truth: Bool? = true
+    if word == "\\if" && conditions.isActive || word == "\\elif" && conditions.isUndecided {
+      do throws(EngineError) {
+        let text = try console.parse(command: line).arguments.joined(separator: " ")
+        truth = Conditions.boolean(of: text)
+        if truth == nil {
+          console.printer.warn([
+            Notice("\"\(text)\" is neither true nor false, and counts as false")
+          ])
+        }
+      } catch {
+        truth = nil
+        guard recordFailure(console.report(error, in: "", at: location)) else { return false }
+      }
+    }
+    let isPlaced: Bool
+    switch word {
+    case "\\if":
+      console.script.conditions.begin(truth ?? false)
+      isPlaced = true
+    case "\\endif": isPlaced = console.script.conditions.end()
+    default: isPlaced = console.script.conditions.else(truth ?? false, isLast: word == "\\else")
+    }
+    guard !isPlaced else { return true }
+    return recordFailure(console.report(.usage("\(word): no matching \\if"), in: "", at: location))
   }
 }

@@ -11,6 +11,8 @@ public final class ScriptContext {
   var operations: [String: [OperationStep]] = [:]
   /// Set between `\race` and `\race end`.
   var race: RaceDraft?
+  /// Set from a refused `\race` or `\compare` to the end of its lines.
+  var refusedBlock: RefusedBlock?
   /// The `\if` stack, which determines whether script lines are run or skipped.
   var conditions = Conditions()
   /// Set while a line that is marked with `!` runs.
@@ -46,7 +48,9 @@ public final class ScriptContext {
   /// The number of running scripts; 0 at the prompt.
   var runDepth: Int { paths.count }
 
-  var continuesAfterFailure: Bool { stopsOnError.map { !$0 } ?? keepsGoing }
+  func continues(after failure: ExitStatus) -> Bool {
+    failure.allowsContinuing && stopsOnError.map { !$0 } ?? keepsGoing
+  }
 
   func checkDepth() throws(EngineError) {
     guard runDepth < Self.runDepthMax else {

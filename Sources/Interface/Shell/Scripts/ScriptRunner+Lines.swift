@@ -14,6 +14,14 @@ extension ScriptRunner {
       family: console.raceAddress.family, session: Workbench.mainSession)
   }
 
+  /// Prepares for a read that may block. A server's load goes on until input arrives.
+  func awaitInput() {
+    console.flushBeforeWaiting()
+    while console.workbench.budget.backgroundWork?.step() == true, !reader.isAtEnd,
+      !reader.source.waitForInput(milliseconds: 1)
+    {}
+  }
+
   /// Skips the rest of a line if it begins with `#`.
   mutating func skipComment(to lineEnd: Int) -> Bool {
     guard let first = firstNonBlank(to: lineEnd), reader.buffer[first] == UInt8(ascii: "#") else {

@@ -16,12 +16,12 @@ public struct ScriptRunner {
   let console: Console
   var reader: LineReader
   /// The file name for error locations; nil for unnamed text (`-c`).
-  private let name: String?
+  let name: String?
   private let keepsGoing: Bool
   private var lineNumber = 1
   /// The number of upcoming input bytes that the session has already prefetched.
   private var prefetchedByteCount = 0
-  private var status = ExitStatus.ok
+  private(set) var status = ExitStatus.ok
   private var failureCount = 0
   /// The beginning of a statement that a command has interrupted: psql's query buffer.
   var pending: (text: [UInt8], session: HostedSession)?
@@ -31,6 +31,8 @@ public struct ScriptRunner {
   var expectsFailure = false
   /// Set once a recording's first line has pinned the clock.
   var earlierPin: Int64??
+  /// Whether this script has begun a ``RefusedBlock``, and whether it ends with that block.
+  var (hasRefusedBlock, stopsAfterBlock) = (false, false)
 
   /// - Parameter keepsGoing: whether to continue after a failed statement; nil uses the console's
   ///   setting.
@@ -53,7 +55,7 @@ public struct ScriptRunner {
   public mutating func run() -> ExitStatus {
     while !console.isQuitting {
       let buffered = reader.bufferedLineEnd
-      if buffered == nil { console.flushBeforeWaiting() }
+      if buffered == nil { awaitInput() }
       let lineEnd = buffered ?? reader.nextLineEnd()
       // After an interrupt the line may be incomplete, so do not run it.
       if console.workbench.interrupt.isSet {
@@ -73,6 +75,7 @@ public struct ScriptRunner {
       if name != nil { console.hooks.refreshPanes() }
     }
     console.printer.endProgress()
+    reportSkippedLines()
     if let earlierPin { console.workbench.clock.unpin(to: earlierPin) }
     if let failure = reader.source.failure { _ = fail(failure) }
     return status
@@ -91,7 +94,8 @@ public struct ScriptRunner {
     }
     let byte = reader.buffer[first]
     if byte == UInt8(ascii: "\\") { return runCommand(first..<lineEnd) }
-    guard console.script.conditions.isActive else {
+    guard console.script.conditions.isActive, console.script.refusedBlock == nil else {
+      console.script.refusedBlock?.skippedCount += 1
       skipToCommand(before: lineEnd, in: console.workbench.currentFamily)
       return true
     }
@@ -204,6 +208,7 @@ public struct ScriptRunner {
     let isAllowed = console.script.restriction == nil
     if Conditions.isCondition(word) { return runConditional(word, line, at: location) }
     guard console.script.conditions.isActive else { return true }
+    if let continues = skipInRefusedBlock(command: line) { return continues }
     if console.script.race != nil, !Console.sends(line), let (text, session) = pending.take(),
       let failure = console.run(text.span, in: session, at: location), !recordFailure(failure)
     {
@@ -225,40 +230,8 @@ public struct ScriptRunner {
     }
     switch console.runCommand(line, at: location) {
     case .ok: return true
-    case let failure: return recordFailure(failure)
+    case let failure: return recordFailure(failure, ofCommand: line)
     }
-  }
-
-  /// Handles `\if`, `\elif`, `\else` and `\endif`.
-  private mutating func runConditional(
-    _ word: Substring, _ line: String, at location: ScriptLocation?
-  ) -> Bool {
-    let conditions = console.script.conditions
-    var truth: Bool? = true
-    if word == "\\if" && conditions.isActive || word == "\\elif" && conditions.isUndecided {
-      do throws(EngineError) {
-        let text = try console.parse(command: line).arguments.joined(separator: " ")
-        truth = Conditions.boolean(of: text)
-        if truth == nil {
-          console.printer.warn([
-            Notice("\"\(text)\" is neither true nor false, and counts as false")
-          ])
-        }
-      } catch {
-        truth = nil
-        guard recordFailure(console.report(error, in: "", at: location)) else { return false }
-      }
-    }
-    let isPlaced: Bool
-    switch word {
-    case "\\if":
-      console.script.conditions.begin(truth ?? false)
-      isPlaced = true
-    case "\\endif": isPlaced = console.script.conditions.end()
-    default: isPlaced = console.script.conditions.else(truth ?? false, isLast: word == "\\else")
-    }
-    guard !isPlaced else { return true }
-    return recordFailure(console.report(.usage("\(word): no matching \\if"), in: "", at: location))
   }
 
   /// Finds the end of a command that follows statements on a line, or is inside one.
@@ -492,7 +465,7 @@ public struct ScriptRunner {
     }
     status.record(failure)
     failureCount += 1
-    let continues = console.script.stopsOnError.map { !$0 } ?? keepsGoing
+    let continues = console.script.stopsOnError.map { !$0 } ?? (keepsGoing && !stopsForServer)
     return continues && failure.allowsContinuing
   }
 }

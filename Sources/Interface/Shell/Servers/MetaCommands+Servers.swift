@@ -8,15 +8,17 @@ extension MetaCommand {
     MetaCommand(
       name: "connect", aliases: ["c"], group: .session,
       syntax: "ADDRESS | here | there | [DATABASE | - [ROLE]]", strictness: .readsItsText,
+      laterLines: .redirected,
       summary: "connect to a real server, or switch to another database",
       details: [
         "ADDRESS is SCHEME://[USER[:PASSWORD]@]HOST[:PORT][,HOST…][/DATABASE][?OPTION=VALUE&…]. "
           + "The scheme selects the family: postgresql, mongodb, redis, cassandra, bolt, http, "
-          + "kafka or amqp. `here` switches to the family's built-in engine, and `there` switches "
-          + "back to the server.",
-        "You can also set the password with LOUPE_PASSWORD, PGPASSWORD, REDISCLI_AUTH or "
-          + "NEO4J_PASSWORD, or for PostgreSQL in ~/.pgpass. A password in an address is never "
-          + "written to the history file or to a recording.",
+          + "kafka or amqp. PostgreSQL also takes `host=HOST dbname=DATABASE`. `here` switches to "
+          + "the family's built-in engine, and `there` switches back to the server.",
+        "At a terminal, Loupe asks for a missing password. You can also set PGPASSWORD, "
+          + "REDISCLI_AUTH or NEO4J_PASSWORD, or use ~/.pgpass. LOUPE_PASSWORD applies only to the "
+          + "address on the command line. A password in an address is never written to the "
+          + "history file or to a recording.",
         "To use TLS, specify rediss, amqps, https, bolt+s, `tls=true`, or PostgreSQL's `sslmode`. "
           + "`ca=FILE` sets the certificate authority, and `insecure=true` disables certificate "
           + "verification. `cert=FILE`, `key=FILE` and `key_password` set a client certificate.",
@@ -34,14 +36,14 @@ extension MetaCommand {
           + "channel_max, blocked_connection_timeout.",
         "Loupe ignores tuning options, such as pool sizes, and prints a notice. Unknown options, "
           + "invalid values and conflicting options are rejected before Loupe connects.",
-        "Each session has its own connection. If the connection drops, Loupe reconnects on "
-          + "the next statement and restores the session's settings. A statement that was running "
-          + "fails, except in Kafka, whose brokers discard duplicate batches. If a transaction or "
-          + "WATCH was active when the connection dropped, statements fail until you roll back. If "
-          + "the session had temporary tables, advisory locks or exclusive queues, statements "
-          + "fail until you run \\connect again.",
+        "Each session has its own connection. If it drops in sql, kv or queue, a script stops. "
+          + "The prompt refuses the next statement and says what was lost; the one after it "
+          + "reconnects. The other families reconnect by themselves. If a transaction or WATCH was "
+          + "active, statements fail until you roll back. If the session had temporary tables, "
+          + "advisory locks or exclusive queues, they fail until you run \\connect again.",
         "On a server, \\view lists the views that it offers, and `\\load there` and `\\race there` "
-          + "run experiments. \\undo, faults and lessons work only with the built-in engines.",
+          + "run experiments. \\undo, \\sample, faults and lessons work only with the built-in "
+          + "engines.",
       ],
       examples: [
         .init(
@@ -51,8 +53,8 @@ extension MetaCommand {
       ]
     ) { (call) throws(EngineError) in
       let (workbench, word) = (call.workbench, call.arguments.first ?? "")
-      if AddressSecret.start(in: word[...]) != nil {
-        let connection = try workbench.connect(to: word)
+      if let address = serverAddress(in: call.arguments) {
+        let connection = try workbench.connect(to: address)
         return .message(
           "\(workbench.currentFamily?.name ?? "") is connected to \(connection.summary)")
       }
@@ -74,7 +76,7 @@ extension MetaCommand {
       return try workbench.execute(text.span, in: try workbench.currentSession())
     },
     MetaCommand(
-      name: "disconnect", group: .session, syntax: "[FAMILY]",
+      name: "disconnect", group: .session, syntax: "[FAMILY]", laterLines: .redirected,
       summary: "disconnect from a real server and return to the built-in engine"
     ) { (call) throws(EngineError) in
       let family = try call.family()
@@ -96,7 +98,26 @@ extension MetaCommand {
     let label = try workbench.currentSession().label
     let server = workbench.chosenServer(of: workbench.currentFamilyIndex)
     let location = server.map { "with \($0.engine.connection.summary)" } ?? "in this process"
-    return .message("This is session \(label), \(location).")
+    let login = workbench.loginSummary.map { "\nIt uses \($0)." } ?? ""
+    return .message("This is session \(label), \(location).\(login)")
+  }
+
+  /// A URL or a connection string. `dbname=shop` by itself names a database of the same server.
+  private static func serverAddress(in arguments: [String]) -> String? {
+    guard let first = arguments.first else { return nil }
+    guard case let text = String(first.trimmingPrefix("\"")), KeywordAddress.isOne(text) else {
+      return AddressSecret.start(in: first[...]) == nil ? nil : first
+    }
+    // The shell has removed the quotes around each value, or around the whole string.
+    let address =
+      arguments.count == 1
+      ? String(text.dropLast(first.hasPrefix("\"") && text.hasSuffix("\"") ? 1 : 0))
+      : arguments.map { word in
+        guard let sign = word.firstIndex(of: "=") else { return word }
+        let value = word[sign...].dropFirst().replacing(/['\\]/) { "\\" + $0.0 }
+        return "\(word[...sign])'\(value)'"
+      }.joined(separator: " ")
+    return (try? KeywordAddress.options(in: address))?.keys.sorted() == ["dbname"] ? nil : address
   }
 
   /// Extracts the database name for \connect. psql allows a trailing semicolon, and dumps write

@@ -7,7 +7,7 @@ import Workbench
 extension MetaCommand {
   static let timelineCommands: [MetaCommand] = [
     MetaCommand(
-      name: "timeline", group: .time,
+      name: "timeline", group: .time, isBuiltInOnly: true,
       summary: "list recent statements and faults, and mark the current position",
       details: [
         "Each statement, fault or clock advance counts as one step, also in a script. Use "

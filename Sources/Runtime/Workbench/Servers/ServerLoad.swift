@@ -9,36 +9,37 @@ import Topologies
 /// 1. Time in which the clients could not run is not counted, so that a busy Loupe never looks like
 ///    an outage of the server.
 /// 2. Lost writes are known only from the final read, which precedes the removal of the data.
+/// 3. Together, the loads leave a quarter of the connections that were free when they began.
 package final class ServerLoad {
   private static let stepMillisecondsMax: Int64 = 500
-  /// How long `\load off` waits for the requests in flight, and for a statement of its own.
+  /// How long `\load off` waits for the requests in flight.
   private static let timeoutMilliseconds: Int64 = 20_000
+  /// The pool of a load without `clients=N`, with and without knowing the server's limit.
+  private static let poolSizeMax = (known: 32, unknown: 4)
 
-  private let server: any BackgroundServer
+  package let server: any BackgroundServer
   private let runner: LoadRunner
-  private let support: OutcomeSupport
   private let endpoint: String
   private var lastMilliseconds: Int64
   private var skippedMilliseconds: Int64 = 0
-  /// The name of the default load's data and the statements that remove it, while it exists.
-  package private(set) var data: (name: String, removal: String)?
+  /// The connections that further loads may take; nil if the server does not reveal its limit.
+  private var connectionBudget: Int?
+  /// The default load's data, while it exists.
+  package private(set) var data: (any LoadData)?
   private var findings: LoadFindings?
-  /// The connection for the setup, the final read and the removal.
-  private var own: (session: any Session, client: ExperimentClient)?
-  private let ownSetup: [String]
+  /// Why the default load's values are no longer checked.
+  private var uncheckedReason: String?
 
-  /// - Parameter setup: the statements that each session needs.
-  package init(
-    on server: any BackgroundServer, at endpoint: String, of family: Family, setup: [String]
-  ) {
-    (self.server, self.endpoint, support, ownSetup) = (
-      server, endpoint, family.outcomeSupport, setup
-    )
+  package init(on server: any BackgroundServer, at endpoint: String, of family: Family)
+    throws(EngineError)
+  {
+    (self.server, self.endpoint) = (server, endpoint)
+    connectionBudget = try server.freeConnectionCount().map { $0 * 3 / 4 }
     lastMilliseconds = server.nowMilliseconds
     runner = LoadRunner(
       server, of: family, clock: StatementClock(),
       budget: StatementBudget(interrupt: InterruptFlag()), seed: UInt64(abs(lastMilliseconds)))
-    runner.newPrimary = server.newPrimary
+    runner.server = .init(newPrimary: server.newPrimary, hasLostConnection: server.isLost)
   }
 
   package var isRunning: Bool { runner.isRunning }
@@ -46,28 +47,61 @@ package final class ServerLoad {
 
   package var viewModel: LoadViewModel {
     runner.viewModel(
-      ofServer: endpoint, findings: findings, skippedMilliseconds: Int(skippedMilliseconds))
+      ofServer: endpoint, findings: findings, skippedMilliseconds: Int(skippedMilliseconds),
+      uncheckedReason: uncheckedReason)
+  }
+
+  /// The connections that a new load may open.
+  /// - Parameter wanted: the value of `clients=`.
+  package func poolSize(wanted: Int?) throws(EngineError) -> Int {
+    guard let budget = connectionBudget else { return wanted ?? Self.poolSizeMax.unknown }
+    // The default load has a pool for its reads, and one for its writes.
+    let size = wanted ?? min(Self.poolSizeMax.known, max(2, budget / 3 * 2))
+    guard size > budget else { return size }
+    throw EngineError(
+      "load", .limit,
+      "\(endpoint) has too few free connections for \(counted(size, "client")) of a load",
+      hint: "Loads leave a quarter of the free connections to other clients. "
+        + (budget > 0 ? "Use at most clients=\(budget)." : "None are left for this load."))
   }
 
   /// Creates the default load's data.
-  package func prepare(_ name: String, setup: [String], removal: String, _ interrupt: InterruptFlag)
-    throws(EngineError)
+  /// - Parameter server: has the settings of the session that starts that load.
+  package func makeData(keyCount: Int, connectionCount: Int, through server: any BackgroundServer)
+    throws(EngineError) -> any LoadData
   {
-    for statement in setup { _ = try run(statement, interrupt) }
-    data = (name, removal)
+    let made = try server.makeData(keyCount: keyCount, connectionCount: connectionCount)
+    data = made
+    return made
   }
 
   package func start(_ definition: LoadDefinition) throws(EngineError) {
     if isRunning { advance() } else { lastMilliseconds = server.nowMilliseconds }
+    connectionBudget? -= definition.connectionCountMax
     try runner.perform(.start(definition))
   }
 
   package func advance() {
     guard isRunning else { return }
     let now = server.nowMilliseconds
+    guard now > lastMilliseconds else { return }
     let step = now - exchange(&lastMilliseconds, with: now)
     if step > Self.stepMillisecondsMax { skippedMilliseconds += step }
+    if data?.mayHaveExpired == true { stopChecking(because: "keys have expired") }
     runner.serve(afterMilliseconds: step > Self.stepMillisecondsMax ? 0 : Int(step))
+  }
+
+  /// Gives the requests in flight a turn, and starts no others.
+  /// - Returns: whether all have ended.
+  func finishRequests() -> Bool {
+    guard isRunning else { return true }
+    runner.serve(afterMilliseconds: 0)
+    return !runner.hasRequestsInFlight
+  }
+
+  private func stopChecking(because reason: String) {
+    uncheckedReason = reason
+    runner.stopChecking()
   }
 
   /// Stops sending, reads the default load's keys once more, and removes them. If it fails, it can
@@ -82,70 +116,36 @@ package final class ServerLoad {
       advance()
     }
     runner.abandonRequests()
+    try server.close()
     guard let data else { return }
-    var failure: EngineError?
-    findings =
-      findings
-      ?? runner.markLosses { [self] text in
-        do throws(EngineError) { return try run(text, interrupt) } catch { failure = error }
-        return nil
-      }
     do throws(EngineError) {
-      if let failure { throw failure }
-      try remove(interrupt)
+      if findings == nil, uncheckedReason == nil { try check(data) }
+      try data.remove(keys: runner.writtenKeys.sorted(), isLeaving: false)
+      self.data = nil
     } catch {
       throw EngineError(
         error.code, error.category,
         "the load is off, but \(data.name) is still on the server: \(error.message)",
-        hint: "Run \\load off again once the server answers.")
+        hint: "Run \\load off to try again.")
     }
+  }
+
+  private func check(_ data: any LoadData) throws(EngineError) {
+    guard !data.mayHaveExpired else { return stopChecking(because: "keys have expired") }
+    guard let values = try data.values(of: runner.checkedKeys) else {
+      return stopChecking(because: "the server has evicted keys")
+    }
+    findings = runner.markLosses(in: values)
   }
 
   /// Ends the loads, because the user is leaving the server.
   /// - Returns: a notice if data remains there.
   package func close() -> String? {
-    defer { try? server.close() }
     runner.abandonRequests()
-    try? remove(InterruptFlag(), timeout: 3000)
-    return data.map { "the load's data, \($0.name), could not be removed from \(endpoint)" }
-  }
-
-  private func remove(_ interrupt: InterruptFlag, timeout: Int64 = timeoutMilliseconds)
-    throws(EngineError)
-  {
-    guard let removal = data?.removal else { return }
-    for key in removal.contains(":key") ? runner.writtenKeys.sorted() : [0] {
-      let text = LoadDefinition.filling(removal, with: [("key", key)])
-      _ = try run(String(decoding: text, as: UTF8.self), interrupt, timeout: timeout)
-    }
-    data = nil
-    own.take()?.client.close()
-  }
-
-  private func run(
-    _ statement: String, _ interrupt: InterruptFlag, timeout: Int64 = timeoutMilliseconds
-  ) throws(EngineError) -> RecordedValue {
-    guard let (session, client) = own else {
-      let session = try server.openSession(named: "(setup)")
-      own = (session, ExperimentClient(session: session, support))
-      for text in ownSetup { _ = try run(text, interrupt, timeout: timeout) }
-      return try run(statement, interrupt, timeout: timeout)
-    }
-    let start = server.nowMilliseconds
-    client.submit(Array(statement.utf8))
-    while client.isWaiting {
-      try server.advance()
-      for case .finished(let wait) in server.events.take(where: { $0.session == session.name }) {
-        client.receive(wait.result)
-      }
-      let waited = server.nowMilliseconds - start
-      guard client.isWaiting, waited > 1 else { continue }
-      advance()
-      server.pause()
-      if interrupt.isSet || waited > timeout { client.timeOut(after: Int(timeout) * 1_000_000) }
-    }
-    if let result = client.result, result.failure == nil { return result.value }
-    own.take()?.client.close()
-    throw interrupt.isSet ? .interrupted() : client.result?.failure ?? .abandoned
+    try? server.close()
+    guard let data = data.take(),
+      (try? data.remove(keys: runner.writtenKeys.sorted(), isLeaving: true)) == nil
+    else { return nil }
+    return "the load's data, \(data.name), could not be removed from \(endpoint)"
   }
 }

@@ -18,6 +18,8 @@ extension Workbench {
   @discardableResult
   public func connect(to address: String) throws(EngineError) -> RemoteConnection {
     guard let findServer else { throw .usage("cannot connect to a server from a lesson or a copy") }
+    budget.backgroundWork = serverBackground
+    defer { if servers.isEmpty { budget.backgroundWork = nil } }
     return try connect(try findServer(address))
   }
 
@@ -29,6 +31,7 @@ extension Workbench {
     configuration.journalDisabledReason = "a real server has no undo history"
     let host = try EngineHost(configuration, disk: MemoryDisk())
     guard let engine = host.engine as? any RemoteEngine else { throw .builtInOnly("this family") }
+    engine.askPassword = askPassword
     _ = try host.hostedSession(named: Self.mainSession)
     disconnect(index)
     servers.append(ConnectedServer(familyIndex: index, host: host, engine: engine))
@@ -48,6 +51,7 @@ extension Workbench {
     let notice = server.load?.close()
     if let notice { notices.append(Notice(notice)) }
     try? server.engine.close()
+    if servers.isEmpty, budget.backgroundWork === serverBackground { budget.backgroundWork = nil }
     clearCachedState()
     return notice
   }
@@ -96,9 +100,23 @@ extension Workbench {
     while server.engine.nowMilliseconds < end {
       if interrupt.isSet { throw .interrupted() }
       server.engine.pause()
-      for server in servers { server.load?.advance() }
+      budget.backgroundWork?.step()
       try server.host.advance()
       didPause()
+    }
+  }
+
+  /// Called once the user has seen an error that has a ``EngineError/lostSession``.
+  package func acknowledgeLoss(of label: String) {
+    for hosted in servers.flatMap(\.host.hostedSessions) where hosted.label == label {
+      (hosted.session as? any RemoteSession)?.acknowledgeLoss()
+    }
+  }
+
+  /// The current session's database and user on a real server; nil if it names neither.
+  public var loginSummary: String? {
+    ((currentSessionIfOpen?.session as? any RemoteSession)?.loginSummary).flatMap {
+      $0.isEmpty ? nil : $0
     }
   }
 
@@ -108,9 +126,11 @@ extension Workbench {
 
   /// Checks that the family is using its local engine.
   /// - Throws: `unsupported` if its statements go to a server.
-  package func expectLocalEngine(_ familyIndex: Int) throws(EngineError) {
+  package func expectLocalEngine(_ familyIndex: Int, for feature: String = "this")
+    throws(EngineError)
+  {
     guard let server = chosenServer(of: familyIndex) else { return }
-    var error = EngineError.builtInOnly("this")
+    var error = EngineError.builtInOnly(feature)
     error.detail =
       "\(families[familyIndex].name) is connected to \(server.engine.connection.summary)."
     throw error
@@ -118,6 +138,16 @@ extension Workbench {
 }
 
 extension EngineError {
+  private static let lossField = "lost session"
+
+  /// Set if a real server's session was lost with its state. Later statements would run without
+  /// that state, so a script must stop. The text is the label of the session that has refused a
+  /// statement, or empty if the statement itself met the loss.
+  package var lostSession: String? {
+    get { driverFields[Self.lossField] }
+    set { driverFields[Self.lossField] = newValue }
+  }
+
   package static func notConnected(_ family: String) -> EngineError {
     .usage("\(family) is not connected to a server", hint: "See \\help connect.")
   }

@@ -7,6 +7,9 @@ extension MetaCommand {
   static let compareCommand = MetaCommand(
     name: "compare", group: .cluster,
     syntax: "[\"SETTING\" (vs \"SETTING\") … [FILE | last] | off | here vs there FILE]",
+    laterLines: .block(endings: ["off"]) { words, console in
+      console.comparison == nil && !words.isEmpty && !console.namesScript(words.last)
+    },
     summary: "run the same statements under several settings, side by side",
     details: [
       "Each setting is tested on a separate copy of your data, so your original data is not "

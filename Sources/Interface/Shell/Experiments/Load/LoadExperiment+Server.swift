@@ -6,9 +6,6 @@ import Workbench
 
 /// `\load there`.
 extension LoadExperiment {
-  /// Few enough for a server that has other users, unless `clients=N` asks for more.
-  private static let serverConnectionCountMax = 32
-
   /// Starts a load on the current family's server, and switches to that server.
   /// - Returns: a message for the user.
   func startAtServer(_ arguments: String, at console: Console?) throws(EngineError) -> String {
@@ -16,11 +13,6 @@ extension LoadExperiment {
     let index = workbench.currentFamilyIndex
     guard let server = workbench.server(of: index) else {
       throw .notConnected(workbench.currentFamily?.name ?? "")
-    }
-    guard let support = workbench.families[index].support(LoadSupport.self),
-      let removal = support.removal
-    else {
-      throw .builtInOnly("a load in this family", hint: "`\\load there` works in sql, doc and kv.")
     }
     // A load that has ended is replaced, unless it has left data behind.
     let running = server.load.flatMap { $0.isRunning || $0.data != nil ? $0 : nil }
@@ -31,31 +23,51 @@ extension LoadExperiment {
     guard !typed.isEmpty || running?.data == nil else {
       throw .usage("the server has a default load already", hint: "`\\load off` ends it.")
     }
+    // After a refusal, statements must go where they went before.
+    var isChosen = server.isChosen
+    defer { try? workbench.choose(server: isChosen) }
     try workbench.choose(server: true)
     let current = try workbench.currentSession()
-    let (background, setup, state) = try server.engine.background(like: current.session)
-    let load =
-      running
-      ?? ServerLoad(
-        on: background, at: server.engine.connection.endpoint, of: server.host.family, setup: setup)
-    let name = "loupe_load_" + server.engine.uniqueWord()
-    func renamed(_ text: String) -> String { text.replacing("load_items", with: name) }
-    var mix = typed.isEmpty ? support.simple : LoadMix(typed, requests: [typed])
-    if typed.isEmpty { mix.requests = mix.requests.map(renamed) }
-    (definition.title, definition.check) = (mix.name, mix.check)
-    (definition.sessionSetup, definition.sessionState) = (setup, state)
-    definition.connectionCountMax = Self.serverConnectionCountMax
-    definition.writesNewKeys = typed.isEmpty && definition.keyCount == nil && !definition.isSkewed
-    try add(mix, to: &definition, in: current, console)
-    if typed.isEmpty {
-      try load.prepare(
-        name, setup: mix.setup.map(renamed), removal: renamed(removal), workbench.interrupt)
+    let background = try server.engine.background(like: current.session)
+    guard running?.server.hasSameTarget(as: background) != false else {
+      throw .usage(
+        "the running load has another database, user or settings than this session",
+        hint: "The loads on a server share those. `\\load off` ends the running load.")
     }
-    try load.start(definition)
+    let endpoint = server.engine.connection.endpoint
+    let load =
+      if let running { running } else {
+        try ServerLoad(on: background, at: endpoint, of: server.host.family)
+      }
+    (definition.sessionSetup, definition.sessionState) = background.localSetup
+    definition.connectionCountMax = try load.poolSize(wanted: definition.clientCount)
+    if typed.isEmpty {
+      try addDefaultRequests(to: &definition, of: load, server.host.family, through: background)
+    } else {
+      try add(LoadMix(typed, requests: [typed]), to: &definition, in: current, console)
+    }
     workbench.set(load, ofServer: index)
-    let own = ": reads and writes.\nIts data is \(name), which \\load off removes."
-    return "Sending \(counted(definition.rate, "request")) a second to "
-      + server.engine.connection.endpoint + (typed.isEmpty ? own : ".")
+    try load.start(definition)
+    isChosen = true
+    let data = load.data.map {
+      ": reads and writes.\nIts data is \($0.name), which \\load off removes"
+    }
+    return "Sending \(counted(definition.rate, "request")) a second to \(endpoint)"
+      + (typed.isEmpty ? data ?? "" : "")
+      + ".\nIt opens at most \(counted(definition.connectionCountMax, "connection"))."
+  }
+
+  private func addDefaultRequests(
+    to definition: inout LoadDefinition, of load: ServerLoad, _ family: Family,
+    through background: any BackgroundServer
+  ) throws(EngineError) {
+    definition.writesNewKeys = definition.keyCount == nil && !definition.isSkewed
+    let data = try load.makeData(
+      keyCount: definition.keyCount ?? LoadRunner.newKeyCountMax,
+      connectionCount: definition.connectionCountMax, through: background)
+    let simple = family.support(LoadSupport.self)?.simple
+    (definition.title, definition.check) = (simple?.name ?? "", simple?.check)
+    definition.requests = [(nil, [data.requests.write]), (nil, [data.requests.read])]
   }
 
   /// - Returns: a message for the user.

@@ -7,6 +7,9 @@ extension MetaCommand {
   static let raceCommand = MetaCommand(
     name: "race", group: .scripts,
     syntax: "[there] [\"SETTING\" [vs \"SETTING\"] …] [FILE | last] | end | off",
+    laterLines: .block(endings: ["end", "off"]) { words, console in
+      !console.namesScript(words.last)
+    },
     summary: "try every order of concurrent transactions, and show the anomalies",
     details: [
       "Type the statements of two to four sessions, each with a prefix such as `sql/A`, or put "
@@ -47,14 +50,13 @@ struct RaceDraft {
 }
 
 extension Console {
-  /// The commands that run as usual while a race is being typed.
-  private static let commandsInRace = ["race", "help", "quit", "echo", "pane", "panes"]
-
   /// - Throws: if a race is being collected, which takes only statements.
   func expectNoRace(for word: String) throws(EngineError) {
     guard let draft = script.race else { return }
-    let name = MetaCommand.named(String(word.dropFirst()))?.name ?? ""
-    guard draft.isFromFile || !Self.commandsInRace.contains(name) else { return }
+    let command = MetaCommand.named(String(word.dropFirst()))
+    guard draft.isFromFile || command?.name != "race" && command?.runsInsideBlocks != true else {
+      return
+    }
     throw .usage(
       "\(word) is not available in a race",
       hint:
@@ -129,6 +131,10 @@ extension Console {
       throw .usage("during a comparison, \\race uses its settings", hint: "Leave out the setting.")
     }
     let settings = words.isEmpty ? ["default"] : words.filter { $0 != "vs" }
+    if let path, !namesScript(path), files.realPath(path) == nil {
+      throw .usage(
+        "there is no file '\(path)'", hint: "A setting of several words needs double quotes.")
+    }
     if let path { return try race(file: path, under: settings, isAtServer: isAtServer) }
     if repeats {
       guard var draft = experiments.race else {
@@ -149,15 +155,20 @@ extension Console {
       "Type statements for \(family)/A and \(family)/B, and then \\race end. `quit` discards them.")
   }
 
+  /// Whether an experiment's last argument is evidently a FILE, or `last`.
+  func namesScript(_ word: String?) -> Bool {
+    guard let word else { return false }
+    return word == "last" || files.hasContent(word)
+      || word.wholeMatch(of: /[^ =]*\.[A-Za-z]+/) != nil
+  }
+
   /// The FILE among the arguments of `\race`.
   func racePath(in words: [String]) -> String? {
     let words = Array(words.dropFirst(words.first == "there" ? 1 : 0))
     guard let last = words.last, !meansLast(last), words != ["end"], words != ["off"] else {
       return nil
     }
-    let isOnlyFile =
-      words.count == 1 && (files.hasContent(last) || last.contains(".") && !last.contains(" "))
-    return isOnlyFile || words.count.isMultiple(of: 2) ? last : nil
+    return words.count == 1 && namesScript(last) || words.count.isMultiple(of: 2) ? last : nil
   }
 
   /// Keeps a race for `last`, `\e` and the log, even if its settings turn out to be wrong.

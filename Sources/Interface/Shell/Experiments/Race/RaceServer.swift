@@ -10,7 +10,8 @@ final class RaceServer {
   private static let dumpSizeBytesMax = 1 << 20
   /// The server's defaults may differ from the built-in engine's in the three that it names.
   private static let settingsQuery = """
-    SELECT format('SELECT set_config(%L, %L, false)', name, current_setting(name)) FROM pg_settings
+    SELECT 'SELECT ' || string_agg(format('set_config(%L, %L, false)', name, current_setting(name)),
+      ', ') FROM pg_settings
     WHERE context = 'user' AND name !~ '^(loupe\\.|transaction_)' AND (source <> 'default'
       OR name IN ('default_transaction_isolation', 'search_path', 'TimeZone'))
     """

@@ -51,6 +51,7 @@ package struct PostgresReader {
   /// They are local, because a connection pooler would pass session settings on to other clients.
   static let limits = """
     SET LOCAL statement_timeout = 1000; SET LOCAL lock_timeout = 100; SET LOCAL jit = off;
+    SET LOCAL idle_in_transaction_session_timeout = 3000;
     SET LOCAL standard_conforming_strings = on; SET LOCAL bytea_output = hex
     """
 
@@ -61,9 +62,7 @@ package struct PostgresReader {
   ) throws(EngineError) -> ServerReading {
     let reader = PostgresReader(inspection: inspection)
     let result = Result { () throws(EngineError) in
-      try reader.rows(
-        "SET application_name = '\(ServerViews.clientName)'; COMMIT; "
-          + "BEGIN ISOLATION LEVEL READ COMMITTED, READ ONLY; \(limits)")
+      try reader.rows("BEGIN ISOLATION LEVEL READ COMMITTED, READ ONLY; \(limits)")
       return try read(reader)
     }
     if case .failure(let error) = result, error.category == .device { throw error }
