@@ -1,7 +1,14 @@
+import contextlib
+import functools
 import json
 import os
+import re
 import subprocess
+import time
 
+import pexpect
+import psycopg
+import pyte
 import pytest
 import servers
 
@@ -9,12 +16,29 @@ import servers
 IS_WHOLE = bool(os.environ.get("LOUPE_ALL_SERVERS"))
 
 
+# The ways to a PostgreSQL server. The sample has the first, and a pool for the tests that ask.
+ROUTES = ["direct", "newest", "session-pool", "transaction-pool", "slow-link", "few-privileges"]
+
+
+def sampled(names):
+    """Parameters of which only the first is a part of the sample."""
+    return [names[0], *[pytest.param(name, marks=pytest.mark.whole) for name in names[1:]]]
+
+
 def pytest_configure(config):
     config.addinivalue_line("markers", "whole: not a part of the sample")
+    config.addinivalue_line("markers", "pooled: the sample also runs it through PgBouncer")
+    config.addinivalue_line("markers", "superuser: PostgreSQL itself allows it only to a superuser")
 
 
 def pytest_collection_modifyitems(items):
-    items[:] = [item for item in items if IS_WHOLE or not item.get_closest_marker("whole")]
+    def is_wanted(item):
+        if item.get_closest_marker("superuser") and "few-privileges" in item.name:
+            return False
+        is_pooled = item.get_closest_marker("pooled") and "transaction-pool" in item.name
+        return IS_WHOLE or is_pooled or not item.get_closest_marker("whole")
+
+    items[:] = filter(is_wanted, items)
 
 
 @pytest.fixture
@@ -29,16 +53,40 @@ def shared_machine():
         yield own
 
 
-@pytest.fixture(scope="session", params=["debian", pytest.param("newest", marks=pytest.mark.whole)])
-def postgres_server(request, shared_machine):
-    return shared_machine.postgres(newest=request.param == "newest")
+@pytest.fixture(scope="session")
+def postgres_servers(shared_machine):
+    return functools.cache(lambda package: shared_machine.postgres(package=package))
+
+
+@pytest.fixture(params=sampled(ROUTES))
+def route(request):
+    return request.param
 
 
 @pytest.fixture
-def postgres(postgres_server):
-    """The address of an empty database."""
-    servers.reset_postgres(postgres_server)
-    return postgres_server
+def admin(route, postgres_servers):
+    """The superuser's direct address of an empty database."""
+    url = postgres_servers({"newest": "postgresql", "oldest": "postgresql=13"}.get(route))
+    servers.reset_postgres(url)
+    return url
+
+
+@pytest.fixture
+def db(admin):
+    with psycopg.connect(admin, autocommit=True) as own:
+        yield own
+
+
+@pytest.fixture
+def postgres(route, admin, db, machine):
+    """The address under which Loupe reaches that database."""
+    if route.endswith("-pool"):
+        return machine.pooler(admin, "pool_mode=" + route.removesuffix("-pool"))
+    if route in ("few-privileges", "oldest"):
+        db.execute("CREATE ROLE guest LOGIN CREATEDB; GRANT CREATE ON SCHEMA public TO guest")
+        db.execute("GRANT CREATE ON DATABASE postgres TO guest")
+        return admin.replace("postgres@", "guest@")
+    return machine.relay(admin) if route == "slow-link" else admin
 
 
 @pytest.fixture(scope="session")
@@ -89,6 +137,55 @@ class Loupe:
         return [line[5:] for line in output.splitlines() if line.startswith(" so: ")]
 
 
+class Terminal:
+    """Loupe at a terminal of 120 by 35."""
+
+    def __init__(self, folder, *arguments, **variables):
+        environment = os.environ | {"TERM": "xterm", "HOME": str(folder), "LANG": "C.UTF-8"}
+        self.process = pexpect.spawn(
+            os.environ["LOUPE"],
+            list(arguments),
+            cwd=folder,
+            env=environment | variables,
+            dimensions=(35, 120),
+        )
+        self.screen = pyte.Screen(120, 35)
+        self.stream = pyte.ByteStream(self.screen)
+
+    def text(self):
+        with contextlib.suppress(pexpect.TIMEOUT, pexpect.EOF):
+            for _ in range(100):
+                self.stream.feed(self.process.read_nonblocking(1 << 16, timeout=0.02))
+        return " ".join(" ".join(self.screen.display).split())
+
+    def wait(self, pattern):
+        """Returns the screen's text, once the regular expression matches it."""
+        end = time.monotonic() + 30
+        while not re.search(pattern, text := self.text()):
+            assert time.monotonic() < end, f"no {pattern!r} in: {text}"
+        return text
+
+    def enter(self, line, then):
+        self.process.send(line + "\r")
+        return self.wait(then)
+
+    def paste(self, text, then):
+        return self.enter(f"\x1b[200~{text}\x1b[201~", then)
+
+
 @pytest.fixture
 def loupe(tmp_path):
     return Loupe(tmp_path)
+
+
+@pytest.fixture
+def terminal(tmp_path):
+    opened = []
+
+    def start(*arguments, **variables):
+        opened.append(Terminal(tmp_path, *arguments, **variables))
+        return opened[-1]
+
+    yield start
+    for own in opened:
+        own.process.close(force=True)

@@ -1,6 +1,7 @@
 """Starts real servers on free loopback ports, with their data in a temporary folder.
 
-PostgreSQL and Redis come from Debian. The other servers come from conda-forge, through micromamba.
+PostgreSQL, PgBouncer and Redis come from Debian. The other servers come from conda-forge, through
+micromamba.
 """
 
 import contextlib
@@ -9,8 +10,10 @@ import shutil
 import signal
 import socket
 import subprocess
+import sys
 import tempfile
 import time
+import urllib.parse
 import urllib.request
 from collections.abc import Callable, Iterator
 from pathlib import Path
@@ -22,7 +25,7 @@ import redis
 
 HOST = "127.0.0.1"
 ROOT = Path(__file__).resolve().parents[3]
-# `drivers/run --install` unpacks Debian's PostgreSQL here, because an installation would start it.
+# `drivers/run --install` unpacks Debian's servers here, because an installation would start them.
 UNPACKED = ROOT / ".build/drivers/debian"
 CONDA = Path(os.environ.get("LOUPE_SERVERS", ROOT / ".build/servers"))
 NOBODY = 65534
@@ -68,6 +71,10 @@ def debian_redis() -> Path:
     if not link.exists():
         link.symlink_to("/usr/bin/redis-check-rdb")
     return link
+
+
+def port_of(url: str) -> int:
+    return urllib.parse.urlsplit(url).port or 0
 
 
 class Machine:
@@ -117,14 +124,19 @@ class Machine:
             process.wait()
         shutil.rmtree(self.folder, ignore_errors=True)
 
-    def postgres(self, newest: bool = False) -> str:
-        if newest:
+    def postgres_programs(self, package: str | None) -> Path:
+        if package:
             # It has its own path compiled in, and an ordinary user must be able to read it there.
-            programs = conda("postgresql", "postgresql", self.folder) / "bin"
-        elif installed := sorted(Path("/usr/lib/postgresql").glob("*/bin/initdb")):
-            programs = installed[-1].parent
-        else:
-            programs = max(self.copy(UNPACKED / "usr", "usr").glob("lib/postgresql/*/bin"))
+            return conda(package.replace("=", ""), package, self.folder) / "bin"
+        if installed := sorted(Path("/usr/lib/postgresql").glob("*/bin/initdb")):
+            return installed[-1].parent
+        if not (self.folder / "usr").exists():
+            self.copy(UNPACKED / "usr", "usr")
+        return max(self.folder.glob("usr/lib/postgresql/*/bin"))
+
+    def postgres(self, *settings: str, package: str | None = None) -> str:
+        """Starts Debian's PostgreSQL, or a package of conda-forge."""
+        programs = self.postgres_programs(package)
         [port] = free_ports(1)
         setup = [
             "-D",
@@ -140,15 +152,19 @@ class Machine:
         ]
         self.start(port, programs / "initdb", *setup, **self.user)
         assert self.processes[port].wait() == 0, (self.home(port) / "log").read_text()
-        settings = [
-            "fsync=off",
-            "jit=off",
-            "autovacuum=off",
-            "max_prepared_transactions=10",
-            "timezone=UTC",
-        ]
-        settings += ["unix_socket_directories=", "wal_level=logical"]
-        options = [word for setting in settings for word in ("-c", setting)]
+        return self.run_postgres(port, programs, *settings)
+
+    def standby(self, primary: str) -> str:
+        programs, [port] = self.postgres_programs(None), free_ports(1)
+        options = ["-d", primary, "-D", "data", "-R", "-c", "fast", "--no-sync"]
+        self.start(port, programs / "pg_basebackup", *options, **self.user)
+        assert self.processes[port].wait() == 0, (self.home(port) / "log").read_text()
+        return self.run_postgres(port, programs)
+
+    def run_postgres(self, port: int, programs: Path, *settings: str) -> str:
+        usual = ["fsync=off", "jit=off", "autovacuum=off", "max_prepared_transactions=10"]
+        usual += ["timezone=UTC", "unix_socket_directories=", "wal_level=logical"]
+        options = [word for setting in [*usual, *settings] for word in ("-c", setting)]
         self.start(
             port, programs / "postgres", "-D", "data", "-h", HOST, "-p", port, *options, **self.user
         )
@@ -156,9 +172,36 @@ class Machine:
         until(lambda: psycopg.connect(url)).close()
         return url
 
-    def redis(self, *options: object, newest: bool = False) -> str:
+    def pooler(self, url: str, *settings: str, target: str = "") -> str:
+        """Puts PgBouncer before a server. `target` is added to the entry for all database names."""
+        root, [port] = self.folder / "pgbouncer", free_ports(1)
+        if not root.exists():
+            self.copy(UNPACKED / "pgbouncer", "pgbouncer")
+        lines = ["[databases]", f"* = host={HOST} port={port_of(url)} {target}", "[pgbouncer]"]
+        lines += [f"listen_addr={HOST}", f"listen_port={port}", "unix_socket_dir="]
+        lines += ["auth_type=trust", "auth_file=users", "admin_users=postgres", *settings]
+        (self.home(port) / "users").write_text('"postgres" ""\n"guest" ""\n')
+        (self.home(port) / "ini").write_text("\n".join(lines) + "\n")
+        libraries = ":".join(str(folder) for folder in root.glob("usr/lib/*-linux-*"))
+        environment = os.environ | {"LD_LIBRARY_PATH": libraries}
+        self.start(port, root / "usr/sbin/pgbouncer", "ini", env=environment, **self.user)
+        return self.moved(url, port)
+
+    def relay(self, url: str) -> str:
+        """Puts a link with a round trip of 30 ms before a server."""
         [port] = free_ports(1)
-        program = conda("redis", "redis-server") / "bin/redis-server" if newest else debian_redis()
+        script = Path(__file__).with_name("relay.py")
+        self.start(port, sys.executable, script, port, port_of(url), 15)
+        return self.moved(url, port)
+
+    def moved(self, url: str, port: int) -> str:
+        until(lambda: socket.create_connection((HOST, port))).close()
+        return url.replace(f":{port_of(url)}", f":{port}")
+
+    def redis(self, *options: object, package: str | None = None) -> str:
+        """Starts Debian's Redis, or conda-forge's `redis-server` or `valkey-server`."""
+        [port] = free_ports(1)
+        program = conda(package, package) / "bin" / package if package else debian_redis()
         options += ("--enable-debug-command", "local")
         self.start(port, program, "--bind", HOST, "--port", port, "--save", "", *options)
         until(redis.Redis(HOST, port).ping)
@@ -211,6 +254,19 @@ class Machine:
 
         first = int(until(primary).split(":")[1])
         return sorted(ports, key=lambda port: port != first)
+
+    def mongodb_with_logins(self) -> str:
+        """A standalone server. The user `guest` may only read and write the database `shop`."""
+        program, [port] = conda("mongo", "mongodb=7.0") / "bin/mongod", free_ports(1)
+        options = ["--auth", "--nounixsocket", "--wiredTigerCacheSizeGB", "0.25"]
+        self.start(port, program, "--dbpath", ".", "--bind_ip", HOST, "--port", port, *options)
+        admin = pymongo.MongoClient(HOST, port).admin
+        until(lambda: admin.command("ping"))
+        admin.command("createUser", "root", pwd="sesame", roles=["root"])
+        url = f"mongodb://root:sesame@{HOST}:{port}/shop?authSource=admin"
+        roles = [{"role": "readWrite", "db": "shop"}]
+        pymongo.MongoClient(url).admin.command("createUser", "guest", pwd="sesame", roles=roles)
+        return url
 
     def opensearch(self) -> str:
         prefix = self.copy(conda("opensearch", "opensearch"), "opensearch")

@@ -5,6 +5,7 @@ import pytest
 import redis
 
 
+@pytest.mark.pooled
 def test_rows_and_notices_can_precede_a_lock_wait(loupe, postgres):
     script = """
     CREATE TABLE jobs AS SELECT n AS id, 'waiting' AS note FROM generate_series(1, 1000) n;

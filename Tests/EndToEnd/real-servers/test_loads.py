@@ -5,7 +5,6 @@ import signal
 import threading
 import time
 
-import psycopg
 import pymongo
 import pytest
 import redis
@@ -29,10 +28,9 @@ def test_every_acknowledged_request_reached_the_server(loupe, machine):
 
 
 @pytest.mark.parametrize("ending", ["\\load off", "\\disconnect", ""])
-def test_the_default_load_removes_its_data(loupe, postgres, ending):
+def test_the_default_load_removes_its_data(loupe, postgres, db, ending):
     assert "loupe_load_" in loupe.text(postgres, f"\\load there 50/s\n\\advance 200ms\n{ending}")
-    with psycopg.connect(postgres) as db:
-        assert db.execute("TABLE pg_stat_user_tables").fetchall() == []
+    assert db.execute("TABLE pg_stat_user_tables").fetchall() == []
 
 
 def test_data_that_stays_on_the_server_is_reported(loupe, machine):

@@ -55,7 +55,7 @@ def test_kv(loupe, machine, newest):
     def fresh():
         for process in machine.processes.values():
             process.kill()
-        return machine.redis(newest=newest)
+        return machine.redis(package="redis-server" if newest else None)
 
     assert differences(loupe, pages("KeyValue", needs_newer=newest), fresh) == {}
 

@@ -2,9 +2,9 @@
 
 import signal
 
-import psycopg
 import pytest
 import servers
+from conftest import sampled
 
 SETUP = """
 CREATE ROLE clerk;
@@ -64,13 +64,12 @@ def verdict(view):
     return side["orderCount"], counts
 
 
-def leftovers(url):
-    with psycopg.connect(url) as db:
-        return db.execute(
-            "SELECT datname FROM pg_database WHERE datname ~ 'loupe' UNION ALL "
-            "SELECT rolname FROM pg_roles WHERE rolname = 'clerk' UNION ALL "
-            "SELECT relname FROM pg_stat_user_tables"
-        ).fetchall()
+def leftovers(db):
+    return db.execute(
+        "SELECT datname FROM pg_database WHERE datname ~ 'loupe' UNION ALL "
+        "SELECT rolname FROM pg_roles WHERE rolname = 'clerk' UNION ALL "
+        "SELECT relname FROM pg_stat_user_tables"
+    ).fetchall()
 
 
 SAMPLE = ["lost update", "refused update"]
@@ -80,16 +79,16 @@ SAMPLE = ["lost update", "refused update"]
     "name",
     [name if name in SAMPLE else pytest.param(name, marks=pytest.mark.whole) for name in RACES],
 )
-def test_a_race_gets_the_same_verdict(loupe, postgres, name):
+def test_a_race_gets_the_same_verdict(loupe, postgres, db, name):
     *race, expected = RACES[name]
     here, there = loupe.views("sql", script(*race) + f"\\connect {postgres}\n\\race there last")
     assert there["sides"][0]["server"].startswith("PostgreSQL")
     assert verdict(here) == verdict(there)
     assert [expected in found for found in verdict(there)[1]] == ([True] if expected else [])
-    assert leftovers(postgres) == []
+    assert leftovers(db) == []
 
 
-def test_statements_that_leave_the_database_are_refused(loupe, postgres):
+def test_statements_that_leave_the_database_are_refused(loupe, postgres, db):
     statements = [
         "DROP DATABASE x;",
         "ALTER SYSTEM RESET ALL;",
@@ -97,18 +96,45 @@ def test_statements_that_leave_the_database_are_refused(loupe, postgres):
     ]
     races = [f"\\race there\nsql/A {text}\nsql/B SELECT 1;\n\\race end\n" for text in statements]
     assert loupe.text(postgres, "".join(races)).count("acts outside its database") == 3
-    assert leftovers(postgres) == []
+    assert leftovers(db) == []
 
 
-def test_ctrl_c_drops_the_scratch_database(loupe, postgres):
+def test_ctrl_c_drops_the_scratch_database(loupe, postgres, db):
     slow = transaction("SELECT pg_sleep(30);", "UPDATE t SET n = 0;")
     race = script("read committed", slow, slow).replace(
         "\\race ", f"\\connect {postgres}\n\\race there ", 1
     )
     process = loupe.start("sql", race)
-    with psycopg.connect(postgres, autocommit=True) as db:
-        query = "SELECT 1 FROM pg_stat_activity WHERE wait_event = 'PgSleep'"
-        servers.until(lambda: db.execute(query).fetchone())
+    query = "SELECT 1 FROM pg_stat_activity WHERE wait_event = 'PgSleep'"
+    servers.until(lambda: db.execute(query).fetchone())
     process.send_signal(signal.SIGINT)
     loupe.output(process)
-    assert leftovers(postgres) == []
+    assert leftovers(db) == []
+
+
+@pytest.mark.whole
+@pytest.mark.parametrize("route", ["oldest"])
+def test_a_role_need_not_own_the_schema_public(loupe, postgres, db):
+    objects = """
+    CREATE TYPE pair AS (a int, b int);
+    CREATE DOMAIN amount AS int;
+    CREATE TABLE counted (id int GENERATED ALWAYS AS IDENTITY, n amount);
+    CREATE VIEW everything AS SELECT * FROM counted;
+    CREATE FUNCTION one() RETURNS int LANGUAGE sql AS 'SELECT 1';
+    """
+    race = objects + script("read committed", INCREMENT, INCREMENT)
+    here, there = loupe.views("sql", race + f"\\connect {postgres}\n\\race there last")
+    assert verdict(here) == verdict(there)
+    assert leftovers(db) == []
+
+
+@pytest.mark.parametrize("route", ["direct"])
+@pytest.mark.parametrize("mode", sampled(["transaction", "session"]))
+def test_a_name_that_leads_to_the_users_database_is_not_used(loupe, machine, admin, db, mode):
+    db.execute("CREATE TABLE t AS SELECT 1 AS id, 42 AS n")
+    pooler = machine.pooler(admin, f"pool_mode={mode}", target="dbname=postgres")
+    race = script("read committed", INCREMENT, INCREMENT)
+    text = loupe.text("sql", race + f"\\connect {pooler}\n\\race there last")
+    assert "leads to the database postgres" in text
+    assert db.execute("TABLE t").fetchall() == [(1, 42)]
+    assert leftovers(db) == [("t",)]

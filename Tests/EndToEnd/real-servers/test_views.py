@@ -5,7 +5,6 @@ import os
 import re
 import subprocess
 
-import psycopg
 import pymongo
 import pytest
 import redis
@@ -42,24 +41,26 @@ SELECT * FROM big WHERE id = 2345;
 
 
 @pytest.fixture
-def db(postgres):
-    with psycopg.connect(postgres, autocommit=True) as own:
-        own.execute("CREATE EXTENSION pageinspect; CREATE EXTENSION pg_walinspect")
-        yield own
+def db(db):
+    db.execute("CREATE EXTENSION pageinspect; CREATE EXTENSION pg_walinspect")
+    return db
 
 
+@pytest.mark.superuser
 def test_versions_and_waits_have_the_same_conclusions(loupe, postgres, db):
     there = loupe.conclusions(postgres, VERSIONS)
     assert there[0] == "R sees v1, A sees v4; every other session sees v3"
     assert there == loupe.conclusions("sql", VERSIONS)
 
 
+@pytest.mark.superuser
 def test_values_are_decoded(loupe, postgres, db):
     rows = [loupe.views(target, VERSIONS)[1]["lines"] for target in ("sql", postgres)]
     assert rows[1][0]["row"] == "(1, -4711.50, Zoë, 2024-02-03)"
     assert [line["row"] for line in rows[0]] == [line["row"] for line in rows[1]]
 
 
+@pytest.mark.superuser
 def test_a_search_reads_as_many_pages(loupe, postgres, db):
     here, there = (loupe.conclusions(target, SEARCH) for target in ("sql", postgres))
     assert (
@@ -75,6 +76,7 @@ def test_a_search_reads_as_many_pages(loupe, postgres, db):
         assert db.execute(query + " WHERE id = %s", [leaf, key]).fetchone() != (0,)
 
 
+@pytest.mark.superuser
 def test_a_snapshot_that_is_not_revealed_is_not_guessed(loupe, postgres, db):
     script = r"""
     CREATE TABLE t (id int PRIMARY KEY);
@@ -88,6 +90,7 @@ def test_a_snapshot_that_is_not_revealed_is_not_guessed(loupe, postgres, db):
     assert loupe.conclusions(postgres, script) == ["the server does not reveal all that R sees"]
 
 
+@pytest.mark.superuser
 def test_looking_runs_no_statement_again(loupe, postgres, db):
     script = r"""
     CREATE TABLE t (n serial);
@@ -109,6 +112,7 @@ def test_looking_runs_no_statement_again(loupe, postgres, db):
     )
 
 
+@pytest.mark.superuser
 def test_views_find_the_table_that_the_session_means(loupe, postgres, db):
     script = r"""
     CREATE SCHEMA app;
@@ -144,6 +148,7 @@ def test_a_plan_follows_the_session_or_is_refused(loupe, postgres, db):
     assert "may be a temporary table" in text
 
 
+@pytest.mark.superuser
 def test_a_locked_table_is_not_waited_for(loupe, postgres, db):
     db.execute("CREATE TABLE t (id int PRIMARY KEY)")
     with db.transaction():
@@ -152,20 +157,108 @@ def test_a_locked_table_is_not_waited_for(loupe, postgres, db):
     assert len(re.findall(r"a query that reads t would now wait for pid \d+", text)) == 3
 
 
+@pytest.mark.superuser
 def test_a_user_with_few_privileges_learns_what_is_missing(loupe, postgres, db):
-    db.execute("CREATE ROLE ann LOGIN; CREATE TABLE t (n int)")
+    db.execute("CREATE ROLE guest LOGIN; CREATE TABLE t (n int)")
     views = ["locks", "waits", "transactions", "replication", "stats", "stats t", "mvcc t", "wal"]
     text = loupe.text(
-        postgres.replace("postgres@", "ann@"), "".join(f"\\view {v}\n" for v in views)
+        postgres.replace("postgres@", "guest@"), "".join(f"\\view {v}\n" for v in views)
     )
     assert text.count("ERROR") == 3
     for advice in (
-        "pg_read_all_stats TO ann",
-        "SELECT ON public.t TO ann",
-        "pg_read_server_files TO ann",
+        "pg_read_all_stats TO guest",
+        "SELECT ON public.t TO guest",
+        "pg_read_server_files TO guest",
     ):
         assert "GRANT " + advice in text
     assert "only to a superuser" in text
+
+
+def test_lock_views_name_each_application_and_query(loupe, postgres, db, route):
+    db.execute("CREATE TABLE t AS SELECT 1 AS n; GRANT ALL ON t TO public")
+    db.execute("SET application_name = 'billing'")
+    script = r"""
+    sql/A BEGIN;
+    sql/A UPDATE t SET n = 2;
+    sql/B UPDATE t SET n = 3;
+    \view waits
+    \view locks
+    \view transactions
+    sql/A ROLLBACK;
+    """
+    with db.transaction():
+        db.execute("SELECT n, 'password', 'sesame' FROM t")
+        waits, *others = loupe.views(postgres, script)
+    for view in waits, *others:
+        found = {own["session"]: (own["application"], own["query"]) for own in view["backends"]}
+        assert found.pop("A") == ("loupe", "UPDATE t SET n = 2;")
+        assert found.pop("B") == ("loupe", "UPDATE t SET n = 3;")
+        query = "" if route == "few-privileges" else "SELECT n, '…"
+        assert list(found.values()) == ([] if view is waits else [("billing", query)])
+
+
+@pytest.mark.superuser
+def test_a_leaf_with_equal_keys_is_not_promised_to_split(loupe, postgres, db):
+    db.execute("CREATE TABLE t (n int); CREATE INDEX equal ON t (n)")
+    db.execute("INSERT INTO t SELECT 7 FROM generate_series(1, 600)")
+    [conclusion] = loupe.conclusions(postgres, "\\view btree equal")
+    assert "deduplication" in conclusion
+    assert "split" not in conclusion
+    assert loupe.views(postgres, "\\view btree equal")[0]["entryCount"] == 600
+
+
+def test_statistics_of_composite_columns_and_under_row_security(loupe, postgres, db, route):
+    db.execute("""
+        CREATE TYPE pair AS (a int, b text);
+        CREATE TABLE t AS SELECT (n % 2, 'x')::pair AS p FROM generate_series(1, 100) n;
+        CREATE TABLE guarded AS SELECT 1 AS n;
+        ALTER TABLE guarded ENABLE ROW LEVEL SECURITY;
+        GRANT SELECT ON t, guarded TO public;
+        ANALYZE""")
+    [view] = loupe.views(postgres, "\\view stats t")
+    assert view["featured"]["expectation"]["rowCount"] == 50
+    text = loupe.text(postgres, "\\view stats guarded")
+    assert ("row-level security" in text) == (route == "few-privileges")
+    assert "run ANALYZE" not in text
+
+
+@pytest.mark.whole
+@pytest.mark.parametrize("route", ["direct"])
+def test_the_wal_of_a_standby(loupe, machine, admin, db):
+    standby = machine.standby(admin)
+    db.execute("CREATE TABLE t AS SELECT 1 AS n")
+    servers.until(lambda: loupe.text(standby, "TABLE t;") == "n 1")
+    text = loupe.text(standby, "\\view wal")
+    assert "COMMIT" in text
+    assert "this standby has replayed" in text
+
+
+@pytest.mark.whole
+def test_an_old_server_is_not_told_to_install_what_it_lacks(loupe, postgres_servers):
+    text = loupe.text(postgres_servers("postgresql=13"), "\\view wal")
+    assert "came with PostgreSQL 15" in text
+    assert "CREATE EXTENSION" not in text
+
+
+@pytest.mark.parametrize("route", ["direct"])
+def test_a_view_does_not_keep_its_database_in_use(loupe, postgres, db):
+    script = r"""
+    CREATE DATABASE other;
+    \c other
+    \view locks
+    CREATE DATABASE copy TEMPLATE other;
+    \view locks
+    \c postgres
+    DROP DATABASE other;
+    """
+    assert "ERROR" not in loupe.text(postgres, script)
+
+
+@pytest.mark.whole
+def test_valkey_is_called_by_its_name(loupe, machine):
+    url = machine.redis(package="valkey-server")
+    version = redis.from_url(url).info()["valkey_version"]
+    assert f"with Valkey {version} at" in loupe.text(url, "\\conninfo")
 
 
 def test_redis(loupe, machine):
@@ -204,7 +297,9 @@ def test_opensearch(loupe, opensearch):
     script = r"""
     PUT /a/_doc/1?refresh=true {}
     PUT /a/_doc/2?refresh=true {}
-    \view segments a
+    PUT /closed
+    POST /closed/_close
+    \view segments
     \view analyze english Running foxes
     \view replication
     """
