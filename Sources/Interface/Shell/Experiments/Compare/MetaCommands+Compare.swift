@@ -8,7 +8,7 @@ extension MetaCommand {
     name: "compare", group: .cluster,
     syntax: "[\"SETTING\" (vs \"SETTING\") … [FILE | last] | off | here vs there FILE]",
     laterLines: .block(endings: ["off"]) { words, console in
-      console.comparison == nil && !words.isEmpty && !console.namesScript(words.last)
+      console.comparison == nil && !words.isEmpty && console.mayHaveMeantSetting(words.last)
     },
     summary: "run the same statements under several settings, side by side",
     details: [

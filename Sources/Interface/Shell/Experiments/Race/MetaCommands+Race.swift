@@ -8,7 +8,7 @@ extension MetaCommand {
     name: "race", group: .scripts,
     syntax: "[there] [\"SETTING\" [vs \"SETTING\"] …] [FILE | last] | end | off",
     laterLines: .block(endings: ["end", "off"]) { words, console in
-      !console.namesScript(words.last)
+      console.mayHaveMeantSetting(words.last)
     },
     summary: "try every order of concurrent transactions, and show the anomalies",
     details: [
@@ -158,8 +158,18 @@ extension Console {
   /// Whether an experiment's last argument is evidently a FILE, or `last`.
   func namesScript(_ word: String?) -> Bool {
     guard let word else { return false }
-    return word == "last" || files.hasContent(word)
-      || word.wholeMatch(of: /[^ =]*\.[A-Za-z]+/) != nil
+    return Self.looksLikeScript(word) || files.hasContent(word)
+  }
+
+  /// Whether the last argument of an experiment that failed could be a setting. A file can have a
+  /// setting's name by chance, which is too little to trust a real server's data to.
+  func mayHaveMeantSetting(_ word: String?) -> Bool {
+    guard let word else { return true }
+    return workbench.servers.isEmpty ? !namesScript(word) : !Self.looksLikeScript(word)
+  }
+
+  private static func looksLikeScript(_ word: String) -> Bool {
+    word == "last" || word.wholeMatch(of: /[^ =]*\.[A-Za-z]+/) != nil
   }
 
   /// The FILE among the arguments of `\race`.
