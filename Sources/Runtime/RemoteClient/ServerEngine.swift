@@ -26,6 +26,8 @@ final class ServerEngine: RemoteEngine {
   /// The number of statements so far.
   var useCount = 0
   var askPassword: PasswordPrompt?
+  /// Whether a session has left the address's database or user, so that prompts must name theirs.
+  private(set) var hasSwitchedLogin = false
   private lazy var inspector = ServerInspector(
     family.support(ServerViews.self) ?? ServerViews([]), of: self)
 
@@ -74,6 +76,12 @@ final class ServerEngine: RemoteEngine {
   /// Lets later sessions connect even if the hosts of the address have failed.
   func discover(_ endpoints: [ServerAddress.ServerEndpoint]) {
     settings.address.endpoints += endpoints.filter { !settings.address.endpoints.contains($0) }
+  }
+
+  /// After `\connect DATABASE` in the main session, new sessions must not start in the old one.
+  func noteNewLogin(of session: ServerSession) {
+    hasSwitchedLogin = true
+    if session.name == Workbench.mainSession { settings.address = session.dialer.address }
   }
 
   /// Keeps a password that the user has typed, for the other sessions.

@@ -3,7 +3,10 @@ import EngineAPI
 /// The local session supplies highlighting and hints, and the server supplies names and listings.
 extension ServerSession: PromptSupport {
   var promptMark: String {
-    driver.map { (localSession.promptSupport?.promptMark ?? "") + $0.promptMark } ?? "(lost)"
+    guard let driver else { return "(lost)" }
+    let database = engine.hasSwitchedLogin ? dialer.address.path : ""
+    return (database.isEmpty ? "" : "[\(database)]")
+      + (localSession.promptSupport?.promptMark ?? "") + driver.promptMark
   }
 
   func completions(in text: String, at offset: Int) -> CompletionList {

@@ -79,7 +79,9 @@ final class ServerSession: RemoteSession, RemoteServer {
 
   var loginSummary: String {
     let (database, user) = (dialer.address.path, dialer.address.user)
-    return [database.isEmpty ? nil : "database \(database)", user.map { "user \($0)" }]
+    // A shell that runs here chooses its database itself, and shows it in the prompt.
+    let isKnown = !database.isEmpty && engine.system.localSessionSetup(database) == nil
+    return [isKnown ? "database \(database)" : nil, user.map { "user \($0)" }]
       .compactMap(\.self).joined(separator: ", ")
   }
 
@@ -163,7 +165,11 @@ final class ServerSession: RemoteSession, RemoteServer {
     let before = (state: lostState, isUnreported: isLossUnreported)
     if isNewSession { (lostState, isLossUnreported) = (SessionState(), false) }
     do throws(EngineError) {
-      return try withConnection { (driver) throws(EngineError) in try driver.sendRequest(words) }
+      let outcome = try withConnection { (driver) throws(EngineError) in
+        try driver.sendRequest(words)
+      }
+      if isNewSession { engine.noteNewLogin(of: self) }
+      return outcome
     } catch {
       // The user has ended the transaction, whatever its outcome.
       if ending != nil { lostState.hasTransaction = false }

@@ -278,6 +278,20 @@ public final class Workbench {
     return try hostedSession(for: client, at: host)
   }
 
+  /// A session that can read the text after a route. Typing a name must not open that session, so
+  /// until it exists, the main one stands in.
+  package func reader(at route: RoutingTable.Route, in line: [UInt8]) -> HostedSession? {
+    let main = try? hostedSession(family: route.familyIndex, session: Self.mainSession)
+    guard route.node == nil, let name = route.session else { return main }
+    return main?.host.existingSession(named: String(decoding: line[name], as: UTF8.self)) ?? main
+  }
+
+  /// Like ``reader(at:in:)``, for text without a route.
+  package var currentReader: HostedSession? {
+    guard let server = chosenServer(of: currentFamilyIndex) else { return try? currentSession() }
+    return try? currentSessionIfOpen ?? server.host.hostedSession(named: Self.mainSession)
+  }
+
   /// The session that receives lines without a family prefix.
   public func currentSession() throws(EngineError) -> HostedSession {
     if let found = cachedSession, found.isOpen, !found.host.isBusy { return found }

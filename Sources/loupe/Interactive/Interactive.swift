@@ -161,6 +161,7 @@ struct Interactive {
       return nil
     }
     console.hooks.readReply = readReply
+    console.hooks.discardQueuedLines = source.discardQueuedLines
     console.hooks.refreshPanes = { terminal?.repaintDuringCommand() }
     console.hooks.confirm = { question in
       if terminal?.isOpen == true {
@@ -182,6 +183,8 @@ struct Interactive {
       try lendTerminal { () throws(EngineError) in try Pager().show(write) }
     }
     console.workbench.askPassword = { prompt in
+      // Highlighting may open the current session, while the editor has the terminal.
+      guard (source as? LineEditor)?.isEditing != true else { return nil }
       background.settle()
       var password: String?
       try? lendTerminal { password = TerminalState.readPassword(after: prompt) }

@@ -8,7 +8,7 @@ import POSIX
 /// | --- | --- |
 /// | SIGINT (Ctrl-C) | cancels the running statement; at the prompt, discards the line |
 /// | SIGTERM, SIGHUP | cancels the running statement, saves everything, exits with 128 + the signal number |
-/// | a second SIGTERM or SIGHUP | restores the terminal and exits immediately |
+/// | SIGTERM after either | restores the terminal and exits immediately |
 /// | SIGALRM (`--timeout`) | cancels the running statement and exits |
 /// | SIGSEGV, SIGILL and other faults | see ``CrashReport`` |
 /// | SIGPIPE, SIGXFSZ | none: the write that caused them returns an error |
@@ -60,7 +60,11 @@ enum Signals {
     handle(SIGVTALRM, flags: SA_RESTART) { _ in Signals.interrupt.set(.statementTimeout) }
     handle(SIGTERM) { _ in Signals.terminate(Signals.termination) }
     // Keep SIGHUP ignored under `nohup`.
-    if !isIgnored(SIGHUP) { handle(SIGHUP) { _ in Signals.terminate(Signals.hangUp) } }
+    guard !isIgnored(SIGHUP) else { return }
+    // When a terminal closes, both the kernel and the shell send one.
+    handle(SIGHUP) { _ in
+      if Signals.terminationStatus == nil { Signals.terminate(Signals.hangUp) }
+    }
   }
 
   /// Installs a SIGCHLD handler that wakes the main loop when a child process exits.

@@ -112,14 +112,14 @@ def typed(command, server):
 
 
 def mistyped(command):
-    """The first command with two letters swapped, with a surplus word, and without its words."""
+    """The first command with two letters swapped, a surplus word, or a missing letter or space."""
     found = re.search(r"\\(\w+)([^⏎]*?)( ⏎ |$)", command)
     # A mistyped `\\if` is an ordinary failure, after which the user has asked to keep going.
     if not found or found[1] == "if":
         return []
     name, rest = found[1], found[2]
     lines = [f"\\{name[:-2]}{name[-1]}{name[-2:-1]}{rest}", f"\\{name}{rest} 'shop"]
-    lines += [f"\\{name}{rest[:-1]}"] if rest else []
+    lines += [f"\\{name}{rest[:-1]}", f"\\{name}{rest.lstrip()}"] if rest else []
     return [command[: found.start()] + line + command[found.end(2) :] for line in lines]
 
 

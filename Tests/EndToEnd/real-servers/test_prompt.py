@@ -24,6 +24,7 @@ def test_a_description_is_that_of_psql(loupe, postgres, admin, db, route, comman
     db.execute(SCHEMA)
     db.execute("CREATE TABLE typed OF pair; CREATE PUBLICATION everything FOR TABLE typed")
     db.execute("CREATE FOREIGN DATA WRAPPER w; CREATE SERVER s FOREIGN DATA WRAPPER w")
+    db.execute("CREATE FOREIGN TABLE far (a int OPTIONS (x 'y')) SERVER s OPTIONS (name 'z')")
     psql = subprocess.run(
         ["psql", "-X", admin, "-c", command], capture_output=True, text=True, check=True
     )
@@ -70,6 +71,8 @@ CREATE TABLE trial.orders AS SELECT 9 AS id;
 CREATE FUNCTION use(name text) RETURNS text LANGUAGE sql
   AS $$ SELECT set_config('search_path', name, false) $$;
 """
+COUNTS = "SELECT (SELECT count(*) FROM public.orders), (SELECT count(*) FROM trial.orders)"
+CONNECTIONS = "SELECT count(*) FROM pg_stat_activity WHERE application_name = 'loupe'"
 KILL = (
     "SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity WHERE application_name = 'loupe'"
 )
@@ -97,8 +100,7 @@ def test_a_load_has_the_settings_that_a_function_made(loupe, postgres, db):
         "SELECT use('trial');\n\\load there 50/s DELETE FROM orders\n\\advance 200ms\n\\load off"
     )
     loupe.text(postgres, script)
-    counts = "SELECT (SELECT count(*) FROM public.orders), (SELECT count(*) FROM trial.orders)"
-    assert db.execute(counts).fetchone() == (1, 0)
+    assert db.execute(COUNTS).fetchone() == (1, 0)
 
 
 @pytest.mark.parametrize("route", ["direct"])
@@ -142,3 +144,96 @@ def test_loupe_password_goes_only_to_the_command_lines_address(terminal, machine
     prompt.enter(f"\\connect {second}", then="Password for")
     prompt.enter("sesame", then=f"kv is connected to .*{servers.port_of(second)}")
     prompt.enter("ECHO 'logged in'", then='"logged in"')
+
+
+@pytest.mark.whole
+@pytest.mark.parametrize("route", ["direct"])
+@pytest.mark.parametrize(
+    "undone",
+    [
+        "SET search_path = trial, roles; RESET ALL;",
+        "BEGIN; SAVEPOINT a; SET search_path = trial; ROLLBACK TO a; COMMIT;",
+        "SELECT set_config('role', 'none', false), set_config('search_path', 'trial', false);"
+        "RESET ALL;",
+    ],
+)
+def test_a_load_lacks_the_settings_that_were_undone(loupe, postgres, db, undone):
+    db.execute(TWO_SCHEMAS)
+    load = "\\load there 50/s DELETE FROM orders WHERE id = current_setting('app.id')::int"
+    setup = "SET app.id = 1; SET random_page_cost = 1.5;"
+    loupe.text(postgres, f"{undone}\n{setup}\n{load}\n\\advance 200ms\n\\load off")
+    assert db.execute(COUNTS).fetchone() == (0, 1)
+
+
+@pytest.mark.parametrize("route", ["direct"])
+def test_a_load_leaves_the_user_on_the_built_in_engine(loupe, postgres, db):
+    db.execute(TWO_SCHEMAS)
+    lines = ["\\connect here", "CREATE TABLE orders ();", "\\load there 5/s SELECT 1;"]
+    loupe.text(postgres, "\n".join([*lines, "DELETE FROM orders;", "\\load off"]))
+    assert db.execute(COUNTS).fetchone() == (1, 1)
+
+
+@pytest.mark.whole
+@pytest.mark.parametrize("route", ["direct"])
+@pytest.mark.parametrize("term", ["xterm", "dumb"])
+@pytest.mark.parametrize("first", ["BEGIN;", "\\conect here", "\\racethere", "\\rac there"])
+def test_a_failure_ends_a_paste_without_brackets(terminal, postgres, db, term, first):
+    db.execute(TWO_SCHEMAS)
+    prompt = terminal(postgres, TERM=term)
+    prompt.wait("sql=")
+    db.execute(KILL if first == "BEGIN;" else "SELECT")
+    prompt.enter(first + "\rDELETE FROM orders;" * 20, then="rest of the input")
+    prompt.enter("SELECT 6 * 7;", then="42")
+    assert db.execute(COUNTS).fetchone() == (1, 1)
+
+
+@pytest.mark.parametrize("route", ["direct"])
+def test_typing_opens_no_session_and_new_ones_follow_connect(terminal, postgres, db):
+    db.execute("CREATE DATABASE staging")
+    prompt = terminal(postgres)
+    prompt.wait("sql=")
+    prompt.enter("\\c staging", then=r"\[staging\]>")
+    for keys, typed in ("sql/r", "sql/r"), ("e", "sql/re"), ("p", "sql/rep"):
+        prompt.process.send(keys)
+        prompt.wait(typed)
+    assert db.execute(CONNECTIONS).fetchone() == (1,)
+    prompt.enter(" SELECT upper(current_database());", then="STAGING")
+
+
+@pytest.mark.whole
+@pytest.mark.parametrize("route", ["direct"])
+def test_a_closed_terminal_removes_the_loads_table(terminal, postgres, db):
+    prompt = terminal(postgres)
+    prompt.wait("sql=")
+    prompt.enter("\\load there 20/s", then="It opens at most")
+    while prompt.process.isalive():
+        prompt.process.kill(signal.SIGHUP)
+    assert db.execute("SELECT FROM pg_tables WHERE tablename ~ '^loupe_load'").fetchall() == []
+
+
+@pytest.mark.parametrize("route", ["direct"])
+def test_patterns_are_those_of_psql(loupe, postgres, db):
+    db.execute('CREATE TABLE "Users" (a int); CREATE TABLE users (b int)')
+    db.execute('CREATE SCHEMA "A.b"; CREATE TABLE "A.b"."x ""*" (c int)')
+    patterns = ['"Users"', "Users", 'public."U"*', "postgres.public.users", '"A.b"."x ""*"']
+    commands = [f"\\d {pattern}" for pattern in patterns]
+    psql = subprocess.run(
+        ["psql", "-X", postgres],
+        input="\n".join(commands),
+        capture_output=True,
+        text=True,
+        check=True,
+    )
+    found = loupe.output(loupe.start(postgres, "\n".join(commands)))
+    assert description(found) == description(psql.stdout) != []
+
+
+def test_a_password_is_asked_for_only_after_enter(terminal, machine):
+    url = machine.redis()
+    redis.from_url(url).config_set("requirepass", "sesame")
+    prompt = terminal(url)
+    prompt.wait("Password")
+    prompt.enter("", then="kv=")
+    prompt.enter("kv/B", then="/B>")
+    prompt.enter("PING", then="PING Password")
+    prompt.enter("sesame", then="PONG")

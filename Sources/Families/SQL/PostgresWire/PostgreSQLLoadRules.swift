@@ -6,7 +6,7 @@ struct PostgreSQLLoadRules: LoadRules {
   /// A pooler sets these itself, for each client.
   private static let pooledSettings = ["DateStyle", "TimeZone", "standard_conforming_strings"]
 
-  /// Asks the server, because a function may have changed a setting.
+  /// Asks the server, because a function may have changed a setting, or a rollback restored it.
   func settings(of client: any ProtocolClient) throws(EngineError) -> [[[UInt8]]] {
     guard let client = client as? PostgreSQLClient else { return [] }
     let temporary = try client.firstCells(
@@ -18,15 +18,21 @@ struct PostgreSQLLoadRules: LoadRules {
         "the session has a temporary table \(name), but the load would use the permanent one",
         hint: "Start the load in another session.")
     }
+    let typed = client.sessionState.setup
+    // `pg_settings` omits custom settings, so every typed name with a dot is tried as one.
+    let custom = typed.flatMap { $0[0].text.replacing("\"", with: "").matches(of: /\w+(?:\.\w+)+/) }
     let changed = try client.rows(
       """
       SELECT name, format('set_config(%L, %L, false)', name, current_setting(name)) FROM (
         SELECT name FROM pg_settings WHERE source = 'session' AND name !~ '^transaction_'
           AND name NOT IN ('application_name', 'client_encoding')
-        UNION ALL SELECT 'role' WHERE current_setting('role') <> 'none') AS changed
-      ORDER BY name = 'role', name
+        UNION SELECT name FROM unnest('{\(custom.map(\.output).joined(separator: ","))}'::text[]) name
+          WHERE current_setting(name, true) IS NOT NULL
+        UNION SELECT 'session_authorization' FROM pg_stat_activity
+          WHERE pid = pg_backend_pid() AND usename <> session_user
+        UNION SELECT 'role' WHERE current_setting('role') <> 'none') AS changed
+      ORDER BY name = 'role', name = 'session_authorization', name
       """)
-    let typed = client.sessionState.setup
     let isShared = changed.contains { !Self.pooledSettings.contains($0[0]) }
     guard try !client.isPooled() || typed.isEmpty && !isShared else {
       throw EngineError(
@@ -35,10 +41,10 @@ struct PostgreSQLLoadRules: LoadRules {
           + "connections that other clients use",
         hint: "Run RESET ALL, and give the load a transaction with SET LOCAL.")
     }
-    guard !changed.isEmpty else { return typed }
+    guard !changed.isEmpty else { return [] }
     // The role comes last, because it may lack the right to change the others.
     let calls = ["set_config('role', 'none', false)"] + changed.map { $0[1] }
-    return typed + [[Array("SELECT \(calls.joined(separator: ", "))".utf8)]]
+    return [[Array("SELECT \(calls.joined(separator: ", "))".utf8)]]
   }
 
   /// The size of a pooler's pool is visible only to its administrator.

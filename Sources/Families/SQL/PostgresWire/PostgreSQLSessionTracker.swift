@@ -53,11 +53,21 @@ struct PostgreSQLSessionTracker {
   }
 
   private mutating func remember(_ text: [UInt8]) {
-    guard Self.leadingWords(of: text) == ["reset", "all"] else { return state.remember([text]) }
-    // `RESET ALL` keeps the role.
-    state.setup.removeAll { request in
-      !request[0].text.lowercased().contains(/role|authorization/)
+    if Self.leadingWords(of: text) == ["reset", "all"] {
+      // `RESET ALL` keeps the role. It is replayed too, for what else those statements have set.
+      state.setup.removeAll { !Self.mayChangeRole($0[0]) }
+      if state.setup.isEmpty { return }
     }
+    state.remember([text])
+  }
+
+  private static func mayChangeRole(_ text: [UInt8]) -> Bool {
+    let words = leadingWords(of: text)
+    guard words.first != "select" else {
+      return text.text.lowercased().contains(/'(role|session_authorization)'/)
+    }
+    guard let name = words.dropFirst().first(where: { $0 != "session" }) else { return true }
+    return ["role", "authorization", "session_authorization"].contains(name)
   }
 
   /// Whether a query only calls `set_config` with constants, for the whole session, as dumps do.

@@ -34,6 +34,8 @@ public final class LineEditor: LineSource {
   public internal(set) var hasDiscardedText = false
   /// Whether a surface key produced the last entry, which then does not belong in the history.
   public internal(set) var isEntryFromKey = false
+  /// Whether a statement is being read, so that nothing else can use the terminal.
+  public private(set) var isEditing = false
   /// The draft that was being typed when a surface key ended the entry. The next entry starts with
   /// it.
   var keptDraft: EditBuffer?
@@ -130,10 +132,20 @@ public final class LineEditor: LineSource {
     bindControlKeys()
     setBracketedPaste(true)
     var count: Int32 = 0
+    isEditing = true
     _ = el_wgets(editLine, &count)
+    isEditing = false
     setBracketedPaste(false)
     defer { editing.pending = nil }
     return editing.outcome ?? .endOfInput
+  }
+
+  public func discardQueuedLines() -> Bool {
+    // In line mode, the terminal would hold back a last line that has no end.
+    cedit_prepare_terminal(editLine, 1)
+    defer { cedit_prepare_terminal(editLine, 0) }
+    decoder.feed(TerminalDevice.readQueued(input))
+    return decoder.discardLines()
   }
 
   public func addHistory(_ statement: String, isSensitive: Bool) {

@@ -60,6 +60,9 @@ public protocol LineSource: AnyObject {
   func readStatement(
     prompt: String, continuationPrompt: String, assistant: any LineAssistant, idle: IdleWork?
   ) -> LineEntry
+  /// Drops the lines that a terminal has sent and that were not read yet, as of a paste.
+  /// - Returns: whether there were any.
+  func discardQueuedLines() -> Bool
   /// Adds a statement to the history.
   /// - Parameter isSensitive: whether it contains a secret and must not be written to disk.
   func addHistory(_ statement: String, isSensitive: Bool)

@@ -45,6 +45,13 @@ public final class PlainLineReader: LineSource {
     }
   }
 
+  public func discardQueuedLines() -> Bool {
+    guard output != nil else { return false }
+    let queued = bytes[start...] + TerminalDevice.readQueued(input)
+    (bytes, start) = ([], 0)
+    return !isBlank(Array(queued))
+  }
+
   public func addHistory(_ statement: String, isSensitive: Bool) {
     history?.add(statement, isSensitive: isSensitive)
   }

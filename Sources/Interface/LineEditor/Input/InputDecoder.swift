@@ -52,6 +52,15 @@ struct InputDecoder {
     bytes.append(contentsOf: received)
   }
 
+  /// Drops the undecoded input if it has a line end. Keys and the start of a line are kept.
+  /// - Returns: whether text was dropped.
+  mutating func discardLines() -> Bool {
+    let rest = bytes[start...]
+    guard rest.contains(where: { $0 == 0x0A || $0 == 0x0D }) else { return false }
+    (bytes, start, ready, isPasting, pasteSearchOffset) = ([], 0, [], false, 0)
+    return rest.contains { $0 > 0x20 }
+  }
+
   /// Makes an event the next one to be returned.
   mutating func pushBack(_ event: Event) { ready.insert(event, at: 0) }
 

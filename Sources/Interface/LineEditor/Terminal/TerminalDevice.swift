@@ -64,6 +64,18 @@ public enum TerminalDevice {
     }
   }
 
+  /// Reads until a terminal is quiet, because a long paste arrives in pieces.
+  static func readQueued(_ descriptor: Int32) -> [UInt8] {
+    var bytes: [UInt8] = []
+    var polled = pollfd(fd: descriptor, events: Int16(POLLIN), revents: 0)
+    while poll(&polled, 1, bytes.isEmpty ? 20 : 200) > 0, case let piece = read(descriptor),
+      !piece.isEmpty
+    {
+      bytes += piece
+    }
+    return bytes
+  }
+
   /// Writes all bytes and ignores errors, such as those after a hangup.
   static func write(_ bytes: [UInt8], to descriptor: Int32) { _ = writeAll(bytes, to: descriptor) }
 

@@ -128,24 +128,20 @@ public final class PromptAssistant {
   private func body(of text: String) -> Body? {
     let bytes = Array(text.utf8)
     guard let first = bytes.firstIndex(where: { !Whitespace.contains($0) }) else {
-      return (try? workbench.currentSession()).map {
+      return workbench.currentReader.map {
         Body(session: $0.session, family: $0.host.family, offset: 0, text: text)
       }
     }
     let lineEnd = bytes[first...].firstIndex(of: 0x0A) ?? bytes.count
     if let route = workbench.route(bytes.span, in: first..<lineEnd) {
-      // Typing must not open a session on a node, and the main session has the same syntax.
-      let name = route.node == nil ? route.session : nil
-      let session = name.map { String(decoding: bytes[$0], as: UTF8.self) }
-      let hostedSession = try? workbench.hostedSession(
-        family: route.familyIndex, session: session ?? Workbench.mainSession)
+      let hostedSession = workbench.reader(at: route, in: bytes)
       return hostedSession.map {
         Body(
           session: $0.session, family: $0.host.family, offset: route.bodyStart,
           text: String(decoding: bytes[route.bodyStart...], as: UTF8.self))
       }
     }
-    return (try? workbench.currentSession()).map {
+    return workbench.currentReader.map {
       Body(session: $0.session, family: $0.host.family, offset: 0, text: text)
     }
   }

@@ -15,6 +15,8 @@ public struct TerminalHooks {
   public var confirm: ((_ question: String) -> Bool)?
   /// Reads a reply from the user, completing from `choices`. It returns nil after Ctrl-C.
   public var readReply: ((_ prompt: String, _ choices: [String]) -> String?)?
+  /// Drops the lines that have arrived and were not read yet, and returns whether there were any.
+  public var discardQueuedLines: () -> Bool = { false }
   /// Shows long output in a pager, for `\last --pager`.
   public var page:
     ((_ write: (any TextOutput) throws(EngineError) -> Void) throws(EngineError) -> Void)?

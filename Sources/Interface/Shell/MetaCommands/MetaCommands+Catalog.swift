@@ -82,8 +82,12 @@ extension MetaCommand {
       argument: beginning.map { .name(after: $0) } ?? .none
     ) { (call) throws(EngineError) in
       let hostedSession = try call.workbench.currentSession()
+      // In psql's patterns, double quotes keep the case.
+      let keepsQuotes =
+        hostedSession.host.family.shellSupport.psqlDialect != nil && !call.rest.hasPrefix("'")
+      let typed = keepsQuotes ? call.rest.prefixMatch(of: /(?:"[^"]*"|[^\s"])+/)?.output : nil
       let listing = try hostedSession.session.promptSupport?.listing(
-        name, pattern: call.arguments.first, isLong: call.isLong)
+        name, pattern: typed.map(String.init) ?? call.arguments.first, isLong: call.isLong)
       guard let listing else {
         throw .usage("'\\\(name)' needs a family with a catalog, such as sql")
       }

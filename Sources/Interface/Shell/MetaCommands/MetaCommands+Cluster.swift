@@ -303,6 +303,7 @@ private enum TopologyCommand {
     }
     let name = workbench.familyNames[family]
     if words == ["standalone"] || words == ["off"] {
+      try workbench.expectLocalEngine(family, for: "a simulated cluster")
       guard let deleted = try workbench.leaveCluster(family, confirm: call.console?.hooks.confirm)
       else { throw .noCluster(name) }
       return Outcome.message("\(name) runs on a single node again, with its original data").after(

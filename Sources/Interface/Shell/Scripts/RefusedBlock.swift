@@ -16,6 +16,8 @@ enum LaterLines: Sendable {
 struct RefusedBlock {
   /// The name of the command that opens and ends it.
   let name: String
+  /// Whether the line only resembles that command.
+  let isMisspelled: Bool
   private let endings: [String]
   /// The lines that were skipped since the user was last told.
   var skippedCount = 0
@@ -28,6 +30,7 @@ struct RefusedBlock {
       !endings.contains(arguments.first ?? ""), isOpening(arguments, console)
     else { return nil }
     (name, self.endings) = (command.name, endings)
+    isMisspelled = MetaCommand.named(by: line) == nil
   }
 
   enum Reading {
@@ -58,9 +61,14 @@ struct RefusedBlock {
 }
 
 extension MetaCommand {
+  static func named(by line: String) -> MetaCommand? { named(name(in: line)) }
+
   /// The command that a line names, or probably misspells.
-  static func meant(by line: String) -> MetaCommand? {
-    let name = String(line.trimmed.splitAtFirstWord.word.dropFirst())
-    return named(name) ?? NearestName.find(name, among: names).flatMap(named)
+  fileprivate static func meant(by line: String) -> MetaCommand? {
+    named(by: line) ?? NearestName.find(name(in: line), among: names).flatMap(named(_:))
+  }
+
+  private static func name(in line: String) -> String {
+    String(line.trimmed.splitAtFirstWord.word.dropFirst())
   }
 }

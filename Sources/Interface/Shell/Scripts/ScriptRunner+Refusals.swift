@@ -20,7 +20,8 @@ extension ScriptRunner {
       stopsAfterBlock = !continues
       return continues || isTyped
     }
-    guard continues, case .redirected? = MetaCommand.meant(by: line)?.laterLines,
+    // An unknown command may be a misspelling of any other.
+    guard continues, case .redirected = MetaCommand.named(by: line)?.laterLines ?? .redirected,
       !console.workbench.servers.isEmpty
     else { return continues }
     // The status also stops the scripts around this one.
@@ -47,21 +48,33 @@ extension ScriptRunner {
 
   /// Says which lines were not run, at the end of the input.
   func reportSkippedLines() {
-    if stopsForServer, status != .ok, !console.isQuitting, firstNonBlank(to: reader.end) != nil {
+    // A terminal without bracketed paste delivers the rest of a paste as further entries.
+    if stopsForServer, status != .ok, !console.isQuitting,
+      console.script.stopsOnError != false || !status.allowsContinuing,
+      console.hooks.discardQueuedLines() || firstNonBlank(to: reader.end) != nil
+    {
       console.printer.warn(["the rest of the input was not run, because a server is connected"])
     }
     guard let block = console.script.refusedBlock, hasRefusedBlock || block.skippedCount > 0 else {
       return
     }
-    // Lines that arrive one by one can still belong to the block. Only a comparison on the
-    // built-in engines is let go, because its error usually asks for other commands first.
-    let staysOpen =
-      name == nil
-      ? block.name == "race" || !console.workbench.servers.isEmpty
-        || !isTyped && console.script.keepsGoing
-      : !hasRefusedBlock
+    let staysOpen = staysOpen(block)
     console.printer.warn([block.notice(isOpen: staysOpen && isTyped)].compactMap(\.self))
+    if isTyped, block.isMisspelled, console.hooks.discardQueuedLines() {
+      console.printer.warn(["the rest of the input was not run"])
+    }
     console.script.refusedBlock?.skippedCount = 0
     if !staysOpen { console.script.refusedBlock = nil }
+  }
+
+  /// Whether later input still belongs to a block.
+  private func staysOpen(_ block: RefusedBlock) -> Bool {
+    guard name == nil else { return !hasRefusedBlock }
+    // A mere guess at what was meant must not hold the prompt.
+    if isTyped, block.isMisspelled { return false }
+    // A comparison on the built-in engines is let go, because its error usually asks for other
+    // commands first.
+    return block.name == "race" || !console.workbench.servers.isEmpty
+      || !isTyped && console.script.keepsGoing
   }
 }

@@ -286,6 +286,7 @@ public struct ScriptRunner {
     let workbench = console.workbench
     try workbench.openSavedCluster(route.familyIndex)
     guard workbench.isReplicated(route.familyIndex) || runsElsewhere else {
+      try workbench.expectLocalEngine(route.familyIndex, for: "a node's name")
       throw .noCluster(workbench.familyNames[route.familyIndex])
     }
     return (route.session.map(text) ?? "") + "@" + text(node)

@@ -53,7 +53,7 @@ extension MetaCommand {
       ]
     ) { (call) throws(EngineError) in
       let (workbench, word) = (call.workbench, call.arguments.first ?? "")
-      if let address = serverAddress(in: call.arguments) {
+      if let address = serverAddress(in: call) {
         let connection = try workbench.connect(to: address)
         return .message(
           "\(workbench.currentFamily?.name ?? "") is connected to \(connection.summary)")
@@ -103,11 +103,14 @@ extension MetaCommand {
   }
 
   /// A URL or a connection string. `dbname=shop` by itself names a database of the same server.
-  private static func serverAddress(in arguments: [String]) -> String? {
+  private static func serverAddress(in call: MetaCall) -> String? {
+    let arguments = call.arguments
     guard let first = arguments.first else { return nil }
     guard case let text = String(first.trimmingPrefix("\"")), KeywordAddress.isOne(text) else {
       return AddressSecret.start(in: first[...]) == nil ? nil : first
     }
+    // The shell does not know libpq's way to escape a quote.
+    if KeywordAddress.isOne(call.rest), call.rest.contains("\\'") { return call.rest }
     // The shell has removed the quotes around each value, or around the whole string.
     let address =
       arguments.count == 1

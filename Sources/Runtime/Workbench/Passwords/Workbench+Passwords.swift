@@ -43,7 +43,7 @@ extension Workbench {
     // The current session is opened only if a line is for it.
     func isSensitive() -> Bool {
       guard !statement.isEmpty else { return false }
-      let reader = session ?? (try? currentSession())?.session
+      let reader = session ?? currentReader?.session
       return reader?.promptSupport?.isSensitive(statement) == true
     }
     for line in text.split(whereSeparator: \.isNewline) {
@@ -54,9 +54,7 @@ extension Workbench {
         continue
       }
       if isSensitive() { return true }
-      let name = route.session.map { String(decoding: bytes[$0], as: UTF8.self) }
-      session =
-        (try? hostedSession(family: route.familyIndex, session: name ?? Self.mainSession))?.session
+      session = reader(at: route, in: bytes)?.session
       statement = String(decoding: bytes[route.bodyStart...], as: UTF8.self) + "\n"
     }
     return isSensitive()

@@ -31,7 +31,8 @@ extension Workbench {
     configuration.journalDisabledReason = "a real server has no undo history"
     let host = try EngineHost(configuration, disk: MemoryDisk())
     guard let engine = host.engine as? any RemoteEngine else { throw .builtInOnly("this family") }
-    engine.askPassword = askPassword
+    // The prompt installs its own way to ask, after the command line's address is connected.
+    if askPassword != nil { engine.askPassword = { [weak self] in self?.askPassword?($0) } }
     _ = try host.hostedSession(named: Self.mainSession)
     disconnect(index)
     servers.append(ConnectedServer(familyIndex: index, host: host, engine: engine))

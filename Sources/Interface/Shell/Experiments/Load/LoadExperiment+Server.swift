@@ -6,7 +6,7 @@ import Workbench
 
 /// `\load there`.
 extension LoadExperiment {
-  /// Starts a load on the current family's server, and switches to that server.
+  /// Starts a load on the current family's server.
   /// - Returns: a message for the user.
   func startAtServer(_ arguments: String, at console: Console?) throws(EngineError) -> String {
     var definition = try LoadDefinition(parsing: arguments)
@@ -23,9 +23,8 @@ extension LoadExperiment {
     guard !typed.isEmpty || running?.data == nil else {
       throw .usage("the server has a default load already", hint: "`\\load off` ends it.")
     }
-    // After a refusal, statements must go where they went before.
-    var isChosen = server.isChosen
-    defer { try? workbench.choose(server: isChosen) }
+    // The user's statements must keep going where they went before.
+    defer { try? workbench.choose(server: server.isChosen) }
     try workbench.choose(server: true)
     let current = try workbench.currentSession()
     let background = try server.engine.background(like: current.session)
@@ -40,7 +39,9 @@ extension LoadExperiment {
         try ServerLoad(on: background, at: endpoint, of: server.host.family)
       }
     (definition.sessionSetup, definition.sessionState) = background.localSetup
-    definition.connectionCountMax = try load.poolSize(wanted: definition.clientCount)
+    // The default load needs a connection for its reads, and one for its writes.
+    definition.connectionCountMax = try load.poolSize(
+      wanted: definition.clientCount.map { typed.isEmpty ? max(2, $0) : $0 })
     if typed.isEmpty {
       try addDefaultRequests(to: &definition, of: load, server.host.family, through: background)
     } else {
@@ -48,13 +49,14 @@ extension LoadExperiment {
     }
     workbench.set(load, ofServer: index)
     try load.start(definition)
-    isChosen = true
     let data = load.data.map {
       ": reads and writes.\nIts data is \($0.name), which \\load off removes"
     }
     return "Sending \(counted(definition.rate, "request")) a second to \(endpoint)"
       + (typed.isEmpty ? data ?? "" : "")
       + ".\nIt opens at most \(counted(definition.connectionCountMax, "connection"))."
+      + (server.isChosen
+        ? "" : "\nYou are still on the built-in engine. `\\connect there` shows it.")
   }
 
   private func addDefaultRequests(

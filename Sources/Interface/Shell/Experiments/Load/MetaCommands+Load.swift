@@ -53,7 +53,8 @@ extension MetaCommand {
     default:
       do throws(EngineError) { try workbench.expectLocalEngine(workbench.currentFamilyIndex) } catch
       {
-        throw error.suggestingThere("\\load there \(call.rest)")
+        let isValid = call.rest.first?.isNumber == true
+        throw error.suggestingThere("\\load there \(isValid ? call.rest : "RATE …")")
       }
       let words = try LoadDefinition(parsing: call.rest).title.split(separator: " ")
       if words.count > 1,

@@ -16,12 +16,14 @@ struct CatalogListings {
   private static func expression(_ pattern: String) -> String {
     var result = "^("
     var isQuoted = false
-    for character in pattern {
+    var rest = pattern[...]
+    while let character = rest.popFirst() {
       switch character {
+      case "\"" where isQuoted && rest.first == "\"": result.append(rest.removeFirst())
       case "\"": isQuoted.toggle()
       case "*" where !isQuoted: result += ".*"
       case "?" where !isQuoted: result += "."
-      case ".", "+", "(", ")", "[", "]", "{", "}", "^", "$", "|", "\\":
+      case "*", "?", ".", "+", "(", ")", "[", "]", "{", "}", "^", "$", "|", "\\":
         result += "[\(character == "^" || character == "\\" ? "\\" : "")\(character)]"
       default: result += isQuoted ? String(character) : character.lowercased()
       }
@@ -33,17 +35,17 @@ struct CatalogListings {
     pattern.map { "\(column)::text ~ \(Deparser.literal(Self.expression($0)))" }
   }
 
-  /// Builds a WHERE condition from a `name` or `schema.name` pattern.
+  /// Builds a WHERE condition from a `[[database.]schema.]name` pattern.
   private func condition(_ pattern: String?, name: String, schema: String, visible: String)
     -> String
   {
     guard let pattern, !pattern.isEmpty else {
       return " AND \(schema) NOT IN ('pg_catalog', 'information_schema') AND \(visible)"
     }
-    let parts = pattern.split(separator: ".", maxSplits: 1).map(String.init)
+    let parts = pattern.matches(of: /(?:"[^"]*"|[^."])+/).map { String($0.output) }
     func test(_ column: String, _ part: String) -> String { " AND \(matching(part, column) ?? "")" }
-    if parts.count == 2 { return test(schema, parts[0]) + test(name, parts[1]) }
-    return test(name, pattern) + " AND \(visible)"
+    guard 2...3 ~= parts.count else { return test(name, pattern) + " AND \(visible)" }
+    return zip(["current_database()", schema, name].suffix(parts.count), parts).map(test).joined()
   }
 
   private func listingQuery(_ name: String, _ pattern: String?, _ isLong: Bool) -> String? {

@@ -55,7 +55,9 @@ struct RelationDescription {
       CASE WHEN kind IN ('i', 'I') THEN pg_get_indexdef(id, attnum, true) END,
       CASE attstorage::text WHEN 'p' THEN 'plain' WHEN 'm' THEN 'main' WHEN 'x' THEN 'extended'
         ELSE 'external' END,
-      nullif(attstattarget, -1)::text, col_description(id, attnum)]
+      nullif(attstattarget, -1)::text, col_description(id, attnum),
+      (SELECT '(' || string_agg(format('%I %L', option_name, option_value), ', ') || ')'
+        FROM pg_options_to_table(attfdwoptions))]
     FROM r JOIN pg_attribute ON attrelid = id WHERE attnum > 0 AND NOT attisdropped AND kind <> 'S'
     """
 
@@ -67,7 +69,7 @@ struct RelationDescription {
 
   private static let allHeadings = [
     "Column", "Type", "Collation", "Nullable", "Default", "Key?", "Definition", "Storage",
-    "Stats target", "Description",
+    "Stats target", "Description", "FDW options",
   ]
 
   /// - Parameter result: the rows of ``query(for:isLong:)``.
@@ -104,6 +106,7 @@ struct RelationDescription {
         switch kind {
         case "i", "I": ([0, 1, 5, 6], [7, 8])
         case "v", "c": ([0, 1, 2, 3, 4], [7, 9])
+        case "f": ([0, 1, 2, 3, 4, 10], [7, 8, 9])
         case "t": ([0, 1], [7])
         default: ([0, 1, 2, 3, 4], [7, 8, 9])
         }

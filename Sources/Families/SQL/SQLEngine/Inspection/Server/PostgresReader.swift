@@ -11,9 +11,15 @@ package var postgresViews: [ServerView] {
     ("sql.waits", nil, WaitsViewModel.read), ("sql.transactions", 1, TransactionsViewModel.read),
     ("sql.wal", nil, WALViewModel.read),
   ]
+  // A server reveals less than the built-in engine.
+  let summaries = [
+    "sql.plan": "the last plan, with estimated rows for each node",
+    "sql.waits": "which session blocks which (the wait-for graph)",
+    "sql.transactions": "open transactions and their statements",
+  ]
   return readers.compactMap { name, pane, read in
     guard var topic = SQLEngine.standardTopics.first(where: { $0.name == name }) else { return nil }
-    topic.pane = pane
+    (topic.pane, topic.summary) = (pane, summaries[name] ?? topic.summary)
     return ServerView(topic) { (inspection, arguments) throws(EngineError) in
       try PostgresReader.reading(inspection) { (reader) throws(EngineError) in
         try read(reader, arguments)
