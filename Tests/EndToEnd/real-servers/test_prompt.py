@@ -153,8 +153,7 @@ def test_loupe_password_goes_only_to_the_command_lines_address(terminal, machine
     [
         "SET search_path = trial, roles; RESET ALL;",
         "BEGIN; SAVEPOINT a; SET search_path = trial; ROLLBACK TO a; COMMIT;",
-        "SELECT set_config('role', 'none', false), set_config('search_path', 'trial', false);"
-        "RESET ALL;",
+        "SELECT set_config('role','none',false),set_config('search_path','trial',false);RESET ALL;",
     ],
 )
 def test_a_load_lacks_the_settings_that_were_undone(loupe, postgres, db, undone):

@@ -21,12 +21,13 @@ struct PostgreSQLLoadRules: LoadRules {
     let typed = client.sessionState.setup
     // `pg_settings` omits custom settings, so every typed name with a dot is tried as one.
     let custom = typed.flatMap { $0[0].text.replacing("\"", with: "").matches(of: /\w+(?:\.\w+)+/) }
+    let names = custom.map(\.output).joined(separator: ",")
     let changed = try client.rows(
       """
       SELECT name, format('set_config(%L, %L, false)', name, current_setting(name)) FROM (
         SELECT name FROM pg_settings WHERE source = 'session' AND name !~ '^transaction_'
           AND name NOT IN ('application_name', 'client_encoding')
-        UNION SELECT name FROM unnest('{\(custom.map(\.output).joined(separator: ","))}'::text[]) name
+        UNION SELECT name FROM unnest('{\(names)}'::text[]) name
           WHERE current_setting(name, true) IS NOT NULL
         UNION SELECT 'session_authorization' FROM pg_stat_activity
           WHERE pid = pg_backend_pid() AND usename <> session_user
