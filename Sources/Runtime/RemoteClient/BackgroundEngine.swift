@@ -174,7 +174,7 @@ private final class BackgroundSession: Session {
       _ = busy.cancelWait()
       busy.close()
     }
-    if task.isRunning { engine.closing.append((name, task, task.nowMilliseconds + 2000)) }
+    if task.isRunning { engine.closing.append((name, task, task.nowMilliseconds + 5000)) }
   }
 }
 

@@ -109,6 +109,24 @@ def test_a_stalled_load_leaves_connections_free(loupe, machine, options):
     assert "at most clients=15" in loupe.text(url, "\\load there 50/s clients=20")
 
 
+@pytest.mark.parametrize("route", ["direct"])
+def test_a_cancel_that_overtakes_its_statement_is_repeated(terminal, postgres, db):
+    prompt = terminal(postgres)
+    prompt.wait("sql=")
+    prompt.enter("SET application_name = slow;", then="SET")
+    [pid] = db.execute(
+        "SELECT pid FROM pg_stat_activity WHERE application_name = 'slow'"
+    ).fetchone()
+    os.kill(pid, signal.SIGSTOP)
+    try:
+        prompt.enter("SELECT pg_sleep(50);", then="running")
+        prompt.process.sendintr()
+        time.sleep(0.5)
+    finally:
+        os.kill(pid, signal.SIGCONT)
+    prompt.wait("ERROR 57014")
+
+
 @pytest.mark.parametrize("scope", sampled(["ALL TABLES", "TABLES IN SCHEMA public"]))
 def test_a_publication_refuses_the_default_load(loupe, postgres, db, scope):
     db.execute(f"CREATE PUBLICATION everything FOR {scope}")

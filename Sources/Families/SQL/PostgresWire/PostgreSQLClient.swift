@@ -16,6 +16,7 @@ final class PostgreSQLClient: ProtocolClient {
   /// How long a statement may be silent if the server cannot be asked whether it is blocked.
   private static let silentMillisecondsMax = 1000
   private static let cancelTimeoutMilliseconds = 5000
+  private static let cancelIntervalMilliseconds = 250
 
   let dialer: Dialer
   private(set) var wire: Wire
@@ -308,8 +309,24 @@ final class PostgreSQLClient: ProtocolClient {
     return .success(.blocked(waitsFor: nil))
   }
 
-  /// Sends a CancelRequest on a separate connection, then reads the statement's outcome.
+  /// Cancels the statement, and reads its outcome. The server ignores a request that overtakes the
+  /// statement, so it is repeated while the server is silent.
   private func cancel() throws(EngineError) -> Outcome {
+    (wire.isInterruptible, wire.waitLimitMilliseconds) = (false, Self.cancelTimeoutMilliseconds)
+    defer {
+      wire.isInterruptible = true
+      wire.waitLimitMilliseconds = dialer.settings.responseTimeoutMilliseconds
+    }
+    for _ in 0..<Self.cancelTimeoutMilliseconds / Self.cancelIntervalMilliseconds {
+      try sendCancelRequest()
+      while try wire.hasPostgreSQLMessage(within: Self.cancelIntervalMilliseconds) {
+        if let result = try readMessage() { return try result.get() }
+      }
+    }
+    throw .connection("\(wire.endpoint) has not canceled the statement")
+  }
+
+  private func sendCancelRequest() throws(EngineError) {
     _ = try dialer.dial(wire.endpoint) { (wire) throws(EngineError) in
       (wire.isInterruptible, wire.waitLimitMilliseconds) = (false, Self.cancelTimeoutMilliseconds)
       try wire.send(
@@ -317,12 +334,6 @@ final class PostgreSQLClient: ProtocolClient {
       // A pooler drops the request if its client leaves first, so libpq waits too.
       _ = try wire.readToEnd()
     }
-    (wire.isInterruptible, wire.waitLimitMilliseconds) = (false, Self.cancelTimeoutMilliseconds)
-    defer {
-      wire.isInterruptible = true
-      wire.waitLimitMilliseconds = dialer.settings.responseTimeoutMilliseconds
-    }
-    return try finish()
   }
 
   func cancelWait() -> Bool {
