@@ -220,7 +220,6 @@ struct Program {
     if isatty(STDIN_FILENO) == 1, isatty(STDERR_FILENO) == 1, options.command != .pipe {
       workbench.askPassword = TerminalState.readPassword
     }
-    configureStrictMode(of: workbench, options)
     return workbench
   }
 

@@ -59,7 +59,6 @@ package final class ClusterBench {
   }
 
   package func run(_ line: String) -> String {
-    if applyStrictLine(line, to: &host.strictMode.isOn) { return "" }
     var output: String
     do throws(EngineError) { output = try outcome(of: line) } catch {
       output = "error \(error.code): \(error.message)"

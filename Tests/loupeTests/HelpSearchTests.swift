@@ -10,7 +10,7 @@ import Testing
     ("\\help kill the master", "\\stop"), ("\\help back up my data", "\\dump"),
     ("\\help spreadshet", "\\import"), ("\\help connect from python", "loupe serve"),
     ("\\help remove documents in mongo", "deleteMany"), ("\\help what's a deadlock?", "deadlocks"),
-    ("\\help strict", "LOUPE_STRICT"), ("\\help zzzz", "there is no help"),
+    ("\\help zzzz", "there is no help"),
     ("\\help DynamoDB", "Neither has its API"), ("\\help CockroachDB", "\\topology sql spanner"),
     ("\\help CouchDB", "\\topology doc multileader"), ("\\help etcd", "\\topology kv raft"),
     ("\\view plan", "sql.plan, doc.plan"), ("\\view memtable", "cql.memtable"),

@@ -68,7 +68,7 @@ import Testing
         serve --replay 'kv hset 1 crash' --worker ./work -- ./kv RPUSH jobs a
         """#,
       output: """
-        4 Run 1 failed with 1 fault: jobs; kv hset 1 crash
+        4 Run 1 failed with 1 fault: kv hset 1 crash
         1
         The worker was started 2 times
         1 Nothing was tested. The replay reached 0 of its 1 fault.
@@ -127,9 +127,9 @@ import Testing
         serve --shake 2 --race ./add -- ./add; serve --replay 'A0' --race ./add --race ./add
         """#, output: "0 0\n1 \n3 \n2 \n2 \n2 \n2 \n"),
     Case(
-      rule: "LOUPE_PRIMARY_ONLY gives a cluster the variables of a single server",
+      rule: "a cluster has the variables of a single server",
       script: #"""
-        LOUPE_PRIMARY_ONLY=1 serve -c '\topology sql cluster' -- bash -c \
+        serve -c '\topology sql cluster' -- bash -c \
           '[[ $DATABASE_URL == "$LOUPE_SQL_PRIMARY_URL" && $DATABASE_URL == *@$PGHOST:$PGPORT/* ]]'
         """#, output: "0 \n"),
   ]

@@ -8,7 +8,7 @@ import Testing
   static let keys: [(text: String, shown: String)] = [
     ("", "\\help for help"),
     ("sql SELECT i FROM generate_series(1, 100) i;\r", "85 of 100 rows not shown"),
-    ("\\last as csv\r", "100"),
+    ("\\last format=csv\r", "100"),
     (
       "sql SELECT count(*) FROM generate_series(1, 1000000) a, generate_series(1, 1000) b;\r",
       " s, Ctrl-C stops it"

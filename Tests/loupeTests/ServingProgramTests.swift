@@ -41,7 +41,7 @@ import Testing
       rule: "the monitor shows a statement while it runs",
       script: """
         $LOUPE $DATABASE_URL --timeout 60 -c 'DO $$ BEGIN LOOP END LOOP; END $$' >/dev/null 2>&1 &
-        until $LOUPE control '\\view requests --filter LOOP' | grep -o running; do sleep 0.1; done
+        until $LOUPE control '\\view requests filter=LOOP' | grep -o running; do sleep 0.1; done
         kill $!
         """, output: "running\n"),
     Case(

@@ -15,7 +15,7 @@ def control(*commands: str) -> None:
 
 
 def connect() -> Connection:
-    # DATABASE_URL lists all nodes, and libpq picks the one that accepts writes.
+    # DATABASE_URL names a port that follows the primary.
     return psycopg.connect(os.environ["DATABASE_URL"])
 
 

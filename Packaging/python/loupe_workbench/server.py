@@ -21,7 +21,6 @@ from unittest import mock
 
 from loupe_workbench import _django
 from loupe_workbench._calls import BackgroundLoop
-from loupe_workbench._trial import ShakeError as ShakeError  # noqa: PLC0414 - a released import path
 from loupe_workbench._trial import Trial
 
 # The server ends with this program, which ends when its input closes. The server therefore cannot

@@ -29,6 +29,8 @@ package struct OutcomeSupport: Sendable {
   package var reportedFailure: @Sendable (Outcome) -> EngineError? = { _ in nil }
   /// The part of a result that is compared; nil for all of it.
   package var value: @Sendable (Outcome) -> RecordedValue? = { _ in nil }
+  /// The variable for a value whose text alone would lose its type; nil for other values.
+  package var variable: @Sendable (Value) -> VariableValue? = { _ in nil }
 
   package init(conflictCodes: Set<String> = [], routingCodes: Set<String> = []) {
     (self.conflictCodes, self.routingCodes) = (conflictCodes, routingCodes)

@@ -1,61 +1,100 @@
 import EngineAPI
 
 extension RecordedResult {
+  /// Variables by name. A NULL has no value.
+  package typealias NamedValues = [(name: String, value: VariableValue?)]
+
   /// The variables that `\gset` sets: one for each column or field, or else the prefix itself.
   /// - Returns: nil if the statement has failed or found nothing.
-  package func namedValues(prefix: String) throws(EngineError) -> [(name: String, value: String?)]?
+  package func namedValues(prefix: String, in family: Family) throws(EngineError) -> NamedValues? {
+    try values(family.outcomeSupport, hasName: !prefix.isEmpty)?.map { name, found in
+      var value = found
+      value?.family = family.name
+      return (prefix + name, value)
+    }
+  }
+
+  private func values(_ support: OutcomeSupport, hasName: Bool) throws(EngineError) -> NamedValues?
   {
-    switch makeOutcome?() {
-    case nil: return nil
-    case .rows(let source)?:
-      let rows = value.rows
-      guard rows.count <= 1 else { throw Self.error("more than one row returned for \\gset") }
-      return rows.first.map { row in
-        zip(source.columns, row.rows).map { column, cell in
-          let json =
-            column.kind == .quoted
-            ? cell.scalars.first.flatMap { try? JSON(parsing: Array($0.utf8)) } : nil
-          return (prefix + column.name, json?.stringValue ?? cell.scalars.first)
-        }
+    func variable(_ value: Value) -> VariableValue? {
+      support.variable(value) ?? RecordedValue(value).scalars.first.map { VariableValue($0) }
+    }
+    func fields(of document: Value) -> NamedValues? {
+      switch document {
+      case .encoded(let encoded): fields(of: encoded.document.decoded)
+      case .document(let fields): fields.map { ($0.name, variable($0.value)) }
+      default: nil
       }
+    }
+    switch makeOutcome?() {
+    case nil, .value(.null)?: return nil
+    case .rows(let source)?:
+      guard value.rows.count <= 1 else { throw Self.error("more than one row returned for \\gset") }
+      return try Self.cells(of: source)
     case .response(let response)?:
       guard response.status < 400, let json = try? JSON(parsing: response.body) else { return nil }
-      return Self.fields(of: json).map { (prefix + $0, $1) }
-    case .value(.document)?, .value(.encoded)?: return fields(of: value, prefix: prefix)
-    case .value(.null)?: return nil
-    case .documents? where value.rows.count > 1:
-      throw Self.error("more than one document returned for \\gset")
-    case .documents?: return value.rows.first.map { fields(of: $0, prefix: prefix) }
-    case .reply(.map)?: return value.rows.isEmpty ? nil : fields(of: value, prefix: prefix)
-    case .records(let records)? where records.count == 1 && value.scalars.count > 1:
-      return fields(of: value.rows[0].rows[0], prefix: prefix)
-    default:
-      guard !prefix.isEmpty, value.scalars.count <= 1 else {
-        throw Self.error(
-          "\\gset needs one row or document, or a single value and a name for it, as in `\\gset n`")
+      return Self.fields(of: json)
+    case .value(let single)?:
+      if let found = fields(of: single) { return found }
+      if hasName { return [("", variable(single))] }
+    case .documents(let source)?:
+      guard value.rows.count <= 1 else {
+        throw Self.error("more than one document returned for \\gset")
       }
-      return value.scalars.first.map { [(prefix, $0)] }
+      return try source.nextBatch()?.first.flatMap(fields)
+    case .reply(.bulk(let bytes))? where String(validating: bytes, as: UTF8.self) == nil:
+      throw Self.error("a variable holds text, but the value is not UTF-8")
+    case .reply(.map)?: return value.rows.isEmpty ? nil : Self.pairs(in: value)
+    case .records(let records)? where records.count == 1 && value.scalars.count > 1:
+      return Self.pairs(in: value.rows[0].rows[0])
+    default:
+      guard hasName, value.scalars.count <= 1 else { break }
+      return value.scalars.first.map { [("", VariableValue($0))] }
     }
+    throw Self.error(
+      "\\gset needs one row or document, or a single value and a name for it, as in `\\gset n`")
   }
 
   private static func error(_ message: String) -> EngineError {
     EngineError("usage", .usage, message)
   }
 
-  /// A recorded document has its names and values in turn. Arrays and documents in it are left out.
-  private func fields(of document: RecordedValue, prefix: String) -> [(String, String?)] {
-    stride(from: 1, to: document.rows.count, by: 2).compactMap { index in
-      guard case .scalar(let name?) = document.rows[index - 1],
-        case .scalar(let text) = document.rows[index]
-      else { return nil }
-      return (prefix + name, text)
+  private static func cells(of source: any RowSource) throws(EngineError) -> NamedValues? {
+    guard let batch = try source.nextBatch(), batch.rowCount > 0 else { return nil }
+    return source.columns.enumerated().map { index, column in
+      (column.name, batch.cell(row: 0, column: index).map { value(of: $0, in: column) })
     }
   }
 
-  private static func fields(of json: JSON) -> [(String, String)] {
+  private static func value(of cell: ArraySlice<UInt8>, in column: Column) -> VariableValue {
+    let shown = RecordedValue(bytes: cell).scalars.joined()
+    guard column.holdsLiterals || column.kind == .quoted || column.shape != nil,
+      let json = try? JSON(parsing: column.holdsLiterals ? PlainRows.json(of: cell) : Array(cell))
+    else { return VariableValue(shown) }
+    guard column.holdsLiterals else {
+      return VariableValue(json.stringValue ?? shown, literal: column.shape?.text(of: json))
+    }
+    return VariableValue(
+      json.stringValue ?? json.serialized(spaced: true),
+      literal: column.constructor.map { "\($0)(\(shown))" } ?? shown,
+      isOpaque: column.constructor != nil)
+  }
+
+  /// A recorded map has its names and values in turn. Arrays and maps in it are left out.
+  private static func pairs(in map: RecordedValue) -> NamedValues {
+    stride(from: 1, to: map.rows.count, by: 2).compactMap { index in
+      guard case .scalar(let name?) = map.rows[index - 1], case .scalar(let text) = map.rows[index]
+      else { return nil }
+      return (name, text.map { VariableValue($0) })
+    }
+  }
+
+  private static func fields(of json: JSON) -> NamedValues {
     guard case .object(let members) = json else { return [] }
     return members.flatMap {
-      fields(of: $0.value) + [($0.name, $0.value.stringValue ?? $0.value.serialized())]
+      fields(of: $0.value) + [
+        ($0.name, VariableValue($0.value.stringValue ?? $0.value.serialized()))
+      ]
     }
   }
 }

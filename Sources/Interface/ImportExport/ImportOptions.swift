@@ -2,7 +2,7 @@ import EngineAPI
 
 /// User overrides for the settings that are inferred from a file.
 ///
-/// `\import` takes them as `separator=; header=no`, or with a space in place of each `=`.
+/// `\import` takes them as `separator=; header=no`.
 public struct ImportOptions: Equatable, Sendable {
   /// An option's name, syntax and summary, for help and completion.
   public struct Option: Sendable {
@@ -95,8 +95,16 @@ public struct ImportOptions: Equatable, Sendable {
   /// Parses the options that follow the file name.
   /// - Throws: `usage` for an unknown option, with the closest match as a hint.
   public init(parsing words: ArraySlice<String>) throws(EngineError) {
-    var rest = Self.separatingValues(words)[...]
-    while let name = rest.popFirst() {
+    var (rest, lastName) = (words, "")
+    while let word = rest.popFirst() {
+      let typed = NamedValue(word)
+      var (name, value) = (typed.name, typed.hasValue ? typed.value : nil)
+      if name.lowercased() == "into", value == nil { value = rest.popFirst() }
+      // After `types`, further words of this form name columns.
+      if lastName == "types", Self.type(typed.value.lowercased()) != nil {
+        (name, value) = (lastName, word)
+      }
+      lastName = name.lowercased()
       guard let option = Self.all.first(where: { $0.name == name.lowercased() }) else {
         throw .option(
           "there is no option '\(name)'",
@@ -105,27 +113,11 @@ public struct ImportOptions: Equatable, Sendable {
             : NearestName.hint(name, among: Self.all.map(\.name))
               ?? "Available: \(Self.all.map(\.name).joined(separator: ", "))")
       }
-      guard let value = rest.popFirst() else {
-        throw .option("'\(name)' needs a value: \(option.syntax)")
+      guard let value else {
+        throw .option("'\(name)' needs a value: \(option.name)=\(option.syntax)")
       }
       try set(option, value)
       if !names.contains(option.name) { names.append(option.name) }
-    }
-  }
-
-  /// Turns each `name=value` into the two words of the older spelling.
-  public static func separatingValues(_ words: ArraySlice<String>) -> [String] {
-    words.reduce(into: []) { result, word in
-      let (typed, isName) = (NamedValue(word), result.count.isMultiple(of: 2))
-      // After `types`, further words of this form name columns.
-      let isColumn =
-        result.count > 1 && result[result.count - 2].lowercased() == "types"
-        && type(typed.value.lowercased()) != nil
-      if isName, isColumn {
-        result += ["types", word]
-      } else {
-        result += isName && typed.hasValue ? [typed.name, typed.value] : [word]
-      }
     }
   }
 

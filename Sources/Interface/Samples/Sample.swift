@@ -35,6 +35,8 @@ public struct SampleScript: Sendable {
   /// fails anyway.
   public var probe: String?
   public var statements: [String]
+  /// Replaces the first statement on a cluster.
+  public var clusterOpening: String?
   /// The statement that rolls back a failed load; nil if only the first statement can fail.
   public var rollback: String?
   /// A summary of the loaded data, such as "3 rooms, 40 messages".

@@ -12,8 +12,6 @@ extension EngineHost {
   {
     takeImageBeforeStep()
     configuration.clock.set(clock)
-    beginOperation()
-    defer { endOperation() }
     journal.record(loadCommand: command, by: origin(0, isStep: !continuesStep))
     (hasBufferedChanges, holdsChanges, redoStack) = (true, true, [])
     if journal.endsAfterRestartImage { stepAwaitingImage = configuration.steps.last }

@@ -52,7 +52,7 @@ extension EngineHost {
 
   func refuseGrowthIfShortOfMemory(in hosted: HostedSession) throws(EngineError) {
     guard hosted.client.kind != .control else { return }
-    guard !hasRoom(warning: .session(hosted.name)) else { return uncheckedSizeBytes = 0 }
+    guard !hasRoom() else { return uncheckedSizeBytes = 0 }
     guard isAddingData else { return }
     throw Self.memoryError(
       "this write is refused",
@@ -73,29 +73,25 @@ extension EngineHost {
 
   /// - Throws: `limit` if a load must not send more requests.
   package func requireRoomForLoad() throws(EngineError) {
-    guard !hasRoom(warning: .background) else { return }
+    guard !hasRoom() else { return }
     // The newest image may hold a log that the load has since replaced. A newer image frees it.
     if configuration.hasCheapImages, journal.segments.last?.requestCount ?? 0 > 0 {
       takeImage()
-      guard !hasRoom(warning: .background) else { return }
+      guard !hasRoom() else { return }
     }
     throw Self.memoryError(
       "the load cannot go on", hint: "Run \\load off, and then delete data or raise --memory.")
   }
 
-  private func hasRoom(warning scope: Strictness.Scope) -> Bool {
+  private func hasRoom() -> Bool {
     guard isShortOfMemory else { return true }
     guard let own = family.support(OwnMemoryLimit.self),
       configuration.systemMemory?.freeBytes(wanted: 4 * Self.reserveBytes) ?? .max >= 4
         * Self.reserveBytes
     else { return false }
     if !exchange(&hasWarnedOfMemory, with: true) {
-      warnings.append(
-        (
-          .warning(
-            "\(family.name) has reached the memory limit; only \(own.setting) limits its data"),
-          scope
-        ))
+      warning = .warning(
+        "\(family.name) has reached the memory limit; only \(own.setting) limits its data")
     }
     return true
   }

@@ -41,10 +41,9 @@ extension EngineHost {
     let restoreEngine = interleaving?.setAsideStatement(of: hosted.session)
     let changeCount = interleaving?.changeCount ?? 0
     let digest = configuration.budget.writeDigest
-    let scope = strictness.scope
-    endOperation()
+    let scope = exchange(&configuration.budget.strictness.scope, with: .enforced)
     return { [self] in
-      beginOperation(for: scope)
+      configuration.budget.strictness.scope = scope
       pausedSessions.removeAll { $0 === hosted }
       let othersChangeCount = (interleaving?.changeCount ?? 0) - changeCount
       hosted.othersChangeCount += othersChangeCount

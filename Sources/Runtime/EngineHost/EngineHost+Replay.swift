@@ -54,15 +54,10 @@ extension EngineHost {
   ) throws(EngineError) {
     let segment = source.segments[start.segment]
     var (position, parameters) = (start, Parameters.none)
-    beginOperation()
-    // The warnings were shown when the statements first ran.
-    defer { beginOperation() }
     while position.event < end, var event = source.event(at: position) {
       // Skipping a statement sets and clears the flag, which would erase the user's interrupt.
       if configuration.budget.interrupt.isSet { throw .interrupted() }
       let check = segment.checks[position.event]
-      strictness.isEnabled = check.isStrict
-      strictness.discardWarnings()
       let hash = skipsSlowQueries ? segment.slowQueries[position.event] : nil
       if hash != nil { event.wasInterrupted = true }
       clock.nowMilliseconds &+= event.elapsedMilliseconds
@@ -84,6 +79,8 @@ extension EngineHost {
       position.event += 1
     }
   }
+
+  private var strictness: Strictness { configuration.budget.strictness }
 
   private func runRestoreStatements(_ segment: UndoHistory.Segment) throws(EngineError) {
     let scope = exchange(&strictness.scope, with: .exempt)

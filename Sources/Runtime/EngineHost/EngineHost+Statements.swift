@@ -11,7 +11,6 @@ extension EngineHost {
     if stepAwaitingImage != nil, !hosted.client.isDriver { takeImageBeforeStep() }
     let engine = engine
     beginStatement(in: hosted)
-    defer { endOperation() }
     // Each match copies the submission, so it is matched once.
     var (text, words) = (Text?.none, [[UInt8]]())
     if case .text(let bytes, let parameters) = submission {
@@ -29,9 +28,7 @@ extension EngineHost {
     defer { if trail != nil { follow(since: start, movedTime: hosted.client.kind == .control) } }
     hosted.isOverlapping = isBusy
     if !isBusy {
-      strictness.scope = .background
       try engine.advance()
-      strictness.scope = .session(hosted.name)
     }
     let changes = changeCountExcludingOthers(of: hosted)
     do throws(EngineError) {
@@ -56,7 +53,6 @@ extension EngineHost {
 
   private func beginStatement(in hosted: HostedSession) {
     configuration.clock.set(clock)
-    beginOperation(for: .session(hosted.name))
     hosted.interrupt.begin()
     memoryStopCount = configuration.budget.memoryStopCount
   }
@@ -123,7 +119,6 @@ extension EngineHost {
   /// Continues an unblocked statement. For `\undo`, it belongs to the step that unblocked it.
   package func continueStatement(of hosted: HostedSession) {
     beginStatement(in: hosted)
-    defer { endOperation() }
     hosted.isOverlapping = isBusy
     let changes = changeCountExcludingOthers(of: hosted)
     beginMeasuring(for: hosted)
@@ -150,7 +145,6 @@ extension EngineHost {
     guard uncheckedSizeBytes < Self.checkedSizeBytes else { return }
     uncheckedSizeBytes += input.count
     beginStatement(in: hosted)
-    defer { endOperation() }
     defer { hosted.interrupt.end() }
     configuration.budget.statement.set(input)
     let digest = configuration.budget.writeDigest

@@ -54,8 +54,6 @@ extension EngineHost {
     guard let trail, eventCount > trail.copy?.eventCount ?? 0, canTrail,
       !configuration.budget.interrupt.isSet
     else { return }
-    // The warnings of the statement that has just run must not be discarded by the replay.
-    endOperation()
     do throws(EngineError) {
       var copy: Trail.Copy
       if let started = trail.copy { copy = started } else { copy = try startCopy() }

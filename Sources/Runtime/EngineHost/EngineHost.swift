@@ -24,7 +24,6 @@ public final class EngineHost {
     /// Whether the host resumes unblocked statements (``ResumingEngine``). It must not change,
     /// because a replay has to behave the same way.
     public var resumesWaits = false
-    public var strictMode = StrictMode()
     package var makeLoad: LoadFactory?
     /// Whether a second copy follows a cluster, so that going back is quick.
     package var keepsTrail = false
@@ -101,8 +100,8 @@ public final class EngineHost {
   var isImageDue = false
   /// A step after which the next one should start with an image; see ``takeImageBeforeStep()``.
   var stepAwaitingImage: UInt64?
-  /// The warnings of lenient statements that no prompt has shown yet.
-  var warnings: [(notice: Notice, scope: Strictness.Scope)] = []
+  /// A warning that no prompt has shown yet.
+  public var warning: Notice?
   /// Nil until the first `\load`.
   package internal(set) var load: (any HostedLoad)?
 
@@ -255,8 +254,6 @@ public final class EngineHost {
   public func hostedSession(for client: ClientIdentity) throws(EngineError) -> HostedSession {
     if let open = byName[client.name] { return open }
     let number = journal.number(of: client)
-    beginOperation(for: .session(client.name))
-    defer { endOperation() }
     do throws(EngineError) {
       let hosted = try addSession(client, number)
       journal.record(.open, by: origin(number, isStep: false))
@@ -283,8 +280,6 @@ public final class EngineHost {
   }
 
   public func close(_ hosted: HostedSession) {
-    beginOperation(for: .session(hosted.name))
-    defer { endOperation() }
     journal.record(.close, by: origin(hosted.journalNumber, isStep: false))
     journal.release(session: hosted.name)
     remove(hosted)
@@ -314,7 +309,7 @@ public final class EngineHost {
   func origin(_ session: Int, isStep: Bool) -> UndoHistory.Origin {
     UndoHistory.Origin(
       session: session, step: isStep ? configuration.steps.next() : configuration.steps.last,
-      clock: clock, isStep: isStep, isStrict: strictMode.isOn)
+      clock: clock, isStep: isStep)
   }
 
   /// Puts a command of the workbench on this host's timeline, as a change unless it is idle.
@@ -335,8 +330,6 @@ public final class EngineHost {
   public func perform(_ task: MaintenanceTask) throws(EngineError) -> Outcome {
     takeImageBeforeStep()
     configuration.clock.set(clock)
-    beginOperation()
-    defer { endOperation() }
     try engine.advance()
     let kind: UndoHistory.Kind =
       switch task {
@@ -353,8 +346,6 @@ public final class EngineHost {
   /// Runs the engine's timers up to the current time.
   public func advance() throws(EngineError) {
     configuration.clock.set(clock)
-    beginOperation()
-    defer { endOperation() }
     journal.record(.advance, by: origin(0, isStep: false))
     guard !isBusy else {
       journal.markLastSkippingTimers()
@@ -387,8 +378,6 @@ public final class EngineHost {
 
   public func cancelWait(of hosted: HostedSession) {
     configuration.clock.set(clock)
-    beginOperation(for: .session(hosted.name))
-    defer { endOperation() }
     journal.record(
       .cancelWait, by: origin(hosted.journalNumber, isStep: false))
     hosted.session.cancelWait()

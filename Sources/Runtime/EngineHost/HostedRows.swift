@@ -23,8 +23,6 @@ final class HostedRows: RowSource {
 
   func nextBatch() throws(EngineError) -> RowBatch? {
     let start = host.configuration.budget.pollCount
-    host.beginOperation(for: .session(hosted.name))
-    defer { host.endOperation() }
     do throws(EngineError) {
       let batch = try rows.nextBatch()
       pollCount += host.configuration.budget.pollCount &- start

@@ -44,11 +44,12 @@ public struct Service: Sendable {
     host.contains(":") ? "[\(host)]:\(port)" : "\(host):\(port)"
   }
 
-  /// The variables for a cluster. Those that cannot list several nodes point to the first one.
-  public func variables(of cluster: ClusterAddresses) -> Variables {
+  /// The variables for a cluster. Those that cannot list several nodes point to the primary's
+  /// port, or else to the first node.
+  public func variables(of cluster: ClusterAddresses, primaryPort: Int?) -> Variables {
     guard let first = cluster.ports.first else { return [] }
     let lists = clusterVariables(cluster) + [("LOUPE_\(family.uppercased())_NODES", cluster.list)]
-    let others = variables(cluster.host, first).filter { own in
+    let others = variables(cluster.host, primaryPort ?? first).filter { own in
       !lists.contains { $0.name == own.name }
     }
     return others + lists

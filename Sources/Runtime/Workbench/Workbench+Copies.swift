@@ -22,7 +22,6 @@ extension Workbench {
     (options.keepsJournal, options.expectsGoingBack) = (true, false)
     var snapshot = try snapshot(taking: snapshotForCopy)
     snapshot.clockMovedMilliseconds = 0
-    let strictness = (strictMode.isOn, strictMode.isSilent)
     let last = lastSession.map { (lineage: $0.host.lineage, name: $0.name) }
     let current = (family: currentFamilyIndex, session: currentSessionName)
     return { [families, budget, lastFailure, baselines] () throws(EngineError) in
@@ -31,7 +30,6 @@ extension Workbench {
         families: families, disks: .memory, clock: clock, budget: budget, options: options)
       // The copied journals continue the same step numbering.
       copy.steps = steps.copied()
-      (copy.strictMode.isOn, copy.strictMode.isSilent) = strictness
       try copy.restore(snapshot, starting: copy.start)
       copy.lastSession = last.flatMap {
         copy.host(ofLineage: $0.lineage)?.existingSession(named: $0.name)

@@ -54,7 +54,6 @@ public final class Workbench {
   public let clock: WorkbenchClock
   /// The resource limits for each statement, in every family.
   public let budget: StatementBudget
-  public let strictMode = StrictMode()
   package internal(set) var options: Options
   package var callDepthMax: Int { options.callDepthMax }
   let routing: RoutingTable
@@ -235,7 +234,6 @@ public final class Workbench {
       journalDisabledReason: options.keepsJournal ? nil : "this mode has no undo history",
       callDepthMax: options.callDepthMax)
     configuration.resumesWaits = options.servesClients
-    configuration.strictMode = strictMode
     configuration.keepsTrail = options.expectsGoingBack && options.keepsJournal
     configuration.realStopwatch = options.realStopwatch
     configuration.systemMemory = options.systemMemory
@@ -329,12 +327,6 @@ public final class Workbench {
   }
 
   // Running statements.
-
-  /// Switches strict mode once no statement is paused, because a statement replays in one mode.
-  package func setStrictMode(_ isOn: Bool) throws(EngineError) {
-    try waitForStatements()
-    (strictMode.isOn, strictMode.isSilent, budget.strictness.isEnabled) = (isOn, false, isOn)
-  }
 
   /// Runs a statement of the prompt, a script or the pipe protocol.
   public func execute(_ submission: Submission, in hosted: HostedSession) throws(EngineError)

@@ -38,8 +38,7 @@ extension Usage {
         .race, .worker, .setup, .checkCommand, .panes, .memory,
       ],
       note: "Connect with psql, redis-cli, mongosh, an ORM, or a driver for Python, Java, Node.js "
-        + "or Go. -c and -f run before the first client is served. LOUPE_STRICT=1 enforces the "
-        + "real systems' limits."),
+        + "or Go. -c and -f run before the first client is served."),
     Page(
       command: "control", summary: "run commands in a running loupe serve",
       forms: [("COMMAND…", "send statements and backslash commands")],
@@ -107,7 +106,6 @@ extension Usage {
 
   static var articles: [HelpArticle] {
     let variables: [(String, String)] = [
-      ("LOUPE_STRICT=1", "fail as the real system does, instead of warning"),
       ("LOUPE_HISTORY", "the history file"),
       ("LOUPE_PASSWORD", "the password for the command line's ADDRESS"),
       ("LOUPE_CONTROL", "the control socket"), ("NO_COLOR=1", "turn colors off"),

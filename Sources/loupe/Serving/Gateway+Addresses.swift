@@ -1,5 +1,4 @@
 import EngineAPI
-import LineEditor
 import Server
 import Topologies
 
@@ -52,15 +51,7 @@ extension Gateway {
     var variables =
       cluster.ports.isEmpty
       ? service.variables(advertisedHost, family.advertised(family.ports[0]))
-      : service.variables(of: cluster)
-    if TerminalState.variable("LOUPE_PRIMARY_ONLY") == "1", service.primaryURL != nil,
-      let firstPort = cluster.ports.first
-    {
-      // A cluster without a primary takes writes through any node.
-      let port = family.primaryPort.map { family.advertised($0) } ?? firstPort
-      let single = service.variables(advertisedHost, port)
-      variables = single + variables.filter { own in !single.contains { $0.name == own.name } }
-    }
+      : service.variables(of: cluster, primaryPort: family.primaryPort.map(family.advertised))
     if let port = family.primaryPort, let url = service.primaryURL {
       let address = Service.address(advertisedHost, family.advertised(port))
       variables.append(("LOUPE_\(service.family.uppercased())_PRIMARY_URL", url(address)))

@@ -22,7 +22,7 @@ def judge(program: str, name: str, script: str, expected: str) -> str | None:
     """Returns the end of the output if the verdict is not the expected one."""
     run = subprocess.run(
         [program, "--seed", "0", "--clock", "virtual"],
-        input=f"\\set STRICT on\n{script}\n\\judge {name}.workload\n",
+        input=f"{script}\n\\judge {name}.workload\n",
         cwd=WORKLOADS,
         capture_output=True,
         text=True,

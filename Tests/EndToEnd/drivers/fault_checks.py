@@ -144,7 +144,7 @@ def check_rejected_bulk_item_and_nack():
 def check_lagging_replica_serves_stale_data():
     setup = ["sql CREATE TABLE t (n int);", r"\topology sql cluster", r"\fault sql insert lag 20s"]
     with serve(*setup) as server:
-        url = server.variables["DATABASE_URL"]
+        url = server.variables["LOUPE_SQL_NODES_URL"]
         standby = psycopg.connect(url, target_session_attrs="standby", autocommit=True)
         psycopg.connect(url, autocommit=True).execute("INSERT INTO t VALUES (1)")
         server.control(r"\advance 1s")

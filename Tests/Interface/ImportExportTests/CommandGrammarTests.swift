@@ -8,7 +8,7 @@ import Workbench
 /// Tests that follow from the commands' declarations.
 @Suite struct CommandGrammarTests {
   private let harness = ImportHarness()
-  private static let checked = MetaCommand.all.filter { $0.strictness != .readsItsText }
+  private static let checked = MetaCommand.all.filter { !$0.readsItsText }
 
   private static func sample(of term: CommandGrammar.Term) -> String {
     switch term.type {
@@ -35,7 +35,7 @@ import Workbench
 
   private func expectRefusal(_ command: MetaCommand, _ words: [String], naming text: String) {
     let line = (["\\" + command.name] + words).joined(separator: " ")
-    guard command.olderSyntax.flatMap({ try? CommandGrammar($0).read(words) }) == nil else {
+    guard command.programSyntax.flatMap({ try? CommandGrammar($0).read(words) }) == nil else {
       return
     }
     do throws(EngineError) {
@@ -111,7 +111,7 @@ import Workbench
     ("\\disk n2 size=1MB", "\\disk n2 size 1MB"), ("\\view expiry n3", "\\view expiry @n3"),
     ("\\view wal node=n3", "\\view wal @n3"),
     ("\\stop @n2", "\\stop n2"), ("\\view wal n3", "\\view wal @n3"),
-    ("\\view expiry rows=1", "\\view expiry --rows 1"), ("\\topology off", "\\topology standalone"),
+    ("\\topology off", "\\topology standalone"),
     ("\\view nodes format=json", "\\view nodes --json"),
   ])
   func `two spellings have one effect`(new: String, released: String) {

@@ -10,7 +10,7 @@ struct ConvertedValueTests {
   ])
   func `a column whose values repeat is not a key`(first: String, second: String) {
     _ = harness.reply("file f.csv id,v\n\(first),a\n\(second),b")
-    #expect(harness.reply(#"kv \import f.csv key id"#).contains("another row has the key"))
+    #expect(harness.reply(#"kv \import f.csv key=id"#).contains("another row has the key"))
     _ = harness.reply(#"kv \import f.csv"#)
     #expect(harness.reply("kv HGET f:1 v\nkv HGET f:2 v") == "a\nb")
   }

@@ -117,7 +117,7 @@ import Testing
 
   @Test func `plain values are opt-in`() {
     #expect(harness.reply("cypher\n\\format csv\nRETURN 'Ann' AS n;").hasSuffix("'Ann'"))
-    #expect(harness.reply("\\set PLAIN_VALUES on\nRETURN 'Ann' AS n;").hasSuffix("n\nAnn"))
+    #expect(harness.reply("RETURN 'Ann' AS n;").hasSuffix("n\nAnn"))
   }
 
   @Test func `leaving goes through the modes from the inside`() {

@@ -23,8 +23,8 @@ struct PromptTests {
     _ = harness.run("set a 1")
     let whole = harness.run("\\last")
     check(whole.split(separator: "\n").count == 45, "all rows: \(whole)")
-    check(harness.run("\\last as csv").hasPrefix("variable,value\nv100,x\n"), "in a format")
-    check(harness.run("\\last as cvs").contains("csv"), "a format that is not known")
+    check(harness.run("\\last format=csv").hasPrefix("variable,value\nv100,x\n"), "in a format")
+    check(harness.run("\\last format=cvs").contains("csv"), "a format that is not known")
   }
 
   @Test func `a long script runs quietly unless echo is requested`() {

@@ -100,7 +100,7 @@ import Testing
       ("\\copy a to s", true, "0..<5 keyword", "-", "11..<12 shop.toy"),
       ("\\import s", true, "0..<7 keyword", "-", "8..<9 shop.toy"),
       ("\\import shop.toy se", true, "0..<7 keyword", "-", "17..<19 separator="),
-      ("\\import shop.toy header ", true, "0..<7 keyword", "-", "24..<24 yes no"),
+      ("\\import shop.toy header=", true, "0..<7 keyword", "-", "17..<24 header=yes header=no"),
       ("\\help ta", true, "0..<5 keyword", "-", "6..<8 take"),
       ("", true, "", "-", "0..<0 set get take"),
     ]

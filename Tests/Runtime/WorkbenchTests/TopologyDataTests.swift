@@ -62,7 +62,7 @@ struct TopologyDataTests {
     func count(_ line: String) -> Int { run(line).split(separator: "\n").count - 1 }
     run(#"\topology stream sharded"#, "topic create parts partitions=3", #"\import parts.csv"#)
     run(
-      #"\import parts.csv key none"#, "produce parts partition=1 a", "produce parts partition=0 b")
+      #"\import parts.csv key=none"#, "produce parts partition=1 a", "produce parts partition=0 b")
     #expect(count("consume parts group=g from=beginning") == 6)
     let before = run("consume parts partition=1")
     #expect(run(#"\merge n1 n2"#, #"\advance 5s"#).contains("now owns"))

@@ -24,7 +24,6 @@ import Testing
 /// | `\why`, `\view TOPIC …`, `\recovery` | shows a view |
 /// | `\items TOPIC … [/ KEY …]` | lists a view's items, with their marks since the last `\items` |
 /// | `\prove` | tests the claim of the last view |
-/// | `\set STRICT on` | turns strict mode on or off until the next reset |
 /// | `\close B` | closes a session |
 /// | `\width 40` | truncates results at 40 columns until the next reset; by default none is |
 ///
@@ -52,13 +51,11 @@ public final class FamilyHarness {
   /// Resets the host to an empty state.
   public func reset() throws {
     renderer = .unlimited()
-    host.strictMode.isOn = false
     try host.reset()
   }
 
   /// Runs a line and returns its output.
   public func run(_ line: String) -> String {
-    if applyStrictLine(line, to: &host.strictMode.isOn) { return "" }
     let output = TextBuffer()
     hadDiskError = false
     do throws(EngineError) {

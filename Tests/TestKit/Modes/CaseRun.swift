@@ -50,7 +50,6 @@ public final class CaseRun {
         try host.advance()
       case .maintenance(let task): _ = try host.perform(task)
       case .close(let name): host.existingSession(named: name).map(host.close)
-      case .strict(let isOn): host.strictMode.isOn = isOn
       case .crash: try host.crash()
       case .restart: try host.restart()
       case .undo:

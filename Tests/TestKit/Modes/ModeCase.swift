@@ -24,7 +24,6 @@ public struct ModeCase: Sendable {
     case advance(milliseconds: Int64)
     case maintenance(MaintenanceTask)
     case close(session: String)
-    case strict(Bool)
     case crash, restart, undo
   }
 
@@ -55,8 +54,6 @@ public struct ModeCase: Sendable {
 
   /// Some families' scripts write the harness's commands without a backslash.
   private static func step(ofLine line: String) -> Step? {
-    var isStrict = false
-    if applyStrictLine(line, to: &isStrict) { return .strict(isStrict) }
     let words = line.prefix(80).split(separator: " ").map(String.init)
     switch words.first ?? "" {
     case "\\advance", "advance", "\\clock":

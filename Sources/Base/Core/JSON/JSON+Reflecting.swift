@@ -1,9 +1,3 @@
-/// A type with members that were renamed after a release had published them as JSON keys.
-public protocol RenamedJSONKeys {
-  /// The published keys, by member name.
-  static var jsonKeys: [String: String] { get }
-}
-
 extension JSON {
   /// Converts a value's stored properties to JSON by reflection. This is how views are made
   /// machine-readable.
@@ -36,19 +30,17 @@ extension JSON {
     let mirror = Mirror(reflecting: value)
     // An iterator is faster than the collection's methods, which allocate a box for each index.
     let children = mirror.children.makeIterator()
-    let renamedKeys = (mirror.subjectType as? any RenamedJSONKeys.Type)?.jsonKeys
-    func key(_ label: String?) -> String? { label.map { renamedKeys?[$0] ?? $0 } }
     switch mirror.displayStyle {
     case .optional: return children.next().map { JSON(reflecting: $0.value) } ?? .null
     case .collection, .set: return .array(children.map { JSON(reflecting: $0.value) })
     case .enum:
       guard let payload = children.next() else { return .string(String(describing: value)) }
-      return .object([Member(key(payload.label) ?? "case", JSON(reflecting: payload.value))])
+      return .object([Member(payload.label ?? "case", JSON(reflecting: payload.value))])
     case .tuple, .struct, .class:
       var members: [Member] = []
       while let child = children.next() {
         members.append(
-          Member(key(child.label) ?? String(members.count), JSON(reflecting: child.value)))
+          Member(child.label ?? String(members.count), JSON(reflecting: child.value)))
       }
       return .object(members)
     case .dictionary:

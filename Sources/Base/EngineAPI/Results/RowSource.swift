@@ -22,6 +22,10 @@ public struct Column: Equatable, Sendable {
   public var shape: LiteralShape?
   /// The type IDs reported to drivers; nil if the family's protocol has none.
   public var typeIDs: ColumnTypeIDs?
+  /// Whether the cells are literals, such as `'Ann'` or `{tags: ['a']}`, which only people read.
+  public var holdsLiterals = false
+  /// The function that turns the last cell's literal into its value, such as `date`.
+  public var constructor: String?
 
   public init(
     _ name: String, type: String, kind: Kind, shape: LiteralShape? = nil,

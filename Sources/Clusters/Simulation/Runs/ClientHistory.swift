@@ -113,11 +113,3 @@ extension ClientHistory.Operation {
     }
   }
 }
-
-extension ClientHistory: RenamedJSONKeys {
-  static let jsonKeys = ["eventCount": "momentCount"]
-}
-
-extension ClientHistory.Operation: RenamedJSONKeys {
-  static let jsonKeys = ["response": "answer"]
-}

@@ -14,12 +14,8 @@ package enum Ticks {
   package static func inMilliseconds(_ time: Tick) -> Double { Double(time) / Double(millisecond) }
 
   private static let units: [(name: String, size: Tick)] = [
-    ("s", second), ("ms", millisecond), ("us", microsecond), ("ns", 1),
-  ]
-
-  /// Accepted in input, but not written, so that saved schedules open in earlier releases.
-  private static let longUnits: [(name: String, size: Tick)] = [
-    ("m", 60 * second), ("min", 60 * second), ("h", 3600 * second),
+    ("h", 3600 * second), ("min", 60 * second), ("m", 60 * second), ("s", second),
+    ("ms", millisecond), ("us", microsecond), ("ns", 1),
   ]
 
   /// Formats a time for display: `2.4 ms`, `159 ms`, `10.25 s`.
@@ -46,7 +42,7 @@ package enum Ticks {
 
   /// Formats a time without rounding, so that saved schedules round-trip: `1500us`.
   package static func exactText(_ time: Tick) -> String {
-    let unit = units.first { time % $0.size == 0 } ?? ("ns", 1)
+    let unit = units.first { $0.size <= max(time, second) && time % $0.size == 0 } ?? ("ns", 1)
     return "\(time / unit.size)\(unit.name)"
   }
 
@@ -55,7 +51,7 @@ package enum Ticks {
     let digits = text.prefix { $0.isNumber || $0 == "." }
     let name = text.dropFirst(digits.count)
     guard let number = Double(digits), number >= 0, number < 1e9,
-      let unit = (units + longUnits).first(where: { $0.name == name })
+      let unit = units.first(where: { $0.name == name })
     else { return nil }
     let ticks = number * Double(unit.size)
     return ticks < 3.2e16 ? Int(ticks.rounded()) : nil

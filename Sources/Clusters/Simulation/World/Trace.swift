@@ -48,7 +48,3 @@ package struct Trace: Equatable, Sendable {
 
   package mutating func clearLines() { lines.removeAll() }
 }
-
-extension Trace.Line: RenamedJSONKeys {
-  package static let jsonKeys = ["location": "place"]
-}

@@ -19,7 +19,7 @@ extension Cluster {
       pending.timeout = 0
       return queue.append((pending, connection, earlier))
     }
-    let scope = exchange(&strictness.scope, with: .session(pending.client.name))
+    let scope = exchange(&strictness.scope, with: .enforced)
     defer { strictness.scope = scope }
     do throws(EngineError) { try connection.execute(pending) } catch { pending.fail(error) }
   }
@@ -33,7 +33,7 @@ extension Cluster {
   ) {
     func run() {
       guard !statement.isFinished else { return }
-      let scope = exchange(&strictness.scope, with: .session(statement.client.name))
+      let scope = exchange(&strictness.scope, with: .enforced)
       defer { strictness.scope = scope }
       statement.recordWrites {
         do throws(EngineError) { try work() } catch { statement.fail(error) }
@@ -59,8 +59,8 @@ extension Cluster {
     of engine: any Engine, done: @escaping Completion<Outcome>
   ) {
     let result = interruptibly { () throws(EngineError) in
-      try strictness.run(in: .background) { () throws(EngineError) in try engine.advance() }
-      let scope = exchange(&strictness.scope, with: .session(pending.client.name))
+      try strictness.run(in: .enforced) { () throws(EngineError) in try engine.advance() }
+      let scope = exchange(&strictness.scope, with: .enforced)
       defer { strictness.scope = scope }
       return try fetched(try (statement ?? pending.statement).run(in: session)).get()
     }
@@ -160,7 +160,7 @@ extension Cluster {
     let scope = strictness.scope
     defer { strictness.scope = scope }
     if scope != .exempt, load?.isRunning == true || pending.count(where: { !$0.isFinished }) > 1 {
-      strictness.scope = .background
+      strictness.scope = .enforced
     }
     uninterrupted {
       network.wait(atMost: duration) {

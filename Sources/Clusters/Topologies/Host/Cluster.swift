@@ -295,7 +295,7 @@ package final class Cluster {
 
   func advanceEngines(of node: Int) {
     guard isRunning(node) else { return }
-    let scope = exchange(&strictness.scope, with: .background)
+    let scope = exchange(&strictness.scope, with: .enforced)
     defer { strictness.scope = scope }
     do throws(EngineError) { try capabilities.hosting.advanceEngines(of: node) } catch {
       network.note("fails: \(error.message)", at: node)

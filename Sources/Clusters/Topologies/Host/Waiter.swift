@@ -14,7 +14,7 @@ package final class Waiter {
   private struct Context {
     var activity: Activity?
     var defersInterrupts: Bool
-    var scope = Strictness.Scope.background
+    var scope = Strictness.Scope.enforced
   }
 
   private let cluster: Cluster
@@ -36,7 +36,7 @@ package final class Waiter {
     done: @escaping Completion<Value>
   ) {
     otherContext.activity = cluster.network.activity
-    otherContext.scope = pending.map { .session($0.client.name) } ?? cluster.strictness.scope
+    otherContext.scope = pending == nil ? cluster.strictness.scope : .enforced
     pending?.waiter = self
     fiber.start { [self] in
       swapContexts()

@@ -245,14 +245,14 @@ extension LoadRunner {
       let rest = client.request?.statements
     else { return nil }
     do throws(EngineError) {
-      guard let found = try result.namedValues(prefix: prefix) else {
+      guard let found = try result.namedValues(prefix: prefix, in: state.family) else {
         throw .cluster("no rows returned for \\gset")
       }
       if let own = found.first(where: { ["n", "key"].contains($0.name) }) {
         throw .cluster("\\gset cannot set :\(own.name), which is the load's own; add a prefix")
       }
       let definition = state.loads[client.load].definition
-      let values = found.map { ($0.name, $0.value ?? "NULL") }
+      let values = found.map { ($0.name, $0.value?.text(in: state.family.name) ?? "NULL") }
       let next = definition.variablePrefixes.keys.filter { $0 > position }.min() ?? .max
       for index in rest.indices {
         let known =

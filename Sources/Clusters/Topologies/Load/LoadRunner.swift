@@ -29,6 +29,7 @@ package final class LoadRunner: HostedLoad {
     /// The requests that were sent before the ``statistics`` began.
     var forgottenCount = 0
     var random: SeededRandom
+    let family: Family
     let support: OutcomeSupport
 
     var requestCount: Int { forgottenCount + statistics.total.sent }
@@ -67,7 +68,8 @@ package final class LoadRunner: HostedLoad {
     _ engine: any Engine, of family: Family, clock: StatementClock, budget: StatementBudget,
     seed: UInt64
   ) {
-    let state = State(random: SeededRandom(seed: seed), support: family.outcomeSupport)
+    let state = State(
+      random: SeededRandom(seed: seed), family: family, support: family.outcomeSupport)
     self.init(engine, clock: clock, budget: budget, state: state)
   }
 
@@ -117,7 +119,9 @@ package final class LoadRunner: HostedLoad {
     case .forget:
       disconnect()
       ledger.forget()
-      state = State(forgottenCount: requestCount, random: state.random, support: state.support)
+      state = State(
+        forgottenCount: requestCount, random: state.random, family: state.family,
+        support: state.support)
     case .run(let milliseconds): try run(for: Int(milliseconds) * Ticks.millisecond)
     }
   }

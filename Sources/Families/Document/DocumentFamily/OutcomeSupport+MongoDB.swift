@@ -5,6 +5,7 @@ extension OutcomeSupport {
   static let mongoDB: OutcomeSupport = {
     var support = OutcomeSupport(
       conflictCodes: ["WriteConflict"], routingCodes: ["ShardKeyNotFound"])
+    support.variable = { VariableValue(typed: $0) }
     // The shell's helpers throw these errors, whereas `runCommand` returns them in its reply.
     support.reportedFailure = { outcome in
       guard case .value(let reply) = outcome, reply["ok"] != nil else { return nil }

@@ -38,7 +38,6 @@ private let graphRaceSupport: RaceSupport = {
 private let shellSupport: ShellSupport = {
   var shell = ShellSupport()
   shell.variableSites = { text, _ in CypherVariables.sites(in: text) }
-  shell.plainRows = { (rows) throws(EngineError) in try PlainRows(rows) }
   shell.example = "CREATE (:Person {name: 'Ann'});"
   shell.clientPrograms = ["cypher-shell**"]
   shell.typicalStatements = ["match (**", "create (**", "merge (**"]

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// The settings `maxclients` and `timeout`. Outside strict mode they only cause warnings.
+/// The settings `maxclients` and `timeout`.
 extension KeyValueEngine {
   /// Checks a session that was opened while `maxclients` others were open.
   func admitExcessClient(_ session: KeyValueSession) throws(EngineError) {
@@ -35,15 +35,7 @@ extension KeyValueEngine {
     for session in sessions where session.idleDeadline.map({ $0 <= now }) == true {
       session.idleDeadline = nil
       guard session.isDetached, !session.isMonitoring else { continue }
-      if environment.strictness.isOn {
-        restart(session)
-      } else {
-        let seconds = keyspace.settings.pointee.idleTimeoutSeconds
-        environment.strictness.warn(
-          of: EngineError(
-            "timeout", .limit,
-            "it closes a connection that is idle for more than \(counted(seconds, "second"))"))
-      }
+      restart(session)
     }
     idleCheckMilliseconds = sessions.compactMap(\.idleDeadline).min()
   }

@@ -38,8 +38,10 @@ extension RESPClient {
     } catch {
       guard !error.endsConnection else { throw error }
       // Functions were added in Redis 7.
-      if !error.message.hasPrefix("ERR unknown command") {
-        dialer.warn("the dump omits function libraries: \(error.message)")
+      guard error.message.hasPrefix("ERR unknown command") else {
+        throw EngineError(
+          error.code, error.category, "the dump needs the function libraries: \(error.message)",
+          hint: "Connect as a user who may run FUNCTION LIST.")
       }
       return
     }

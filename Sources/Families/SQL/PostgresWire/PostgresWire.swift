@@ -19,8 +19,7 @@ public let postgresWire: WireProtocol = {
     clusterVariables: { cluster in
       let url = "postgresql://postgres@\(cluster.list)/postgres?target_session_attrs=read-write"
       return [
-        ("PGHOST", cluster.ports.map { _ in cluster.host }.joined(separator: ",")),
-        ("PGPORT", cluster.ports.map { "\($0)" }.joined(separator: ",")), ("DATABASE_URL", url),
+        ("LOUPE_SQL_NODES_URL", url),
         ("JDBC_DATABASE_URL", jdbcURL(cluster.list) + "&targetServerType=primary"),
       ]
     })

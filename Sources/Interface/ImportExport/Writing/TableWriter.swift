@@ -32,8 +32,8 @@ enum CellKind {
 /// A string that looks like a number or a date is quoted to mark it as text. If it needs quotes
 /// anyway, its column's name is quoted too. An empty string is `""`, and NULL is an empty field.
 ///
-/// Readers skip blank rows, so a row of only NULLs needs a mark. That is `""` in a column of
-/// numbers, booleans or times, where it cannot be text. Without such a column, it is `NULL`.
+/// Many readers skip blank rows, so a row of only NULLs gets `""` in a column of numbers, booleans
+/// or times, where it cannot be text. Without such a column, any mark would change a value.
 ///
 /// **Source:** RFC 4180. **Differs:** lines end with a line feed alone.
 public final class DelimitedWriter: TableWriter {
@@ -50,7 +50,7 @@ public final class DelimitedWriter: TableWriter {
   public private(set) var formulas = FormulaCheck()
   /// A column that is not text and has had a value.
   private var typedColumn: Int?
-  private var nullWordCount = 0
+  private var blankRowCount = 0
 
   /// - Parameter escapesFormulas: puts an apostrophe before each cell that would be a formula.
   public init(
@@ -123,20 +123,19 @@ public final class DelimitedWriter: TableWriter {
     flush()
   }
 
-  /// A warning if other programs will not read the same values.
+  /// A warning if some programs will not read all rows.
   public var notices: [Notice] {
-    guard nullWordCount > 0 else { return [] }
+    guard blankRowCount > 0 else { return [] }
     return [
       .warning(
-        "the word NULL marks \(counted(nullWordCount, "row")) without any value, and "
-          + "other programs may read it as text", hint: "A .json file needs no such mark.")
+        "the file has \(counted(blankRowCount, "blank row")) of only NULLs, which \\import and "
+          + "some other readers skip", hint: "A .json file keeps such rows.")
     ]
   }
 
   private func markBlankRow(at start: Int) {
     if let typedColumn { return buffer.insert(contentsOf: "\"\"".utf8, at: start + typedColumn) }
-    buffer.insert(contentsOf: "NULL".utf8, at: start)
-    nullWordCount += 1
+    blankRowCount += 1
   }
 
   private func checked(_ cell: ArraySlice<UInt8>) -> ArraySlice<UInt8> {

@@ -24,9 +24,6 @@ public struct Lesson: Equatable, Sendable {
   var families: [String] = []
   var minutes = 0
   var seed: UInt64 = 0
-  /// Whether it starts in strict mode. If nil, it shows no warnings either, so that a new check in
-  /// an engine does not change its transcripts.
-  var isStrict: Bool?
   /// The names of the prerequisite lessons.
   var needs: [String] = []
   /// The names of former lessons, which now lead to this one.

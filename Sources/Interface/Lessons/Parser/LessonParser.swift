@@ -84,10 +84,6 @@ struct LessonParser {
     }
     lesson.minutes = Int(matter.number("minutes") ?? 0)
     lesson.seed = matter.number("seed") ?? 0
-    lesson.isStrict = matter.text("strict").map { $0 == "on" }
-    if !["on", "off"].contains(matter.text("strict") ?? "on") {
-      recordMistake("'strict' must be on or off", at: 0)
-    }
     lesson.needs = matter.list("needs")
     lesson.replaces = matter.list("replaces")
     if let kind = Lesson.Kind(rawValue: matter.text("kind") ?? "lesson") {

@@ -46,8 +46,6 @@ final class LessonSandbox {
       clock: WorkbenchClock(virtual: VirtualClock()),
       budget: configuration.budget,
       options: Workbench.Options(seed: lesson.seed, callDepthMax: configuration.callDepthMax))
-    workbench.strictMode.isOn = lesson.isStrict == true
-    workbench.strictMode.isSilent = lesson.isStrict == nil
     let index = lesson.families.first.flatMap(workbench.families.index(named:))
     if let index { workbench.switchTo(family: index) }
     let console = Console(
@@ -102,9 +100,6 @@ final class LessonSandbox {
   private func restricting<Result>(_ input: Input, _ work: () -> Result) -> Result {
     guard input.isRestricted, let files = console.files as? LessonFiles else { return work() }
     let variables = console.script.variables
-    let mode = console.workbench.strictMode
-    let strictness = (mode.isOn, mode.isSilent)
-    defer { (mode.isOn, mode.isSilent) = strictness }
     files.isLocked = true
     defer { (files.isLocked, console.script.variables) = (false, variables) }
     return work()

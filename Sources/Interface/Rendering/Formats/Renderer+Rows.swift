@@ -2,7 +2,9 @@ import EngineAPI
 
 extension Renderer {
   /// Writes a result set in the selected format, plus its command tag in human-readable formats.
-  func render(_ cells: any RowSource, to output: any TextOutput) throws(EngineError) {
+  func render(_ rows: any RowSource, to output: any TextOutput) throws(EngineError) {
+    let showsLiterals = [.aligned, .box, .vertical, .graph].contains(presentation.format)
+    let cells = showsLiterals ? rows : try PlainRows.wrapping(rows)
     let isJSON = presentation.format == .json || presentation.format == .jsonl
     let isForProgram = presentation.format == .tsv || presentation.format == .csv
     let source = isJSON ? cells : UnquotedRows.wrapping(cells, hasLiterals: !isForProgram)

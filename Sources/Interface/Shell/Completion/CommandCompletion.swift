@@ -60,7 +60,7 @@ struct CommandCompletion {
   private func candidates(for command: MetaCommand, after words: [String], _ word: String)
     -> [CompletionList.Candidate]
   {
-    guard command.strictness != .readsItsText || command.name == "load" || command.name == "connect"
+    guard !command.readsItsText || command.name == "load" || command.name == "connect"
     else {
       return own(of: command, after: words, word)
     }
@@ -127,12 +127,12 @@ struct CommandCompletion {
     }
   }
 
-  /// Completes `\import`: a file name first, then alternating options and values.
+  /// Completes `\import`: a file name first, then options.
   private func importCandidates(after words: [String], _ word: String)
     -> [CompletionList.Candidate]
   {
     let typed = NamedValue(word)
-    let name = typed.hasValue ? typed.name : words.count.isMultiple(of: 2) ? words.last : nil
+    let name = typed.hasValue ? typed.name : words.last == "into" ? "into" : nil
     guard let option = ImportOptions.all.first(where: { $0.name == name }) else {
       return ImportOptions.all.dropFirst().map { .init($0.name + "=", summary: $0.summary) }
     }

@@ -39,8 +39,9 @@ extension Console {
     _ events: [HostEvent], beside current: HostedSession?, to output: (any TextOutput)? = nil
   ) {
     if !workbench.servers.isEmpty { showServerNotices(to: output) }
-    for host in workbench.openHosts where host.hasWarnings {
-      let warnings = host.takeWarnings(beside: current)
+    for host in workbench.openHosts {
+      guard let warning = host.warning.take() else { continue }
+      let warnings = [warning]
       if let output {
         printer.errorRenderer.render(noticesOf: .tag("", notices: warnings), to: output)
       } else {

@@ -108,16 +108,16 @@ extension Console {
     }
     let result = RecordedResult(.success(outcome), session.host.family.outcomeSupport)
     if let failure = result.failure { throw failure }
-    for (name, value) in try Self.variables(in: result, prefix: prefix) {
-      script.variables[name] = value
+    for (name, value) in try Self.variables(in: result, prefix: prefix, of: session.host.family) {
+      script.variables.set(name, to: value)
     }
   }
 
   /// The variables that `\gset` takes from a result.
-  static func variables(in result: RecordedResult, prefix: String) throws(EngineError)
-    -> [(name: String, value: String?)]
+  static func variables(in result: RecordedResult, prefix: String, of family: Family)
+    throws(EngineError) -> RecordedResult.NamedValues
   {
-    guard let values = try result.namedValues(prefix: prefix) else {
+    guard let values = try result.namedValues(prefix: prefix, in: family) else {
       throw .usage("no rows returned for \\gset")
     }
     // A column can be renamed, but the field of a document or a response cannot.

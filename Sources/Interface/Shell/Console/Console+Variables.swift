@@ -45,7 +45,7 @@ extension Console {
   /// - Returns: nil if the statement uses no variable.
   func substituting(_ statement: Span<UInt8>, in session: HostedSession) -> [UInt8]? {
     script.variables.substituting(statement, isPsql: psqlDialect(of: session) != nil) {
-      session.host.family.shellSupport.variableSites($0, session.session)
+      session.variableSites(in: $0)
     }
   }
 
@@ -80,7 +80,7 @@ extension Console {
     let lowercased = text.map(ASCII.lowercased)
     let file = text.indices.last { lowercased[$0...].starts(with: " to ".utf8) }
     let end = command == "export" ? file ?? text.count : text.count
-    return session.host.family.shellSupport.variableSites(Array(text[..<end]), session.session)
+    return session.variableSites(in: Array(text[..<end]))
       + words.sites(in: text[end...])
   }
 
@@ -98,32 +98,19 @@ extension Console {
       TrailingCommand.start(
         in: statement[..<range.lowerBound] + " \\gset x".utf8, of: session, self)
     }
-    for site in session.host.family.shellSupport.variableSites(statement, session.session) {
+    for var site in session.variableSites(in: statement) {
       guard
         let found = script.variables.reference(in: statement.span, at: site.offset, isPsql: false),
         found.isQuoted || !["n", "key"].contains(found.name) && site.offset < end ?? .max
       else { continue }
-      sites.append(VariableSite(start + site.offset, site.quoting))
+      site.offset += start
+      sites.append(site)
     }
     return sites
   }
 
-  /// With `PLAIN_VALUES`, the formats for programs have cypher's strings without their quotes.
-  func withPlainValues(_ outcome: Outcome, of session: HostedSession) throws(EngineError) -> Outcome
-  {
-    guard case .rows(let rows) = outcome,
-      [.json, .jsonl, .csv, .tsv].contains(printer.presentation.format),
-      script.variables["PLAIN_VALUES"].flatMap(Conditions.boolean) == true
-    else { return outcome }
-    return .rows(try session.host.family.shellSupport.plainRows(rows))
-  }
-
   /// Sets or deletes a variable, and applies it if it is a setting.
   func set(variable name: String, to text: String?) throws(EngineError) {
-    if name == "STRICT" { try setStrictMode(to: text) }
-    if name == "PLAIN_VALUES", let text, Conditions.boolean(of: text) == nil {
-      printer.warn([.warning("plain values are off, because PLAIN_VALUES is neither on nor off")])
-    }
     guard ["AUTOCOMMIT", "ON_ERROR_STOP", "ON_ERROR_ROLLBACK"].contains(name) else {
       return script.variables[name] = text
     }
@@ -156,12 +143,6 @@ extension Console {
       !AutocommitSetting.needsNoBegin(statement)
     else { return }
     _ = runSilently("BEGIN", in: session)
-  }
-
-  /// Any other value stays an ordinary variable, which a script may have used under this name.
-  private func setStrictMode(to text: String?) throws(EngineError) {
-    if let isOn = Variables.isOn(text) { return try workbench.setStrictMode(isOn) }
-    printer.warn([.warning("strict mode is unchanged, because STRICT is neither on nor off")])
   }
 
   // ON_ERROR_ROLLBACK. **Source:** PostgreSQL 15, `SendQuery` in psql's `common.c`.

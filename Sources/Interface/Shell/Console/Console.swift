@@ -240,7 +240,7 @@ public final class Console {
         try consumer(outcome)
       } else {
         try showProfiledRows(before: outcome, of: hostedSession)
-        try show(try withPlainValues(outcome, of: hostedSession), to: printer.target)
+        try show(outcome, to: printer.target)
       }
       script.variables.status.note(outcome)
     } catch {

@@ -23,20 +23,17 @@ extension MetaCall {
   /// The call with its arguments in the spelling that the command expects.
   /// - Throws: `usage`, which names the argument that is missing, surplus or of the wrong type.
   func checked() throws(EngineError) -> MetaCall {
-    guard command.strictness != .readsItsText else { return self }
+    guard !command.readsItsText else { return self }
     let words: [String]
     do throws(CommandGrammar.Mismatch) { words = try command.grammar.read(arguments) } catch {
-      if let older = command.olderSyntax, (try? CommandGrammar(older).read(arguments)) != nil {
+      if let other = command.programSyntax, (try? CommandGrammar(other).read(arguments)) != nil {
         return self
       }
       let spelledOut = arguments.flatMap(command.grammar.spellingOut)
       if spelledOut != arguments, let words = try? command.grammar.read(spelledOut) {
         return replacingArguments(with: words)
       }
-      guard command.strictness == .warnsOfSurplus, let word = error.word, error.expected.isEmpty
-      else { throw self.error(for: error) }
-      workbench.notices.append(Notice("\\\(command.name) ignores '\(word)'"))
-      return self
+      throw self.error(for: error)
     }
     if words == ["off"], let advice = Self.notEndedByOff[command.name] {
       workbench.notices.append(Notice("`off` is a name here; \(advice)"))

@@ -175,11 +175,3 @@ extension MetaCommand {
       name: "vs", try Versus(intention, families: call.workbench.families, budget: budget))
   }
 }
-
-extension Versus: RenamedJSONKeys {
-  static let jsonKeys = ["goal": "wish"]
-}
-
-extension Versus.Side: RenamedJSONKeys {
-  static let jsonKeys = ["result": "answer"]
-}

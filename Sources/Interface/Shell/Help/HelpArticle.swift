@@ -25,7 +25,7 @@ public struct HelpArticle: Sendable {
         "keys", summary: "keyboard shortcuts: editing, completion and history", shortcuts),
       HelpArticle("labs", summary: "writing your own node in JavaScript", LabHelp.page),
       HelpArticle("menu", summary: "getting started: the start menu and its tours", [.rows(menu)]),
-      prompt(families.prefix(2).last?.name ?? ""), strict,
+      prompt(families.prefix(2).last?.name ?? ""),
     ]
   }
 
@@ -49,19 +49,4 @@ public struct HelpArticle: Sendable {
       "prompt", summary: "switching databases, and what the symbols in the prompt mean",
       [.heading("At the prompt"), .rows(input), .blank, .heading("In the prompt"), .rows(marks)])
   }
-
-  private static let strict = HelpArticle(
-    "strict", aliases: ["STRICT", "LOUPE_STRICT", "strict mode"],
-    summary: "strict mode: enforce the real system's limits, with errors instead of warnings",
-    [
-      .heading("strict mode"), .blank,
-      .paragraph(
-        "Loupe accepts some statements that the real system refuses, and warns with the real "
-          + "error. In strict mode they fail, as they would in production."),
-      .blank,
-      .rows([
-        ("\\set STRICT on", "turns strict mode on; `off` turns it off"),
-        ("LOUPE_STRICT=1", "an environment variable that starts Loupe in strict mode"),
-      ]),
-    ])
 }

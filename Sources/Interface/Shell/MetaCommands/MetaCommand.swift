@@ -35,15 +35,6 @@ struct MetaCommand: Sendable {
     }
   }
 
-  /// How a call that does not fit the syntax is treated.
-  enum Strictness: Sendable {
-    case refuses
-    /// Earlier releases ignored surplus words.
-    case warnsOfSurplus
-    /// Its text is in a family's language, or follows psql's rules.
-    case readsItsText
-  }
-
   /// What the command's own placeholders, such as NAME, complete to.
   enum ArgumentKind: Sendable {
     case none, session, help, variable, fork
@@ -74,9 +65,10 @@ struct MetaCommand: Sendable {
   var group: Group
   /// The declaration of its parameters, such as `[FAMILY]`; see ``CommandGrammar``.
   var syntax: String = ""
-  /// A released spelling that still works, but is not taught.
-  var olderSyntax: String?
-  var strictness = Strictness.refuses
+  /// Further forms that only programs send, and that completion does not offer.
+  var programSyntax: String?
+  /// Whether its text is in a family's language or follows psql's rules, instead of ``syntax``.
+  var readsItsText = false
   /// Whether it would mislead or harm while the current family's statements go to a real server.
   var isBuiltInOnly = false
   var laterLines = LaterLines.unaffected

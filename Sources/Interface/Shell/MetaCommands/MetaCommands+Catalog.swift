@@ -25,7 +25,7 @@ extension MetaCommand {
 
   /// `\dump`: writes the current database as a script.
   private static let dumpCommand = MetaCommand(
-    name: "dump", group: .data, syntax: "[FILE]", olderSyntax: "to FILE",
+    name: "dump", group: .data, syntax: "[FILE]",
     summary: "back up the current database as a script that recreates it",
     details: [
       "A sql dump contains the same objects as pg_dump's output: types, functions, tables, rows, "

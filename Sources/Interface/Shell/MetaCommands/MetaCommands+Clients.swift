@@ -64,7 +64,7 @@ extension MetaCommand {
     },
     MetaCommand(
       name: "trial", group: .faults, syntax: "start RUNS [SETTING …] | end | passed | failed",
-      olderSyntax: "poll | busy | disconnect | exit PROCESS STATUS",
+      programSyntax: "poll | busy | disconnect | exit PROCESS STATUS",
       summary: "drive `serve --shake` from a test framework",
       details: [
         "`start` saves the current state and begins the first run. Its settings are faults=LIST, "

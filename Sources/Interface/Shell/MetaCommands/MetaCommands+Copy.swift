@@ -9,7 +9,7 @@ extension MetaCommand {
   /// `\copy`: transfers data between a file and the current session.
   static let copyCommand = MetaCommand(
     name: "copy", group: .data,
-    syntax: "TABLE [(COLUMNS)] | (QUERY) FROM | TO FILE [OPTIONS]", strictness: .readsItsText,
+    syntax: "TABLE [(COLUMNS)] | (QUERY) FROM | TO FILE [OPTIONS]", readsItsText: true,
     summary: "copy rows to or from a file, as in psql",
     details: [
       "Options after the file name are passed to COPY, for example `WITH (FORMAT csv, HEADER)`.",

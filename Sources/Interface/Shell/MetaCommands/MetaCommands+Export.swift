@@ -11,7 +11,7 @@ extension MetaCommand {
   static let exportCommand = MetaCommand(
     name: "export", group: .data,
     syntax: "(NAME | QUERY) to FILE [separator=C] [header=no] [sheet=NAME]",
-    strictness: .readsItsText,
+    readsItsText: true,
     summary: "export a table or query result to a file",
     details: [
       "The file extension selects the format: .csv, .tsv, .xlsx, .json, .jsonl, .md, "
@@ -78,14 +78,12 @@ private struct ExportRequest {
     guard let path = words.first, !source.isEmpty else { throw call.usageError() }
     self.source = source
     self.path = path
-    words = [path] + ImportOptions.separatingValues(words.dropFirst())
-    let names = stride(from: 1, to: words.count - 1, by: 2)
-    if let index = names.first(where: { words[$0].lowercased() == "formulas" }) {
-      guard let escapes = ["escape": true, "keep": false][words[index + 1].lowercased()] else {
-        throw .usage("'formulas' must be escape | keep, not '\(words[index + 1])'")
+    if let index = words.dropFirst().firstIndex(where: { $0.lowercased().hasPrefix("formulas=") }) {
+      let value = NamedValue(words.remove(at: index)).value
+      guard let escapes = ["escape": true, "keep": false][value.lowercased()] else {
+        throw .usage("'formulas' must be escape | keep, not '\(value)'")
       }
       escapesFormulas = escapes
-      words.removeSubrange(index...index + 1)
     }
     options = try ImportOptions(parsing: words.dropFirst())
     let ending = Codec.uncompressedName(path).split(separator: ".").last?.lowercased() ?? ""
@@ -112,8 +110,7 @@ private struct ExportRequest {
     let output = try call.files.replaceCompressing(path)
     output.write(content)
     try output.finish()
-    let words = ImportOptions.separatingValues(MetaCall.words(of: rest).dropFirst())
-    let names = stride(from: 0, to: words.count, by: 2).map { words[$0] }
+    let names = MetaCall.words(of: rest).dropFirst().map { NamedValue($0).name }
     let notices = ImportOptions.warnings(unused: names, file: path)
     return .tag("\(counted(content.count, "byte")) to \(path)", notices: notices)
   }
@@ -180,7 +177,7 @@ private struct ExportRequest {
       guard case .rows(let rows) = try execute(statement) else {
         throw .usage("'\(source)' does not return rows")
       }
-      return try family.shellSupport.plainRows(rows)
+      return try PlainRows.wrapping(rows)
     }
   }
 
@@ -192,12 +189,12 @@ private struct ExportRequest {
     var notices: [Notice] = []
     var unused = options.names + (escapesFormulas == nil ? [] : ["formulas"])
     var rowCount = 0
-    let counted = ObservedRows(rows) { rowCount += $0.rowCount }
+    let observed = ObservedRows(rows) { rowCount += $0.rowCount }
     let hasHeader = options.hasHeader ?? true
     switch form {
     case .rendered(let format):
       var invalidCount = 0
-      let checked = ObservedRows(counted) { invalidCount += $0.invalidCellCount }
+      let checked = ObservedRows(observed) { invalidCount += $0.invalidCellCount }
       let renderer = Renderer(Presentation(format: format), interrupt: workbench.interrupt)
       if let target {
         try renderer.render(
@@ -206,12 +203,10 @@ private struct ExportRequest {
       } else {
         try renderer.render(.rows(checked), to: output)
       }
-      if invalidCount > 0 {
-        notices = [
-          .warning(
-            "bytes that are not UTF-8 were replaced in \(invalidCount) of the values",
-            hint: "A .csv file keeps them.")
-        ]
+      guard invalidCount == 0 else {
+        throw .usage(
+          "this format holds only text, but there are bytes that are not UTF-8 in "
+            + counted(invalidCount, "value"), hint: "A .csv file keeps them.")
       }
     case .delimited(let usual):
       var separator = usual
@@ -223,11 +218,11 @@ private struct ExportRequest {
       let writer = DelimitedWriter(
         output, separator: separator, hasHeader: hasHeader, escapesFormulas: escapesFormulas == true
       )
-      try write(UnquotedRows.wrapping(counted), to: writer, output, workbench)
+      try write(UnquotedRows.wrapping(observed), to: writer, output, workbench)
       notices = writer.notices + (escapesFormulas == nil ? writer.formulas.notices : [])
     case .workbook:
       let writer = WorkbookWriter(output, hasHeader: hasHeader, sheet: options.sheet)
-      try write(UnquotedRows.wrapping(counted), to: writer, output, workbench)
+      try write(UnquotedRows.wrapping(observed), to: writer, output, workbench)
       notices = writer.notices
       unused.removeAll { $0 == "header" || $0 == "sheet" }
     }

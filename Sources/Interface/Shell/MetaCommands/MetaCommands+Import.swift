@@ -10,7 +10,6 @@ extension MetaCommand {
   /// `\import`: loads a file as a table, or as the current family's equivalent.
   static let importCommand = MetaCommand(
     name: "import", group: .data, syntax: "FILE [into NAME] [OPTION=VALUE …]",
-    olderSyntax: "FILE [WORDS]",
     summary: "import a CSV, TSV, JSON, JSON Lines or Excel file as a table",
     details: [
       "The separator, encoding, header and column types are inferred from the whole file. "

@@ -6,7 +6,6 @@ extension MetaCommand {
   /// `\last`: shows a result that did not fit the window.
   static let lastCommand = MetaCommand(
     name: "last", group: .results, syntax: "[format=FORMAT] [--pager]",
-    olderSyntax: "as FORMAT [--pager]",
     summary: "show the last table or list again, in full",
     details: [
       "FORMAT is any format that `\\format` accepts. Use `vertical` to see values that are too "
@@ -21,7 +20,7 @@ extension MetaCommand {
     ]
   ) { (call) throws(EngineError) in
     let words = call.arguments.filter { $0 != "--pager" }
-    let name = words.last.map { NamedValue($0).hasValue ? NamedValue($0).value : $0 }
+    let name = words.last.map { NamedValue($0).value }
     try call.requireConsole().showLast(
       as: try name.map(OutputFormat.named),
       inPager: words.count < call.arguments.count)

@@ -41,8 +41,11 @@ extension Workbench {
   fileprivate func add(_ sample: Sample, seed: UInt64) throws(EngineError) -> SampleScript {
     let session = try currentSession()
     let family = session.host.family
-    guard let script = sample.script(for: family, seed: seed) else {
+    guard var script = sample.script(for: family, seed: seed) else {
       throw .usage("\(family.name) has no sample '\(sample)'")
+    }
+    if isReplicated(currentFamilyIndex), let opening = script.clusterOpening {
+      script.statements[0] = opening
     }
     if let probe = script.probe, isLoaded(probe, in: session) {
       throw .usage(

@@ -72,8 +72,6 @@ extension MetaCommand {
           + "value. Use `:{name}` when the name is directly followed by letters. Loupe does "
           + "not substitute variables that are undefined or that appear inside quotes.",
         "In sql, strings and variables are joined without spaces, as in psql.",
-        "`\\set STRICT on` turns on strict mode, in which a request that the real system refuses "
-          + "fails instead of running with a warning. LOUPE_STRICT=1 does the same at startup.",
       ],
       examples: [.init("\\set key user:1", "GET :key now reads user:1")], argument: .variable
     ) { (call) throws(EngineError) in
@@ -93,7 +91,7 @@ extension MetaCommand {
       return nil
     },
     MetaCommand(
-      name: "echo", group: .scripts, syntax: "[-n] [TEXT]", strictness: .readsItsText,
+      name: "echo", group: .scripts, syntax: "[-n] [TEXT]", readsItsText: true,
       summary: "print a line of text",
       details: ["`-n` omits the line break."]
     ) { (call) throws(EngineError) in

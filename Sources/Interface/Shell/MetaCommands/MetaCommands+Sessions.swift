@@ -60,7 +60,7 @@ extension MetaCommand {
       return try SessionList.close(call)
     },
     MetaCommand(
-      name: "quit", aliases: ["q"], group: .session, strictness: .warnsOfSurplus,
+      name: "quit", aliases: ["q"], group: .session,
       summary: "exit Loupe"
     ) {
       (call) throws(EngineError) in

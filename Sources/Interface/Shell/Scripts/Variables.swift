@@ -1,4 +1,5 @@
 import EngineAPI
+import Experiments
 import Workbench
 
 /// Script variables, substituted into statements as in psql.
@@ -10,9 +11,9 @@ import Workbench
 ///     :{?name}   TRUE if it is set, else FALSE
 ///
 /// Undefined names are left unchanged. The family decides where a variable may appear and how its
-/// value is quoted (``VariableSite``).
+/// value is quoted (``VariableSite``). A value from `\gset` keeps its type (``VariableValue``).
 public struct Variables {
-  private var values: [String: String] = [:]
+  private var values: [String: VariableValue] = [:]
   var status = StatementStatus()
 
   public init() {}
@@ -21,23 +22,22 @@ public struct Variables {
 
   /// All variables, sorted by name.
   public var sorted: [(name: String, value: String)] {
-    values.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
+    values.sorted { $0.key < $1.key }.map { ($0.key, $0.value.text) }
   }
 
   public subscript(name: String) -> String? {
-    get { values[name] }
-    set { values[name] = newValue }
+    get { values[name]?.text }
+    set { values[name] = newValue.map { VariableValue($0) } }
   }
+
+  mutating func set(_ name: String, to value: VariableValue?) { values[name] = value }
+
+  /// The replacement of each `:name` in a statement of a family.
+  func texts(in family: String) -> [String: String] { values.mapValues { $0.text(in: family) } }
 
   /// Whether text is a valid variable name: letters, digits and `_`.
   public static func isName(_ text: String) -> Bool {
     !text.isEmpty && text.utf8.allSatisfy(isInName)
-  }
-
-  /// Reads the value of a switch, which is on if it is empty and off if it is not set.
-  /// - Returns: nil if it is not a Boolean.
-  public static func isOn(_ value: String?) -> Bool? {
-    Conditions.boolean(of: value == "" ? "on" : value ?? "off")
   }
 
   private static func isInName(_ byte: UInt8) -> Bool { ASCII.isWord(byte) || byte >= 0x80 }
@@ -45,15 +45,22 @@ public struct Variables {
   /// A use of a variable that is set.
   struct Reference {
     var name: String
-    var value: String
+    var typed: VariableValue
     /// The character after the colon.
     var opening: Unicode.Scalar
     var end: Int
 
     var isQuoted: Bool { opening == "'" || opening == "\"" }
 
-    func text(_ quoting: VariableSite.Quoting) -> String {
-      opening == "'" ? quoting.literal(value) : opening == "\"" ? quoting.identifier(value) : value
+    var value: String { typed.text }
+
+    /// - Parameter family: the statement's family; nil in a command.
+    func text(_ quoting: VariableSite.Quoting, in family: String? = nil) -> String {
+      switch opening {
+      case "'": typed.opaqueLiteral(in: family) ?? quoting.literal(value)
+      case "\"": quoting.identifier(value)
+      default: typed.text(in: family)
+      }
     }
   }
 
@@ -77,7 +84,7 @@ public struct Variables {
       guard let found = reference(in: text, at: site.offset, isPsql: isPsql),
         found.isQuoted || !active.contains(found.name)
       else { continue }
-      let value = Array(found.text(site.quoting).utf8)
+      let value = Array(found.text(site.quoting, in: site.family).utf8)
       var expanded: [UInt8]?
       if isPsql, !found.isQuoted, active.count < Self.nestingMax {
         expanded = substituting(
@@ -133,9 +140,11 @@ public struct Variables {
     let name = text.extracting(start..<end).withUnsafeBufferPointer {
       String(decoding: $0, as: UTF8.self)
     }
-    let stored = values[name] ?? (isPsql ? status[name] : nil)
-    guard let value = isTest ? (stored == nil ? "FALSE" : "TRUE") : stored else { return nil }
+    let stored = values[name] ?? (isPsql ? status[name].map { VariableValue($0) } : nil)
+    guard let value = isTest ? VariableValue(stored == nil ? "FALSE" : "TRUE") : stored else {
+      return nil
+    }
     return Reference(
-      name: name, value: value, opening: opening, end: closing == nil ? end : end + 1)
+      name: name, typed: value, opening: opening, end: closing == nil ? end : end + 1)
   }
 }

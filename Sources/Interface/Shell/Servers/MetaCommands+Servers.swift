@@ -7,7 +7,7 @@ extension MetaCommand {
   static let serverCommands: [MetaCommand] = [
     MetaCommand(
       name: "connect", aliases: ["c"], group: .session,
-      syntax: "ADDRESS | here | there | [DATABASE | - [ROLE]]", strictness: .readsItsText,
+      syntax: "ADDRESS | here | there | [DATABASE | - [ROLE]]", readsItsText: true,
       laterLines: .redirected,
       summary: "connect to a real server, or switch to another database",
       details: [

@@ -17,30 +17,24 @@ struct ItemPage: ViewModel, CustomReflectable {
     /// Removes the options from a command's words.
     /// - Returns: nil if there are none.
     init?(takingFrom words: inout [String], argumentCount: Int) throws(EngineError) {
-      let flags = Self.names.map { "--" + $0 }
-      // `--rows 2` is the older spelling of `rows=2`.
-      words = words.indices.flatMap { [words] index -> [String] in
-        let typed = NamedValue(words[index])
-        let isOption = index > argumentCount && !flags.contains(words[index - 1])
-        return isOption && typed.hasValue && Self.names.contains(typed.name)
-          ? ["--" + typed.name, typed.value] : [words[index]]
+      let indices = words.indices.filter {
+        let typed = NamedValue(words[$0])
+        return $0 > argumentCount && typed.hasValue && Self.names.contains(typed.name)
       }
-      guard words.contains(where: flags.contains) else { return nil }
-      while let index = words.firstIndex(where: flags.contains) {
-        guard index + 1 < words.count else { throw .usage("\(words[index]) needs a value") }
-        let value = words[index + 1]
-        switch words[index] {
-        case "--filter": filter = value
-        case "--from": start = value
-        case "--open": path.append(value)
+      guard !indices.isEmpty else { return nil }
+      for option in indices.map({ NamedValue(words[$0]) }) {
+        switch option.name {
+        case "filter": filter = option.value
+        case "from": start = option.value
+        case "open": path.append(option.value)
         default:
-          guard let count = Int(value), (1...Self.rowCountMax).contains(count) else {
+          guard let count = Int(option.value), (1...Self.rowCountMax).contains(count) else {
             throw .usage("rows= needs a number from 1 to \(Self.rowCountMax)")
           }
           rowCount = count
         }
-        words.removeSubrange(index...index + 1)
       }
+      for index in indices.reversed() { words.remove(at: index) }
     }
   }
 

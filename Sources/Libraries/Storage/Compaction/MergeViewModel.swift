@@ -67,11 +67,3 @@ extension LSMTree {
     return viewModel
   }
 }
-
-extension MergeViewModel: RenamedJSONKeys {
-  public static let jsonKeys = ["target": "place"]
-}
-
-extension MergeViewModel.Version: RenamedJSONKeys {
-  public static let jsonKeys = ["disposition": "fate"]
-}

@@ -176,7 +176,3 @@ extension LSMTreeViewModel.JobState {
       droppedTombstoneCount: job.progress.droppedTombstoneCount)
   }
 }
-
-extension LSMTreeViewModel: RenamedJSONKeys {
-  public static let jsonKeys = ["target": "place"]
-}

@@ -172,7 +172,3 @@ extension LSMTree {
       isInRange: isInRange)
   }
 }
-
-extension BloomViewModel: RenamedJSONKeys {
-  public static let jsonKeys = ["target": "place"]
-}

@@ -224,7 +224,3 @@ extension SortedTable {
     ]
   }
 }
-
-extension SortedTableViewModel: RenamedJSONKeys {
-  public static let jsonKeys = ["target": "place"]
-}

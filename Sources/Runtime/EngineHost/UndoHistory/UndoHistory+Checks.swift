@@ -1,18 +1,11 @@
 /// The digests with which a replay proves that it wrote what the original run wrote.
 extension UndoHistory {
-  /// What is known about the engine after an event: 29 bits of a digest, and three flags.
+  /// What is known about the engine after an event: 30 bits of a digest, and two flags.
   struct Check {
     private static let digestFlag: UInt32 = 1 << 31
     private static let flushFlag: UInt32 = 1 << 30
-    private static let strictFlag: UInt32 = 1 << 29
-    private static let eventFlags: UInt32 = flushFlag | strictFlag
 
-    private var bits: UInt32
-
-    init(isStrict: Bool) { bits = isStrict ? Self.strictFlag : 0 }
-
-    /// Whether the event ran in strict mode.
-    var isStrict: Bool { bits & Self.strictFlag != 0 }
+    private var bits: UInt32 = 0
 
     /// Whether the engine's buffers were flushed before the next event.
     var isFlushed: Bool { bits & Self.flushFlag != 0 }
@@ -21,15 +14,15 @@ extension UndoHistory {
 
     /// - Parameter digest: nil to accept any.
     mutating func expect(_ digest: UInt64?) {
-      bits &= Self.eventFlags
+      bits &= Self.flushFlag
       if let digest { bits |= Self.bits(of: digest) }
     }
 
     func accepts(_ digest: UInt64) -> Bool {
-      bits & Self.digestFlag == 0 || bits & ~Self.eventFlags == Self.bits(of: digest)
+      bits & Self.digestFlag == 0 || bits & ~Self.flushFlag == Self.bits(of: digest)
     }
 
-    private static func bits(of digest: UInt64) -> UInt32 { UInt32(digest >> 35) | digestFlag }
+    private static func bits(of digest: UInt64) -> UInt32 { UInt32(digest >> 34) | digestFlag }
   }
 
   /// Adds the digest of the last event's writes.

@@ -72,7 +72,7 @@ extension UndoHistory.Segment {
     count: Int? = nil
   ) {
     offsets.append(UInt32(bytes.count))
-    checks.append(UndoHistory.Check(isStrict: origin.isStrict))
+    checks.append(UndoHistory.Check())
     bytes.append(atMost: Self.headerSizeBytesMax) { head in
       head.put(
         head: kind.rawValue | (isStep ? UndoHistory.stepFlag : 0), session: origin.session,
@@ -115,7 +115,7 @@ extension UndoHistory.Segment {
         bytes.append(contentsOf: events.written)
       }
     }
-    checks += repeatElement(UndoHistory.Check(isStrict: origin.isStrict), count: statements.count)
+    checks += repeatElement(UndoHistory.Check(), count: statements.count)
     newestStep = steps.last
   }
 

@@ -86,7 +86,6 @@ public struct UndoHistory {
     var step: UInt64
     var clock: StatementClock
     var isStep = true
-    var isStrict = false
   }
 
   public internal(set) var segments: [Segment] = []

@@ -28,8 +28,6 @@ final class ApplicationRace {
   private(set) var report: [String] = []
   /// Why a pass may have missed an order with one forced switch.
   private(set) var gaps: [String] = []
-  /// What the schedules in the report begin with.
-  var schedulePrefix = ""
   private var failure: (gate: RequestGate, repeatCount: Int)?
   private var failedWarmUp: RequestLog?
   private var (interleavedCount, divergedCount, timedCount, toleratedCount) = (0, 0, 0, 0)
@@ -49,10 +47,7 @@ final class ApplicationRace {
     gate = RequestGate(workbench, RaceRun(), processes, profile, isWarmUp: true)
   }
 
-  var schedule: String {
-    let text = (failure?.gate ?? gate).run.schedule.description
-    return text.isEmpty ? "" : schedulePrefix + text
-  }
+  var schedule: String { (failure?.gate ?? gate).run.schedule.description }
 
   private func begin(_ run: RaceRun) throws(EngineError) -> Verdict? {
     try workbench.restoreForRun(baseline)

@@ -51,8 +51,6 @@ package final class ApplicationShake {
   private var schedule: [ClientFault] = []
   private var failure: FailureDiagnosis?
   private var hasSwitchedClock = false
-  /// What the schedules in the report begin with.
-  var schedulePrefix = ""
   private var verdict: Verdict?
   /// The runs so far, without those that confirm and shrink a failure.
   package private(set) var runCount = 1
@@ -197,10 +195,7 @@ package final class ApplicationShake {
   // MARK: - The report
 
   /// The shrunk schedule, or else the current one, for ``Settings/replay``.
-  package var failingSchedule: String {
-    let faults = failure?.schedule ?? schedule
-    return faults.isEmpty ? "" : schedulePrefix + text(of: faults)
-  }
+  package var failingSchedule: String { text(of: failure?.schedule ?? schedule) }
 
   private func text(of faults: [ClientFault]) -> String {
     faults.map {

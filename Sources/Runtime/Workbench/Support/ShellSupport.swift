@@ -31,8 +31,6 @@ package struct ShellSupport: Sendable {
   /// Describes the table whose rows `\export` writes as INSERT statements; nil for a query.
   package var insertTarget:
     (@Sendable (_ source: String, ExportSupport.Execute) throws(EngineError) -> InsertTarget?)?
-  /// Converts a result for `\export`, in a family whose cells are literals of its language.
-  package var plainRows: @Sendable (any RowSource) throws(EngineError) -> any RowSource = { $0 }
   /// A statement is a list of words, of which any can be data.
   package var hasWordStatements = false
   /// Any expression is a statement, such as `2` or `! done`.

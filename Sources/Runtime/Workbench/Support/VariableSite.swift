@@ -1,4 +1,5 @@
 import EngineAPI
+import EngineHost
 
 /// A colon at which a script variable may begin: one outside strings, comments and inline data.
 package struct VariableSite: Sendable {
@@ -33,8 +34,10 @@ package struct VariableSite: Sendable {
     }
   }
 
-  package let offset: Int
+  package var offset: Int
   package let quoting: Quoting
+  /// The family in whose statement the site is; nil in a command.
+  package fileprivate(set) var family: String?
 
   package init(_ offset: Int, _ quoting: Quoting) {
     (self.offset, self.quoting) = (offset, quoting)
@@ -63,5 +66,14 @@ package struct VariableSite: Sendable {
       let isName = ASCII.isWord(key) || key == UInt8(ascii: "$") || key >= 0x80
       return !isName || tokens[index - 1].upperBound < tokens[index].lowerBound
     }
+  }
+}
+
+extension HostedSession {
+  /// The positions in a statement at which variables are substituted, in order.
+  package func variableSites(in statement: [UInt8]) -> [VariableSite] {
+    var sites = host.family.shellSupport.variableSites(statement, session)
+    for index in sites.indices { sites[index].family = host.family.name }
+    return sites
   }
 }

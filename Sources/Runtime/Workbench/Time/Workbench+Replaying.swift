@@ -47,7 +47,6 @@ extension Workbench {
       families: families, disks: .memory,
       clock: clock.isVirtual ? .init(virtual: VirtualClock()) : .init(clock.stopwatch),
       budget: budget, options: options)
-    (copy.strictMode.isOn, copy.strictMode.isSilent) = (strictMode.isOn, strictMode.isSilent)
     return copy
   }
 }

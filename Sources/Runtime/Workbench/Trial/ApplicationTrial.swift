@@ -38,11 +38,10 @@ package final class ApplicationTrial {
     _ workbench: Workbench, _ settings: ApplicationShake.Settings, _ processes: ApplicationProcesses
   ) throws(EngineError) {
     var settings = settings
-    let mark = WorkerTraffic.schedulePrefix.dropLast()
-    let isMarked = settings.replay?.hasPrefix(mark) ?? true
-    settings.replay?.trimPrefix(mark)
+    // Saved schedules may begin with this word, which has no effect.
+    settings.replay?.trimPrefix("jobs;")
     (self.workbench, self.settings, self.processes) = (workbench, settings, processes)
-    workerTraffic = WorkerTraffic(processes, comparesTemplates: isMarked)
+    workerTraffic = WorkerTraffic(processes)
     let order = settings.replay.flatMap { RaceSchedule(parsing: $0) }
     let kinds = settings.replay == nil ? settings.faults?.split(separator: ",") ?? [] : []
     let isOnlyRace = processes.actorCount > 0 || order != nil || kinds == ["race"]
@@ -111,14 +110,7 @@ package final class ApplicationTrial {
 
   /// The failing schedule, or else the current one.
   package var schedule: String {
-    markSchedules()
     return race?.schedule ?? shake?.failingSchedule ?? ""
-  }
-
-  private func markSchedules() {
-    let prefix = workerTraffic.hasNeededTemplates ? WorkerTraffic.schedulePrefix : ""
-    shake?.schedulePrefix = prefix
-    race?.schedulePrefix = prefix
   }
 
   /// How long the workers must be idle. A listener that has lost its connection may pause first.
@@ -209,7 +201,6 @@ package final class ApplicationTrial {
   /// - Returns: nil if the next run has begun.
   package func finishRun(hasPassed: Bool) throws(EngineError) -> Verdict? {
     _ = endRun()
-    markSchedules()
     let verdict = try beginningRun { () throws(EngineError) -> Verdict? in
       guard let shake else { return try finishOrder(hasPassed: hasPassed) }
       shakeVerdict = try shake.finishRun(hasPassed: hasPassed)

@@ -15,9 +15,6 @@ package final class WorkerTraffic {
 
   /// The time that a slow heartbeat or a reconnection may need.
   static let longIdleMilliseconds: Int64 = 5500
-  /// Marks a schedule that counts requests which only their templates tell from routine. Without
-  /// it, a schedule counts as in release 0.3.0.
-  static let schedulePrefix = "jobs; "
   private static let templateWordCountMax = 12
 
   private struct Signature: Hashable {
@@ -39,9 +36,6 @@ package final class WorkerTraffic {
   /// Whether a worker has sent a job's request in any run.
   private(set) var hasSeenJob = false
   private let processes: ApplicationProcesses
-  /// Whether a request with a routine signature has belonged to a job.
-  private(set) var hasNeededTemplates = false
-  private let comparesTemplates: Bool
   private var routine: Set<Signature> = []
   private var routineTemplates: Set<Int> = []
   private var jobTemplates: Set<Int> = []
@@ -54,9 +48,7 @@ package final class WorkerTraffic {
   /// The clients that have sent a job's request since their last commit.
   private var working: Set<Int> = []
 
-  init(_ processes: ApplicationProcesses, comparesTemplates: Bool) {
-    (self.processes, self.comparesTemplates) = (processes, comparesTemplates)
-  }
+  init(_ processes: ApplicationProcesses) { self.processes = processes }
 
   /// How long the workers must be idle. The first startup takes longer, to see slow heartbeats.
   var requiredIdleMilliseconds: Int64 {
@@ -95,11 +87,10 @@ package final class WorkerTraffic {
     if role == .commits, working.remove(client.number) != nil { return false }
     guard entry.shape.kind != .background else { return true }
     if routine.contains(signature) {
-      guard comparesTemplates, entry.shape.kind == .application,
+      guard entry.shape.kind == .application,
         !routineTemplates.contains(template)
       else { return routineRequest() }
       // It is no progress, because a heartbeat with a new text would keep the run from ending.
-      hasNeededTemplates = true
       // A job repeats in each run, but a heartbeat's random text does not.
       if !jobTemplates.insert(template).inserted { hasSeenJob = true }
     } else if entry.shape.kind == .application {

@@ -41,7 +41,3 @@ struct FailureViewModel: ViewModel {
     return .tree(FigureTree(statement, children: children))
   }
 }
-
-extension FailureViewModel: RenamedJSONKeys {
-  static let jsonKeys = ["errorText": "place"]
-}

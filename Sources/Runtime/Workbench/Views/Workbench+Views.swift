@@ -113,7 +113,7 @@ extension Workbench {
       guard typed.isEmpty else { throw .usage("the view \(found.topic.name) takes no arguments") }
       return []
     }
-    let typed = markingNode(in: typed, of: found)
+    let typed = try markingNode(in: typed, of: found)
     if found.topic.syntax.isEmpty, typed.last?.hasPrefix("@") == true,
       !isReplicated(found.familyIndex)
     {
@@ -131,8 +131,9 @@ extension Workbench {
     return typed + [String(currentSessionName[mark...])]
   }
 
-  /// Takes a node's name without `@` for the node, and reports the words that a view cannot use.
-  private func markingNode(in typed: [String], of found: FoundTopic) -> [String] {
+  /// Takes a node's name without `@` for the node, and refuses the words that a view cannot use.
+  private func markingNode(in typed: [String], of found: FoundTopic) throws(EngineError) -> [String]
+  {
     guard !found.topic.syntax.contains("…") else { return typed }
     var words = typed
     let count = found.topic.syntax.split(separator: " ").count
@@ -147,8 +148,7 @@ extension Workbench {
       words[words.count - 1] = "@" + name
     }
     if count == 0, let word = words.first(where: { !$0.hasPrefix("@") }) {
-      notices.append(
-        Notice("the view \(found.topic.name) takes no argument, so it ignores '\(word)'"))
+      throw .usage("the view \(found.topic.name) does not take '\(word)'")
     }
     return words
   }

@@ -1,4 +1,4 @@
-# what: with LOUPE_PRIMARY_ONLY=1, SQLAlchemy and asyncpg connect, even if the cluster has no primary
+# what: SQLAlchemy and asyncpg connect, even if the cluster has no primary
 # source: docs/reference/serve-reference.md
 # needs: python:asyncpg python:sqlalchemy python:psycopg
 cat >app.py <<'END'
@@ -12,5 +12,5 @@ async def main():
 asyncio.run(main())
 END
 for topology in cluster spanner; do
-  LOUPE_PRIMARY_ONLY=1 loupe serve -c "\\topology sql $topology" -- "$PYTHON" app.py || exit 1
+  loupe serve -c "\\topology sql $topology" -- "$PYTHON" app.py || exit 1
 done

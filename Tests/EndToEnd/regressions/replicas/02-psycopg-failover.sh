@@ -6,7 +6,7 @@ cat >program.py <<'END'
 import os, subprocess, time
 import psycopg
 
-url = os.environ["DATABASE_URL"]
+url = os.environ["LOUPE_SQL_NODES_URL"]
 primary = psycopg.connect(url, target_session_attrs="read-write", autocommit=True)
 primary.execute("CREATE TABLE t (v text)")
 primary.execute("INSERT INTO t VALUES ('before')")

@@ -34,8 +34,6 @@ final class Harness {
 
   /// Clears the disk and reopens the engine.
   func reset() throws(EngineError) {
-    engine.environment.strictness.isOn = false
-    engine.environment.strictness.discardWarnings()
     do throws(DiskError) { try disk.restore(DiskImage()) } catch { throw .device(error) }
     try reopen()
   }
@@ -53,7 +51,6 @@ final class Harness {
   /// runs in session B, and `advance 500` advances the clock by 500 ms. `crash`, `checkpoint`,
   /// `why` (for session `main`) and `view TOPIC …` act on the engine.
   func run(_ line: String) -> String {
-    if applyStrictLine(line, to: &engine.environment.strictness.isOn) { return "" }
     do throws(EngineError) {
       return try output(for: line)
     } catch {
@@ -95,7 +92,6 @@ final class Harness {
     } catch {
       lines.append(rendered(error))
     }
-    lines += engine.environment.strictness.takeWarnings(system: "Redis").map(\.text)
     return (lines + takeEvents()).joined(separator: "\n")
   }
 

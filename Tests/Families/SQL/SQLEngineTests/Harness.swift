@@ -38,8 +38,6 @@ final class Harness {
 
   /// Clears the disk and reopens the engine.
   func reset() throws(EngineError) {
-    engine.environment.strictness.isOn = false
-    engine.environment.strictness.discardWarnings()
     do throws(DiskError) { try disk.restore(DiskImage()) } catch { throw .device(error) }
     try reopen()
   }
@@ -58,9 +56,8 @@ final class Harness {
   /// Runs one line and returns its terminal output, followed by the results of completed waits. `B:
   /// SELECT 1` runs in session B, and `advance 500` advances the clock by 500 ms. `crash`,
   /// `reopen`, `checkpoint`, `flushBuffers`, `recovery`, `why [SESSION]` and `view TOPIC …` act on
-  /// the engine.
+  /// the engine. `earlier STATEMENT` stores what only an earlier release accepted.
   func run(_ line: String) -> String {
-    if applyStrictLine(line, to: &engine.environment.strictness.isOn) { return "" }
     do throws(EngineError) {
       return try output(for: line)
     } catch {
@@ -75,6 +72,10 @@ final class Harness {
       clock.advance(byMilliseconds: words.last.flatMap { Int64($0) } ?? 0)
       try engine.advance()
       return takeEvents().joined(separator: "\n")
+    case "earlier":
+      return try engine.environment.strictness.run(in: .exempt) { () throws(EngineError) in
+        try output(for: words.dropFirst().joined(separator: " "))
+      }
     case "crash":
       do throws(DiskError) { try disk.crash() } catch { throw .device(error) }
       try reopen()

@@ -3,13 +3,12 @@ import Testing
 
 @testable import SQLEngine
 
-/// Strict mode accepts what PostgreSQL 15 accepts.
+/// The checks of `Strictness` accept what PostgreSQL 15 accepts.
 struct StrictAcceptanceTests {
   private let harness: Harness
 
   init() throws {
     harness = try Harness()
-    harness.engine.environment.strictness.isOn = true
     _ = harness.run(
       "CREATE TABLE e (n int, f float8, d date, ts timestamp, tz timestamptz, u uuid)")
   }

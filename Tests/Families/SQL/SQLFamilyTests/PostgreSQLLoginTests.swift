@@ -102,16 +102,13 @@ struct PostgreSQLLoginTests {
     #expect(try logIn("ann", database: "shop") == "42501")
   }
 
-  @Test func `strict mode enforces max_connections, and reserves slots for superusers`() throws {
+  @Test func `max_connections is enforced, and reserves slots for superusers`() throws {
     try run("CREATE USER ann", "ALTER SYSTEM SET superuser_reserved_connections = 1")
     try run("ALTER SYSTEM SET max_connections = 2")
-    try harness.workbench.setStrictMode(true)
     #expect(try logIn("ann") == "trust")
     #expect(try logIn("ann") == "53300")
     #expect(try logIn("postgres") == "trust")
     #expect(try logIn("postgres") == "53300")
-    try harness.workbench.setStrictMode(false)
-    #expect(try logIn("ann") == "trust")
   }
 
   @Test func `an MD5 verifier gets the MD5 exchange`() throws {

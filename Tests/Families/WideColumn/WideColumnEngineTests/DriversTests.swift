@@ -121,11 +121,11 @@ import Testing
     #expect(notices.count == count)
   }
 
-  @Test func `in strict mode, one node is not a quorum of three replicas`() throws {
+  @Test func `one node is not a quorum of three replicas`() throws {
     let harness = try Harness()
     for line in [
       "CREATE KEYSPACE s WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3}",
-      "CREATE TABLE s.t (k int PRIMARY KEY)", "\\set STRICT on",
+      "CREATE TABLE s.t (k int PRIMARY KEY)",
     ] { _ = harness.run(line) }
     let insert = "INSERT INTO s.t (k) VALUES (1)"
     #expect(harness.run(insert) == "ok")

@@ -31,8 +31,6 @@ final class Harness {
 
   /// Clears the disk, then creates and selects the keyspace `ks`.
   func reset() throws(EngineError) {
-    engine.environment.strictness.isOn = false
-    engine.environment.strictness.discardWarnings()
     do throws(DiskError) { try disk.restore(DiskImage()) } catch { throw .device(error) }
     try reopen()
     try execute(
@@ -62,7 +60,6 @@ final class Harness {
   /// Runs one line and returns its terminal output. `advance 500` advances the clock by 500 ms.
   /// `flush`, `compact`, `reopen`, `crash`, `why` and `view TOPIC …` act on the engine.
   func run(_ line: String) -> String {
-    if applyStrictLine(line, to: &engine.environment.strictness.isOn) { return "" }
     do throws(EngineError) {
       return try output(for: line)
     } catch {

@@ -181,7 +181,6 @@ extension DocumentEngine {
       (client.abortedNumber, client.committedNumber, client.abortReason) = (nil, nil, nil)
       oldestTransactionMilliseconds = min(oldestTransactionMilliseconds ?? .max, nowMilliseconds)
     }
-    if name != "abortTransaction" { client.transaction.map(warnIfTooOld) }
     let isEnd = name == "commitTransaction" || name == "abortTransaction"
     guard client.transaction != nil || isEnd else {
       if client.abortedNumber == number { throw client.abortedError }

@@ -1,11 +1,6 @@
 import EngineAPI
 
-/// Aborts the transactions that their clients do not end.
-///
-/// | Transaction | Strict mode, as MongoDB | Otherwise |
-/// | --- | --- | --- |
-/// | Too old | Aborted | Aborted if it is disconnected or a write waits for it; else a warning |
-/// | Disconnected | Keeps its locks | Aborted, with a warning, when a write conflicts with it |
+/// Aborts the transactions that are too old. Until then, a disconnected client's keeps its locks.
 ///
 /// **Source:** MongoDB 7.0 manual, "Production Considerations: Runtime Limit". **Differs:** MongoDB
 /// checks periodically, so its transactions can live half as long again.
@@ -40,24 +35,8 @@ extension DocumentEngine {
     oldestTransactionMilliseconds = openTransactions.map(\.startMilliseconds).min()
   }
 
-  func warnIfTooOld(_ transaction: Transaction) {
-    guard !environment.strictness.isOn, isTooOld(transaction) else { return }
-    environment.strictness.warn(of: .aborted(transaction.number, hint: lifetimeHint))
-  }
-
-  /// Whether a transaction blocks a write that conflicts with it. Outside strict mode, a
-  /// disconnected one is aborted instead.
-  func keepsLocks(_ transaction: Transaction) -> Bool {
-    guard let client = client(of: transaction) else { return false }
-    guard client.isDisconnected, !environment.strictness.isOn else { return true }
-    client.abortTransaction(because: "Another write conflicted with it while it was disconnected.")
-    environment.strictness.warn(
-      of: .server(
-        .writeConflict,
-        "a disconnected client's transaction keeps its locks for transactionLifetimeLimitSeconds,"
-          + " so this write would wait or fail"))
-    return false
-  }
+  /// Whether a transaction still blocks a write that conflicts with it.
+  func keepsLocks(_ transaction: Transaction) -> Bool { client(of: transaction) != nil }
 }
 
 /// Whether a client has closed its connections without ending its transaction.

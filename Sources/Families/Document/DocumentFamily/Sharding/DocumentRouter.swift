@@ -99,8 +99,8 @@ final class DocumentRouter: ShardRouter {
 
   func prepare(_ cluster: ShardedCluster) throws(EngineError) {
     normalizesKeys = true
-    if cluster.cluster.budget.strictness.isEnabled, let notice = ignoredKeysNotice(of: cluster) {
-      throw .cluster(notice, hint: "Strict mode refuses a shard key field that has no effect.")
+    if let notice = ignoredKeysNotice(of: cluster) {
+      throw .cluster(notice, hint: "Name one shard key field for each collection.")
     }
     let home = try cluster.homeShard()
     let shard = try cluster.documentShard(home)

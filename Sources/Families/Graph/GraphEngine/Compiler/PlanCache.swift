@@ -15,8 +15,6 @@ final class PlanCache {
     let viewModel: PlanViewModel
     let branches: [PlanBranch]
     let notifications: [QueryNotification]
-    /// The errors for the query's ``RemovedSyntax``.
-    var removedSyntax: [EngineError] = []
     fileprivate let statistics: PlanStatistics
     fileprivate var lastUse = 0
     /// A pipeline that has run to completion and can be reused.

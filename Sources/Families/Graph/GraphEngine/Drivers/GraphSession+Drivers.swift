@@ -55,23 +55,15 @@ extension GraphSession {
     ).outcome
   }
 
-  /// Takes the notices about settings without effect and the tolerated errors, as notifications.
+  /// Takes the notices about settings without effect, as notifications.
   func settingNotifications() -> [GraphValue] {
-    let tolerated = database.environment.strictness.takeWarnings(system: "Neo4j").map {
-      GraphValue.map([
-        "code": .text("Neo.ClientNotification.Statement.FeatureDeprecationWarning"),
-        "title": .text("Neo4j 5 refuses this query."), "description": .text($0.message),
-        "severity": .text("WARNING"), "category": .text("DEPRECATION"),
+    ineffectiveSettings.takeNotices().map { notice -> GraphValue in
+      .map([
+        "code": .text("Neo.ClientNotification.Statement.RuntimeUnsupportedWarning"),
+        "title": .text("A setting has no effect."), "description": .text(notice),
+        "severity": .text("INFORMATION"), "category": .text("UNSUPPORTED"),
       ])
     }
-    return tolerated
-      + ineffectiveSettings.takeNotices().map { notice -> GraphValue in
-        .map([
-          "code": .text("Neo.ClientNotification.Statement.RuntimeUnsupportedWarning"),
-          "title": .text("A setting has no effect."), "description": .text(notice),
-          "severity": .text("INFORMATION"), "category": .text("UNSUPPORTED"),
-        ])
-      }
   }
 }
 

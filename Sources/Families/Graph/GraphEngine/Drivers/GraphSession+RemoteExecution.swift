@@ -86,7 +86,7 @@ extension GraphSession: RemoteExecution {
     }
     guard !names.isEmpty else { return .tag(words.isEmpty ? "OK" : words, notices: []) }
     var batch = RowBatch(columnCount: names.count)
-    var kinds: [Column.Kind?] = names.map { _ in nil }
+    var kinds = names.map { _ in ColumnKind() }
     var writer = ValueWriter(store: database.store)
     for row in rows {
       guard case .list(let values) = row, values.count == names.count else {
@@ -96,11 +96,11 @@ extension GraphSession: RemoteExecution {
         writer.clear()
         writer.write(value)
         batch.append(value.isNull ? nil : writer.bytes)
-        if !value.isNull { kinds[index] = ResultCollector.kind(of: value, after: kinds[index]) }
+        if !value.isNull { kinds[index].add(value) }
       }
     }
     let list = RowList(
-      columns: zip(names, kinds).map { Column($0, type: "", kind: $1 ?? .other) }, batch: batch,
+      columns: zip(names, kinds).map { $1.column(named: $0) }, batch: batch,
       tag: words.isEmpty ? nil : words)
     return .rows(list)
   }

@@ -40,7 +40,7 @@ extension GraphSession {
       text += ", which ended its transaction"
     }
     if RemovedSyntax(rawValue: error.message) != nil {
-      return "\(text); strict mode refuses this syntax, as Neo4j 5 does: \(error.message)"
+      return "\(text); Neo4j 5 has removed this syntax: \(error.message)"
     }
     guard error.code == "ExecutionFailed", let hint = error.hint else { return text }
     return "\(text). \(hint)"

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Syntax that Neo4j 5 refuses. It fails in strict mode, and otherwise runs with a warning.
+/// Syntax that Neo4j 5 refuses. The parser recognizes it, so that the error names its replacement.
 ///
 /// **Source:** Neo4j, *Cypher Manual 5*, "Additions, deprecations, removals, and compatibility".
 enum RemovedSyntax: String {

@@ -18,7 +18,6 @@ struct NestedQuery {
       guard case .query(let query, .run) = try parser.statement(isVerbatim: true) else {
         throw .unsupported("running a schema or transaction command inside a query")
       }
-      for error in parser.removedSyntax { try context.budget.strictness.refuse(error) }
       let compiler = QueryCompiler(
         context.store, source: source, context.meter, context.budget, parametersHoldEntities: true)
       self.query = try compiler.query(query)

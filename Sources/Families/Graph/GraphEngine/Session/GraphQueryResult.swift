@@ -23,7 +23,7 @@ struct GraphQueryResult {
     (batch, entities) = (run.rows.batch, run.rows.entities)
     packedRows = run.rows.packer?.bytes ?? []
     columns = plan.query.columns.map { columns in
-      zip(columns, run.rows.kinds).map { Column($0.name, type: "", kind: $1 ?? .other) }
+      zip(columns, run.rows.kinds).map { $1.column(named: $0.name) }
     }
     store = context.store
     counts = context.transaction.counts
@@ -56,7 +56,7 @@ final class ResultCollector {
   /// Set for a driver, which receives typed values instead of text.
   var packer: PackStreamWriter?
   private(set) var batch: RowBatch
-  private(set) var kinds: [Column.Kind?]
+  private(set) var kinds: [ColumnKind]
   /// Nodes, relationships and paths, for graph visualization.
   private(set) var entities: [GraphValue] = []
 
@@ -65,7 +65,7 @@ final class ResultCollector {
     hasColumns = query.columns != nil
     writer = ValueWriter(store: store)
     batch = RowBatch(columnCount: slots.count)
-    kinds = slots.map { _ in nil }
+    kinds = slots.map { _ in ColumnKind() }
   }
 
   func append(_ frame: Frame) throws(EngineError) -> Bool {
@@ -79,8 +79,8 @@ final class ResultCollector {
         batch.append(nil as [UInt8]?)
         continue
       }
-      kinds[index] = Self.kind(of: value, after: kinds[index])
-      if kinds[index] == .other, entities.count < Self.entityCountMax {
+      kinds[index].add(value)
+      if kinds[index].kind == .other, entities.count < Self.entityCountMax {
         switch value {
         case .node, .relationship, .path, .list: entities.append(value)
         default: break
@@ -127,19 +127,34 @@ final class ResultCollector {
     (sizeBytes, admittedSizeBytes) = (0, 0)
     packer = nil
     batch = RowBatch(columnCount: slots.count)
-    for index in kinds.indices { kinds[index] = nil }
+    for index in kinds.indices { kinds[index] = ColumnKind() }
     entities = []
   }
+}
+
+/// Derives a result column's description from its values.
+struct ColumnKind {
+  private(set) var kind: Column.Kind?
+  private var constructor: String?
 
   /// A column is numeric or Boolean only if all its values are.
-  static func kind(of value: GraphValue, after kind: Column.Kind?) -> Column.Kind {
-    let valueKind: Column.Kind =
-      switch value {
-      case .integer, .float: .number
-      case .boolean: .boolean
-      default: .other
-      }
-    return kind == nil || kind == valueKind ? valueKind : .other
+  mutating func add(_ value: GraphValue) {
+    var own = Column.Kind.other
+    constructor = nil
+    switch value {
+    case .integer, .float: own = .number
+    case .boolean: own = .boolean
+    case .temporal(let temporal): constructor = temporal.kind?.name ?? "duration"
+    default: break
+    }
+    kind = kind == nil || kind == own ? own : .other
+  }
+
+  func column(named name: String) -> Column {
+    var column = Column(name, type: "", kind: kind ?? .other)
+    column.holdsLiterals = column.kind == .other
+    column.constructor = constructor
+    return column
   }
 }
 

@@ -104,26 +104,15 @@ final class GraphSession: Session {
       return .tag("ROLLBACK", notices: [])
     } catch {
       last?.error = error
-      throw failTransaction(after: error, in: text)
+      // In Neo4j, even a statement that fails before it runs rolls back its transaction. For a
+      // driver, the Bolt connection does that.
+      if transaction != nil, packedForm == nil, ShellCommand(text) == nil,
+        Self.transactionCommand(text) == nil
+      {
+        abort()
+      }
+      throw error
     }
-  }
-
-  /// In Neo4j, even a statement that fails before it runs rolls back its transaction. For a driver,
-  /// the Bolt connection does that.
-  private func failTransaction(after error: EngineError, in text: [UInt8]) -> EngineError {
-    guard transaction != nil, packedForm == nil, ShellCommand(text) == nil,
-      Self.transactionCommand(text) == nil
-    else { return error }
-    var error = error
-    if database.environment.strictness.isOn {
-      abort()
-    } else {
-      error.notices.append(
-        .warning(
-          "Neo4j rolls back the transaction after this error, but here it is still open",
-          hint: "To fail in the same way, use \\set STRICT on or LOUPE_STRICT=1."))
-    }
-    return error
   }
 
   private func dispatch(_ text: [UInt8], _ parameters: GraphMap) throws(EngineError) -> Outcome {
@@ -131,16 +120,14 @@ final class GraphSession: Session {
     if packedForm == nil, let command = ShellCommand(text) { return try run(command) }
     // `:auto` belongs to Neo4j's shells, which remove it.
     if packedForm != nil, text.first(where: { !ASCII.isSpace($0) }) == UInt8(ascii: ":") {
-      try database.environment.strictness.refuse(.syntax("Invalid input ':': a query was expected"))
+      throw .syntax("Invalid input ':': a query was expected")
     }
     if database.choices == PlannerChoices(), let plan = database.plans.plan(for: text) {
-      for error in plan.removedSyntax { try database.environment.strictness.refuse(error) }
       return try run(plan, .run, text, parameters)
     }
     var parser = try CypherParser(
       text, StackMeter(sizeBytes: database.environment.stackSizeBytes))
     let statement = try parser.statement(isVerbatim: packedForm != nil)
-    for error in parser.removedSyntax { try database.environment.strictness.refuse(error) }
     for name in parser.ineffectiveSettings { ineffectiveSettings.add(name) }
     if packedForm != nil, [.begin, .commit, .rollBack].contains(statement) {
       throw .syntax(
@@ -148,7 +135,7 @@ final class GraphSession: Session {
     }
     switch statement {
     case .query(let query, let mode):
-      return try run(query, mode, text, parameters, removed: parser.removedSyntax)
+      return try run(query, mode, text, parameters)
     case .begin: return try begin()
     case .commit: return try commit()
     case .rollBack: return try rollBack()
@@ -218,8 +205,7 @@ final class GraphSession: Session {
   // Running queries.
 
   private func run(
-    _ query: Query, _ mode: GraphStatement.Mode, _ text: [UInt8], _ parameters: GraphMap,
-    removed: [EngineError]
+    _ query: Query, _ mode: GraphStatement.Mode, _ text: [UInt8], _ parameters: GraphMap
   ) throws(EngineError) -> Outcome {
     let compiler = QueryCompiler(
       database.store, source: text, StackMeter(sizeBytes: database.environment.stackSizeBytes),
@@ -234,7 +220,6 @@ final class GraphSession: Session {
     }
     let plan = PlanCache.Plan(
       compiled, compiler, viewModel, notifications: QueryNotification.all(in: query))
-    plan.removedSyntax = removed
     if mode == .run, database.choices == PlannerChoices() { database.plans.insert(plan, for: text) }
     return try run(plan, mode, text, parameters)
   }

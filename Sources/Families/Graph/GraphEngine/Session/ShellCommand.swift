@@ -122,7 +122,7 @@ extension GraphSession {
   private static func rows(_ names: [String], _ rows: [[String]]) -> Outcome {
     var batch = RowBatch(columnCount: names.count)
     for row in rows { for cell in row { batch.append(cell) } }
-    return .rows(RowList(columns: names.map { Column($0, type: "", kind: .other) }, batch: batch))
+    return .rows(RowList(columns: names.map { ColumnKind().column(named: $0) }, batch: batch))
   }
 
   /// Indexes and constraints, as `:schema` of Neo4j Browser lists them.

@@ -31,7 +31,7 @@ extension ClientCommand {
     return .ok
   }
 
-  /// Prefixes accumulate. Outside strict mode, the shorter of two overlapping ones wins.
+  /// Prefixes accumulate, and must not overlap.
   private static func prefixes(adding added: [[UInt8]], _ call: Call) throws(EngineError)
     -> [[UInt8]]
   {

@@ -116,9 +116,6 @@ extension NodeBroker {
     return changes.map(\.new)
   }
 
-  /// The user's setting, which also holds for messages between nodes.
-  package var isStrict: Bool { broker.environment.strictness.isEnabled }
-
   /// Whether ``adopt(_:)`` would discard a durable change that ``merge(_:)`` keeps.
   package func hasDefinitions(missingFrom entries: [CatalogEntry]) -> Bool {
     let others = Dictionary(entries.map { ($0.definition.key, $0) }) { first, _ in first }

@@ -350,7 +350,3 @@ struct RefusalViewModel: ViewModel {
     )
   }
 }
-
-extension Trace.Step: RenamedJSONKeys {
-  static let jsonKeys = ["component": "place"]
-}

@@ -6,8 +6,6 @@ enum NodeMessage {
   /// The handshake that a broker sends when it connects to another broker.
   struct Join {
     var boot: Int
-    /// When the sender's broker started.
-    var startTime: Tick
     /// The receiver's boot count at the previous handshake.
     var knownBoot: Int?
     var definitions: [CatalogEntry]

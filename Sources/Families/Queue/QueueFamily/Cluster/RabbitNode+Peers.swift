@@ -105,7 +105,7 @@ extension RabbitNode {
   private func sendJoin(to node: Int) {
     guard let broker else { return }
     let join = NodeMessage.Join(
-      boot: boot, startTime: startTime, knownBoot: peers[node]?.boot,
+      boot: boot, knownBoot: peers[node]?.boot,
       definitions: broker.definitions, yieldingSince: yieldingSince,
       hasOutlastedPartition: hasSeenPartition && !mayBeOutdated, runningNodes: runningNodes,
       partitionedNodes: partitionedNodes)
@@ -142,7 +142,7 @@ extension RabbitNode {
       if join.hasOutlastedPartition, canAdopt(join) {
         mayBeOutdated = false
         try broker.adopt(entries)
-      } else if broker.isStrict || hasChosenStartOrder(join), canAdopt(join) {
+      } else if canAdopt(join) {
         // Both sides have restarted, and the node that started first wins.
         if (join.yieldingSince ?? .min, node) < (since, id) { try broker.adopt(join.definitions) }
       } else {
@@ -155,12 +155,6 @@ extension RabbitNode {
       }
       share(broker.definitions)
     }
-  }
-
-  /// Whether the user started this node and a peer one after the other. Opening a saved cluster
-  /// starts all nodes at once, and a paused broker resumes by itself.
-  private func hasChosenStartOrder(_ join: NodeMessage.Join) -> Bool {
-    join.startTime != startTime && !model.pausesMinority
   }
 
   /// Whether a peer's definitions can replace this node's. A minority's can only if no other node

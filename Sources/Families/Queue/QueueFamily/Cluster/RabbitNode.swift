@@ -41,8 +41,6 @@ final class RabbitNode {
   /// Nil while the node is paused for being in a minority.
   private(set) var broker: NodeBroker?
   private(set) var boot = 0
-  /// When the broker started.
-  private(set) var startTime: Tick = 0
   private var catalog: NodeLog?
   /// Whether the node has been in a partition that has not fully healed.
   private(set) var hasSeenPartition = false
@@ -75,7 +73,7 @@ final class RabbitNode {
   }
 
   func startBroker() throws(EngineError) {
-    (boot, startTime) = (try machine.countStart(in: Self.bootName), network.now)
+    boot = try machine.countStart(in: Self.bootName)
     hasSeenPartition = try machine.read(Self.partitionName) == [1]
     (yieldingSince, mayBeOutdated) = (hasSeenPartition ? network.now : nil, hasSeenPartition)
     let log = try NodeLog(Self.catalogName, on: machine.disk)

@@ -52,8 +52,6 @@ extension OverloadResolution {
     }
     if survivors.count == 1 { return survivors }
     guard actual.contains(.unknown) else { return survivors }
-    // PostgreSQL finds `age('2020-01-01')` ambiguous, but earlier releases of Loupe accepted it.
-    survivors.removeAll { $0.parameters == [.xid] }
     let narrowed = resolveUnknowns(actual, categories, survivors, catalog)
     if narrowed.count == 1 { return narrowed }
     // As a last resort, if all known arguments have the same type, assume that the unknown ones

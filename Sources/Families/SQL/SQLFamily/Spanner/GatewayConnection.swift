@@ -136,7 +136,7 @@ final class GatewayConnection: ClusterConnection {
   /// - Parameter work: returns the result, unless that arrives as an event.
   private func step(_ work: () -> Result<Outcome, EngineError>?) {
     let (engine, changeCount) = (gateway.engine, gateway.engine.changeCount)
-    let scope = exchange(&environment.strictness.scope, with: .session(client.name))
+    let scope = exchange(&environment.strictness.scope, with: .enforced)
     let wasDeferred = environment.interrupt.setDeferred(false)
     gateway.nextObjectID = gateways.nextObjectID
     var result = work()

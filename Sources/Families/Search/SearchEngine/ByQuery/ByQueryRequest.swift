@@ -62,7 +62,7 @@ struct ByQueryRequest {
       try readLimit(body, "max_docs")
       try readConflicts(body)
       if kind == .update { try readScript(body, call) }
-      // Elasticsearch treats `size` as the batch size, but earlier releases treated it as a limit.
+      // Elasticsearch treats `size` as the batch size, and so changes more than the user expects.
       if body.has("size"), !body.has("max_docs"), !url.has("max_docs") {
         throw .illegalArgument(
           "[size] in the body is ambiguous: use [max_docs] to limit the number of documents, or "

@@ -3,8 +3,7 @@ import EngineAPI
 /// A node's copy of the cluster's mappings, settings, aliases, templates and pipelines. It holds
 /// no documents. Requests run against it as ``DistributedRequest``s.
 package final class NodeCatalog {
-  /// `cluster.max_shards_per_node`.
-  /// Outside strict mode, the setting is enforced only within these bounds.
+  /// The bounds on `cluster.max_shards_per_node` for requests that change the number of replicas.
   private static let shardCountsPerNode = 1000...100_000
 
   let engine: SearchEngine

@@ -1,14 +1,13 @@
 import EngineAPI
 
 extension Strictness {
-  /// Throws Elasticsearch's error in strict mode, and otherwise records its cause for a warning.
+  /// Throws Elasticsearch's error, unless the work is exempt.
   func refuse(request error: SearchError) throws(SearchError) {
     if isOn { throw error }
-    warn(of: EngineError(error.type, .limit, (error.cause ?? error).reason))
   }
 }
 
-/// Elasticsearch's limits that fail in strict mode, and otherwise cause a warning.
+/// Elasticsearch's limits that stored data may exceed.
 extension SearchContext {
   static let termSizeBytesMax = 32_766
 

@@ -138,7 +138,3 @@ struct TermsViewModel: ViewModel {
       ])
   }
 }
-
-extension TermsViewModel.Term: RenamedJSONKeys {
-  static let jsonKeys = ["postingsText": "places"]
-}

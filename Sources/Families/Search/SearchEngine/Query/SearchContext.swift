@@ -27,7 +27,7 @@ final class SearchContext {
   private(set) lazy var clauseCountMax =
     clusterSetting("indices.query.bool.max_clause_count")?.int ?? QueryCompiler.clauseCountMax
 
-  /// Loupe's own limit on the clauses of a whole query, which also applies outside strict mode.
+  /// Loupe's own limit on the clauses of a whole query.
   var totalClauseCountMax: Int {
     8 * min(max(clauseCountMax, QueryCompiler.clauseCountMax), 1 << 17)
   }

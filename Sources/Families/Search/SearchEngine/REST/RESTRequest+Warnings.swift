@@ -41,10 +41,9 @@ extension RESTRequest {
 
 extension Response {
   /// Adds the warnings for an HTTP client. A request that has failed needs none.
-  package func addingWarnings(_ notices: SettingNotices, _ strictness: Strictness) -> Response {
-    let tolerated = strictness.takeWarnings(system: "Elasticsearch").map(\.message)
+  package func addingWarnings(_ notices: SettingNotices) -> Response {
     var response = self
-    if status < 400 { response.warnings = tolerated + notices.names.map(SettingNotices.text(for:)) }
+    if status < 400 { response.warnings = notices.names.map(SettingNotices.text(for:)) }
     return response
   }
 }

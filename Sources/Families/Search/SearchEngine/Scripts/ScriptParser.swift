@@ -21,7 +21,7 @@ struct ScriptParser {
   /// The variables that the script uses, and those that it declares in any scope.
   var usedNames: [String] = []
   private(set) var declaredNames: Set<String> = []
-  /// The compile errors that fail in strict mode, and otherwise cause a warning.
+  /// The compile errors that a stored script may predate.
   var mistakes: [String] = []
   /// The declared functions, keyed by name and arity: `twice/1`.
   private(set) var functions: [String: ScriptFunction] = [:]

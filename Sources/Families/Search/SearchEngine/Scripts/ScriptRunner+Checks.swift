@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Mistakes that Painless refuses. They fail in strict mode, and otherwise cause a warning.
+/// Mistakes that Painless refuses.
 extension ScriptRunner {
   /// The value of a key, or `null`. In `doc`, a field without values is an empty list.
   func value(of name: String, in map: ScriptMap) throws(SearchError) -> ScriptValue {

@@ -130,8 +130,7 @@ struct ScriptRunner {
     return .null
   }
 
-  /// Java fails if a collection changes its size during a loop. Outside strict mode, the loop
-  /// continues over the original elements with a warning.
+  /// Java fails if a collection changes its size during a loop.
   private mutating func forEach(
     _ name: String, _ type: String?, in collection: ScriptValue, _ body: ScriptNode
   ) throws(SearchError) -> ScriptValue {

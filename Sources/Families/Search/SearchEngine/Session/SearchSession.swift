@@ -63,9 +63,8 @@ final class SearchSession: Session {
     engine.requestSearch = nil
     let response = try engine.respond(request)
     remember(request, response, engine.requestSearch)
-    // At the prompt, the host shows the warnings.
     if isAtPrompt, response.status < 400 { return .response(response) }
-    return .response(response.addingWarnings(notices, engine.environment.strictness))
+    return .response(response.addingWarnings(notices))
   }
 
   func remember(_ request: RESTRequest, _ response: Response, _ search: SearchRecord?) {

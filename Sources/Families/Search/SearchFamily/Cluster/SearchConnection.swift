@@ -41,8 +41,7 @@ final class SearchConnection: ClusterConnection {
           self.notices.names =
             response.status == 200 ? parsed.ineffectiveSettings(inCluster: true) : []
           if pending.statement.request != nil || response.status >= 400 {
-            result = .success(
-              response.addingWarnings(self.notices, model.cluster.budget.strictness))
+            result = .success(response.addingWarnings(self.notices))
           }
         }
         pending.finish(result.map { Outcome.response($0) })

@@ -70,13 +70,11 @@ enum TransactionCommands {
     let id = id ?? (setting.isEmpty ? session.name : setting)
     let timeout = try call.settings([ClientKeys.transactionTimeout])
     let requested = timeout[ClientKeys.transactionTimeout.name].flatMap { Int64($0) }
-    if let error = call.broker.transactionTimeoutError(
-      requested ?? ClientTimeout.transaction.kafkaDefaultMilliseconds)
-    {
+    if let error = requested.flatMap(call.broker.transactionTimeoutError) {
       try call.engine.environment.strictness.refuse(error)
     }
     let producer = try call.broker.initTransactions(
-      id, timeoutMilliseconds: Int32(call.engine.timeout(.transaction, in: timeout)))
+      id, timeoutMilliseconds: Int32(timeout.number(ClientKeys.transactionTimeout)))
     session.producer.begin(as: producer, transactionalID: id)
     return producer
   }
@@ -117,12 +115,6 @@ enum TransactionCommands {
       throw error
     }
     (session.producer.isInTransaction, session.hasCommitted) = (false, isCommit)
-    if isCommit, let state, state.status == .ongoing,
-      String(state.timeoutMilliseconds) == ClientKeys.transactionTimeout.defaultValue
-    {
-      call.engine.warnIfExceeded(
-        .transaction, since: state.startMilliseconds, in: session.configuration)
-    }
     return call.done(isCommit ? "Committed." : "Aborted.")
   }
 

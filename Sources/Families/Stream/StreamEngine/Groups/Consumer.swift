@@ -12,8 +12,6 @@ final class Consumer {
   var positions: [TopicPartition: Int64] = [:]
   /// The initial positions that `auto.offset.reset=latest` chose. Only `\why` reads them.
   var latestStarts: [TopicPartition: Int64] = [:]
-  /// The time of the last poll. Only a warning depends on it.
-  var pollMilliseconds: Int64?
   /// When `max.poll.interval.ms` elapses. The client keeps this timer, so it outlives a broker.
   var pollDeadline: Int64?
   var paused: Set<TopicPartition> = []

@@ -75,7 +75,7 @@ extension StreamEngine {
   }
 
   private func pollDeadline(of consumer: Consumer) -> Int64? {
-    let interval = timeout(.poll, in: consumer.configuration)
+    let interval = consumer.configuration.number(ClientKeys.maxPollInterval)
     return interval >= Int64(Int32.max) ? nil : now.later(by: interval)
   }
 
@@ -114,10 +114,7 @@ extension StreamEngine {
   func recordHeartbeat(of consumer: Consumer, in group: ConsumerGroup) {
     guard let index = group.index(of: consumer.memberID) else { return }
     let deadline = pollDeadline(of: consumer)
-    if let last = consumer.pollMilliseconds, group.members[index].pollDeadline == nil {
-      warnIfExceeded(.poll, since: last, in: consumer.configuration)
-    }
-    (consumer.pollMilliseconds, consumer.pollDeadline) = (now, deadline)
+    consumer.pollDeadline = deadline
     group.change(index) { $0.pollDeadline = deadline }
   }
 

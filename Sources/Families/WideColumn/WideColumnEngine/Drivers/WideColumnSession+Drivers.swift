@@ -50,17 +50,7 @@ extension WideColumnSession {
       case (_, nil): try execute(batch: request, context)
       }
     trace(request, context.text, startedNanoseconds: started)
-    return engine.environment.strictness.hasWarnings ? addingWarnings(to: outcome) : outcome
-  }
-
-  private func addingWarnings(to outcome: Outcome) -> Outcome {
-    let warnings = engine.environment.strictness.takeWarnings(system: "Cassandra")
-    switch outcome {
-    case .tag(let text, let notices): return .tag(text, notices: notices + warnings)
-    case .reply(.array(let parts)):
-      return .reply(.array(parts + warnings.map { .text($0.message) }))
-    default: return outcome
-    }
+    return outcome
   }
 
   private func execute(

@@ -104,7 +104,3 @@ extension StorageInspector {
         ?? [])
   }
 }
-
-extension MemtableViewModel.TableState: RenamedJSONKeys {
-  static let jsonKeys = ["target": "place"]
-}

@@ -87,7 +87,3 @@ struct PartitionViewModel: ViewModel {
     }
   }
 }
-
-extension PartitionViewModel: RenamedJSONKeys {
-  static let jsonKeys = ["target": "place"]
-}

@@ -69,7 +69,7 @@ final class CassandraRing: RingDatabase {
 
   func load(_ source: Environment, into cluster: RingCluster) throws(EngineError) {
     let standalone = CassandraReplica(try StorageNode(source), time: source.time)
-    setSchema(standalone.node.schema, epoch: 1)
+    setSchema(SampleKeyspace.replicating(standalone.node.schema), epoch: 1)
     try synchronize(cluster, isBatch: settings.syncsEveryWrite ?? standalone.syncsEveryWrite)
     for member in cluster.present {
       try (member.replica as? CassandraReplica)?.node.copyThresholds(from: standalone.node)

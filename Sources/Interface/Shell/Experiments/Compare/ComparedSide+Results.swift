@@ -71,7 +71,7 @@ extension ComparedSide {
     }
     let text = Array(statement.utf8)
     let replaced = variables.substituting(text.span) {
-      session.host.family.shellSupport.variableSites($0, session.session)
+      session.variableSites(in: $0)
     }
     return replaced.map { String(decoding: $0, as: UTF8.self) } ?? statement
   }

@@ -197,10 +197,13 @@ final class Comparison {
 
   /// A value on which all sides agree is an ordinary variable. Otherwise, each side has its own.
   private func setVariables(from results: [RecordedResult?], prefix: String) throws(EngineError) {
-    var values = sides.map { _ in [String: String?]() }
+    var values = sides.map { _ in [String: VariableValue?]() }
     let own = results.enumerated().compactMap { side, result in result.map { (side, $0) } }
-    let found = own.map { _, result in
-      Result { () throws(EngineError) in try Console.variables(in: result, prefix: prefix) }
+    let found = own.map { side, result in
+      Result { () throws(EngineError) in
+        let family = try sides[side].workbench.currentSession().host.family
+        return try Console.variables(in: result, prefix: prefix, of: family)
+      }
     }
     for case ((let side, _), .success(let pairs)) in zip(own, found) {
       values[side] = Dictionary(pairs) { $1 }
@@ -209,8 +212,8 @@ final class Comparison {
     if values.allSatisfy(\.isEmpty), own[0].1.failure == nil { _ = try found[0].get() }
     for name in Set(values.flatMap(\.keys)) {
       let all = own.map { values[$0.0][name] ?? nil }
-      console.script.variables[name] = Set(all).count == 1 ? all[0] : nil
-      for (side, _) in own { sides[side].variables[name] = values[side][name] ?? nil }
+      console.script.variables.set(name, to: Set(all).count == 1 ? all[0] : nil)
+      for (side, _) in own { sides[side].variables.set(name, to: values[side][name] ?? nil) }
     }
   }
 

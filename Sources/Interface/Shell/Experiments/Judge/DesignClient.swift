@@ -33,7 +33,8 @@ final class DesignClient {
   func step() {
     isBackingOff = false
     if let running { return running.connection.resume() }
-    guard let (family, text) = next.take() ?? call.nextStatement() else { return finish() }
+    guard let (family, text) = next.take() ?? call.nextStatement(of: clients.workbench.families)
+    else { return finish() }
     do throws(EngineError) {
       let session = try clients.session(family, client: number)
       try Self.requireOneStatement(text, in: session.session)
@@ -69,10 +70,12 @@ final class DesignClient {
     running = nil
     do throws(EngineError) {
       if let failure = result.failure { throw failure }
-      if let outcome = result.makeOutcome?() { try call.receive(outcome) }
+      if let outcome = result.makeOutcome?() {
+        try call.receive(outcome, from: clients.workbench.families[family])
+      }
     } catch { return fail(error, in: family) }
     position = "after statement \(call.statementNumber)"
-    next = call.nextStatement()
+    next = call.nextStatement(of: clients.workbench.families)
     if next == nil { finish() }
   }
 

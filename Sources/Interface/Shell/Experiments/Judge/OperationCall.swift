@@ -28,7 +28,7 @@ final class OperationCall {
   /// The values of `$it` for which the current step has yet to run.
   private var items: ArraySlice<String> = []
   /// The results of `\gset`, the newest first, and the argument of the current statement's.
-  private var variables: [(String, String)] = []
+  private var variables: [(name: String, value: VariableValue?)] = []
   private var variablePrefix: String?
 
   init(_ steps: [OperationStep], _ arguments: Arguments) {
@@ -42,7 +42,7 @@ final class OperationCall {
 
   var isYes: Bool { !["0", "f", "false"].contains(values.first?.lowercased() ?? "0") }
 
-  func nextStatement() -> (family: Int, text: String)? {
+  func nextStatement(of families: [Family]) -> (family: Int, text: String)? {
     while items.isEmpty, let step = steps.popFirst() {
       current = step
       if step.condition == .each {
@@ -55,9 +55,11 @@ final class OperationCall {
     let gset = current.text.firstMatch(of: /\s\\gset(?:\s+(\w+))?\s*$/)
     variablePrefix = gset.map { String($0.1 ?? "") }
     let typed = String(current.text[..<(gset?.range.lowerBound ?? current.text.endIndex)])
+    let name = families[current.family].name
+    let texts = variables.map { ($0.name, $0.value?.text(in: name) ?? "NULL") }
     let text =
-      variables.isEmpty
-      ? typed : String(decoding: LoadDefinition.filling(typed, with: variables), as: UTF8.self)
+      texts.isEmpty
+      ? typed : String(decoding: LoadDefinition.filling(typed, with: texts), as: UTF8.self)
     let parts = text.split(separator: "$", omittingEmptySubsequences: false)
     let known = arguments + [("it", item)]
     let rest = parts.dropFirst().map { part -> String in
@@ -67,13 +69,12 @@ final class OperationCall {
     return (current.family, String(parts[0]) + rest.joined())
   }
 
-  func receive(_ outcome: Outcome) throws(EngineError) {
+  func receive(_ outcome: Outcome, from family: Family) throws(EngineError) {
     var outcome = outcome
     if let variablePrefix {
       let result = RecordedResult { [outcome] in outcome }
       if let error = result.thrownError { throw error }
-      let found = try result.namedValues(prefix: variablePrefix) ?? []
-      variables = found.map { ($0.name, $0.value ?? "NULL") } + variables
+      variables = try (result.namedValues(prefix: variablePrefix, in: family) ?? []) + variables
       outcome = result.makeOutcome?() ?? outcome
     }
     guard let new = try Self.values(of: outcome) else { return }

@@ -75,8 +75,7 @@ struct LoadExperiment {
       definition.variablePrefixes.merge(prefixes) { $1 }
     }
     if !definition.variablePrefixes.isEmpty {
-      definition.variables = Dictionary(
-        uniqueKeysWithValues: console?.script.variables.sorted.map { ($0.name, $0.value) } ?? [])
+      definition.variables = console?.script.variables.texts(in: current.host.family.name) ?? [:]
     }
     for (interval, request) in mix.periodic {
       definition.requests.append((interval, try statements(in: request, current.session)))

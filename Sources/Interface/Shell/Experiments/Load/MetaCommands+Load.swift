@@ -6,7 +6,7 @@ import Workbench
 extension MetaCommand {
   static let loadCommand = MetaCommand(
     name: "load", group: .cluster, syntax: "[[there] RATE [OPTION=VALUE …] [STATEMENT] | off]",
-    strictness: .readsItsText,
+    readsItsText: true,
     summary: "send requests in the background as time passes",
     details: [
       "RATE is a number of requests per second, such as `50/s`. In STATEMENT, `:n` counts from 1 "

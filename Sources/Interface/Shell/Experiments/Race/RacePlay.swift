@@ -115,9 +115,9 @@ final class RacePlay {
     let name = workbench.isReplicated(statement.family) ? statement.session : statement.client
     let session = try workbench.hostedSession(family: statement.family, session: name)
     sessions.append(session)
-    let (typed, support) = (Array(statement.text.utf8), session.host.family.shellSupport)
+    let typed = Array(statement.text.utf8)
     let known = ownVariables[statement.client] ?? variables
-    let bytes = known.substituting(typed.span) { support.variableSites($0, session.session) }
+    let bytes = known.substituting(typed.span) { session.variableSites(in: $0) }
     let start = workbench.clock.nowMilliseconds
     // The main session runs alone.
     let own = HostedClient(
@@ -162,9 +162,9 @@ final class RacePlay {
     if case .documents? = result.makeOutcome?() { documentTimes.insert(operations[index].time) }
     var continues = !operations[index].wasDisrupted
     if let prefix = statement.variablePrefix {
-      let values = try result.namedValues(prefix: prefix)
+      let values = try result.namedValues(prefix: prefix, in: workbench.families[statement.family])
       var own = ownVariables[statement.client] ?? variables
-      for (name, value) in values ?? [] { own[name] = value }
+      for (name, value) in values ?? [] { own.set(name, to: value) }
       ownVariables[statement.client] = own
       if statement.client == Workbench.mainSession { variables = own }
       continues = values != nil

@@ -41,7 +41,6 @@ struct QueryProbe {
     session.stack = StackMeter(sizeBytes: engine.environment.stackSizeBytes)
     session.transaction?.isReadOnly = true
     defer {
-      _ = session.takeStrictWarnings()
       (session.evaluation, session.notices, session.sentNotices, engine.lastClockReading) = saved
       session.transaction?.isReadOnly = wasReadOnly
       assert(engine.effectsHash == effects, "a view's query has no effects")

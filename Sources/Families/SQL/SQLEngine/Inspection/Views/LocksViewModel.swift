@@ -292,7 +292,3 @@ struct LockReader {
     }
   }
 }
-
-extension LocksViewModel.Obstacle: RenamedJSONKeys {
-  static let jsonKeys = ["waiter": "who"]
-}

@@ -300,7 +300,3 @@ struct Misestimate: Equatable, Sendable {
     }
   }
 }
-
-extension Misestimate: RenamedJSONKeys {
-  static let jsonKeys = ["nodeIndex": "place"]
-}

@@ -262,7 +262,3 @@ private struct StatisticsReader {
     return text.count > 120 ? text.prefix(119) + "…" : text
   }
 }
-
-extension StatisticsViewModel: RenamedJSONKeys {
-  static let jsonKeys = ["featured": "told"]
-}

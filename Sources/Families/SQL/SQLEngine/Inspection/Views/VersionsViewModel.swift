@@ -166,7 +166,3 @@ struct VersionsViewModel: ViewModel {
     return .run(query, in: session, due: due)
   }
 }
-
-extension VersionsViewModel.Viewer: RenamedJSONKeys {
-  static let jsonKeys = ["canQuery": "answers"]
-}

@@ -186,7 +186,3 @@ struct Refusal: Equatable, Sendable {
     return "the same key"
   }
 }
-
-extension Refusal.Remedy: RenamedJSONKeys {
-  static let jsonKeys = ["disableTimeout": "patience"]
-}

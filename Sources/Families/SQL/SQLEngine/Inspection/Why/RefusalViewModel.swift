@@ -90,7 +90,3 @@ struct RefusalViewModel: ViewModel {
     return Claim(refusal.words, .experiment(Experiment(start: .beforeLast, steps: steps)))
   }
 }
-
-extension RefusalViewModel: RenamedJSONKeys {
-  static let jsonKeys = ["errorExcerpt": "place"]
-}

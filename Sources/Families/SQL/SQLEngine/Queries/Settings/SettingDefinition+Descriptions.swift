@@ -63,9 +63,9 @@ extension SettingDefinition {
       "The minimum duration of a statement in \\view sql.slow; -1 disables it.",
     "log_min_statement_work":
       "The minimum units of work of a statement in \\view sql.slow; -1 disables it.",
-    "max_connections": "The maximum number of client connections, in strict mode.",
-    "max_locks_per_transaction": "Sizes the shared lock table, in strict mode.",
-    "max_replication_slots": "The maximum number of replication slots, in strict mode.",
+    "max_connections": "The maximum number of client connections.",
+    "max_locks_per_transaction": "Sizes the shared lock table.",
+    "max_replication_slots": "The maximum number of replication slots.",
     "superuser_reserved_connections": "The connections that only superusers may use.",
     "loupe.buffer_policy": "Loupe's own: how the buffer cache model chooses a page to evict.",
     "loupe.index_page_keys": "Loupe's own: the keys in a page of a new B-tree; 0 for the default.",

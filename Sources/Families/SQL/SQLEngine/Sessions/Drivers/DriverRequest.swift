@@ -131,9 +131,8 @@ extension SQLSession {
   ) throws(EngineError) -> [Notice] {
     let isOwnName = database == user && catalog.database(named: database) == nil
     let role = try login.loginRole(named: user)
-    let strictness = engine.environment.strictness
     if let error = ServerLimits(session: self).connectionError(for: role) {
-      try strictness.refuse(error)
+      try engine.environment.strictness.refuse(error)
     }
     // CREATE DATABASE has truncated a long name in the same way.
     var name =
@@ -143,7 +142,6 @@ extension SQLSession {
     try login.requireConnectPrivilege(of: role)
     settings.put(SettingNames.client, "on", isLocal: false)
     return try StoredSettingCommands(session: self).applyInitialSettings(of: given)
-      + strictness.takeWarnings(system: "PostgreSQL")
   }
 }
 

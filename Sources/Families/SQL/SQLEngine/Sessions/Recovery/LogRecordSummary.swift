@@ -235,7 +235,3 @@ extension LogRecord.RowChange {
     }
   }
 }
-
-extension LogRecordSummary: RenamedJSONKeys {
-  static let jsonKeys = ["target": "place"]
-}

@@ -55,7 +55,6 @@ extension SQLSession {
     Autovacuum(engine: engine).runIfDue(at: evaluation.statementTime)
     if !evaluation.notices.isEmpty { evaluation.notices = [] }
     if !notices.isEmpty { notices = [] }
-    followStrictMode()
     if activity.isTerminated { return .failure(signals.reportTermination()) }
     activity.begin(statement, atMicroseconds: evaluation.statementTime)
     hasChainCommitted = nil
@@ -203,7 +202,6 @@ extension SQLSession {
       evaluation.budget.startTimer(milliseconds: run.timeoutMilliseconds - passed)
     }
     if let sample = run.sample { sample.measure(in: database, step) } else { step() }
-    takeStrictWarnings()
   }
 
   /// Ends a failed statement, and rolls back or aborts its transaction.
@@ -304,7 +302,6 @@ extension SQLSession {
 
   /// Attaches the statement's notices to a row result.
   private func attachingNotices(_ outcome: Outcome) -> Outcome {
-    if takeStrictWarnings(), case .tag(let text, _) = outcome { return tag(text) }
     if notices.isEmpty, evaluation.notices.isEmpty { return outcome }
     if case .rows(let source) = outcome {
       let all = allNotices

@@ -58,7 +58,6 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
   var sequences = SessionSequences()
   var copyInput = CopyCommand.Input()
   var plans = PlanCache()
-  var hasStrictPlans = false
   let writePlans = WritePlanCache()
   let recorder = StatementRecorder()
   /// Whether one of the session's temporary tables has an ON COMMIT action.
@@ -122,7 +121,6 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
       budget: engine.environment.budget)
     evaluation.time = engine.environment.time
     evaluation.catalog = access
-    hasStrictPlans = engine.environment.strictness.isOn
   }
 
   /// The catalog visible to the session, including its transaction's uncommitted changes.

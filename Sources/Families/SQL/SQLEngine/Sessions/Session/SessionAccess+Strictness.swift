@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// Handles the statements that PostgreSQL refuses and Loupe can run. See `Strictness`.
+/// PostgreSQL's checks that stored data may predate. See `Strictness`.
 extension SessionAccess {
   func refuse(_ error: EngineError?) throws(EngineError) {
     // Recovery and views run no statement. Drivers and the plan cache bind one before it runs.
@@ -47,24 +47,5 @@ extension DeferredCheck {
     case .present, .released, .trigger: true
     case .unique, .excluded: false
     }
-  }
-}
-
-extension SQLSession {
-  /// Moves the warnings about tolerated errors to the statement's notices.
-  /// - Returns: whether there were any.
-  @discardableResult
-  func takeStrictWarnings() -> Bool {
-    let strictness = evaluation.budget.strictness
-    guard strictness.hasWarnings else { return false }
-    for warning in strictness.takeWarnings(system: "PostgreSQL") { notices.append(warning) }
-    return true
-  }
-
-  /// Discards the cached plans when the mode changes, because binding checks some limits.
-  func followStrictMode() {
-    guard hasStrictPlans != evaluation.budget.strictness.isOn else { return }
-    hasStrictPlans.toggle()
-    forgetPlans()
   }
 }

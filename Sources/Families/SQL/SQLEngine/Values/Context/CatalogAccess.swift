@@ -21,7 +21,7 @@ protocol CatalogAccess: AnyObject {
   func enumValues(of type: TypeID) -> [Int64]
   /// Refuses a value that the open transaction has added to an enum.
   func requireCommitted(_ value: Int64, ofEnum type: TypeID) throws(EngineError)
-  /// Throws PostgreSQL's error, if any, in strict mode. Otherwise it becomes a warning.
+  /// Throws PostgreSQL's error, if any, unless stored data is being read.
   func refuse(_ error: EngineError?) throws(EngineError)
 
   /// Checks a value against a domain's constraints, those of its base domains included.

@@ -29,10 +29,6 @@ struct IndexCommands {
       return session.tag("CREATE INDEX")
     }
     index.name = name
-    if !session.isImmutable(index), !session.engine.environment.strictness.isOn {
-      session.warn(
-        "queries will not use index \"\(name)\", because its expression is not IMMUTABLE")
-    }
     if statement.isConcurrent, !relation.isPartitioned {
       index.state = .unbuilt
       session.indexBuilder.makeStorage(for: &index)

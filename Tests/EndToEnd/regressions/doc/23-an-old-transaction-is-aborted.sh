@@ -1,4 +1,4 @@
-# what: LOUPE_STRICT=1 turns on strict mode, in which a transaction is aborted after 60 seconds even if no client waits for it
+# what: A transaction is aborted after 60 seconds even if no client waits for it
 # source: MongoDB 7.0, a replica set of one node
 cat >script.txt <<'END'
 db.createCollection("rooms")
@@ -9,6 +9,6 @@ s.getDatabase("test").rooms.insertOne({_id: 1})
 s.commitTransaction()
 print("stored=" + db.rooms.countDocuments({}))
 END
-LOUPE_STRICT=1 loupe run --family doc --keep-going script.txt >out 2>&1
+loupe run --family doc --keep-going script.txt >out 2>&1
 cat out
 grep -q stored=0 out

@@ -4,23 +4,18 @@ import Testing
 
 @testable import SearchEngine
 
-/// Requests that fail in strict mode and otherwise warn. The verdicts are those of OpenSearch 3.
-@Suite struct StrictModeTests {
+/// Requests that Elasticsearch refuses. The verdicts are those of OpenSearch 3.
+@Suite struct RefusalTests {
   private func check(_ request: String, isRefused: Bool) throws {
-    for isStrict in [false, true] {
-      let client = try SearchTestClient()
-      let strictness = client.engine.environment.strictness
-      strictness.isOn = isStrict
-      client.send(
-        """
-        PUT /a {"mappings": {"properties": {"k": {"type": "keyword"},
-          "w": {"type": "text", "analyzer": "keyword"},
-          "g": {"type": "keyword", "ignore_above": 9}}}}
-        """)
-      client.send(#"PUT /a/_doc/1?refresh {"t": "red fox", "n": 3, "price": 2.5}"#)
-      #expect(client.send(request).contains("root_cause") == (isRefused && isStrict))
-      #expect(strictness.hasWarnings == (isRefused && !isStrict))
-    }
+    let client = try SearchTestClient()
+    client.send(
+      """
+      PUT /a {"mappings": {"properties": {"k": {"type": "keyword"},
+        "w": {"type": "text", "analyzer": "keyword"},
+        "g": {"type": "keyword", "ignore_above": 9}}}}
+      """)
+    client.send(#"PUT /a/_doc/1?refresh {"t": "red fox", "n": 3, "price": 2.5}"#)
+    #expect(client.send(request).contains("root_cause") == isRefused)
   }
 
   @Test(arguments: [

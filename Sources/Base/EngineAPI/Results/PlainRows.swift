@@ -1,20 +1,25 @@
-import EngineAPI
-
-/// A query's result with JSON in place of Cypher literals, for files that other programs read.
+/// A result with JSON in place of literals, for other programs. See ``Column/holdsLiterals``.
 ///
 ///     'O\'Brien'           "O'Brien"
 ///     {tags: ['a']}   ─►   {"tags": ["a"]}
 ///     (:Person)            "(:Person)"
-final class PlainRows: RowSource {
-  let columns: [Column]
-  let tag: String?
+public final class PlainRows: RowSource {
+  public let columns: [Column]
+  public let tag: String?
   private var batches: ArraySlice<RowBatch> = []
 
+  /// Returns `source` itself if it has no literals.
+  public static func wrapping(_ source: any RowSource) throws(EngineError) -> any RowSource {
+    source.columns.contains(where: \.holdsLiterals) ? try PlainRows(source) : source
+  }
+
   /// Reads all rows, because a column's kind depends on whether any of its values is a string.
-  init(_ source: any RowSource) throws(EngineError) {
+  private init(_ source: any RowSource) throws(EngineError) {
     var columns = source.columns
-    let hasLiterals = columns.map { $0.kind == .other }
-    for index in columns.indices where hasLiterals[index] { columns[index].kind = .json }
+    let hasLiterals = columns.map(\.holdsLiterals)
+    for index in columns.indices where hasLiterals[index] {
+      (columns[index].kind, columns[index].holdsLiterals) = (.json, false)
+    }
     while let batch = try source.nextBatch() {
       var plain = RowBatch(columnCount: columns.count)
       for row in 0..<batch.rowCount {
@@ -30,10 +35,10 @@ final class PlainRows: RowSource {
     (self.columns, tag) = (columns, source.tag)
   }
 
-  func nextBatch() throws(EngineError) -> RowBatch? { batches.popFirst() }
+  public func nextBatch() throws(EngineError) -> RowBatch? { batches.popFirst() }
 
   /// A literal that JSON cannot express, such as a node, becomes a string.
-  private static func json(of literal: ArraySlice<UInt8>) -> [UInt8] {
+  package static func json(of literal: ArraySlice<UInt8>) -> [UInt8] {
     var (output, rest) = ([UInt8](), literal)
     while let byte = rest.first {
       if byte == UInt8(ascii: "'") || byte == UInt8(ascii: "`") {
