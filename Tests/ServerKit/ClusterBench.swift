@@ -71,7 +71,6 @@ package final class ClusterBench {
       case .finished(let session, .failure(let error)):
         output += "; \(session.name) gets error \(error.code)"
       case .pushed(let session, _): output += "; \(session.name) hears something"
-      case .dropped: break
       }
     }
     return output

@@ -15,6 +15,8 @@ package protocol HostedLoad: AnyObject {
   func disconnect()
   /// The disk has lost its unsynced writes, and the engine has not been replaced yet.
   func didCrash()
+  /// Recovery has discarded data that no log accounts for. See ``CrashSupport``.
+  func didLoseUnloggedWrites()
   /// Lets go of the engine without notifying it.
   func detach()
   func resume(on engine: any Engine, after cause: String)

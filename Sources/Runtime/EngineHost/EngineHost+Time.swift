@@ -50,7 +50,8 @@ extension EngineHost {
 
   /// Simulates a power failure and runs recovery. All sessions are lost.
   public func crash() throws(EngineError) {
-    try reopen(cause: "\\crash", seed: seeds.next()) { (disk) throws(DiskError) in
+    let support = family.support(CrashSupport.self)
+    try reopen(cause: "\\crash", seed: seeds.next(), support) { (disk) throws(DiskError) in
       try disk.crash()
       load?.didCrash()
     }
@@ -66,20 +67,31 @@ extension EngineHost {
     try reopen(cause: "\\restart", seed: seeds.next()) { (_) throws(DiskError) in }
   }
 
-  private func reopen(cause: String, seed: UInt64, _ change: (any Disk) throws(DiskError) -> Void)
-    throws(EngineError)
-  {
-
+  private func reopen(
+    cause: String, seed: UInt64, _ crash: CrashSupport? = nil,
+    _ change: (any Disk) throws(DiskError) -> Void
+  ) throws(EngineError) {
     takeImageBeforeStep()
     configuration.clock.set(clock)
     // A failed disk operation changes nothing, so the current engine keeps running.
     do throws(DiskError) { try change(disk) } catch { throw .device(error) }
     dropSessions()
     redoStack.removeAll()
-    let image = Self.imageBeforeOpening(disk, configuration)
+    var image = Self.imageBeforeOpening(disk, configuration)
     try reopenEngine(seed: seed)
-    load?.resume(on: engine, after: cause)
-    beginHistory(after: cause, from: image, seed: seed)
+    var hasLostData = false
+    defer {
+      load?.resume(on: engine, after: cause)
+      if hasLostData { load?.didLoseUnloggedWrites() }
+      beginHistory(after: cause, from: image, seed: seed)
+    }
+    hasLostData = try crash?.discard(engine) == true
+    guard hasLostData else { return }
+    // A replay starts from the files as they are now, which is exact only when a cluster opens.
+    let isExact = engine.restoreStatements != nil
+    if !isExact { try engine.close() }
+    image = Self.imageBeforeOpening(disk, configuration)
+    if isExact { engine.reseed(seed) } else { try reopenEngine(seed: seed) }
   }
 
   private func beginHistory(

@@ -5,8 +5,6 @@ import EngineAPI
 public enum HostEvent {
   case finished(HostedSession, Result<Outcome, EngineError>)
   case pushed(HostedSession, Push)
-  /// The number of messages that were dropped because they were not read.
-  case dropped(HostedSession, Int)
 }
 
 extension EngineHost {
@@ -71,7 +69,6 @@ extension EngineHost {
       session.waitCount = max(0, session.waitCount - 1)
       result = .finished(session, wait.result)
     case .pushed(let push, _): result = .pushed(session, push)
-    case .dropped(let count, _): result = .dropped(session, count)
     }
     guard let listener = session.listener else { return result }
     listener(result)

@@ -82,6 +82,14 @@ extension Workbench {
     for host in liveHosts { try host.advance() }
   }
 
+  /// Moves the clock past the last statement's sleep, as a part of that statement's step.
+  func passSleptTime() {
+    steps.holdLast()
+    defer { steps.release() }
+    // The statement already has its result. A timer that fails does so again at the next one.
+    try? moveClock(byMilliseconds: exchange(&budget.sleptMilliseconds, with: 0))
+  }
+
   private func nextDue(before end: Int64) -> (host: EngineHost, deadline: Int64)? {
     var earliest: (host: EngineHost, deadline: Int64)?
     for host in liveHosts {

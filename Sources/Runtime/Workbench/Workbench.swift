@@ -345,6 +345,8 @@ public final class Workbench {
     if case .some = lastFailure { lastFailure = nil }
     if !flows.isEmpty { advanceFlows(before: hosted.host) }
     defer { if options.servesClients { continueShellStatements(at: hosted.host) } }
+    if !hosted.client.isDriver { budget.sleptMilliseconds = 0 }
+    defer { if budget.sleptMilliseconds > 0, !hosted.client.isDriver { passSleptTime() } }
     defer { if hasHadSample { forgetSamples(removedBy: submission, in: hosted) } }
     do throws(EngineError) {
       if hosted.host.isContended,

@@ -33,17 +33,10 @@ import Testing
     #expect(prompt.tokens(in: "dropped a").isEmpty)
   }
 
-  @Test func `unconsumed pushes are dropped and counted`() {
+  @Test func `unconsumed pushes are kept`() {
     var queue = EventQueue()
-    for number in 0..<(EventQueue.pushCountMax + 1) {
-      queue.append(.reply(.integer(Int64(number))), to: "A")
-    }
-    let events = queue.take()
-    guard case .dropped(let count, "A")? = events.first else {
-      Issue.record("the first event tells what is missing")
-      return
-    }
-    #expect(count + events.count - 1 == EventQueue.pushCountMax + 1)
+    for number in 0..<120_000 { queue.append(.reply(.integer(Int64(number))), to: "A") }
+    #expect(queue.take().count == 120_000)
   }
 
   @Test func `a session's interrupt stops only its own statement`() {

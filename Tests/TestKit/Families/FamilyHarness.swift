@@ -163,9 +163,6 @@ public final class FamilyHarness {
     case .pushed(let hostedSession, let push):
       session = hostedSession
       renderer.render(push, to: own)
-    case .dropped(let hostedSession, let count):
-      session = hostedSession
-      own.write("(\(count) messages dropped)\n")
     }
     for line in own.text.split(separator: "\n") { output.write("\(session.name)> \(line)\n") }
   }

@@ -117,8 +117,6 @@ public final class CaseRun {
       } catch { return ["session": .string(session.name), "failed": .string(error.code)] }
     case .pushed(let session, let push):
       return ["session": .string(session.name), "push": PipeResponse.json(of: push)]
-    case .dropped(let session, let count):
-      return ["session": .string(session.name), "dropped": .int(count)]
     }
   }
 }

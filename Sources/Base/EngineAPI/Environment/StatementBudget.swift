@@ -40,6 +40,9 @@ public final class StatementBudget {
   public private(set) var pollCount = 0
   /// The sum of the hashes of all writes. A replay must add the same amount as the original run.
   public var writeDigest: UInt64 = 0
+  /// How long a script's statement has slept. No real time passes, so the workbench moves its clock
+  /// by this much afterward.
+  public var sleptMilliseconds: Int64 = 0
   /// See ``ProcessStatus/ports``.
   public var ports: [String: Int] = [:]
 

@@ -133,7 +133,6 @@ extension Cluster {
       let index = engineWaits.firstIndex { $0.engine == engine && $0.session == wait.session }
       if let index { engineWaits.remove(at: index).done(wait.result.flatMap(fetched)) }
     case .pushed(let push, let session): events.append(push, to: session)
-    case .dropped: break
     }
   }
 

@@ -128,6 +128,10 @@ package final class LoadRunner: HostedLoad {
 
   package func didCrash() { ledger.crash() }
 
+  package func didLoseUnloggedWrites() {
+    ledger.noteUntracked("writes to unlogged tables, which recovery emptied")
+  }
+
   /// Drops the sessions without notifying the engine, which is about to be replaced.
   package func detach() {
     clusterEngine?.cluster.load = nil

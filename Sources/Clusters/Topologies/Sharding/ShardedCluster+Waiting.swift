@@ -69,7 +69,6 @@ extension ShardedCluster {
           cancelWaits(of: client.name)
           unblocked.append(client)
         case .pushed(let push, let session): cluster.events.append(push, to: session)
-        case .dropped: break
         }
       }
     }

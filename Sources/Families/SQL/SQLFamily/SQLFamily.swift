@@ -1,5 +1,6 @@
 import ChangeCapture
 import EngineAPI
+import EngineHost
 import Experiments
 import PostgresWire
 import SQLEngine
@@ -27,9 +28,21 @@ public var sqlFamily: Family {
     .adding { SQLSample() as any SampleWriter }
     .adding { activitySupport }
     .adding { ChangeCaptureSupport(sources: { [LogSource(table: $0), TriggerSource(table: $0)] }) }
+    .adding { crashSupport }
     .adding { meterSupport }
     .adding { shellSupport }
     .adding { faultSupport }
+}
+
+private let crashSupport = CrashSupport { (engine) throws(EngineError) in
+  guard let cluster = (engine as? ClusterEngine)?.model as? StreamingCluster else {
+    return try resetUnloggedRelations(of: engine)
+  }
+  var hasAny = false
+  for server in cluster.sortedServers where !server.isStandby {
+    if try server.database.resetUnloggedRelations() { hasAny = true }
+  }
+  return hasAny
 }
 
 private let shellSupport: ShellSupport = {

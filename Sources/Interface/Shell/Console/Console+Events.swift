@@ -57,12 +57,6 @@ extension Console {
       switch event {
       case .pushed(let session, let push):
         write(of: session, current, to: output) { printer.renderer.render(push, to: $0) }
-      case .dropped(let session, let count):
-        write(of: session, current, to: output) {
-          $0.write(
-            "(\(counted(count, "message was", "messages were")) dropped: they came faster "
-              + "than they were read)\n")
-        }
       case .finished(let session, .success(let outcome)):
         write(of: session, nil, to: output) { (buffer) throws(EngineError) in
           try printer.renderer.render(outcome, to: buffer)

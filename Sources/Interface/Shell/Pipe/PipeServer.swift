@@ -167,7 +167,6 @@ public final class PipeServer {
     switch event {
     case .finished: nil
     case .pushed(_, let push): push
-    case .dropped(_, let count): .record(Record([Value.Field("dropped", .int64(Int64(count)))]))
     }
   }
 

@@ -165,8 +165,6 @@ private struct ExperimentRunner {
     case .finished(let hosted, .failure(let error)):
       "\(hosted.name) fails with \(error.code)"
     case .pushed(let hosted, _): "\(hosted.name) gets a message"
-    case .dropped(let hosted, let count):
-      "\(hosted.name) misses \(counted(count, "message"))"
     }
   }
 }

@@ -328,7 +328,6 @@ public final class ClientSession {
       deliver(result, to: take)
       client.resume()
     case .pushed(_, let push): client.takePush(push, self)
-    case .dropped: client.isLost = true
     }
   }
 

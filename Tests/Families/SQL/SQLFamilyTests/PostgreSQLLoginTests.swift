@@ -97,6 +97,7 @@ struct PostgreSQLLoginTests {
     try run("CREATE ROLE readers", "CREATE USER ann", "CREATE DATABASE shop")
     try run("REVOKE CONNECT ON DATABASE shop FROM PUBLIC")
     #expect(try logIn("readers") == "28000")
+    #expect(try logIn("misspelled") == "28000")
     #expect(try logIn("pg_read_all_data") == "28000")
     #expect(try logIn("ann") == "trust")
     #expect(try logIn("ann", database: "shop") == "42501")
@@ -144,8 +145,8 @@ struct PostgreSQLLoginTests {
       "RESET loupe.client", "RESET ALL", "DISCARD ALL", "\\connect \"postgres\" \"postgres\"",
       "SET ROLE postgres", "SET SESSION AUTHORIZATION postgres",
     ] { _ = send("Query \(statement)", from: id) }
-    let query = "Query select current_user, count(rolpassword) from pg_authid"
-    #expect(send(query, from: id).contains("D ann 0"))
+    #expect(send("Query select current_user", from: id).contains("D ann"))
+    #expect(send("Query table pg_authid", from: id).first?.contains("C=42501") == true)
   }
 
   @Test func `a database or user with @ in its name is not a copy`() throws {

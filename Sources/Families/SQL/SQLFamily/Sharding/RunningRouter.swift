@@ -102,7 +102,6 @@ final class RunningRouter {
       switch event {
       case .finished(let wait): results.append(wait)
       case .pushed(let push, let session): cluster.cluster.events.append(push, to: session)
-      case .dropped: break
       }
     }
   }

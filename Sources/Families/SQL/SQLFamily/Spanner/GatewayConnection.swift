@@ -147,7 +147,6 @@ final class GatewayConnection: ClusterConnection {
       switch event {
       case .finished(let wait): result = result ?? wait.result
       case .pushed(let push, let session): cluster.events.append(push, to: session)
-      case .dropped: break
       }
     }
     scheduleTimer()

@@ -44,10 +44,6 @@ extension ComparedSide {
         (session, result) = (receiver, RecordedResult { .reply(reply) })
       case .pushed(let receiver, .record(let record)):
         (session, result) = (receiver, RecordedResult { .records([record]) })
-      case .dropped(let receiver, let count):
-        (session, result) = (
-          receiver, RecordedResult { .message("\(counted(count, "message")) dropped") }
-        )
       }
       return lines(of: result, as: .aligned, usesASCII: usesASCII).map { "\(session.label)> \($0)" }
     }

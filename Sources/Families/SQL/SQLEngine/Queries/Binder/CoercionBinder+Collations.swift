@@ -25,10 +25,8 @@ extension CoercionBinder {
     let kept = binder.lookup.storedNames?.types[key].flatMap {
       session.collations.definition($0.rawValue)
     }
-    var collation =
-      if let kept { kept.collation } else {
-        try session.collations.require(name).collation
-      }
+    let definition = if let kept { kept } else { try session.collations.require(name) }
+    var collation = session.collations.collation(definition)
     if binder.lookup.storedNames == nil, collation.id >= Catalog.firstUserID {
       binder.lookup.resolvedNames.types[key] = TypeID(collation.id)
     }
@@ -57,13 +55,17 @@ extension CoercionBinder {
       hint: "Use the COLLATE clause to set the collation of the non-recursive term.")
   }
 
-  /// The collation of an operation on values of the given types; nil for the default.
+  /// The collation of an operation on values of the given types; nil if it compares bytes.
   func commonCollation(_ types: some Sequence<SQLType>) throws(EngineError) -> Collation? {
+    let collations = session.collations
     var result: Collation?
+    var hasDefault = false
     for type in types {
-      guard let next = type.collation,
-        next.id != Collation.defaultID || next.derivation != .implicit
-      else { continue }
+      guard let next = collations.defaulted(type).collation else { continue }
+      guard !next.isDefault else {
+        hasDefault = true
+        continue
+      }
       if let result, result.derivation == .explicit, next.derivation == .explicit,
         result.id != next.id
       {
@@ -71,14 +73,15 @@ extension CoercionBinder {
       }
       result = result?.merged(with: next) ?? next
     }
-    return result
+    return result ?? (hasDefault ? collations.databaseDefault : nil)
   }
 
   /// The type of a result that is computed from values with a collation.
   func derived(_ type: SQLType, from collation: Collation?) -> SQLType {
     guard collation != nil || type.id >= .firstUserDefined, session.collations.isCollatable(type)
-    else { return type }
-    return type.collated(session.collations.inherent(in: type) ?? collation)
+    else { return session.collations.defaulted(type) }
+    return session.collations.defaulted(
+      type.collated(session.collations.inherent(in: type) ?? collation))
   }
 
   /// Gives a call the collation of its arguments.
@@ -110,8 +113,16 @@ extension CoercionBinder {
       return .array(parts, derived(type, from: collation), isNested: isNested)
     case (.subscripts(let base, let parts, let type), _):
       return .subscripts(base, parts, derived(type, from: base.type.collation))
-    default: return bound
+    default: return defaulted(bound)
     }
+  }
+
+  /// See ``CollationNames/defaulted(_:)``.
+  func defaulted(_ bound: BoundExpression) -> BoundExpression {
+    guard session.collations.databaseDefault != nil else { return bound }
+    let type = session.collations.defaulted(bound.type)
+    if case .column(let id, _) = bound { return .column(id, type) }
+    return bound.collated(type.collation)
   }
 
   /// Sorting, grouping and duplicate elimination need one collation.

@@ -91,7 +91,7 @@ struct CoercionBinder: BindingJob {
       binder.lookup.resolvedNames.record(
         session.oids.id(of: parsed.objectID), literal: name, plain.id)
     }
-    let constant = BoundExpression.constant(parsed, plain)
+    let constant = BoundExpression.constant(parsed, session.collations.defaulted(plain))
     guard plain != target else { return constant }
     return .constant(
       try CastRegistry.cast(
@@ -115,7 +115,7 @@ struct CoercionBinder: BindingJob {
       binder.inputs.literals?.isContradictory = true
     }
     binder.inputs.parameterTypes[number - 1] = plain
-    let parameter = BoundExpression.parameter(number, plain)
+    let parameter = BoundExpression.parameter(number, session.collations.defaulted(plain))
     return plain == target ? parameter : .cast(parameter, to: target, isExplicit: isExplicit)
   }
 

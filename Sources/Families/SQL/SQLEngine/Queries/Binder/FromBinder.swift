@@ -129,8 +129,8 @@ struct FromBinder: BindingJob {
     for (index, column) in columns.enumerated() {
       let columnName = index < names.count ? names[index].text : column.name
       binder.planColumns.columnNames[column.id] = (name, columnName)
-      result.append(
-        SourceColumn(name: columnName, expression: .column(column.id, column.type)))
+      let type = session.collations.defaulted(column.type)
+      result.append(SourceColumn(name: columnName, expression: .column(column.id, type)))
     }
     return SourceTable(alias: name, columns: result)
   }

@@ -164,7 +164,7 @@ struct QueryBinder: BindingJob {
   {
     do throws(EngineError) {
       let collation = try binder.coercion.commonCollation([a, b])
-      if a == b { return a.id == .unknown ? .text : a.collated(collation) }
+      if a == b, a.id != .unknown { return a.collated(collation) }
       let id = try OverloadResolution.commonType(
         [a.id, b.id], context: word, catalog: session.typeCatalog)
       return binder.coercion.derived(SQLType(id == .unknown ? .text : id), from: collation)

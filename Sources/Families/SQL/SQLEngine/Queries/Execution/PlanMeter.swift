@@ -36,6 +36,10 @@ final class PlanMeter {
     var reading = Reading()
     var measuredLoops = 0
     var sizes: TupleSizes?
+    /// Whether a LIMIT can stop the node before its last row.
+    var isLimited = false
+    /// The current loop of a limited scan.
+    var scan: MeteredRows?
   }
 
   /// By node address. Every further key type slows the startup (docs/internals/performance.md).
@@ -102,6 +106,23 @@ final class PlanMeter {
     current?.reading.lossyBlockCount += lossyBlockCount
   }
 
+  /// The nodes that read all of their input before they return a row.
+  private static let blockingNodes = [
+    "Sort", "Hash", "Aggregate", "HashAggregate", "Bitmap Heap Scan", "Modify",
+  ]
+
+  /// For EXPLAIN ANALYZE, makes the input of a LIMIT return one row at a time, so that each node
+  /// counts only the rows that its parent consumes.
+  func limit(_ node: PlanNode) {
+    guard isExact, !exchange(&tally(of: node).isLimited, with: true),
+      !Self.blockingNodes.contains(node.detail.name)
+    else { return }
+    for input in node.inputs { limit(input) }
+  }
+
+  /// The running node's rows, if it is a scan below a LIMIT.
+  var limitedScan: MeteredRows? { current?.scan }
+
   func measuring(
     _ node: PlanNode, _ context: ExecutionContext,
     _ begin: () throws(EngineError) -> BatchStream
@@ -118,7 +139,10 @@ final class PlanMeter {
     }
     tally.measuredLoops += 1
     let before = tally.reading.nanoseconds
-    let stream = try span(tally, context, begin)
+    let rows = tally.isLimited ? MeteredRows(context, isScan: node.scanned != nil) : nil
+    if node.scanned != nil { tally.scan = rows }
+    let batches = try span(tally, context, begin)
+    let stream = rows?.stream(of: batches) ?? batches
     var isFirst = true
     tally.sizes?.beginLoop()
     return BatchStream { () throws(EngineError) in

@@ -1,3 +1,4 @@
+import Collations
 import EngineAPI
 import SQLSyntax
 
@@ -88,7 +89,31 @@ struct CollationNames {
   }
 
   /// The collation that a domain gives its values.
-  func inherent(in type: SQLType) -> Collation? { underlying(type.collated(nil)).collation }
+  func inherent(in type: SQLType) -> Collation? {
+    let found = underlying(type.collated(nil)).collation
+    return found == databaseDefault ? nil : found
+  }
+
+  /// The default collation of the session's database; nil if it compares bytes.
+  var databaseDefault: Collation? {
+    let all = session.catalog.defaultCollations
+    return all.isEmpty ? nil : all[session.databaseID]
+  }
+
+  /// In a database with a locale, gives text without a collation the one that its type implies.
+  func defaulted(_ type: SQLType) -> SQLType {
+    guard type.collation == nil, let standard = databaseDefault, type.id != .unknown else {
+      return type
+    }
+    let base = underlying(type)
+    guard base.isText else { return type.collated(base.collation) }
+    let names = Collation(id: Collation.cID, rules: .bytes)
+    return type.collated(base.collation ?? (base.id == .name ? names : standard))
+  }
+
+  func collation(_ definition: CollationDefinition) -> Collation {
+    (definition.id == Collation.defaultID ? databaseDefault : nil) ?? definition.collation
+  }
 
   /// The value of pg_attribute.attcollation: 0 for a type without collations.
   func id(of type: SQLType) -> ObjectID {
@@ -107,22 +132,24 @@ struct CollationNames {
 
   /// The type of a column, a domain or a variable that is declared with an optional COLLATE clause.
   func declared(_ type: SQLType, _ name: QualifiedName?) throws(EngineError) -> SQLType {
-    guard let name else { return type.collated(type.collation ?? inherent(in: type)) }
-    let collation = try require(name).collation
+    guard let name else { return defaulted(type.collated(type.collation ?? inherent(in: type))) }
+    let collation = collation(try require(name))
     try requireCollatable(type, at: name.span)
     let isImplied = collation.id == Collation.defaultID && inherent(in: type) == nil
-    return type.collated(isImplied ? nil : collation)
+    return type.collated(isImplied ? databaseDefault : collation)
   }
 
   /// The type of a routine's parameter or variable, which takes the collation of the call.
   func inRoutine(_ type: SQLType, calledWith collation: Collation?) -> SQLType {
-    guard let collation else { return type.collated(type.collation ?? inherent(in: type)) }
+    guard let collation else {
+      return defaulted(type.collated(type.collation ?? inherent(in: type)))
+    }
     return isCollatable(type) ? type.collated(collation) : type
   }
 
   /// The type of a column of a view, or of a table that is created from a query.
   func stored(_ column: PlanColumn, of word: String = "column") throws(EngineError) -> SQLType {
-    guard column.type.collation?.isConflict == true else { return column.type.asColumn }
+    guard column.type.collation?.isConflict == true else { return defaulted(column.type.asColumn) }
     guard word == "column" else {
       throw .indeterminateCollation(for: "\(word) \"\(column.name)\"")
     }

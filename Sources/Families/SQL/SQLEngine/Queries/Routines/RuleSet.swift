@@ -11,12 +11,14 @@ import SQLSyntax
 ///
 /// **Source:** PostgreSQL 15, `RewriteQuery`. **Differs:** an action is joined with the write's
 /// rows only if its result depends on that. Otherwise it runs for each of them, within one command.
-/// An INSERT computes its rows only once.
+/// An INSERT computes its rows only once, and is refused if that would matter for a volatile value.
 final class RuleSet {
   /// OLD and NEW, as rows of the base relation.
   typealias Change = (old: [SQLValue]?, new: [SQLValue]?)
   /// See ``ModifyNode/RuleTarget``.
-  typealias Target = (relation: ObjectID, columns: [any Evaluator]?, isFiltered: Bool)
+  typealias Target = (
+    relation: ObjectID, columns: [any Evaluator]?, isFiltered: Bool, volatileAttributes: [Int]
+  )
   /// The rows of a SELECT action.
   typealias QueryResult = (columns: [PlanColumn], rows: [[SQLValue]])
   /// Counts the rows of the write's WHERE clause without its target, as one command sees them.
@@ -32,6 +34,8 @@ final class RuleSet {
     let isFiltered: Bool
     /// The generated columns that it reads. The write computes them only after its triggers.
     let generated: [(attribute: Int, value: any Evaluator)]
+    /// The columns of NEW that it reads and that have a volatile value.
+    let volatileAttributes: [Int]
 
     var isInstead: Bool { compiled.definition.timing != .after }
   }
@@ -68,7 +72,11 @@ final class RuleSet {
         rules.append(
           Rule(
             compiled: rule, relation: relation, columns: target.columns,
-            isFiltered: target.isFiltered, generated: generated))
+            isFiltered: target.isFiltered, generated: generated,
+            volatileAttributes: target.volatileAttributes.filter {
+              let address = ColumnAddress(relation: relation.id, attribute: $0)
+              return rule.definition.dependencies.columns.contains(address)
+            }))
       }
     }
     (self.rules, self.operation, self.statement) = (rules, operation, statement)
@@ -85,6 +93,7 @@ final class RuleSet {
         .invalidObjectDefinition,
         "infinite recursion detected in rules for relation \"\(rule.relation.name)\"")
     }
+    try refuseRepeatedValues()
     let actions = rules.flatMap(\.compiled.actions)
     // An action with WITH runs row by row, so its commands would be interleaved.
     let hasWith =
@@ -103,6 +112,22 @@ final class RuleSet {
       .featureNotSupported,
       "cannot perform \(word) RETURNING on relation \"\(rule.relation.name)\"",
       hint: "You need an unconditional ON \(word) DO INSTEAD rule with a RETURNING clause.")
+  }
+
+  /// PostgreSQL substitutes the INSERT's expressions for NEW, so each command evaluates them again.
+  private func refuseRepeatedValues() throws(EngineError) {
+    for rule in rules {
+      for attribute in rule.volatileAttributes {
+        let readers = rules.filter { $0.volatileAttributes.contains(attribute) }
+        guard !replacesWrite || readers.flatMap(\.compiled.actions).count > 1 else { continue }
+        throw .sql(
+          .featureNotSupported,
+          "rule \"\(rule.compiled.definition.name)\" reads the volatile value of "
+            + "NEW.\(rule.relation.columns[attribute].name), which is not supported",
+          hint: "Use a trigger, which sees the inserted value.",
+          detail: "PostgreSQL would evaluate it again, and the rule would get another value.")
+      }
+    }
   }
 
   /// Starts the next command. The first one is the statement itself.

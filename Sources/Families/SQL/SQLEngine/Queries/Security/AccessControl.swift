@@ -28,13 +28,28 @@ struct AccessControl {
     case .type: return publicGrants(.usage)
     case .schema(let schema) where schema.name == "public" || schema.id < Catalog.firstUserID:
       return publicGrants(.usage)
-    case .relation(let relation) where relation.isSystem: return publicGrants(.select)
+    case .relation(let relation) where relation.isSystem:
+      return Self.restrictedCatalogs.contains(relation.name) ? [] : publicGrants(.select)
     case .entry(let entry) where entry.kind == .database:
       return entry.id < Catalog.firstUserID
         ? publicGrants(.connect) : publicGrants(.temporary, .connect)
     default: return []
     }
   }
+
+  /// The system tables that PUBLIC may not read.
+  private static let restrictedCatalogs = [
+    "pg_authid", "pg_shadow", "pg_largeobject", "pg_statistic_ext_data", "pg_file_settings",
+    "pg_hba_file_rules", "pg_ident_file_mappings", "pg_user_mapping",
+    "pg_replication_origin_status",
+  ]
+
+  /// The built-in functions that PUBLIC may not call. Each checks for a superuser when it runs.
+  static let restrictedFunctions = [
+    "pg_reload_conf", "pg_promote", "pg_switch_wal", "pg_wal_replay_pause", "pg_wal_replay_resume",
+    "pg_stat_reset", "pg_stat_reset_shared", "pg_stat_reset_single_table_counters",
+    "pg_stat_statements_reset", "lo_import", "lo_export",
+  ]
 
   func grants(on object: ObjectID) -> [AccessRules.Grant] {
     accessRules(of: object)?.grants ?? defaultGrants(on: object)

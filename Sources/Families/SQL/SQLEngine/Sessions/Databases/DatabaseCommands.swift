@@ -38,7 +38,7 @@ struct DatabaseCommands {
     try options.applyInitial(to: &new, from: template)
     try rejectDuplicateName(statement.name)
     try awaitOtherSessions(from: template, called: "source database")
-    for notice in options.notices(about: new) { session.notices.append(notice) }
+    for notice in options.notices { session.notices.append(notice) }
     let copy = DatabaseCopy(of: template.id, into: new.id, session)
     new.copiedOIDs = copy.oids.text
     session.catalogEditor.putCopy(.entry(new.entry))

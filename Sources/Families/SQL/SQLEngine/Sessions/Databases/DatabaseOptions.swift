@@ -1,10 +1,10 @@
+import Collations
 import EngineAPI
 import SQLSyntax
 
 /// Validates the options of CREATE DATABASE and ALTER DATABASE, and applies them to a definition.
 ///
-/// **Differs:** text is always stored as UTF-8 and sorts by code point by default. Setup scripts
-/// and dumps routinely name another locale or encoding, so that produces a warning, not an error.
+/// **Differs:** the encoding must be UTF8, and a libc locale must be C, POSIX or C.UTF-8.
 ///
 /// **Source:** PostgreSQL 15, manual, "CREATE DATABASE" and "ALTER DATABASE".
 struct DatabaseOptions {
@@ -76,29 +76,55 @@ struct DatabaseOptions {
     database.collation = locale("lc_collate") ?? template.collation
     database.characterType = locale("lc_ctype") ?? template.characterType
     database.icuLocale = try icuLocale(inherited: template.icuLocale)
+    database.rules = try Self.rules(of: database)
+    if template.oid != DatabaseDefinition.template0OID {
+      try Self.requireLocale(of: template, in: database)
+    }
     if self["collation_version"] != nil { throw .unsupported("COLLATION_VERSION") }
   }
 
-  /// The warnings about options that have no effect on a new database.
-  func notices(about database: DatabaseDefinition) -> [Notice] {
-    var notices: [Notice] = []
-    if self["location"] != nil {
-      notices.append(
-        .warning("LOCATION is not supported anymore", hint: "Consider using tablespaces instead."))
+  var notices: [Notice] {
+    guard self["location"] != nil else { return [] }
+    return [
+      .warning("LOCATION is not supported anymore", hint: "Consider using tablespaces instead.")
+    ]
+  }
+
+  private static func rules(of database: DatabaseDefinition) throws(EngineError) -> CollationRules {
+    func unsupported(_ locale: String) -> EngineError {
+      .sql(
+        .featureNotSupported, "the locale \"\(locale)\" is not supported",
+        hint: "Write TEMPLATE template0 LOCALE_PROVIDER icu ICU_LOCALE 'en-US', or name another "
+          + "ICU locale from pg_collation. Loupe's only libc locales are C, POSIX and C.UTF-8.")
     }
-    if let name = self["encoding"], !Self.isUTF8(name) {
-      notices.append(.warning("text is stored as UTF-8, not in the encoding \(name)"))
+    if let locale = database.icuLocale {
+      guard let rules = CollationRules(locale: locale) else { throw unsupported(locale) }
+      return rules
     }
-    let order = database.icuLocale ?? database.collation
-    if !["c", "posix", "cutf8"].contains(Self.folded(order)),
-      ["locale", "lc_collate", "icu_locale"].contains(where: { self[$0] != nil })
-    {
-      notices.append(
-        .warning(
-          "text sorts by code point, not by the locale \"\(order)\"",
-          hint: "For a linguistic order, add COLLATE \"und-x-icu\" to a column or an expression."))
+    for locale in [database.collation, database.characterType]
+    where !["c", "posix", "cutf8"].contains(folded(locale)) {
+      throw unsupported(locale)
     }
-    return notices
+    return folded(database.characterType) == "cutf8" ? .unicodeCase : .bytes
+  }
+
+  /// The template's indexes and constraints are valid only under its own collation.
+  private static func requireLocale(of template: DatabaseDefinition, in new: DatabaseDefinition)
+    throws(EngineError)
+  {
+    guard new.rules != template.rules else { return }
+    let (subject, own, other) =
+      switch (new.icuLocale, template.icuLocale) {
+      case (let own?, let other?): ("ICU locale", own, other)
+      case (nil, nil): ("LC_CTYPE", new.characterType, template.characterType)
+      case (nil, _): ("locale provider", "libc", "icu")
+      case (_, nil): ("locale provider", "icu", "libc")
+      }
+    let verb = subject == "locale provider" ? "does not match" : "is incompatible with the"
+    throw .sql(
+      .invalidParameterValue,
+      "new \(subject) (\(own)) \(verb) \(subject) of the template database (\(other))",
+      hint: "Use the same \(subject) as in the template database, or use template0 as template.")
   }
 
   private func integer(_ name: String) throws(EngineError) -> Int? {
@@ -129,6 +155,9 @@ struct DatabaseOptions {
     guard Int(name) != nil || families.contains(where: Self.folded(name).hasPrefix) else {
       throw .sql(.undefinedObject, "\(name) is not a valid encoding name", at: option.name.span)
     }
+    throw .sql(
+      .featureNotSupported, "the database encoding \(name) is not supported", at: option.name.span,
+      hint: "Loupe stores all text as UTF8. A client can still set its client_encoding.")
   }
 
   private func locale(_ option: String) -> String? {

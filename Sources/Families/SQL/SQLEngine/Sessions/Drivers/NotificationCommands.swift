@@ -83,17 +83,6 @@ extension SessionAccess {
   }
 
   var channels: [String] { session.notifications.channels }
-
-  /// Only a driver's statement sleeps. At the prompt, the user advances the clock.
-  func sleep(milliseconds: Int64) throws(EngineError) -> Bool {
-    guard session.isDriver, session.run != nil else { return false }
-    // Counted from the last value of clock_timestamp(), rounded up.
-    let start = (session.engine.statementTime + DateTimeText.epochMicroseconds + 999) / 1000
-    if session.engine.environment.time.nowMilliseconds < start + milliseconds {
-      try session.wait(for: .time(milliseconds: start + milliseconds))
-    }
-    return true
-  }
 }
 
 /// The SQL functions for LISTEN and NOTIFY.

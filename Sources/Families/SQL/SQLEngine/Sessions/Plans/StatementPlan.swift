@@ -131,8 +131,8 @@ final class StatementPlan: ReusablePlan {
   {
     guard let result = results.last, session.routines.depth == 0 else { return session.tag(tag) }
     if results.count > 1 {
-      session.warn(
-        "rules ran \(results.count) SELECT actions, but Loupe returns only the last result")
+      throw .unsupported("a statement whose rules run several SELECT actions")
+        .withHint("Keep one SELECT action, or combine them with UNION ALL.")
     }
     var rows = RowBatch(columnCount: result.columns.count)
     // Only a simple query sends these rows, so they are always text.

@@ -94,6 +94,11 @@ package final class ReplicatedDatabase {
     try flush()
   }
 
+  /// - Returns: whether there are any.
+  package func resetUnloggedRelations() throws(EngineError) -> Bool {
+    try sql.resetUnloggedRelations()
+  }
+
   package func terminateDrivers() {
     for session in sql.sessions where session.isDriver { sql.terminate(session) }
   }

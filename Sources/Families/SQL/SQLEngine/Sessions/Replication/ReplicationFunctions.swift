@@ -50,7 +50,6 @@ enum ReplicationFunctions {
 
   private static let control: [FunctionDefinition] = [
     systemFunction("pg_reload_conf() bool", .volatile) { _, session, _ throws(EngineError) in
-      guard session.replication != nil else { return .bool(true) }
       try session.host(for: "pg_reload_conf")?.submit(.reloadConfiguration)
       return .bool(true)
     },

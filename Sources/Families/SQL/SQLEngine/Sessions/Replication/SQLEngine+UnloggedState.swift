@@ -1,16 +1,33 @@
 import EngineAPI
 
-/// Loupe logs more than PostgreSQL does, so that a single node loses nothing. A cluster's node
-/// discards the difference when its recovery ends.
+/// Empties the unlogged tables and sequences of a single node after a crash.
+/// - Returns: whether it has any.
+package func resetUnloggedRelations(of engine: any Engine) throws(EngineError) -> Bool {
+  try (engine as? SQLEngine)?.resetUnloggedRelations() == true
+}
+
+/// Loupe logs more than PostgreSQL does, so that `\undo` can restore everything. The difference is
+/// discarded when the recovery from a crash ends.
 extension SQLEngine {
   func discardUnloggedState(dropsSlots: Bool) throws(EngineError) {
     for name in dropsSlots ? database.slots.keys.sorted() : [] {
       database.slots[name] = nil
       database.log.append(.dropped(name))
     }
-    let relations = database.catalog.userRelations.filter { !$0.isTemporary }.sorted {
-      $0.id < $1.id
-    }
+    try reset(database.catalog.userRelations)
+  }
+
+  func resetUnloggedRelations() throws(EngineError) -> Bool {
+    let unlogged = database.catalog.userRelations.filter(\.isUnlogged)
+    guard !unlogged.isEmpty else { return false }
+    try reset(unlogged)
+    _ = try perform(.flush)
+    return true
+  }
+
+  /// Gives relations the state that PostgreSQL would recover from its WAL.
+  private func reset(_ all: [Relation]) throws(EngineError) {
+    let relations = all.filter { !$0.isTemporary }.sorted { $0.id < $1.id }
     for relation in relations {
       guard let old = database.sequences[relation.heap], let new = relation.recovered(old),
         new != old

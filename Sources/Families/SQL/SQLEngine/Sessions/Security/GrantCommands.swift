@@ -140,11 +140,15 @@ struct GrantCommands {
     return found
   }
 
-  /// Every role may call a built-in function, so only REVOKE FROM PUBLIC would change anything.
+  /// Privileges on built-in functions are fixed, so only a statement that changes nothing passes.
   private func skipBuiltinFunction(_ name: QualifiedName, in statement: GrantStatement)
     throws(EngineError)
   {
     let function = "the built-in function \(name.name.text)"
+    guard !AccessControl.restrictedFunctions.contains(name.name.text) else {
+      guard statement.isGrant else { return }
+      throw .unsupported("granting privileges on \(function)", at: name.span)
+    }
     if !statement.isGrant, statement.grantees.contains(.isPublic) {
       throw .unsupported("revoking privileges on \(function) from PUBLIC", at: name.span)
     }

@@ -8,7 +8,7 @@ import SQLSyntax
 /// | --- | --- |
 /// | a role with a password | The protocol handler asks for the password. |
 /// | a role without one | The client is trusted, unless `postgres` has a password. |
-/// | an unknown role | The client becomes the superuser, unless any role has a password. |
+/// | an unknown role | The client becomes the superuser, until a role or password is created. |
 ///
 /// NOLOGIN, CONNECTION LIMIT and the CONNECT privilege always apply.
 ///
@@ -18,6 +18,11 @@ struct LoginRules {
   let session: SQLSession
 
   private var hasPasswords: Bool { session.roles.all.contains { $0.passwordVerifier != nil } }
+
+  /// Whether roles have ever been set up, so that an unknown name is a mistake.
+  private var hasHadRoles: Bool {
+    session.roles.all.contains { $0.id >= Catalog.firstUserID || $0.hasOutlivedRole }
+  }
 
   /// Serves the protocol handler's pre-login queries: `has database NAME` and `password of ROLE`.
   func peek(words: [[UInt8]]) throws(EngineError) -> Outcome? {
@@ -41,7 +46,7 @@ struct LoginRules {
   /// The role that a client connects as. The protocol handler has already checked any password.
   func loginRole(named name: String) throws(EngineError) -> Role {
     guard let role = session.roles.role(named: name) else {
-      if hasPasswords {
+      if hasHadRoles || hasPasswords {
         throw .sql(.invalidAuthorizationSpecification, "role \"\(name)\" does not exist")
       }
       return Role.superuser

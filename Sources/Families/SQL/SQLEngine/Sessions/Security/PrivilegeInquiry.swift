@@ -20,6 +20,7 @@ struct PrivilegeInquiry {
       return .bool(session.roles.role(role)?.has(.superuser) == true || held.contains(other))
     }
     guard let object = try objectID(query, &context) else { return .null }
+    let isRestricted = object == 0 && query.kind == .function && Self.isRestricted(query.object)
     var column: Int?
     if let asked = query.column {
       guard let relation = session.catalog.relation(object) else { return .null }
@@ -42,7 +43,7 @@ struct PrivilegeInquiry {
       guard let privilege = AccessRules.Privilege(rawValue: name == "temp" ? "temporary" : name)
       else { throw .sql(.invalidParameterValue, "unrecognized privilege type: \"\(text)\"") }
       if object == 0, query.kind != .database {
-        isHeld = true
+        isHeld = !isRestricted || session.roles.role(role)?.has(.superuser) == true
       } else if query.kind == .anyColumn, let relation = session.catalog.relation(object) {
         isHeld =
           isHeld
@@ -58,6 +59,11 @@ struct PrivilegeInquiry {
       }
     }
     return .bool(isHeld)
+  }
+
+  private static func isRestricted(_ signature: SQLValue) -> Bool {
+    let name = string(signature).lowercased().prefix { $0 != "(" }.split(separator: ".").last
+    return AccessControl.restrictedFunctions.contains(String(name ?? ""))
   }
 
   private static func string(_ value: SQLValue) -> String {

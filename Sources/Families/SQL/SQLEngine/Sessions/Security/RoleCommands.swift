@@ -204,6 +204,10 @@ struct RoleCommands {
       try refuseOwner(role)
       StoredSettingCommands(session: session).removeSettings(ofRole: role.id)
       session.catalogEditor.remove(role.id)
+      var initial = session.roles.storedSuperuser
+      if !exchange(&initial.hasOutlivedRole, with: true) {
+        session.catalogEditor.put(.entry(initial.entry))
+      }
       for var other in session.catalog.entries(of: .role).map(Role.init)
       where other.memberships.contains(where: { $0.role == role.id }) {
         other.memberships.removeAll { $0.role == role.id }

@@ -188,7 +188,9 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
 
   /// The value of a setting, by its lowercase name; nil if there is no such setting.
   func setting(_ name: String) -> String? {
-    settings.values[name] ?? serverSetting(name) ?? SettingNames.defaults[name]
+    if name == "lc_collate" { return catalog.storedDatabase(databaseID)?.collation }
+    if name == "lc_ctype" { return catalog.storedDatabase(databaseID)?.characterType }
+    return settings.values[name] ?? serverSetting(name) ?? SettingNames.defaults[name]
       ?? (database.remote != nil && name == GatewayEngine.stalenessSetting ? "strong" : nil)
       ?? (settings.layers.customKeys.contains(name) ? "" : nil)
   }

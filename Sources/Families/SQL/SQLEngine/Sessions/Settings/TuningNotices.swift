@@ -35,10 +35,6 @@ struct TuningNotices {
   /// Reports what a catalog change has added to an object.
   func note(_ change: CatalogChange) {
     guard let after = change.after else { return }
-    if case .relation(let new) = after, new.isUnlogged, session.replication == nil {
-      session.noteOnce(
-        "PostgreSQL empties unlogged tables after a crash; Loupe does so only in a cluster")
-    }
     let subjects = ignoredParts(of: after)
     guard !subjects.isEmpty else { return }
     let earlier = change.before.map(ignoredParts) ?? []

@@ -18,17 +18,11 @@ struct AdvisoryLock: Equatable, Sendable {
 
 /// Functions for advisory locks, sleeping, and information about the current transaction.
 enum LockFunctions {
-  private static func sleep(
-    seconds: Double, _ session: SQLSession, _ context: inout EvaluationContext
-  )
-    throws(EngineError) -> SQLValue
+  private static func sleep(seconds: Double, _ session: SQLSession) throws(EngineError) -> SQLValue
   {
     let milliseconds =
       seconds > 0 ? Int64(min((seconds * 1e6).rounded() / 1000, 1e15).rounded(.up)) : 0
-    if try !session.access.sleep(milliseconds: milliseconds) {
-      context.notices.append(
-        "pg_sleep does not advance time here; use \\clock, which affects all sessions")
-    }
+    try session.sleep(milliseconds: milliseconds)
     return .text("")
   }
 
@@ -82,19 +76,19 @@ enum LockFunctions {
       session.access.releaseAllLocks()
       return .text("")
     },
-    systemFunction("pg_sleep(float8) void", .volatile) { a, session, context throws(EngineError) in
-      try sleep(seconds: a[0].double, session, &context)
+    systemFunction("pg_sleep(float8) void", .volatile) { a, session, _ throws(EngineError) in
+      try sleep(seconds: a[0].double, session)
     },
     systemFunction("pg_sleep_for(interval) void", .volatile) {
       a, session, context throws(EngineError) in
       let now = context.readClock()
       let end = try IntervalMath.add(a[0].interval, to: now, in: context.settings.timeZone)
-      return try sleep(seconds: (Double(end) - Double(now)) / 1e6, session, &context)
+      return try sleep(seconds: (Double(end) - Double(now)) / 1e6, session)
     },
     systemFunction("pg_sleep_until(timestamptz) void", .volatile) {
       a, session, context throws(EngineError) in
       try sleep(
-        seconds: (Double(a[0].integer) - Double(context.readClock())) / 1e6, session, &context)
+        seconds: (Double(a[0].integer) - Double(context.readClock())) / 1e6, session)
     },
     function("pg_trigger_depth() int4", .stable) { _, context in
       .int(context.catalog.sessionInfo("trigger_depth").flatMap { Int($0) } ?? 0)

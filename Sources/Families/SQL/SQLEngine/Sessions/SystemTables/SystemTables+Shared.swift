@@ -55,7 +55,8 @@ extension SystemTables {
       let database = reader.session.database
       let reset = database.writerReset
       let counts = zip(database.writerCounts, reset?.counts ?? [0, 0, 0, 0]).map { $0 - $1 }
-      return [counts.map { .int($0) } + [reset.map { .int($0.microseconds) } ?? .null]]
+      let start = reset?.microseconds ?? database.statisticsStart
+      return [counts.map { .int($0) } + [.int(start)]]
     },
   ]
 
@@ -109,6 +110,9 @@ extension SystemTables {
 }
 
 extension Database {
+  /// The `stats_reset` of counters that have not been reset since the database was opened.
+  var statisticsStart: Int64 { openedMicroseconds - DateTimeText.epochMicroseconds }
+
   /// The conflicts with recovery over locks and over snapshots.
   func conflictCounts(of database: ObjectID) -> [Int] {
     [lockConflictCounts[database] ?? 0, snapshotConflictCounts[database] ?? 0]

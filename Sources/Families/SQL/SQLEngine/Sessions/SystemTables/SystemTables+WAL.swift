@@ -14,7 +14,7 @@ extension SystemTables {
       let database = reader.session.database
       let counts = database.log.statistics
       let usage = database.log.model.usage - counts.earlierUsage
-      let opened = database.openedMicroseconds - DateTimeText.epochMicroseconds
+      let opened = database.statisticsStart
       let syncCount = (database.log.log?.syncCount ?? 0) - counts.earlierSyncCount
       let row: [SQLValue] = [
         .int(usage.recordCount), .int(usage.imageCount), .numeric(Numeric(Int64(usage.sizeBytes))),
@@ -28,8 +28,8 @@ extension SystemTables {
       """
       archived_count int8=0, last_archived_wal text=null, last_archived_time timestamptz=null, \
       failed_count int8=0, last_failed_wal text=null, last_failed_time timestamptz=null, \
-      stats_reset timestamptz=null
+      stats_reset timestamptz
       """
-    ) { _ in [[]] },
+    ) { reader in [[.int(reader.session.database.statisticsStart)]] },
   ]
 }

@@ -23,6 +23,8 @@ final class StatementRun {
   let startMilliseconds: Int64
   /// Its `statement_timeout`; 0 if there is none, or after it has expired.
   var timeoutMilliseconds: Int64
+  /// How long `pg_sleep` has slept without waiting for the clock.
+  var sleptMilliseconds: Int64 = 0
   /// Whether this statement took the transaction's snapshot.
   var hasTakenSnapshot = false
   /// The oldest snapshot that the statement may still use, which holds back VACUUM.

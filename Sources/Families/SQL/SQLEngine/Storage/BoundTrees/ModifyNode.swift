@@ -45,6 +45,8 @@ struct ModifyNode: Sendable {
     var columns: [BoundExpression]?
     /// Whether the write reaches the relation through a view that has a WHERE clause.
     var isFiltered: Bool
+    /// The relation's attributes to which an INSERT gives a volatile value.
+    var volatileAttributes: [Int] = []
   }
 
   /// The rows for which a rule runs if it reads neither OLD nor NEW.

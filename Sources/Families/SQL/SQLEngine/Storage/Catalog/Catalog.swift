@@ -32,6 +32,7 @@ struct Catalog {
     var termIDs = LayeredTable<CatalogTerm, [ObjectID]>()
     /// The OID mapping of each copied database, keyed by ``DatabaseDefinition/id``.
     var oidMaps: [ObjectID: OIDMap] = [:]
+    var defaultCollations: [ObjectID: Collation] = [:]
 
     let system: any SystemObjects.Type
 
@@ -46,6 +47,7 @@ struct Catalog {
       rowTypeIDs = other.rowTypeIDs
       termIDs = other.termIDs
       oidMaps = other.oidMaps
+      defaultCollations = other.defaultCollations
     }
   }
 
@@ -151,6 +153,7 @@ struct Catalog {
       guard entry.kind == .database else { break }
       let database = DatabaseDefinition(entry)
       tables.oidMaps[database.id] = database.copiedOIDs.map(OIDMap.init(text:))
+      tables.defaultCollations[database.id] = database.defaultCollation
     case .schema, .index, .extension, .routine: break
     }
   }
@@ -178,7 +181,9 @@ struct Catalog {
         tables.rowTypeIDs[relation] = nil
       }
     case .entry(let entry):
-      if entry.kind == .database { tables.oidMaps[DatabaseDefinition(entry).id] = nil }
+      guard entry.kind == .database else { break }
+      let id = DatabaseDefinition(entry).id
+      (tables.oidMaps[id], tables.defaultCollations[id]) = (nil, nil)
     case .schema, .index, .extension, .routine: break
     }
   }
@@ -201,6 +206,9 @@ struct Catalog {
   var hasCopies: Bool { !tables.oidMaps.isEmpty }
 
   func oids(ofDatabase id: ObjectID) -> OIDMap { tables.oidMaps[id] ?? OIDMap() }
+
+  /// The ``DatabaseDefinition/defaultCollation`` of each database that has one.
+  var defaultCollations: [ObjectID: Collation] { tables.defaultCollations }
 
   var approximateObjectCount: Int {
     tables.objects.approximateCount + system.tableIDs.count

@@ -4,10 +4,16 @@ import Core
 /// directly into the partition that held it.
 ///
 /// **Source:** PostgreSQL 15, `compute_partition_hash_value` and the extended hash functions.
-/// **Differs:** keys of type `interval`, `timetz`, `jsonb` and `inet`, and arrays, ranges and
-/// records hash differently.
+/// **Differs:** other key types hash differently, so new tables refuse them.
 extension Partitioning {
   private static let seed: UInt64 = 0x7A5B_2236_7996_DCFD
+
+  /// The types that hash as in PostgreSQL, also in a domain. `char` and `citext` do so only by
+  /// themselves.
+  static let portableHashTypes: [TypeID] = [
+    .bool, .int2, .int4, .int8, .oid, .float4, .float8, .numeric, .text, .varchar, .name, .bytea,
+    .uuid, .date, .time, .timestamp, .timestamptz,
+  ]
 
   func hash(_ key: [SQLValue]) -> UInt64 {
     guard !hasLegacyHash else { return Self.encodedHash(key) }

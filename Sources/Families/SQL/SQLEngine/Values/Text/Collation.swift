@@ -3,8 +3,9 @@ import EngineAPI
 
 /// The collation of a column or an expression, and how it was derived.
 ///
-/// It is part of ``SQLType``, where nil means the database's default. It includes its rules, so
-/// the executor never looks up a collation in the catalog.
+/// It is part of ``SQLType``, where nil means the default of a database with the C locale. In any
+/// other database, the binder gives text the default's ID. It includes its rules, so the executor
+/// never looks up a collation in the catalog.
 ///
 /// **Source:** PostgreSQL 15, manual, "Collation Support".
 struct Collation: Hashable, Sendable {
@@ -24,12 +25,15 @@ struct Collation: Hashable, Sendable {
   static let defaultID: ObjectID = 100
   static let cID: ObjectID = 950
 
+  /// Whether it is the database's default, which yields to any other collation.
+  var isDefault: Bool { id == Self.defaultID && derivation == .implicit }
+
   var isConflict: Bool { if case .conflict = derivation { true } else { false } }
 
   /// The collation that a column has if it is computed from an expression with this one.
   var ofColumn: Collation? {
     guard derivation == .explicit else { return self }
-    return id == Self.defaultID ? nil : Collation(id: id, rules: rules)
+    return id == Self.defaultID && rules == .bytes ? nil : Collation(id: id, rules: rules)
   }
 
   /// Combines the collations of two operands. The caller rejects two different explicit ones.

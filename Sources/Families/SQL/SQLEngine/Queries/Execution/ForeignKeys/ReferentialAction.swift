@@ -55,7 +55,7 @@ struct ReferentialAction {
     session.transaction?.commandID += 1
     let (child, assignments) = (check.child, try assignments())
     let rules = try RuleSet(
-      [(child.id, nil, true)], assignments.isEmpty ? .delete : .update, context)
+      [(child.id, nil, true, [])], assignments.isEmpty ? .delete : .update, context)
     var changes: [RuleSet.Change] = []
     for search in try check.searches(in: child, check.constraint.columns, for: old) {
       let attributes = (session.catalog.relation(search.table) ?? child).attributes(matching: child)

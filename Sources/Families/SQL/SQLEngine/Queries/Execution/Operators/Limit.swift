@@ -21,6 +21,7 @@ struct Limit: RowOperator {
     guard left != 0 else { return BatchStream { nil } }
     if let left, readsIndex { context.wantedRowCount = skip + left }
     defer { context.wantedRowCount = nil }
+    if left != nil { context.meter?.limit(input) }
     let stream = try input.open(context)
     return BatchStream { () throws(EngineError) in
       while left != 0, let batch = try stream.next() {

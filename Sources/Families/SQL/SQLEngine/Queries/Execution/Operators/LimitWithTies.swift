@@ -23,6 +23,7 @@ struct LimitWithTies: PlanOperator {
 
   /// Reads the input until a row past the limit no longer ties with the last row within it.
   private func rows(_ wanted: Int?, _ context: ExecutionContext) throws(EngineError) -> Batch {
+    context.meter?.limit(input)
     let stream = try input.open(context)
     var rows = Batch.empty(columnCount: input.outputs.count)
     while let batch = try stream.next() {

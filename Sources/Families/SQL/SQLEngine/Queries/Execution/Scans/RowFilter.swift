@@ -21,6 +21,7 @@ struct RowFilter {
   /// - Returns: nil if no row passes the filter.
   func apply(_ batch: Batch, _ context: ExecutionContext) throws(EngineError) -> Batch? {
     let rows = try rows(of: batch, among: nil, context)
+    context.meter?.limitedScan?.postponeRemovals(besides: rows, of: batch.count)
     return rows?.count ?? batch.count > 0 ? batch.gathering(rows, firstColumns: keptCount) : nil
   }
 
@@ -30,6 +31,7 @@ struct RowFilter {
     _ context: ExecutionContext
   ) throws(EngineError) -> Batch? {
     let rows = try rows(of: batch, among: nil, context)
+    context.meter?.limitedScan?.postponeRemovals(besides: rows, of: batch.count)
     heap.recorder?.noteReads(versions(), at: rows, in: heap)
     return rows?.count ?? batch.count > 0 ? batch.gathering(rows, firstColumns: keptCount) : nil
   }

@@ -79,7 +79,8 @@ private final class SequentialScanRun {
   private func beginRuns() {
     hasTriedRuns = true
     let attributes = scan.reading.outputs.map(\.attribute)
-    guard scan.mayReadAhead, attributes.allSatisfy({ $0 >= 0 }) else { return }
+    guard scan.mayReadAhead, attributes.allSatisfy({ $0 >= 0 }), context.meter?.limitedScan == nil
+    else { return }
     // With wide rows, read-ahead would use too much memory.
     let page = reader.batch(ofPage: nextPage).gathering(nil, firstColumns: attributes.count)
     guard page.sizeBytes <= StatementBudget.batchSizeBytes else { return }
@@ -132,6 +133,7 @@ private final class SequentialScanRun {
     if candidates?.isEmpty == true { return nil }
     for columnIndex in filter.condition?.columns ?? [] { page.unpack(columnIndex) }
     let rows = try filter.rows(of: page.batch, among: candidates, context)
+    context.meter?.limitedScan?.postponeRemovals(besides: rows, of: page.count)
     heap.recorder?.noteReads(page: number, slots: slots, at: rows, in: heap)
     return rows?.count ?? page.count > 0 ? (page, rows) : nil
   }

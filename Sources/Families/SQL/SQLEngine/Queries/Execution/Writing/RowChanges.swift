@@ -44,9 +44,13 @@ final class RowChanges: RowOperator {
     checks = try CompiledChecks(node, planner)
     policies = try CompiledPolicies(node, planner)
     ruleTargets = try node.ruleTargets.map { (target) throws(EngineError) -> RuleSet.Target in
-      guard let columns = target.columns else { return (target.relation, nil, target.isFiltered) }
+      guard let columns = target.columns else {
+        return (target.relation, nil, target.isFiltered, target.volatileAttributes)
+      }
       let compiler = ExpressionCompiler(node.rowColumns, planner)
-      return (target.relation, try compiler.compile(columns), target.isFiltered)
+      return (
+        target.relation, try compiler.compile(columns), target.isFiltered, target.volatileAttributes
+      )
     }
     if let expression = node.ruleSource.expression {
       ruleSource = try ExpressionCompiler([], planner).compile(expression)

@@ -109,7 +109,7 @@ struct FunctionInliner: BindingJob {
       case .query(let query) = statements[0],
       routine.arguments.map(\.type.id) == call.arguments.map(\.type.id),
       call.arguments.allSatisfy({
-        !$0.isVolatile && !$0.hasSubquery && $0.type.collation?.ofColumn == nil
+        !$0.isVolatile && !$0.hasSubquery && $0.type.collation?.ofColumn?.isDefault != false
       }), (try? session.privileges.require(.execute, on: .routine(routine))) != nil
     else { return nil }
     return (routine, query)

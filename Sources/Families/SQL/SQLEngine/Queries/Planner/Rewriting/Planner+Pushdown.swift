@@ -111,7 +111,8 @@ extension BoundExpression {
     case .quantified(let quantified): comparesKeys = comparisons.contains(quantified.call.name)
     default: break
     }
-    comparesKeys = comparesKeys && children.allSatisfy { $0.type.collation?.ofColumn == nil }
+    comparesKeys =
+      comparesKeys && children.allSatisfy { $0.type.collation?.ofColumn?.isDefault != false }
     return children.allSatisfy {
       comparesKeys && isKey($0) || $0.isDetermined(among: ids, byKeys: isKey)
     }

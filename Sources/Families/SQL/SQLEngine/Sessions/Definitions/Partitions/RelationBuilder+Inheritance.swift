@@ -207,12 +207,26 @@ extension RelationBuilder {
           .invalidObjectDefinition, "cannot use constant expression as partition key",
           at: element.expression.span)
       }
+      if strategy == .hash { try requirePortableHash(of: bound.type, at: element.expression.span) }
       keys.append(
         Partitioning.Key(
           attribute: attribute, syntax: element.expression, bound: bound,
           operatorClass: try operatorClass(of: element, bound.type, strategy)))
     }
     relation.partitioning = Partitioning(strategy: strategy, keys: keys)
+  }
+
+  /// Refuses a key whose rows PostgreSQL would put into other partitions. It hashes an enum's OIDs,
+  /// which differ between servers, so any assignment of those is valid.
+  private func requirePortableHash(of type: SQLType, at span: SyntaxSpan) throws(EngineError) {
+    let base = session.typeCatalog.baseType(of: type).id
+    if case .enumeration? = session.typeCatalog.typeInfo(base)?.kind { return }
+    guard !Partitioning.portableHashTypes.contains(base), !NameTable.namesObjects(base),
+      base != type.id || base != .bpchar && base != .citext
+    else { return }
+    throw .unsupported(
+      "a hash partition key of type \(session.typeCatalog.displayName(of: type))", at: span
+    ).withHint("Partition by another column, or by an expression of type text.")
   }
 
   private func operatorClass(

@@ -48,13 +48,6 @@ struct RuleCommands {
       })
     trigger.dependencies = resolver.needs
     if operation != .update { try rejectAbsentRow(in: trigger, on: relation) }
-    if operation == .insert, !statement.isInstead,
-      relation.columns.contains(where: { $0.defaultValue?.bound.isVolatile == true })
-    {
-      session.warn(
-        "in Loupe, NEW in rule \"\(name)\" has the inserted values; PostgreSQL would evaluate a "
-          + "volatile default, such as nextval(), a second time")
-    }
     if let existing {
       relation.triggers[existing] = trigger
     } else {

@@ -1,3 +1,4 @@
+import Collations
 import EngineAPI
 
 /// A database: one row of pg_database.
@@ -23,22 +24,28 @@ struct DatabaseDefinition {
   var allowsConnections = true
   /// The maximum number of connections; -1 for no limit.
   var connectionLimit = -1
-  /// The three locales are only recorded. See ``DatabaseOptions``.
   var collation = Self.defaultLocale
   var characterType = Self.defaultLocale
   /// nil if the locale provider is libc.
   var icuLocale: String?
+  /// The rules of the default collation, which follow from the three locales.
+  var rules = CollationRules.bytes
   /// The text of its ``OIDMap``; nil if it was not copied, or was copied by an earlier release.
   var copiedOIDs: String?
   var state = State.original
 
-  static let defaultLocale = "C.UTF-8"
+  static let defaultLocale = "C"
   static let template1OID: ObjectID = 1
   static let template0OID: ObjectID = 4
   static let initialOID: ObjectID = 5
 
   /// The ID used by schemas, sessions and privileges: 0 for the initial database, else ``oid``.
   var id: ObjectID { oid == Self.initialOID ? 0 : oid }
+
+  /// The collation `default`; nil if it compares bytes.
+  var defaultCollation: Collation? {
+    rules == .bytes ? nil : Collation(id: Collation.defaultID, rules: rules)
+  }
 
   var isBuiltIn: Bool { oid < Catalog.firstUserID }
 
@@ -56,9 +63,13 @@ struct DatabaseDefinition {
     isTemplate = entry[flag: "template"]
     allowsConnections = !entry[flag: "refuses connections"]
     connectionLimit = entry["connection limit"].flatMap { Int($0) } ?? -1
-    collation = entry["collation"] ?? Self.defaultLocale
-    characterType = entry["character type"] ?? Self.defaultLocale
-    icuLocale = entry["icu locale"]
+    // Locales that were stored without rules never took effect, and the indexes are in C order.
+    if let stored = entry["collation rules"].flatMap({ UInt32($0) }) {
+      rules = CollationRules(rawValue: stored)
+      collation = entry["collation"] ?? Self.defaultLocale
+      characterType = entry["character type"] ?? Self.defaultLocale
+      icuLocale = entry["icu locale"]
+    }
     copiedOIDs = entry["copied oids"]
     state = entry["state"].flatMap(State.init) ?? .original
   }
@@ -72,6 +83,9 @@ struct DatabaseDefinition {
     if collation != Self.defaultLocale { entry["collation"] = collation }
     if characterType != Self.defaultLocale { entry["character type"] = characterType }
     entry["icu locale"] = icuLocale
+    if rules != .bytes || [collation, characterType].contains(where: { $0 != Self.defaultLocale }) {
+      entry["collation rules"] = String(rules.rawValue)
+    }
     entry["copied oids"] = copiedOIDs
     if state != .original { entry["state"] = state.rawValue }
     return entry

@@ -26,6 +26,8 @@ struct Role {
   var passwordVerifier: String?
   var memberships: [Membership] = []
   var comment: String?
+  /// Set on the initial role once another role has been dropped. See ``LoginRules``.
+  var hasOutlivedRole = false
 
   /// The OID of the bootstrap superuser.
   static let superuserID: ObjectID = 10
@@ -70,6 +72,7 @@ struct Role {
     connectionLimit = entry["connection limit"].flatMap { Int($0) } ?? -1
     validUntil = entry["valid until"]
     passwordVerifier = entry["password"]
+    hasOutlivedRole = entry[flag: "outlived a role"]
     memberships = entry[all: "member of"].compactMap { text in
       let parts = text.split(separator: " ")
       return parts.first.flatMap { ObjectID($0) }.map {
@@ -85,6 +88,7 @@ struct Role {
     if connectionLimit >= 0 { entry["connection limit"] = String(connectionLimit) }
     entry["valid until"] = validUntil
     entry["password"] = passwordVerifier
+    entry[flag: "outlived a role"] = hasOutlivedRole
     entry[all: "member of"] = memberships.map { "\($0.role)\($0.isAdmin ? " admin" : "")" }
     return entry
   }
