@@ -143,7 +143,7 @@ final class DocumentEngine {
       rollBack(after: error)
       throw error.engineError
     }
-    operations.append(bytes, timestamp, count: count)
+    operations.append(bytes, timestamp, count: count, streamPosition: slowestStreamPosition)
     changeCounter += count
     replica?.unappliedSizeBytes += bytes.count
     checkpointIfDue()

@@ -11,6 +11,11 @@ extension Realm {
       guard let object = value.object else { return value }
       let isText = object.host != nil && ScriptString(other) != nil
       let result = try primitive(of: value, prefers: isText ? .string : .none)
+      if let host = object.host, host.lacksValueOf, !isText {
+        throw unsupported(
+          "+ would join this \(host.className) as a string instead of adding it: convert it with"
+            + " Number(value) first")
+      }
       if object.host != nil, let number = result.number, number.magnitude >= 0x1p53,
         let whole = Int64(try text(of: value)), Int64(exactly: number) != whole
       {
@@ -21,28 +26,7 @@ extension Realm {
     let (left, right) = (try operand(a, beside: b), try operand(b, beside: a))
     if let x = ScriptString(left) { return try concatenate(x, try string(of: right)).value }
     if let y = ScriptString(right) { return try concatenate(try string(of: left), y).value }
-    let decimals = (a.object?.host?.decimal, b.object?.host?.decimal)
-    if decimals.0 != nil || decimals.1 != nil,
-      let x = decimals.0 ?? left.number.flatMap(Self.printedValue),
-      let y = decimals.1 ?? right.number.flatMap(Self.printedValue)
-    {
-      for term in [x, y] {
-        guard let held = Self.printedValue(of: term.double), BigDecimal.compare(held, term) == 0
-        else {
-          throw unsupported(
-            "this decimal has more digits than a JavaScript number holds: use $add in a"
-              + " pipeline, or Number(value) to round")
-        }
-      }
-      // A `BigDecimal` has no negative zero.
-      if !x.isZero || !y.isZero { return .number((x + y).double) }
-    }
     return try arithmetic(.plus, left, right)
-  }
-
-  /// The decimal number that a double prints as; nil for NaN and the infinities.
-  private static func printedValue(of number: Double) -> BigDecimal? {
-    number.isFinite ? BigDecimal(NumberText.text(of: number).utf8) : nil
   }
 
   func checkTextLength(_ count: Int) throws(ScriptError) {
@@ -159,6 +143,21 @@ extension Realm {
 
   /// Evaluates `<`, `<=`, `>` and `>=`.
   func compare(_ sign: Punctuator, _ a: ScriptValue, _ b: ScriptValue) throws(ScriptError) -> Bool {
+    let holds = try compareValues(sign, a, b)
+    func isText(_ value: ScriptValue) -> Bool {
+      value.object?.host?.lacksValueOf ?? (ScriptString(value) != nil)
+    }
+    guard let host = a.object?.host ?? b.object?.host, isText(a), isText(b),
+      try compareValues(sign, .string(text(of: a)), .string(text(of: b))) != holds
+    else { return holds }
+    throw unsupported(
+      "this \(host.className) would be compared as a string, with the opposite result: convert it"
+        + " with Number(value) first")
+  }
+
+  private func compareValues(_ sign: Punctuator, _ a: ScriptValue, _ b: ScriptValue)
+    throws(ScriptError) -> Bool
+  {
     let left = try comparand(a, beside: b, prefers: .number)
     let right = try comparand(b, beside: a, prefers: .number)
     if case .string(let x) = left, case .string(let y) = right {

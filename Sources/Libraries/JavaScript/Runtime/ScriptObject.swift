@@ -269,8 +269,9 @@ public protocol HostObject: AnyObject {
   func inspected(in realm: Realm) throws(ScriptError) -> String?
   /// The primitive value used by operators and key comparisons; nil for an ordinary object.
   func primitive(in realm: Realm) -> ScriptValue?
-  /// The value of a finite decimal number, which `+` must not round; nil for any other object.
-  var decimal: BigDecimal? { get }
+  /// Whether it is a number whose class has no `valueOf` in the emulated system, where `+` and `<`
+  /// therefore treat it as a string. Operators refuse it if that would give another result.
+  var lacksValueOf: Bool { get }
   /// A function that yields the object's successive values; nil if the object is not iterable.
   func iterator(in realm: Realm) -> (() throws(ScriptError) -> ScriptValue?)?
   /// Whether the object can be called as a function.
@@ -287,7 +288,7 @@ extension HostObject {
 
   public func primitive(in realm: Realm) -> ScriptValue? { nil }
 
-  public var decimal: BigDecimal? { nil }
+  public var lacksValueOf: Bool { false }
 
   public func iterator(in realm: Realm) -> (() throws(ScriptError) -> ScriptValue?)? { nil }
 

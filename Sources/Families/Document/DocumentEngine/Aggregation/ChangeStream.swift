@@ -23,7 +23,8 @@ final class ChangeStream: BatchSource {
   private(set) var fullDocument = "default"
   private(set) var fullDocumentBefore = "off"
   private(set) var showsExpandedEvents = false
-  private var position: BSONTimestamp
+  /// The last operation that the stream has read.
+  private(set) var position: BSONTimestamp
   /// Whether the stream was invalidated because the watched collection or database no longer
   /// exists.
   var isInvalidated = false
@@ -133,10 +134,21 @@ final class ChangeStream: BatchSource {
     ]
   }
 
-  /// Returns the events of whole journal records, so a batch can exceed `countMax`.
+  /// Returns the events of whole journal records, so a batch can exceed `countMax`. It also ends
+  /// once it reaches the size limit of a document.
   func next(countMax: Int) throws(EngineError) -> [BSONDocument] {
     if let historyError { try engine.environment.strictness.refuse(historyError) }
+    let start = (position, isInvalidated)
+    do throws(EngineError) { return try readEvents(countMax: countMax) } catch {
+      // The client gets none of this batch, so the stream must not continue after it.
+      (position, isInvalidated) = start
+      throw error
+    }
+  }
+
+  private func readEvents(countMax: Int) throws(EngineError) -> [BSONDocument] {
     var events: [BSONDocument] = []
+    var sizeBytes = 0
     for entry in engine.operations.entries(after: position) {
       if events.count >= countMax || isInvalidated { break }
       // An event that could still be rolled back is not reported yet.
@@ -147,8 +159,11 @@ final class ChangeStream: BatchSource {
         changes.append(Change(operation: $0, reader: $1, timestamp: $2, clusterTime: time))
       }
       for change in changes where change.timestamp > position && !isInvalidated {
+        guard sizeBytes < BSONDocument.sizeBytesMax else { return events }
+        let count = events.count
         if let event = try event(change) { events += try transformed(event) }
         if isInvalidated { events += try transformed(eventHeader("invalidate", change)) }
+        for event in events[count...] { sizeBytes += event.sizeBytes }
         position = change.timestamp
       }
     }

@@ -73,6 +73,18 @@ extension DocumentEngine {
     }
   }
 
+  /// The oldest position from which an open change stream can still continue.
+  var slowestStreamPosition: BSONTimestamp {
+    var slowest = BSONTimestamp(.max)
+    for cursor in cursors.changeStreams.values where !hasTimedOut(cursor) {
+      guard let stream = cursor.stream as? ChangeStream,
+        stream.position >= operations.truncatedThrough
+      else { continue }
+      slowest = min(slowest, stream.position)
+    }
+    return slowest
+  }
+
   private func hasTimedOut(_ cursor: CursorTable.Cursor) -> Bool {
     let hasSession = cursor.command["$db"] == nil || cursor.command.sessionID != nil
     let lastUse =

@@ -31,6 +31,8 @@ struct CursorTable {
   static let firstBatchCount = 101
 
   private var cursors: [Int64: Cursor] = [:]
+  /// The cursors that are change streams, which every write consults.
+  private(set) var changeStreams: [Int64: Cursor] = [:]
 
   var count: Int { cursors.count }
   /// In no particular order.
@@ -38,12 +40,16 @@ struct CursorTable {
 
   subscript(id: Int64) -> Cursor? { cursors[id] }
 
-  mutating func add(_ cursor: Cursor) { cursors[cursor.id] = cursor }
+  mutating func add(_ cursor: Cursor) {
+    cursors[cursor.id] = cursor
+    if cursor.stream is ChangeStream { changeStreams[cursor.id] = cursor }
+  }
 
-  mutating func remove(_ id: Int64) { cursors[id] = nil }
+  mutating func remove(_ id: Int64) { (cursors[id], changeStreams[id]) = (nil, nil) }
 
   mutating func removeAll(of client: ClientSession) {
     cursors = cursors.filter { $0.value.client !== client }
+    changeStreams = changeStreams.filter { $0.value.client !== client }
   }
 
   func count(of client: ClientSession) -> Int { cursors.values.count { $0.client === client } }

@@ -3,9 +3,12 @@ import EngineAPI
 /// The oplog: recent operations in timestamp order, exposed as `local.oplog.rs` and read by change
 /// streams.
 ///
-/// It stores raw journal records up to a size limit, and evicts the oldest ones.
+/// It stores raw journal records up to a size limit, and evicts the oldest ones. The limit is
+/// higher for records that an open change stream has not read.
 struct OperationLog {
   static let sizeBytesMax = 16 << 20
+  /// **Source:** MongoDB 7.0 manual, "Oplog Size": the default is at least 990 MB.
+  static let unreadSizeBytesMax = 990 << 20
   /// The number of operations that ``documents(inBlock:ofEntry:)`` decodes at a time.
   static let blockCountMax = 64
 
@@ -45,14 +48,19 @@ struct OperationLog {
       : BSONTimestamp(seconds: last.seconds, increment: last.increment + 1)
   }
 
-  mutating func append(_ bytes: [UInt8], _ timestamp: BSONTimestamp, count: Int) {
+  /// - Parameter streamPosition: the last operation that the slowest change stream has read.
+  mutating func append(
+    _ bytes: [UInt8], _ timestamp: BSONTimestamp, count: Int,
+    streamPosition: BSONTimestamp = BSONTimestamp(.max)
+  ) {
     entries.append(Entry(timestamp: timestamp, count: count, bytes: bytes))
     sizeBytes += bytes.count
     operationCount += count
     last = BSONTimestamp(
       seconds: timestamp.seconds, increment: timestamp.increment + UInt32(max(count, 1) - 1))
     while sizeBytes > sizeLimitBytes, first < entries.count - 1,
-      entries[first + 1].timestamp <= retained
+      entries[first + 1].timestamp <= retained,
+      entries[first].lastTimestamp <= streamPosition || sizeBytes > Self.unreadSizeBytesMax
     {
       let old = entries[first]
       sizeBytes -= old.bytes.count

@@ -3,12 +3,18 @@ import JavaScript
 
 /// `connect()`, `new Mongo()`, `db.auth()` and `db.logout()`.
 ///
-/// A shell has one connection. On a real server, any address that it does not lead to is refused.
-/// The built-in engine stands in for every address, with a notice.
+/// A shell has one connection, and refuses any address that it does not lead to. The built-in
+/// engine has MongoDB's default address.
 extension Shell {
   private static let defaultHosts = ["localhost", "127.0.0.1", "[::1]"].flatMap {
     [$0, $0 + ":27017"]
   }
+
+  /// The options of an address that cannot change a result of the built-in engine, in lowercase.
+  private static let transportOptions: Set<String> = [
+    "appname", "authsource", "compressors", "connecttimeoutms", "directconnection", "maxpoolsize",
+    "minpoolsize", "retryreads", "retrywrites", "serverselectiontimeoutms",
+  ]
 
   /// Checks that the shell's connection can serve an address.
   /// - Parameter address: a URL, `HOST[:PORT][/DATABASE]` or a database on the default host.
@@ -26,15 +32,33 @@ extension Shell {
       of: ArraySlice(rest[authority.endIndex...].dropFirst().utf8))
     if server != nil {
       try send(.connect, [url])
-    } else if engine.environment.strictness.isOn, !Self.defaultHosts.contains(hosts) {
+    } else if Self.defaultHosts.contains(hosts) {
+      let login = authority[..<(authority.lastIndex(of: "@") ?? authority.startIndex)]
+      let options = url.drop { $0 != "?" }.dropFirst()
+      try apply(login: login, options: options, at: database, by: method)
+    } else {
       throw realm.unsupported("\(method)() cannot reach another server: use \\connect ADDRESS")
-    } else if hasHost {
-      let notice =
-        "\(method)() ignores the host, login and options of its address, and uses the built-in "
-        + "engine; \\connect ADDRESS reaches a real server"
-      if !notices.contains(notice) { notices.append(notice) }
     }
     return database.isEmpty ? "test" : database
+  }
+
+  /// Logs in to the built-in engine as an address asks, and refuses options that would be ignored.
+  private func apply(login: Substring, options: Substring, at database: String, by method: String)
+    throws(ScriptError)
+  {
+    func decoded(_ text: Substring) -> String { PercentEncoding.text(of: ArraySlice(text.utf8)) }
+    var source = database.isEmpty ? "admin" : database
+    for option in options.split(separator: "&") {
+      let name = option.prefix { $0 != "=" }
+      guard Self.transportOptions.contains(name.lowercased()) || option == "replicaSet=rs0" else {
+        throw realm.unsupported("\(method)() does not support the option \(name) in an address")
+      }
+      if name.lowercased() == "authsource" { source = decoded(option.dropFirst(name.count + 1)) }
+    }
+    guard !login.isEmpty else { return }
+    let user = login.prefix { $0 != ":" }
+    let password = login.dropFirst(user.count + 1)
+    try logIn([.string(decoded(user)), .string(decoded(password))], at: source)
   }
 
   /// - Parameter credentials: a user name and a password, or an object with both.

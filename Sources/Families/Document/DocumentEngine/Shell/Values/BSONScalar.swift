@@ -5,8 +5,14 @@ import JavaScript
 /// A BSON value with no JavaScript equivalent, such as `ObjectId('…')` or `Long('5')`.
 final class BSONScalar: HostObject {
   let value: BSONValue
+  /// **Source:** js-bson 6, whose `Long` and `Decimal128` have no `valueOf`. The `NumberLong` of
+  /// MongoDB's server-side scripts has one.
+  let lacksValueOf: Bool
 
-  init(_ value: BSONValue) { self.value = value }
+  init(_ value: BSONValue, isOnServer: Bool = false) {
+    self.value = value
+    lacksValueOf = value.type == .decimal128 || value.type == .int64 && !isOnServer
+  }
 
   var className: String { BSONClass(value.type).rawValue }
 
@@ -36,17 +42,13 @@ final class BSONScalar: HostObject {
     }
   }
 
-  /// The primitive value for operators. Numeric types become numbers, so that `doc.views + 1` adds.
+  /// The primitive value for operators. Numeric types become numbers.
   func primitive(in realm: Realm) -> ScriptValue? {
     switch value {
     case .int64, .int32, .double, .decimal128: .number(value.double ?? .nan)
     case .objectID(let id): .string(id.text)
     default: .string(plainText)
     }
-  }
-
-  var decimal: BigDecimal? {
-    if case .decimal128(let number) = value { number.bigDecimal } else { nil }
   }
 
   /// The result of `toString()`.

@@ -201,7 +201,8 @@ extension Shell {
 
   /// Wraps a BSON value that has no JavaScript equivalent.
   func scalar(_ value: BSONValue) -> ScriptValue {
-    .object(realm.object(of: BSONScalar(value), prototype: prototype(BSONClass(value.type))))
+    let scalar = BSONScalar(value, isOnServer: openedDocuments != nil)
+    return .object(realm.object(of: scalar, prototype: prototype(BSONClass(value.type))))
   }
 
   // MARK: - Results
