@@ -6,7 +6,7 @@ import Workbench
 
 // Handles the Bolt messages for queries and transactions.
 extension BoltHandler {
-  /// The names that are accepted for the single database.
+  /// The empty name stands for the default database.
   private static let databaseNames: Set<String> = ["", "neo4j", "system"]
 
   static func validationError(ofDatabase text: String) -> EngineError? {
@@ -30,9 +30,12 @@ extension BoltHandler {
     return opened
   }
 
+  private var isOnSystem: Bool { DatabaseName(database).name == "system" }
+
   private func queryOptions(_ options: Value) throws(EngineError) -> CypherRequest.Options {
     var result = defaults
     try result.read(options)
+    result.isOnSystem = isOnSystem
     if isInCluster() { result.requiredTransactionID = try requiredTransactionID(options) }
     return result
   }
@@ -103,7 +106,7 @@ extension BoltHandler {
     }
     var fields = [
       ("t_last", milliseconds(since: result.availableNanoseconds)),
-      ("db", PackStreamWriter.encoded(.text("neo4j"))),
+      ("db", PackStreamWriter.encoded(.text(isOnSystem ? "system" : "neo4j"))),
     ]
     if transaction == nil { fields.append(("bookmark", bookmark)) }
     succeed(PackStreamWriter.map(result.summary, adding: fields))

@@ -194,6 +194,8 @@ import Workbench
     let count = "MATCH (a:A) RETURN count(a)"
     #expect(try run(count, ["db": "shop@x"], from: socket)[1] == "record [1]")
     #expect(try run(count, ["db": "neo4j"], from: socket)[1] == "record [0]")
+    #expect(try run(count, ["db": "system"], from: connect())[0].contains("SemanticError"))
+    #expect(try run("CALL db.ping()", ["db": "system"], from: socket)[2].contains("system"))
     #expect(try run(count, ["db": "shop"], from: socket)[0].contains("DatabaseNotFound"))
   }
 }

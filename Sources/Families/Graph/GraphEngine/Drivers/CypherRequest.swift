@@ -11,6 +11,8 @@ package struct CypherRequest: Request {
     /// Whether date-times use UTC seconds even though the version is 4.4.
     var usesUTC = false
     package var isReadOnly = false
+    /// Whether the request is for the `system` database.
+    package var isOnSystem = false
     var timeoutMilliseconds: Int64?
     /// In a cluster, the transaction that the server must have applied before the request runs.
     package var requiredTransactionID = 0
@@ -88,6 +90,7 @@ package struct CypherRequest: Request {
     func flag(_ name: String) -> Bool { stored[name]?.isTrue ?? false }
     options = Options(isLegacy: flag("legacy"), usesUTC: flag("utc"))
     (options.isReadOnly, beginsTransaction) = (flag("read"), flag("begin"))
+    options.isOnSystem = flag("system")
     if case .integer(let limit)? = stored["timeout"], limit > 0 {
       options.timeoutMilliseconds = limit
     }
@@ -113,7 +116,7 @@ package struct CypherRequest: Request {
   package var storedWords: [[UInt8]] {
     let flags = [
       ("legacy", options.isLegacy), ("utc", options.usesUTC), ("read", options.isReadOnly),
-      ("begin", beginsTransaction),
+      ("begin", beginsTransaction), ("system", options.isOnSystem),
     ]
     var fields = GraphMap(pairs: flags.filter(\.1).map { ($0.0, .boolean(true)) })
     if let limit = options.timeoutMilliseconds { fields.set("timeout", .integer(limit)) }

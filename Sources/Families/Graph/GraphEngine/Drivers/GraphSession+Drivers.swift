@@ -21,7 +21,7 @@ extension GraphSession {
       return outcome
     }
     hiddenNotifications = options.hiddenNotifications
-    isReadOnly = options.isReadOnly
+    (isReadOnly, isOnSystem) = (options.isReadOnly, options.isOnSystem)
     packedForm = .init(
       hasElementIDs: !options.isLegacy, usesUTC: !options.isLegacy || options.usesUTC)
     let start = now - database.environment.time.queuedMilliseconds

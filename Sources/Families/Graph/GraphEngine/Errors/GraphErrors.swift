@@ -93,6 +93,13 @@ extension EngineError {
       "Schema changes and writes can't be in one transaction", hint: ":commit first")
   }
 
+  static func needsUserDatabase() -> EngineError {
+    EngineError(
+      "SemanticError", .usage,
+      "This Cypher command can only be executed in a user database, not in the system database.",
+      hint: "The graph is in the database neo4j. At the prompt, :use neo4j selects it.")
+  }
+
   static func databaseNotFound(_ name: String) -> EngineError {
     EngineError(
       "DatabaseNotFound", .reference,

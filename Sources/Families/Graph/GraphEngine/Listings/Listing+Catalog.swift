@@ -24,8 +24,7 @@ extension Listing {
     Column("name") { .text($0.name) },
     Column("description") { .text($0.summary) },
     Column("mode") { .text($0.isWriting ? "WRITE" : $0.name.hasPrefix("dbms.") ? "DBMS" : "READ") },
-    // `system` is another name for the one database.
-    Column("worksOnSystem") { _ in .boolean(true) },
+    Column("worksOnSystem") { .boolean(GraphProcedure.worksOnSystem($0.name)) },
     Column("signature", isDefault: false) { .text($0.signature) },
     Column("argumentDescription", isDefault: false) {
       .list($0.parameters.map { field($0.name, $0.type, or: $0.defaultValue) })

@@ -20,13 +20,14 @@ extension CypherParser {
   private mutating func part() throws(EngineError) -> Query.Part {
     let start = index
     var clauses: [Clause] = []
-    if take("USE") { try checkGraphName() }
+    let hasUseClause = take("USE")
+    if hasUseClause { try checkGraphName() }
     while let clause = try clause() { clauses.append(clause) }
     guard !clauses.isEmpty else { throw unexpected("a clause, such as MATCH or RETURN") }
-    return Query.Part(clauses: clauses, span: span(from: start))
+    return Query.Part(clauses: clauses, span: span(from: start), hasUseClause: hasUseClause)
   }
 
-  /// `USE neo4j` selects the only database.
+  /// `USE neo4j` selects the only graph.
   private mutating func checkGraphName() throws(EngineError) {
     let start = index
     _ = take("GRAPH")

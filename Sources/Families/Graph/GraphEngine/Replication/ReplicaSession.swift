@@ -22,6 +22,7 @@ package final class ReplicaSession {
     graphSession = GraphSession(name: name, replica.database)
     guard let old = previous?.graphSession else { return }
     graphSession.parameters = old.parameters
+    graphSession.usesSystemDatabase = old.usesSystemDatabase
     (graphSession.isInReadMode, graphSession.bookmark) = (old.isInReadMode, old.bookmark)
   }
 

@@ -20,6 +20,10 @@ final class GraphSession: Session {
   var isReadOnly = false
   /// Set by `:access-mode read`.
   var isInReadMode = false
+  /// Set by `:use system`.
+  var usesSystemDatabase = false
+  /// Whether the running statement was sent to the `system` database.
+  var isOnSystem = false
   /// In a cluster, the last transaction that this session has committed or seen.
   var bookmark = Bookmark(transactionID: 0)
   /// The schema changes of the open transaction. They take effect when it commits.
@@ -56,6 +60,7 @@ final class GraphSession: Session {
   func execute(_ statement: Span<UInt8>, parameters: Parameters) throws(EngineError) -> Outcome {
     try checkFree()
     (packedForm, isReadOnly, queryDeadlineMilliseconds) = (nil, isInReadMode, nil)
+    isOnSystem = usesSystemDatabase
     if transaction == nil { metadata = GraphMap() }
     var text = statement.withUnsafeBufferPointer { Array($0) }
     files = StatementFiles(takenFrom: &text)
@@ -127,6 +132,7 @@ final class GraphSession: Session {
   }
 
   private func dispatch(_ text: [UInt8], _ parameters: GraphMap) throws(EngineError) -> Outcome {
+    if isOnSystem { try checkSystemStatement(text) }
     if !ineffectiveSettings.used.isEmpty { ineffectiveSettings.used = [] }
     if packedForm == nil, let command = ShellCommand(text) { return try run(command) }
     // `:auto` belongs to Neo4j's shells, which remove it.
@@ -423,7 +429,8 @@ final class GraphSession: Session {
     let settings = parameters.entries.map {
       ":param \(ValueText.name($0.name)) => \(GraphWriter.literal($0.value))"
     }
-    return isInReadMode ? settings + [":access-mode read"] : settings
+    return settings + (isInReadMode ? [":access-mode read"] : [])
+      + (usesSystemDatabase ? [":use system"] : [])
   }
 }
 

@@ -98,9 +98,7 @@ extension GraphSession {
       return .tag("OK", notices: [])
     case .accessMode(let mode): return try changeAccessMode(to: mode)
     case .bookmark(let text): return try changeBookmark(to: text)
-    case .use(let name):
-      guard ["neo4j", "system", ""].contains(name) else { throw .databaseNotFound(name) }
-      return .tag("OK", notices: [])
+    case .use(let name): return try changeDatabase(to: name)
     case .play(let name):
       guard let graph = BundledGraph(rawValue: name.lowercased()) else {
         let names = BundledGraph.allCases.map(\.rawValue)
@@ -134,6 +132,17 @@ extension GraphSession {
       .map { row("INDEX", $0.name, $0.labels, $0.keys) }
     let constraints = schema.constraints.map { row($0.kind.name, $0.name, [$0.label], $0.keys) }
     return (indexes + constraints).sorted { $0[1] < $1[1] }
+  }
+
+  private func changeDatabase(to name: String) throws(EngineError) -> Outcome {
+    guard ["neo4j", "system", ""].contains(name) else { throw .databaseNotFound(name) }
+    guard transaction == nil || usesSystemDatabase == (name == "system") else {
+      throw EngineError(
+        "usage", .usage, "the database cannot change while a transaction is open",
+        hint: "Run :commit or :rollback first.")
+    }
+    usesSystemDatabase = name == "system"
+    return .tag("OK", notices: [])
   }
 
   private func changeAccessMode(to mode: String) throws(EngineError) -> Outcome {

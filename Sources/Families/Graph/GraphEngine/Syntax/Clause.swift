@@ -176,6 +176,7 @@ struct Query: Equatable, Sendable {
   struct Part: Equatable, Sendable {
     var clauses: [Clause]
     var span: CypherSpan
+    var hasUseClause = false
   }
 
   var parts: [Part]
