@@ -155,6 +155,8 @@ struct AdminCommandLine {
 
   func named(_ name: String) -> String? { values[name] }
 
+  var userName: String { arguments.option("--username") ?? User.guestName }
+
   /// The password to log in with; nil if none is given, or `--password` is that of a new user.
   var loginPassword: String? {
     let isForNewUser = kind == "user" && !arguments.words.contains { $0.hasPrefix("password=") }

@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// Implements `rabbitmqadmin`. Each invocation runs the equivalent command on a temporary
-/// connection.
+/// Implements `rabbitmqadmin`. An invocation runs the equivalent command on a temporary
+/// connection, or the equivalent command of `rabbitmqctl`.
 enum AdminTool {
   static let name = "rabbitmqadmin"
   /// What each `ackmode` does with the fetched messages.
@@ -19,17 +19,20 @@ enum AdminTool {
     let line = try AdminCommandLine(parts)
     let broker = session.engine.broker
     let host = line.named("vhost") ?? VirtualHost.defaultName
-    let user = line.arguments.option("--username") ?? User.guestName
+    let user = line.userName
     do throws(EngineError) {
       if let password = line.loginPassword,
         !Password.matches(password, for: broker.metadata.users[user]?.passwordHash ?? [])
       {
         throw .loginRefused
       }
-      if let account = broker.metadata.users[user] { try checkTags(of: account, line) }
-      let outcome = try session.engine.withConnection(named: name, user: user, host: host) {
-        (session) throws(EngineError) in try run(line, session)
-      }
+      guard let account = broker.metadata.users[user] else { throw .loginRefused }
+      try checkTags(of: account, line)
+      let outcome =
+        needsPermissions(account, line)
+        ? try session.engine.withConnection(named: name, user: user, host: host) {
+          (session) throws(EngineError) in try run(line, session)
+        } : try run(line, session)
       if line.arguments.isSet("--quiet"), case .tag(_, let notices) = outcome {
         return .tag("", notices: notices)
       }
@@ -56,6 +59,17 @@ enum AdminTool {
     throw .amqp(
       .accessRefused, "user '\(user.name)' does not have the \(tag) tag",
       hint: "rabbitmqctl set_user_tags \(user.name) \(tag)")
+  }
+
+  /// Whether the user needs permissions in the virtual host. As in the management API, a tag is
+  /// enough for administration and monitoring.
+  private static func needsPermissions(_ user: User, _ line: AdminCommandLine) -> Bool {
+    switch (line.verb, line.kind) {
+    case ("list", _), ("show", _): !user.isMonitor
+    case (_, "vhost"), (_, "user"), (_, "permission"), (_, "policy"), ("close", _):
+      !user.isAdministrator
+    default: true
+    }
   }
 
   private static func run(_ line: AdminCommandLine, _ session: QueueSession)
@@ -118,7 +132,7 @@ enum AdminTool {
           isExchange ? "exchange.bind" : "queue.bind", try requiredArgument("destination", line),
           try requiredArgument("source", line),
         ] + forwardedArguments(["routing_key", "arguments"], line))
-    case "vhost": _ = try control(["add_vhost", try requiredArgument("name", line)], line, session)
+    case "vhost": try addHost(try requiredArgument("name", line), line, session)
     case "user":
       let name = try requiredArgument("name", line)
       _ = try control(["add_user", name, try requiredArgument("password", line)], line, session)
@@ -143,6 +157,17 @@ enum AdminTool {
         ], line, session)
     }
     return .tag("\(kind) declared", notices: [])
+  }
+
+  /// The user who creates a virtual host gets all permissions in it.
+  private static func addHost(_ host: String, _ line: AdminCommandLine, _ session: QueueSession)
+    throws(EngineError)
+  {
+    let broker = session.engine.broker
+    guard broker.metadata.hosts[host] == nil else { return }
+    _ = try control(["add_vhost", host], line, session)
+    let words = ["-p", host, "--", "set_permissions", line.userName, ".*", ".*", ".*"]
+    _ = try ControlTool.run(words.map { Array($0.utf8) }[...], [], session)
   }
 
   private static func delete(_ kind: String, _ line: AdminCommandLine, _ session: QueueSession)
