@@ -113,4 +113,22 @@ import Testing
     try client.crash(&random)
     #expect(client.engine.queries.running[0].warnings.count == 1)
   }
+
+  @Test func `only a source of an earlier release stores numbers as text`() throws {
+    var random = SeededRandom(seed: 1)
+    let client = try Client()
+    try client.run("topic create old partitions=1")
+    var set = ChangeSet()
+    let text = "CREATE STREAM old (n INT) WITH (KAFKA_TOPIC='old', VALUE_FORMAT='KAFKA');"
+    set.add(.defined(name: "OLD", statement: text))
+    try client.engine.broker.commit(set)
+    try client.run("produce old acks=all 1234")
+    try client.crash(&random)
+    try client.run("SET 'auto.offset.reset'='earliest';")
+    try client.run("CREATE STREAM copy AS SELECT n FROM old;")
+    try client.crash(&random)
+    try client.run("INSERT INTO old VALUES (7);")
+    #expect(try client.values(of: "old").flatMap { $0 } == ["1234", "7"])
+    #expect(try client.values(of: "COPY").flatMap { $0 }.last == "\0\0\0\u{7}")
+  }
 }

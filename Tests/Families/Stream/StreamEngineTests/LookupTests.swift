@@ -20,7 +20,8 @@ import Testing
       let client = try Client()
       try client.run("topic create t partitions=2 cleanup.policy=compact,delete")
       try client.run(
-        "CREATE TABLE t (k INT PRIMARY KEY, v INT) WITH (KAFKA_TOPIC='t', " + Self.options)
+        "CREATE TABLE t (k INT PRIMARY KEY, v INT) WITH (KAFKA_TOPIC='t', KEY_FORMAT='DELIMITED', "
+          + Self.options)
       for step in 0..<24 {
         let (key, log) = (random.below(4), "t/\(random.below(2))")
         let statements =

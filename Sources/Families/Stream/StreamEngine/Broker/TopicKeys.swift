@@ -11,6 +11,7 @@ enum TopicKeys {
     "the compression codec; producer keeps the producer's codec")
   static let deleteRetentionMs = ConfigurationKey.number(
     "delete.retention.ms", 86_400_000, "how long compaction keeps tombstones")
+  static let flushMs = ConfigurationKey.number("flush.ms", .max, "the maximum time between syncs")
   static let flushMessages = ConfigurationKey.number(
     "flush.messages", .max, "sync after this many records, regardless of acks", atLeast: 1)
   static let indexIntervalBytes = ConfigurationKey.number(
@@ -57,7 +58,7 @@ enum TopicKeys {
 
   static let all: [ConfigurationKey] =
     ([
-      cleanupPolicy, compressionType, deleteRetentionMs, downConversion, flushMessages,
+      cleanupPolicy, compressionType, deleteRetentionMs, downConversion, flushMessages, flushMs,
       indexIntervalBytes, maxCompactionLagMs, maxMessageBytes, minCleanableDirtyRatio,
       minCompactionLagMs, minInSyncReplicas, retentionBytes, retentionMs, retentionRecords,
       segmentBytes, segmentMs, timestampAfter, timestampBefore, timestampDifference, timestampType,
@@ -67,7 +68,6 @@ enum TopicKeys {
 
   private static let idle: [ConfigurationKey] = [
     .number("file.delete.delay.ms", 60_000, "how long deleted files stay"),
-    .number("flush.ms", .max, "the maximum time between syncs"),
     throttled("follower"), throttled("leader"),
     .number("local.retention.bytes", -2, "retention.bytes with tiered storage", atLeast: -2),
     .number("local.retention.ms", -2, "retention.ms with tiered storage", atLeast: -2),

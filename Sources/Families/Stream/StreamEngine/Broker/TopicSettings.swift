@@ -38,7 +38,8 @@ struct TopicSettings: Equatable, Sendable {
     )
     indexIntervalBytes = Int(all.number(TopicKeys.indexIntervalBytes))
     maxMessageSizeBytes = Int(all.number(TopicKeys.maxMessageBytes))
-    flushCount = all.number(TopicKeys.flushMessages)
+    // Syncing every write meets any limit on the time between syncs.
+    flushCount = all.number(TopicKeys.flushMs) < .max ? 1 : all.number(TopicKeys.flushMessages)
     usesAppendTime = all.text(TopicKeys.timestampType) == "LogAppendTime"
     let codec = all.text(TopicKeys.compressionType)
     compression = codec == "uncompressed" ? CompressionType.none : CompressionType(named: codec)

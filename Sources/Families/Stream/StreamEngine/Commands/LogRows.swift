@@ -66,7 +66,7 @@ final class LineRows: RowSource {
   let tag: String? = nil
   let notices: [Notice]
   private let feed: RecordFeed?
-  private let line: (StreamEngine.PolledRecord) -> [UInt8]
+  private let line: (StreamEngine.PolledRecord) throws(EngineError) -> [UInt8]
   private var lines: [String]
   /// Records already read from the feed that did not fit into the last batch.
   private var pending: ArraySlice<StreamEngine.PolledRecord> = []
@@ -75,7 +75,7 @@ final class LineRows: RowSource {
   /// - Parameter line: formats a record as bytes, without a trailing newline.
   init(
     _ feed: RecordFeed, notices: [Notice] = [],
-    _ line: @escaping (StreamEngine.PolledRecord) -> [UInt8]
+    _ line: @escaping (StreamEngine.PolledRecord) throws(EngineError) -> [UInt8]
   ) {
     self.feed = feed
     self.line = line
@@ -98,7 +98,7 @@ final class LineRows: RowSource {
       if pending.isEmpty { pending = try feed.next()[...] }
       var sizeBytes = 0
       while sizeBytes < Self.batchSizeBytesMax, let polled = pending.popFirst() {
-        let bytes = line(polled)
+        let bytes = try line(polled)
         sizeBytes += bytes.count
         batch.append(bytes)
       }

@@ -111,8 +111,17 @@ struct ConsoleReader {
 /// **Source:** Kafka 3.7, `DefaultMessageFormatter`.
 struct ConsoleFormat {
   private let properties: ConsoleProperties
+  /// The deserializers of numbers, for `key` and `value`.
+  private let numbers: [String: KafkaNumber]
 
   init(_ values: [String: String]) throws(EngineError) {
+    var (values, numbers) = (values, [String: KafkaNumber]())
+    for part in ["key", "value"] {
+      let name = "\(part).deserializer"
+      numbers[part] = values[name].flatMap { KafkaNumber(deserializer: $0) }
+      if numbers[part] != nil { values[name] = nil }
+    }
+    self.numbers = numbers
     properties = try ConsoleProperties(
       values,
       flags: ["timestamp", "partition", "offset", "headers", "key", "value"].map { "print.\($0)" },
@@ -123,7 +132,17 @@ struct ConsoleFormat {
     properties.flag("print.\(what)") ?? (what == "value")
   }
 
-  func line(_ polled: StreamEngine.PolledRecord) -> [UInt8] {
+  private func deserialized(_ bytes: [UInt8]?, _ part: String) throws(EngineError) -> [UInt8]? {
+    guard let bytes, let number = numbers[part] else { return bytes }
+    guard let text = number.value(of: bytes)?.plainText else {
+      throw .kafka(
+        "SerializationException", .usage,
+        "Size of data received by \(number.rawValue)Deserializer is not \(number.sizeBytes)")
+    }
+    return Array(text.utf8)
+  }
+
+  func line(_ polled: StreamEngine.PolledRecord) throws(EngineError) -> [UInt8] {
     let message = polled.message
     let null = properties.bytes("null.literal") ?? Array("null".utf8)
     var parts: [[UInt8]] = []
@@ -136,8 +155,8 @@ struct ConsoleFormat {
       parts.append(
         headers.isEmpty ? Array("NO_HEADERS".utf8) : Array(headers.joined(separator: separator)))
     }
-    if shows("key") { parts.append(message.key ?? null) }
-    if shows("value") { parts.append(message.value ?? null) }
+    if shows("key") { parts.append(try deserialized(message.key, "key") ?? null) }
+    if shows("value") { parts.append(try deserialized(message.value, "value") ?? null) }
     return Array(parts.joined(separator: properties.bytes("key.separator") ?? [0x09]))
   }
 }

@@ -47,7 +47,7 @@ extension KafkaCLI {
     try session.send(
       messages, to: try options.required("--topic"),
       try Self.honored(settings, among: ProduceCommands.settings))
-    return .tag("", notices: fileNotices)
+    return .tag("", notices: [])
   }
 
   // MARK: - kafka-console-consumer
@@ -81,7 +81,7 @@ extension KafkaCLI {
         throw .usage("Option \(name) can't be used with a group")
       }
       let feed = try poll(topics.map(\.name), as: group, countMax, settings)
-      return .rows(LineRows(feed, notices: fileNotices, format.line))
+      return .rows(LineRows(feed, format.line))
     }
     var logs = topics.flatMap(\.partitions)
     if let number = try options.number("--partition"), let topic = topics.first {
@@ -95,7 +95,7 @@ extension KafkaCLI {
     let feed = try feed(
       of: logs, from: logs.map { from == "latest" ? $0.highWatermark : offset },
       isCommittedOnly: isCommittedOnly, countMax: countMax)
-    var notices = fileNotices
+    var notices: [Notice] = []
     if from == "latest", !isFollowing {
       notices.append(
         Notice(

@@ -59,13 +59,6 @@ struct KafkaCLI {
     .rows(LineRows(lines, notices: notices))
   }
 
-  /// Notices that a client configuration file was not read.
-  var fileNotices: [Notice] {
-    ["--producer.config", "--consumer.config", "-F"].filter(options.has).map {
-      "the \($0) file is not read, so its settings have no effect"
-    }
-  }
-
   // MARK: - Transactions and performance
 
   func transactions() throws(EngineError) -> Outcome {

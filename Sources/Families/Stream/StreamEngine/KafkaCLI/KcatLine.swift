@@ -80,7 +80,7 @@ struct KcatLine {
     try session.send(
       messages, to: try topicName(), try settings(among: ProduceCommands.settings),
       partition: try partition())
-    return .tag("", notices: shell.fileNotices)
+    return .tag("", notices: [])
   }
 
   // MARK: - Consuming
@@ -112,7 +112,7 @@ struct KcatLine {
     }
     let feed = try shell.feed(
       of: logs, from: starts, isCommittedOnly: isCommittedOnly, countMax: try countMax())
-    return .rows(LineRows(feed, notices: shell.fileNotices, line))
+    return .rows(LineRows(feed, line))
   }
 
   private func consume(as group: String) throws(EngineError) -> Outcome {
@@ -124,7 +124,7 @@ struct KcatLine {
     var settings = try settings(among: ClientKeys.consumer)
     settings["auto.offset.reset"] = settings["auto.offset.reset"] ?? "earliest"
     let feed = try shell.poll(options.words, as: group, try countMax(), settings)
-    return .rows(LineRows(feed, notices: shell.fileNotices, line))
+    return .rows(LineRows(feed, line))
   }
 
   /// The text printed for a null key or value.

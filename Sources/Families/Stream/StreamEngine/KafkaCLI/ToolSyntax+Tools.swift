@@ -27,8 +27,11 @@ extension KafkaCLILine.Tool {
 extension ToolSyntax {
   /// Connection and authentication options. They are ignored, because a line always runs against
   /// this engine.
-  private static let connection =
-    "--bootstrap-server=* --broker-list=* --zookeeper=* --bootstrap-controller=* --command-config= "
+  private static let servers =
+    "--bootstrap-server=* --broker-list=* --zookeeper=* --bootstrap-controller=* "
+  /// The file of an administration tool only configures its connection. That of a producer or
+  /// consumer can change results, so those tools refuse it.
+  private static let connection = servers + "--command-config= "
 
   /// The targets of `--reset-offsets`.
   static let resetTargets = [
@@ -54,21 +57,22 @@ extension ToolSyntax {
 
   fileprivate static let consoleProducer = ToolSyntax(
     // Records are sent at once and in one step, so timeouts, retries and buffers have no effect.
-    common: connection + """
+    common: servers + """
       --topic= --property=* --producer-property=* --request-required-acks= --compression-codec=?
-      --batch-size= --max-partition-memory-bytes= --producer.config= --sync --timeout=
+      --batch-size= --max-partition-memory-bytes= --sync --timeout=
       --request-timeout-ms= --max-block-ms= --message-send-max-retries= --retry-backoff-ms=
       --metadata-expiry-ms= --max-memory-bytes= --socket-buffer-size=
-      """, unsupported: "--line-reader --reader-config")
+      """, unsupported: "--line-reader --reader-config --producer.config --command-config")
 
   fileprivate static let consoleConsumer = ToolSyntax(
     // The consumer never waits, and formatting never fails.
-    common: connection + """
+    common: servers + """
       --topic= --group= --partition= --offset= --from-beginning --max-messages= --isolation-level=
       --property=* --formatter-property=* --consumer-property=* --key-deserializer=
-      --value-deserializer= --consumer.config= --timeout-ms= --skip-message-on-error --include=
+      --value-deserializer= --timeout-ms= --skip-message-on-error --include=
       --whitelist= --formatter=
-      """, unsupported: "--formatter-config --enable-systest-events",
+      """,
+    unsupported: "--formatter-config --enable-systest-events --consumer.config --command-config",
     exclusive: [
       "--group --partition", "--group --offset", "--from-beginning --offset",
       "--topic --include --whitelist", "--partition --include --whitelist",
@@ -154,29 +158,29 @@ extension ToolSyntax {
     ], common: connection, unsupported: "abort find-hanging")
 
   fileprivate static let producerTest = ToolSyntax(
-    common: connection + """
-      --topic= --num-records= --record-size= --throughput= --producer-props=* --producer.config= ...
+    common: servers + """
+      --topic= --num-records= --record-size= --throughput= --producer-props=* ...
       """,
     unsupported: """
       --payload-file --payload-delimiter --print-metrics --transactional-id
-      --transaction-duration-ms
+      --transaction-duration-ms --producer.config --command-config
       """)
 
   fileprivate static let consumerTest = ToolSyntax(
     // Kafka itself ignores the thread counts.
-    common: connection + """
-      --topic= --messages= --num-records= --consumer.config= --timeout= --threads=
+    common: servers + """
+      --topic= --messages= --num-records= --timeout= --threads=
       --num-fetch-threads= --socket-buffer-size=
       """,
     unsupported: """
       --group --from-latest --fetch-size --print-metrics --show-detailed-stats --hide-header
-      --reporting-interval --date-format
+      --reporting-interval --date-format --consumer.config --command-config
       """, exclusive: ["--messages --num-records"])
 
   fileprivate static let kcat = ToolSyntax(
     actions: [
       "-C": "-t= -p= -o= -c= -f= -K= -J -Z", "-P": "-t= -p= -k= -K= -H=* -z= -c= -l= -Z",
       "-G=": "-o= -c= -f= -K= -J -Z ...", "-L": "-t=", "-Q": "-t=",
-    ], common: "-b=* -F= -X=* -m= -d=* -e -E -q -u -v", unsupported: "-D -s -r -T -O -M -U -V -h",
+    ], common: "-b=* -X=* -m= -d=* -e -E -q -u -v", unsupported: "-F -D -s -r -T -O -M -U -V -h",
     exclusive: ["-J -f"])
 }

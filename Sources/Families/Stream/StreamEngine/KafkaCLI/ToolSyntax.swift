@@ -35,6 +35,13 @@ struct ToolSyntax: Sendable {
   /// The options that print information about any tool and run nothing else.
   static let informationalOptions = ["--help", "--version"]
 
+  /// Hints for the options that name a file of client settings.
+  private static let alternatives = [
+    "--producer.config": "Give each setting with --producer-property or --producer-props.",
+    "--consumer.config": "Give the console consumer each setting with --consumer-property.",
+    "-F": "Give each setting with -X NAME=VALUE.",
+  ]
+
   private let actions: [(action: Option, options: [Option])]
   private let common: [Option]
   /// Options of the real tool that are not implemented.
@@ -77,7 +84,7 @@ struct ToolSyntax: Sendable {
   func option(named name: String) throws(EngineError) -> Option {
     if let option = supported.first(where: { $0.name == name }) { return option }
     if unsupported.contains(where: { $0.name == name }) {
-      throw KafkaCLI.unsupported("Option \(name) is not supported")
+      throw KafkaCLI.unsupported("Option \(name) is not supported", hint: Self.alternatives[name])
     }
     var error = EngineError.usage("\(name.prefix(60)) is not a recognized option")
     error.hint = NearestName.hint(name, among: supported.map(\.name))

@@ -88,16 +88,25 @@ extension QueryRunner {
     let notices: [Notice] =
       isFromBeginning
       ? [] : ["PRINT does not wait for new records; use PRINT \(name) FROM BEGINNING;"]
+    // ksqlDB guesses the formats from the bytes. A source over the topic knows them.
+    let source = sources.values.filter { $0.topic == name }.min { $0.name < $1.name }
     return .rows(
       LineRows(feed, notices: notices) { [schemas] polled in
         let message = polled.message
-        func text(_ bytes: [UInt8]?) -> String {
+        func text(_ bytes: [UInt8]?, _ number: KafkaNumber?, _ window: QuerySource.Window? = nil)
+          -> String
+        {
           guard let bytes else { return "<null>" }
+          let head = QueryKey.withoutWindow(bytes, window)
+          if let digits = number?.value(of: head)?.plainText {
+            return digits + String(decoding: bytes[head.count...], as: UTF8.self)
+          }
           return schemas.json(of: bytes)?.serialized() ?? String(decoding: bytes, as: UTF8.self)
         }
         return Array(
           ("rowtime: \(InstantText.text(ofMilliseconds: message.timestamp)), key: "
-            + "\(text(message.key)), value: \(text(message.value)), partition: "
+            + "\(text(message.key, source?.keyNumber, source?.window)), value: "
+            + "\(text(message.value, source?.valueNumber)), partition: "
             + "\(polled.partition.partition)").utf8)
       })
   }

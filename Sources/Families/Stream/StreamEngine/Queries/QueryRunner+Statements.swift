@@ -87,7 +87,7 @@ extension QueryRunner {
     }
     source = try registering(source, in: &set)
     let statement = isInferred ? source.statement : String(decoding: text, as: UTF8.self)
-    set.add(.defined(name: source.name, statement: statement))
+    set.add(.defined(name: source.name, statement: Self.stored(statement, of: source)))
     try broker.commit(set)
     add(source)
     try assignNewTopics(of: set)
@@ -164,7 +164,7 @@ extension QueryRunner {
     if !query.plan.joins.isEmpty { try stageChangelog(query.joinChangelog, in: &set) }
     let isFromStart = session.configuration.text(ClientKeys.offsetReset) == "earliest"
     try stageStart(of: query, isFromStart: isFromStart, in: &set)
-    set.add(.defined(name: query.id, statement: query.statement))
+    set.add(.defined(name: query.id, statement: Self.stored(query.statement, of: query.sink)))
     try broker.commit(set)
     if query.insertedOutputs == nil { add(query.sink) }
     add(query)
@@ -262,7 +262,7 @@ extension QueryRunner {
     var source = query.sink
     if query.insertedOutputs == nil {
       source.queryID = nil
-      set.add(.defined(name: source.name, statement: source.statement))
+      set.add(.defined(name: source.name, statement: Self.stored(source.statement, of: source)))
     }
     try broker.commit(set)
     remove(query)

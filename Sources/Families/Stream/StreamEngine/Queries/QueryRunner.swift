@@ -45,14 +45,26 @@ final class QueryRunner {
   /// Whether a disk error stopped a query, which must then be retried even without new records.
   var hasDiskFailure: Bool { running.contains { failures[$0.id]?.category == .device } }
 
-  private func load(definition name: String, _ statement: String) throws(EngineError) {
+  /// Begins each stored definition, except those with ``QuerySource/storesNumbersAsText``.
+  private static let versionComment = "-- stored definition, version 2\n"
+
+  /// The text that is stored for a statement that defines `source` or writes to it.
+  static func stored(_ statement: String, of source: QuerySource) -> String {
+    source.storesNumbersAsText ? statement : versionComment + statement
+  }
+
+  private func load(definition name: String, _ stored: String) throws(EngineError) {
     try schemas.refresh(broker)
+    let storesNumbersAsText = !stored.utf8.starts(with: Self.versionComment.utf8)
+    let statement = stored.replacingPrefix(Self.versionComment, with: "")
     switch try QueryParser.statement(Array(statement.utf8)) {
     case .createSource(let definition):
       sources[definition.name] = withSchema(try QuerySource(definition))
+      sources[definition.name]?.storesNumbersAsText = storesNumbersAsText
     case .createAs(let definition):
       let query = try query(definition, id: name, statement)
       query.sink = withSchema(query.sink)
+      query.sink.storesNumbersAsText = storesNumbersAsText
       sources[definition.name] = query.sink
       running.append(query)
     case .insertAs(let target, let select):

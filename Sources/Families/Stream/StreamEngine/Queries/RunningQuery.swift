@@ -241,7 +241,7 @@ final class RunningQuery {
         key.map { Murmur2.partition(of: $0, among: partitions.count) }
         ?? row.partition % partitions.count
       messages[number].append(
-        Message(timestamp: row.timestamp, key: key, value: values.map(sink.encoded)))
+        Message(timestamp: row.timestamp, key: key, value: values.flatMap(sink.encoded)))
     }
     return zip(partitions, messages).filter { !$1.isEmpty }
   }

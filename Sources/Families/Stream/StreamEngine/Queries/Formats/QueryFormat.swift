@@ -4,8 +4,7 @@ import EngineAPI
 enum QueryFormat: String, CaseIterable, Sendable {
   case json = "JSON"
   case delimited = "DELIMITED"
-  /// A single column without any framing. **Differs:** numbers are written as decimal text, for
-  /// readability.
+  /// A single column without any framing. ``KafkaNumber`` encodes numbers.
   case kafka = "KAFKA"
   case avro = "AVRO"
 

@@ -28,11 +28,23 @@ struct QuerySource: Equatable {
   /// The schema registry, used for Avro values.
   var registry: SchemaRegistry?
   var schemaID: Int32 = 0
+  /// Whether the `KAFKA` format stores numbers as decimal text, as in the topics of sources that
+  /// Loupe 0.4.0 or earlier defined.
+  var storesNumbersAsText = false
 
   var kind: String { isTable ? "TABLE" : "STREAM" }
   var isWindowed: Bool { window != nil }
   var keyColumns: [Column] { columns.filter(\.isKey) }
   var valueColumns: [Column] { columns.filter { !$0.isKey } }
+
+  /// The encodings of the key and the value, if they are binary numbers.
+  var keyNumber: KafkaNumber? { number(in: keyFormat, isKey: true) }
+  var valueNumber: KafkaNumber? { number(in: format, isKey: false) }
+
+  private func number(in format: QueryFormat, isKey: Bool) -> KafkaNumber? {
+    guard format == .kafka, !storesNumbersAsText else { return nil }
+    return columns.first { $0.isKey == isKey }.flatMap { KafkaNumber($0.type) }
+  }
 
   /// The pseudo columns, in the order in which they follow the declared columns in a row.
   var pseudoColumns: [String] {
@@ -46,15 +58,19 @@ struct QuerySource: Equatable {
   /// Deserializes a record into a row: the declared columns, then ``pseudoColumns``.
   /// - Returns: nil for a tombstone or a record that cannot be deserialized.
   func row(_ message: Message, partition: Int) -> [QueryValue]? {
-    message.value.flatMap { format.values($0, valueColumns, registry) }.flatMap {
-      row(message, partition: partition, values: $0)
-    }
+    guard let bytes = message.value else { return nil }
+    let values =
+      if let valueNumber { valueNumber.value(of: bytes).map { [$0] } } else {
+        format.values(bytes, valueColumns, registry)
+      }
+    return values.flatMap { row(message, partition: partition, values: $0) }
   }
 
   /// Builds a record's row from its value columns. Missing values are null.
   func row(_ message: Message, partition: Int, values: [QueryValue]) -> [QueryValue]? {
     var values = values[...]
     var keys = keyValues(message.key)[...]
+    if message.key != nil, keys.first == .null, keyNumber != nil { return nil }
     var row: [QueryValue] = []
     for column in columns {
       let value = column.isKey ? keys.popFirst() : values.popFirst()
@@ -84,6 +100,7 @@ struct QuerySource: Equatable {
     let columns = keyColumns
     guard !columns.isEmpty else { return [] }
     let bytes = key.map { QueryKey.withoutWindow($0, window) }
+    if let keyNumber { return [bytes.flatMap(keyNumber.value) ?? .null] }
     return bytes.flatMap { keyFormat.keys($0, columns) } ?? columns.map { _ in .null }
   }
 
@@ -96,15 +113,17 @@ struct QuerySource: Equatable {
   // MARK: - Writing
 
   /// Serializes a record value from one value per value column.
-  func encoded(_ values: [QueryValue]) -> [UInt8] {
-    format.encoded(values, valueColumns, schemaID)
+  /// - Returns: nil for a binary number that is null.
+  func encoded(_ values: [QueryValue]) -> [UInt8]? {
+    if let valueNumber { return values.first.flatMap(valueNumber.bytes) }
+    return format.encoded(values, valueColumns, schemaID)
   }
 
   /// - Returns: nil if every key column is null.
   func encodedKey(_ values: [QueryValue], _ span: QueryKey.Span? = nil) -> [UInt8]? {
     guard values.contains(where: { !$0.isNull }) else { return nil }
-    let key = keyFormat.encodedKey(values, keyColumns)
-    guard let span, let window else { return key }
+    let key = keyNumber.map { $0.bytes(of: values[0]) } ?? keyFormat.encodedKey(values, keyColumns)
+    guard let key, let span, let window else { return key }
     return key + QueryKey.suffix(span, window)
   }
 
