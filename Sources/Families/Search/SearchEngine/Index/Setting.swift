@@ -33,6 +33,7 @@ struct Setting {
     [
       fixed("index.number_of_shards", .int(from: 1), "1"), limit("index.number_of_replicas", 1),
       fixed("index.number_of_routing_shards", .int(from: 1)),
+      fixed("index.routing_partition_size", .int(from: 1), "1"),
       Setting("index.auto_expand_replicas", .text, "false"),
       Setting("index.refresh_interval", .duration, "1s"), Setting("index.hidden", .flag, "false"),
       Setting("index.gc_deletes", .duration, "60s"), limit("index.priority", 1),
@@ -68,12 +69,9 @@ struct Setting {
   /// Settings that tune storage, caches and logs. They are accepted but have no effect.
   private static let hints: [Setting] = [
     fixed("index.codec", .choice(["default", "best_compression"]), "default"),
-    fixed("index.routing_partition_size", .int(from: 1), "1"),
     fixed("index.load_fixed_bitset_filters_eagerly", .flag), fixed("index.store.type", .text),
     fixed("index.store.preload", .texts), fixed("index.shard.check_on_startup", .text),
     fixed("index.soft_deletes.enabled", .flag), fixed("index.queries.cache.enabled", .flag),
-    fixed("index.sort.field", .texts), fixed("index.sort.order", .texts),
-    fixed("index.sort.mode", .texts), fixed("index.sort.missing", .texts),
     Setting("index.requests.cache.enable", .flag), Setting("index.compound_format", .text),
     Setting("index.search.idle.after", .duration, "30s"),
     limit("index.max_refresh_listeners", 1000),
@@ -152,6 +150,14 @@ struct Setting {
   }
 
   static func checkIndex(_ settings: IndexSettings) throws(SearchError) {
+    for (name, value) in settings.values.sorted(by: { $0.key < $1.key }) where value != .null {
+      // These would change the order of hits, or the shard of a document.
+      if name.hasPrefix("index.sort.")
+        || name == "index.routing_partition_size" && value.text != "1"
+      {
+        try Options.reject(.unsupported("the setting [\(name)]"))
+      }
+    }
     try check(settings, indexSettings, indexHintGroups + definitionGroups)
     _ = try Similarity.all(in: settings)
     if let text = settings["index.write.wait_for_active_shards"]?.text, !Options.isLenient {

@@ -9,6 +9,7 @@ struct BulkLines {
     var name: String
     var index: String
     var id: String?
+    var type: String?
     var options: WriteOptions
     var content = Content.deletion
   }
@@ -77,6 +78,7 @@ struct BulkLines {
   ///   - source: the URL's `_source` filter for updates.
   mutating func actions(_ defaults: Action, source: JSON?) throws(SearchError) -> [Action] {
     var actions: [Action] = []
+    var types: [String: String] = [:]
     // The number of non-blank lines so far.
     var number = 0
     while let line = next() {
@@ -105,6 +107,11 @@ struct BulkLines {
         throw .validation("id is missing")
       }
       try action.options.validate(id: action.id)
+      if let type = action.type, type != "_doc",
+        types.updateValue(type, forKey: action.index) ?? type != type
+      {
+        throw .unsupported("more than one mapping type in the index [\(action.index)]")
+      }
       actions.append(action)
     }
     return actions
@@ -135,7 +142,7 @@ struct BulkLines {
     try Options.read(member.value, of: owner) { (options) throws(SearchError) in
       action.index = try options.text("_index") ?? action.index
       action.id = try options.text("_id")
-      try options.hint(.text, "_type")
+      action.type = try options.text("_type")
       if member.name == "index" { try action.options.readOperation(options) }
       try action.options.readDestination(options)
       try action.options.readConditions(options)

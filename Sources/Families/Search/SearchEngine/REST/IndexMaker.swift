@@ -158,20 +158,12 @@ struct IndexMaker {
     return (name, empty.description)
   }
 
-  /// Validates the settings that refer to shards and fields.
+  /// Validates the settings that refer to shards.
   private static func checkLayout(of index: SearchIndex) throws(SearchError) {
     let routingCount = index.settings.int("index.number_of_routing_shards", index.shardCount)
     guard routingCount >= index.shardCount, routingCount % index.shardCount == 0 else {
       throw .illegalArgument(
         "the number of source shards [\(index.shardCount)] must be a factor of [\(routingCount)]")
-    }
-    for name in index.settings["index.sort.field"]?.names ?? [] {
-      guard let field = index.mapping.field(name) else {
-        throw .illegalArgument("unknown index sort field:[\(name)]")
-      }
-      guard field.hasDocValues else {
-        throw .illegalArgument("docvalues not found for index sort field:[\(name)]")
-      }
     }
   }
 

@@ -1,4 +1,5 @@
 import EngineAPI
+import UnicodeText
 
 extension Router {
   /// Handles the request that `\import` sends. It writes all documents of a file, or else none and
@@ -16,17 +17,7 @@ extension Router {
     try options.readDestination(call.url)
     // A batch follows an earlier one, for an index that has a field for every column.
     let isBatch = try call.url.flag("batch") ?? false
-    for item in items where !isBatch {
-      switch item {
-      case .document(_, let source, _, _):
-        addFractionPaths(in: source, "", to: &options.doubleFields)
-      case .update(_, let body):
-        for source in [body["doc"], body["upsert"]] {
-          addFractionPaths(in: source ?? .null, "", to: &options.doubleFields)
-        }
-      case .deletion: break
-      }
-    }
+    if !isBatch { options.doubleFields = fractionPaths(in: items) }
     // The session has read the file, and an import decides when to refresh.
     try call.url.hint(.text, "file", "refresh")
     // The client deletes a new index if the import fails.
@@ -34,7 +25,7 @@ extension Router {
     let writer = try DocumentWriter(call)
     var outcomes: [WriteOutcome] = []
     var failure: (error: SearchError, number: Int)?
-    // A cluster sends all writes to its shards at once, and cannot roll them back.
+    // A cluster sends all writes to its shards at once, so it can accept some after a failure.
     try writer.writeAll(Array(items.indices)) { (offset) throws(SearchError) in
       guard failure == nil else { return (.skipped, nil) }
       return (try write(items[offset], to: name, writer, options, isStream: isStream), nil)
@@ -46,12 +37,16 @@ extension Router {
       }
     }
     if let (error, number) = failure {
-      if call.distributed == nil { try rollBack(outcomes, to: descriptions, call) }
+      var keptCount = 0
+      if let request = call.distributed {
+        if !isNewIndex { keptCount = try revert(outcomes, through: request, call) }
+      } else {
+        try rollBack(outcomes, to: descriptions, call)
+      }
       if error.engineError != nil { throw error }
       var cause = error.cause.map { ": " + $0.reason } ?? ""
-      if call.distributed?.hasWritten == true, !isNewIndex {
-        cause +=
-          "; the cluster keeps the \(outcomes.count) of \(items.count) documents that it accepted"
+      if keptCount > 0 {
+        cause += "; \(keptCount) of the documents that the cluster accepted could not be reverted"
       }
       throw importError(error, "document \(number): " + error.reason + cause)
     }
@@ -61,6 +56,21 @@ extension Router {
       index.refresh(now: call.now, call.context.budget)
     }
     return Response(status: 200, ["imported": .int(items.count), "index": .string(name)])
+  }
+
+  private static func fractionPaths(in items: [BulkLines.Item]) -> Set<String> {
+    var paths: Set<String> = []
+    for item in items {
+      switch item {
+      case .document(_, let source, _, _): addFractionPaths(in: source, "", to: &paths)
+      case .update(_, let body):
+        for source in [body["doc"], body["upsert"]] {
+          addFractionPaths(in: source ?? .null, "", to: &paths)
+        }
+      case .deletion: break
+      }
+    }
+    return paths
   }
 
   /// Collects the paths of numbers that a `long` field would truncate or reject, quoted or not.
@@ -131,6 +141,43 @@ extension Router {
       description.set("mappings", mappings)
       try call.change(.index(name, description))
     }
+  }
+
+  /// Reverts a cluster's writes with new ones. A document that another client has changed since
+  /// then is left as it is.
+  /// - Returns: the number of documents that could not be reverted.
+  private static func revert(
+    _ outcomes: [WriteOutcome], through request: DistributedRequest, _ call: Call
+  ) throws(SearchError) -> Int {
+    // The last write of each document, with the version that the first one replaced.
+    var changes: [WriteOutcome] = []
+    var positions: [ShardID: [ExactText: Int]] = [:]
+    for var outcome in outcomes where outcome.result != "noop" && outcome.result != "not_found" {
+      guard let index = call.catalog.indices[outcome.index] else { continue }
+      let shard = index.shardID(index.shardNumber(of: outcome.routing ?? outcome.id))
+      if let position = positions[shard]?[ExactText(outcome.id)] {
+        outcome.previous = changes[position].previous
+        changes[position] = outcome
+      } else {
+        positions[shard, default: [:]][ExactText(outcome.id)] = changes.count
+        changes.append(outcome)
+      }
+    }
+    changes.removeAll { $0.result == "deleted" && $0.previous == nil }
+    let results = try request.write(changes) { (change) throws(SearchError) in
+      guard let index = call.catalog.indices[change.index] else { throw .noIndex(change.index) }
+      var options = WriteOptions()
+      options.routing = change.previous.map(\.routing) ?? change.routing
+      if change.result == "deleted" {
+        options.operation = "create"
+      } else {
+        options.sequenceNumber = change.sequenceNumber
+        options.primaryTerm = Int64(change.primaryTerm)
+      }
+      let operation = change.previous.map { ShardWrite.Operation.index($0.source) } ?? .delete
+      return try request.write(ShardWrite(operation, change.id, options), in: index)
+    }
+    return results.count { (try? $0.get()) == nil }
   }
 
   /// An error that aborts the import. An ordinary error response would count as a successful
