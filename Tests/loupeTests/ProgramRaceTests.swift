@@ -78,7 +78,9 @@ import Testing
       rule: "a replay names the faults that it did not reach, and explains its syntax",
       script: #"""
         serve --replay 'kv get 1 delay 1ms; kv get 2 drop; kv del 1 drop' -- ./kv GET n
-        sed -n 2p out
+        sed -n 2,5p out
+        serve --replay 'kv get 1 drop idle' -- ./kv GET n; sed -n 3p out
+        "$LOUPE" serve --replay 'kv get 1 delay 500' -- true 2>&1
         serve --replay 'kv get 1 delay 1ms' -- ./kv GET n; grep -c 'Not reached' out
         for faults in 'kv get 1 drop, kv get 2 drop' 'kv get 1 LOADING kv get 2 outage 1s' \
           'doc insert 1 crash,doc insert drop, doc find drop'; do
@@ -87,8 +89,15 @@ import Testing
         serve --replay 'kv get 1 ERR sorry, kv is down' -- ./kv GET n
         """#,
       output: """
-        0 The replay passed. It reached 1 of its 3 faults.
-        Not reached: kv get 2 drop; kv del 1 drop
+        1 The replay is incomplete. It reached 1 of its 3 faults.
+        Not reached: kv get 2 drop
+          The run had 1 matching request.
+        Not reached: kv del 1 drop
+          The run had 0 matching requests.
+        1 Nothing was tested. The replay reached 0 of its 1 fault.
+          At that request, no listener or worker had a connection to close.
+        loupe: the time of delay needs a unit
+        HINT:  Write 500ms or 500s.
         0 The replay passed. It reached 1 of its 1 fault.
         0
         semicolons

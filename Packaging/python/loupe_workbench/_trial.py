@@ -10,7 +10,6 @@ import queue
 import shlex
 import threading
 import traceback
-import warnings
 from collections.abc import Callable, Sequence
 from concurrent.futures import Future
 from pathlib import Path
@@ -29,7 +28,7 @@ _VALUE_LENGTH_MAX = 160
 
 
 class ShakeError(AssertionError):
-    """A search failed, or tested nothing. Pass `schedule`, if any, as `replay` to repeat it."""
+    """A search failed, or is incomplete. Pass `schedule`, if any, as `replay` to repeat it."""
 
     def __init__(self, report: str, method: str = "shake") -> None:
         headline = report.partition("\n")[0]
@@ -116,7 +115,6 @@ class Trial:
         is_watched = bool(settings.get("faults") or settings.get("replay"))
         settings["actors"] = len(self._functions) if is_race else None
         settings["check"] = "off" if self._check is None else None
-        settings["incomplete"] = "on"
         words = [
             f"{name.replace('_', '-')}={value}"
             for name, value in settings.items()
@@ -140,14 +138,11 @@ class Trial:
         verdict, _, report = reply.partition("\n")
         if self._has_incomplete_crash:
             report += "\n" + _INCOMPLETE_CRASH
-        if verdict == "failed":
+        if verdict != "passed" or self._has_incomplete_crash:
             report = "\n".join([report, "", *endings])
             raise ShakeError(report + "\n", "race" if is_race else "shake") from (
                 cause or function_error
             )
-        if self._has_incomplete_crash or verdict == "incomplete":
-            # A test that passes shows no report.
-            warnings.warn(report, stacklevel=4)
         return report + "\n"
 
     def _endings(self, results: list[Result], error: BaseException | None) -> list[str]:

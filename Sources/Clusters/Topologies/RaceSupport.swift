@@ -34,6 +34,14 @@ package struct RaceSupport: Sendable {
   package typealias Rollback =
     @Sendable (any Session, @escaping (String) throws(EngineError) -> Outcome) -> Void
 
+  /// Why Loupe cannot show a race that a statement has in the real system.
+  package enum HiddenRace: Sendable {
+    /// It reads without a lock and then writes, and a served request runs without a switch.
+    case insideStatement
+    /// It also takes the only writer's turn, so no order of transactions shows the race either.
+    case oneWriter
+  }
+
   /// The most rows that a query of ``dataQueries(of:named:)`` returns.
   package static let rowCountMax = 100_000
 
@@ -44,6 +52,8 @@ package struct RaceSupport: Sendable {
   /// Whether none of a race's statements can run inside this one in the real system, apart from the
   /// pauses of the ``stepper``. It is false if in doubt.
   package var isAtomic: @Sendable (String, _ race: [String]) -> Bool = { _, _ in false }
+  /// Classifies a statement, or the readable text of a driver's request.
+  package var hiddenRace: @Sendable (String) -> HiddenRace? = { _ in nil }
   /// The codes of the errors after which an application repeats its transaction.
   package var retryableCodes: [String] = []
   /// Statements that discard data which Loupe recovers after a crash, and the real system does not.

@@ -31,37 +31,37 @@ struct HistoriesCommand {
         return .cannotOpen
       }
       if bytes.starts(with: Self.byteOrderMark) { bytes.removeFirst(Self.byteOrderMark.count) }
-      if !check(bytes, at: path) { status = .statementFailed }
+      status.record(check(bytes, at: path))
     }
     return status
   }
 
-  /// - Returns: false if the file, or a line of it, is not a history.
-  private func check(_ bytes: [UInt8], at path: String) -> Bool {
+  private func check(_ bytes: [UInt8], at path: String) -> ExitStatus {
     do throws(EngineError) {
       if let history = try HistoryChecker.History(jepsen: bytes, id: path) {
-        try check(history, at: path)
-        return true
+        return try check(history, at: path)
       }
     } catch {
       errors.write("\(path): \(error.message)\n")
-      return false
+      return .statementFailed
     }
-    var isValid = true
+    var status = ExitStatus.ok
     for (index, line) in bytes.split(separator: 0x0A, omittingEmptySubsequences: false).enumerated()
     where line.contains(where: { $0 > 0x20 }) {
       let location = "\(path):\(index + 1)"
       do throws(EngineError) {
-        try check(try HistoryChecker.History(line: Array(line)), at: location)
+        status.record(try check(try HistoryChecker.History(line: Array(line)), at: location))
       } catch {
         errors.write("\(location): \(error.message)\n")
-        isValid = false
+        status.record(.statementFailed)
       }
     }
-    return isValid
+    return status
   }
 
-  private func check(_ history: HistoryChecker.History, at location: String) throws(EngineError) {
+  private func check(_ history: HistoryChecker.History, at location: String) throws(EngineError)
+    -> ExitStatus
+  {
     let clock = SystemClock()
     let start = clock.monotonicNanoseconds
     let verdict = try HistoryChecker.check(history)
@@ -69,10 +69,22 @@ struct HistoriesCommand {
     let took = JSON.Member("microseconds", .int(microseconds))
     output.write(JSON.object(verdict + [took]).serialized() + "\n")
     let isViolated = verdict.contains { $0.value == false && !$0.name.hasPrefix("G1") }
-    guard let renderer, isViolated, let witness = try HistoryChecker.witness(in: history) else {
-      return
+    if let renderer, isViolated, let witness = try HistoryChecker.witness(in: history) {
+      renderer.render(Self.figure(of: witness, at: location), to: output)
     }
-    renderer.render(Self.figure(of: witness, at: location), to: output)
+    return Self.status(of: verdict.filter { $0.name != "id" })
+  }
+
+  private static func status(of verdict: [JSON.Member]) -> ExitStatus {
+    // G1a and G1b are anomalies, and the other members are properties.
+    if verdict.contains(where: { $0.value == .bool($0.name.hasPrefix("G1")) }) {
+      return .checkFailed
+    }
+    let strongest = ["linearizable", "strict_serializable"]
+    let isDecided =
+      verdict.contains { strongest.contains($0.name) && $0.value == true }
+      || !verdict.contains { $0.value == .null }
+    return isDecided ? .ok : .checkIncomplete
   }
 
   private static func figure(of witness: Witness, at location: String) -> Figure {

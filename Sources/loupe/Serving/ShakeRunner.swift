@@ -55,10 +55,10 @@ struct ShakeRunner {
       if verdict == .failed, !isReplay {
         evidence += ["", "To repeat it:", replayCommand(trial.schedule)]
       }
-      if verdict == .passed, !isReplay { evidence = [] }
+      if verdict == .passed || verdict == .incomplete, !isReplay { evidence = [] }
       showProgress("")
       output.write((trial.report + evidence).joined(separator: "\n") + "\n")
-      return verdict == .passed ? .ok : verdict == .failed ? .checkFailed : .statementFailed
+      return verdict == .passed ? .ok : verdict == .failed ? .checkFailed : .checkIncomplete
     }
   }
 

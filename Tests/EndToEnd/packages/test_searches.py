@@ -207,7 +207,7 @@ def test_a_list_with_a_false_row_does_not_pass(loupe, kv):
 
 
 def test_an_actor_without_requests_is_reported(loupe, kv):
-    with pytest.warns(UserWarning, match="C sent no requests"):
+    with pytest.raises(ShakeError, match="C sent no requests"):
         loupe.race(lambda: kv.incr("n"), lambda: kv.incr("n"), lambda: None)
 
 
@@ -232,22 +232,22 @@ def test_a_timeout_of_the_test_ends_the_search(loupe, kv):
         loupe.shake(work, check=lambda: True)
 
 
-def test_an_incomplete_race_warns(loupe, kv):
-    with pytest.warns(UserWarning, match="Allow more runs"):
+def test_an_incomplete_race_fails(loupe, kv):
+    with pytest.raises(ShakeError, match="Allow more runs"):
         loupe.race(*[lambda: (kv.incr("a"), kv.incr("b"))] * 2, runs=3)
 
 
-def test_an_incomplete_fault_search_warns(loupe, kv):
-    with pytest.warns(UserWarning, match="incomplete.\nOnly 1 of the 6 single faults"):
+def test_an_incomplete_fault_search_fails(loupe, kv):
+    with pytest.raises(ShakeError, match="incomplete.\nOnly 1 of the 6 single faults"):
         loupe.shake(lambda: (kv.incr("a"), kv.incr("b")), check=lambda: True, runs=2)
 
 
-def test_a_blocked_event_loop_warns(loupe, kv):
+def test_a_blocked_event_loop_fails(loupe, kv):
     async def act():
         await asyncio.to_thread(kv.get, "n")
         kv.incr("n")
 
-    with pytest.warns(UserWarning, match="passed. The search is incomplete"):
+    with pytest.raises(ShakeError, match="passed. The search is incomplete"):
         loupe.race(act, act, runs=4)
 
 
@@ -395,7 +395,7 @@ def test_a_crash_skips_retries_and_cleanup(loupe, kv):
     assert found == "kv incrby 1 crash"
 
 
-def test_a_crash_that_cannot_interrupt_a_call_warns(loupe, kv, monkeypatch):
+def test_a_crash_that_cannot_interrupt_a_call_fails(loupe, kv, monkeypatch):
     monkeypatch.setattr("loupe_workbench._trial._CRASH_REPEAT_COUNT", 1)
     # As in native code, the exception does not arrive.
     monkeypatch.setattr("loupe_workbench._calls._raise_crash_in", lambda _: None)
@@ -406,7 +406,7 @@ def test_a_crash_that_cannot_interrupt_a_call_warns(loupe, kv, monkeypatch):
                 return kv.set("n", 1)
             time.sleep(0.01)
 
-    with pytest.warns(UserWarning, match="native call"):
+    with pytest.raises(ShakeError, match="native call"):
         loupe.shake(work, replay="kv set 1 crash")
 
 

@@ -326,16 +326,22 @@ import Workbench
     \race
     doc/* db.t.updateOne({}, {$set: {n: db.t.findOne().n + %}})
 
-    0 ? only the 2 serial orders ran
+    1 ? only the 2 serial orders ran
     \race
     cypher/* MERGE (:Seat {number: 1});
 
-    0 ? only the 2 serial orders ran
+    1 ? not tested
+    \race
+    cypher/* :begin
+    cypher/* MERGE (:Seat {number: 1});
+    cypher/* :commit
+
+    1 ? only the 2 serial orders ran
     doc db.t.insertMany([{}, {}])
     \race
     doc/* db.t.updateMany({}, {$set: {n: %}})
 
-    0 ? only the 2 serial orders ran
+    1 ? only the 2 serial orders ran
     cql CREATE KEYSPACE k WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1};
     cql CREATE TABLE k.t (a int PRIMARY KEY);
     \race

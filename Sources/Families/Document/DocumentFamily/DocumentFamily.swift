@@ -35,6 +35,9 @@ public var documentFamily: Family {
 
 private let shellSupport: ShellSupport = {
   var shell = ShellSupport()
+  // An unknown variable, method, operator, stage or field of a command.
+  let unknown: Set = ["ReferenceError", "TypeError", "BadValue", "Location40324", "Location40415"]
+  shell.isTypo = { $0.isSyntaxOrName || unknown.contains($0.code) }
   shell.variableSites = { text, _ in JavaScriptVariables.sites(in: text) }
   shell.example = "db.pets.insertOne({name: 'Rex'})"
   shell.clientPrograms = ["mongosh**", "mongo"]

@@ -35,6 +35,12 @@ extension RaceSupport {
       text.ranges(of: "db.").count == 1
         && words(of: text).contains(where: singleDocumentMethods.contains)
     }
+    // Two upserts can both insert, unless a unique index such as that of `_id` stops one.
+    support.hiddenRace = { text in
+      let words = words(of: text)
+      let isUpsert = zip(words, words.dropFirst()).contains { $0 == "upsert" && $1 == "true" }
+      return isUpsert && !words.contains("_id") ? .insideStatement : nil
+    }
     support.retryableCodes = ["WriteConflict"]
     support.rollback = { session, submit in
       SteppedScript(in: session, submit: submit)?.abortTransactions()

@@ -32,11 +32,18 @@ private let graphRaceSupport: RaceSupport = {
     return words.first == "create"
       && Set(words).isDisjoint(with: ["match", "merge", "call", "index", "constraint"])
   }
+  support.hiddenRace = { text in
+    let words = Set(RaceSupport.words(of: text))
+    if words.contains("merge") { return .oneWriter }
+    let writes = !words.isDisjoint(with: ["create", "set", "delete", "remove"])
+    return writes && words.contains("match") ? .insideStatement : nil
+  }
   return support
 }()
 
 private let shellSupport: ShellSupport = {
   var shell = ShellSupport()
+  shell.isTypo = { $0.isSyntaxOrName || ["ProcedureError", "ParameterMissing"].contains($0.code) }
   shell.variableSites = { text, _ in CypherVariables.sites(in: text) }
   shell.plainRows = { (rows) throws(EngineError) in try PlainRows(rows) }
   shell.example = "CREATE (:Person {name: 'Ann'});"

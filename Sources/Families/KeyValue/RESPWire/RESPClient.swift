@@ -348,7 +348,11 @@ extension Reply {
   /// The reply as a result, with an error reply converted to an `EngineError`.
   fileprivate var outcome: Result<Outcome, EngineError> {
     guard case .error(let text) = self else { return .success(.reply(self)) }
-    return .failure(EngineError(String(text.prefix { $0 != " " }), .usage, text))
+    // Redis gives these errors no code of their own.
+    let isMisspelled = ["ERR unknown ", "ERR wrong number of arguments", "ERR syntax error"]
+      .contains(where: text.hasPrefix)
+    let code = String(text.prefix { $0 != " " })
+    return .failure(EngineError(code, isMisspelled ? .syntax : .usage, text))
   }
 }
 

@@ -14,6 +14,17 @@ extension RaceSupport {
     support.isAtomic = { text, _ in
       ["select", "values", "table", "show"].contains(words(of: text).first)
     }
+    support.hiddenRace = { text in
+      let words = words(of: text)
+      if ["merge", "call", "do"].contains(words.first) { return .insideStatement }
+      let locks = zip(words, words.dropFirst()).contains { $0 == "for" && $1 == "update" }
+      let writes =
+        ["insert", "update", "delete", "with"].contains(words.first)
+        && !Set(words).isDisjoint(with: ["insert", "update", "delete"])
+      // A query inside a write reads the statement's snapshot.
+      let reads = words.drop { $0 != "select" }.contains("from")
+      return writes && reads && !locks ? .insideStatement : nil
+    }
     support.statementsThatSkipIDs = [
       "SELECT count(nextval(oid::regclass)) FROM pg_class, generate_series(1, 100) "
         + "WHERE relkind = 'S'", "SELECT txid_current()",

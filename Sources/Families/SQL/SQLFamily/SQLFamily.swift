@@ -34,6 +34,9 @@ public var sqlFamily: Family {
 
 private let shellSupport: ShellSupport = {
   var shell = ShellSupport()
+  // An undefined column, function, table, parameter, object, database or schema.
+  let undefined: Set = ["42703", "42883", "42P01", "42P02", "42704", "3D000", "3F000"]
+  shell.isTypo = { $0.category == .syntax || undefined.contains($0.code) }
   shell.variableSites = { SQLScripts.variableSites(in: $0, $1) }
   shell.psqlDialect = SQLScripts()
   shell.insertTarget = { (source, execute) throws(EngineError) in

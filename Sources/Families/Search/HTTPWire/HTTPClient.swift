@@ -69,7 +69,6 @@ final class HTTPClient: ProtocolClient {
     if !parts.contains("allow_partial_search_results=true"), let error = response.partialFailure {
       throw error
     }
-    if let warning = response.failedItemsWarning { dialer.warn(warning) }
     return .response(response)
   }
 

@@ -3,26 +3,13 @@ import EngineAPI
 /// Failures that Elasticsearch reports inside a response with a successful status.
 extension Response {
   /// An error if the request timed out, or failed on some shards or documents.
-  var partialFailure: EngineError? {
+  package var partialFailure: EngineError? {
     let marks = [#""timed_out""#, #""_shards""#, #""failures""#]
     guard status < 300, marks.contains(where: mentions), let json = try? JSON(parsing: body) else {
       return nil
     }
     let parts = [json] + Self.elements(json["responses"]) + [json["response"] ?? .null]
     return parts.lazy.compactMap(Self.failure).first
-  }
-
-  /// A warning if items of `_bulk` or `_msearch` failed. The response lists each one's error.
-  var failedItemsWarning: String? {
-    guard status < 300, mentions(#""error""#), let json = try? JSON(parsing: body) else {
-      return nil
-    }
-    let actions = Self.elements(json["items"]).map {
-      $0["index"] ?? $0["create"] ?? $0["update"] ?? $0["delete"] ?? .null
-    }
-    let items = actions + Self.elements(json["responses"])
-    let count = items.count { $0["error"] != nil }
-    return count == 0 ? nil : "\(count) of \(counted(items.count, "item")) failed"
   }
 
   private func mentions(_ text: String) -> Bool {

@@ -33,6 +33,7 @@ public var searchFamily: Family {
 
 private let shellSupport: ShellSupport = {
   var shell = ShellSupport()
+  shell.responseFailure = { ScriptResponse.failure(in: $0, to: $1) }
   shell.tools = ["curl"]
   shell.variableSites = { text, _ in RequestVariables.sites(in: text) }
   shell.example = "PUT /pets/_doc/1 {\"name\": \"Rex\"}"

@@ -28,6 +28,7 @@ public var streamFamily: Family {
 
 private let shellSupport: ShellSupport = {
   var shell = ShellSupport()
+  shell.isTypo = { $0.isSyntaxOrName || $0.code == "IllegalArgumentException" }
   shell.tools = ["kafka-", "kcat", "kafkacat"]
   shell.terminalTool = { statement in
     switch KafkaTerminalTool(statement) {

@@ -172,7 +172,7 @@ final class Judge {
 extension Exercise.Check {
   /// - Parameter initial: the output when the exercise began.
   func accepts(_ answer: LessonSandbox.StatementOutput, initial: [String]?) -> Bool {
-    input.isAsMarked(hasFailed: answer.hasFailed)
+    input.isAsMarked(answer)
       && tests.allSatisfy {
         $0.passes(answer.lines, initial: initial, inAnyOrder: input.hasAnyOrder)
       }

@@ -11,6 +11,14 @@ enum OutputTest: Equatable, Sendable {
   /// Every checker verdict whose line contains this text must be "held".
   case holds(String)
 
+  /// Whether it passes only if the output has some text.
+  var requiresText: Bool {
+    switch self {
+    case .line(_, let isPresent), .match(_, let isPresent): isPresent
+    case .rows, .unchanged, .holds: false
+    }
+  }
+
   /// - Parameter initial: the output when the exercise began.
   func passes(_ output: [String], initial: [String]?, inAnyOrder: Bool) -> Bool {
     switch self {

@@ -1,4 +1,5 @@
 import EngineHost
+import Shell
 
 /// A transcript: statements and their output, as in a ` ```console ` fence.
 struct ConsoleBlock: Equatable, Sendable {
@@ -20,6 +21,7 @@ struct Exchange: Equatable, Sendable {
 /// A statement or command, and the prompt at which it is typed.
 ///
 ///     ! sql/A> SELECT …          must fail, in session A of sql
+///     !(42P01) sql> TABLE t;     must fail with that code
 ///     ? sql/A> COMMIT;           may succeed or fail
 ///     ~ kv> SMEMBERS tags        prints its lines in any order
 ///     > \undo                    is a backslash command
@@ -43,13 +45,17 @@ struct Input: Equatable, Sendable {
   /// Nil for a command at the current prompt.
   var address: Address?
   var text: String
-  var mustFail = false
+  var failureMark: FailureMark?
+  /// Whether the lesson says what the input prints, which names its error as well as a code does.
+  var hasExpectedOutput = false
   var mayFail = false
   var hasAnyOrder = false
   /// The line in the file, from 1.
   var line = 0
   /// Whether the input belongs to a student's hand-in, and so must not use files or set variables.
   var isRestricted = false
+
+  var mustFail: Bool { failureMark != nil }
 
   var isCommand: Bool { text.hasPrefix("\\") }
 
@@ -72,7 +78,12 @@ struct Input: Equatable, Sendable {
     isCommand && names.contains(String(text.dropFirst().prefix(while: \.isLetter)))
   }
 
-  func isAsMarked(hasFailed: Bool) -> Bool { mayFail || hasFailed == mustFail }
+  func isAsMarked(_ output: LessonSandbox.StatementOutput) -> Bool {
+    guard !mayFail else { return true }
+    guard let failureMark, output.hasFailed else { return output.hasFailed == mustFail }
+    return failureMark.code == nil && hasExpectedOutput
+      || output.failure.map(failureMark.accepts) == true
+  }
 
   /// The text with its prompts, and without marks.
   var lines: [String] {

@@ -1,4 +1,5 @@
 import Core
+import Shell
 
 /// Transcripts and predictions.
 extension LessonParser {
@@ -26,6 +27,9 @@ extension LessonParser {
           break
         }
         block.exchanges[last].expected.append(lines[index])
+        if lines[index].contains(where: \.isLetter) {
+          block.exchanges[last].input.hasExpectedOutput = true
+        }
         let start = block.exchanges[last].expectedRange.lowerBound
         block.exchanges[last].expectedRange = start..<index + 1
       }
@@ -47,7 +51,7 @@ extension LessonParser {
   private mutating func input(marks: String, address: String, text: String, at index: Int) -> Input?
   {
     var input = Input(text: text, line: index + 1)
-    input.mustFail = marks.hasPrefix("!")
+    input.failureMark = FailureMark(startOf: marks.utf8)
     input.mayFail = marks.hasPrefix("?")
     input.hasAnyOrder = marks.hasPrefix("~")
     if address.isEmpty { return input }

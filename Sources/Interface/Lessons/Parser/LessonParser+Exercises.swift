@@ -116,6 +116,9 @@ extension LessonParser {
           "expected 'want: …', a statement at its prompt, or a test of its output", at: index)
       }
     }
+    for index in checks.indices {
+      checks[index].input.hasExpectedOutput = checks[index].tests.contains(where: \.requiresText)
+    }
     if checks.isEmpty { recordMistake("a check needs a statement", at: body.lowerBound - 1) }
     return checks
   }

@@ -1,4 +1,5 @@
 import EngineAPI
+import Shell
 
 /// A line of a transcript. An input starts with a prompt, and every other line is output.
 enum PromptLine: Equatable {
@@ -8,8 +9,9 @@ enum PromptLine: Equatable {
 
   init(_ line: String) {
     var rest = line[...]
-    let marks = rest.prefix { "!~? ".contains($0) }
-    let isMarked = ["! ", "~ ", "? "].contains(String(marks))
+    let named = FailureMark(startOf: line.utf8).flatMap { $0.code == nil ? nil : $0.text }
+    let marks = named ?? String(rest.prefix { "!~? ".contains($0) })
+    let isMarked = named != nil || ["! ", "~ ", "? "].contains(marks)
     if isMarked { rest = rest.dropFirst(marks.count) }
     let prompt = rest.prefix { $0 != ">" && $0 != " " }
     let behind = rest.dropFirst(prompt.count)
@@ -21,7 +23,7 @@ enum PromptLine: Equatable {
     if prompt.count >= 3, prompt.allSatisfy({ $0 == "." }), !isMarked {
       self = .continuation(text)
     } else if prompt.isEmpty ? text.hasPrefix("\\") : Self.isAddress(prompt) {
-      self = .input(marks: String(marks), address: String(prompt), text: text)
+      self = .input(marks: marks, address: String(prompt), text: text)
     } else {
       self = .output
     }

@@ -10,6 +10,7 @@ final class LessonSandbox {
   struct StatementOutput: Equatable {
     var lines: [String]
     var hasFailed: Bool
+    var failure: LineFailure?
   }
 
   /// A width large enough that no value is truncated before a check sees it.
@@ -121,7 +122,13 @@ final class LessonSandbox {
   /// Runs a text at the current prompt.
   func run(_ text: String) -> StatementOutput {
     let status = console.runText(text, keepsGoing: true)
-    return StatementOutput(lines: Self.lines(of: output.take()), hasFailed: status != .ok)
+    return result(printing: output.take(), status)
+  }
+
+  private func result(printing text: String, _ status: ExitStatus) -> StatementOutput {
+    StatementOutput(
+      lines: Self.lines(of: text), hasFailed: status != .ok,
+      failure: status == .ok ? nil : console.script.lastFailure)
   }
 
   /// Cancels the current session's wait.
@@ -139,7 +146,7 @@ final class LessonSandbox {
     var unexpected: (Input, StatementOutput)?
     for input in block.inputs {
       let answer = run(input)
-      if !input.isAsMarked(hasFailed: answer.hasFailed) {
+      if !input.isAsMarked(answer) {
         unexpected = unexpected ?? (input, answer)
       }
     }
@@ -175,7 +182,7 @@ final class LessonSandbox {
     }
     let status = restricting(input) { console.runText(input.text, keepsGoing: true) }
     endResult()
-    return (StatementOutput(lines: Self.lines(of: shown), hasFailed: status != .ok), statements)
+    return (result(printing: shown, status), statements)
   }
 
   /// Runs the inputs that a learner has sent together, and observes their effect.
@@ -187,7 +194,9 @@ final class LessonSandbox {
       let (answer, statements) = type(input)
       entry.statements += statements
       entry.output.lines += answer.lines
-      if answer.hasFailed { entry.output.hasFailed = true }
+      if answer.hasFailed {
+        (entry.output.hasFailed, entry.output.failure) = (true, answer.failure)
+      }
     }
     let (open, label) = (openTransactions, entry.statements.first?.input.address?.label)
     entry.isInTransaction = open.contains { $0 == label }

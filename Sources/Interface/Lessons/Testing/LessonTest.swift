@@ -151,12 +151,21 @@ struct LessonTest {
   private mutating func recordUnexpectedResult(
     _ input: Input, _ answer: LessonSandbox.StatementOutput
   ) {
-    recordMismatch(Self.unexpectedResultMessage(at: input), at: input.line, diff: answer.lines)
+    recordMismatch(
+      Self.unexpectedResultMessage(at: input, answer), at: input.line, diff: answer.lines)
   }
 
-  private static func unexpectedResultMessage(at input: Input) -> String {
-    (input.mustFail ? "marked with '! ', but succeeds" : "fails, but is not marked with '! '")
-      + ": \(input.lines[0])"
+  private static func unexpectedResultMessage(
+    at input: Input, _ answer: LessonSandbox.StatementOutput
+  ) -> String {
+    guard let mark = input.failureMark?.text else {
+      return "fails, but is not marked with '! ': \(input.lines[0])"
+    }
+    let code = answer.failure?.codes.first
+    let result =
+      code.map { "fails with \($0), which needs '!(\($0)) '" }
+      ?? (answer.hasFailed ? "does not run" : "succeeds")
+    return "marked with '\(mark)', but \(result): \(input.lines[0])"
   }
 
   // MARK: - Transcripts
@@ -179,7 +188,7 @@ struct LessonTest {
     let isAsExpected =
       input.hasAnyOrder
       ? expected.matchesInAnyOrder(given, &captures) : expected.matches(given, &captures)
-    let isAsMarked = input.isAsMarked(hasFailed: answer.hasFailed)
+    let isAsMarked = input.isAsMarked(answer)
     guard !isAsExpected || !isAsMarked else { return }
     let advice = expected.hasWildcards ? " (it has wildcards, so edit it by hand)" : ""
     let canRewrite = isAsMarked && !expected.hasWildcards
@@ -188,7 +197,7 @@ struct LessonTest {
         step: stepNumber, line: input.line,
         message: isAsMarked
           ? "the output differs\(advice): \(input.lines[0])"
-          : Self.unexpectedResultMessage(at: input),
+          : Self.unexpectedResultMessage(at: input, answer),
         diff: UnifiedDiff.lines(
           from: exchange.expected, to: given, path: lesson.path,
           line: exchange.expectedRange.lowerBound + 1),
@@ -272,7 +281,7 @@ struct LessonTest {
   private mutating func enter(_ input: Input, on stage: LessonSandbox) -> TypedEntry {
     statementCount += 1
     let entry = stage.enter([input])
-    if !input.isAsMarked(hasFailed: entry.output.hasFailed) {
+    if !input.isAsMarked(entry.output) {
       recordUnexpectedResult(input, entry.output)
     }
     return entry

@@ -69,7 +69,7 @@ extension LessonRunner {
       player.type(exchange.input.lines)
       let answer = stage.run(exchange.input)
       player.showOutput(answer.lines)
-      if !exchange.input.isAsMarked(hasFailed: answer.hasFailed) { isAsMarked = false }
+      if !exchange.input.isAsMarked(answer) { isAsMarked = false }
     }
     return isAsMarked
   }

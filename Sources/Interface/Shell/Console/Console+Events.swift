@@ -52,7 +52,7 @@ extension Console {
     for event in events {
       if case .finished(let session, let result) = event {
         sittingLog.logEndOfWait(of: session)
-        script.noteEndOfWait(result, in: session)
+        noteEndOfWait(result, in: session)
       }
       switch event {
       case .pushed(let session, let push):
@@ -143,12 +143,14 @@ extension Console {
   }
 
   /// At the end of a script, waits for all blocked statements to complete or time out.
+  /// - Returns: a failure if any blocked statement of the script did not end as expected.
   public func awaitAll() -> ExitStatus {
     for host in workbench.activeHosts {
       for session in host.hostedSessions where session.isWaiting {
         if let failure = awaitResult(of: session, at: nil) { return failure }
       }
     }
-    return .ok
+    let hasLateFailure = exchange(&script.hasLateFailure, with: false)
+    return reportUnmetExpectation() ?? (hasLateFailure ? .statementFailed : .ok)
   }
 }

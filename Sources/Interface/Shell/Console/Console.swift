@@ -54,6 +54,7 @@ public final class Console {
   public internal(set) var hasLostRecording = false
   /// The dialect of the family that ran the last statement, which saves a lookup per statement.
   var cachedDialect: (family: String, dialect: (any PsqlDialect)?) = ("", nil)
+  var cachedSupports: (family: String, shell: ShellSupport, outcome: OutcomeSupport)?
   private var lastFlushError: EngineError?
 
   public init(
@@ -130,10 +131,9 @@ public final class Console {
     do throws(EngineError) {
       let outcome = try workbench.execute(statement, in: hostedSession, files)
       try show(outcome, to: printer.output)
-      script.variables.status.note(outcome)
+      failure = judge(outcome, of: statement, in: hostedSession, at: location)
     } catch {
-      script.variables.status.note(error)
-      failure = report(error, in: text(statement), at: location)
+      failure = report(error, of: statement, in: hostedSession, at: location)
     }
     showEvents(of: hostedSession)
     return failure
@@ -171,7 +171,7 @@ public final class Console {
       || sittingLog.isRecoverable || !tools.listeners.isEmpty
       || workbench.clock.pinnedMilliseconds != nil
       || printer.redirection != nil || comparedRun != nil || comparison != nil || echo != nil
-      || observer != nil || script.expectedFailure != nil
+      || observer != nil
   }
 
   private func remember(_ statement: Span<UInt8>, in hostedSession: HostedSession) {
@@ -234,7 +234,6 @@ public final class Console {
     do throws(EngineError) {
       let outcome = try execute(statement, as: copy, in: hostedSession)
       hasRun = true
-      if script.expectedFailure != nil { script.noteExpectedFailure(outcome, in: hostedSession) }
       if let consumer {
         printer.warn(outcome.notices)
         try consumer(outcome)
@@ -242,14 +241,13 @@ public final class Console {
         try showProfiledRows(before: outcome, of: hostedSession)
         try show(try withPlainValues(outcome, of: hostedSession), to: printer.target)
       }
-      script.variables.status.note(outcome)
+      failure = judge(outcome, of: statement, in: hostedSession, at: location)
     } catch {
-      script.variables.status.note(error)
       comparedRun?.note(error)
       if isLogged, !hasRun, error.category == .interrupted {
         sittingLog.statementLog?.noteInterrupt()
       }
-      failure = report(error, in: text(statement), at: location)
+      failure = report(error, of: statement, in: hostedSession, at: location)
     }
     if isLogged { sittingLog.statementLog?.note(isRunning: false) }
     sittingLog.appendOmissions(since: logPosition)
@@ -293,6 +291,7 @@ public final class Console {
   {
     observer?(.failed(error.message))
     sittingLog.lastError = error
+    script.lastFailure = LineFailure(codes: [error.code], needsName: error.isSyntaxOrName)
     if let recorder, recorder.form == .lesson {
       printer.renderer.render(error, in: statement, to: recorder.transcript)
     }

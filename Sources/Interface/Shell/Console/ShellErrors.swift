@@ -11,7 +11,7 @@ extension EngineError {
 
   static func unknownCommand(_ name: String, known: [String]) -> EngineError {
     EngineError(
-      "usage", .usage, "there is no command '\\\(name)'",
+      "usage", .syntax, "there is no command '\\\(name)'",
       hint: NearestName.hint(name, among: NearestName.nonDestructive(known), prefix: "\\")
         ?? "`\\help \(name)` searches the help.")
   }

@@ -42,6 +42,7 @@ extension Console {
   func finishExperiment(status: ExitStatus) {
     if var lines = experiments.unloggedLines.take() {
       lines[lines.count - 1].hasFailed = status != .ok
+      if status != .ok { lines[lines.count - 1].failureCode = script.lastFailure?.requiredCode }
       for line in lines { sittingLog.append(line) }
     }
     guard let hint = experiments.hint.take(), isOwnPrompt, script.runDepth == 0,

@@ -82,8 +82,8 @@ extension MetaCall {
   /// An error whose hint shows the syntax.
   func usageError(_ message: String? = nil) -> EngineError {
     let fault = rest.isEmpty ? "needs an argument" : "cannot use \(quoting(rest))"
-    return .usage(
-      message ?? "\\\(command.name) \(fault)",
+    return EngineError(
+      "usage", .syntax, message ?? "\\\(command.name) \(fault)",
       hint: "The syntax is `\(command.usage)`. See \\help \(command.name).")
   }
 

@@ -30,7 +30,7 @@ extension MetaCommand {
           + "`connection`, or `any`. The fault affects the Nth matching event, or the next one if "
           + "N is omitted. `^insert` matches only a first word, and skips a driver's own requests.",
         "ACTION is `drop`, `drop after`, `delay TIME`, `hold TIME`, `failover`, `failover after`, "
-          + "`outage TIME`, `lag [NODE] TIME`, or `CODE [TEXT]`.",
+          + "`outage TIME`, `lag [NODE] TIME`, or `CODE [TEXT]`. A TIME needs a unit, as in 2s.",
         "`drop` closes the connection before the request runs. `drop after` runs it first, so the "
           + "client cannot know that it took effect. With @NODE, only that node's clients count.",
         "`delay` sends the reply late. `hold` runs the request late, even if its client has gone.",
@@ -71,8 +71,8 @@ extension MetaCommand {
           + "max-faults=N, seed=N and replay=SCHEDULE. Run your code, send `end` to stop the "
           + "faults, check the data, and send `passed` or `failed`.",
         "The first line of that reply is `again` if the next run has begun. Otherwise it is "
-          + "`passed` or `failed`, and the report follows. With the setting incomplete=on, a pass "
-          + "that may have missed a bug replies `incomplete`.",
+          + "`passed` or `failed`, and the report follows. A search that is incomplete has failed; "
+          + "with the setting incomplete=on, its reply is `incomplete`.",
         "For races and crashes, send `poll` every few milliseconds while your code runs, or `busy` "
           + "while it uses the processor. With the setting actors=N, the reply `launch I` asks you "
           + "to start actor I, counted from 0. After the reply `crash`, send `disconnect` and stop "

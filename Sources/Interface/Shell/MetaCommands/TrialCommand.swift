@@ -37,8 +37,8 @@ enum TrialCommand {
         return "again"
       }
       workbench.injection.trial = nil
-      let isIncomplete = trial.settings.repliesIncomplete && !trial.gaps.isEmpty
-      let word = verdict != .passed ? "failed" : isIncomplete ? "incomplete" : "passed"
+      let isIncomplete = trial.settings.repliesIncomplete && verdict == .incomplete
+      let word = verdict == .passed ? "passed" : isIncomplete ? "incomplete" : "failed"
       return ([word] + trial.report).joined(separator: "\n")
     default: throw call.usageError()
     }

@@ -1,4 +1,5 @@
-/// The process exit status.
+/// The process exit status. It is 0 only if everything succeeded, and every requested check was
+/// completed.
 public enum ExitStatus: Int32, Sendable {
   case ok = 0
   case statementFailed = 1
@@ -10,6 +11,9 @@ public enum ExitStatus: Int32, Sendable {
   case checkFailed = 4
   case timeLimit = 5
   case interrupted = 130
+
+  /// A check found nothing wrong, but left out something that it was asked to test.
+  public static let checkIncomplete = statementFailed
 
   /// Whether `--keep-going` continues after this status.
   public var allowsContinuing: Bool { self == .statementFailed || self == .checkFailed }

@@ -16,11 +16,15 @@ public final class ScriptContext {
   /// The `\if` stack, which determines whether script lines are run or skipped.
   var conditions = Conditions()
   /// Set while a line that is marked with `!` runs.
-  var expectedFailure: (location: ScriptLocation?, hasOccurred: Bool)?
-  /// The marked statements that are blocked, by session.
-  var awaitedFailures: [String: ScriptLocation?] = [:]
-  /// The marked lines that have succeeded, until the script reports them.
-  var unmetExpectations: [ScriptLocation?] = []
+  var expectedFailure: ExpectedFailure?
+  /// The cause of the last status other than 0.
+  package internal(set) var lastFailure: LineFailure?
+  /// The statements that are blocked, by session.
+  var blocked: [String: (text: [UInt8], expected: ExpectedFailure?)] = [:]
+  /// Whether an unmarked statement has failed after a wait. The run's status reports it at the end.
+  var hasLateFailure = false
+  /// The marked lines that have not failed as expected, until the script reports them.
+  var unmetExpectations: [(ExpectedFailure, LineFailure?)] = []
   /// The key given to `\restrict`. While it is set, `\unrestrict` is the only command allowed.
   var restriction: String?
   /// Set by `--keep-going`.
@@ -50,6 +54,12 @@ public final class ScriptContext {
 
   func continues(after failure: ExitStatus) -> Bool {
     failure.allowsContinuing && stopsOnError.map { !$0 } ?? keepsGoing
+  }
+
+  /// Sets the status of the running command, whose check has not passed.
+  func noteVerdict(_ failure: LineFailure) {
+    fileFailure.status = failure == .violation ? .checkFailed : .checkIncomplete
+    lastFailure = failure
   }
 
   func checkDepth() throws(EngineError) {
@@ -97,7 +107,7 @@ struct PreviousStatement {
   mutating func clear() { if !text.isEmpty { text.removeAll(keepingCapacity: true) } }
 }
 
-/// The failure of a file that a command ran. The command itself succeeded.
+/// The failure of a file or a check that a command ran. The command itself succeeded.
 struct FileFailure {
   var status: ExitStatus?
 

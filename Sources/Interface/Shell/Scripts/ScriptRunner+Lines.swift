@@ -1,4 +1,3 @@
-import Experiments
 import EngineAPI
 import EngineHost
 import Workbench
@@ -70,24 +69,27 @@ extension ScriptRunner {
     return reader.buffer[first] == UInt8(ascii: "\\") || route(first..<next)?.session != nil
   }
 
-  /// Whether a line begins with the `! ` of a statement or a command that must fail.
-  func hasFailureMark(at mark: Int, _ lineEnd: Int) -> Bool {
-    guard !expectsFailure, mark + 2 < lineEnd, reader.buffer[mark + 1] == 0x20 else { return false }
+  /// The mark at the start of a line whose statement or command must fail.
+  func failureMark(at offset: Int, _ lineEnd: Int) -> FailureMark? {
+    guard !expectsFailure, let mark = FailureMark(startOf: reader.buffer[offset..<lineEnd]),
+      case let body = offset + mark.text.utf8.count, body < lineEnd
+    else { return nil }
     guard console.workbench.currentFamily?.shellSupport.runsExpressions == true,
-      reader.buffer[mark + 2] != UInt8(ascii: "\\")
-    else { return true }
+      reader.buffer[body] != UInt8(ascii: "\\")
+    else { return mark }
     // `! stream && f()` is an expression, but a family's name before another word is not.
-    guard let start = route(mark + 2..<lineEnd)?.bodyStart else { return false }
+    guard let start = route(body..<lineEnd)?.bodyStart else { return nil }
     let word = reader.buffer[start..<lineEnd].drop(while: Whitespace.contains).prefix(
       while: ASCII.isWord)
-    return !["", "in", "instanceof"].contains(String(decoding: word, as: UTF8.self))
+    return ["", "in", "instanceof"].contains(String(decoding: word, as: UTF8.self)) ? nil : mark
   }
 
   /// Takes the mark off its line.
   /// - Returns: false if the script must stop.
-  mutating func beginExpectedFailure(at mark: Int) -> Bool {
-    let isCommand = reader.buffer[mark + 2] == UInt8(ascii: "\\")
-    consume(to: mark + 2)
+  mutating func beginExpectedFailure(_ mark: FailureMark, at offset: Int) -> Bool {
+    let body = offset + mark.text.utf8.count
+    let isCommand = reader.buffer[body] == UInt8(ascii: "\\")
+    consume(to: body)
     guard isCommand || !runsElsewhere else {
       skipsStatement = true
       let error = EngineError.usage(
@@ -95,42 +97,32 @@ extension ScriptRunner {
         hint: "An error is an ordinary result there. Remove the mark.")
       return recordFailure(console.report(error, in: "", at: location))
     }
-    (console.script.expectedFailure, expectsFailure) = ((location, false), true)
+    console.script.expectedFailure = ExpectedFailure(mark: mark, location: location)
+    expectsFailure = true
     return true
   }
 
-  /// - Returns: false if the script must stop, because a marked line has succeeded.
+  /// Compares a failure of the marked line with its mark.
+  func noteExpectedFailure() {
+    let script = console.script
+    guard let expected = script.expectedFailure else { return }
+    script.expectedFailure?.isSettled = true
+    if let failure = script.lastFailure, !expected.mark.accepts(failure) {
+      script.unmetExpectations.append((expected, failure))
+    }
+  }
+
+  /// - Returns: false if the script must stop, because a marked line has not failed as expected.
   mutating func checkExpectedFailure() -> Bool {
     if expectsFailure, pending == nil {
       expectsFailure = false
-      if let expected = console.script.expectedFailure.take(), !expected.hasOccurred {
-        console.script.unmetExpectations.append(expected.location)
+      if let expected = console.script.expectedFailure.take(), !expected.isSettled {
+        console.script.unmetExpectations.append((expected, nil))
       }
     }
-    guard !expectsFailure, let location = console.script.unmetExpectations.popLast() else {
-      return true
+    while !expectsFailure, let failure = console.reportUnmetExpectation() {
+      guard recordFailure(failure) else { return false }
     }
-    let error = EngineError.usage("this line is marked with `!`, but did not fail")
-    return recordFailure(console.report(error, in: "", at: location))
-  }
-}
-
-extension ScriptContext {
-  /// Judges the result of a line that is marked with `!`. A blocked statement is judged at its end.
-  func noteExpectedFailure(_ outcome: Outcome, in session: HostedSession) {
-    if case .blocked = outcome {
-      awaitedFailures[session.label] = .some(expectedFailure?.location)
-    } else if session.host.family.outcomeSupport.failure(in: outcome) == nil {
-      return
-    }
-    expectedFailure?.hasOccurred = true
-  }
-
-  func noteEndOfWait(_ result: Result<Outcome, EngineError>, in session: HostedSession) {
-    guard let location = awaitedFailures.removeValue(forKey: session.label),
-      case .success(let outcome) = result,
-      session.host.family.outcomeSupport.failure(in: outcome) == nil
-    else { return }
-    unmetExpectations.append(location)
+    return true
   }
 }

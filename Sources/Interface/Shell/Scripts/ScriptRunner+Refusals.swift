@@ -13,7 +13,7 @@ extension ScriptRunner {
   /// - Returns: whether the script continues.
   mutating func recordFailure(_ failure: ExitStatus, ofCommand line: String) -> Bool {
     let continues = recordFailure(failure)
-    guard !expectsFailure else { return continues }
+    if expectsFailure, console.script.unmetExpectations.isEmpty { return continues }
     if let block = RefusedBlock(refusing: line, at: console) {
       (console.script.refusedBlock, hasRefusedBlock) = (block, true)
       // The rest of an entry shows whether the block has ended.

@@ -53,6 +53,7 @@ public struct ScriptRunner {
 
   /// Runs the script to its end, or to the first error if it should stop on errors.
   public mutating func run() -> ExitStatus {
+    let hadLateFailure = console.script.hasLateFailure
     while !console.isQuitting {
       let buffered = reader.bufferedLineEnd
       if buffered == nil { awaitInput() }
@@ -76,7 +77,11 @@ public struct ScriptRunner {
     }
     console.printer.endProgress()
     reportSkippedLines()
-    if let earlierPin { console.workbench.clock.unpin(to: earlierPin) }
+    if let earlierPin {
+      console.workbench.clock.unpin(to: earlierPin)
+      // A recording has a blocked statement's line before its result, so it cannot mark that line.
+      console.script.hasLateFailure = hadLateFailure
+    }
     if let failure = reader.source.failure { _ = fail(failure) }
     return status
   }
@@ -101,8 +106,8 @@ public struct ScriptRunner {
     }
     if pending != nil { return resumePending(to: lineEnd) }
     if skipComment(to: lineEnd) { return true }
-    if byte == UInt8(ascii: "!"), hasFailureMark(at: first, lineEnd) {
-      return beginExpectedFailure(at: first) && runLine(to: lineEnd)
+    if byte == UInt8(ascii: "!"), let mark = failureMark(at: first, lineEnd) {
+      return beginExpectedFailure(mark, at: first) && runLine(to: lineEnd)
     }
     if byte == UInt8(ascii: "?"), let search = PlainWord(search: text(first..<lineEnd).trimmed) {
       let status: ExitStatus = console.runCommand(search.command, at: location)
@@ -461,7 +466,7 @@ public struct ScriptRunner {
   /// - Returns: whether the script continues.
   mutating func recordFailure(_ failure: ExitStatus) -> Bool {
     if failure == .statementFailed || failure == .checkFailed, expectsFailure {
-      console.script.expectedFailure?.hasOccurred = true
+      noteExpectedFailure()
       return true
     }
     status.record(failure)

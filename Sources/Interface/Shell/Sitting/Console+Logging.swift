@@ -77,6 +77,7 @@ extension Console {
     if let pin = open.earlierPin { workbench.clock.unpin(to: pin) }
     guard var line = open.line else { return }
     line.hasFailed = hasFailed && line.kind == .statement
+    if line.hasFailed { line.failureCode = script.lastFailure?.requiredCode }
     let isInTransaction = open.wasInTransaction || session.isOpen && session.isInTransaction
     if line.hasFailed, let error = sittingLog.lastError {
       if error.category == .interrupted, workbench.interrupt.isSet {
@@ -147,6 +148,7 @@ extension Console {
     guard var line = open.line, experiments.unloggedLines == nil else { return }
     let hasNoEntry = sittingLog.changeCount == open.changeCount
     line.hasFailed = status != .ok && line.kind == .command
+    if line.hasFailed { line.failureCode = script.lastFailure?.requiredCode }
     line.leavesSession = addressedLabel != open.label
     if status == .interrupted, call.command.name == "advance", let text = advance(since: open) {
       (line.text, line.hasFailed) = (text, false)

@@ -33,6 +33,8 @@ struct SittingLine {
   /// The ``WorkbenchClock/passedMilliseconds`` at its start; nil if the time does not matter.
   var milliseconds: Int64?
   var hasFailed = false
+  /// The code that the mark of its failure needs.
+  var failureCode: String?
   /// Whether another session is current after it.
   var leavesSession = false
   var dependency: Dependency?
@@ -67,7 +69,7 @@ struct SittingLine {
       line.kind.rawValue, line.text, line.session, line.milliseconds.map { "\($0)" } ?? "",
       "\(line.duration)", file, folder,
     ]
-    let json = JSON.array((fields + flags).map { .string($0) })
+    let json = JSON.array((fields + flags + [line.failureCode ?? ""]).map { .string($0) })
     return LoggedStatement(LoggedStatement.lineMark, json.serialized())
   }
 
@@ -84,5 +86,6 @@ struct SittingLine {
     (hasFailed, leavesSession, continuesStep) = (
       fields[7] == "1", fields[8] == "1", fields[9] == "1"
     )
+    failureCode = fields.dropFirst(10).first.flatMap { $0.isEmpty ? nil : $0 }
   }
 }

@@ -106,7 +106,7 @@ struct SittingScript {
   }
 
   private mutating func typed(_ line: SittingLine) -> String {
-    let mark = line.hasFailed ? "! " : ""
+    let mark = line.hasFailed ? FailureMark(code: line.failureCode).text : ""
     let switches = !line.session.isEmpty && line.session != currentLabel
     if !line.session.isEmpty, line.kind == .command || form == .lesson {
       currentLabel = line.session

@@ -51,6 +51,10 @@ extension ClientFault {
     guard words.count == 2, let time = DurationText.milliseconds(words[1][...]) else {
       throw .usage("\(words[0]) takes one time, as in `\(words[0]) 2s`")
     }
+    guard time == 0 || words[1].last?.isLetter == true else {
+      throw .usage(
+        "the time of \(words[0]) needs a unit", hint: "Write \(words[1])ms or \(words[1])s.")
+    }
     guard words[0] != "lag" || time <= 3_600_000 else { throw .usage("a lag is at most an hour") }
     return Int(min(time, 1 << 40))
   }

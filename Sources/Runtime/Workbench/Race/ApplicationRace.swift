@@ -1,5 +1,6 @@
 import EngineAPI
 import Simulation
+import Topologies
 
 /// Searches for an order of requests in which an application fails. The caller runs it.
 ///
@@ -35,7 +36,8 @@ final class ApplicationRace {
   private var (interleavedCount, divergedCount, timedCount, toleratedCount) = (0, 0, 0, 0)
   private var (polledCount, concurrentCount) = (0, 0)
   private var isControlRun = false
-  private var hasSeenTwoActors = false
+  private(set) var hasSeenTwoActors = false
+  private var hiddenRace: RaceSupport.HiddenRace?
   private var succeededProcesses: Set<Int> = []
   private var activeProcesses: Set<Int> = []
 
@@ -104,11 +106,24 @@ final class ApplicationRace {
     if gate.actors.count(where: { $0.stepCount > 0 }) > 1 { hasSeenTwoActors = true }
     activeProcesses.formUnion(gate.actors.filter { $0.stepCount > 0 }.map(\.process))
     if gate.isInterleaved { interleavedCount += 1 }
+    if hiddenRace != .oneWriter, runCount <= gate.actors.count { findHiddenRace() }
     if gate.run.hasDiverged { divergedCount += 1 }
     if gate.dependsOnTiming { timedCount += 1 }
     if gate.hasSkippedPoller { polledCount += 1 }
     if gate.hasConcurrentActor { concurrentCount += 1 }
     if !failed.isEmpty { toleratedCount += 1 }
+  }
+
+  /// Looks at one of the first orders for requests whose race no order can show.
+  private func findHiddenRace() {
+    let supports = workbench.families.map(\.raceSupport)
+    var serializedActors: Set<String?> = []
+    for entry in gate.log.entries {
+      let text = entry.unredactedWords.joined(separator: " ")
+      guard let race = supports[entry.familyIndex].hiddenRace(text) else { continue }
+      if race == .oneWriter { serializedActors.insert(entry.column) }
+      hiddenRace = serializedActors.count > 1 ? .oneWriter : .insideStatement
+    }
   }
 
   private func end(_ verdict: Verdict, _ headline: String, _ log: RequestLog? = nil) -> Verdict {
@@ -222,7 +237,13 @@ final class ApplicationRace {
     {
       return "\(processes.name(of: process)) failed in every order"
     }
-    return interleavedCount == 0 && !search.isExhaustive
-      ? "the serial orders used up all runs" : nil
+    if interleavedCount > 0 {
+      return hiddenRace == .oneWriter
+        ? "the real system can overlap these writes, but Loupe runs one writer at a time" : nil
+    }
+    guard search.isExhaustive else { return "the serial orders used up all runs" }
+    return hiddenRace.map { _ in
+      "the real system can overlap these requests, but Loupe cannot switch inside them"
+    }
   }
 }

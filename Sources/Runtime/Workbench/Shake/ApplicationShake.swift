@@ -19,7 +19,7 @@ package final class ApplicationShake {
     package var seed: UInt64?
     /// The most faults in one run.
     package var faultCountMax: Int?
-    /// Whether `\trial` has a reply of its own for an incomplete pass.
+    /// Whether `\trial` replies `incomplete` instead of `failed` to that verdict.
     package var repliesIncomplete = false
     /// Whether only writes like those of the first run fail. A lab's harness relies on that for its
     /// own requests.
@@ -36,6 +36,8 @@ package final class ApplicationShake {
     case unrepeatable
     /// No run failed, but the faults did not reach the program.
     case untested
+    /// No run failed, but the search or the replay left out something that it should have tried.
+    case incomplete
   }
 
   private static let chartLineCountMax = 20
@@ -49,6 +51,8 @@ package final class ApplicationShake {
   private var log = RequestLog()
   /// The current run's faults. Once they have ended, only those that were injected.
   private var schedule: [ClientFault] = []
+  /// The faults that the last run did not inject, with the number of their events that it had.
+  private var missed: [ClientFault] = []
   private var failure: FailureDiagnosis?
   private var hasSwitchedClock = false
   /// What the schedules in the report begin with.
@@ -140,10 +144,11 @@ package final class ApplicationShake {
     disconnectProgram()
     log.programState = .running
     for client in workbench.clients { client.heldRequest.take()?.run() }
-    schedule = zip(schedule, workbench.injection.faults).filter(\.1.hasFired).map(\.0)
-    if !log.idleConnections.hasClosedAny {
-      schedule.removeAll(where: \.action.closesOtherConnections)
+    func isInjected(_ fault: ClientFault) -> Bool {
+      fault.hasFired && (!fault.action.closesOtherConnections || log.idleConnections.hasClosedAny)
     }
+    schedule = zip(schedule, workbench.injection.faults).filter { isInjected($1) }.map(\.0)
+    missed = workbench.injection.faults.filter { !isInjected($0) }
     (workbench.injection.faults, workbench.injection.requestLog) = ([], RequestLog())
     // A cluster that the setup has left broken cannot settle, and the check decides what that
     // means.
@@ -182,7 +187,8 @@ package final class ApplicationShake {
       return runCount == 1 ? .verdict(.failedWithoutFaults) : .run([])
     }
     if settings.replay != nil {
-      return .verdict(schedule.isEmpty && !planned.isEmpty ? .untested : .passed)
+      guard schedule.count < planned.count else { return .verdict(.passed) }
+      return .verdict(schedule.isEmpty ? .untested : .incomplete)
     }
     let next = plan.next(
       after: log, injectedCount: schedule.count, remainingRunCount: settings.runCount - runCount,
@@ -224,13 +230,14 @@ package final class ApplicationShake {
     }
     if settings.replay != nil {
       let reach = "reached \(schedule.count) of its \(counted(planned.count, "fault"))."
-      let start = verdict == .passed ? "The replay passed. It" : "Nothing was tested. The replay"
-      let missed = planned.filter { !schedule.contains($0) }
-      guard !missed.isEmpty else { return ["\(start) \(reach)"] }
-      return [
-        "\(start) \(reach)", "Not reached: \(text(of: missed))",
-        "Check that the program sends that request that many times, and not during an outage.",
-      ]
+      let start =
+        switch verdict {
+        case .passed?: "The replay passed. It"
+        case .incomplete?: "The replay is incomplete. It"
+        default: "Nothing was tested. The replay"
+        }
+      return ["\(start) \(reach)"]
+        + missed.flatMap { ["Not reached: \(text(of: [$0]))", "  " + reason(forMissing: $0)] }
     }
     if let lines = plan.coverage.untestedReport(runCount: runCount) { return lines }
     let clock =
@@ -243,6 +250,17 @@ package final class ApplicationShake {
     return plan.coverage.report(
       runCount: runCount, of: plan.kinds, hasRaces: hasRaces, in: workbench)
       + (hasSwitchedClock ? [clock] : [])
+  }
+
+  private func reason(forMissing fault: ClientFault) -> String {
+    guard !fault.hasFired else {
+      let owners = fault.action == .dropIdle ? "listener or worker" : "listener"
+      return "At that request, no \(owners) had a connection to close."
+    }
+    let noun = fault.event == ClientFault.connection ? "connection" : "matching request"
+    let hasOutage = schedule.contains { if case .outage = $0.action { true } else { false } }
+    return "The run had \(counted(fault.seenCount, noun))."
+      + (hasOutage ? " An outage lets no request through." : "")
   }
 
   private func summary(of failure: FailureDiagnosis) -> [String] {

@@ -2,6 +2,25 @@ import EngineAPI
 
 /// The family-specific data that the shell uses for its greeting and hints.
 package struct ShellSupport: Sendable {
+  /// A failure that a statement reports in its result.
+  package struct ReportedFailure {
+    package var error: EngineError
+    /// The HTTP status, if there is one.
+    package var status: Int?
+    /// Whether a read has found nothing. That fails only a line that is marked as failing.
+    package var isMiss: Bool
+
+    package init(_ error: EngineError, status: Int? = nil, isMiss: Bool = false) {
+      (self.error, self.status, self.isMiss) = (error, status, isMiss)
+    }
+  }
+
+  /// The failure in the response to a request, which fails a script.
+  package var responseFailure: @Sendable (Response, _ request: Span<UInt8>) -> ReportedFailure? = {
+    _, _ in nil
+  }
+  /// Whether a misspelled statement can cause this error, so that `!` accepts it only by its code.
+  package var isTypo: @Sendable (EngineError) -> Bool = { $0.isSyntaxOrName || $0.code == "usage" }
   /// A first statement for the greeting. It works in an empty database.
   package var example = ""
   /// This family's equivalents of commands that users know from other shells.
@@ -92,4 +111,9 @@ package enum CommandEquivalent: Equatable, Sendable, ExpressibleByStringLiteral 
 
 extension Family {
   package var shellSupport: ShellSupport { support(ShellSupport.self) ?? ShellSupport() }
+}
+
+extension EngineError {
+  /// Whether its category is that of a syntax error or an unknown name.
+  package var isSyntaxOrName: Bool { category == .syntax || category == .reference }
 }

@@ -23,7 +23,7 @@ package final class ApplicationTrial {
   /// Whether the report describes the run that has just finished.
   package private(set) var isReportedRun = false
   /// Why a pass may have missed a bug that the search is meant to find.
-  package private(set) var gaps: [String] = []
+  private var gaps: [String] = []
   package let settings: ApplicationShake.Settings
   private unowned let workbench: Workbench
   private var shake: ApplicationShake?
@@ -239,11 +239,10 @@ package final class ApplicationTrial {
         "\(counted(processes.strangers.count, "connection")) came from a process that none of "
           + "the commands has started, or from a daemon. Keep the commands in the foreground.")
     }
-    if !gaps.isEmpty {
-      report[0] += " The search is incomplete."
-      report.insert(contentsOf: gaps, at: 1)
-    }
-    return verdict
+    guard !gaps.isEmpty else { return .passed }
+    report[0] += " The search is incomplete."
+    report.insert(contentsOf: gaps, at: 1)
+    return .incomplete
   }
 
   private func finishOrder(hasPassed: Bool) throws(EngineError) -> Verdict? {
@@ -256,7 +255,13 @@ package final class ApplicationTrial {
       report = race.report
       return verdict
     }
-    report += [""] + race.report
+    // `all` asks for races only if the program has concurrent requests.
+    let isRequested = settings.faults?.split(separator: ",").contains("race") == true
+    if verdict == .untested, shakeVerdict == .passed, isRequested || race.hasSeenTwoActors {
+      gaps += race.report
+    } else {
+      report += [""] + race.report
+    }
     return shakeVerdict
   }
 }

@@ -52,7 +52,7 @@ extension EngineError {
   }
 
   static func wrongArgumentCount(_ command: String) -> EngineError {
-    reply("ERR wrong number of arguments for '\(command)' command")
+    reply("ERR wrong number of arguments for '\(command)' command", .syntax)
   }
 
   static func unknownCommand(_ words: Words, nearest: String?) -> EngineError {

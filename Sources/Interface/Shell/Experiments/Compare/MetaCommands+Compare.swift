@@ -81,7 +81,10 @@ private enum CompareCommand {
     if settings.sorted() == ["here", "there"] {
       guard let path else { throw call.usageError() }
       let comparison = try ServerComparison(playing: path, at: console)
-      if !comparison.differences.isEmpty { console.script.fileFailure.status = .statementFailed }
+      if !comparison.differences.isEmpty {
+        console.script.noteVerdict(.violation)
+        console.script.fileFailure.status = .statementFailed
+      }
       return .view(name: "compare", comparison)
     }
     if let path {

@@ -61,7 +61,7 @@ extension MetaCommand {
         workload, operations: script.operations, on: call.workbench, seed: seed
       ).run()
       call.workbench.reports.publish(report.load, as: .capacity)
-      if !report.hasPassed { script.fileFailure.status = .checkFailed }
+      if !report.hasPassed { script.noteVerdict(.violation) }
       return .view(name: "judge", report)
     },
   ]

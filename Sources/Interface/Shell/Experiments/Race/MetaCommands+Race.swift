@@ -19,7 +19,7 @@ extension MetaCommand {
         + "and its final data. The smallest such order is shown with a column for each session, "
         + "and a script exits with status 4. If the orders of whole statements have no "
         + "anomaly, it also switches inside sql and doc statements. A race in which nothing "
-        + "overlapped gets no check mark, unless its statements are atomic in the real system.",
+        + "overlapped gets a `?` and status 1, unless its statements are atomic in the real system.",
       "End a statement with `\\gset` to store its result in variables of its own session. The main "
         + "session's statements run before the race if they come first, and otherwise after it.",
       "SETTING is one of `\\compare`'s. During a comparison, the race runs on every side. "
@@ -265,7 +265,9 @@ extension Console {
         isMixed ? own : whole, on: side, variables: script.variables, server: server)
       viewModel.sides.append(try exploration.run())
     }
-    if viewModel.hasAnomaly { script.fileFailure.status = .checkFailed }
+    if viewModel.hasAnomaly || !viewModel.sides.allSatisfy(\.isTested) {
+      script.noteVerdict(viewModel.hasAnomaly ? .violation : .untested)
+    }
     let suggestsLevel =
       viewModel.hasAnomaly && !draft.settings.contains("serializable")
       && workbench.families[sides[0].family].shellSupport.namedSettings["serializable"] != nil

@@ -116,7 +116,7 @@ struct RaceExploration {
   }
 
   private mutating func switchInsideStatements() throws(EngineError) {
-    var canStep = false
+    var (canStep, serializedClients) = (false, Set<String>())
     for statement in script.racing {
       let host = try origin.workbench.host(statement.family)
       let support = host.family.raceSupport
@@ -126,7 +126,11 @@ struct RaceExploration {
       if !support.hasAtomicStatements, lacksPauses || !support.isAtomic(statement.text, race) {
         result.isAtomic = false
       }
+      if support.hiddenRace(statement.text) == .oneWriter {
+        serializedClients.insert(statement.client)
+      }
     }
+    result.isSerializedByOneWriter = serializedClients.count > 1
     guard canStep, server == nil else { return }
     var search = RaceSearch(forcedSwitchCountMax: Self.stepwiseLimits.forcedSwitchCount)
     var hasPaused = false

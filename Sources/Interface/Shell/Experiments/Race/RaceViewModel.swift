@@ -44,6 +44,8 @@ struct RaceViewModel: ViewModel {
     var hasOverlap = false
     /// Whether the real system runs each statement without a switch inside it.
     var isAtomic = true
+    /// Whether Loupe's one writer serializes statements that the real system can overlap.
+    var isSerializedByOneWriter = false
     var isExhaustive = false
     var isOnCluster = false
     /// The real server on which the orders ran.
@@ -58,6 +60,8 @@ struct RaceViewModel: ViewModel {
     var comparedData: [String] = []
     var anomalies: [Anomaly] = []
     var refusals: [Refusal] = []
+
+    var isTested: Bool { (hasOverlap || isAtomic) && !isSerializedByOneWriter }
   }
 
   var sides: [Side]
@@ -238,9 +242,13 @@ extension RaceViewModel.Side {
     var lines = anomalies.map {
       FigureText("✗ \(share($0.orderCount, isInner: $0.isInsideStatement)): \($0.name)", .bad)
     }
-    if anomalies.isEmpty, hasOverlap || isAtomic {
+    if anomalies.isEmpty, isTested {
       let more = innerOrderCount > 0 ? ", or in \(inner)" : ""
       lines.append(FigureText("✓ no anomaly in \(counted(orderCount, "order"))\(more)", .good))
+    } else if anomalies.isEmpty, hasOverlap {
+      let text =
+        "? not tested: the real system can overlap these writes, but Loupe runs one writer at a time"
+      lines.append(FigureText(text, .warning))
     } else if anomalies.isEmpty {
       let text =
         "? only the \(counted(orderCount, "serial order")) ran: the real system can overlap these "

@@ -8,7 +8,7 @@ extension EngineError {
   { EngineError(String(text.prefix { $0 != " " }), category, text, hint: hint) }
 
   static func redisArity(_ command: String) -> EngineError {
-    redis("ERR wrong number of arguments for '\(command)' command")
+    redis("ERR wrong number of arguments for '\(command)' command", .syntax)
   }
 
   static func redisUnsupported(_ what: String, hint: String? = nil) -> EngineError {

@@ -1,0 +1,107 @@
+import EngineAPI
+import EngineHost
+import Experiments
+import Rendering
+import Workbench
+
+/// The failures that a statement reports in its result, or after a wait.
+extension Console {
+  /// The failure that a result reports, such as an HTTP error or an error inside `EXEC`'s reply.
+  private func failure(in outcome: Outcome, of statement: Span<UInt8>, in session: HostedSession)
+    -> ShellSupport.ReportedFailure?
+  {
+    switch outcome {
+    case .printed(_, let next?): return failure(in: next, of: statement, in: session)
+    case .reply(.array(let replies)):
+      for case .error(let text) in replies {
+        return failure(in: .reply(.error(text)), of: statement, in: session)
+      }
+      return nil
+    case .response(let response):
+      return supports(of: session).shell.responseFailure(response, statement)
+    case .reply(.error), .value(.document), .records:
+      return supports(of: session).outcome.failure(in: outcome).map { .init($0) }
+    default: return nil
+    }
+  }
+
+  private func supports(of session: HostedSession) -> (shell: ShellSupport, outcome: OutcomeSupport)
+  {
+    if let cached = cachedSupports, cached.family == session.host.family.name {
+      return (cached.shell, cached.outcome)
+    }
+    let family = session.host.family
+    cachedSupports = (family.name, family.shellSupport, family.outcomeSupport)
+    return supports(of: session)
+  }
+
+  /// Notes the result of a statement that has thrown no error. Call it after showing the result.
+  /// - Returns: nil if the statement has succeeded, or is blocked.
+  func judge(
+    _ outcome: Outcome, of statement: Span<UInt8>, in session: HostedSession,
+    at location: ScriptLocation?
+  ) -> ExitStatus? {
+    script.variables.status.note(outcome)
+    if case .blocked = outcome {
+      let text = statement.withUnsafeBufferPointer { Array($0) }
+      script.blocked[session.label] = (text, script.expectedFailure)
+      script.expectedFailure?.isSettled = true
+      return nil
+    }
+    guard let reported = failure(in: outcome, of: statement, in: session),
+      !reported.isMiss || script.expectedFailure != nil
+    else { return nil }
+    script.variables.status.note(reported.error)
+    sittingLog.lastError = reported.error
+    script.lastFailure = lineFailure(reported, in: session)
+    // A person has just read the result, but a script's output may go anywhere.
+    let isRead = printer.presentation.hasPrompt || printer.errors === printer.output
+    if script.expectedFailure == nil, location != nil || !isRead {
+      printer.render(reported.error, in: "", at: location)
+    }
+    return .statementFailed
+  }
+
+  /// Prints a statement's error.
+  func report(
+    _ error: EngineError, of statement: Span<UInt8>, in session: HostedSession,
+    at location: ScriptLocation?
+  ) -> ExitStatus {
+    script.variables.status.note(error)
+    defer { script.lastFailure = lineFailure(.init(error), in: session) }
+    return report(error, in: text(statement), at: location)
+  }
+
+  private func lineFailure(_ reported: ShellSupport.ReportedFailure, in session: HostedSession)
+    -> LineFailure
+  {
+    LineFailure(
+      codes: [reported.error.code] + (reported.status.map { ["\($0)"] } ?? []),
+      needsName: supports(of: session).shell.isTypo(reported.error))
+  }
+
+  /// Judges a statement that was blocked.
+  func noteEndOfWait(_ result: Result<Outcome, EngineError>, in session: HostedSession) {
+    guard let (text, expected) = script.blocked.removeValue(forKey: session.label) else { return }
+    let reported: ShellSupport.ReportedFailure? =
+      switch result {
+      case .success(let outcome): failure(in: outcome, of: text.span, in: session)
+      case .failure(let error): .init(error)
+      }
+    guard let expected else {
+      if reported?.isMiss == false { script.hasLateFailure = true }
+      return
+    }
+    let failure = reported.map { lineFailure($0, in: session) }
+    if failure.map(expected.mark.accepts) != true {
+      script.unmetExpectations.append((expected, failure))
+    }
+  }
+
+  /// Reports one marked line that has not failed as expected.
+  /// - Returns: nil if there is none.
+  func reportUnmetExpectation() -> ExitStatus? {
+    guard let (expected, failure) = script.unmetExpectations.popLast() else { return nil }
+    return report(expected.mark.mismatch(failure), in: "", at: expected.location)
+  }
+}
