@@ -103,8 +103,8 @@ import Testing
     #expect(output.contains("izable\":true") && !output.contains("false"), "\(output)")
   }
 
-  @Test func `a pipe gets only the verdicts`() throws {
-    let output = try ScratchHome(["h": Self.stale]).run(["histories", "h"]).output
-    #expect(output.split(separator: "\n").count == 1)
+  @Test func `a pipe gets only the verdicts, and a violation has status 4`() throws {
+    let output = try ScratchHome(["h": Self.stale]).run(shell: "loupe histories h; echo $?").output
+    #expect(output.split(separator: "\n").dropFirst() == ["4"])
   }
 }

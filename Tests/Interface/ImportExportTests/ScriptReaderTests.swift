@@ -40,8 +40,32 @@ import Testing
   }
 
   @Test(arguments: [
-    ("! SELECT 1/0;", true), ("! SELECT\n1/0;", true), ("! SELECT 1;", false), ("! kv INCR", true),
-    ("! search GET /missing/_doc/1", true), ("! \\stop n9", true), ("! doc db.t.nope()", true),
+    ("! SELECT 1/0;", true), ("! SELECT\n1/0;", true), ("! SELECT 1;", false),
+    ("! \\stop n9", true),
+    // A typo counts only by its code.
+    ("! INSRT;", false), ("!(42601) INSRT;", true), ("! TABLE t;", false),
+    ("!(42P01) TABLE t;", true),
+    ("!(23505) SELECT 1/0;", false), ("!(22012) SELECT 1;", false), ("! \\stpo n9", false),
+    ("CREATE TABLE t ();\n! CREATE TABLE t ();", true), ("! kv INCR", false),
+    ("! kv ICNR a", false),
+    ("! doc db.t.nope()", false), ("doc\n!(TypeError) doc db.t.nope()", true),
+    ("doc\n!(1) || 2", true),
+    ("! cql TRUNCATE k.t;", false), ("! cypher CALL no.such();", false),
+    ("! queue pubilsh q", false),
+    ("! stream produce", false), ("! search GET /_serch", false), ("! search PTU /i", false),
+    // A result can report a failure.
+    ("search GET /missing/_doc/1", true), ("search POST /missing/_search", true),
+    ("! search GET /missing/_doc/1", false), ("!(404) search GET /missing/_doc/1", true),
+    ("search DELETE /missing", false),
+    ("!(index_not_found_exception) search DELETE /missing", true),
+    ("search PUT /i\nsearch PUT /i", false), ("search PUT /i\n! search PUT /i", true),
+    ("search POST /i/_bulk\n{\"create\": {\"_id\": 1}}\n{}\n", true),
+    ("search POST /i/_bulk?filter_path=items\n{\"update\": {\"_id\": 1}}\n{\"doc\": {}}\n", false),
+    ("search POST /i/_bulk\n{\"update\": {\"_id\": 1}}\n{\"doc\": {}}\n", false),
+    ("kv\nSET a x\nMULTI\nINCR a\nEXEC", false), ("kv\nSET a x\nMULTI\nINCR a\n! EXEC", true),
+    ("doc db.runCommand({insert: 't', documents: [{_id: 1}, {_id: 1}]})", false),
+    ("\\race\ncypher/A MERGE (:S);\ncypher/B MERGE (:S);\n! \\race end", false),
+    ("\\race\ncypher/A MERGE (:S);\ncypher/B MERGE (:S);\n!(untested) \\race end", true),
     ("! SELECT 1/0;\nSELECT 1/0;", false), ("! \\echo fine", false),
     ("SELECT 1; # a note", true),
     ("\\compare serializable vs \"read committed\"\n! SELECT 1;", false),
@@ -51,6 +75,12 @@ import Testing
     #expect(
       (harness.console.runText(script + "\n\\echo end") == .ok) == passes, "\(harness.errors.text)")
     #expect(harness.output.text.hasSuffix("end\n") == passes)
+  }
+
+  @Test func `a statement that fails after a wait sets the status`() {
+    let script = Self.blocked(at: "REPEATABLE READ").replacing("! ", with: "")
+    #expect(harness.console.runText(script) == .ok)
+    #expect(harness.console.awaitAll() == .statementFailed)
   }
 
   private static func blocked(at level: String) -> String {

@@ -113,6 +113,8 @@ import Testing
     ("# Counting", "<!-- play -->", "must be just before a console block"),
     ("# Counting", "<!-- probe\nsays: is a text\n! sql> SELECT 1;\n-->", "no longer confirms"),
     ("# Counting", "<!-- probe\nsays: is a list\nkv> PING\n-->", "does not say 'is a list'"),
+    ("# Counting", "<!-- probe\nsays: is a text\n! sql> SELCT 1;\n-->", "no longer confirms"),
+    ("! kv> LPUSH", "!(ERR) kv> LPUSH", "marked with '!(ERR) ', but fails with WRONGTYPE"),
     ("minutes: 3", "kind: exam", "'kind' must be one of"),
     ("minutes: 3", "values: [n 9..1]", "NAME LOW..HIGH"),
     ("! kv> LPUSH", "kv> LPUSH", "f:26: fails, but is not marked with '! '"),

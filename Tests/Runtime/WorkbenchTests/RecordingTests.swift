@@ -169,7 +169,7 @@ struct RecordingTests {
         sql
         \back 1
         sql BEGIN;
-        ! sql SELEC 2;
+        !(42601) sql SELEC 2;
         sql ROLLBACK;
         sql SELECT max(n) AS m FROM t \gset
         \warn a statement with a password was not recorded

@@ -45,6 +45,7 @@ private let memoryLimit = OwnMemoryLimit(
 
 private let shellSupport: ShellSupport = {
   var shell = ShellSupport()
+  shell.isTypo = { $0.isSyntaxOrName && !["MOVED", "ASK"].contains($0.code) }
   shell.terminalTool = { statement in
     let name = statement.prefix(11).prefix { !$0.isWhitespace }.uppercased()
     guard ["SUBSCRIBE", "PSUBSCRIBE", "SSUBSCRIBE"].contains(name) else { return nil }

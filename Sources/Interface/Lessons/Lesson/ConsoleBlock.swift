@@ -80,7 +80,8 @@ struct Input: Equatable, Sendable {
 
   func isAsMarked(_ output: LessonSandbox.StatementOutput) -> Bool {
     guard !mayFail else { return true }
-    guard let failureMark, output.hasFailed else { return output.hasFailed == mustFail }
+    guard output.hasFailed else { return !mustFail }
+    guard let failureMark else { return hasExpectedOutput && output.failure?.isInResult == true }
     return failureMark.code == nil && hasExpectedOutput
       || output.failure.map(failureMark.accepts) == true
   }

@@ -54,6 +54,7 @@ extension Console {
     script.variables.status.note(reported.error)
     sittingLog.lastError = reported.error
     script.lastFailure = lineFailure(reported, in: session)
+    script.lastFailure?.isInResult = true
     // A person has just read the result, but a script's output may go anywhere.
     let isRead = printer.presentation.hasPrompt || printer.errors === printer.output
     if script.expectedFailure == nil, location != nil || !isRead {

@@ -13,6 +13,8 @@ package struct LineFailure: Equatable, Sendable {
   /// Whether a mistake in the line could cause it, as with a syntax error or an unknown name. Such a
   /// failure shows nothing about the data.
   package var needsName: Bool
+  /// Whether the statement has a result that reports the failure, such as an HTTP response.
+  package var isInResult = false
 
   /// The code that its mark must have; nil if `!` is enough.
   var requiredCode: String? { needsName ? codes.first : nil }

@@ -106,7 +106,7 @@ struct LoadExperiment {
     throws(EngineError) -> ([String], [Int: String])
   {
     let support = session.host.family.shellSupport
-    guard !request.hasPrefix("! ") || support.runsExpressions else {
+    guard FailureMark(startOf: request.utf8) == nil || support.runsExpressions else {
       throw .usage(
         "`!` cannot mark the statement of a load",
         hint: "A load counts its errors. Remove the mark.")
