@@ -80,7 +80,7 @@ import Testing
         serve --replay 'kv get 1 delay 1ms; kv get 2 drop; kv del 1 drop' -- ./kv GET n
         sed -n 2,5p out
         serve --replay 'kv get 1 drop idle' -- ./kv GET n; sed -n 3p out
-        "$LOUPE" serve --replay 'kv get 1 delay 500' -- true 2>&1
+        "$LOUPE" serve --replay 'kv get 1 delay 500' -- true 2>&1 | tail -n 2
         serve --replay 'kv get 1 delay 1ms' -- ./kv GET n; grep -c 'Not reached' out
         for faults in 'kv get 1 drop, kv get 2 drop' 'kv get 1 LOADING kv get 2 outage 1s' \
           'doc insert 1 crash,doc insert drop, doc find drop'; do

@@ -12,7 +12,8 @@ extension Usage {
 
   private static let exitStatuses =
     "exit status: 0 everything succeeded and every check was completed, 1 statement failed or "
-    + "check incomplete, 2 usage error, 3 could not open, 4 check failed, 5 timed out, 130 interrupted"
+    + "check incomplete, 2 usage error, 3 could not open, 4 check failed, 5 timed out, "
+    + "130 interrupted"
 
   private static let pages: [Page] = [
     Page(

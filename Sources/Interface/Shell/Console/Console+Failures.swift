@@ -19,7 +19,7 @@ extension Console {
       return nil
     case .response(let response):
       return supports(of: session).shell.responseFailure(response, statement)
-    case .reply(.error), .value(.document), .records:
+    case .reply(.error), .value, .records:
       return supports(of: session).outcome.failure(in: outcome).map { .init($0) }
     default: return nil
     }

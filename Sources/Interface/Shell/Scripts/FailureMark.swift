@@ -10,8 +10,8 @@ package struct LineFailure: Equatable, Sendable {
 
   /// The names of the error: its code, and then an HTTP status.
   package var codes: [String]
-  /// Whether a mistake in the line could cause it, as with a syntax error or an unknown name. Such a
-  /// failure shows nothing about the data.
+  /// Whether a mistake in the line could cause it, as with a syntax error or an unknown name. Such
+  /// a failure shows nothing about the data.
   package var needsName: Bool
   /// Whether the statement has a result that reports the failure, such as an HTTP response.
   package var isInResult = false

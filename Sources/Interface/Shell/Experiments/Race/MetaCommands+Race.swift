@@ -19,7 +19,8 @@ extension MetaCommand {
         + "and its final data. The smallest such order is shown with a column for each session, "
         + "and a script exits with status 4. If the orders of whole statements have no "
         + "anomaly, it also switches inside sql and doc statements. A race in which nothing "
-        + "overlapped gets a `?` and status 1, unless its statements are atomic in the real system.",
+        + "overlapped gets a `?` and status 1, unless its statements are atomic in the real "
+        + "system.",
       "End a statement with `\\gset` to store its result in variables of its own session. The main "
         + "session's statements run before the race if they come first, and otherwise after it.",
       "SETTING is one of `\\compare`'s. During a comparison, the race runs on every side. "

@@ -247,7 +247,8 @@ extension RaceViewModel.Side {
       lines.append(FigureText("✓ no anomaly in \(counted(orderCount, "order"))\(more)", .good))
     } else if anomalies.isEmpty, hasOverlap {
       let text =
-        "? not tested: the real system can overlap these writes, but Loupe runs one writer at a time"
+        "? not tested: the real system can overlap these writes, but Loupe runs one writer "
+        + "at a time"
       lines.append(FigureText(text, .warning))
     } else if anomalies.isEmpty {
       let text =
