@@ -4,7 +4,8 @@ import SQLSyntax
 
 /// Validates the options of CREATE DATABASE and ALTER DATABASE, and applies them to a definition.
 ///
-/// **Differs:** the encoding must be UTF8, and a libc locale must be C, POSIX or C.UTF-8.
+/// **Differs:** the encoding must be UTF8, and a libc locale such as en_US.UTF-8 gets ICU's rules
+/// for its language.
 ///
 /// **Source:** PostgreSQL 15, manual, "CREATE DATABASE" and "ALTER DATABASE".
 struct DatabaseOptions {
@@ -94,18 +95,26 @@ struct DatabaseOptions {
     func unsupported(_ locale: String) -> EngineError {
       .sql(
         .featureNotSupported, "the locale \"\(locale)\" is not supported",
-        hint: "Write TEMPLATE template0 LOCALE_PROVIDER icu ICU_LOCALE 'en-US', or name another "
-          + "ICU locale from pg_collation. Loupe's only libc locales are C, POSIX and C.UTF-8.")
+        hint: "The table pg_collation lists the languages that Loupe can sort.")
     }
     if let locale = database.icuLocale {
       guard let rules = CollationRules(locale: locale) else { throw unsupported(locale) }
       return rules
     }
-    for locale in [database.collation, database.characterType]
-    where !["c", "posix", "cutf8"].contains(folded(locale)) {
-      throw unsupported(locale)
+    func rules(of locale: String) throws(EngineError) -> CollationRules {
+      if ["c", "posix"].contains(folded(locale)) { return .bytes }
+      if folded(locale) == "cutf8" { return .unicodeCase }
+      guard folded(locale).hasSuffix("utf8"), let rules = CollationRules(locale: locale) else {
+        throw unsupported(locale)
+      }
+      return rules
     }
-    return folded(database.characterType) == "cutf8" ? .unicodeCase : .bytes
+    let (order, cases) = (try rules(of: database.collation), try rules(of: database.characterType))
+    if order == .bytes || order == .unicodeCase { return cases == .bytes ? .bytes : .unicodeCase }
+    guard cases != .bytes else {
+      throw .unsupported("LC_CTYPE \(database.characterType) with another LC_COLLATE")
+    }
+    return order
   }
 
   /// The template's indexes and constraints are valid only under its own collation.
@@ -116,6 +125,8 @@ struct DatabaseOptions {
     let (subject, own, other) =
       switch (new.icuLocale, template.icuLocale) {
       case (let own?, let other?): ("ICU locale", own, other)
+      case (nil, nil) where new.collation != template.collation:
+        ("collation", new.collation, template.collation)
       case (nil, nil): ("LC_CTYPE", new.characterType, template.characterType)
       case (nil, _): ("locale provider", "libc", "icu")
       case (_, nil): ("locale provider", "icu", "libc")
