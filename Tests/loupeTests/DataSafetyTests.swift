@@ -115,7 +115,7 @@ import Testing
     let home = try ScratchHome(["sql/schema.sql": "SELECT 1;", "kv.cluster/1/notes": "kept"])
     let refusals = try home.run(lines: ["\\save .", "\\open ."])
     #expect(refusals.contains("Name a new folder") && refusals.contains("not a Loupe data folder"))
-    let lines = ["\\topology kv raft", "SET a 1", "\\topology kv standalone", "\\reset sql"]
+    let lines = ["\\topology kv raft", "SET a 1", "\\fork drop @raft", "\\reset sql"]
     #expect(try !home.run(lines: lines, ["."]).contains("ERROR"))
     #expect(try home.run(shell: "cat sql/*.sql kv.cluster/*/*").output == "SELECT 1;kept")
   }
@@ -126,7 +126,7 @@ import Testing
     try home.run(lines: ["sql CREATE TABLE t ();", "kv SET a 4711"], ["."])
     _ = try home.run(shell: damage)
     let output = try home.run(lines: ["\\open .", "kv GET a", "sql SELECT 1;"])
-    #expect(output.contains(/'sql\S*' (is missing|has been used before)/), "\(output)")
+    #expect(output.contains(/'sql\S*' (is|are) missing/), "\(output)")
     #expect(output.contains("\n4711\n"), "\(output)")
   }
 

@@ -26,7 +26,7 @@ import Testing
     let home = try ScratchHome([:])
     let shown = try home.start("\"$LOUPE\" data")
     try shown.type("\\topology raft\rSET a 41\r", until: "OK")
-    try shown.type("\\topology off\r", until: "[y/N]")
+    try shown.type("\\fork drop @raft\r", until: "[y/N]")
     try shown.type("n\r", until: "nothing was deleted")
     try shown.type("INCR a\r", until: "42")
     shown.send("\\fork drop @raft\r")

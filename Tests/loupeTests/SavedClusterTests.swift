@@ -29,10 +29,17 @@ import Testing
       (#"SET a 10; \topology raft; INCR a; \topology sharded; INCRBY a 5"#, "15"),
       ("GET a", "15"), (#"\topology raft; GET a"#, "11"), ("GET a", "11"),
       (
-        #"\topology standalone"#,
-        "Deleted the 2 kv clusters saved in data.\nkv runs on a single node again, with "
-          + "its original data"
+        #"\fork drop @raft"#, "Deleted the 2 kv clusters saved in data.\ndropped @raft"
       ), (#"\topology raft; GET a"#, "10")),
+    SavedClusterCase(
+      "leaving a cluster keeps its files",
+      (
+        #"SET a 1; \topology raft; SET a 2; \topology off"#,
+        "The cluster keeps its data in data/kv.cluster; `\\topology kv raft` resumes it.\n"
+          + "kv runs on a single node again, with its original data"
+      ), (#"\save copy; GET a"#, "1"), (#"\salvage kept; \open kept; GET a"#, "1"),
+      (#"\open copy; \topology raft; GET a"#, "2"), (#"\reset; EXISTS a"#, "0"),
+      (#"\topology raft; \topology standalone; \topology raft; INCR a"#, "3"), ("GET a", "3")),
     SavedClusterCase(
       "a topology that is refused changes nothing",
       (#"\topology raft; SET a 1"#, "OK"), (#"\topology raft nodes=0; GET a"#, "1")),
@@ -81,19 +88,21 @@ import Testing
     let home = try ScratchHome()
     try home.run(lines: ["\\topology \(topology)", "SET a 1", "\\save data", "INCR a"])
     #expect(try home.run(lines: ["GET a"], ["data"]) == "2\n")
-    try home.run(lines: ["\\topology standalone"], ["data"])
-    #expect(try home.run(shell: "ls data; loupe data -c 'EXISTS a'").output == "kv\n0\n")
+    try home.run(lines: ["\\fork drop @\(topology.prefix { $0 != " " })"], ["data"])
+    let output = try home.run(shell: "ls data; loupe data -c 'EXISTS a'").output
+    #expect(output == "kv\nloupe-inventory\n0\n")
   }
 
   @Test(arguments: [
     ("echo '{' > topology.json", "topology.json is damaged"),
     ("rm topology.json", "topology.json is missing"),
+    ("rm 1/*", "lists the folder '1', which is empty"),
     ("rm -r 1", "lists the folder '1', which is missing"),
-    (#"echo '{"version": 2}' > topology.json"#, "has format version 2"),
+    ("cd .. && rm -r kv.cluster", "is missing, with its folder"),
     ("sed -i.old s/sharded/mesh/ topology.json", "names the topology 'mesh'"),
     ("rm 1/cluster", "the file 'data/kv.cluster/1/cluster' is missing"),
   ])
-  func `a corrupt cluster is rejected until it is deleted`(damage: String, message: String) throws {
+  func `a corrupt cluster is rejected until it is left`(damage: String, message: String) throws {
     let home = try ScratchHome()
     try home.run(lines: ["SET a 1", "\\topology sharded", "SET a 2"], ["data"])
     #expect(try home.run(shell: "cd data/kv.cluster && \(damage)").status == 0)
@@ -102,6 +111,25 @@ import Testing
       #expect(result.status != 0 && result.output.contains(message), "\(result.output)")
     }
     #expect(try home.run(lines: ["\\topology standalone", "GET a"], ["data"]).hasSuffix("\n1\n"))
+  }
+
+  @Test(arguments: [
+    ("rm -r kv", "the folder 'data/kv' is missing"), ("rm kv/*", "files in 'data/kv' are missing"),
+    (#"mkdir kv.cluster; echo '{"version": 2}' > kv.cluster/topology.json"#, "format version 2"),
+  ])
+  func `a family without its folder does not open empty`(damage: String, message: String) throws {
+    let home = try ScratchHome()
+    try home.run(lines: ["SET a 1", "sql CREATE TABLE t ();"], ["data"])
+    // As in a folder of an earlier release.
+    _ = try home.run(shell: "rm -r data/loupe-inventory")
+    #expect(try home.run(lines: ["GET a"], ["data"]) == "1\n")
+    _ = try home.run(shell: "cd data; \(damage)")
+    for line in ["GET a", "\\topology raft", "GET a"] {
+      let (status, output) = try home.run(["data", "-c", line])
+      #expect(status != 0 && output.contains(message) && output.contains("\\reset kv"), "\(output)")
+    }
+    #expect(try home.run(["data", "-c", "sql TABLE t;"]).status == 0)
+    #expect(try home.run(lines: ["\\reset kv", "EXISTS a"], ["data"]).hasSuffix("\n0\n"))
   }
 
   @Test(arguments: ["raft", "sharded"])

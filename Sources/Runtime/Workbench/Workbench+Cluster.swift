@@ -79,7 +79,8 @@ extension Workbench {
       found == nil
       ? "The \(name) cluster is saved in \(folder).\n"
       : "Resumed the \(name) cluster saved in \(folder), with its data.\n"
-        + "To start over, run `\\topology \(name) standalone` first.\n"
+        + "To start over, delete it with "
+        + "`\\fork drop \(slots[familyIndex].currentName)`.\n"
     if let previous = entries.last, previous != found {
       lines +=
         "The previous cluster keeps its own data; "
@@ -105,39 +106,56 @@ extension Workbench {
     if !isInMemory, let previous, previous !== host { try previous.closeEngine() }
   }
 
-  /// Returns to the fork that a family's cluster started from. Unless that is a fork in memory,
-  /// this deletes the family's saved clusters.
-  /// - Parameter confirm: asks the user before files are deleted.
-  /// - Returns: message lines that say what was deleted; nil if there was no cluster.
-  package func leaveCluster(_ familyIndex: Int, confirm: ((String) -> Bool)? = nil)
-    throws(EngineError) -> String?
-  {
+  /// Returns to the fork that a family's cluster started from. A saved cluster keeps its files.
+  /// - Returns: message lines that say where they are; nil if there was no cluster.
+  package func leaveCluster(_ familyIndex: Int) throws(EngineError) -> String? {
     let family = families[familyIndex]
     advanceFlows()
     let isFromFork = slots[familyIndex].cluster?.isFromMain == false
     if let error = slots[familyIndex].main?.openingError { throw error }
     guard !isFromFork, let tree = disks.folder, case let store = ClusterStore(family, in: tree),
-      store.exists
+      store.exists, Result(catching: store.current) != .success(nil)
     else {
       return dropCluster(familyIndex) ? "" : nil
-    }
-    let count = (try? store.entries())?.count ?? 1
-    let clusters = count > 1 ? "\(count) \(family.name) clusters" : "\(family.name) cluster"
-    let saved = "the \(clusters) saved in \(folderPath ?? "")"
-    if count > 0, confirm?("Delete \(saved)? \\undo cannot restore the data.") == false {
-      throw .usage("nothing was deleted", hint: "`\\fork main` shows the single node's data.")
     }
     // Takes the lock without opening the cluster, which may be damaged.
     let folder = Subfolder(of: family, in: tree)
     var opened: EngineHost?
     if !isOpen(familyIndex) {
       do throws(EngineError) {
+        try folder.requireListedFiles()
         opened = try openStandalone(family, folder, try folder.open(for: .locking), on: disks)
       } catch { throw Self.besideCluster(error) }
     }
-    try store.removeAll()
+    let running = slots[familyIndex].mainCluster
+    try running?.flushBuffers()
+    try store.leave()
     if let opened { slots[familyIndex].add(opened, named: Self.mainFork) }
-    guard dropCluster(familyIndex) || count > 0 else { return nil }
+    dropCluster(familyIndex)
+    try running?.closeEngine()
+    guard let last = try store.entries().last else {
+      return store.exists ? "The cluster's files stay in \(store.fullPath).\n" : ""
+    }
+    return "The cluster keeps its data in \(store.fullPath); "
+      + "`\\topology \(family.name) \(last.settings.joined(separator: " "))` resumes it.\n"
+  }
+
+  /// Deletes a family's saved clusters, one of which is open.
+  /// - Parameter confirm: asks the user first.
+  /// - Returns: a message line that says what was deleted.
+  func deleteClusters(_ familyIndex: Int, in store: ClusterStore, confirm: ((String) -> Bool)?)
+    throws(EngineError) -> String
+  {
+    advanceFlows()
+    if let error = slots[familyIndex].main?.openingError { throw error }
+    let (count, name) = ((try? store.entries())?.count ?? 1, families[familyIndex].name)
+    let clusters = count > 1 ? "\(count) \(name) clusters" : "\(name) cluster"
+    let saved = "the \(clusters) saved in \(folderPath ?? "")"
+    if confirm?("Delete \(saved)? \\undo cannot restore the data.") == false {
+      throw .usage("nothing was deleted", hint: "`\\topology off` keeps the cluster's files.")
+    }
+    try store.removeAll()
+    dropCluster(familyIndex)
     return "Deleted \(saved).\n"
   }
 

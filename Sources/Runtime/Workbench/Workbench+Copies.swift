@@ -115,16 +115,16 @@ extension Workbench {
     if !isInMemory { try slots[familyIndex].current?.flushBuffers() }
   }
 
-  /// Drops a fork and everything in it. Dropping a cluster is the same as leaving it.
+  /// Drops a fork and everything in it. Dropping a saved cluster deletes all of them.
   /// - Returns: message lines that say which files were deleted; nil if there is no such fork.
   package func dropFork(_ familyIndex: Int, named name: String, confirm: ((String) -> Bool)? = nil)
     throws(EngineError) -> String?
   {
     cachedSession = nil
-    if !isInMemory, let cluster = slots[familyIndex].cluster, cluster.isFromMain,
-      cluster.name == name
+    if let cluster = slots[familyIndex].cluster, cluster.isFromMain, cluster.name == name,
+      let store = ClusterStore(families[familyIndex], on: disks)
     {
-      return try leaveCluster(familyIndex, confirm: confirm)
+      return try deleteClusters(familyIndex, in: store, confirm: confirm)
     }
     let lineage = slots[familyIndex].layout.forks.first { $0.name == name }?.lineage
     // Dropping the current fork leads to the main one, unless that does not open.

@@ -52,12 +52,13 @@ struct NodeCrashTests {
     #expect(bench.run("n1: db.t.countDocuments()") == "2")
   }
 
-  @Test func `a kv node that is killed on a full disk loses only its buffer`() throws {
+  @Test(arguments: ["kill", "clean"])
+  func `a kv node on a full disk acknowledges only what it keeps`(_ mode: String) throws {
     let bench = try ClusterBench(keyValueFamily, "replicas")
-    Self.run(["SET a 1", "SET b 2", "\\disk n1 full", "SET c 3"], on: bench)
-    Self.run(["\\stop n1 kill", "\\disk n1 ok", "\\start n1", "\\settle"], on: bench)
+    Self.run(["SET a 1", "SET b 2", "\\disk n1 full"], on: bench)
+    #expect(bench.run("SET c 3").contains("MISCONF") && bench.run("DBSIZE") == "2")
+    Self.run(["\\stop n1 \(mode)", "\\disk n1 ok", "\\start n1", "\\settle"], on: bench)
     #expect(bench.run("n1: EXISTS a b") == "2" && bench.run("n1: EXISTS c") == "0")
-    #expect(bench.model?.sketch.loss?.contains("without 1 unsynced write,") == true)
   }
 
   @Test(arguments: ["full", "size 1"])

@@ -198,14 +198,20 @@ struct LoadVerdictTests {
     #expect(picture.contains("data lost") == isLost && picture.contains("lacks"), "\(picture)")
   }
 
-  @Test func `a missed write without a hint warns about views`() {
-    let write = "INSERT INTO k.t (id, v) VALUES (1, 'a');"
-    for line in ["cql"] + FamilyScript.cql.setup + [#"\topology cluster hints=off"#] { run(line) }
+  @Test func `a load counts the transient messages that a classic queue loses`() {
+    run("queue", "queue.declare q durable", #"\topology cluster"#)
+    run(#"\load 10/s basic.publish a routing_key=q"#, #"\advance 2s"#, #"\load off"#)
+    let view = run(#"\stop n1"#, #"\start n1"#, #"\settle"#, #"\view load"#)
+    #expect(view.contains("20 acknowledged"), "\(view)")
+  }
+
+  @Test func `a load counts the writes that an async translog loses`() throws {
     run(
-      "CREATE MATERIALIZED VIEW k.m AS SELECT * FROM k.t WHERE id IS NOT NULL AND v IS NOT NULL "
-        + "PRIMARY KEY (v, id);")
-    #expect(!run(write).contains("no hint"))
-    #expect(run(#"\stop n3"#, #"\advance 30s"#, write).contains("n3 missed a write to k.t"))
+      "search", #"PUT /t {"settings": {"translog.durability": "async", "number_of_replicas": 0}}"#)
+    run(#"\topology cluster"#, #"\load 10/s POST /t/_doc {}"#, #"\advance 2s"#, #"\load off"#)
+    run(#"\stop n1 power"#, #"\start n1"#, #"\settle"#, "POST /t/_refresh")
+    let (view, kept) = (run(#"\view load"#), run("GET /t/_count"))
+    #expect(view.contains("20 acknowledged") && kept.contains(/count": ?0/), "\(view) \(kept)")
   }
 
   @Test func `faults accept the data centers of a ring`() {

@@ -243,6 +243,10 @@ package final class Cluster {
     network.apply(.start(node))
     do throws(EngineError) { try model?.start(node) } catch {
       try stop(node, because: error)
+      var error = error
+      if error.category == .device, nodes[node].disk.capacityBytes != nil {
+        error.hint = "The node's disk is full. `\\disk \(nodes[node].name) ok` makes room."
+      }
       throw error
     }
     network.every(Ticks.second, on: node) { [unowned self] in advanceEngines(of: node) }

@@ -178,6 +178,12 @@ package final class WriteLedger {
     log.lost = []
   }
 
+  /// Loses a write that was only in memory, for good.
+  package func lose(_ receipt: WriteReceipt) {
+    receipt.hasWrites = true
+    change(receipt, by: 1)
+  }
+
   /// Loses the unsynced writes of all logs.
   func crash() {
     for (name, log) in logs { if let end = log.syncedEnd() { truncate(name, after: end) } }

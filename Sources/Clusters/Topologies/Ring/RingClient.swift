@@ -60,9 +60,7 @@ final class RingClient: ClusterConnection {
         if !pending.isConcurrent { cluster.settle(run.activity) }
         if let end = run.end { pending.trip?.exclude(cluster.network.now - end) }
         if !run.operations.isEmpty { lastRun = run }
-        let notices =
-          run.warnings.map { Notice.warning($0) }
-          + (isTraced ? trace(of: run) : []).map { Notice($0) }
+        let notices = (isTraced ? trace(of: run) : []).map { Notice($0) }
         pending.finish(result.map { Self.adding(notices, to: $0) })
       }
     }

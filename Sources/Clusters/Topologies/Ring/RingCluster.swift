@@ -64,8 +64,6 @@ package final class RingCluster: ClusterModel, FaultHandling, ShakeConfiguring, 
   let reference = NodeTime.Reference()
   var lastWriteStart: Tick?
   var followed: FollowedWrite?
-  /// The replicas and tables whose missed writes have been reported.
-  var warnedViews: Set<String> = []
   /// The trees that differed in the last repair of each table, for `\view merkle`.
   var repairedDifferences: [UInt32: [MerkleComparison]] = [:]
   private var isOpen = false

@@ -29,7 +29,6 @@ package struct RingTable: Equatable, Sendable {
   /// How long tombstones are kept. An older hint is dropped, because it could undo a deletion.
   package var graceMilliseconds = Int64.max
   package var repairsOnRead = true
-  package var hasViews = false
   /// How long a read waits before it queries one more replica; nil disables speculative retry.
   package var speculationDelay: Tick? = 10 * Ticks.millisecond
 

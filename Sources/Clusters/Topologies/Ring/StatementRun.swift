@@ -19,8 +19,6 @@ package final class StatementRun {
   /// An error on a replica, such as a full disk. It is reported instead of a timeout.
   var replicaFailure: EngineError?
   var isLoad = false
-  /// Notices for the client.
-  var warnings: [String] = []
   /// Whether ``operations`` may be incomplete.
   var isTruncated: Bool { operations.count == Self.recordCountMax }
 

@@ -274,11 +274,15 @@ extension KeyValueEngine {
 
   /// With `appendfsync always`, syncs the newest records before they are acknowledged, and rolls
   /// the change back if that fails. Otherwise the buffer is written before the next change or
-  /// before the reply is sent, whichever comes first.
+  /// before the reply is sent, whichever comes first. A cluster's node writes it at once, because
+  /// its replies and its replication do not wait for that.
   func commitLog() throws(EngineError) {
     let settings = keyspace.settings
-    if settings.pointee.logSync.isAlways {
-      do throws(StorageError) { try store.sync(at: environment.time.nowMilliseconds) } catch {
+    let isSynced = settings.pointee.logSync.isAlways
+    if isSynced || environment.isClusterNode {
+      do throws(StorageError) {
+        try isSynced ? store.sync(at: environment.time.nowMilliseconds) : store.write()
+      } catch {
         rollBack(after: error)
         throw .notLogged(error)
       }

@@ -11,7 +11,7 @@ extension LoadSupport {
       write: "basic.publish :n routing_key=load_items persistent",
       read: "basic.get load_items\nbasic.ack 0 multiple", check: check)
     support.sessionSetup = ["confirm.select"]
-    support.untracked = "losses of transient messages, and of classic queues in a cluster"
+    support.untracked = "some losses of transient messages, and of classic queues in a cluster"
     return support
   }
 }

@@ -31,6 +31,8 @@ final class SearchEngine {
   var runningRequest: RunningRequest?
   var pausedRequests: [PausedRequest] = []
   var statementQueue = StatementQueue()
+  /// When the writes to indices with an async translog are synced; nil if there are none.
+  private var syncDueMilliseconds: Int64?
   /// The index and the field that were used last. Views show them by default.
   var lastIndexUUID: String?
   var lastFieldName: String?
@@ -87,12 +89,12 @@ final class SearchEngine {
       response = try call.run(handler)
     } catch {
       if let engineError = error.engineError {
-        try commit(call.changes)
+        try commitRequest(call.changes)
         throw engineError
       }
       response = Response(status: error.status, error.body)
     }
-    try commit(call.changes)
+    try commitRequest(call.changes)
     return filtered(response, for: request)
   }
 
@@ -107,6 +109,22 @@ final class SearchEngine {
     return request.method == "HEAD" ? Response(status: response.status, body: []) : response
   }
 
+  /// Commits without a sync if all changes are documents of indices with an async translog.
+  private func commitRequest(_ changes: [SearchChange]) throws(EngineError) {
+    guard catalog.access == nil, !changes.isEmpty else { return try commit(changes) }
+    var interval = Int.max
+    for change in changes {
+      switch change {
+      case .document(let name, _, _, _, _, _), .removed(let name, _, _, _, _):
+        guard let own = catalog.indices[name]?.syncIntervalMilliseconds else { fallthrough }
+        interval = min(interval, own)
+      default: return try commit(changes)
+      }
+    }
+    try commit(changes, isSynced: false)
+    syncDueMilliseconds = min(syncDueMilliseconds ?? .max, now + Int64(interval))
+  }
+
   func commit(_ changes: [SearchChange], isSynced: Bool = true) throws(EngineError) {
     guard !changes.isEmpty else { return }
     if let access = catalog.access { return access.changes += changes }
@@ -114,6 +132,8 @@ final class SearchEngine {
     record.reserveCapacity(changes.reduce(0) { $0 + $1.expectedSizeBytes })
     for change in changes { change.append(to: &record) }
     do throws(StorageError) {
+      // A failed commit rolls back all unsynced records, and the earlier ones are acknowledged.
+      if isSynced { try log.sync() }
       try isSynced ? log.commit(record) : log.commitWithoutSync(record)
       changeCount = (changeCount ?? 0) + 1
       for case .document(_, var id, _, _, _, let source) in changes {
@@ -157,6 +177,10 @@ extension SearchEngine: Engine {
 
   /// Runs the refreshes and lifecycle polls that are due, and removes expired cursors.
   func advance() throws(EngineError) {
+    if let due = syncDueMilliseconds, due <= now {
+      syncDueMilliseconds = nil
+      do throws(StorageError) { try log.sync() } catch { throw error.engineError }
+    }
     // Skipped polls count as polls that ran.
     if let due = lifecycleDueMilliseconds, due > now { lifecycleRunMilliseconds = now }
     catalog.refreshDue(now: now, isOnDemand: false, environment.budget)
@@ -188,7 +212,8 @@ extension SearchEngine: Engine {
   }
 
   var nextDeadlineMilliseconds: Int64? {
-    [catalog.backgroundRefreshMilliseconds, lifecycleDueMilliseconds].compactMap { $0 }.min()
+    [catalog.backgroundRefreshMilliseconds, lifecycleDueMilliseconds, syncDueMilliseconds]
+      .compactMap { $0 }.min()
   }
 
   var recovery: any ViewModel { log.recovery }
@@ -227,6 +252,15 @@ extension SearchEngine: Engine {
       }
       return .tag("COMPACT", notices: [])
     }
+  }
+}
+
+extension SearchIndex {
+  /// With `index.translog.durability: async`, the time between syncs; otherwise nil.
+  var syncIntervalMilliseconds: Int? {
+    guard settings["index.translog.durability"]?.text?.lowercased() == "async" else { return nil }
+    let interval = (settings["index.translog.sync_interval"]?.text).flatMap(Duration.milliseconds)
+    return Int(min(max(interval ?? 5000, 100), 1e9))
   }
 }
 

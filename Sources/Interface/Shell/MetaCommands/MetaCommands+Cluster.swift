@@ -54,14 +54,15 @@ extension MetaCommand {
           + "replicates them later, and `\\view conflicts` shows the versions that lost.",
         "`\\join` adds a node and `\\leave` removes one while the cluster runs. On a ring, "
           + "data is streamed to its new replicas as cluster time advances.",
-        "The cluster starts from a copy of the family's data. `standalone` deletes the cluster "
+        "The cluster starts from a copy of the family's data. `standalone` ends the cluster "
           + "and switches back to the original database, which is unchanged. `kv@n2 GET a` "
           + "sends a statement to node n2; "
           + "`kv GET a` sends it to the leader.",
         "If you use a data folder, the cluster is saved there and restored the next time "
           + "you open the folder. Repeating an earlier `\\topology` command then resumes that "
-          + "cluster with its data, even if you have since switched to another topology. A "
-          + "cluster started from a fork stays in memory.",
+          + "cluster with its data, even if you have since switched to another topology or "
+          + "to `standalone`. `\\fork drop @raft` deletes the saved clusters. A cluster started "
+          + "from a fork stays in memory.",
         "Cluster time is simulated. It advances only with `\\advance` or `\\step`, or while "
           + "a statement waits for other nodes. These waits take no real time. Under "
           + "`loupe serve`, it also follows the wall clock. `\\help faults` "
@@ -304,10 +305,9 @@ private enum TopologyCommand {
     let name = workbench.familyNames[family]
     if words == ["standalone"] || words == ["off"] {
       try workbench.expectLocalEngine(family, for: "a simulated cluster")
-      guard let deleted = try workbench.leaveCluster(family, confirm: call.console?.hooks.confirm)
-      else { throw .noCluster(name) }
+      guard let kept = try workbench.leaveCluster(family) else { throw .noCluster(name) }
       return Outcome.message("\(name) runs on a single node again, with its original data").after(
-        deleted)
+        kept)
     }
     let storage = try workbench.replicate(family, on: try Topology(parsing: words))
     return Outcome.view(name: "nodes", try workbench.nodes()).after(storage)

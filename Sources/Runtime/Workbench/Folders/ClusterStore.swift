@@ -10,8 +10,9 @@ import Topologies
 ///     DIR/kv.cluster/topology.spare  a copy of that list, for `\salvage` and `\reset`
 ///     DIR/kv.cluster/1/              the disk of that cluster's engine
 ///
-/// The folder opens in the last cluster of the list. The others were replaced by another
-/// `\topology` command, and resume when their own command is given again.
+/// The folder opens in the last cluster of the list, unless the list has `"standalone":true`. The
+/// others were replaced by another `\topology` command, and resume when their own command is given
+/// again.
 ///
 /// Invariants:
 /// 1. Replacing `topology.json` is the commit point of every change. A numbered folder that it
@@ -26,6 +27,8 @@ struct ClusterStore {
 
     var topology: Topology? { try? Topology(parsing: settings) }
   }
+
+  private typealias List = (entries: [Entry], isStandalone: Bool)
 
   private static let fileName = "topology.json"
   private static let spareName = "topology.spare"
@@ -45,7 +48,13 @@ struct ClusterStore {
   }
 
   /// False if there are certainly no clusters. Creates and locks nothing.
-  var exists: Bool { tree.contains("\(name)/\(Self.fileName)") || !storedNumbers.isEmpty }
+  var exists: Bool { hasList || inventory.lists(name) || !storedNumbers.isEmpty }
+
+  private var hasList: Bool { tree.contains("\(name)/\(Self.fileName)") }
+  private var inventory: FolderInventory { FolderInventory(tree: tree) }
+
+  /// Where a user finds the clusters' files.
+  var fullPath: String { tree.fullPath(of: name) }
 
   /// The numbered folders that have a cluster's files, listed or not.
   var storedNumbers: [Int] {
@@ -60,16 +69,33 @@ struct ClusterStore {
 
   /// Reads the list of saved clusters.
   /// - Throws: if the list is damaged or has a newer format.
-  func entries() throws(EngineError) -> [Entry] { exists ? try read(Self.fileName) : [] }
+  func entries() throws(EngineError) -> [Entry] { try list().entries }
 
-  /// The list, or else its copy; nil if neither can be read.
-  var readableEntries: [Entry]? {
-    let entries = try? entries()
-    let isRunnable = entries?.allSatisfy { (try? clustered(as: $0)) != nil } == true
-    return isRunnable ? entries : (try? read(Self.spareName)) ?? entries
+  /// The cluster that the folder opens in; nil if it opens in the standalone data.
+  func current() throws(EngineError) -> Entry? {
+    let list = try list()
+    return list.isStandalone ? nil : list.entries.last
   }
 
-  private func read(_ file: String) throws(EngineError) -> [Entry] {
+  private func list() throws(EngineError) -> List { exists ? try read(Self.fileName) : ([], false) }
+
+  /// The list, or else its copy; nil if neither can be read.
+  private var readableList: List? {
+    let list = try? list()
+    let isRunnable = list?.entries.allSatisfy { (try? clustered(as: $0)) != nil } == true
+    return isRunnable ? list : (try? read(Self.spareName)) ?? list
+  }
+
+  var readableEntries: [Entry]? { readableList?.entries }
+
+  /// Whether the folder keeps its clusters, but opens in the standalone data.
+  var isStandalone: Bool { readableList?.isStandalone == true }
+
+  /// Adds the clusters of an earlier release to the ``FolderInventory``.
+  func addToInventory() { if (try? entries())?.isEmpty == false { inventory.add(name) } }
+
+  private func read(_ file: String) throws(EngineError) -> List {
+    guard tree.contains(name) else { throw unreadable("is missing, with its folder") }
     let disk = try own.open(for: .reading)
     guard let bytes = try opening({ () throws(DiskError) in try disk.bytes(of: file) }) else {
       throw unreadable("is missing")
@@ -77,7 +103,7 @@ struct ClusterStore {
     return try parse(bytes)
   }
 
-  private func parse(_ bytes: [UInt8]) throws(EngineError) -> [Entry] {
+  private func parse(_ bytes: [UInt8]) throws(EngineError) -> List {
     guard let json = try? JSON(parsing: bytes), let version = Self.integer(json["version"]) else {
       throw unreadable("is damaged")
     }
@@ -92,16 +118,18 @@ struct ClusterStore {
       else { throw unreadable("is damaged") }
       return Entry(folder: folder, settings: words.compactMap(\.stringValue))
     }
+    let isStandalone = json["standalone"] == .bool(true)
     // Earlier releases wrote no checksum, and an unknown topology gets an error of its own.
     guard
-      [nil, Self.checksum(of: clusters)].contains(Self.integer(json["checksum"]))
+      [nil, Self.checksum(of: clusters, isStandalone)].contains(Self.integer(json["checksum"]))
         || entries.contains(where: { $0.topology == nil })
     else { throw unreadable("is damaged") }
-    return entries
+    return (entries, isStandalone)
   }
 
-  private static func checksum(of clusters: [JSON]) -> Int {
-    Int(CRC32C.checksum(Array(JSON.array(clusters).serialized().utf8)))
+  private static func checksum(of clusters: [JSON], _ isStandalone: Bool) -> Int {
+    let text = JSON.array(clusters).serialized() + (isStandalone ? "standalone" : "")
+    return Int(CRC32C.checksum(Array(text.utf8)))
   }
 
   private static func integer(_ json: JSON?) -> Int? {
@@ -120,9 +148,9 @@ struct ClusterStore {
   /// The folder of a listed cluster.
   func folder(of entry: Entry) throws(EngineError) -> Subfolder {
     let folder = folder(entry.folder)
-    // One copy of an engine that has never been written to has no files.
-    let mayBeEmpty = entry.topology?.storesOneCopy(of: family) == true
-    guard mayBeEmpty ? tree.contains(folder.path) : folder.hasFiles else {
+    // In an earlier release, one copy of an engine that had never been written to had no files.
+    let mayBeEmpty = entry.topology?.storesOneCopy(of: family) == true && !inventory.lists(name)
+    guard mayBeEmpty ? tree.contains(folder.path) : !folder.isBlank else {
       let problem = tree.contains(folder.path) ? "empty" : "missing"
       throw unreadable("lists the folder '\(entry.folder)', which is \(problem)")
     }
@@ -161,22 +189,37 @@ struct ClusterStore {
     }
   }
 
-  func write(_ entries: [Entry]) throws(EngineError) {
+  func write(_ entries: [Entry], isStandalone: Bool = false) throws(EngineError) {
+    if entries.isEmpty { try inventory.remove(name) }
     let clusters = entries.map { entry in
       JSON.object([
         .init("folder", .int(entry.folder)),
         .init("settings", .array(entry.settings.map { .string($0) })),
       ])
     }
-    let json = JSON.object([
+    var members: [JSON.Member] = [
       .init("version", .int(Self.version)), .init("clusters", .array(clusters)),
-      .init("checksum", .int(Self.checksum(of: clusters))),
-    ])
+      .init("checksum", .int(Self.checksum(of: clusters, isStandalone))),
+    ]
+    if isStandalone { members.append(.init("standalone", .bool(true))) }
+    let json = JSON.object(members)
     let (disk, bytes) = (try own.open(for: .writing), Array((json.serialized() + "\n").utf8))
     do throws(DiskError) { try disk.replace(Self.fileName, with: bytes) } catch {
       throw .device(error)
     }
     try? disk.replace(Self.spareName, with: bytes)
+    if !entries.isEmpty { inventory.add(name) }
+  }
+
+  /// Makes the folder open in the standalone data, and keeps all files. If the list and its copy
+  /// are lost, a new one starts.
+  func leave() throws(EngineError) {
+    do throws(EngineError) { _ = try list() } catch {
+      guard error.category == .corruption else { throw error }
+    }
+    let entries = readableEntries ?? []
+    try write(entries, isStandalone: !entries.isEmpty)
+    if entries.isEmpty, storedNumbers.isEmpty { try? own.remove() }
   }
 
   /// Deletes the listed clusters, or those of all numbered folders if the list is damaged.
@@ -195,8 +238,6 @@ struct ClusterStore {
     return EngineError(
       "open", category, "cannot open the saved \(family.name) cluster: \(path) \(problem)",
       hint: category == .corruption
-        ? nil
-        : "Use a newer release, or delete the cluster and its data with "
-          + "`\\topology \(family.name) standalone`.")
+        ? nil : "Use a newer release, or delete the data with `\\reset \(family.name)`.")
   }
 }

@@ -26,6 +26,6 @@ extension FolderTree {
   /// Whether the folder has files that Loupe wrote for a family. Creates nothing.
   public func hasData(of family: Family) -> Bool {
     contains(family.name) && Subfolder(of: family, in: self).hasFiles
-      || ClusterStore(family, in: self).exists
+      || FolderInventory(tree: self).lists(family.name) || ClusterStore(family, in: self).exists
   }
 }

@@ -24,9 +24,25 @@ struct Subfolder {
 
   /// Whether nothing shows that data should be here: neither a file of data nor an inventory.
   var isBlank: Bool {
-    let names = tree.contains(path) ? (try? open(for: .reading).names()) ?? [] : []
-    return names.allSatisfy { rule.role(of: $0) == .optional }
+    // A subfolder that cannot be listed reports its own error when it is opened.
+    let names = tree.contains(path) ? try? open(for: .reading).names() : []
+    return names?.allSatisfy { rule.role(of: $0) == .optional } == true
   }
+
+  /// Checks that a family's subfolder has files if the ``FolderInventory`` lists it.
+  func requireListedFiles() throws(EngineError) {
+    guard FolderInventory(tree: tree).lists(path), isBlank else { return }
+    throw missingFiles
+  }
+
+  var missingFiles: EngineError {
+    let name = "'\(tree.fullPath(of: path))'"
+    return EngineError(
+      "open", .corruption,
+      tree.contains(path) ? "the files in \(name) are missing" : "the folder \(name) is missing")
+  }
+
+  func addToInventory() { FolderInventory(tree: tree).add(path) }
 
   func open(for access: FolderAccess) throws(EngineError) -> any Disk {
     try opening { () throws(DiskError) in try tree.open(path, for: access, owns: rule.owns) }

@@ -33,6 +33,7 @@ extension Workbench {
         let disk = try subfolder.inventoried(try subfolder.open(for: .locking))
         let configuration = hostConfiguration(for: host.family, on: target)
         moved[index].put(try host.moved(to: disk, as: configuration))
+        subfolder.addToInventory()
         try saveClusters(of: &moved[index], host.family, on: target)
       }
       try opening(folder.finish)
@@ -81,6 +82,7 @@ extension Workbench {
           } catch { throw .device(error) }
         }
       }
+      if old.isStandalone { try store.leave() }
     }
     guard let host = slot.mainCluster, let topology = slot.cluster?.topology else { return }
     let copy = try store.add(topology.settings) { (disk) throws(EngineError) in
@@ -102,7 +104,7 @@ extension Workbench {
         return "The \(name) \(kind) is a copy in memory: writes to it are not saved in "
           + "\(folderPath).\n"
       }
-      guard ClusterStore(families[index], on: disks)?.exists == true else { return "" }
+      guard (try? ClusterStore(families[index], on: disks)?.current()) != nil else { return "" }
       return
         "This is the standalone \(name) data. \(folderPath) still opens in its saved cluster.\n"
     }.joined()

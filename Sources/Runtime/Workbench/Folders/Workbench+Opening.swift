@@ -20,16 +20,16 @@ extension Workbench {
     }
     let (folder, store) = (Subfolder(of: family, in: tree), ClusterStore(family, in: tree))
     let wasOpened = tree.contains(folder.path + "/lock")
+    if !store.exists || store.isStandalone {
+      try suggestingRemedies(for: family, isCluster: false, folder.requireListedFiles)
+    }
     let disk = try folder.open(for: .locking)
     if wasOpened, !store.exists { warnIfBlank(folder) }
     let entry = try suggestingRemedies(for: family, isCluster: true) { () throws(EngineError) in
-      try store.entries().last
+      try store.current()
     }
     do throws(EngineError) {
-      guard entry == nil || folder.hasFiles else {
-        throw EngineError(
-          "open", .corruption, "the files in '\(tree.fullPath(of: folder.path))' are missing")
-      }
+      guard entry == nil || folder.hasFiles else { throw folder.missingFiles }
       slot.add(try openStandalone(family, folder, disk, on: disks), named: Self.mainFork)
     } catch {
       guard entry != nil, error.category == .corruption else { throw error }
@@ -37,6 +37,7 @@ extension Workbench {
       let host = try EngineHost(configuration, disk: disk, failedWith: Self.besideCluster(error))
       slot.add(host, named: Self.mainFork)
     }
+    defer { if slot.mainCluster != nil || entry == nil { store.addToInventory() } }
     guard let entry else { return slot }
     let (clustered, topology) = try store.clustered(as: entry)
     slot.addCluster(try openCluster(clustered, entry, in: store, on: disks), on: topology)
@@ -64,7 +65,8 @@ extension Workbench {
   )
     throws(EngineError) -> EngineHost
   {
-    try attempt(family, folder, disk, isCluster: false) { (disk, damage) throws(EngineError) in
+    let host = try attempt(family, folder, disk, isCluster: false) {
+      (disk, damage) throws(EngineError) in
       let missing = damage.first { $0.problem == InventoryDisk.missing }
       do throws(EngineError) {
         let host = try openHost(of: family, disk, on: disks)
@@ -75,6 +77,8 @@ extension Workbench {
       }
       throw (missing ?? damage[0]).error(on: disk)
     }
+    folder.addToInventory()
+    return host
   }
 
   /// Opens a saved cluster, and reports the nodes that stay stopped.
@@ -154,13 +158,13 @@ extension Workbench {
     do throws(EngineError) { return try open() } catch {
       guard error.category == .corruption else { throw error }
       var error = error
-      let deletion =
+      let choice =
         isCluster
-        ? "cluster with `\\topology \(family.name) standalone`"
-        : "data with `\\reset \(family.name)`"
+        ? "leave the cluster with `\\topology \(family.name) standalone`"
+        : "delete the data with `\\reset \(family.name)`"
       error.hint =
-        "Restore the file from a backup, copy all that is readable with `\\salvage DIR`, or delete "
-        + "the \(deletion)."
+        "Restore the file from a backup, copy all that is readable with `\\salvage DIR`, or "
+        + "\(choice)."
       throw error
     }
   }
@@ -187,10 +191,11 @@ extension Workbench {
     let (folder, store) = (Subfolder(of: family, in: tree), ClusterStore(family, in: tree))
     let lock = try folder.open(for: .locking)
     defer { withExtendedLifetime(lock) {} }
-    guard let entries = store.readableEntries, let current = entries.last,
+    let keepsClusters = store.isStandalone
+    guard !keepsClusters, let entries = store.readableEntries, let current = entries.last,
       let (clustered, _) = try? store.clustered(as: current)
     else {
-      if store.exists { try store.removeAll() }
+      if keepsClusters { try store.leave() } else if store.exists { try store.removeAll() }
       try folder.remove()
       try openStandalone(family, folder, try folder.open(for: .writing), on: disks).closeEngine()
       return true

@@ -19,6 +19,7 @@ extension Workbench {
         let lock = isOpen(index) ? nil : try lock(family, in: source)
         defer { withExtendedLifetime(lock) {} }
         lines += try salvageStandalone(family, from: source, to: folder.tree)
+        Subfolder(of: family, in: folder.tree).addToInventory()
         lines += try salvageClusters(of: family, from: source, to: folder.tree)
       }
       try opening(folder.finish)
@@ -102,6 +103,7 @@ extension Workbench {
           "nothing could be copied", of: subject, salvage.losses + [error.message])
       }
     }
+    if old.isStandalone, new.exists { try new.leave() }
     for number in old.storedNumbers where entries?.contains(where: { $0.folder == number }) != true
     {
       let reason = "topology.json does not list it, so its settings are unknown"

@@ -233,11 +233,4 @@ import Testing
     let found = hits.map { "\($0["_index"]?.text ?? ""):\($0["_source"]?["n"]?.text ?? "")" }
     #expect(found.sorted().joined(separator: " ") == expected)
   }
-
-  @Test func `only a single node says that the translog's durability has no effect`() {
-    let body = Array(#"{"translog.durability": "async"}"#.utf8)
-    let request = RESTRequest(method: "PUT", address: "/i/_settings", body: body)
-    #expect(request.ineffectiveSettings(inCluster: false) == ["[index.translog.durability]"])
-    #expect(request.ineffectiveSettings(inCluster: true).isEmpty)
-  }
 }

@@ -64,6 +64,71 @@ import WideColumnFamily
     }
   }
 
+  private static func baseWrite(_ random: inout SeededRandom) -> String {
+    let (row, v) = ("WHERE k = \(random.below(3))", random.below(3))
+    let using = random.chance(1, in: 5) ? "USING TTL \(30 + random.below(100))" : ""
+    let assignments = [
+      "v = \(v)", "v = \(v), w = \(v)", "v = NULL", "w = \(v)", "w = NULL", "s = {\(v)}",
+      "s = s + {\(v)}", "s = s - {\(v)}",
+    ]
+    return Gen.oneOf(
+      &random,
+      assignments.map { "UPDATE b \(using) SET \($0) \(row);" } + [
+        "DELETE FROM b \(row);", "INSERT INTO b (k, v) VALUES (\(random.below(3)), \(v)) \(using);",
+      ])
+  }
+
+  /// The first writes are stored by a single node, whose view cells are those of earlier releases.
+  @Test func `a view agrees with its base table although replicas have missed writes`() throws {
+    let views = [
+      ("v IS NOT NULL", "(v, k)", "*"), ("w IS NOT NULL", "(k)", "*"),
+      ("k > -1", "(k)", "*"), ("k > -1", "(k)", "k, w"),
+    ]
+    Fuzzing.onLargeStack {
+      forAll(seeds: 2) { random in
+        let disk = MemoryDisk()
+        let (condition, key, columns) = views[random.below(views.count)]
+        let single = try ClusterBench(wideColumnFamily, nil, disk: disk)
+        let definitions = [
+          Self.schema[0], "USE k;", "CREATE TABLE b (k int PRIMARY KEY, v int, w int, s set<int>);",
+          "CREATE MATERIALIZED VIEW m AS SELECT \(columns) FROM b "
+            + "WHERE k IS NOT NULL AND \(condition) PRIMARY KEY \(key);",
+        ]
+        for line in definitions + (0..<10).map({ _ in Self.baseWrite(&random) }) {
+          _ = single.run(line)
+        }
+        try single.host.flushBuffers()
+        let ring = try ClusterBench(wideColumnFamily, "cluster hints=off", disk: disk)
+        var lines = ["USE k;", "CONSISTENCY QUORUM;"]
+        for line in lines + ["SELECT * FROM m;"] where ring.run(line).hasPrefix("error") {
+          return "\(line) fails"
+        }
+        for _ in 0..<8 {
+          var round = ["\\partition n3", "\\advance 25s"]
+          for index in 0..<8 {
+            if index == 5 { round += ["\\heal", "\\advance 5s"] }
+            round.append(Self.baseWrite(&random))
+          }
+          round += ["\\flush", "\\compact", "\\advance 1s"]
+          for line in round { _ = ring.run(line) }
+          lines += round
+          let selected = columns == "*" ? "k, v, w, s, writetime(w)" : columns
+          func rows(of table: String) -> [String] {
+            ring.run("SELECT \(selected) FROM \(table) USING CONSISTENCY ALL;")
+              .split(separator: "; ").map(String.init).filter { $0.contains(" | ") }.sorted()
+          }
+          let found = rows(of: "m")
+          let required: Int? = condition.hasPrefix("k") ? nil : condition.hasPrefix("v") ? 1 : 2
+          let expected = rows(of: "b").filter { row in
+            required.map { row.split(separator: " | ")[$0] != "NULL" } ?? true
+          }
+          if found != expected { return "\(definitions[3]) \(lines): \(found), not \(expected)" }
+        }
+        return nil
+      }
+    }
+  }
+
   private static func loaded(_ topology: String, disk: MemoryDisk = MemoryDisk()) throws
     -> (ClusterBench, RingCluster)
   {

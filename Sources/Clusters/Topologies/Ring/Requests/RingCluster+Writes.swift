@@ -205,23 +205,8 @@ extension RingCluster {
     write.done = nil
   }
 
-  /// **Differs:** Cassandra's view cells keep the base table's timestamps, so they revive nothing.
-  private func warnAboutViews(after write: Write, missedBy node: Int) {
-    guard let table = database.table(write.update.table), table.hasViews else { return }
-    let text =
-      "\(members[node].name) missed a write to \(table.qualifiedName) and has no hint for it. "
-      + "Until `nodetool repair` runs, Loupe's materialized views of that table can show old values"
-    if write.run.end == nil {
-      if !write.run.warnings.contains(text) { write.run.warnings.append(text) }
-    } else if warnedViews.insert("\(node) \(table.id)").inserted {
-      network.note("warns: " + text, at: write.sender)
-    }
-  }
-
   private func storeHint(of write: Write, for node: Int) {
-    guard storeHint(write.update, for: node, on: write.sender, write.run) else {
-      return warnAboutViews(after: write, missedBy: node)
-    }
+    guard storeHint(write.update, for: node, on: write.sender, write.run) else { return }
     write.operation.hinted.insert(node)
     if write.operation.plan.level == .any { succeed(write) }
   }

@@ -88,7 +88,7 @@ extension KeyValueEngine {
   }
 
   private func truncateAndReload() throws(StorageError) {
-    try store.log?.rollBackToDurable()
+    try store.log?.rollBackAfterError()
     try reload()
     keyspace.watches.marker?.noteRollback()
   }

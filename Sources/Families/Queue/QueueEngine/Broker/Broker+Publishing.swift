@@ -19,7 +19,10 @@ extension Broker {
   func deliver(
     _ message: Message, by route: Route, in host: VirtualHost, from publisher: Channel? = nil
   ) throws(EngineError) -> Bool {
-    if !deadLetters.isPublishing { queues.noteUse(ofOneOf: route.queues) }
+    if !deadLetters.isPublishing {
+      queues.noteUse(ofOneOf: route.queues)
+      if let receipt = cluster?.run?.receipt { message.receipt = receipt }
+    }
     var isAccepted = true
     let late = publisher.map { Self.lateQueues(in: route, for: $0) } ?? []
     for queue in route.queues where !queue.isDeleted && !late.contains(queue.number) {

@@ -36,6 +36,19 @@ extension NodeBroker {
     }
   }
 
+  /// The receipts of the messages in memory that a restart of this broker would not recover.
+  package var transientReceipts: [AnyObject] {
+    let own = broker.metadata.sortedHosts.flatMap(\.sortedQueues).filter { $0.remote == nil }
+    let ready = own.flatMap { queue in
+      (queue.levels.flatMap { $0.front.elements + $0.back.elements } + queue.returned.elements)
+        .map { (queue: queue, message: $0.message) }
+    }
+    let unacked = broker.connections.allDeliveries.filter { $0.queue.remote == nil }
+    return (ready + unacked.map { (queue: $0.queue, message: $0.entry.message) }).compactMap {
+      $0.queue.stores($0.message) ? nil : $0.message.receipt
+    }
+  }
+
   /// The number of client connections.
   package var connectionCount: Int { broker.connections.clientCount }
 }

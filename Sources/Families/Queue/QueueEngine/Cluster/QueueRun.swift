@@ -28,8 +28,10 @@ package final class QueueRun {
   var hasCreatedQueue = false
   /// Runs when ``openCount`` has fallen to 0.
   package var onResults: (() -> Void)?
+  /// The cluster's record of the statement, if an experiment follows it.
+  let receipt: AnyObject?
 
-  package init() {}
+  package init(receipt: AnyObject? = nil) { self.receipt = receipt }
 
   /// Whether an error only means that the statement must run again.
   package static func isPending(_ error: EngineError) -> Bool { error.code == pending.code }

@@ -12,6 +12,7 @@ struct BrokerRecovery {
   /// Recovers a broker from disk.
   static func open(_ environment: Environment) throws(EngineError) -> (Broker, RecoveryViewModel) {
     let broker = Broker(environment, wal: BrokerWAL(environment.disk))
+    broker.wal.isBuffered = !environment.isClusterNode
     let recovery = BrokerRecovery(broker: broker)
     var report = RecoveryViewModel()
     try broker.metadata.addDefaults()

@@ -28,6 +28,8 @@ final class BrokerWAL {
   let allowsPaging: Bool
   var log: WriteAheadLog?
   var syncPolicy = SyncPolicy.confirm
+  /// False on a cluster's node, whose replies do not wait for ``flushBuffers()``.
+  var isBuffered = true
   /// True during replay, when nothing is appended to the journal.
   var isReplaying = true
   /// In a cluster, called for each logged definition.
@@ -88,7 +90,7 @@ final class BrokerWAL {
     case .group where isAwaited: hasPendingSync = true
     default: break
     }
-    try log.writeIfBufferIsFull()
+    try isBuffered ? log.writeIfBufferIsFull() : log.write()
   }
 
   /// Writes the log buffer, and performs any pending group sync. Called before replies are sent.

@@ -1,4 +1,4 @@
-/// A published message. It is immutable, because all queues that hold it share one instance.
+/// A published message. Its contents never change, because all its queues share one instance.
 final class Message {
   let exchange: String
   let routingKey: String
@@ -8,6 +8,8 @@ final class Message {
   let body: [UInt8]
   /// Whether the message survives a restart when it is in a durable queue.
   let isPersistent: Bool
+  /// The ``QueueRun/receipt`` of the statement that published it.
+  var receipt: AnyObject?
 
   init(
     exchange: String, routingKey: String, additionalKeys: [String] = [],

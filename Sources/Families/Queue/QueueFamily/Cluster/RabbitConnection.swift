@@ -69,7 +69,8 @@ final class RabbitConnection: ClusterConnection {
     let target = target
     cluster.deliver(pending, to: target) { [self] () throws(EngineError) in
       try attach(to: target)
-      afterSettling(pending, isBeforeRequest: true) { [self] in run(pending, QueueRun(), since: nil)
+      afterSettling(pending, isBeforeRequest: true) { [self] in
+        run(pending, QueueRun(receipt: pending.receipt), since: nil)
       }
     }
   }

@@ -102,6 +102,9 @@ final class RabbitNode {
 
   /// Discards the broker and everything that belongs to it.
   func stopBroker() {
+    for case let receipt as WriteReceipt in broker?.transientReceipts ?? [] {
+      cluster.ledger.lose(receipt)
+    }
     for member in members.values { member.stop() }
     broker?.didAdvance = nil
     (broker, catalog, members, leaders, definitionWaits) = (nil, nil, [:], [:], [])

@@ -86,6 +86,8 @@ package struct ShardBatch {
   package let shard: ShardID
   var writes: [ShardWrite] = []
   var results: [Item] = []
+  /// The cluster's record of the client's request, if an experiment follows it.
+  package var receipt: AnyObject?
 
   package var count: Int { writes.count }
   package var doneCount: Int { results.count }

@@ -66,15 +66,7 @@ package final class ShardStore {
     try engine.commit(changes, isSynced: isMetadata || syncIntervalMilliseconds == nil)
   }
 
-  /// With `index.translog.durability: async`, the time between syncs; otherwise nil.
-  package var syncIntervalMilliseconds: Int? {
-    guard index?.settings["index.translog.durability"]?.text?.lowercased() == "async" else {
-      return nil
-    }
-    let interval = (index?.settings["index.translog.sync_interval"]?.text).flatMap(
-      Duration.milliseconds)
-    return Int(min(max(interval ?? 5000, 100), 1e9))
-  }
+  package var syncIntervalMilliseconds: Int? { index?.syncIntervalMilliseconds }
 
   package func sync() throws(EngineError) {
     do throws(StorageError) { try engine.log.sync() } catch { throw error.engineError }

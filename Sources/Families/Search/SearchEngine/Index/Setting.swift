@@ -64,6 +64,8 @@ struct Setting {
       Setting("index.lifecycle.name", .text), Setting("index.lifecycle.rollover_alias", .text),
       Setting("index.lifecycle.indexing_complete", .flag),
       Setting("index.lifecycle.origination_date", .number),
+      Setting("index.translog.durability", .choice(["request", "async"]), "REQUEST"),
+      Setting("index.translog.sync_interval", .duration),
     ] + IndexBlock.allCases.map { Setting($0.setting, .flag, "false") }
 
   /// Settings that tune storage, caches and logs. They are accepted but have no effect.
@@ -75,8 +77,7 @@ struct Setting {
     Setting("index.requests.cache.enable", .flag), Setting("index.compound_format", .text),
     Setting("index.search.idle.after", .duration, "30s"),
     limit("index.max_refresh_listeners", 1000),
-    Setting("index.translog.durability", .choice(["request", "async"]), "REQUEST"),
-    Setting("index.translog.sync_interval", .duration), Setting("index.warmer.enabled", .flag),
+    Setting("index.warmer.enabled", .flag),
     Setting("index.translog.flush_threshold_size", .text),
     Setting("index.allocation.max_retries", .int(from: 0)),
   ]

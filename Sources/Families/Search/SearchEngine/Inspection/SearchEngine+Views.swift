@@ -159,7 +159,8 @@ extension SearchEngine {
         throw usage(error.reason)
       }
     case "search.translog", "search.wal":
-      return try log.viewModel(policy: "sync=every request")
+      let isAsync = catalog.indices.values.contains { $0.syncIntervalMilliseconds != nil }
+      return try log.viewModel(policy: isAsync ? "sync=by index" : "sync=every request")
     default: throw EngineError("reference", .reference, "there is no view '\(topic)'")
     }
   }

@@ -1,13 +1,8 @@
 import EngineAPI
 
 extension RESTRequest {
-  /// The settings that only the shards of a cluster honor.
-  private static let clusterOnlySettings = [
-    "index.translog.durability", "index.translog.sync_interval",
-  ]
-
   /// The tuning settings in the body that are stored but have no effect, each in brackets.
-  package func ineffectiveSettings(inCluster: Bool) -> [String] {
+  package var ineffectiveSettings: [String] {
     guard method == "PUT" || method == "POST", hasBody, let first = path.first else { return [] }
     let names: [String]
     if path == ["_cluster", "settings"] {
@@ -25,7 +20,7 @@ extension RESTRequest {
     } else {
       return []
     }
-    return names.filter { !inCluster || !Self.clusterOnlySettings.contains($0) }.map { "[\($0)]" }
+    return names.map { "[\($0)]" }
   }
 }
 

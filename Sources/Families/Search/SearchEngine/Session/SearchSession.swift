@@ -68,7 +68,7 @@ final class SearchSession: Session {
   }
 
   func remember(_ request: RESTRequest, _ response: Response, _ search: SearchRecord?) {
-    notices.names = response.status == 200 ? request.ineffectiveSettings(inCluster: false) : []
+    notices.names = response.status == 200 ? request.ineffectiveSettings : []
     var head = request
     head.body = []
     let kept = response.status >= 400 ? response : Response(status: response.status, body: [])

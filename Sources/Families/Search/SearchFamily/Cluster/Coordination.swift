@@ -12,6 +12,8 @@ final class Coordination {
   private let startedAt: Tick
   /// Runs the request's handler.
   private var waiter: Waiter?
+  /// Follows the request's writes, which an async translog can lose.
+  var receipt: WriteReceipt?
   private var network: ClusterNetwork { node.network }
 
   init(
@@ -269,6 +271,8 @@ final class Coordination {
         let index = node.state.indices[batch.shard.index]
       else { return giveUp(.noIndex(batch.shard.index)) }
       let (version, count) = (node.state.version, requiredCopies(of: index, plan).count)
+      var batch = batch
+      batch.receipt = receipt
       node.call(
         "bulk[s] \(batch.shard)", to: primary.node,
         handle: { [scope] (primary, respond: @escaping (ShardBatch?) -> Void) in

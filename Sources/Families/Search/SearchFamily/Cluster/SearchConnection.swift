@@ -28,9 +28,6 @@ final class SearchConnection: ClusterConnection {
     let parsed = try parse(pending.statement)
     let request = DistributedRequest(parsed)
     let node = node
-    if pending.receipt != nil, model.hasAsyncTranslog {
-      model.cluster.ledger.noteUntracked("writes to an index with an async translog")
-    }
     pending.timeout = 150 * Ticks.second
     model.cluster.deliver(pending, to: node, isRouter: true) { [weak self, model] in
       guard let process = model.nodes[node] else { return }
@@ -39,13 +36,14 @@ final class SearchConnection: ClusterConnection {
         if let self, case .success(let response) = result {
           self.last = (node, request, response)
           self.notices.names =
-            response.status == 200 ? parsed.ineffectiveSettings(inCluster: true) : []
+            response.status == 200 ? parsed.ineffectiveSettings : []
           if pending.statement.request != nil || response.status >= 400 {
             result = .success(response.addingWarnings(self.notices))
           }
         }
         pending.finish(result.map { Outcome.response($0) })
       }
+      coordination.receipt = pending.receipt
       process.runDueLifecycles { coordination.start() }
     }
   }

@@ -39,7 +39,10 @@ extension SearchNode {
       }
     }
     guard let additions = result else { return }
-    if copy.store.nextSequenceNumber != before { cluster.changes += 1 }
+    if copy.store.nextSequenceNumber != before {
+      cluster.changes += 1
+      if let receipt = batch.receipt as? WriteReceipt { noteWrite(on: copy, for: receipt) }
+    }
     guard let fields = additions else {
       group.writes.append(
         ReplicationGroup.Write(
@@ -60,6 +63,15 @@ extension SearchNode {
         perform(
           batch, on: copy, group, scope, after: (batch.doneCount, fields, reply ?? nil), respond)
       })
+  }
+
+  /// Enters the primary's latest operation in the ledger, unless every copy syncs it.
+  private func noteWrite(on copy: ShardCopy, for receipt: WriteReceipt) {
+    guard copy.store.syncIntervalMilliseconds != nil, let term = copy.group?.term else { return }
+    let id = "\(copy.store.id)" + copy.store.id.uuid
+    cluster.ledger.add(receipt, at: Int(copy.store.nextSequenceNumber) - 1, in: "\(id) \(term)") {
+      WriteLedger.Log(id: id, leaderTerm: term, entryTerm: term)
+    }
   }
 
   /// The other nodes that must have a write before it is acknowledged.

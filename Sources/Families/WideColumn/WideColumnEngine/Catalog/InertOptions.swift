@@ -13,9 +13,6 @@ enum InertOptions {
   /// Default values are skipped, so that the output of DESCRIBE runs without notices.
   static func names(in statement: Statement) -> [String] {
     switch statement {
-    case .createKeyspace(let keyspace), .alterKeyspace(let keyspace):
-      let isDurable = try? PropertyValues(properties: keyspace.properties).boolean("durable_writes")
-      return isDurable == false ? ["durable_writes"] : []
     case .createTable(let table): return names(in: table.options)
     case .alterTable(let alteration):
       guard case .options(let options) = alteration.change else { return [] }

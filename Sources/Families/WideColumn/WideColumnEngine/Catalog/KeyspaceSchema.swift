@@ -2,7 +2,6 @@
 struct KeyspaceSchema: Equatable, Sendable {
   var name: String
   var replication: Replication
-  var hasDurableWrites = true
   /// Tables and materialized views, keyed by name.
   var tables: [String: TableSchema] = [:]
   /// User-defined types, keyed by name.
@@ -21,7 +20,7 @@ struct KeyspaceSchema: Equatable, Sendable {
   /// Whether two keyspaces are equal except for their tables.
   func isEqualIgnoringTables(to other: KeyspaceSchema) -> Bool {
     name == other.name && replication == other.replication
-      && hasDurableWrites == other.hasDurableWrites && types == other.types
+      && types == other.types
       && typeOrder == other.typeOrder
   }
 

@@ -31,7 +31,11 @@ enum ReplicationReader {
     {
       schema.replication = try replication(name, entries, of: schema, dataCenters)
     }
-    if let isDurable = try values.boolean("durable_writes") { schema.hasDurableWrites = isDurable }
+    guard try values.boolean("durable_writes") != false else {
+      throw EngineError(
+        "ConfigurationException", .unsupported, "durable_writes = false is not supported",
+        hint: "Loupe writes every change to the commit log. Remove the option.")
+    }
   }
 
   private static func replication(

@@ -27,7 +27,7 @@ extension SchemaManager {
     }
     try Spelling.check(name.quotedNames, against: table.spellings)
     if let base = table.view.flatMap({ schema.tables[$0.baseName] }) {
-      table.hasStrictLiveness = table.firstValueSlot > base.firstValueSlot
+      table.hasStrictLiveness = try !table.conditionIDs(in: base).isEmpty
     }
     return table
   }

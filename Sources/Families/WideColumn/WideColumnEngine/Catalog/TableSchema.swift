@@ -24,7 +24,7 @@ struct TableSchema: Equatable, Sendable {
   /// The view definition; nil unless this is a materialized view.
   var view: ViewSchema?
   /// Whether a row exists only while its row marker is live. It is not stored, but set when a
-  /// statement names a view whose primary key has a regular column of the base table.
+  /// statement names a view whose key or WHERE clause has a regular column of the base table.
   var hasStrictLiveness = false
   /// The table UUID that drivers see.
   var uuid: [UInt8]

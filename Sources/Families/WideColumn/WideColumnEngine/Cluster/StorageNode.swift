@@ -17,7 +17,6 @@ package final class StorageNode {
     /// The option `speculative_retry`, in its normal form.
     package var speculativeRetry: String
     package var isCounter: Bool
-    package var hasViews: Bool
   }
 
   /// All keyspaces, tables and types.
@@ -146,7 +145,13 @@ package final class StorageNode {
         for entry in (try? maintenance.entries(for: change)) ?? [] { own.add(entry, to: id) }
       }
     }
-    if !updatesViews { core.clock.noteLoadedViews() }
+    if let base = table.view.flatMap({ core.schema.catalog.table(table.keyspace, $0.baseName) }) {
+      let replica = ViewReplica(
+        view: table, hasStrictLiveness: try !table.conditionIDs(in: base).isEmpty,
+        store: core.store,
+        now: core.environment.time.nowMilliseconds)
+      own = Mutation(try replica.changes(for: changes), in: id)
+    }
     if updatesViews, !core.schema.views(of: table).isEmpty {
       do throws(EngineError) {
         derived = try core.node.locally { () throws(EngineError) in
@@ -255,8 +260,7 @@ extension StorageNode.Schema {
         graceSeconds: table.properties.graceSeconds,
         repairsOnRead: table.properties["read_repair"] != "'NONE'",
         speculativeRetry: (table.properties["speculative_retry"] ?? "").filter { $0 != "'" },
-        isCounter: table.isCounter,
-        hasViews: catalog.keyspaces[table.keyspace]?.views(of: table.name).isEmpty == false)
+        isCounter: table.isCounter)
     }
   }
 }

@@ -18,6 +18,13 @@ struct Cell: Equatable, Sendable {
     static let hasExactKey: UInt8 = 1
     /// In a materialized view: the value is the whole stored cell of the base table.
     static let wrapsBaseCell: UInt8 = 2
+    /// A ``ViewCell``. Only such cells have the next two flags.
+    static let isReplicated: UInt8 = 4
+    static let isViewMarker: UInt8 = 8
+    /// A tombstone for a range tombstone of the base table. It deletes its column's elements too.
+    static let coversColumn: UInt8 = 16
+    /// In a materialized view: a tombstone for a cell whose row or column is deleted.
+    static let isCleared: UInt8 = 32
   }
 
   /// A cell's expiration time and its original TTL.
@@ -55,12 +62,23 @@ struct Cell: Equatable, Sendable {
     value = Array(bytes[start...])
   }
 
-  /// Reads a stored cell as statements see it. See ``ViewMaintenance`` for the cells of a view.
+  /// Reads a stored cell as statements see it.
   init?(stored bytes: [UInt8], at now: Int64, in table: TableSchema) {
+    if table.isView {
+      self.init(storedInView: bytes, at: now)
+    } else {
+      self.init(stored: bytes, at: now)
+    }
+  }
+
+  /// Reads the base cell in a cell of a view. See ``ViewMaintenance`` and ``ViewCell``.
+  init?(storedInView bytes: [UInt8], at now: Int64) {
     guard var cell = Cell(stored: bytes, at: now) else { return nil }
-    if table.isView, (StoredCell.Header(bytes)?.flags ?? 0) & Flag.wrapsBaseCell != 0 {
-      cell = Cell(stored: cell.value, at: .min) ?? cell
-    } else if table.isView, cell.value.count >= 8 {
+    let flags = StoredCell.Header(bytes)?.flags ?? 0
+    if flags & Flag.wrapsBaseCell != 0 {
+      guard let base = Cell(stored: cell.value, at: now) else { return nil }
+      cell = base
+    } else if flags & Flag.isReplicated == 0, cell.value.count >= 8 {
       var offset = 0
       cell.timestamp = OrderedEncoding.readSigned(cell.value[...], at: &offset) ?? cell.timestamp
       cell.value.removeFirst(8)

@@ -125,6 +125,8 @@ final class CommitLog {
       try visit(record, lsn + 1)
     }
     log.policy = Self.limits
+    // A replica acknowledges a write before the buffers are flushed, and its disk may be full.
+    if environment.isClusterNode { log.policy.bufferSizeBytesMax = 0 }
     log.lastSyncMilliseconds = environment.time.nowMilliseconds
   }
 

@@ -17,7 +17,6 @@ enum SchemaCodec {
     return [
       "strategy": .string(keyspace.replication.strategy),
       "replication": json(keyspace.replication.options),
-      "durable": .bool(keyspace.hasDurableWrites),
       "types": .array(types.map(json)),
     ]
   }
@@ -102,7 +101,6 @@ enum SchemaCodec {
       name: name,
       replication: Replication(
         strategy: try text("strategy", of: json), options: try entries("replication", of: json)))
-    keyspace.hasDurableWrites = json["durable"] != .bool(false)
     // Earlier releases could store a type before one that it uses.
     var pending = elements(json["types"])
     while let first = pending.first {

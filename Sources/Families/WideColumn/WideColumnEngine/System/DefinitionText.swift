@@ -11,7 +11,7 @@ struct DefinitionText {
 
   func keyspace(_ keyspace: KeyspaceSchema) -> String {
     "CREATE KEYSPACE \(quoted(keyspace.name)) WITH replication = \(keyspace.replication.literal)"
-      + "  AND durable_writes = \(keyspace.hasDurableWrites);"
+      + "  AND durable_writes = true;"
   }
 
   func type(_ type: UserType) -> String {

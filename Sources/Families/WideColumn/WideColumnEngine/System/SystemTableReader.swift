@@ -97,7 +97,7 @@ struct SystemTableReader {
       ]
       return [
         "keyspace_name": bytes(keyspace.name),
-        "durable_writes": [keyspace.hasDurableWrites ? 1 : 0],
+        "durable_writes": [1],
         "replication": map(options + keyspace.replication.options),
       ]
     }

@@ -8,16 +8,22 @@ import Storage
 struct RowOverlay {
   let before: Row?
   let after: Row?
-  /// The mutation's timestamp, if it is higher than that of every stored cell and tombstone.
-  let supersedingTimestamp: Int64?
+  /// On a replica: the mutation's own cells, even those that a newer write hides.
+  let written: Row?
+  let prefix: [UInt8]
+  /// The cells and cell tombstones after the mutation, in key order.
+  let cells: [(key: [UInt8], cell: [UInt8])]
+  /// The range tombstones over the row. Only a replica needs, and gets, all of them.
+  let deletions: [Mutation.Change]
 
   /// - Parameters:
   ///   - prefix: the row's key prefix.
   ///   - changes: the cells that the mutation writes to this row, and its range tombstones.
   init(
     _ prefix: [UInt8], _ changes: [Mutation.Change], of table: TableSchema, in store: CellStore,
-    now: Int64
+    now: Int64, isReplica: Bool
   ) throws(EngineError) {
+    self.prefix = prefix
     let range = KeyRange(prefix: prefix)
     let cursor = try store.cursor(
       table.id, range, filterPrefix: Array(prefix.prefix(StorageKey.filterSizeBytes)),
@@ -28,45 +34,54 @@ struct RowOverlay {
       cells[cursor.key] = cursor.cell
       try cursor.next()
     }
-    before = Self.row(cells, prefix, table, now: now)
-    let newestCell = cells.values.map { Self.timestamp(of: $0) }.max() ?? .min
-    let newestChange = changes.compactMap { Self.timestamp(of: $0, in: range) }.max() ?? .min
-    var oldest = newestChange
+    before = Self.row(Self.sorted(cells), prefix, table, now: now)
+    let puts = (isReplica ? changes : []).compactMap {
+      if case .put(let key, let cell) = $0 { (key: key, cell: cell) } else { nil }
+    }
+    written = puts.isEmpty ? nil : Self.row(puts, prefix, table, now: now)
+    var oldest = isReplica ? Int64.min : .max
     for case .put(let key, let cell) in changes
     where cells[key]?.lexicographicallyPrecedes(cell) ?? true {
       cells[key] = cell
       oldest = min(oldest, Self.timestamp(of: cell))
     }
     let stored = store.trees[table.id]?.rangeTombstones(over: range, hiding: oldest) ?? []
-    let newestStored = stored.compactMap { Self.timestamp(of: $0, in: range) }.reduce(
-      newestCell, max)
-    supersedingTimestamp = newestChange > newestStored ? newestChange : nil
-    for case .delete(let deleted, let timestamp, _) in changes + stored
-    where deleted.overlaps(range) {
+    deletions = (changes + stored).filter {
+      if case .delete(let deleted, _, _) = $0 { deleted.overlaps(range) } else { false }
+    }
+    for case .delete(let deleted, let timestamp, _) in deletions {
       cells = cells.filter { !deleted.contains($0.key) || Self.timestamp(of: $0.value) > timestamp }
     }
-    after = Self.row(cells, prefix, table, now: now)
+    self.cells = Self.sorted(cells)
+    after = Self.row(self.cells, prefix, table, now: now)
+  }
+
+  /// The timestamp of the newest range tombstone over a key.
+  func deletedTimestamp(at key: [UInt8]) -> Int64? {
+    deletions.compactMap {
+      if case .delete(let range, let timestamp, _) = $0, range.contains(key) {
+        timestamp
+      } else {
+        nil
+      }
+    }.max()
   }
 
   private static func timestamp(of cell: [UInt8]) -> Int64 {
     StoredCell.Header(cell)?.timestamp ?? .min
   }
 
-  /// Nil for a range tombstone that does not touch the row.
-  private static func timestamp(of change: Mutation.Change, in row: KeyRange) -> Int64? {
-    switch change {
-    case .put(_, let cell): timestamp(of: cell)
-    case .delete(let range, let timestamp, _): range.overlaps(row) ? timestamp : nil
-    }
+  private static func sorted(_ cells: [[UInt8]: [UInt8]]) -> [(key: [UInt8], cell: [UInt8])] {
+    cells.sorted { $0.key.lexicographicallyPrecedes($1.key) }.map { ($0.key, $0.value) }
   }
 
   private static func row(
-    _ cells: [[UInt8]: [UInt8]], _ prefix: [UInt8], _ table: TableSchema, now: Int64
+    _ cells: [(key: [UInt8], cell: [UInt8])], _ prefix: [UInt8], _ table: TableSchema, now: Int64
   ) -> Row? {
     guard let location = CellLocation(StorageKey.column(StorageKey.markerID, in: prefix), table)
     else { return nil }
     var row = Row(clustering: location.clustering, table: table)
-    for (key, stored) in cells.sorted(by: { $0.key.lexicographicallyPrecedes($1.key) }) {
+    for (key, stored) in cells {
       guard let cell = Cell(stored: stored, at: now) else { continue }
       let id = UInt16(key[prefix.count]) << 8 | UInt16(key[prefix.count + 1])
       row.add(

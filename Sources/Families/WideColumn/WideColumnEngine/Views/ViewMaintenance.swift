@@ -2,16 +2,15 @@ import EngineAPI
 
 /// Keeps materialized views consistent with their base tables.
 ///
-/// View cells get their own increasing timestamps and carry the base cell's timestamp as a prefix
-/// of their value, so a row can leave the view and return. A cell that would outlive its view row
-/// expires with the row instead. Its value is then the whole base cell, so that `TTL()` is the same
-/// in both tables.
+/// On a single node, view cells get their own increasing timestamps and carry the base cell's
+/// timestamp as a prefix of their value, so a row can leave the view and return. A cell that would
+/// outlive its view row expires with the row instead. Its value is then the whole base cell, so
+/// that `TTL()` is the same in both tables.
 ///
-/// The replicas of a cluster give the updates for one write the same timestamp where they can. The
-/// prefix then breaks the tie, so a value that a stale replica copies to a new view row loses.
+/// The replicas of a cluster can miss writes, so they keep the base's timestamps
+/// (``ViewRowUpdate``).
 ///
-/// **Source:** Cassandra, "Materialized Views" (CASSANDRA-6477). **Differs:** Cassandra keeps the
-/// base's timestamps and needs shadowable tombstones for that.
+/// **Source:** Cassandra, "Materialized Views" (CASSANDRA-6477).
 struct ViewMaintenance {
   let partitionReader: PartitionReader
   let clock: WriteClock
@@ -30,16 +29,22 @@ struct ViewMaintenance {
       for prefix in prefixes {
         if partitionReader.budget.interrupt.isSet { throw .interrupted() }
         let row = try RowOverlay(
-          prefix, byRow.changes(of: prefix), of: base, in: partitionReader.store, now: now)
+          prefix, byRow.changes(of: prefix), of: base, in: partitionReader.store, now: now,
+          isReplica: isReplica)
         for plan in views {
           let old = row.before.flatMap { plan.row(of: view(base, partition, $0)) }
           let new = row.after.flatMap { plan.row(of: view(base, partition, $0)) }
-          guard old != new else { continue }
-          let timestamp =
-            isReplica
-            ? clock.nextForView(preferring: row.supersedingTimestamp, nowMilliseconds: now)
-            : clock.next(nowMilliseconds: now)
-          try add(old, new, plan.view, at: timestamp, to: &result)
+          if let new { try Self.checkKey(of: new) }
+          if isReplica {
+            // A replica that has missed a newer write may have put this one into the view.
+            let written = row.written.flatMap { plan.row(of: view(base, partition, $0)) }
+            let others = [old, written].compactMap { $0 }.filter {
+              (try? Self.checkKey(of: $0)) != nil
+            }
+            ViewRowUpdate(plan, row, now: now).add(new, replacing: others, to: &result)
+          } else if old != new {
+            add(old, new, plan, to: &result)
+          }
         }
       }
     }
@@ -85,8 +90,12 @@ struct ViewMaintenance {
     _ row: Row, _ partition: PartitionKey, _ plan: ViewPlan, to result: inout Mutation
   ) throws(EngineError) {
     guard let new = plan.row(of: view(plan.base, partition, row)) else { return }
-    let timestamp = clock.next(nowMilliseconds: now)
-    try add(nil, new, plan.view, at: timestamp, isBackdated: clock.source != nil, to: &result)
+    try Self.checkKey(of: new)
+    guard clock.source != nil else { return add(nil, new, plan, to: &result) }
+    let prefix = plan.base.rowPrefix(in: partition.prefix, clustering: row.clustering)
+    let stored = try RowOverlay(
+      prefix, [], of: plan.base, in: partitionReader.store, now: now, isReplica: true)
+    ViewRowUpdate(plan, stored, now: now).add(new, replacing: [], to: &result)
   }
 
   private func view(_ base: TableSchema, _ partition: PartitionKey, _ row: Row) -> RowView {
@@ -149,21 +158,17 @@ struct ViewMaintenance {
 
   // MARK: - View rows
 
+  /// A regular column of the base table can be a key column in the view, so it has a size limit.
+  private static func checkKey(of row: ViewPlan.ViewRow) throws(EngineError) {
+    _ = try PartitionKey(checked: row.partition.values)
+    for value in row.row.clustering { try ClusteringKey.check(value) }
+  }
+
   private func add(
-    _ old: ViewPlan.ViewRow?, _ new: ViewPlan.ViewRow?, _ view: TableSchema, at timestamp: Int64,
-    isBackdated: Bool = false, to result: inout Mutation
-  ) throws(EngineError) {
-    if let new {
-      // A regular column of the base table can be a key column in the view, so check the key sizes.
-      _ = try PartitionKey(checked: new.partition.values)
-      for value in new.row.clustering { try ClusteringKey.check(value) }
-    }
-    let oldPrefix = old.map {
-      view.rowPrefix(in: $0.partition.prefix, clustering: $0.row.clustering)
-    }
-    let newPrefix = new.map {
-      view.rowPrefix(in: $0.partition.prefix, clustering: $0.row.clustering)
-    }
+    _ old: ViewPlan.ViewRow?, _ new: ViewPlan.ViewRow?, _ plan: ViewPlan, to result: inout Mutation
+  ) {
+    let (view, timestamp) = (plan.view, clock.next(nowMilliseconds: now))
+    let (oldPrefix, newPrefix) = (old.map(plan.prefix), new.map(plan.prefix))
     if let oldPrefix, oldPrefix != newPrefix {
       result.add(
         .delete(KeyRange(prefix: oldPrefix), timestamp: timestamp, atMilliseconds: now),
@@ -171,7 +176,7 @@ struct ViewMaintenance {
     }
     guard let new, let newPrefix else { return }
     let before = oldPrefix == newPrefix ? old?.row : nil
-    let writer = ViewRowWriter(view: view, timestamp: timestamp, now: now, isBackdated: isBackdated)
+    let writer = ViewRowWriter(view: view, timestamp: timestamp, now: now)
     writer.write(new.row, replacing: before, prefix: newPrefix, to: &result)
   }
 }
@@ -201,9 +206,6 @@ private struct ViewRowWriter {
   let view: TableSchema
   let timestamp: Int64
   let now: Int64
-  /// Whether cells keep their base timestamps. A replica that builds a view may have missed writes,
-  /// so its rows must not supersede those from other replicas.
-  let isBackdated: Bool
 
   func write(_ row: Row, replacing old: Row?, prefix: [UInt8], to result: inout Mutation) {
     let (before, after) = (old.map { cells(of: $0, prefix) } ?? [:], cells(of: row, prefix))
@@ -230,7 +232,6 @@ private struct ViewRowWriter {
   }
 
   private func stored(_ cell: Cell, _ marker: Cell) -> [UInt8] {
-    let timestamp = isBackdated ? min(cell.timestamp, self.timestamp) : self.timestamp
     guard cell.endMilliseconds <= marker.endMilliseconds else {
       return Cell(timestamp: timestamp, expiry: marker.expiry, value: [])
         .stored(cell.stored, flags: Cell.Flag.wrapsBaseCell)

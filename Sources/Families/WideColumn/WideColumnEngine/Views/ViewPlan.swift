@@ -9,6 +9,8 @@ struct ViewPlan {
   let filter: RowFilter
   /// The base table slot for each column of the view.
   let baseSlots: [Int]
+  /// The regular base columns in the view's key or in its WHERE clause.
+  let conditionIDs: [UInt16]
 
   init(
     base: TableSchema, view: TableSchema, context: StatementContext
@@ -23,6 +25,12 @@ struct ViewPlan {
       relations, table: base, kind: .view, allowsFiltering: true, context: quoted)
     filter = try restrictions.filter()
     baseSlots = view.columns.compactMap { base.slot(of: $0.name) }
+    conditionIDs = view.conditionIDs(in: base, relations)
+  }
+
+  /// The key prefix of a row's cells.
+  func prefix(of row: ViewRow) -> [UInt8] {
+    view.rowPrefix(in: row.partition.prefix, clustering: row.row.clustering)
   }
 
   /// A row of the view.
@@ -62,6 +70,19 @@ struct ViewPlan {
       required.min { $0.endMilliseconds < $1.endMilliseconds }
       ?? last([row.marker].compactMap { $0 } + row.columns.flatMap(\.parts).map(\.cell))
     return Cell(timestamp: cell?.timestamp ?? 0, expiry: cell?.expiry, value: [])
+  }
+}
+
+extension TableSchema {
+  /// The regular columns of a view's base table that decide whether a row is in the view.
+  func conditionIDs(in base: TableSchema) throws(EngineError) -> [UInt16] {
+    conditionIDs(in: base, try view?.relations().relations ?? [])
+  }
+
+  fileprivate func conditionIDs(in base: TableSchema, _ relations: [Relation]) -> [UInt16] {
+    let names =
+      columns[..<firstValueSlot].map(\.name) + relations.flatMap(\.comparedColumns).map(\.text)
+    return base.regularColumns.filter { names.contains($0.name) }.map(\.id)
   }
 }
 

@@ -203,7 +203,7 @@ final class CassandraRing: RingDatabase {
     var ring = RingTable(
       id: table.id, keyspace: table.keyspace, name: table.name, strategy: strategy)
     ring.graceMilliseconds = Int64(table.graceSeconds) * 1000
-    (ring.repairsOnRead, ring.hasViews) = (table.repairsOnRead, table.hasViews)
+    ring.repairsOnRead = table.repairsOnRead
     switch table.speculativeRetry {
     case "NEVER": ring.speculationDelay = nil
     case "ALWAYS": ring.speculationDelay = 0

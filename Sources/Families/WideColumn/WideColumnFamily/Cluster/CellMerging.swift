@@ -4,7 +4,8 @@ import Topologies
 import WideColumnEngine
 
 /// Reconciles versions of a partition by the rules of the storage engine: the cell with the higher
-/// timestamp wins, and a range tombstone removes the cells that are not newer than it.
+/// timestamp wins, and a range tombstone removes the cells that are not newer than it. The cells of
+/// a materialized view follow ``ViewCell``.
 ///
 /// In the normal form, range tombstones come first, sorted and without overlaps, and the cells
 /// follow in key order. A range tombstone's value is that of a cell tombstone.
@@ -12,9 +13,7 @@ enum CellMerging {
   static func normalized(_ cells: [ReplicaCell]) -> [ReplicaCell] {
     let tombstones = flattened(cells.filter { $0.end != nil }[...])
     var (result, covering) = (tombstones, tombstones[...])
-    var last: [UInt8]?
-    for cell in cells.filter({ $0.end == nil }).sorted(by: winnerFirst) where cell.key != last {
-      last = cell.key
+    for cell in winners(cells.filter { $0.end == nil }) {
       while let end = covering.first?.end, !cell.key.lexicographicallyPrecedes(end) {
         covering.removeFirst()
       }
@@ -27,6 +26,29 @@ enum CellMerging {
       result.append(cell)
     }
     return result
+  }
+
+  /// The newest version of each cell, in key order.
+  private static func winners(_ cells: [ReplicaCell]) -> [ReplicaCell] {
+    var result: [ReplicaCell] = []
+    for cell in cells.sorted(by: winnerFirst) {
+      guard let last = result.last, last.key == cell.key else {
+        result.append(cell)
+        continue
+      }
+      if ViewCell.isReplicated(last.value) || ViewCell.isReplicated(cell.value) {
+        result[result.count - 1].value = ViewCell.merged(last.value, cell.value)
+      }
+    }
+    var cover: (key: [UInt8], timestamp: Int64)?
+    return result.filter { cell in
+      if let timestamp = ViewCell.coveredTimestamp(of: cell.value) {
+        cover = (cell.key, timestamp)
+        return true
+      }
+      guard let cover, cell.key.starts(with: cover.key) else { return true }
+      return ViewCell.baseTimestamp(of: cell.value) > cover.timestamp
+    }
   }
 
   private static func winnerFirst(_ one: ReplicaCell, _ other: ReplicaCell) -> Bool {

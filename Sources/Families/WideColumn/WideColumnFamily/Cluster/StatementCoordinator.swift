@@ -228,7 +228,7 @@ final class StatementCoordinator: Coordinator {
     for cell in page.partitions.lazy.flatMap(\.cells) {
       if StoredCell.Header(cell.value)?.isDead(atMilliseconds: now) == false {
         result.cells.append(cell)
-      } else {
+      } else if !ViewCell.isPartOfDeletion(cell.value) {
         result.tombstones.append(Tombstone(key: cell.key, isRange: cell.end != nil))
       }
     }
