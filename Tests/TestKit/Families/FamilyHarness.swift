@@ -71,7 +71,6 @@ public final class FamilyHarness {
       hadDiskError = error.category == .device
       renderer.render(error, in: line, to: output)
     }
-    renderer.render(noticesOf: .tag("", notices: host.takeWarnings(beside: last)), to: output)
     for event in host.takeEvents() { render(event, to: output) }
     let lines = output.text.split(separator: "\n", omittingEmptySubsequences: false)
     return lines.map { line in

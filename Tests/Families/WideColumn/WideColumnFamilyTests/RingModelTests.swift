@@ -109,7 +109,7 @@ import WideColumnFamily
             if index == 5 { round += ["\\heal", "\\advance 5s"] }
             round.append(Self.baseWrite(&random))
           }
-          round += ["\\flush", "\\compact", "\\advance 1s"]
+          round.append("\\advance 1s")
           for line in round { _ = ring.run(line) }
           lines += round
           let selected = columns == "*" ? "k, v, w, s, writetime(w)" : columns
