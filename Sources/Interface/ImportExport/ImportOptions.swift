@@ -27,6 +27,7 @@ public struct ImportOptions: Equatable, Sendable {
       name: "types", syntax: "COLUMN=TYPE,…",
       summary: ValueType.allCases.map(\.rawValue).joined(separator: ", ")),
     Option(name: "null", syntax: "WORD,…", summary: "words to read as NULL"),
+    Option(name: "blank", syntax: "skip | null", summary: "what a row without values is"),
     Option(
       name: "key", syntax: "COLUMN | none",
       summary: "the key column, in kv, cql, stream, doc and search"),
@@ -63,6 +64,7 @@ public struct ImportOptions: Equatable, Sendable {
   public var startsWithDay: Bool?
   public var types: [TableShape.Column] = []
   public var nullWords: [String] = []
+  public var keepsBlankRows = false
   public var sheet: String?
   public var format: Format?
   /// The JSON member that holds the rows; empty for none, nil to infer it.
@@ -131,6 +133,9 @@ public struct ImportOptions: Equatable, Sendable {
     case "header":
       guard let flag = Self.flag(value) else { throw wrong }
       hasHeader = flag
+    case "blank":
+      guard let keeps = ["skip": false, "null": true][value.lowercased()] else { throw wrong }
+      keepsBlankRows = keeps
     case "skip":
       guard let count = Int(value), count >= 0 else { throw wrong }
       skippedCount = count

@@ -43,7 +43,7 @@ struct InferenceReport {
     addOutlierColumns(file, columns)
     addKeptPlaceholder(file, columns)
     if rows.blankCount > 0 {
-      add(Self.skippedMessage(rows.blankCount, "row"))
+      add(Self.skippedMessage(rows.blankCount, "row"), "blank=null")
     }
     if case .delimited = file.plan, let line = rows.shortLine {
       add("short rows, such as line \(line), are padded")
@@ -80,7 +80,7 @@ struct InferenceReport {
     }
     if let line = values.firstCommentLine { add("comments, as in line \(line), are skipped") }
     if encoding != .utf8 { add(encoding) }
-    addUnused(["separator", "header", "skip", "sheet"], file, "JSON")
+    addUnused(["separator", "header", "skip", "blank", "sheet"], file, "JSON")
   }
 
   private mutating func add(_ sheet: SheetReader) {

@@ -2,7 +2,7 @@ import EngineAPI
 
 /// Iterates over the data rows of a file, starting below its header.
 ///
-/// Blank rows are skipped, and short rows are padded.
+/// Blank rows are skipped by default, and short rows are padded.
 struct RowStream {
   /// The reader for the file's format.
   enum Reader {
@@ -27,6 +27,7 @@ struct RowStream {
   private let layout: Layout
   private let budget: StatementBudget
   private let nullWords: [[UInt8]]
+  private let keepsBlankRows: Bool
   private let omittedLines: Set<Int>
   private var remainingSkipCount: Int
   private var pollCountdown = 0
@@ -36,7 +37,7 @@ struct RowStream {
 
   init(_ reader: Reader, _ layout: Layout, _ options: ImportOptions, _ budget: StatementBudget) {
     nullWords = options.nullWords.map { Array($0.utf8) }
-    omittedLines = options.omittedLines
+    (omittedLines, keepsBlankRows) = (options.omittedLines, options.keepsBlankRows)
     self.reader = reader
     self.layout = layout
     self.budget = budget
@@ -58,7 +59,7 @@ struct RowStream {
       }
       if !omittedLines.isEmpty, omittedLines.contains(record.line) { continue }
       if !nullWords.isEmpty { record.markNull(nullWords) }
-      if record.isBlank {
+      if record.isBlank, !keepsBlankRows {
         blankCount += 1
       } else {
         switch reader {

@@ -310,7 +310,7 @@ final class PostgreSQLClient: ProtocolClient {
   }
 
   /// Cancels the statement, and reads its outcome. The server ignores a request that overtakes the
-  /// statement, so it is repeated while the server is silent.
+  /// statement, so it is repeated until the statement ends.
   private func cancel() throws(EngineError) -> Outcome {
     (wire.isInterruptible, wire.waitLimitMilliseconds) = (false, Self.cancelTimeoutMilliseconds)
     defer {
@@ -319,7 +319,10 @@ final class PostgreSQLClient: ProtocolClient {
     }
     for _ in 0..<Self.cancelTimeoutMilliseconds / Self.cancelIntervalMilliseconds {
       try sendCancelRequest()
-      while try wire.hasPostgreSQLMessage(within: Self.cancelIntervalMilliseconds) {
+      let end = dialer.network.nowMilliseconds + Int64(Self.cancelIntervalMilliseconds)
+      while dialer.network.nowMilliseconds < end,
+        try wire.hasPostgreSQLMessage(within: Self.cancelIntervalMilliseconds)
+      {
         if let result = try readMessage() { return try result.get() }
       }
     }

@@ -128,8 +128,8 @@ public final class DelimitedWriter: TableWriter {
     guard blankRowCount > 0 else { return [] }
     return [
       .warning(
-        "the file has \(counted(blankRowCount, "blank row")) of only NULLs, which \\import and "
-          + "some other readers skip", hint: "A .json file keeps such rows.")
+        "the file has \(counted(blankRowCount, "blank row")) of only NULLs, which some "
+          + "readers skip", hint: "\\import keeps such rows with blank=null.")
     ]
   }
 

@@ -25,16 +25,6 @@ extension Console {
     }
   }
 
-  private func supports(of session: HostedSession) -> (shell: ShellSupport, outcome: OutcomeSupport)
-  {
-    if let cached = cachedSupports, cached.family == session.host.family.name {
-      return (cached.shell, cached.outcome)
-    }
-    let family = session.host.family
-    cachedSupports = (family.name, family.shellSupport, family.outcomeSupport)
-    return supports(of: session)
-  }
-
   /// Notes the result of a statement that has thrown no error. Call it after showing the result.
   /// - Returns: nil if the statement has succeeded, or is blocked.
   func judge(

@@ -32,11 +32,7 @@ struct AutocommitSetting {
 /// Variables in statements and commands, and the variables that change how a script runs.
 extension Console {
   func psqlDialect(of session: HostedSession) -> (any PsqlDialect)? {
-    let name = session.host.family.name
-    if name != cachedDialect.family {
-      cachedDialect = (name, session.host.family.shellSupport.psqlDialect)
-    }
-    return cachedDialect.dialect
+    supports(of: session).dialect
   }
 
   /// Whether the current family's scripts are written for psql.

@@ -52,9 +52,8 @@ public final class Console {
   public internal(set) var isQuitting = false
   /// Whether a `\record` file is incomplete because a write failed.
   public internal(set) var hasLostRecording = false
-  /// The dialect of the family that ran the last statement, which saves a lookup per statement.
-  var cachedDialect: (family: String, dialect: (any PsqlDialect)?) = ("", nil)
-  var cachedSupports: (family: String, shell: ShellSupport, outcome: OutcomeSupport)?
+  /// Those of the family that ran the last statement, which saves lookups for each statement.
+  var cachedSupports: FamilySupports?
   private var lastFlushError: EngineError?
 
   public init(
@@ -175,8 +174,9 @@ public final class Console {
   }
 
   private func remember(_ statement: Span<UInt8>, in hostedSession: HostedSession) {
-    guard cachedDialect.dialect != nil else { return }
-    script.previous.set(statement, family: cachedDialect.family, session: hostedSession.name)
+    let supports = supports(of: hostedSession)
+    guard supports.dialect != nil else { return }
+    script.previous.set(statement, family: supports.family, session: hostedSession.name)
   }
 
   /// Runs text after variable substitution, which may have produced several statements.

@@ -76,7 +76,7 @@ extension GraphFunction {
     .one("point", [.map, .node, .relationship], .point) { (value, frame) throws(EngineError) in
       try point(of: try Entities.properties(of: value, frame))
     },
-    distance("distance"), distance("point.distance"),
+    distance("point.distance"),
     .many("point.withinBBox", 3...3, .boolean) { (arguments, _) throws(EngineError) in
       guard case .point(let point) = arguments[0], case .point(let low) = arguments[1],
         case .point(let high) = arguments[2], point.system == low.system, low.system == high.system

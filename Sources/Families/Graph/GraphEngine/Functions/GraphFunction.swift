@@ -110,17 +110,10 @@ extension QueryCompiler {
     if arguments.isEmpty, let position = scope[Scope.csvVariable(of: name.lowercased())] {
       return CompiledExpression(position.type) { $0.slots[position.slot] }
     }
-    // `exists(n.name)` is the legacy form of IS NOT NULL.
+    // The parser has checked that the argument is a pattern.
     if name.lowercased() == "exists", arguments.count == 1 {
       acceptsPatterns = true
-      let compiled = try compile(arguments[0], in: scope)
-      return CompiledExpression(.boolean) { (frame) throws(EngineError) in
-        let value = try compiled.evaluate(frame)
-        if case .boolean(let isThere) = value, compiled.type == .boolean {
-          return .boolean(isThere)
-        }
-        return .boolean(!value.isNull)
-      }
+      return try compile(arguments[0], in: scope)
     }
     guard let function = GraphFunction.all[name.lowercased()] else {
       let names = GraphFunction.all.values.map(\.name).sorted() + Aggregation.names.sorted()
@@ -137,10 +130,9 @@ extension QueryCompiler {
           + "\(arguments.count)", at: span)
     }
     let compiled = try arguments.map { (argument) throws(EngineError) in
-      acceptsPatterns = name.lowercased() == "size"
+      acceptsPatterns = false
       return try compile(argument, in: scope)
     }
-    acceptsPatterns = false
     if let first = compiled.first, !function.accepts.isEmpty, first.type != .any,
       first.type != .null, !function.accepts.contains(first.type)
     {

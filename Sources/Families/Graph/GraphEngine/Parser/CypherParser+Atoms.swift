@@ -275,14 +275,6 @@ extension CypherParser {
     {
       arguments[1] = Expression(.text(Array(form.rawValue.utf8)), at: arguments[1].span)
     }
-    if name.lowercased() == "size", let first = arguments.first,
-      case .pattern(let path) = first.kind
-    {
-      // As in Neo4j 4, this counts the matches of the pattern.
-      let one = Expression(.integer(1), at: first.span)
-      let found = PatternComprehension(pattern: path, condition: nil, result: one)
-      arguments[0] = Expression(.patternComprehension(found), at: first.span)
-    }
     return .function(name, arguments, isDistinct: isDistinct)
   }
 

@@ -34,12 +34,7 @@ extension CypherParser {
       } else if take("CYPHER") {
         try checkQueryOptions()
       } else if isAt("USING", "PERIODIC") {
-        // Neo4j 4's hint for saving memory during a load, which older guides still use.
-        note(.periodicCommit, at: token.span)
-        index += 2
-        try expect("COMMIT")
-        ineffectiveSettings.append("USING PERIODIC COMMIT")
-        if token.kind == .integer { index += 1 }
+        throw RemovedSyntax.periodicCommit.error(at: token.span)
       } else {
         return mode
       }

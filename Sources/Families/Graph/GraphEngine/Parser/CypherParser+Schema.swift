@@ -8,9 +8,12 @@ extension CypherParser {
     let isCreation = take("CREATE")
     guard isCreation || take("DROP") else { return nil }
     let word = upperCaseWord()
-    var kind = IndexDefinition.Kind(rawValue: word == "BTREE" ? "range" : word.lowercased())
+    if isAt("BTREE", "INDEX") {
+      index += 1
+      throw RemovedSyntax.btree.error(at: span(from: start))
+    }
+    var kind = IndexDefinition.Kind(rawValue: word.lowercased())
     if kind != nil, isWord(token(ahead: 1), "INDEX") { index += 1 } else { kind = nil }
-    if kind != nil, word == "BTREE" { note(.btree, at: span(from: start)) }
     // `CREATE index = (a)-[:R]->(b)` names a path.
     if !isAtSymbol("=", ahead: 1) {
       if take("INDEX") { return isCreation ? try createIndex(kind ?? .range) : try dropIndex() }
@@ -43,32 +46,15 @@ extension CypherParser {
   }
 
   private mutating func dropIndex() throws(EngineError) -> SchemaCommand {
-    if take("ON") || isAtSymbol(":") {
-      note(.dropIndexOn, at: token.span)
-      return SchemaCommand(action: .dropIndex(like: try legacyIndex()))
-    }
+    if take("ON") || isAtSymbol(":") { throw RemovedSyntax.dropIndexOn.error(at: token.span) }
     return SchemaCommand(
-      action: .dropIndex(like: nil), name: try symbolicName(), isIdempotent: try takeIf(not: false))
+      action: .dropIndex, name: try symbolicName(), isIdempotent: try takeIf(not: false))
   }
 
   private mutating func dropConstraint() throws(EngineError) -> SchemaCommand {
-    if take("ON") {
-      note(.dropConstraintOn, at: token.span)
-      return SchemaCommand(action: .dropConstraint(like: try constraintDefinition()))
-    }
+    if take("ON") { throw RemovedSyntax.dropConstraintOn.error(at: token.span) }
     return SchemaCommand(
-      action: .dropConstraint(like: nil), name: try symbolicName(),
-      isIdempotent: try takeIf(not: false))
-  }
-
-  /// Parses the legacy index syntax: `:Person(name, born)`.
-  private mutating func legacyIndex() throws(EngineError) -> IndexDefinition {
-    try expectSymbol(":")
-    let label = try expectName()
-    try expectSymbol("(")
-    let keys = try list { (parser) throws(EngineError) in try parser.expectName() }
-    try expectSymbol(")")
-    return IndexDefinition(name: "", labels: [label], keys: keys)
+      action: .dropConstraint, name: try symbolicName(), isIdempotent: try takeIf(not: false))
   }
 
   /// Parses the target of an index or constraint: `(n:Person)` or `()-[r:KNOWS|LIKES]-()`.
@@ -116,10 +102,7 @@ extension CypherParser {
   private mutating func createIndex(_ kind: IndexDefinition.Kind) throws(EngineError)
     -> SchemaCommand
   {
-    if kind == .range, take("ON") {
-      note(.createIndexOn, at: token.span)
-      return SchemaCommand(action: .createIndex(try legacyIndex()))
-    }
+    if kind == .range, take("ON") { throw RemovedSyntax.createIndexOn.error(at: token.span) }
     let name = isAt("FOR") || isAt("IF") ? nil : try symbolicName()
     let isIdempotent = try takeIf(not: true)
     try expect("FOR")
@@ -154,8 +137,8 @@ extension CypherParser {
   private mutating func createConstraint() throws(EngineError) -> SchemaCommand {
     let name = isAt("FOR") || isAt("IF") || isAt("ON") ? nil : try symbolicName()
     let isIdempotent = try takeIf(not: true)
-    if isAt("ON") { note(.assertion, at: token.span) }
-    guard take("FOR") || take("ON") else { throw unexpected("FOR") }
+    if isAt("ON") { throw RemovedSyntax.assertion.error(at: token.span) }
+    try expect("FOR")
     return SchemaCommand(
       action: .createConstraint(try constraintDefinition()), name: name,
       options: take("OPTIONS") ? try atom() : nil, isIdempotent: isIdempotent)
@@ -167,15 +150,13 @@ extension CypherParser {
     guard labels.count == 1 else {
       throw .syntax("A constraint needs exactly one label or type", at: span(from: start))
     }
-    if isAt("ASSERT"), removedSyntax.isEmpty { note(.assertion, at: token.span) }
-    guard take("REQUIRE") || take("ASSERT") else { throw unexpected("REQUIRE") }
-    let isExistence = isAt("EXISTS") && isAtSymbol("(", ahead: 1)
-    if isExistence {
-      note(.propertyExists, at: token.span)
-      index += 1
+    if isAt("ASSERT") { throw RemovedSyntax.assertion.error(at: token.span) }
+    try expect("REQUIRE")
+    if isAt("EXISTS"), isAtSymbol("(", ahead: 1) {
+      throw RemovedSyntax.propertyExists.error(at: token.span)
     }
     let keys = try propertyKeys(of: variable)
-    let kind = isExistence ? .exists : try constraintKind(isLink: isLink)
+    let kind = try constraintKind(isLink: isLink)
     guard keys.count == 1 || kind.needsIndex else {
       throw .syntax(
         "Only a uniqueness or key constraint can have several properties", at: span(from: start))

@@ -11,7 +11,7 @@ extension CypherParser {
     guard isAtEnd else { throw unexpected("the end of the statement") }
     try checkVariableSpellings()
     noteRemovedTokens()
-    if let error = removedSyntax.first { throw error }
+    if let removedSyntax { throw removedSyntax }
     return statement
   }
 

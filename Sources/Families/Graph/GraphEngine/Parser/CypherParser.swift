@@ -17,7 +17,7 @@ struct CypherParser {
   /// The statement's tuning options that Loupe accepts without effect.
   var ineffectiveSettings: [String] = []
   /// The errors for the statement's ``RemovedSyntax``.
-  var removedSyntax: [EngineError] = []
+  var removedSyntax: EngineError?
   private var nonASCIIVariables: [String] = []
 
   init(_ text: [UInt8], _ meter: StackMeter) throws(EngineError) {

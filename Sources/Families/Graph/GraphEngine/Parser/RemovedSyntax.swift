@@ -48,12 +48,14 @@ enum RemovedSyntax: String {
     Invalid constraint syntax, ON and ASSERT should not be used. Replace ON with FOR and ASSERT \
     with REQUIRE.
     """
+
+  func error(at span: CypherSpan) -> EngineError { .syntax(rawValue, at: span) }
 }
 
 extension CypherParser {
+  /// Defers the error, because the parser tries several readings of an expression.
   mutating func note(_ syntax: RemovedSyntax, at span: CypherSpan) {
-    guard !removedSyntax.contains(where: { $0.message == syntax.rawValue }) else { return }
-    removedSyntax.append(.syntax(syntax.rawValue, at: span))
+    removedSyntax = removedSyntax ?? syntax.error(at: span)
   }
 
   /// Notes the operators and literals that Neo4j 5 refuses wherever they occur.

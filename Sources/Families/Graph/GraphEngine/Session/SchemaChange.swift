@@ -42,8 +42,8 @@ struct SchemaChange {
     switch command.action {
     case .createIndex(let index): return try add(index)
     case .createConstraint(let constraint): return try add(constraint)
-    case .dropIndex(let like):
-      let found = schema.indexes.first { like?.covers(sameAs: $0) ?? $0.name.isSameName(as: name) }
+    case .dropIndex:
+      let found = schema.indexes.first { $0.name.isSameName(as: name) }
       guard let found else { return try missing("index", schema.indexes.map(\.name)) }
       if let constraint = found.constraint {
         throw EngineError(
@@ -52,11 +52,8 @@ struct SchemaChange {
           hint: "DROP CONSTRAINT \(ValueText.name(constraint));")
       }
       return ([.indexDropped(found.name)], .indexRemoved)
-    case .dropConstraint(let like):
-      guard
-        let found = schema.constraints.first(where: {
-          like?.isEquivalent($0) ?? $0.name.isSameName(as: name)
-        })
+    case .dropConstraint:
+      guard let found = schema.constraints.first(where: { $0.name.isSameName(as: name) })
       else { return try missing("constraint", schema.constraints.map(\.name)) }
       let owned = schema.indexes.filter { found.name.isSameName(as: $0.constraint) }
       return (

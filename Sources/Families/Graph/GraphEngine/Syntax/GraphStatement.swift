@@ -20,9 +20,7 @@ struct SchemaCommand: Equatable, Sendable {
   enum Action: Equatable, Sendable {
     case createIndex(IndexDefinition)
     case createConstraint(ConstraintDefinition)
-    /// Carries a definition for Neo4j 4's syntax, which identifies an index without a name.
-    case dropIndex(like: IndexDefinition?)
-    case dropConstraint(like: ConstraintDefinition?)
+    case dropIndex, dropConstraint
   }
 
   var action: Action
