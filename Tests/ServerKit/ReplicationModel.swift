@@ -9,6 +9,8 @@ import Topologies
 package struct ReplicationModel: Sendable {
   var family: Family
   var setup: [String]
+  /// Further statements that only the single engine needs.
+  var singleSetup: [String]
   /// Queries that together read all data.
   var queries: [String]
   var statements: @Sendable (inout SeededRandom) -> [String]
@@ -17,11 +19,12 @@ package struct ReplicationModel: Sendable {
   var resolving: [String]
 
   package init(
-    family: Family, setup: [String] = [], queries: [String],
+    family: Family, setup: [String] = [], singleSetup: [String] = [], queries: [String],
     statements: @escaping @Sendable (inout SeededRandom) -> [String],
     transaction: (begin: String, ends: [String])? = nil, resolving: [String] = []
   ) {
-    (self.family, self.setup, self.queries) = (family, setup, queries)
+    (self.family, self.setup, self.singleSetup) = (family, setup, singleSetup)
+    self.queries = queries
     (self.statements, self.transaction, self.resolving) = (statements, transaction, resolving)
   }
 
@@ -78,8 +81,9 @@ private struct Comparison {
     self.family = family
     cluster = try ClusterBench(family.family, topology)
     model = try ClusterBench(family.family, nil)
-    log = family.setup
-    for line in log { _ = (cluster.run(line), model.run(line)) }
+    log = family.setup + family.singleSetup
+    for line in family.setup { _ = cluster.run(line) }
+    for line in log { _ = model.run(line) }
   }
 
   private mutating func run(_ line: String) -> String {

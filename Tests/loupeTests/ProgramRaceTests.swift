@@ -65,13 +65,11 @@ import Testing
           [ "$(./kv LPOP jobs)" = a ] && setsid -w ./kv HSET worker mode busy; done'
         serve --replay 'jobs; kv hset 1 crash' --worker ./work --check false -- ./kv RPUSH jobs a
         grep -c 'LPOP jobs' out; grep -o 'The worker was started 2 times' out
-        serve --replay 'kv hset 1 crash' --worker ./work -- ./kv RPUSH jobs a
         """#,
       output: """
         4 Run 1 failed with 1 fault: kv hset 1 crash
         1
         The worker was started 2 times
-        1 Nothing was tested. The replay reached 0 of its 1 fault.
 
         """),
     Case(

@@ -19,7 +19,7 @@ import Testing
     #expect(output.hasSuffix("ids=\(ids)\n"), "\(output)")
   }
 
-  @Test(arguments: ["", "key at", "key none"])
+  @Test(arguments: ["", "key=at", "key=none"])
   func `imported JSON messages keep their text`(option: String) throws {
     let messages = """
       {"id": 1,  "at": "2025-03-01T09:00:00Z", "n": "007"}
@@ -30,7 +30,7 @@ import Testing
     let load = "\\import e.jsonl \(option)"
     let report = try home.run(lines: [load, "\\copy e to out.txt"], ["--family", "stream"])
     #expect(home.text(of: "out.txt") == messages)
-    #expect(report.contains("is the key") == (option != "key none"))
+    #expect(report.contains("is the key") == (option != "key=none"))
     let bodies = try home.run(lines: [load, "peek e"], ["--family", "queue"])
     #expect(bodies.contains("2025-03-01T09:00:00Z"))
   }

@@ -97,7 +97,7 @@ import Workbench
     ("\\crash n2", "\\stop n2"), ("\\restart n2", "\\start n2"), ("\\pause", "\\play off"),
     ("\\load trips.csv", "\\import trips.csv"), ("\\open trips.csv", "\\import trips.csv"),
     ("\\demo failover", "\\play failover"), ("\\load stop", "\\load off"),
-    ("\\slow n2 off", "\\heal"), ("\\fork off", "\\fork main"), ("\\view nodes x", "ignores 'x'"),
+    ("\\slow n2 off", "\\heal"), ("\\fork off", "\\fork main"), ("\\view nodes x", "not take 'x'"),
     ("\\load 1/s clients 2", "clients=2"), ("\\view wal n9", "no node 'n9'"),
     ("\\undo 2", "\\rewind 2"), ("\\session off", "\\session main"),
   ])

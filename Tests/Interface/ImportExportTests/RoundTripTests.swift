@@ -87,7 +87,7 @@ import Testing
   func `an export without rows loads`(family: String, setup: String, source: String) {
     let harness = ImportHarness()
     run(harness, family, setup)
-    let files = Self.tableFormats.map { "none.\($0)" } + ["bare.csv header no"]
+    let files = Self.tableFormats.map { "none.\($0)" } + ["bare.csv header=no"]
     for (index, file) in files.enumerated() {
       run(harness, #"\export \#(source) to \#(file)"#, #"\import \#(file) into copy\#(index)"#)
     }

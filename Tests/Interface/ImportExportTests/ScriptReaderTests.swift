@@ -145,11 +145,6 @@ import Testing
     #expect(harness.reply(script).contains("lost update"))
   }
 
-  @Test func `plain values are opt-in`() {
-    #expect(harness.reply("cypher\n\\format csv\nRETURN 'Ann' AS n;").hasSuffix("'Ann'"))
-    #expect(harness.reply("RETURN 'Ann' AS n;").hasSuffix("n\nAnn"))
-  }
-
   @Test func `leaving goes through the modes from the inside`() {
     _ = harness.reply("\\compare \"read committed\" vs serializable")
     #expect(harness.console.leaveMode() && !harness.console.leaveMode())

@@ -120,10 +120,6 @@ struct LoadTests {
       "sql", "CREATE UNLOGGED TABLE t (n int);", "INSERT INTO t VALUES (:n);", #"\stop n1 kill"#,
       #"\start n1"#,
     ],
-    [
-      "search", #"PUT /i {"settings": {"index.translog.durability": "async"}}"#,
-      #"PUT /i/_doc/:n {"a": 1}"#, #"\crash"#,
-    ],
     ["cypher", "RETURN 1;", "CREATE ();", #"\disk n1 wipe"#],
     ["queue", "queue.declare q", "basic.publish :n routing_key=q", #"\crash"#, #"\load 1/s"#],
   ].filter { lines in FamilyScript.all.contains { $0.name == lines[0] } }

@@ -80,7 +80,7 @@ import Testing
   @Test func `a search write that was never acknowledged is not reported as lost`() throws {
     let lines = [
       #"PUT /t/_doc/1 {"v": "safe"}"#, "\\advance 2s", "\\partition n1",
-      #"search@n1 PUT /t/_doc/2 {"v": "risky"}"#, "\\advance 70s", "\\heal", "\\advance 70s",
+      #"!(503) search@n1 PUT /t/_doc/2 {"v": "risky"}"#, "\\advance 70s", "\\heal", "\\advance 70s",
     ]
     let text = try run("search cluster", lines, then: ["\\view cluster", "GET /t/_search"])
     #expect(text.contains("safe") && !text.contains("risky"), "\(text)")

@@ -245,20 +245,18 @@ import Testing
     #expect(run(commit.setting("txnNumber", .int64(6)), from: third).contains("NoSuchTransaction"))
   }
 
-  @Test(arguments: [false, true])
-  func `a disconnected transaction ends with its lifetime or a conflict`(hasConflict: Bool) {
+  @Test func `a disconnected transaction keeps its locks for its lifetime`() {
     let (first, second) = (harness.connect(), harness.connect())
     let insert: BSONDocument = ["insert": "c", "documents": [["_id": 1]], "$db": "t"]
     _ = run(["create": "c", "$db": "t"], from: first)
     _ = run(Self.inTransaction(insert, isFirst: true), from: first)
     harness.disconnect(first)
-    if hasConflict {
-      #expect(run(insert, from: second) == #"{"n":1}"#)
-    } else {
-      harness.wait(milliseconds: 60_000)
-    }
+    #expect(run(insert, from: second).isEmpty, "the write waits")
+    harness.wait(milliseconds: 60_000)
+    let third = harness.connect()
+    #expect(run(["count": "c", "$db": "t"], from: third) == #"{"n":1}"#)
     let commit = Self.inTransaction(["commitTransaction": 1, "$db": "admin"])
-    #expect(run(commit, from: second).contains("NoSuchTransaction"))
+    #expect(run(commit, from: third).contains("NoSuchTransaction"))
   }
 
   @Test func `error labels depend on the command`() {

@@ -130,6 +130,7 @@ import Testing
   @Test func `a partition has one owner in every generation`() {
     forAll(seeds: 20) { random in
       let client = try Client()
+      try client.run("broker group.min.session.timeout.ms=100")
       try client.run("topic create a partitions=3")
       try client.run("topic create b partitions=2")
       let assignor = Gen.oneOf(&random, Assignor.allCases).rawValue

@@ -28,6 +28,9 @@ struct ClusterTests {
       "CREATE KEYSPACE k WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};",
       "CREATE TABLE k.t (p int, c int, v int, l list<int>, PRIMARY KEY (p, c));",
     ],
+    singleSetup: [
+      "ALTER KEYSPACE k WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1};"
+    ],
     queries: (0..<3).map { "SELECT * FROM k.t WHERE p = \($0);" },
     statements: { random in
       let (p, c, v) = (random.below(3), random.below(4), random.below(100))

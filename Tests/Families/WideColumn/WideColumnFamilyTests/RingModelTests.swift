@@ -45,7 +45,9 @@ import WideColumnFamily
       forAll(seeds: 1) { random in
         let ring = try ClusterBench(wideColumnFamily, "cluster nodes=5 hints=off tokens=4")
         let single = try ClusterBench(wideColumnFamily, nil)
-        for line in Self.schema { _ = (ring.run(line), single.run(line)) }
+        for line in Self.schema {
+          _ = (ring.run(line), single.run(line.replacing("factor': 3", with: "factor': 1")))
+        }
         for round in 0..<6 {
           // In two of three rounds, one replica misses the writes. In the third, ranges move.
           let away = round % 3 == 2 ? nil : 2 + random.below(3)

@@ -3,7 +3,7 @@ import EngineAPI
 extension Router {
   static let bulkRoutes: [(String, Handler)] = [
     ("POST,PUT /_bulk", bulk), ("POST,PUT /:index/_bulk", bulk),
-    ("POST,PUT /:index/:type/_bulk", refuseType), ("POST /:index/_import", importDocuments),
+    ("POST,PUT /:index/:type/_bulk", bulk), ("POST /:index/_import", importDocuments),
   ]
 
   /// Builds the bulk response as the actions run.

@@ -13,25 +13,25 @@ extension Router {
     ("GET,POST /_mget", getDocuments), ("GET,POST /:index/_mget", getDocuments),
   ]
 
-  /// The legacy routes with a mapping type in the path. An index does not record its type, so two
-  /// types would be two names for the same documents.
+  /// The legacy routes with a mapping type in the path.
   static let typedRoutes: [(String, Handler)] = [
-    ("GET /:index/_doc/:id/_source", getSource),
-    ("GET,PUT,POST,DELETE /:index/:type/:id", refuseType), ("POST /:index/:type", refuseType),
-    ("PUT,POST /:index/:type/:id/_create", refuseType),
-    ("GET /:index/:type/:id/_source", refuseType), ("POST /:index/:type/:id/_update", refuseType),
+    ("PUT,POST /:index/:type/:id", { (call) throws(SearchError) in try put(call, operation: nil) }),
+    ("POST /:index/:type", { (call) throws(SearchError) in try put(call, operation: nil) }),
+    (
+      "PUT,POST /:index/:type/:id/_create",
+      { (call) throws(SearchError) in try put(call, operation: "create") }
+    ),
+    ("GET /:index/_doc/:id/_source", getSource), ("GET /:index/:type/:id", getDocument),
+    ("GET /:index/:type/:id/_source", getSource),
+    ("DELETE /:index/:type/:id", delete), ("POST /:index/:type/:id/_update", update),
   ]
-
-  static func refuseType(_ call: Call) throws(SearchError) -> Response {
-    throw .unsupported("the mapping type [\(call.arguments["type"] ?? "")] in place of [_doc]")
-  }
 
   /// The response body of a single-document write.
   static func writeResponse(_ outcome: WriteOutcome, _ call: Call, _ refresh: RefreshPolicy) -> JSON
   {
     var members: [JSON.Member] = [
       .init("_index", .string(outcome.index)),
-      .init("_type", "_doc"),
+      .init("_type", .string(call.arguments["type"] ?? "_doc")),
       .init("_id", .string(outcome.id)), .init("_version", .int(outcome.version)),
       .init("result", .string(outcome.result)),
     ]

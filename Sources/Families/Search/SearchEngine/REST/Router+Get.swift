@@ -83,7 +83,7 @@ extension Router {
       let (index, found) = try find(call)
       var members: [JSON.Member] = [
         .init("_index", .string(index.name)),
-        .init("_type", "_doc"), .init("_id", .string(id ?? "")),
+        .init("_type", .string(call.arguments["type"] ?? "_doc")), .init("_id", .string(id ?? "")),
       ]
       guard let document = found else { return .object(members + [.init("found", false)]) }
       members += [
