@@ -38,7 +38,7 @@ struct ShardedDefinitionTests {
   @Test(arguments: ["a,b", "t.a,t.b", "t.a,t.b.c"])
   func `a second field is refused`(keys: String) {
     let refusal = run("doc", "db.t.insertOne({a: 3})", #"\topology doc sharded by=\#(keys)"#)
-    #expect(refusal.contains("ERROR cluster: by= uses one field per collection"))
+    #expect(refusal.contains("ERROR usage: by= uses one field per collection"))
     #expect(refusal.contains("\(keys.split(separator: ",")[1]);"))
     #expect(run("db.t.deleteOne({a: 3}).deletedCount") == "1")
   }
