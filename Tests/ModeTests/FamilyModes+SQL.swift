@@ -121,8 +121,11 @@ private enum ExtendedQuery {
       bind += BigEndian.bytes(Int32(literal.value.utf8.count)) + Array(literal.value.utf8)
     }
     let bodies: [[UInt8]] = [parse, bind + [0, 0], Array("P\0".utf8), [0, 0, 0, 0, 0], []]
-    network.rewriteNext = { _, _ in
-      zip("PBDES".utf8, bodies).flatMap { [$0] + BigEndian.bytes(Int32($1.count + 4)) + $1 }
+    network.rewriteNext = { request, _ in
+      // The client may send a query of its own before the statement.
+      let size = 1 + Int(BigEndian.integer(Array(request[1..<5]), as: Int32.self) ?? 0)
+      return request.prefix(size < request.count ? size : 0)
+        + zip("PBDES".utf8, bodies).flatMap { [$0] + BigEndian.bytes(Int32($1.count + 4)) + $1 }
     }
     return statement
   }

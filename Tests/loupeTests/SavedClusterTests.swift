@@ -28,9 +28,9 @@ import Testing
       "each topology keeps its own data",
       (#"SET a 10; \topology raft; INCR a; \topology sharded; INCRBY a 5"#, "15"),
       ("GET a", "15"), (#"\topology raft; GET a"#, "11"), ("GET a", "11"),
-      (
-        #"\fork drop @raft"#, "Deleted the 2 kv clusters saved in data.\ndropped @raft"
-      ), (#"\topology raft; GET a"#, "10")),
+      (#"\fork drop @raft"#, "Deleted the kv raft cluster saved in data.\ndropped @raft"),
+      (#"\topology raft; GET a"#, "10"), (#"\topology sharded; GET a"#, "15"),
+      (#"\topology off; \fork drop @sharded; \topology sharded; GET a"#, "10")),
     SavedClusterCase(
       "leaving a cluster keeps its files",
       (

@@ -89,12 +89,10 @@ extension RecordedResult {
     }
   }
 
+  /// The outer fields come last, so that they replace nested ones with the same name.
   private static func fields(of json: JSON) -> NamedValues {
     guard case .object(let members) = json else { return [] }
-    return members.flatMap {
-      fields(of: $0.value) + [
-        ($0.name, VariableValue($0.value.stringValue ?? $0.value.serialized()))
-      ]
-    }
+    return members.flatMap { fields(of: $0.value) }
+      + members.map { ($0.name, VariableValue($0.value.stringValue ?? $0.value.serialized())) }
   }
 }

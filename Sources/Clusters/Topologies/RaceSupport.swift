@@ -1,4 +1,5 @@
 import EngineAPI
+import Experiments
 
 /// A client of `\race` or `\judge` whose code runs on a fiber, so that the scheduler can stop it.
 package protocol SteppingClient: AnyObject {
@@ -66,6 +67,9 @@ package struct RaceSupport: Sendable {
   /// The fields of a write's result that count the matches of its condition. A family needs them if
   /// its sessions keep values in variables of their own, which a replay computes again.
   package var matchCountFields: [String] = []
+  /// Whether a result is that of a write which has found its target, in a family that skips a write
+  /// of the values that are already there.
+  package var isRedundantWrite: @Sendable (RecordedValue) -> Bool = { _ in false }
   /// Statements that make the database generate other IDs than it would have.
   package var statementsThatSkipIDs: [String] = []
   /// Statements that give each sequence its own part of ``markedIDs``.

@@ -140,22 +140,27 @@ extension Workbench {
       + "`\\topology \(family.name) \(last.settings.joined(separator: " "))` resumes it.\n"
   }
 
-  /// Deletes a family's saved clusters, one of which is open.
+  /// Deletes the open saved cluster if it has this name, or else the others that have it.
   /// - Parameter confirm: asks the user first.
-  /// - Returns: a message line that says what was deleted.
-  func deleteClusters(_ familyIndex: Int, in store: ClusterStore, confirm: ((String) -> Bool)?)
-    throws(EngineError) -> String
-  {
+  /// - Returns: a message line that says what was deleted; nil if there is no such cluster.
+  func deleteClusters(
+    named name: String, of familyIndex: Int, in store: ClusterStore, confirm: ((String) -> Bool)?
+  ) throws(EngineError) -> String? {
+    let running = slots[familyIndex].cluster.flatMap { $0.name == name ? $0 : nil }
+    guard name.hasPrefix("@"), running?.isFromMain != false else { return nil }
+    let named = try store.entries().filter { $0.topology.map { "@" + $0.name } == name }
+    let deleted = running == nil ? named : named.suffix(1)
+    guard !deleted.isEmpty else { return nil }
     advanceFlows()
     if let error = slots[familyIndex].main?.openingError { throw error }
-    let (count, name) = ((try? store.entries())?.count ?? 1, families[familyIndex].name)
-    let clusters = count > 1 ? "\(count) \(name) clusters" : "\(name) cluster"
-    let saved = "the \(clusters) saved in \(folderPath ?? "")"
+    let kind = "\(families[familyIndex].name) \(name.dropFirst()) cluster"
+    let saved =
+      "the \(deleted.count > 1 ? counted(deleted.count, kind) : kind) saved in \(folderPath ?? "")"
     if confirm?("Delete \(saved)? \\undo cannot restore the data.") == false {
       throw .usage("nothing was deleted", hint: "`\\topology off` keeps the cluster's files.")
     }
-    try store.removeAll()
-    dropCluster(familyIndex)
+    try store.remove(deleted)
+    if running != nil { dropCluster(familyIndex) }
     return "Deleted \(saved).\n"
   }
 

@@ -115,16 +115,16 @@ extension Workbench {
     if !isInMemory { try slots[familyIndex].current?.flushBuffers() }
   }
 
-  /// Drops a fork and everything in it. Dropping a saved cluster deletes all of them.
+  /// Drops a fork and everything in it. Dropping a saved cluster deletes its files.
   /// - Returns: message lines that say which files were deleted; nil if there is no such fork.
   package func dropFork(_ familyIndex: Int, named name: String, confirm: ((String) -> Bool)? = nil)
     throws(EngineError) -> String?
   {
     cachedSession = nil
-    if let cluster = slots[familyIndex].cluster, cluster.isFromMain, cluster.name == name,
-      let store = ClusterStore(families[familyIndex], on: disks)
+    if let store = ClusterStore(families[familyIndex], on: disks),
+      let deleted = try deleteClusters(named: name, of: familyIndex, in: store, confirm: confirm)
     {
-      return try deleteClusters(familyIndex, in: store, confirm: confirm)
+      return deleted
     }
     let lineage = slots[familyIndex].layout.forks.first { $0.name == name }?.lineage
     // Dropping the current fork leads to the main one, unless that does not open.

@@ -69,6 +69,13 @@ import Testing
     ("! SELECT 1/0;\nSELECT 1/0;", false), ("! \\echo fine", false),
     ("SELECT 1; # a note", true),
     ("\\compare serializable vs \"read committed\"\n! SELECT 1;", false),
+    ("! \\topology sql rafft", false), ("! \\stop n9", false), ("! \\run no.sql", false),
+    ("! \\connect nodb", false), ("!(3D000) \\connect nodb", true), ("! EXECUTE no;", false),
+    ("! doc db.a.updateOne({}, {$sett: {a: 1}})", false),
+    (#"! kv EVAL "return redis.call('GETT', 1)" 0"#, false),
+    (#"! kv EVAL "return redis.error_reply('ERR sold out')" 0"#, true),
+    (#"! search PUT /a/_doc/1 {"a": x}"#, false),
+    ("doc db.a.insertOne({_id: 1})\n!(11000) doc db.a.insertOne({_id: 1})", true),
     (blocked(at: "REPEATABLE READ"), true), (blocked(at: "READ COMMITTED"), false),
   ])
   func `a marked statement must fail`(script: String, passes: Bool) {
@@ -77,10 +84,11 @@ import Testing
     #expect(harness.output.text.hasSuffix("end\n") == passes)
   }
 
-  @Test func `a statement that fails after a wait sets the status`() {
-    let script = Self.blocked(at: "REPEATABLE READ").replacing("! ", with: "")
+  @Test(arguments: ["", "#! seed=1 clock=2027-01-04T14:00:00.000Z\n", "#! fails sql/B\n"])
+  func `a statement that fails after a wait sets the status`(start: String) {
+    let script = start + Self.blocked(at: "REPEATABLE READ").replacing("! ", with: "")
     #expect(harness.console.runText(script) == .ok)
-    #expect(harness.console.awaitAll() == .statementFailed)
+    #expect(harness.console.awaitAll() == (start.contains("fails") ? .ok : .statementFailed))
   }
 
   private static func blocked(at level: String) -> String {

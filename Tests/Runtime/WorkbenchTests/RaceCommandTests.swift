@@ -36,6 +36,31 @@ import Workbench
     \race
     sql/* BEGIN; INSERT INTO t SELECT sum(n) FROM t; COMMIT;
 
+    4 orders: lost update
+    \race
+    doc db.c.insertOne({_id: 1, n: 0})
+    doc/* db.c.findOne() \gset
+    doc/* db.c.updateOne({_id: 1}, {$set: {n: :n + 1}})
+
+    4 orders: lost update
+    \race
+    doc db.c.insertOne({_id: 1, n: 0})
+    doc/* db.c.findOne() \gset
+    doc/* db.c.findOneAndUpdate({_id: 1}, {$set: {n: :n + 1}})
+
+    0 orders: a write that changed nothing
+    \race
+    doc db.c.insertOne({_id: 1, n: 0})
+    doc/* db.c.findOne() \gset
+    doc/* db.c.updateOne({_id: 1, n: :n}, {$set: {n: :n + 1}})
+
+    1 fails even without a race
+    \race
+    sql CREATE TABLE t AS SELECT 0 AS n;
+    sql/* SELECT n FROM t \gset
+    sql/A UPDATE t SET m = :n + 1;
+    sql/B UPDATE t SET n = :n + 1;
+
     4 1 of 5 orders: non-repeatable read
     sql CREATE TABLE t AS SELECT 10 AS n;
     \race raft

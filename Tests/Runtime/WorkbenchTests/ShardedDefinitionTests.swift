@@ -39,7 +39,7 @@ struct ShardedDefinitionTests {
   func `a second field is refused`(keys: String) {
     let refusal = run("doc", "db.t.insertOne({a: 3})", #"\topology doc sharded by=\#(keys)"#)
     #expect(refusal.contains("ERROR usage: by= uses one field per collection"))
-    #expect(refusal.contains("\(keys.split(separator: ",")[1]);"))
+    #expect(refusal.contains("\(keys.split(separator: ",")[1]) cannot"))
     #expect(run("db.t.deleteOne({a: 3}).deletedCount") == "1")
   }
 }

@@ -36,8 +36,14 @@ public var documentFamily: Family {
 private let shellSupport: ShellSupport = {
   var shell = ShellSupport()
   // An unknown variable, method, operator, stage or field of a command.
-  let unknown: Set = ["ReferenceError", "TypeError", "BadValue", "Location40324", "Location40415"]
+  let unknown: Set = [
+    "ReferenceError", "TypeError", "BadValue", "FailedToParse", "Location40324", "Location40415",
+  ]
   shell.isTypo = { $0.isSyntaxOrName || unknown.contains($0.code) }
+  shell.otherCode = { code in
+    if let number = Int(code) { return ErrorCode(rawValue: number)?.name }
+    return ErrorCode.allCases.first { $0.name == code }.map { "\($0.rawValue)" }
+  }
   shell.variableSites = { text, _ in JavaScriptVariables.sites(in: text) }
   shell.example = "db.pets.insertOne({name: 'Rex'})"
   shell.clientPrograms = ["mongosh**", "mongo"]

@@ -1,5 +1,6 @@
 import DocumentEngine
 import EngineAPI
+import Experiments
 import Topologies
 
 extension RaceSupport {
@@ -46,6 +47,14 @@ extension RaceSupport {
       SteppedScript(in: session, submit: submit)?.abortTransactions()
     }
     support.matchCountFields = ["matchedCount", "deletedCount"]
+    // `findOneAndUpdate` returns the document, or null.
+    support.isRedundantWrite = { value in
+      let scalars = value.scalars
+      return !scalars.isEmpty
+        && !zip(scalars, scalars.dropFirst()).contains { field, count in
+          ["matchedCount", "deletedCount"].contains(field) && count == "0"
+        }
+    }
     support.eviction = { (run) throws(EngineError) in _ = try run(emptyingCappedCollections) }
     support.listing = { [all = support.listing] (engine, names) throws(EngineError) in
       try all(engine, names).compactMap { entry -> DataEntry? in

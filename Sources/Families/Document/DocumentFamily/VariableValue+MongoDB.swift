@@ -7,7 +7,8 @@ extension VariableValue {
   init?(typed value: Value) {
     let literal = Self.literal(of: value)
     switch value {
-    case .null, .boolean, .int32, .double, .text: return nil
+    case .null, .boolean, .int32, .text: return nil
+    case .double(let number): self.init("\(number)", literal: literal)
     case .int64(let number): self.init("\(number)", literal: literal)
     case .decimal(let text): self.init(text, literal: literal)
     case .array, .document, .encoded: self.init(literal)
@@ -26,13 +27,14 @@ extension VariableValue {
     case .null: "null"
     case .boolean(let flag): "\(flag)"
     case .int32(let number): "\(number)"
-    case .int64(let number): number.magnitude <= 1 << 53 ? "\(number)" : "Long('\(number)')"
+    case .int64(let number): "Long('\(number)')"
+    case .double(let number) where Int32(exactly: number) != nil: "Double(\(number))"
     case .double(let number):
       number.isFinite ? "\(number)" : number.isNaN ? "NaN" : number < 0 ? "-Infinity" : "Infinity"
     case .decimal(let text): "Decimal128('\(text)')"
     case .text(let text): quoted(text)
     case .bytes(let bytes, let subtype): "BinData(\(subtype), '\(Base64.text(of: bytes))')"
-    case .date(let milliseconds): "(new Date(\(milliseconds)))"
+    case .date(let milliseconds): "new Date(\(milliseconds))"
     case .objectID(let bytes): "ObjectId('\(Hexadecimal.text(of: bytes))')"
     case .array(let items): "[" + items.map(literal).joined(separator: ", ") + "]"
     case .document(let fields):

@@ -47,8 +47,12 @@ private let crashSupport = CrashSupport { (engine) throws(EngineError) in
 
 private let shellSupport: ShellSupport = {
   var shell = ShellSupport()
-  // An undefined column, function, table, parameter, object, database or schema.
-  let undefined: Set = ["42703", "42883", "42P01", "42P02", "42704", "3D000", "3F000"]
+  // An undefined column, function, table, parameter, object, database, schema, prepared statement,
+  // cursor, savepoint or file, and a setting's invalid value, such as an unknown role.
+  let undefined: Set = [
+    "42703", "42883", "42P01", "42P02", "42704", "3D000", "3F000", "26000", "34000", "3B001",
+    "58P01", "22023",
+  ]
   shell.isTypo = { $0.category == .syntax || undefined.contains($0.code) }
   shell.variableSites = { SQLScripts.variableSites(in: $0, $1) }
   shell.psqlDialect = SQLScripts()

@@ -1,3 +1,4 @@
+import Experiments
 import Topologies
 
 extension RaceSupport {
@@ -11,6 +12,7 @@ extension RaceSupport {
     }
     // A search misses the writes since the last refresh, so it cannot read the final data.
     support.listing = { _, _ in [] }
+    support.isRedundantWrite = { $0.scalars.contains("noop") }
     return support
   }()
 }

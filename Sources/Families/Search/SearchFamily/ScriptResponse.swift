@@ -84,7 +84,9 @@ enum ScriptResponse {
   {
     let type = error?["type"]?.stringValue
     // A request for which there is no handler gets an error without a type.
-    let isMisspelled = type.map(syntaxErrors.contains) ?? (status == 400 || status == 405)
+    let isMisspelled =
+      type.map(syntaxErrors.contains) ?? (status == 400 || status == 405)
+      || error?["caused_by"]?["type"] == "json_parse_exception"
     let category: EngineError.Category =
       isMisspelled ? .syntax : status == 404 && error != nil ? .reference : .constraint
     let reason = error?["reason"]?.stringValue ?? error?.stringValue ?? "HTTP status \(status)"

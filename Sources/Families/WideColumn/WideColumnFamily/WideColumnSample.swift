@@ -33,7 +33,7 @@ struct WideColumnSample: SampleWriter {
 
   func script(for shop: Shop) -> SampleScript {
     var lines = [
-      "CREATE TABLE customers (id int PRIMARY KEY, name text, city text);",
+      "CREATE TABLE customers (id int PRIMARY KEY, name text, city text) WITH \(comment);",
       """
       CREATE TABLE orders_by_customer (
         customer int, day date, id int, status text, total decimal, items map<text, int>,
@@ -66,7 +66,7 @@ struct WideColumnSample: SampleWriter {
   func script(for social: Social) -> SampleScript {
     var lines = [
       "CREATE TABLE followers (person text, follower text, since date, PRIMARY KEY (person, "
-        + "follower));",
+        + "follower)) WITH \(comment);",
       """
       CREATE TABLE posts_by_author (
         author text, at timestamp, text text, likes set<text>, PRIMARY KEY (author, at))
@@ -117,7 +117,7 @@ struct WideColumnSample: SampleWriter {
 
   func script(for chat: Chat) -> SampleScript {
     var lines = [
-      "CREATE TABLE rooms (name text PRIMARY KEY, members set<text>);",
+      "CREATE TABLE rooms (name text PRIMARY KEY, members set<text>) WITH \(comment);",
       """
       CREATE TABLE messages_by_room (
         room text, at timestamp, author text, text text, PRIMARY KEY (room, at))

@@ -145,7 +145,7 @@ extension Console {
         if let failure = awaitResult(of: session, at: nil) { return failure }
       }
     }
-    let hasLateFailure = exchange(&script.hasLateFailure, with: false)
+    let hasLateFailure = exchange(&script.lateFailureCounts, with: [:]).contains { $0.value > 0 }
     return reportUnmetExpectation() ?? (hasLateFailure ? .statementFailed : .ok)
   }
 }

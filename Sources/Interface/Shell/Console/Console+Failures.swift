@@ -66,9 +66,10 @@ extension Console {
   private func lineFailure(_ reported: ShellSupport.ReportedFailure, in session: HostedSession)
     -> LineFailure
   {
-    LineFailure(
-      codes: [reported.error.code] + (reported.status.map { ["\($0)"] } ?? []),
-      needsName: supports(of: session).shell.isTypo(reported.error))
+    let (shell, error) = (supports(of: session).shell, reported.error)
+    let other = reported.status.map { "\($0)" } ?? shell.otherCode(error.code)
+    return LineFailure(
+      codes: [error.code, other].compactMap(\.self), needsName: shell.isTypo(error))
   }
 
   /// Judges a statement that was blocked.
@@ -79,10 +80,12 @@ extension Console {
       case .success(let outcome): failure(in: outcome, of: text.span, in: session)
       case .failure(let error): .init(error)
       }
-    guard let expected else {
-      if reported?.isMiss == false { script.hasLateFailure = true }
-      return
+    if reported?.isMiss == false {
+      // A recording has written the statement's line before its result, so it cannot mark it.
+      sittingLog.append(SittingLine(.directive, Directive.failure(session: session.label).text))
+      if expected == nil { script.lateFailureCounts[session.label, default: 0] += 1 }
     }
+    guard let expected else { return }
     let failure = reported.map { lineFailure($0, in: session) }
     if failure.map(expected.mark.accepts) != true {
       script.unmetExpectations.append((expected, failure))

@@ -291,7 +291,7 @@ public final class Console {
   {
     observer?(.failed(error.message))
     sittingLog.lastError = error
-    script.lastFailure = LineFailure(codes: [error.code], needsName: error.isSyntaxOrName)
+    script.lastFailure = LineFailure(ofCommand: error, in: workbench.currentFamily)
     if let recorder, recorder.form == .lesson {
       printer.renderer.render(error, in: statement, to: recorder.transcript)
     }

@@ -61,7 +61,7 @@ extension MetaCommand {
         "If you use a data folder, the cluster is saved there and restored the next time "
           + "you open the folder. Repeating an earlier `\\topology` command then resumes that "
           + "cluster with its data, even if you have since switched to another topology or "
-          + "to `standalone`. `\\fork drop @raft` deletes the saved clusters. A cluster started "
+          + "to `standalone`. `\\fork drop @raft` deletes a saved cluster. A cluster started "
           + "from a fork stays in memory.",
         "Cluster time is simulated. It advances only with `\\advance` or `\\step`, or while "
           + "a statement waits for other nodes. These waits take no real time. Under "

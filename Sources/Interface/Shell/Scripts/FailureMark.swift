@@ -8,7 +8,7 @@ package struct LineFailure: Equatable, Sendable {
   /// A check has tested nothing.
   static let untested = LineFailure(codes: ["untested"], needsName: true)
 
-  /// The names of the error: its code, and then an HTTP status.
+  /// The names of the error: its code, and then an HTTP status or another spelling.
   package var codes: [String]
   /// Whether a mistake in the line could cause it, as with a syntax error or an unknown name. Such
   /// a failure shows nothing about the data.
@@ -18,6 +18,16 @@ package struct LineFailure: Equatable, Sendable {
 
   /// The code that its mark must have; nil if `!` is enough.
   var requiredCode: String? { needsName ? codes.first : nil }
+}
+
+extension LineFailure {
+  /// The error of a command, whose words name options, files, nodes and the family's objects.
+  init(ofCommand error: EngineError, in family: Family?) {
+    let isTypo =
+      error.isSyntaxOrName || ["usage", "file", "cluster"].contains(error.code)
+      || family?.shellSupport.isTypo(error) == true
+    self.init(codes: [error.code], needsName: isTypo)
+  }
 }
 
 /// The `! ` or `!(CODE) ` before a line that must fail.

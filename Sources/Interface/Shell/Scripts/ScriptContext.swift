@@ -21,8 +21,9 @@ public final class ScriptContext {
   package internal(set) var lastFailure: LineFailure?
   /// The statements that are blocked, by session.
   var blocked: [String: (text: [UInt8], expected: ExpectedFailure?)] = [:]
-  /// Whether an unmarked statement has failed after a wait. The run's status reports it at the end.
-  var hasLateFailure = false
+  /// For each session, the unmarked statements that have failed after a wait, less those that a
+  /// recording has announced. The run's status reports them at the end.
+  var lateFailureCounts: [String: Int] = [:]
   /// The marked lines that have not failed as expected, until the script reports them.
   var unmetExpectations: [(ExpectedFailure, LineFailure?)] = []
   /// The key given to `\restrict`. While it is set, `\unrestrict` is the only command allowed.

@@ -53,7 +53,6 @@ public struct ScriptRunner {
 
   /// Runs the script to its end, or to the first error if it should stop on errors.
   public mutating func run() -> ExitStatus {
-    let hadLateFailure = console.script.hasLateFailure
     while !console.isQuitting {
       let buffered = reader.bufferedLineEnd
       if buffered == nil { awaitInput() }
@@ -77,11 +76,7 @@ public struct ScriptRunner {
     }
     console.printer.endProgress()
     reportSkippedLines()
-    if let earlierPin {
-      console.workbench.clock.unpin(to: earlierPin)
-      // A recording has a blocked statement's line before its result, so it cannot mark that line.
-      console.script.hasLateFailure = hadLateFailure
-    }
+    if let earlierPin { console.workbench.clock.unpin(to: earlierPin) }
     if let failure = reader.source.failure { _ = fail(failure) }
     return status
   }

@@ -9,12 +9,14 @@ import Workbench
 ///     #! seed=4711 clock=2027-01-04T14:00:00.000Z
 ///     #! +3.214s        a pause
 ///     #! cancel sql/B   Ctrl-C
+///     #! fails sql/B    a blocked statement fails, as it did in the recording
 ///     #! step sql       the step of a change that is left out, for `\undo`
 ///     #! save           `\save`, to a folder in memory
 enum Directive: Equatable {
   case start(seed: UInt64, milliseconds: Int64)
   case pause(milliseconds: Int64)
   case cancel(session: String)
+  case failure(session: String)
   case step(family: String)
   case save
 
@@ -24,6 +26,7 @@ enum Directive: Equatable {
       "#! seed=\(seed) clock=\(InstantText.text(ofMilliseconds: time))"
     case .pause(let time): "#! +\(time / 1000).\("\(1000 + time % 1000)".dropFirst())s"
     case .cancel(let session): "#! cancel \(session)"
+    case .failure(let session): "#! fails \(session)"
     case .step(let family): "#! step \(family)"
     case .save: "#! save"
     }
@@ -38,6 +41,8 @@ enum Directive: Equatable {
       self = .save
     } else if words.count == 2, first == "cancel" {
       self = .cancel(session: String(last))
+    } else if words.count == 2, first == "fails" {
+      self = .failure(session: String(last))
     } else if words.count == 2, first == "step" {
       self = .step(family: String(last))
     } else if words.count == 1, first.hasPrefix("+"),
@@ -103,6 +108,7 @@ extension Console {
       // The statement that Ctrl-C has stopped is left out, but it has aborted its transaction.
       _ = runSilently("COPY;", in: hosted)
       sittingLog.append(SittingLine(.directive, directive.text))
+    case .failure(let label): script.lateFailureCounts[label, default: 0] -= 1
     case .step(let name):
       let (family, session) = (workbench.currentFamilyIndex, workbench.currentSessionName)
       defer { workbench.switchTo(family: family, session: session) }

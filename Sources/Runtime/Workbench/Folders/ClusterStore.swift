@@ -222,6 +222,14 @@ struct ClusterStore {
     if entries.isEmpty, storedNumbers.isEmpty { try? own.remove() }
   }
 
+  /// Deletes some clusters. Without the current one, the folder opens in the standalone data.
+  func remove(_ removed: [Entry]) throws(EngineError) {
+    let kept = try entries().filter { !removed.contains($0) }
+    guard !kept.isEmpty else { return try removeAll() }
+    try write(kept, isStandalone: try current().map(removed.contains) ?? true)
+    for entry in removed { try? folder(entry.folder).remove() }
+  }
+
   /// Deletes the listed clusters, or those of all numbered folders if the list is damaged.
   func removeAll() throws(EngineError) {
     let numbers = (try? entries())?.map(\.folder) ?? storedNumbers

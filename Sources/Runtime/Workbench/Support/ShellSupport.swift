@@ -21,6 +21,8 @@ package struct ShellSupport: Sendable {
   }
   /// Whether a misspelled statement can cause this error, so that `!` accepts it only by its code.
   package var isTypo: @Sendable (EngineError) -> Bool = { $0.isSyntaxOrName || $0.code == "usage" }
+  /// The number of an error's name, or the reverse, in a family that has both.
+  package var otherCode: @Sendable (String) -> String? = { _ in nil }
   /// A first statement for the greeting. It works in an empty database.
   package var example = ""
   /// This family's equivalents of commands that users know from other shells.

@@ -42,7 +42,7 @@ extension DocumentRouter: KeyIgnoringRouter {
     }
     guard !ignored.isEmpty else { return nil }
     let names = ignored.map(\.text).joined(separator: ",")
-    return "by= uses one field per collection, and ignores \(names); for a"
+    return "by= uses one field per collection, so \(names) cannot be part of the key; for a"
       + " compound key, run `\\topology doc cluster shards=3` and then sh.shardCollection()"
   }
 }

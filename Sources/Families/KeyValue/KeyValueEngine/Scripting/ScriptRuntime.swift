@@ -180,7 +180,10 @@ final class ScriptRuntime {
     let failure = succeeded ? nil : readError(&reader, of: run.name)
     let reply = failure.map { Reply.error("\($0.text) \($0.location)") } ?? replies.reply(&reader)
     if isOwnStep { try engine.logTransaction(of: run.caller, at: now) }
-    if case .error(let text) = reply { throw .reply(text) }
+    if case .error(let text) = reply {
+      // A script that was stopped by a generic error may have misspelled a command or a variable.
+      throw .reply(text, !succeeded && text.hasPrefix("ERR ") ? .syntax : .usage)
+    }
     return reply
   }
 

@@ -38,7 +38,7 @@ final class HashLoader: DetailedLoader {
           "\(table.columns[$0].name) is the key of each hash, because it is unique"
         }
           ?? "each hash uses its row number as its key",
-        otherwise: table.keyIndex == nil ? "key COLUMN" : "key none")
+        otherwise: table.keyIndex == nil ? "key=COLUMN" : "key=none")
     ]
   }
 

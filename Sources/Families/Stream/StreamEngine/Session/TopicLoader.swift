@@ -34,7 +34,7 @@ final class TopicLoader: DetailedLoader {
     target = "topic \(topic)"
     let key = InferredSetting(
       table.keyIndex.map { "\(table.columns[$0].name) is the key, because it is unique" }
-        ?? "the records have no key", otherwise: table.keyIndex == nil ? "key COLUMN" : "key none")
+        ?? "the records have no key", otherwise: table.keyIndex == nil ? "key=COLUMN" : "key=none")
     let exported = InferredSetting("exported records get new partitions, offsets and timestamps")
     inferredSettings = [isExport ? exported : key]
   }

@@ -1,6 +1,6 @@
 /// The keyspaces of `\sample`, which have one replica until a cluster starts.
 package enum SampleKeyspace {
-  /// Marks a sample's main table.
+  /// Marks a sample's tables.
   package static let tableComment = "Loupe sample: a new cluster stores three replicas"
   package static let clusterFactor = 3
 

@@ -37,7 +37,7 @@ final class TableLoader: BulkLoader {
       types[index] += " PRIMARY KEY"
       inferredSettings.append(
         InferredSetting(
-          "\(names[index]) is the primary key, because it is unique", otherwise: "key none"))
+          "\(names[index]) is the primary key, because it is unique", otherwise: "key=none"))
     } else {
       let taken = names.contains(Self.rowNumberColumnName)
       let number = taken ? "row_number" : Self.rowNumberColumnName
@@ -45,7 +45,7 @@ final class TableLoader: BulkLoader {
       types.insert("\(number) bigint PRIMARY KEY", at: 0)
       inferredSettings.append(
         InferredSetting(
-          "the primary key is \(number), the row's number", otherwise: "key COLUMN"))
+          "the primary key is \(number), the row's number", otherwise: "key=COLUMN"))
     }
     target = "table \(name)"
     keyIndex = table.keyIndex

@@ -198,10 +198,20 @@ struct RaceCheck {
       let own = unit(of: client)
       let last = own.last.flatMap { $0.operations.dropLast($0.isExplicit ? 1 : 0).last }
       guard !wrong.contains(where: { $0.time == last?.time }) else { return false }
+      if let last, overwritesWithStaleValue(last) { return false }
       let wasAborted = own.count < transactions.count { $0.last.session == client }
       if !wasAborted, try writers(in: [client]).isEmpty { return false }
     }
     return true
+  }
+
+  /// Whether a write of a value from `\gset` has changed nothing only because another client has
+  /// just stored the same value. Its condition has not protected it.
+  private func overwritesWithStaleValue(_ operation: RecordedOperation) -> Bool {
+    guard play.templates[operation.time] != nil, let value = operation.completion?.value else {
+      return false
+    }
+    return origin.workbench.families[operation.family].raceSupport.isRedundantWrite(value)
   }
 
   /// Names an anomaly between statements that no transaction groups.

@@ -271,7 +271,7 @@ struct RaceExploration {
   /// Finds the data that the race uses, and refuses a script that would test nothing.
   private mutating func runSerialOrders() throws(EngineError) {
     var search = RaceSearch(forcedSwitchCountMax: 0)
-    var failing: [RecordedOperation]?
+    var failing: [(operation: RecordedOperation, typed: String)]?
     let untouched = RacePlay(on: try origin.workbench.copied(), of: origin)
     while search.runCount < Self.orderCountMax, var run = search.nextRun() {
       let play = RacePlay(on: try origin.workbench.copied(), of: origin)
@@ -287,13 +287,13 @@ struct RaceExploration {
           play.operations.last { $0.session == operation.session }?.time == operation.time
         return operation.completion?.failure != nil
           || isLast && play.stopped.contains(operation.session)
-      }
+      }.map { (operation: $0, typed: play.templates[$0.time] ?? $0.text) }
       failing = (failing ?? failed).filter { old in
-        failed.contains { $0.session == old.session && $0.text == old.text }
+        failed.contains { $0.operation.session == old.operation.session && $0.typed == old.typed }
       }
       if !play.isStuck { try findData(after: play, untouched: untouched) }
     }
-    if let operation = failing?.first { throw Self.error(in: operation) }
+    if let operation = failing?.first?.operation { throw Self.error(in: operation) }
   }
 
   /// A statement can change data that it does not name, through a view, a routine or a trigger.

@@ -23,6 +23,8 @@ final class RacePlay {
   /// By ``RecordedOperation/time``: the operations whose `\gset` has found nothing, and those that
   /// have returned documents.
   private(set) var emptyTimes: Set<Int> = [], documentTimes: Set<Int> = []
+  /// By ``RecordedOperation/time``: the typed text of the operations that have used a variable.
+  private(set) var templates: [Int: String] = [:]
   /// The clients that are known to have written outside a transaction.
   private(set) var writers: Set<String> = []
   /// The variables of the main session, with which the other clients start.
@@ -129,6 +131,7 @@ final class RacePlay {
     (operation.family, operation.session) = (statement.family, statement.client)
     (operation.time, operation.step, operation.completion) = (time, operations.count + 1, nil)
     operation.clockMilliseconds = start
+    if bytes != nil { templates[time] = statement.text }
     operation.hasPassword = session.session.hasPassword(in: operation.text)
     running.append((own, statement, operations.count, program))
     operations.append(operation)

@@ -43,7 +43,7 @@ final class DocumentLoader: BulkLoader {
         "usage", .usage, "\(names[keyIndex]) cannot be the key, because the file has a column _id")
     }
     inferredSettings = [
-      InferredSetting("\(names[keyIndex]) is also stored as _id", otherwise: "key none")
+      InferredSetting("\(names[keyIndex]) is also stored as _id", otherwise: "key=none")
     ]
   }
 
