@@ -8,7 +8,7 @@ import Testing
     "sql SELECT count(*) FROM generate_series(1, 9000000) a, generate_series(1, 9000) b WHERE a < b"
 
   @Test(arguments: [SIGILL, SIGSEGV, SIGABRT])
-  func `the report shows the statement, and recovery skips it`(number: Int32) throws {
+  func `the report shows the statement, and the data is recovered`(number: Int32) throws {
     let home = try ScratchHome()
     let terminal = try home.start("exec \"$LOUPE\"")
     try terminal.type("", until: "kv>")
@@ -19,8 +19,8 @@ import Testing
     try terminal.type("", until: "start loupe again and type \\recover")
     _ = terminal.exitCode()
     let next = try home.start("exec \"$LOUPE\"")
-    try next.type("", until: "restores the 1 statement")
-    try next.type("\\recover\r", until: "recovered 1 statement")
+    try next.type("", until: "restores the data")
+    try next.type("\\recover\r", until: "recovered kv")
     try next.type("GET kept\r", until: "4711")
   }
 

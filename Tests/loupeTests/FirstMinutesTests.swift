@@ -35,9 +35,12 @@ import Testing
     let killed = try home.start("exec \"$LOUPE\"")
     try type(Self.first, at: killed)
     let lost = try #require(try sessions(in: home).first)
-    let text = try String(contentsOf: lost, encoding: .utf8)
-    let mode = try FileManager.default.attributesOfItem(atPath: lost.path)[.posixPermissions]
-    #expect(!text.contains("tiger") && mode as? Int == 0o600, "\(text)")
+    for file in try FileManager.default.contentsOfDirectory(
+      at: lost, includingPropertiesForKeys: nil)
+    {
+      #expect(try Data(contentsOf: file).firstRange(of: Data("tiger".utf8)) == nil)
+    }
+    killed.waitUntilQuiet()
     killed.signal(SIGKILL)
     _ = killed.exitCode()
     try type(Self.afterKill, at: try start(in: home))

@@ -25,43 +25,38 @@ import Testing
     return terminal.screen.text.joined(separator: "\n")
   }
 
-  @Test func `only unsaved changes leave a file, and recovery takes it over`() throws {
+  @Test func `only unsaved changes leave a copy, and recovery takes it over`() throws {
     #expect(try !session("", [("GET a", "nil")]).contains("not saved"))
     #expect(try session("--no-history", [("SET a 1", "OK")]).contains("not saved"))
     #expect(try files() == [])
     #expect(try session("", [("SET a 4711", "OK")]).contains("\\recover brings them back"))
     let path = home.url.appending(path: try #require(try files().first)).path
     #expect(
-      try FileManager.default.attributesOfItem(atPath: path)[.posixPermissions] as? Int == 0o600)
-    try session("data", [("\\recover", "on the data in data?"), ("n", "recovered nothing")])
-    try session("", [("\\recover", "recovered 1"), ("INCR a", "4712")])
+      try FileManager.default.attributesOfItem(atPath: path)[.posixPermissions] as? Int == 0o700)
+    try session("data", [("\\recover", "would replace the data in data")])
+    try session("", [("\\recover", "recovered kv"), ("INCR a", "4712")])
     #expect(try files().count == 1)
-    try session("", [("\\recover", "recovered 2"), ("\\save kept", "saved in")])
+    try session("", [("\\recover", "recovered kv"), ("\\save kept", "saved in")])
     #expect(try files() == [] && home.run(lines: ["GET a"], ["kept"]) == "4712\n")
   }
 
-  @Test func `an exit and a recovery say what they could not keep`() throws {
+  @Test func `an exit says that forks in a folder are not kept`() throws {
     #expect(try session("data", [("\\fork mine", "mine")]).contains("forks were only in memory"))
-    try session("", [("SET a 1", "OK"), ("sql CREATE USER u PASSWORD 'secret';", "CREATE ROLE")])
-    try session("", [("\\recover", "1 change could not be recovered")])
   }
 
-  @Test func `five files are kept, besides those of crashed and running processes`() throws {
-    let (crashed, running) = (try home.start("exec $LOUPE kv"), try home.start("exec $LOUPE kv"))
-    for terminal in [crashed, running] {
-      try terminal.type("", until: "kv>")
-      try terminal.type("SET early 1\r", until: "OK")
-    }
-    crashed.signal(SIGKILL)
-    _ = crashed.exitCode()
-    for number in 1...6 { try session("", [("SET n 470\(number)", "OK")]) }
-    #expect(try files().count == 7 && files().count { $0.hasSuffix(".unsaved") } == 5)
-    let lines = [
-      ("", "\\recover 6 restores the 1 statement"), ("\\recover list", "SET early 1"),
-      ("\\recover drop", "discarded"), ("\\recover 4", "recovered"), ("GET n", "\"4702\""),
-    ]
-    try session("", lines)
-    #expect(home.text(of: ".loupe_history.session-notes") == "the user's")
-    withExtendedLifetime(running) {}
+  @Test func `a running process's copy is neither listed nor removed`() throws {
+    let running = try home.start("exec $LOUPE kv")
+    try running.type("", until: "kv>")
+    try running.type("SET early 1\r", until: "OK")
+    running.waitUntilQuiet()
+    let manifest = home.url.appending(path: try #require(try files().first) + "/manifest").path
+    let age = [FileAttributeKey.modificationDate: Date(timeIntervalSinceNow: -31 * 86400)]
+    try FileManager.default.setAttributes(age, ofItemAtPath: manifest)
+    try session("", [("\\recover", "there is no session to recover")])
+    #expect(try files().count == 1)
+    running.signal(SIGKILL)
+    _ = running.exitCode()
+    try session("", [("\\recover", "there is no session to recover")])
+    #expect(try files() == [] && home.text(of: ".loupe_history.session-notes") == "the user's")
   }
 }

@@ -8,7 +8,7 @@ package struct VariableValue: Hashable, Sendable {
   package var literal: String?
   /// Whether no string can stand for it, as for a date, so that `:'name'` inserts the literal too.
   package var isOpaque: Bool
-  var family = ""
+  package var family = ""
 
   package init(_ text: String, literal: String? = nil, isOpaque: Bool = false) {
     (self.text, self.literal, self.isOpaque) = (text, literal, isOpaque)

@@ -89,20 +89,11 @@ struct Interactive {
       try LessonLoop(console, source, terminal).run(arguments, options)
     }
     let assistant = AssistantBridge(rewriter) { menuEntry(for: $0) != nil }
-    var idle = IdleWork(
-      delayMilliseconds: {
-        console.workbench.hasIdleWork
-          ? 0 : gateway?.millisecondsToDeadline ?? console.workbench.millisecondsToDeadline
-      },
-      lines: {
-        gateway?.serve()
-        console.workbench.doIdleWork()
-        return console.takeIdleLines()
-      })
-    idle = terminal?.extending(idle) ?? idle
+    let idle = idleWork(gateway)
     let sleep = console.hooks.sleep
     console.hooks.sleep = { milliseconds in
       gateway?.serve()
+      console.hooks.recovery?.updateIfDue()
       if let terminal { terminal.wait(milliseconds, using: sleep) } else { sleep(milliseconds) }
     }
     console.hooks.repaint = { terminal?.repaintDuringCommand() }
@@ -114,6 +105,7 @@ struct Interactive {
       console.flushBeforeWaiting()
       gateway?.serve()
       if Signals.interrupt.isFinal { break }
+      console.hooks.recovery?.update()
       terminal?.screen.followLoads()
       terminal?.refresh()
       let entry = source.readStatement(
@@ -129,6 +121,24 @@ struct Interactive {
       }
     }
     return .ok
+  }
+
+  /// What goes on while the prompt waits for input.
+  private func idleWork(_ gateway: Gateway?) -> IdleWork {
+    let (console, workbench) = (console, console.workbench)
+    let idle = IdleWork(
+      delayMilliseconds: {
+        guard !workbench.hasIdleWork else { return 0 }
+        let deadline = gateway?.millisecondsToDeadline ?? workbench.millisecondsToDeadline
+        return [deadline, console.hooks.recovery?.millisecondsToUpdate].compactMap { $0 }.min()
+      },
+      lines: {
+        gateway?.serve()
+        workbench.doIdleWork()
+        console.hooks.recovery?.updateIfDue()
+        return console.takeIdleLines()
+      })
+    return terminal?.extending(idle) ?? idle
   }
 
   /// Ctrl-C at the prompt.
@@ -215,42 +225,29 @@ struct Interactive {
     try terminal.whileSuspended(work)
   }
 
-  /// Offers to recover a crashed session, and starts logging this one if its data is in memory.
+  /// Starts keeping a copy of unsaved data, and offers that of a session that ended unexpectedly.
   private func setUpSessionRecovery() {
     guard let historyPath else { return }
-    let files = console.files
-    console.hooks.earlierSessions = {
-      EndedSession.all(beside: historyPath, files: files).filter { !$0.entries.isEmpty }
+    let recovery = Recovery(
+      of: console, in: SessionFolders(beside: historyPath, files: console.files))
+    recovery.didUpdate = { CrashReport.isRecoverable = $0 }
+    console.hooks.recovery = recovery
+    if let offer = recovery.begin(), options.serverAddress == nil {
+      console.printer.output.write(offer)
     }
-    guard console.workbench.isInMemory else { return }
-    let sessions = EndedSession.all(beside: historyPath, files: files)
-      .filter { $0.hasExited || !$0.entries.isEmpty }
-    if let index = sessions.firstIndex(where: { !$0.hasExited }), options.serverAddress == nil {
-      console.printer.output.write(
-        "\\recover\(index == 0 ? "" : " \(index + 1)") restores the \(sessions[index].summary) "
-          + "of a session that ended unexpectedly.\n")
-    }
-    console.sittingLog.statementLog = SessionFile(beside: historyPath)
-    CrashReport.isRecoverable = true
   }
 
-  /// Keeps the session file if it has unsaved changes, and says what becomes of them.
+  /// Writes the last copy, and says what becomes of unsaved changes.
   private func endSessionRecovery() {
-    // After a signal or a closed terminal, the file stays as that of a crash.
-    guard Signals.terminationStatus == nil, TerminalState.isInteractive else { return }
-    let file = console.sittingLog.statementLog as? SessionFile
-    guard console.workbench.hasUnsavedChanges else {
-      file?.end()
-      if console.workbench.hasUnsavedForks {
-        console.printer.output.write("Your forks were only in memory, and were not saved.\n")
-      }
-      return
+    let hasExited = Signals.terminationStatus == nil && TerminalState.isInteractive
+    let remedy = console.hooks.recovery?.end(hasExited: hasExited)
+    guard hasExited else { return }
+    if console.workbench.hasUnsavedChanges {
+      let text = "Your changes were not saved. \(remedy ?? "\\save DIR would have kept them.")\n"
+      console.printer.output.write(TerminalText.escaped(text, keepsColors: false))
+    } else if console.workbench.hasUnsavedForks {
+      console.printer.output.write("Your forks were only in memory, and were not saved.\n")
     }
-    console.sittingLog.appendPlayedTime()
-    console.printer.output.write(
-      file?.keep(files: console.files) == true
-        ? "Your changes were not saved. \\recover brings them back the next time.\n"
-        : "Your changes were not saved. \\save DIR would have kept them.\n")
   }
 
   private func run(_ text: String, isEdited: Bool = false) {
@@ -292,10 +289,6 @@ struct Interactive {
       (source as? LineEditor)?.setDraft("\\import ")
     }
     console.workbench.fiberScheduler?.mayWait = false
-    if let problem = console.sittingLog.statementLog?.takeProblem() {
-      console.printer.errors.write(problem + "\n")
-      console.printer.errors.flush()
-    }
     guard let edited = rewriter.editedText.take() else { return }
     rewriter.discardDraft()
     console.printer.output.write(TerminalText.escaped(edited, keepsColors: false) + "\n")

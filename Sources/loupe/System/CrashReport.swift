@@ -16,10 +16,8 @@ enum CrashReport {
   nonisolated(unsafe) private static var previousActions: [sigaction] = []
   /// The data folder; nil if data is kept in memory.
   nonisolated(unsafe) static var folder: [UInt8]?
-  /// Whether the session's statements are logged for `\recover`.
+  /// Whether `\recover` has a copy of the data.
   nonisolated(unsafe) static var isRecoverable = false
-  /// The session file, while its newest entry is running.
-  nonisolated(unsafe) static var runningEntryDescriptor: Int32?
   /// Whether a prompt has changed the terminal's modes.
   nonisolated(unsafe) static var hasPrompt = false
 
@@ -40,7 +38,6 @@ enum CrashReport {
       var action = previousActions[index]
       sigaction(signals[index], &action, nil)
     }
-    if let descriptor = runningEntryDescriptor { put("\n{\"crashed\":true}\n", to: descriptor) }
     AlternateScreen.leave()
     if hasPrompt {
       TerminalSignals.restoreTerminal()

@@ -13,17 +13,6 @@ import Workbench
 
 /// `\record all`, and running an experiment again.
 struct RecordingTests {
-  private final class MemoryLog: StatementLog {
-    var entries: [LoggedStatement] = []
-
-    func append(_ entries: [LoggedStatement]) { self.entries += entries }
-    func noteInterrupt() {}
-    func note(isRunning: Bool) {}
-    func takeProblem() -> String? { nil }
-    var isComplete: Bool { true }
-    func end() {}
-  }
-
   /// A console on a clock that passes by itself. It keeps the results of statements, and verdicts.
   private final class Sitting {
     let (time, output, errors) = (VirtualClock(), TextBuffer(), TextBuffer())
@@ -188,20 +177,6 @@ struct RecordingTests {
     #expect(try replay.console.runText(sitting.script) == .ok && replay.console.awaitAll() == .ok)
     let results = replay.takeResults()
     #expect(results[1...2] == ["GET a → 1\n", "GET a → \n"] && results.contains("LLEN list → 1\n"))
-  }
-
-  @Test func `a recovered sitting has its values and its recording`() throws {
-    let (first, second, log) = (Sitting(seed: 1), Sitting(seed: 2), MemoryLog())
-    first.console.sittingLog.statementLog = log
-    first.type([
-      "sql", "\\dt", "CREATE TABLE t AS SELECT random(), now();",
-      "\\compare default vs serializable",
-      "DELETE FROM t;", "\\compare off",
-    ])
-    #expect(second.console.replay(log.entries))
-    #expect(try second.script == first.script)
-    for sitting in [first, second] { sitting.type(["sql TABLE t;"]) }
-    #expect(second.takeResults().last == first.takeResults().last)
   }
 
   private static let lostUpdate = [

@@ -134,12 +134,28 @@ public struct RecordReader {
     return items
   }
 
+  public mutating func textList() throws(RecordError) -> [String] {
+    try list { (reader) throws(RecordError) in try reader.text() }
+  }
+
   /// Reads a presence flag, followed by the item if the flag is set.
   @inlinable
   public mutating func optional<Item>(_ item: (inout RecordReader) throws(RecordError) -> Item)
     throws(RecordError) -> Item?
   {
     try flag() ? try item(&self) : nil
+  }
+}
+
+extension Collection<UInt8> {
+  /// Decodes the bytes with a reader that is valid only during the call.
+  public func reading<Value>(_ read: (inout RecordReader) throws(RecordError) -> Value)
+    throws(RecordError) -> Value
+  {
+    try Array(self).withUnsafeBufferPointer { (bytes) throws(RecordError) in
+      var reader = RecordReader(UnsafeRawBufferPointer(bytes))
+      return try read(&reader)
+    }
   }
 }
 
@@ -165,6 +181,8 @@ extension [UInt8] {
   }
 
   public mutating func append(text: String) { append(sized: Array(text.utf8)) }
+
+  public mutating func append(textList: [String]) { append(list: textList) { $0.append(text: $1) } }
 
   @inlinable
   public mutating func append<Item>(list: [Item], _ item: (inout [UInt8], Item) -> Void) {

@@ -2,13 +2,22 @@
 public struct BlockedBytes: Sendable, Equatable {
   public static let blockSizeBytes = 64 << 10
 
-  private var blocks: [[UInt8]] = []
+  /// All but the last are full, and none is empty.
+  public private(set) var blocks: [[UInt8]] = []
   public private(set) var count = 0
 
   public init() {}
 
   public init(_ bytes: [UInt8]) {
     bytes.withUnsafeBytes { write($0, at: 0) }
+  }
+
+  /// Fails unless they have the sizes of ``blocks``.
+  public init?(blocks: [[UInt8]]) {
+    guard blocks.dropLast().allSatisfy({ $0.count == Self.blockSizeBytes }),
+      (1...Self.blockSizeBytes).contains(blocks.last?.count ?? 1)
+    else { return nil }
+    (self.blocks, count) = (blocks, blocks.reduce(0) { $0 + $1.count })
   }
 
   /// Returns the bytes in `offset ..< min(offset + length, count)`.

@@ -43,11 +43,6 @@ extension Console {
   {
     if script.restriction == nil, try comparison?.run(call, at: location) == true { return .ok }
     let isRecording = !["record", "e", "!"].contains(call.command.name)
-    let logPosition = sittingLog.position
-    defer { sittingLog.appendOmissions(since: logPosition) }
-    let isLogged = !player.isControl(call) && sittingLog.append(call)
-    if isLogged { sittingLog.statementLog?.note(isRunning: true) }
-    defer { if isLogged { sittingLog.statementLog?.note(isRunning: false) } }
     workbench.notices = []
     let outcome = try call.run()
     printer.warn(exchange(&workbench.notices, with: []))
@@ -61,7 +56,6 @@ extension Console {
         try render(outcome, to: isRecording ? printer.target : printer.output)
       }
     }
-    sittingLog.endIfPersistent()
     show(afterCommand: call)
     return script.fileFailure.take() ?? .ok
   }
@@ -78,11 +72,7 @@ extension Console {
     try script.checkDepth()
     let name = "\\run \(path)"
     let start = workbench.steps.last
-    sittingLog.appendGroup(named: name)
-    defer {
-      workbench.steps.endScript(named: name, after: start)
-      sittingLog.appendGroup(named: nil)
-    }
+    defer { workbench.steps.endScript(named: name, after: start) }
     let source = try openScript(path)
     let isLong = source.sizeBytes.map { $0 >= QuietRun.fileSizeBytesMin } ?? true
     let isQuiet =

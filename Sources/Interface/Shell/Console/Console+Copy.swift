@@ -21,12 +21,11 @@ extension Console {
     let original = statement.withUnsafeBufferPointer { Array($0) }
     let name = String(decoding: original, as: UTF8.self).trimmed
     do throws(EngineError) {
-      return try workbench.run(copy, named: name, in: session, files, log: sittingLog)
+      return try workbench.run(copy, named: name, in: session, files)
     } catch var error {
       if error.code == "file" {
         // The engine refuses the original statement, which aborts an open transaction.
         _ = try? workbench.execute(original.span, in: session)
-        _ = sittingLog.append(Array("COPY;".utf8).span, in: session)
       }
       // The position refers to the rewritten statement.
       error.span = nil

@@ -52,7 +52,7 @@ extension Console {
     let output = output ?? printer.target
     for event in events {
       if case .finished(let session, let result) = event {
-        sittingLog.logEndOfWait(of: session)
+        sittingLog.appendPlayedTime()
         noteEndOfWait(result, in: session)
       }
       switch event {

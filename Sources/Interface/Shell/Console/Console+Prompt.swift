@@ -70,7 +70,7 @@ extension Console {
   }
 
   func logCancel(of session: HostedSession) {
-    sittingLog.logEndOfWait(of: session)
+    sittingLog.appendPlayedTime()
     let text = Directive.cancel(session: session.label).text
     sittingLog.append(SittingLine(.directive, text, at: workbench.clock.passedMilliseconds))
   }

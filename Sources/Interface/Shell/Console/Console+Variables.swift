@@ -144,7 +144,6 @@ extension Console {
   // ON_ERROR_ROLLBACK. **Source:** PostgreSQL 15, `SendQuery` in psql's `common.c`.
 
   private static let savepoint = "SAVEPOINT pg_psql_temporary_savepoint"
-  private static let recoveredStepName = "a statement with its savepoint"
   /// After these commands the savepoint is gone, or releasing it would also release the user's.
   private static let savepointTags = [
     "COMMIT", "ROLLBACK", "SAVEPOINT", "RELEASE", "PREPARE TRANSACTION",
@@ -161,18 +160,15 @@ extension Console {
     let isInTransaction = session.session.transactionStatus.state == .open
     guard isInTransaction || workbench.isReplicated(family) else { return nil }
     let step = workbench.steps.last
-    sittingLog.appendGroup(named: Self.recoveredStepName)
     if runSilently(Self.savepoint, in: session) { script.guardedSessions.insert(session.label) }
     return step
   }
 
-  /// Makes a statement and its savepoint one step for `\undo`, also after `\recover`.
+  /// Makes a statement and its savepoint one step for `\undo`.
   func endGuardedStep(named name: String, after step: UInt64, in session: HostedSession) {
-    if !session.isWaiting {
-      endSavepoint(in: session)
-      workbench.steps.endScript(named: name, after: step)
-    }
-    sittingLog.appendGroup(named: nil)
+    guard !session.isWaiting else { return }
+    endSavepoint(in: session)
+    workbench.steps.endScript(named: name, after: step)
   }
 
   /// Releases the savepoint of the statement that has just ended, rolling back to it on failure.
@@ -189,7 +185,6 @@ extension Console {
 
   func runSilently(_ statement: String, in session: HostedSession) -> Bool {
     let text = Array(statement.utf8)
-    _ = sittingLog.append(text.span, in: session)
     return (try? workbench.execute(text.span, in: session)) != nil
   }
 }

@@ -68,7 +68,7 @@ public final class Console {
     printer = ResultPrinter(
       presentation, output: output, errors: errors, interrupt: workbench.interrupt)
     player = Player(workbench, stopwatch: stopwatch)
-    sittingLog = SittingLog(workbench, files)
+    sittingLog = SittingLog(workbench)
     player.didPlay = { [sittingLog, unowned workbench] duration, step, continuesStep in
       sittingLog.note(
         played: duration, in: workbench.currentLabel, step: step, continuesStep: continuesStep)
@@ -167,7 +167,7 @@ public final class Console {
   /// Whether statements need any processing besides execution.
   private var hasExtras: Bool {
     !script.variables.isEmpty || printer.showsTiming || watch.isOn || sittingLog.wantsLines
-      || sittingLog.isRecoverable || !tools.listeners.isEmpty
+      || !tools.listeners.isEmpty
       || workbench.clock.pinnedMilliseconds != nil
       || printer.redirection != nil || comparedRun != nil || comparison != nil || echo != nil
       || observer != nil
@@ -225,15 +225,10 @@ public final class Console {
     }
     if !script.autocommits.isEmpty { applyAutocommit(in: hostedSession, before: text(statement)) }
     let stepBefore = setSavepoint(in: hostedSession)
-    let logPosition = sittingLog.position
-    let isLogged = copy == nil && sittingLog.append(statement, in: hostedSession)
-    if isLogged { sittingLog.statementLog?.note(isRunning: true) }
     let start = printer.showsTiming ? stopwatch.monotonicNanoseconds : 0
     var failure: ExitStatus?
-    var hasRun = false
     do throws(EngineError) {
       let outcome = try execute(statement, as: copy, in: hostedSession)
-      hasRun = true
       if let consumer {
         printer.warn(outcome.notices)
         try consumer(outcome)
@@ -244,13 +239,8 @@ public final class Console {
       failure = judge(outcome, of: statement, in: hostedSession, at: location)
     } catch {
       comparedRun?.note(error)
-      if isLogged, !hasRun, error.category == .interrupted {
-        sittingLog.statementLog?.noteInterrupt()
-      }
       failure = report(error, of: statement, in: hostedSession, at: location)
     }
-    if isLogged { sittingLog.statementLog?.note(isRunning: false) }
-    sittingLog.appendOmissions(since: logPosition)
     if let stepBefore {
       endGuardedStep(named: text(statement), after: stepBefore, in: hostedSession)
     }

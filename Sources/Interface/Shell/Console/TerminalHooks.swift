@@ -30,8 +30,8 @@ public struct TerminalHooks {
   public var learn: ((_ arguments: [String]) throws(EngineError) -> Void)?
   /// Replays a recorded lesson draft to update its results, and returns a summary of the outcome.
   public var finalizeDraft: ((_ path: String) throws(EngineError) -> String)?
-  /// The earlier sessions that `\recover` can replay, newest first.
-  public var earlierSessions: (() -> [any EarlierSession])?
+  /// Keeps and opens the copies for `\recover`.
+  public var recovery: Recovery?
   /// Refreshes the panes if a frame is due. A long command calls it between its statements.
   public var refreshPanes: () -> Void = {}
   /// Sleeps until the timeout, input or an interrupt. Used when a script's statement blocks with a

@@ -5,17 +5,15 @@ import Workbench
 
 extension Workbench {
   /// Runs a statement, attaching the files that it reads.
-  /// - Parameter willSend: receives the statement with its files, if it reads any.
   func execute(
     _ statement: Span<UInt8>, in hostedSession: HostedSession, _ files: any FileStore,
-    parameters: Parameters = .none, willSend: ([UInt8]) -> Void = { _ in }
+    parameters: Parameters = .none
   ) throws(EngineError) -> Outcome {
     guard let names = hostedSession.session.importExport?.filesRead(by: statement), !names.isEmpty
     else { return try execute(statement, parameters: parameters, in: hostedSession) }
     let text = statement.withUnsafeBufferPointer { Array($0) }
     let (attached, notices) = try read(names, for: hostedSession, files)
     let whole = AttachedFiles.joined(text, attached)
-    willSend(whole)
     let outcome = try execute(whole.span, parameters: parameters, in: hostedSession)
     switch outcome {
     case .tag(let tag, let own): return .tag(tag, notices: notices + own)

@@ -40,8 +40,7 @@ extension MetaCommand {
       }
     }
     do throws(EngineError) {
-      let outcome = try call.workbench.run(
-        transfer, named: name, in: hostedSession, call.files, log: console?.sittingLog)
+      let outcome = try call.workbench.run(transfer, named: name, in: hostedSession, call.files)
       console?.script.variables.status.note(outcome)
       return outcome
     } catch {
@@ -71,46 +70,22 @@ extension Workbench {
   /// - Parameter step: the text that the user typed.
   func run(
     _ transfer: FileTransfer, named step: String, in hostedSession: HostedSession,
-    _ files: any FileStore, log: SittingLog?
-  ) throws(EngineError) -> Outcome {
-    var isLogged = false
-    defer { if isLogged { log?.statementLog?.note(isRunning: false) } }
-    do throws(EngineError) {
-      return try send(transfer, named: step, in: hostedSession, files) { text in
-        guard let log else { return }
-        isLogged =
-          transfer.direction == .intoSession
-          ? log.append(copy: text, of: transfer.path, or: step, in: hostedSession)
-          : log.append(text.span, in: hostedSession)
-        if isLogged { log.statementLog?.note(isRunning: true) }
-      }
-    } catch {
-      if isLogged, error.category == .interrupted { log?.statementLog?.noteInterrupt() }
-      throw error
-    }
-  }
-
-  /// - Parameter willSend: receives the statement, followed by the file's rows if it reads any.
-  private func send(
-    _ transfer: FileTransfer, named step: String, in hostedSession: HostedSession,
-    _ files: any FileStore, willSend: ([UInt8]) -> Void
+    _ files: any FileStore
   ) throws(EngineError) -> Outcome {
     let statement = Array(transfer.statement.utf8)
     switch transfer.direction {
     case .intoSession:
       if hostedSession.session.importExport?.filesRead(by: statement.span).isEmpty == false {
-        return try execute(statement.span, in: hostedSession, files, willSend: willSend)
+        return try execute(statement.span, in: hostedSession, files)
       }
       var text = try files.contents(of: transfer.path, after: statement + [0x0A], budget)
       if text.last != 0x0A { text.append(0x0A) }
-      willSend(text)
       return try hostedSession.host.runStep(named: step, sizeBytes: text.count) {
         () throws(EngineError) in try execute(text.span, in: hostedSession)
       }
     case .intoFile:
       // The file is opened first, because the query may delete the rows that it returns.
       let file = try files.replaceCompressing(transfer.path)
-      willSend(statement)
       let outcome = try execute(statement.span, in: hostedSession)
       if case .blocked = outcome {
         cancelWait(of: hostedSession)

@@ -58,13 +58,13 @@ extension MetaCommand {
       name: "recover", group: .data, syntax: "[NUMBER] | list | drop [NUMBER]",
       summary: "bring back the unsaved work of an earlier session",
       details: [
-        "While your data is only in memory, Loupe logs statements to a recovery file next "
-          + "to the history file. The file stays if Loupe is killed, or if you leave with unsaved "
-          + "changes; of the latter, the last five are kept. `\\recover` replays the newest file. "
-          + "As a session's first command, it also repeats the timestamps and random values. "
-          + "Statements that contain passwords are not logged.",
-        "`list` numbers the files, and `drop` discards one. `loupe --no-history` writes none.",
-      ], examples: [.init("\\recover 2", "replays the second newest file")]
+        "While your data is only in memory, Loupe keeps a copy of it next to the history file. "
+          + "The copy stays if Loupe is killed, or if you leave with unsaved changes. `\\recover` "
+          + "opens the newest one, with its forks, clusters, flows and variables. It asks before it "
+          + "replaces unsaved work. Open transactions, faults, loads and the undo history are lost.",
+        "`list` numbers the copies, and `drop` deletes one. Five are kept, for 30 days and within "
+          + "1 GiB. `loupe --no-history` writes none.",
+      ], examples: [.init("\\recover 2", "opens the second newest copy")]
     ) { (call) throws(EngineError) in try RecoverCommand.run(call) },
   ]
 }

@@ -72,7 +72,10 @@ public struct ScriptRunner {
       else { break }
       console.printer.showProgress(
         done: reader.readSizeBytes, of: reader.source.sizeBytes, name: name)
-      if name != nil { console.hooks.refreshPanes() }
+      if name != nil {
+        console.hooks.refreshPanes()
+        console.hooks.recovery?.updateIfDue()
+      }
     }
     console.printer.endProgress()
     reportSkippedLines()

@@ -25,6 +25,10 @@ public struct Variables {
     values.sorted { $0.key < $1.key }.map { ($0.key, $0.value.text) }
   }
 
+  var typed: [(name: String, value: VariableValue)] {
+    values.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
+  }
+
   public subscript(name: String) -> String? {
     get { values[name]?.text }
     set { values[name] = newValue.map { VariableValue($0) } }

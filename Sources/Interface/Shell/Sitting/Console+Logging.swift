@@ -12,7 +12,6 @@ extension Console {
     fileprivate let step: UInt64
     fileprivate let clusterTime: Tick?
     fileprivate let movedMilliseconds: Int64
-    fileprivate let changeCount: Int
     fileprivate let label: String
     fileprivate let recorder: Recorder?
     fileprivate var wasInTransaction = false
@@ -42,7 +41,7 @@ extension Console {
     var open = OpenLine(
       line: line, step: workbench.steps.last, clusterTime: workbench.clusterTime?.now,
       movedMilliseconds: workbench.clock.movedMilliseconds,
-      changeCount: sittingLog.changeCount, label: addressedLabel, recorder: sittingLog.recorder)
+      label: addressedLabel, recorder: sittingLog.recorder)
     guard line != nil else { return open }
     sittingLog.lastError = nil
     sittingLog.recorder?.willRun(isSecret: line?.kind == .secret, at: sittingLog.depth, of: self)
@@ -146,16 +145,13 @@ extension Console {
     sittingLog.depth -= 1
     if let pin = open.earlierPin { workbench.clock.unpin(to: pin) }
     guard var line = open.line, experiments.unloggedLines == nil else { return }
-    let hasNoEntry = sittingLog.changeCount == open.changeCount
     line.hasFailed = status != .ok && line.kind == .command
     if line.hasFailed { line.failureCode = script.lastFailure?.requiredCode }
     line.leavesSession = addressedLabel != open.label
     if status == .interrupted, call.command.name == "advance", let text = advance(since: open) {
       (line.text, line.hasFailed) = (text, false)
-      sittingLog.amendInterrupted(as: text, in: line.session)
     } else if line.hasFailed, hasThrown && hasNoEffect(open) {
       line = leavingOut(open)
-      if status == .interrupted, !hasNoEntry { sittingLog.amendInterrupted(as: nil, in: "") }
     } else if line.hasFailed, status == .interrupted {
       line = leavingOut(open, as: .stopped)
     } else if call.command.name == "save", line.kind == .command {

@@ -4,7 +4,7 @@ import Topologies
 
 /// Something that has happened in a sitting, as a recording needs it.
 struct SittingLine {
-  enum Kind: String {
+  enum Kind {
     /// The text is the seed and the time.
     case start
     case statement, command, played, directive, comment
@@ -15,13 +15,14 @@ struct SittingLine {
 
   /// What a replay needs besides its script.
   enum Dependency: Hashable {
-    case file(String), folder(String), server(String)
+    case file(String), folder(String), server(String), recovered
 
     var text: String {
       switch self {
       case .file(let path): "the file \(path)"
       case .folder(let path): "the data in the folder \(path)"
       case .server(let address): "the real server \(address)"
+      case .recovered: "the data that \\recover brought back"
       }
     }
   }
@@ -53,39 +54,5 @@ struct SittingLine {
     else { return false }
     duration += next.duration
     return true
-  }
-
-  /// Its form in the recovery file.
-  var entry: LoggedStatement {
-    var (line, file, folder) = (self, "", "")
-    switch dependency {
-    case .file(let path): file = path
-    case .folder(let path): folder = path
-    case .server: line = SittingLine(.comment, "A line for a real server was not recovered.")
-    case nil: break
-    }
-    let flags = [line.hasFailed, line.leavesSession, line.continuesStep].map { $0 ? "1" : "0" }
-    let fields = [
-      line.kind.rawValue, line.text, line.session, line.milliseconds.map { "\($0)" } ?? "",
-      "\(line.duration)", file, folder,
-    ]
-    let json = JSON.array((fields + flags + [line.failureCode ?? ""]).map { .string($0) })
-    return LoggedStatement(LoggedStatement.lineMark, json.serialized())
-  }
-
-  init?(_ entry: LoggedStatement) {
-    guard let text = entry.text(after: LoggedStatement.lineMark),
-      case .array(let array)? = try? JSON(parsing: Array(text.utf8)),
-      case let fields = array.compactMap(\.stringValue), fields.count >= 10,
-      let kind = Kind(rawValue: fields[0])
-    else { return nil }
-    self.init(kind, fields[1], in: fields[2], at: Int64(fields[3]))
-    duration = min(max(0, Tick(fields[4]) ?? 0), ClusterCommand.advanceMax)
-    if !fields[5].isEmpty { dependency = .file(fields[5]) }
-    if !fields[6].isEmpty { dependency = .folder(fields[6]) }
-    (hasFailed, leavesSession, continuesStep) = (
-      fields[7] == "1", fields[8] == "1", fields[9] == "1"
-    )
-    failureCode = fields.dropFirst(10).first.flatMap { $0.isEmpty ? nil : $0 }
   }
 }

@@ -6,28 +6,18 @@ import Workbench
 
 /// The log of a sitting: its seed, what has run, and the time that has passed.
 ///
-///     before a change runs ─► entry ─┬─► recovery file ─► \recover
-///     after a line has run ─► line ──┤
-///                                    ├─► memory ─► \record all
-///                                    └─► listeners: \record FILE, and the open comparison
+///     after a line has run ─► line ─┬─► memory ─► \record all
+///                                   └─► listeners: \record FILE, and the open comparison
 ///
 /// Invariants:
 /// 1. Only the copy in memory is bounded.
-/// 2. No password is logged, and the recovery file has nothing that was sent to a real server.
-/// 3. What runs inside a command, such as the file of `\run`, has entries but no lines. Recovery
-///    must not depend on the file, and a script should not repeat it.
+/// 2. No password is logged.
+/// 3. What runs inside a command, such as the file of `\run`, has no lines, because a script
+///    should not repeat it.
 public final class SittingLog {
   private static let sizeBytesMax = 32 << 20
 
   let workbench: Workbench
-  let files: any FileStore
-  /// The recovery file. It is set in interactive sessions while data is only in memory.
-  public var statementLog: (any StatementLog)?
-  /// Grows whenever the recovery file has accounted for a statement or a command.
-  var changeCount = 0
-  /// The time of the file's last entry; nil before its first one.
-  private var writtenMilliseconds: Int64?
-  private var start: (seed: UInt64, milliseconds: Int64)
 
   /// Nil if they are not kept, or have outgrown their bound.
   private(set) var lines: [SittingLine]?
@@ -48,16 +38,18 @@ public final class SittingLog {
   private var played: (line: SittingLine, step: UInt64?)?
   private var endsWithPlayedTime = false
 
-  init(_ workbench: Workbench, _ files: any FileStore) {
-    (self.workbench, self.files) = (workbench, files)
-    start = (workbench.options.seed, workbench.clock.nowMilliseconds)
-  }
-
-  var isRecoverable: Bool { statementLog != nil }
+  init(_ workbench: Workbench) { self.workbench = workbench }
 
   var wantsLines: Bool {
-    depth == 0 && (lines != nil || isRecoverable) || depth <= recorder?.depth ?? -1
+    depth == 0 && lines != nil || depth <= recorder?.depth ?? -1
       || depth <= experiment?.depth ?? -1
+  }
+
+  /// The last statement or command, unless it went to a real server or had a password.
+  var lastLocalLine: String? {
+    guard let line = lines?.last, [.statement, .command].contains(line.kind) else { return nil }
+    if case .server = line.dependency { return nil }
+    return line.text
   }
 
   /// Other sending commands are logged as a plain statement.
@@ -79,35 +71,13 @@ public final class SittingLog {
   }
 
   /// Called when the workbench has started over with the seed of a recording.
-  func noteStart() {
-    start = (workbench.options.seed, workbench.clock.nowMilliseconds)
-    if writtenMilliseconds != nil { write([startEntry]) }
-    if depth == 0 { append(startLine) }
-  }
+  func noteStart() { if depth == 0 { append(startLine) } }
 
-  private var startEntry: LoggedStatement {
-    LoggedStatement(LoggedStatement.startMark, "\(start.seed) \(start.milliseconds)")
-  }
-
-  /// Appends to the recovery file. It begins with the first entry, so looking leaves no file.
-  func write(_ entries: [LoggedStatement]) {
-    guard let statementLog else { return }
-    let now = workbench.clock.passedMilliseconds
-    var head = writtenMilliseconds == nil ? [startEntry] + (lines ?? []).map(\.entry) : []
-    if exchange(&writtenMilliseconds, with: now) != now {
-      head.append(LoggedStatement(LoggedStatement.timeMark, "\(now)"))
-    }
-    statementLog.append(head + entries)
-  }
-
-  /// - Parameter isRecovered: the recovery file has it already.
-  func append(_ line: SittingLine, isRecovered: Bool = false) {
+  func append(_ line: SittingLine) {
     if line.kind != .typo { endsWithPlayedTime = line.kind == .played }
     if depth <= recorder?.depth ?? -1 { recorder?.write(line) }
     if depth <= experiment?.depth ?? -1 { experiment?.lines.append(line) }
-    guard depth == 0 else { return }
-    if writtenMilliseconds != nil, !isRecovered { statementLog?.append([line.entry]) }
-    guard let count = lines?.count else { return }
+    guard depth == 0, let count = lines?.count else { return }
     if lines?[count - 1].merge(line) == true { return }
     lines?.append(line)
     sizeBytes += MemoryLayout<SittingLine>.stride + line.text.utf8.count
@@ -129,13 +99,9 @@ public final class SittingLog {
   }
 
   /// Logs the time that has been collected.
-  public func appendPlayedTime() {
+  func appendPlayedTime() {
     guard let (line, step) = played.take() else { return }
-    if let step {
-      let text = "\(LoggedStatement.playMark)\(line.continuesStep ? "+" : "")\(line.duration)"
-      write([LoggedStatement(session: line.session, text: text)])
-      if line.continuesStep, !endsWithPlayedTime { stepWeights[step, default: 1] += 1 }
-    }
+    if let step, line.continuesStep, !endsWithPlayedTime { stepWeights[step, default: 1] += 1 }
     append(line)
   }
 }

@@ -53,7 +53,7 @@ extension Workbench {
   static let flowSession = CaptureCommand.sessionName
 
   /// Starts a flow, or resumes one that another process started.
-  package func begin(_ flow: ChangeFlow) throws(EngineError) {
+  package func begin(_ flow: ChangeFlow, isPaused: Bool = false) throws(EngineError) {
     try expectLocalEngine(try familyIndex(named: flow.sourceFamily))
     if let other = flows.first(where: { $0.flow.collides(with: flow) })?.flow {
       throw EngineError(
@@ -80,6 +80,7 @@ extension Workbench {
     flowHistory.staleLineages.subtract(live.lineages)
     flowHistory.started.append(live)
     record(.begin(live.number), on: hosts[0])
+    if isPaused { record(.pause(true, family: flow.sourceFamily), on: hosts[0]) }
   }
 
   /// Pauses or resumes all flows.

@@ -1,0 +1,82 @@
+import EngineAPI
+import Workbench
+
+/// `\recover`.
+enum RecoverCommand {
+  static func run(_ call: MetaCall) throws(EngineError) -> Outcome {
+    let drops = call.arguments.first == "drop"
+    let words = call.arguments.dropFirst(drops ? 1 : 0)
+    let number = words.isEmpty ? 1 : words.count == 1 ? Int(words[words.startIndex]) : nil
+    guard number != nil || call.arguments == ["list"] else { throw call.usageError() }
+    guard let console = call.console, let recovery = console.hooks.recovery else {
+      throw .usage("there is nothing to recover: only a prompt with a history file keeps copies")
+    }
+    let sessions = recovery.storage.endedSessions()
+    guard let number else { return list(sessions, console.files) }
+    guard number > 0, number <= sessions.count else {
+      throw EngineError(
+        "reference", .reference,
+        "there is no session \(sessions.isEmpty ? "" : "\(number) ")to recover",
+        hint: sessions.isEmpty ? nil : "`\\recover list` shows them.")
+    }
+    let stored = sessions[number - 1]
+    guard drops else { return try recover(stored, with: recovery, at: console) }
+    stored.remove()
+    return .message("deleted \(stored.path)")
+  }
+
+  private static func recover(
+    _ stored: any StoredSession, with recovery: Recovery, at console: Console
+  ) throws(EngineError) -> Outcome {
+    let workbench = console.workbench
+    for server in workbench.servers { try workbench.expectLocalEngine(server.familyIndex) }
+    if let folder = workbench.folderPath {
+      throw .usage(
+        "\\recover would replace the data in \(folder)",
+        hint: "Start Loupe without a folder, run \\recover, and then \\save DIR.")
+    }
+    let question = "Replace your unsaved data with that of \(age(of: stored)) ago?"
+    guard !workbench.hasUnsavedChanges || console.hooks.confirm?(question) == true else {
+      return .message("recovered nothing")
+    }
+    let copy = SessionCopy(stored)
+    let (image, state) =
+      if let copy { try copy.read() } else {
+        try StatementLog(at: stored.path, in: console.files).run(for: console)
+      }
+    let isKept = try recovery.open(image, state, from: copy)
+    let contents = image.contents.isEmpty ? "no data" : image.contents.joined(separator: ", ")
+    let lines = [
+      "recovered \(contents), from \(age(of: stored)) ago",
+      isKept ? "The data that it replaced is now the first in `\\recover list`." : nil,
+      copy == nil ? "\(stored.path) stays until you delete it with `\\recover drop`." : nil,
+    ]
+    return .message(lines.compactMap { $0 }.joined(separator: "\n"))
+  }
+
+  private static func list(_ sessions: [any StoredSession], _ files: any FileStore) -> Outcome {
+    var batch = RowBatch(columnCount: 5)
+    for (index, stored) in sessions.enumerated() {
+      var summary = SessionCopy(stored)?.summary
+      if case .log(let hasExited) = stored.content {
+        summary = try? StatementLog(at: stored.path, in: files).summary
+        summary?.hasExited = hasExited
+      }
+      batch.append("\(index + 1)")
+      batch.append(age(of: stored))
+      batch.append(summary.map { $0.hasExited ? "unsaved" : "ended unexpectedly" } ?? "unreadable")
+      batch.append(summary?.contents ?? "")
+      batch.append(summary?.lastChange ?? "")
+    }
+    let columns = ["number", "age", "state", "data", "last change"].map {
+      Column($0, type: "text", kind: .text)
+    }
+    return .rows(RowList(columns: columns, batch: batch))
+  }
+
+  private static func age(of stored: any StoredSession) -> String {
+    let (seconds, units) = (stored.ageSeconds, [(86400, "day"), (3600, "hour"), (60, "minute")])
+    let (length, name) = units.first { seconds >= $0.0 } ?? (1, "second")
+    return counted(max(0, seconds) / length, name)
+  }
+}
