@@ -37,6 +37,7 @@ import Testing
   @Test func `Ctrl-C on typed text leaves a wait alone`() throws {
     let home = try ScratchHome([:])
     let shown = try home.start("\"$LOUPE\"")
+    try shown.type("", until: "kv>")
     try shown.type("BLPOP jobs 0\r", until: "(waits)")
     try shown.type("mistake", until: "mistake")
     try shown.type("\u{3}", until: "^C")

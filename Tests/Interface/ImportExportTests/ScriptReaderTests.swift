@@ -41,7 +41,7 @@ import Testing
 
   @Test(arguments: [
     ("! SELECT 1/0;", true), ("! SELECT\n1/0;", true), ("! SELECT 1;", false),
-    ("! \\stop n9", true),
+    ("!(cluster) \\stop n9", true),
     // A typo counts only by its code.
     ("! INSRT;", false), ("!(42601) INSRT;", true), ("! TABLE t;", false),
     ("!(42P01) TABLE t;", true),
