@@ -160,7 +160,9 @@ package final class Cluster {
 
   func presentNode(_ node: Int) throws(EngineError) -> NodeMachine {
     guard !nodes[node].hasLeft else {
-      throw .cluster("\(nodes[node].name) has left the cluster", hint: "\\nodes lists the nodes.")
+      throw EngineError(
+        "removed", .usage, "\(nodes[node].name) has left the cluster",
+        hint: "\\nodes lists the nodes.")
     }
     return nodes[node]
   }
