@@ -241,7 +241,7 @@ def missing(case: Case, variables: Variables, concern: str, acknowledged: set[in
     while True:
         is_last = time.monotonic() > deadline
         try:
-            with case.connect(variables, "ALL" if case.connect is cql else concern) as store:
+            with case.connect(variables, concern) as store:
                 lost = acknowledged - store.keys()
             if not lost or is_last:
                 return lost
@@ -261,7 +261,8 @@ def check(program: str, case: Case, concern: str, topology: str) -> bool:
         with Server(program, arguments, LIMIT_BYTES) as server:
             acknowledged = fill(case, server.variables, concern)
         with Server(program, [folder]) as server:
-            lost = missing(case, server.variables, concern, acknowledged)
+            is_ring = case.connect is cql and topology == "cluster"
+            lost = missing(case, server.variables, "ALL" if is_ring else concern, acknowledged)
     is_ok = len(acknowledged) >= 5 and not lost
     print(
         f"{'ok' if is_ok else 'FAILED'} {family} {topology} {concern}: "

@@ -151,6 +151,7 @@ def sql_500_waiters_need_little_memory(server: Server) -> None:
             return next(int(line.split()[1]) << 10 for line in status if line.startswith(field))
 
     admin, holder = create_tables(server), connect(server)
+    admin.execute("ALTER SYSTEM SET max_connections = 600")
     waiters = [connect(server) for _ in range(500)]
     limit, before = size("VmSize") + (1 << 30), size("VmRSS")
     resource.prlimit(server.process.pid, resource.RLIMIT_AS, (limit, limit))

@@ -1,9 +1,9 @@
 # what: Backslash commands, comments and helpers of the shells mean nothing in a driver's text.
 # source: PostgreSQL 15, Redis 7.0, MongoDB 7.0 and OpenSearch; Neo4j's manual for :auto
 # needs: python:psycopg python:pymongo python:neo4j
-import json
 import os
 import socket
+import urllib.error
 import urllib.request
 from urllib.parse import urlparse
 
@@ -35,15 +35,21 @@ except pymongo.errors.OperationFailure:
     pass
 assert doc.t.count_documents({}) == 1
 
-# Earlier releases accepted these, so they run with a warning.
 with neo4j.GraphDatabase.driver(os.environ["NEO4J_URI"]) as graph:
-    summary = graph.execute_query(":auto RETURN 1").summary
-    assert "refuses" in str(summary.metadata), summary.metadata
+    try:
+        graph.execute_query(":auto RETURN 1")
+    except neo4j.exceptions.CypherSyntaxError:
+        pass
+    else:
+        raise AssertionError(":auto was accepted")
 request = urllib.request.Request(
     os.environ["ELASTICSEARCH_URL"] + "/t/_doc",
     b'{"a": """b"""}',
     {"content-type": "application/json"},
 )
-with urllib.request.urlopen(request) as response:
-    assert json.load(response)["result"] == "created"
-    assert "Console" in response.headers["Warning"]
+try:
+    urllib.request.urlopen(request)
+except urllib.error.HTTPError as error:
+    assert error.code == 400
+else:
+    raise AssertionError("Console's triple quotes were accepted")
