@@ -23,12 +23,15 @@ import Testing
     "\\set pw Sesame", "\\export SELECT 1 WHERE password = 'Sesame' to out.csv",
     "\\load 0/s keys=9 AUTH Sesame", "kv \\load 0/s HELLO 3 AUTH ann Sesame",
     "\\operation login kv AUTH Sesame", "\\set login AUTH Sesame",
-    "doc \\export db.auth('ann', 'Sesame') to out.csv",
+    "doc \\export db.auth('ann', 'Sesame') to out.csv", "cql LOGIN ann 'Sesame'",
+    "kv redis-cli -a Sesame PING", "sql INSERT INTO accounts VALUES (2, 'Sesame');",
   ]
   private static let plain = [
     "sql CREATE TABLE accounts (id int, password text);",
     "sql SELECT password FROM accounts WHERE id::text = '7';", "kv SET author ann",
     "kv SET page https://example.org:8080/@ann", "\\echo auth is next",
+    "sql CREATE TABLE users (password text, role text DEFAULT 'member');",
+    "sql INSERT INTO users (role) VALUES ('Cannot reset my password');",
   ]
 
   @Test(arguments: ["session.txt", "session.lesson.md"])

@@ -4,12 +4,8 @@ import EngineAPI
 /// memory limit, but not the system's.
 package struct OwnMemoryLimit: Sendable {
   package var setting: String
-  /// The commands that add data, in lowercase.
-  package var growingCommands: Set<String>
 
-  package init(setting: String, growingCommands: Set<String>) {
-    (self.setting, self.growingCommands) = (setting, growingCommands)
-  }
+  package init(setting: String) { self.setting = setting }
 }
 
 /// Short statements do not report their allocations, so the host watches the memory for them. Old
@@ -18,18 +14,6 @@ extension EngineHost {
   static let checkedSizeBytes = 256 << 10
   /// The memory that is kept free for reads and deletions.
   private static let reserveBytes = StatementBudget.readingIntervalBytes
-
-  /// Of these words, the first one in a statement decides whether it adds data.
-  private static let growingWords: Set<String> = [
-    "insert", "update", "merge", "copy", "create", "set", "insertone", "insertmany", "updateone",
-    "updatemany", "replaceone", "bulkwrite", "findoneandupdate", "findoneandreplace", "put",
-    "_bulk", "_doc", "_create", "_update", "_update_by_query", "_reindex", "produce", "producer",
-    "publish",
-  ]
-  private static let otherWords: Set<String> = [
-    "select", "delete", "drop", "truncate", "explain", "find", "findone", "aggregate", "deleteone",
-    "deletemany", "get", "_search", "consume", "alter",
-  ]
 
   /// Frees the copy that trails a cluster, or else the oldest image with its events.
   /// - Returns: false if there is nothing to free.
@@ -50,25 +34,15 @@ extension EngineHost {
     return false
   }
 
-  func refuseGrowthIfShortOfMemory(in hosted: HostedSession) throws(EngineError) {
+  func refuseGrowthIfShortOfMemory(_ submission: Submission, in hosted: HostedSession)
+    throws(EngineError)
+  {
     guard hosted.client.kind != .control else { return }
     guard !hasRoom() else { return uncheckedSizeBytes = 0 }
-    guard isAddingData else { return }
+    guard hosted.addsData(submission) else { return }
     throw Self.memoryError(
       "this write is refused",
       hint: "Reads and deletions still work. Delete data, or raise --memory.")
-  }
-
-  /// Whether the running statement adds data.
-  package var isAddingData: Bool {
-    let words = configuration.budget.statement.bytes.split { !ASCII.isWord($0) }.lazy
-      .map { String(decoding: $0, as: UTF8.self).lowercased() }
-    let own = family.support(OwnMemoryLimit.self)?.growingCommands
-    // A leading SET changes a setting. After MATCH, it writes properties.
-    guard own != nil || words.first != "set" else { return false }
-    let growing = own ?? Self.growingWords
-    return words.first { growing.contains($0) || Self.otherWords.contains($0) }
-      .map(growing.contains) == true
   }
 
   /// - Throws: `limit` if a load must not send more requests.
@@ -100,5 +74,16 @@ extension EngineHost {
     EngineError(
       "memory", .limit, "out of memory: the data has reached the limit, so \(consequence)",
       hint: hint)
+  }
+}
+
+extension HostedSession {
+  /// A longer text counts as adding data, because parsing it could exhaust the remaining memory.
+  private static let parsedSizeBytesMax = 512 << 10
+
+  /// Whether a statement may add data. It does if its family cannot tell.
+  package func addsData(_ submission: Submission) -> Bool {
+    if case .text(let text, _) = submission, text.count > Self.parsedSizeBytesMax { return true }
+    return (session.facts(of: submission) ?? .unknown).contains(.addsData)
   }
 }

@@ -23,7 +23,9 @@ extension EngineHost {
       if let peeked = try submission.peek(in: hosted.session) { return peeked }
     }
     uncheckedSizeBytes += 256 + (text?.0.count ?? words.reduce(0) { $0 + $1.count })
-    if uncheckedSizeBytes >= Self.checkedSizeBytes { try refuseGrowthIfShortOfMemory(in: hosted) }
+    if uncheckedSizeBytes >= Self.checkedSizeBytes {
+      try refuseGrowthIfShortOfMemory(submission, in: hosted)
+    }
     let start = trail == nil ? 0 : configuration.trailStopwatch.monotonicNanoseconds
     defer { if trail != nil { follow(since: start, movedTime: hosted.client.kind == .control) } }
     hosted.isOverlapping = isBusy

@@ -133,6 +133,8 @@ private final class BackgroundSession: Session {
 
   func extent(of text: Span<UInt8>, isAtEnd: Bool) -> StatementExtent { .line(of: text, isAtEnd) }
 
+  func facts(of submission: Submission) -> StatementFacts? { remote?.facts(of: submission) }
+
   func restore(_ savedState: [UInt8]) { savedLocalState = savedState }
 
   func execute(_ statement: Span<UInt8>, parameters: Parameters) -> Outcome {

@@ -21,9 +21,7 @@ extension ServerSession: PromptSupport {
 
   func tokens(in text: String) -> [Token] { localSession.promptSupport?.tokens(in: text) ?? [] }
 
-  func isSensitive(_ statement: String) -> Bool {
-    localSession.promptSupport?.isSensitive(statement) ?? false
-  }
+  func facts(of submission: Submission) -> StatementFacts? { localSession.facts(of: submission) }
 
   func listing(_ name: String, pattern: String?, isLong: Bool) throws(EngineError) -> Outcome? {
     guard name != "dump" else {

@@ -76,7 +76,8 @@ public final class Workbench {
   var cachedSession: HostedSession?
   /// The session that ran the last statement, and the statement's failure, if any.
   var lastSession: HostedSession?
-  var isExecuting = false
+  /// The statement of the prompt or a script, while it runs.
+  var executing: Submission?
   var lastFailure: FailureViewModel?
   /// The view that `\prove` tests.
   package var lastView: ShownView?
@@ -332,14 +333,16 @@ public final class Workbench {
   public func execute(_ submission: Submission, in hosted: HostedSession) throws(EngineError)
     -> Outcome
   {
-    (lastSession, isExecuting) = (hosted, true)
-    defer { isExecuting = false }
+    (lastSession, executing) = (hosted, submission)
+    defer { executing = nil }
     if case .some = lastFailure { lastFailure = nil }
     if !flows.isEmpty { advanceFlows(before: hosted.host) }
     defer { if options.servesClients { continueShellStatements(at: hosted.host) } }
     if !hosted.client.isDriver { budget.sleptMilliseconds = 0 }
     defer { if budget.sleptMilliseconds > 0, !hosted.client.isDriver { passSleptTime() } }
-    defer { if hasHadSample { forgetSamples(removedBy: submission, in: hosted) } }
+    defer {
+      if hasHadSample, hosted.hasChangedData { forgetSamples(removedBy: submission, in: hosted) }
+    }
     do throws(EngineError) {
       if hosted.host.isContended,
         let outcome = try admit(submission.makePendingWork()(hosted.session), in: hosted)
@@ -350,7 +353,9 @@ public final class Workbench {
         try hosted.host.execute(submission, in: hosted)
       }
     } catch {
-      if case .text(let text, _) = submission { lastFailure = FailureViewModel(Array(text), error) }
+      if case .text(let text, _) = submission {
+        lastFailure = FailureViewModel(Array(text), error, in: hosted.session)
+      }
       throw error
     }
   }

@@ -110,6 +110,9 @@ struct GoingBackTests {
     ("cypher", "CREATE (:N);", "MATCH (n) SET n.text = '%';", true),
     ("doc", "db.c.insertOne({})", "db.c.findOneAndUpdate({}, {$set: {text: '%'}})", true),
     ("search", "PUT /i", #"POST /i/_create/1 {"text": "%"}"#, true),
+    ("doc", "db.c.insertOne({})", "db.c.aggregate([{$set: {text: '%'}}, {$out: 'd'}])", true),
+    ("sql", "\\topology sql raft", "SELECT '%' AS text INTO t;", true),
+    ("sql", "\\topology sql raft", "/* insert */ SELECT length('%');", false),
     ("sql", "SELECT 1;", "SET my.text = '%';", false),
   ])
   func `a write that adds data is refused at the limit, however it is spelled`(

@@ -7,6 +7,19 @@ public struct EngineError: Error, Equatable, Sendable {
       interrupted, usage
   }
 
+  /// The cause of an error that Loupe acts on, where the code is too coarse to tell.
+  public enum Reason: Sendable {
+    case unknownCommand, unknownTable, unknownProcedure, unknownConstraint
+    case unexpectedToken, lockTimeout, statementTimeout, tooManyClients, clientKilled
+    case batchTooLarge, needsImplicitTransaction
+    /// A binary value is longer than its type.
+    case trailingBytes
+    /// A row refers to a row that does not exist.
+    case missingParent
+    /// A command failed inside a script, which may already have written.
+    case failedInScript
+  }
+
   /// The family's native error code: an SQLSTATE (`42P01`), an error prefix (`WRONGTYPE`) or an
   /// exception class (`InvalidRequestException`).
   public var code: String {
@@ -17,6 +30,7 @@ public struct EngineError: Error, Equatable, Sendable {
     get { box.parts.category }
     set { update { $0.category = newValue } }
   }
+  public var reason: Reason? { box.parts.reason }
   /// The error message, worded as in the real system that the family emulates.
   public var message: String {
     get { box.parts.message }
@@ -57,6 +71,7 @@ public struct EngineError: Error, Equatable, Sendable {
   private struct Parts: Equatable, Sendable {
     var code: String
     var category: Category
+    var reason: Reason?
     var message: String
     var span: SourceSpan?
     var hint: String?
@@ -87,6 +102,13 @@ public struct EngineError: Error, Equatable, Sendable {
 
   public static func == (a: EngineError, b: EngineError) -> Bool {
     a.box === b.box || a.box.parts == b.box.parts
+  }
+
+  /// This error with a reason.
+  public func because(_ reason: Reason?) -> EngineError {
+    var error = self
+    error.update { $0.reason = reason }
+    return error
   }
 
   private mutating func update(_ change: (inout Parts) -> Void) {

@@ -3,24 +3,6 @@ public enum NearestName {
   /// The maximum edit distance of a suggestion.
   public static let distanceMax = 2
 
-  private static let destructiveVerbs: Set<String> = [
-    "del", "delete", "drop", "flush", "flushall", "flushdb", "truncate", "unlink", "remove",
-    "getdel", "hdel", "xdel", "ltrim", "xtrim", "lrem", "srem", "zrem", "zremrangebylex",
-    "zremrangebyrank", "zremrangebyscore", "lpop", "rpop", "spop", "lmpop", "zmpop", "zpopmin",
-    "zpopmax", "blpop", "brpop", "blmpop", "bzmpop", "bzpopmin", "bzpopmax", "shutdown", "reset",
-    "crash", "discard", "rollback", "abort",
-  ]
-
-  /// Whether a command or statement deletes or discards something.
-  public static func isDestructive(_ command: String) -> Bool {
-    destructiveVerbs.contains(command.prefix { $0 != " " }.lowercased())
-  }
-
-  /// Filters out destructive commands, because users tend to run whatever a hint suggests.
-  public static func nonDestructive(_ commands: [String]) -> [String] {
-    commands.filter { !isDestructive($0) }
-  }
-
   /// Finds the closest name, ignoring case. The first one wins a tie.
   /// - Returns: nil if no name is close enough: at most two edits, and at most half the input's
   ///   length (one edit is always allowed).

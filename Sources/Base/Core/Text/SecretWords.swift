@@ -3,11 +3,13 @@
 /// This is the first stage of `Workbench.hidingPassword`. The crash handler and cluster messages
 /// cannot reach a workbench, so they cut the statement at this word. The search allocates nothing.
 public enum SecretWords {
-  /// Each word ends with a space. A final `.` means that no letter follows.
+  /// Each word ends with a space. A final `.` means that no letter follows, and a first `^` that
+  /// the word starts a statement.
   private static var words: StaticString {
     """
     pass. password passw passphrase pwd auth. authorization authenticate_user add_user apikey \
-    api_key createuser curl rabbitmqadmin secret setuser updateuser :// \\set\u{20}
+    api_key createuser curl rabbitmqadmin secret setuser updateuser :// \\set ^login. -cli. -benchmark \
+    -pw. -shell. cqlsh mongo. mongosh mongodump mongorestore mongoimport mongoexport\u{20}
     """
   }
 
@@ -41,7 +43,8 @@ public enum SecretWords {
   private static func mayStartWord(_ first: UInt8, _ second: UInt8) -> Bool {
     switch (Unicode.Scalar(ASCII.lowercased(first)), Unicode.Scalar(ASCII.lowercased(second))) {
     case ("p", "a"), ("p", "w"), ("a", "u"), ("a", "d"), ("a", "p"), ("c", "r"), ("c", "u"),
-      ("r", "a"), ("s", "e"), ("u", "p"), (":", "/"), ("\\", "s"):
+      ("r", "a"), ("s", "e"), ("u", "p"), (":", "/"), ("\\", "s"), ("l", "o"), ("m", "o"),
+      ("c", "q"), ("-", "c"), ("-", "b"), ("-", "p"), ("-", "s"):
       true
     default: false
     }
@@ -58,6 +61,9 @@ public enum SecretWords {
         (end, isMatch) = (start, true)
       case UInt8(ascii: "."):
         isMatch = isMatch && (byte < UInt8(ascii: "a") || byte > UInt8(ascii: "z"))
+      case UInt8(ascii: "^"):
+        let before = text[..<start].last { $0 != 0x20 && $0 != 0x09 }
+        isMatch = before == nil || before == 0x0A || before == UInt8(ascii: ";")
       case byte: end += 1
       default: isMatch = false
       }

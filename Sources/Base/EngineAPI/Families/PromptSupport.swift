@@ -11,9 +11,6 @@ public protocol PromptSupport: AnyObject {
   func hint(after text: String) -> String?
   /// The tokens to highlight, in order and without overlap.
   func tokens(in text: String) -> [Token]
-  /// Whether a statement contains a secret in a family-specific form, such as AUTH. The shell
-  /// itself recognizes `PASSWORD 'x'` and similar forms, and writes neither kind to a file.
-  func isSensitive(_ statement: String) -> Bool
   /// Lists catalog objects that match a pattern, like the family's native shell does for `d`, `dt`,
   /// `df` and so on; nil if the family has no such listing.
   func listing(_ name: String, pattern: String?, isLong: Bool) throws(EngineError) -> Outcome?
@@ -29,8 +26,6 @@ extension PromptSupport {
   public func hint(after text: String) -> String? { nil }
 
   public func tokens(in text: String) -> [Token] { [] }
-
-  public func isSensitive(_ statement: String) -> Bool { false }
 
   public func listing(_ name: String, pattern: String?, isLong: Bool) throws(EngineError)
     -> Outcome?

@@ -68,6 +68,11 @@ public protocol Session: AnyObject {
 
   // MARK: - Explaining statements
 
+  /// What a statement would do, without running it; nil if it does not parse. This may parse the
+  /// statement, so callers ask only when they need the answer.
+  func facts(of submission: Submission) -> StatementFacts?
+  /// A quick test that is true for every text whose ``facts(of:)`` have a credential.
+  func mayHoldCredential(_ text: String) -> Bool
   /// The last statement's execution path, for `\why`; nil before the first statement, or if the
   /// family does not record it.
   func why() -> (any ViewModel)?
@@ -113,6 +118,14 @@ extension Session {
   public var savedState: [UInt8] { [] }
 
   public func restore(_ savedState: [UInt8]) throws(EngineError) {}
+
+  public func facts(of submission: Submission) -> StatementFacts? { nil }
+
+  public func facts(ofText text: String) -> StatementFacts? {
+    Array(text.utf8).withUnsafeBufferPointer { facts(of: .text($0, .none)) }
+  }
+
+  public func mayHoldCredential(_ text: String) -> Bool { SecretWords.isIn(text) }
 
   public func why() -> (any ViewModel)? { nil }
 

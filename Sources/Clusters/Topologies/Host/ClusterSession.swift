@@ -219,6 +219,10 @@ final class ClusterSession: Session {
     connection.takeNotices() + (waitNotice.take().map { [$0] } ?? [])
   }
   func whyRefused() -> (any ViewModel)? { connection.whyRefused() }
+  func facts(of submission: Submission) -> StatementFacts? {
+    connection.local.facts(of: submission)
+  }
+  func mayHoldCredential(_ text: String) -> Bool { connection.local.mayHoldCredential(text) }
   var localSession: any Session { connection.local }
   var promptSupport: (any PromptSupport)? { connection.local.promptSupport }
   /// Import only turns files into statements, which this session then runs like any others.

@@ -6,6 +6,7 @@ package struct LoadMix: Sendable {
   package var name: String
   /// Statements that run once, before the first request. A failure is only a notice.
   /// `:replicas` is the replication factor that suits the topology.
+  /// They must be idempotent, because each new load runs them again.
   package var setup: [String] = []
   /// Statements that run in each client's session.
   package var sessionSetup: [String] = []

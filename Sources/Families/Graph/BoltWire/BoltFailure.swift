@@ -46,20 +46,20 @@ package enum BoltFailure {
   static func code(of error: EngineError) -> String {
     if error.code.hasPrefix("Neo.") { return error.code }
     // Libraries recognize this code and message, and retry outside a transaction.
-    if error.code == "TransactionStartFailed", error.message.hasSuffix("an implicit transaction") {
+    if error.reason == .needsImplicitTransaction {
       return "Neo.DatabaseError.Transaction.TransactionStartFailed"
     }
     if let found = classes.first(where: { $0.names.contains(error.code) }) {
       return "\(found.prefix).\(error.code)"
     }
-    if error.code == "ProcedureError", error.message.hasPrefix("There is no procedure") {
+    if error.reason == .unknownProcedure {
       return "Neo.ClientError.Procedure.ProcedureNotFound"
     }
     if let other = renamedCodes[error.code] { return other }
     switch (error.code, error.category) {
     case ("SchemaRuleNotFound", _):
       return "Neo.ClientError.Schema."
-        + (error.message.contains("constraint") ? "ConstraintNotFound" : "IndexNotFound")
+        + (error.reason == .unknownConstraint ? "ConstraintNotFound" : "IndexNotFound")
     case (_, .device), (_, .corruption): return "Neo.DatabaseError.General.UnknownError"
     default: return "Neo.DatabaseError.Statement.ExecutionFailed"
     }

@@ -8,10 +8,11 @@ extension KeyValueEngine {
     if sessions.count(where: { !$0.isExcess }) >= limit {
       if environment.strictness.isOn { keyspace.statistics.pointee.sessionsRejected += 1 }
       try environment.strictness.refuse(
-        .reply(
+        EngineError.reply(
           "ERR max number of clients reached", .limit,
           hint: "maxclients is \(limit). Share connections through a pool, or raise the limit "
-            + "with CONFIG SET maxclients."))
+            + "with CONFIG SET maxclients."
+        ).because(.tooManyClients))
     }
     session.isExcess = false
   }

@@ -29,19 +29,10 @@ public var keyValueFamily: Family {
     .adding {
       OutcomeSupport(conflictCodes: ["EXECABORT"], routingCodes: ["CROSSSLOT", "MOVED", "ASK"])
     }
-    .adding { memoryLimit }
+    .adding { OwnMemoryLimit(setting: "maxmemory") }
     .adding { shellSupport }
     .adding { faultSupport }
 }
-
-private let memoryLimit = OwnMemoryLimit(
-  setting: "maxmemory",
-  growingCommands: [
-    "set", "setex", "psetex", "setnx", "setrange", "setbit", "mset", "msetnx", "append", "incr",
-    "incrby", "lpush", "rpush", "linsert",
-    "sadd", "hset", "hmset", "hsetnx", "hincrby", "zadd", "zincrby", "xadd", "pfadd", "geoadd",
-    "copy", "restore",
-  ])
 
 private let shellSupport: ShellSupport = {
   var shell = ShellSupport()

@@ -108,12 +108,8 @@ final class RESPHandler: ProtocolHandler {
     case .success(let outcome): write(outcome)
     case .failure(let error):
       // A killed client gets no reply.
-      if error.category == .interrupted, error.message.hasSuffix("CLIENT KILL") {
-        return connection.end()
-      }
-      if error.category == .limit, error.message == "ERR max number of clients reached" {
-        isQuitting = true
-      }
+      if error.reason == .clientKilled { return connection.end() }
+      if error.reason == .tooManyClients { isQuitting = true }
       // A script chooses the first word of its error, which need not be in uppercase.
       let isCoded =
         error.message.prefix { $0.isUppercase }.count > 1

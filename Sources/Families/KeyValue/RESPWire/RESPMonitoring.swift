@@ -68,7 +68,7 @@ private enum CommandText {
     let shownCount =
       switch (names.first, names.last) {
       // An unknown command may be a mistyped AUTH.
-      case _ where error?.message.contains("unknown command") == true: 1
+      case _ where error?.reason == .unknownCommand: 1
       case ("auth", _): 1
       case ("hello", _), ("acl", _): 2
       case ("config", _), ("sentinel", _): 3

@@ -28,13 +28,14 @@ enum QueueManual {
 
   static func unknown(_ name: String) -> EngineError {
     let names = CommandTable.commands.map(\.name)
+    let harmless = CommandTable.commands.filter { !$0.facts.contains(.destroysData) }
     // Users often type a method name without its class prefix.
     let short = ["queue.", "basic.", "exchange."].map { $0 + name.lowercased() }
       .first(where: names.contains)
     return EngineError(
       "usage", .usage, "there is no command '\(name.prefix(60))'",
       hint: short.map { "Did you mean `\($0)`?" }
-        ?? NearestName.hint(name, among: NearestName.nonDestructive(names))
+        ?? NearestName.hint(name, among: harmless.map(\.name))
         ?? "queue.declare, basic.publish, basic.get: \\help queue lists all")
   }
 

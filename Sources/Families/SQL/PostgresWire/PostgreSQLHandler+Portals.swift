@@ -115,7 +115,7 @@ extension PostgreSQLHandler {
             try preparer.text(of: value.span, type: type, isBinary: formats.isBinary(at: index)))
         }
       } catch var error {
-        if error.message == "incorrect binary data format" {
+        if error.reason == .trailingBytes {
           error.message += " in bind parameter \(index + 1)"
         }
         error.context = "unnamed portal parameter $\(index + 1)"

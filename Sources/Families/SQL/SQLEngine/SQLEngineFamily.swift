@@ -9,7 +9,7 @@ public let sqlEngineFamily = Family(
   open: { environment throws(EngineError) in
     do throws(EngineError) { return try SQLEngine(environment: environment) } catch {
       // Recovery reports an index that it could not build as damage, even if Ctrl-C stopped it.
-      let isStopped = environment.interrupt.isSet && error.message.contains("can't be built")
+      let isStopped = environment.interrupt.isSet && error.category == .corruption
       throw isStopped ? .interrupted() : error
     }
   }

@@ -4,7 +4,7 @@ import Topologies
 extension LoadSupport {
   static var postgres: LoadSupport {
     var support = LoadSupport(
-      setup: ["CREATE TABLE load_items (id int PRIMARY KEY, n bigint);"],
+      setup: ["CREATE TABLE IF NOT EXISTS load_items (id int PRIMARY KEY, n bigint);"],
       write: "INSERT INTO load_items VALUES (:key, :n) ON CONFLICT (id) DO UPDATE SET n = :n;",
       read: "SELECT n FROM load_items WHERE id = :key;")
     support.settings = sqlSettings

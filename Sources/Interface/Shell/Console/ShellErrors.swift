@@ -12,7 +12,7 @@ extension EngineError {
   static func unknownCommand(_ name: String, known: [String]) -> EngineError {
     EngineError(
       "usage", .syntax, "there is no command '\\\(name)'",
-      hint: NearestName.hint(name, among: NearestName.nonDestructive(known), prefix: "\\")
+      hint: NearestName.hint(name, among: known, prefix: "\\")
         ?? "`\\help \(name)` searches the help.")
   }
 

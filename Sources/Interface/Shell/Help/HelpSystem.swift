@@ -138,7 +138,7 @@ struct HelpSystem {
     var known: [String] = topics.map(\.name) + workbench.families.flatMap(\.names.aliases)
     known += hooks.glossary().entries.map(\.term)
     let hint: String =
-      NearestName.hint(name, among: NearestName.nonDestructive(known))
+      NearestName.hint(name, among: known)
       ?? "Try other words. \\help lists the main commands."
     return EngineError("reference", .reference, "there is no help on '\(name)'", hint: hint)
   }

@@ -28,7 +28,7 @@ struct CommandAliases {
       let home = owningFamily(of: text, from: family)
     {
       improved.hint =
-        text.utf8.count <= Self.shownSizeBytesMax && !NearestName.isDestructive(text)
+        text.utf8.count <= Self.shownSizeBytesMax && !destroysData(text, in: home)
         ? "That is for \(home.name): `\(home.name) \(text)\(terminator(of: text, in: home))`"
         : "That is for \(home.name): type `\(home.name)` to switch to it."
     }
@@ -87,14 +87,21 @@ struct CommandAliases {
     return found.first { $0.shellSupport.ownsSharedKeywords } ?? found.first
   }
 
+  private func mainSession(of family: Family) -> (any Session)? {
+    workbench.families.firstIndex { $0.name == family.name }.flatMap {
+      try? workbench.hostedSession(family: $0, session: Workbench.mainSession).session
+    }
+  }
+
+  /// Users tend to run whatever a hint suggests, so no hint spells out such a statement.
+  private func destroysData(_ text: String, in family: Family) -> Bool {
+    mainSession(of: family)?.facts(ofText: text)?.contains(.destroysData) == true
+  }
+
   /// The terminator that the text needs in a family: `;` or the empty string.
   private func terminator(of text: String, in family: Family) -> String {
-    guard let index = workbench.families.firstIndex(where: { $0.name == family.name }),
-      let hostedSession = try? workbench.hostedSession(
-        family: index, session: Workbench.mainSession)
-    else { return "" }
     let bytes = Array((text + "\n").utf8)
-    let extent = hostedSession.session.extent(of: bytes.span, isAtEnd: false)
+    let extent = mainSession(of: family)?.extent(of: bytes.span, isAtEnd: false)
     return extent == .incomplete ? ";" : ""
   }
 

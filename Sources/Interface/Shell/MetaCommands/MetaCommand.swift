@@ -63,6 +63,8 @@ struct MetaCommand: Sendable {
   var name: String
   var aliases: [String] = []
   var group: Group
+  /// No hint suggests such a command, because users tend to run whatever a hint suggests.
+  var destroysData = false
   /// The declaration of its parameters, such as `[FAMILY]`; see ``CommandGrammar``.
   var syntax: String = ""
   /// Further forms that only programs send, and that completion does not offer.
@@ -145,7 +147,8 @@ struct MetaCall {
     }
     let name = trimmed.dropFirst().prefix { !$0.isWhitespace }
     guard let command = MetaCommand.named(String(name)) else {
-      throw .unknownCommand(String(name), known: MetaCommand.all.map(\.name))
+      let harmless = MetaCommand.all.filter { !$0.destroysData }
+      throw .unknownCommand(String(name), known: harmless.map(\.name))
     }
     self.command = command
     isLong = name.hasSuffix("+")

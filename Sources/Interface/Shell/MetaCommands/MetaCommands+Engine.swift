@@ -5,7 +5,7 @@ import Workbench
 extension MetaCommand {
   static let engineCommands: [MetaCommand] = [
     MetaCommand(
-      name: "crash", group: .engine, syntax: "[FAMILY]",
+      name: "crash", group: .engine, destroysData: true, syntax: "[FAMILY]",
       summary: "simulate a power failure and show how the database recovers",
       details: [
         "Writes that were not synced to disk are lost, and all of the family's connections are "

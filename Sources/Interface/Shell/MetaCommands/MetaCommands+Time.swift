@@ -88,7 +88,7 @@ extension MetaCommand {
       ]
     ) { (call) throws(EngineError) in try BaselineCommand.run(call) },
     MetaCommand(
-      name: "reset", group: .time, syntax: "[FAMILY]",
+      name: "reset", group: .time, destroysData: true, syntax: "[FAMILY]",
       summary: "delete all of a family's data and close its sessions"
     ) { (call) throws(EngineError) in
       let family = try call.family()

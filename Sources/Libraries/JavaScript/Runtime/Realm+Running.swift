@@ -26,6 +26,14 @@ extension Realm {
     }
   }
 
+  /// Whether a text is a syntactically valid script.
+  public static func parses(_ text: [UInt8], stack: StackMeter) -> Bool {
+    text.withUnsafeBufferPointer { text in
+      var (object, script) = (ScriptParser(text, stack: stack), ScriptParser(text, stack: stack))
+      return (try? script.parseScript()) != nil || (try? object.parseBareObject()) != nil
+    }
+  }
+
   /// The number of scripts that have run, including nested ones.
   public var scriptCount: Int32 { textCount }
 

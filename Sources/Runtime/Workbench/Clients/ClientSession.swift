@@ -137,8 +137,10 @@ public final class ClientSession {
       guard workbench.hasHadSample else { return }
       var offset = 0
       for statement in results.statements {
-        let text = $0[exchange(&offset, with: statement.end)..<statement.end]
-        if statement.hasChangedData { workbench.forgetSamples(removedByWrite: text, in: hosted) }
+        let range = exchange(&offset, with: statement.end)..<statement.end
+        guard statement.hasChangedData else { continue }
+        let text = UnsafeBufferPointer(rebasing: $0[range])
+        workbench.forgetSamples(removedBy: .text(text, .none), in: hosted)
       }
     }
     if results.statements.contains(where: \.hasChangedData) { client.noteReportedChange(at: host) }
@@ -251,7 +253,7 @@ public final class ClientSession {
       }
       if hosted.hasChangedData { client.noteReportedChange(at: host) }
       if workbench.hasHadSample, hosted.hasChangedData {
-        workbench.forgetSamples(removedByWrite: client.lastStatement, in: hosted)
+        workbench.forgetSamples(removedBy: submission, in: hosted)
       }
       guard case .blocked = outcome else { return deliver(.success(outcome), to: take) }
       tracker?.take(.success(outcome), in: hosted)

@@ -1,30 +1,39 @@
 import EngineAPI
 
-/// Detects a password in a statement or command of any family, even if it is mistyped or sent to
-/// the wrong family. A column that is merely named `password` does not count.
+/// Detects a password in text that no parser has accepted: a backslash command, a pasted line of
+/// a tool, or a statement that is mistyped or sent to the wrong family.
 package enum PasswordText {
   package static let placeholder = "(a statement with a password)"
 
-  private static let endings = ["password", "passwd", "pwd", "passphrase", "apikey", "api_key"]
   /// In statements with one of these words, a password may be far from the word `password`.
   private static let distantWords = ["insert", "merge", "role", "user"]
+  /// A command, or nil for any, and the word that its password follows.
+  private static let logins: [(command: Substring?, sign: Substring)] = [
+    ("auth", "auth"), ("hello", "auth"), ("migrate", "auth"), ("migrate", "auth2"),
+    ("acl", "setuser"), ("config", "requirepass"), ("config", "masterauth"), ("login", "login"),
+    ("sentinel", "auth-pass"), ("sentinel", "sentinel-pass"), (nil, "add_user"),
+    (nil, "change_password"), (nil, "authenticate_user"), (nil, "set-initial-password"),
+  ]
   private static let variableParts = ["pass", "pw", "secret", "token"]
   /// After these, `@` names a private copy of a database under `loupe serve`.
   private static let loopbackHosts = ["localhost:", "127.0.0.1:", "[::1]:"]
 
   package static func isIn(_ text: String) -> Bool {
     guard SecretWords.isIn(text) else { return false }
-    if AddressSecret.isIn(text) || hasAmbiguousAddress(text) || wrapsLogin(text) { return true }
+    if isInAddressOrTool(text) || wrapsLogin(text) { return true }
     let bytes = text.utf8.map { (0x41...0x5A).contains($0) ? $0 + 0x20 : $0 }
     let words = bytes.split { !ASCII.isWord($0) }
     func has(_ word: String) -> Bool { words.contains { $0.elementsEqual(word.utf8) } }
-    let mentions = words.filter { word in
-      endings.contains { word.suffix($0.utf8.count).elementsEqual($0.utf8) }
-    }
+    let mentions = words.filter { PasswordField.isName($0) }
     if mentions.contains(where: { hasValue($0, in: bytes) }) { return true }
     let hasLiteral = bytes.contains(UInt8(ascii: "'")) || bytes.contains(UInt8(ascii: "$"))
     if !mentions.isEmpty, hasLiteral, distantWords.contains(where: has) { return true }
-    return (has("curl") || has("rabbitmqadmin")) && hasLoginOption(bytes) || setsSecret(bytes)
+    return setsSecret(bytes)
+  }
+
+  /// Whether an address or a tool's option has a password. That is a secret in any statement.
+  static func isInAddressOrTool(_ text: String) -> Bool {
+    AddressSecret.isIn(text) || hasAmbiguousAddress(text) || ClientTool.hasPassword(in: text)
   }
 
   /// A backslash command without the passwords of its addresses; nil if a password would remain.
@@ -37,14 +46,10 @@ package enum PasswordText {
   /// but a past statement can outlive every session of its family.
   static func isLogin(_ text: String) -> Bool {
     let words = text.lowercased().split { $0.isWhitespace || "'\"".contains($0) }.dropLast()
-    let signs: [Substring] =
-      switch words.first {
-      case "auth", "hello", "migrate": ["auth", "auth2"]
-      case "acl": ["setuser"]
-      case "config", "sentinel": ["requirepass", "masterauth", "auth-pass", "sentinel-pass"]
-      default: ["add_user", "change_password", "authenticate_user"]
+    return text.contains(".auth(")
+      || logins.contains { command, sign in
+        (command == nil || words.first == command) && words.contains(sign)
       }
-    return words.contains(where: signs.contains) || text.contains(".auth(")
   }
 
   /// Whether a backslash command has a login among its arguments, as in `\load 5/s AUTH x`.
@@ -102,14 +107,6 @@ package enum PasswordText {
       return rest.dropFirst(link.utf8.count).first { !ASCII.isSpace($0) } == UInt8(ascii: "'")
     }
     return rest.first.map { "=:'\"$(".utf8.contains($0) } ?? false
-  }
-
-  /// `curl -u ann:x`, `-H 'Authorization: …'`, `rabbitmqadmin -p x`.
-  private static func hasLoginOption(_ bytes: [UInt8]) -> Bool {
-    bytes.split { ASCII.isSpace($0) || "'\"".utf8.contains($0) }.contains { word in
-      ["-u", "--user", "authorization:"].contains { word.starts(with: $0.utf8) }
-        || word.elementsEqual("-p".utf8)
-    }
   }
 
   /// `\set pw x`, also as one line of several.

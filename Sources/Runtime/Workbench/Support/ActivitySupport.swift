@@ -31,6 +31,17 @@ package struct SampleLoad: Sendable {
   }
 }
 
+extension Submission {
+  /// The first bytes, which name the objects that the statement works on.
+  fileprivate var opening: [UInt8] {
+    switch self {
+    case .text(let text, _): Array(text.prefix(256))
+    case .words(let words): Array(words.joined(separator: [0x20]).prefix(256))
+    case .request(let request): Array(request.summary.line.utf8.prefix(256))
+    }
+  }
+}
+
 extension EngineHost {
   var addedSamples: Set<Int> { journal.samples.last?.indexes ?? [] }
 }
@@ -47,28 +58,24 @@ extension Workbench {
   }
 
   /// Forgets a sample that a statement has removed, because the user may then reuse its names. A
-  /// view is too slow for every write, so the statement's words select the samples to check.
+  /// view is too slow for every write, so the statement's facts select the samples to check.
   func forgetSamples(removedBy submission: Submission, in hosted: HostedSession) {
-    guard hosted.hasChangedData, case .text(let bytes, _) = submission else { return }
-    forgetSamples(removedByWrite: bytes, in: hosted)
-  }
-
-  func forgetSamples(removedByWrite bytes: some Collection<UInt8>, in hosted: HostedSession) {
     guard case let added = hosted.host.addedSamples, !added.isEmpty, !hosted.host.isBusy,
       let familyIndex = slots.firstIndex(where: { $0.current === hosted.host }),
       let loads = families[familyIndex].support(ActivitySupport.self)?.sampleLoads
     else { return }
-    let text = bytes.prefix(256).map(ASCII.lowercased)
+    let facts = hosted.session.facts(of: submission) ?? .unknown
+    guard facts.contains(.destroysData) else { return }
+    let text = submission.opening.map(ASCII.lowercased)
     func mentions(_ words: [String]) -> Bool {
       words.contains { word in
         let start = Array(word.utf8)
         return text.indices.contains { text[$0] == start.first && text[$0...].starts(with: start) }
       }
     }
-    let mayRemoveAny = mentions(["drop", "flush", "detach"])
-    guard mayRemoveAny || mentions(["del", "unlink", "rename"]) else { return }
+    let mayRemoveAny = facts.contains(.dropsObject)
     // A view does not show an open transaction's changes.
-    let isUncommitted = mentions(["drop", "rename"]) && hosted.session.restoreStatements == nil
+    let isUncommitted = mayRemoveAny && hosted.session.restoreStatements == nil
     let removed = added.filter { index in
       let isNamed = mentions(loads[index].names)
       if isNamed, isUncommitted { return true }

@@ -20,8 +20,8 @@ extension Workbench {
 
   /// Whether a statement is running that adds data, in a family without a limit of its own.
   public var isAddingData: Bool {
-    guard isExecuting, let host = lastSession?.host else { return false }
-    return host.family.support(OwnMemoryLimit.self) == nil && host.isAddingData
+    guard let executing, let hosted = lastSession else { return false }
+    return hosted.host.family.support(OwnMemoryLimit.self) == nil && hosted.addsData(executing)
   }
 
   /// Whether a cluster's trailing copy has to be rebuilt.

@@ -13,9 +13,9 @@ struct FailureViewModel: ViewModel {
   var hint: String?
   var context: String?
 
-  init(_ statement: [UInt8], _ error: EngineError) {
+  init(_ statement: [UInt8], _ error: EngineError, in session: any Session) {
     // The error can quote a password that is beyond the excerpt.
-    let hasPassword = PasswordText.isIn(String(decoding: statement, as: UTF8.self))
+    let hasPassword = session.hasPassword(in: String(decoding: statement, as: UTF8.self))
     let error = hasPassword ? error.hidingStatement : error
     self.statement =
       hasPassword

@@ -276,7 +276,8 @@ import Testing
   @Test func `statements with passwords are kept out of the history`() {
     let run = ExampleRun()
     for row in Self.statements {
-      #expect(run.session?.isSensitive(row.text) == row.isSensitive, "\(row.text)")
+      let facts = run.session?.facts(ofText: row.text) ?? []
+      #expect(facts.contains(.holdsCredential) == row.isSensitive, "\(row.text)")
     }
   }
 }

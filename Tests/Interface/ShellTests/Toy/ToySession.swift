@@ -179,5 +179,10 @@ final class ToySession: Session, PromptSupport {
     return count > 0 ? [Token(0..<count, .keyword)] : []
   }
 
-  func isSensitive(_ statement: String) -> Bool { statement.contains("secret") }
+  func facts(of submission: Submission) -> StatementFacts? {
+    guard case .text(let text, _) = submission,
+      String(decoding: text, as: UTF8.self).contains("secret")
+    else { return nil }
+    return .holdsCredential
+  }
 }

@@ -62,10 +62,11 @@ extension QueryCompiler {
       readsServers = true
       return procedure
     }
-    throw .procedure(
+    throw EngineError.procedure(
       "There is no procedure with the name `\(call.name)` registered for this database instance"
         + MissingFeature.remark(about: call.name),
-      at: call.span, hint: NearestName.hint(call.name, among: GraphProcedure.all.keys.sorted()))
+      at: call.span, hint: NearestName.hint(call.name, among: GraphProcedure.all.keys.sorted())
+    ).because(.unknownProcedure)
   }
 
   private func yields(of call: ProcedureCall, _ procedure: GraphProcedure) throws(EngineError)

@@ -66,7 +66,8 @@ struct SchemaChange {
     if command.isIdempotent { return ([], .none) }
     throw EngineError(
       "SchemaRuleNotFound", .reference, "No such \(what)\(name.map { " '\($0)'" } ?? "").",
-      hint: name.flatMap { NearestName.hint($0, among: known) })
+      hint: name.flatMap { NearestName.hint($0, among: known) }
+    ).because(command.action == .dropConstraint ? .unknownConstraint : nil)
   }
 
   /// The result when the rule or its name exists already.

@@ -160,7 +160,8 @@ final class GraphTransaction {
       throw EngineError(
         "TransactionStartFailed", .usage,
         "CALL { … } IN TRANSACTIONS can only be executed in an implicit transaction",
-        hint: "Commit or roll back the one that is open.")
+        hint: "Commit or roll back the one that is open."
+      ).because(.needsImplicitTransaction)
     }
     try commitBatchIfAutoCommit()
   }

@@ -236,8 +236,8 @@ extension KeyValueEngine {
   func restart(_ session: KeyValueSession) {
     if session.wait != nil {
       keyspace.waits.remove(session)
-      finish(
-        session, .failure(.reply("ERR the connection was closed by CLIENT KILL", .interrupted)))
+      let error = EngineError.reply("ERR the connection was closed by CLIENT KILL", .interrupted)
+      finish(session, .failure(error.because(.clientKilled)))
     }
     reset(session)
     session.library = ("", "")

@@ -1,8 +1,27 @@
+import EngineAPI
+
 /// Redis's command metadata that a ``Command`` does not need to run. It serves COMMAND INFO and
 /// clients that filter by category.
 ///
 /// **Source:** the replies to COMMAND of redis-server 7.0.15, and of 7.4.7 for newer commands.
 enum CommandTraits {
+  /// The facts of the commands whose flags do not imply them.
+  static let facts: [String: StatementFacts] = {
+    let rows: [(facts: StatementFacts, names: String)] = [
+      (
+        .destroysData,
+        "del unlink getdel hdel xdel ltrim xtrim lrem srem zrem zremrangebylex zremrangebyrank "
+          + "zremrangebyscore lpop rpop spop lmpop zmpop zpopmin zpopmax blpop brpop blmpop "
+          + "bzmpop bzpopmin bzpopmax rename renamenx shutdown reset discard"
+      ),
+      (.dropsObject, "flushall flushdb swapdb"), (.unknown, "eval evalsha fcall"),
+    ]
+    let pairs = rows.flatMap { row in
+      row.names.split(separator: " ").map { (String($0), row.facts) }
+    }
+    return Dictionary(pairs) { first, _ in first }
+  }()
+
   /// Additional flags, in the order in which they are reported after those of ``Command/Flags``.
   static let flags = table([
     (

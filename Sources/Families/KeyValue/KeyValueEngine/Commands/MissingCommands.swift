@@ -50,7 +50,7 @@ enum MissingCommands {
   @inline(never)
   static func explaining(_ error: EngineError, of command: String, _ words: Words) -> EngineError {
     guard let options = newerOptions[command], error.hint == nil,
-      error.message == EngineError.syntax.message || error.message.contains("Invalid stream ID")
+      error.reason == .unexpectedToken
     else { return error }
     // Keys and values are not options.
     let candidates =

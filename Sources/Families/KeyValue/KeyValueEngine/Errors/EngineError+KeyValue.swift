@@ -13,7 +13,7 @@ extension EngineError {
 
   static let wrongType = reply(
     "WRONGTYPE Operation against a key holding the wrong kind of value", .conflict)
-  static let syntax = reply("ERR syntax error", .syntax)
+  static let syntax = reply("ERR syntax error", .syntax).because(.unexpectedToken)
   static let notInteger = reply("ERR value is not an integer or out of range")
   static let notFloat = reply("ERR value is not a valid float")
   static let noSuchKey = reply("ERR no such key", .reference)
@@ -61,9 +61,10 @@ extension EngineError {
     let message = "ERR unknown command '\(name)', with args beginning with: \(arguments)"
     // Clients detect a missing feature by the start of this message, and they never see a hint.
     if let explanation = MissingCommands.explanation(of: name) {
-      return reply("\(message)(\(explanation))", .reference)
+      return reply("\(message)(\(explanation))", .reference).because(.unknownCommand)
     }
     return reply(message, .reference, hint: nearest.map { "Did you mean `\($0.uppercased())`?" })
+      .because(.unknownCommand)
   }
 
   static func unknownSubcommand(_ word: Word, of command: String) -> EngineError {

@@ -3,6 +3,7 @@ import EngineAPI
 /// Stream errors, in Redis 7.0's wording.
 extension EngineError {
   static let invalidStreamID = reply("ERR Invalid stream ID specified as stream command argument")
+    .because(.unexpectedToken)
   static let invalidIntervalStart = reply("ERR invalid start ID for the interval")
   static let invalidIntervalEnd = reply("ERR invalid end ID for the interval")
   static let streamIDTooSmall = reply(

@@ -182,7 +182,8 @@ final class ScriptRuntime {
     if isOwnStep { try engine.logTransaction(of: run.caller, at: now) }
     if case .error(let text) = reply {
       // A script that was stopped by a generic error may have misspelled a command or a variable.
-      throw .reply(text, !succeeded && text.hasPrefix("ERR ") ? .syntax : .usage)
+      throw EngineError.reply(text, !succeeded && text.hasPrefix("ERR ") ? .syntax : .usage)
+        .because(succeeded ? nil : .failedInScript)
     }
     return reply
   }

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Prompt support: syntax hints, and detection of statements to keep out of the history.
+/// Prompt support: syntax hints and listings.
 ///
 /// Completion is in `KeyValueSession+Completion.swift`, and highlighting in
 /// `PromptTokenizer.swift`.
@@ -22,51 +22,6 @@ extension KeyValueSession {
   func tokens(in text: String) -> [Token] {
     var text = text
     return text.withUTF8 { PromptTokenizer.tokens(in: Word($0)) }
-  }
-
-  /// Whether any line of a statement contains a password, by redis-cli's rules. Invalid or
-  /// incomplete commands count too.
-  func isSensitive(_ statement: String) -> Bool {
-    var statement = statement
-    return statement.withUTF8 { buffer in
-      let lines = Self.lines(of: Word(buffer))
-      if buffer.first == UInt8(ascii: "*") {
-        // In RESP, each word is on its own line, after a length line.
-        let words = lines.joined().filter { !$0.hasPrefix("$") && !$0.hasPrefix("*") }
-        return Self.isSensitive(words[...])
-      }
-      return lines.contains { Self.isSensitive($0[...]) }
-    }
-  }
-
-  /// The lowercased words of each line.
-  private static func lines(of text: Word) -> [[String]] {
-    var lines: [[String]] = []
-    var start = 0
-    while start < text.count {
-      let end = ByteSearch.firstIndex(of: 0x0A, in: text, from: start) ?? text.count
-      lines.append(
-        PromptWord.all(in: text, line: start..<end).map {
-          String(decoding: $0.content(in: text), as: UTF8.self).lowercased()
-        })
-      start = end + 1
-    }
-    return lines
-  }
-
-  private static func isSensitive(_ words: ArraySlice<String>) -> Bool {
-    guard let name = words.first, words.count > 1 else { return false }
-    let arguments = words.dropFirst()
-    switch name {
-    case "auth": return true
-    case "hello": return arguments.contains("auth")
-    case "acl": return arguments.first == "setuser" || arguments.first == "deluser"
-    case "config":
-      let secrets = ["requirepass", "masterauth", "masteruser"]
-      return arguments.first == "set" && arguments.contains { secrets.contains($0) }
-    case "migrate": return arguments.contains("auth") || arguments.contains("auth2")
-    default: return false
-    }
   }
 
   // MARK: - Hints

@@ -18,7 +18,7 @@ extension ControlTool {
       return .rows(DefinitionsFile.rows(call.broker))
     },
     Subcommand(
-      name: "import_definitions", wordCount: 0, syntax: "[JSON]",
+      name: "import_definitions", facts: .addsData, wordCount: 0, syntax: "[JSON]",
       summary: "Imports a definitions.json file. Existing objects are kept.",
       optionalCount: 1, options: [definitionsFormat]
     ) { (call) throws(EngineError) in

@@ -4,7 +4,7 @@ extension ControlTool {
   /// The subcommands that purge and delete queues, and close a connection.
   static let queueSubcommands: [Subcommand] = [
     Subcommand(
-      name: "purge_queue", wordCount: 1, syntax: "[-p VHOST] QUEUE",
+      name: "purge_queue", facts: .destroysData, wordCount: 1, syntax: "[-p VHOST] QUEUE",
       summary: "Deletes a queue's ready messages; unacknowledged messages are kept."
     ) { (call) throws(EngineError) in
       let host = try call.host()
@@ -12,7 +12,8 @@ extension ControlTool {
       return .tag("Purging queue '\(call.words[0])' in vhost '\(host.name)' ...", notices: [])
     },
     Subcommand(
-      name: "delete_queue", wordCount: 1, syntax: "[-p VHOST] QUEUE [--if-empty] [--if-unused]",
+      name: "delete_queue", facts: .dropsObject, wordCount: 1,
+      syntax: "[-p VHOST] QUEUE [--if-empty] [--if-unused]",
       summary: "Deletes a queue and its messages.",
       options: [ToolOption("--if-empty", "-e", .flag), ToolOption("--if-unused", "-u", .flag)]
     ) { (call) throws(EngineError) in

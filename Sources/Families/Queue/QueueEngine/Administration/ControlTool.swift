@@ -7,6 +7,7 @@ enum ControlTool {
   /// A subcommand's definition and implementation.
   struct Subcommand: Sendable {
     var name: String
+    var facts: StatementFacts = []
     /// The number of required arguments.
     var wordCount: Int
     var syntax: String
@@ -115,10 +116,11 @@ enum ControlTool {
       return EngineError(
         "unsupported", .unsupported, "'\(name)' needs a cluster, but this broker is a single node")
     }
+    let harmless = subcommands.filter { !$0.facts.contains(.destroysData) }
     return .usage(
       "rabbitmqctl has no command '\(name)'",
       hint: NearestName.hint(
-        name, among: NearestName.nonDestructive(subcommands.map(\.name)), prefix: "rabbitmqctl "))
+        name, among: harmless.map(\.name), prefix: "rabbitmqctl "))
   }
 
   static func refused(_ message: String, hint: String? = nil) -> EngineError {
@@ -201,7 +203,7 @@ extension ControlTool {
   /// The subcommands that manage users.
   private static let userSubcommands: [Subcommand] = [
     Subcommand(
-      name: "add_user", wordCount: 1, syntax: "USER [PASSWORD]",
+      name: "add_user", facts: .holdsCredential, wordCount: 1, syntax: "USER [PASSWORD]",
       summary: "Creates a user. Permissions are set separately.", optionalCount: 1
     ) { (call) throws(EngineError) in
       let name = call.words[0]
@@ -224,7 +226,7 @@ extension ControlTool {
       return .tag("Deleting user \"\(user.name)\" ...", notices: [])
     },
     Subcommand(
-      name: "change_password", wordCount: 2, syntax: "USER PASSWORD",
+      name: "change_password", facts: .holdsCredential, wordCount: 2, syntax: "USER PASSWORD",
       summary: "Changes a user's password."
     ) { (call) throws(EngineError) in
       let user = try call.user(call.words[0])
@@ -244,7 +246,7 @@ extension ControlTool {
       return .tag("Clearing password for user \"\(user.name)\" ...", notices: [])
     },
     Subcommand(
-      name: "authenticate_user", wordCount: 2, syntax: "USER PASSWORD",
+      name: "authenticate_user", facts: .holdsCredential, wordCount: 2, syntax: "USER PASSWORD",
       summary: "Checks a user's password."
     ) { (call) throws(EngineError) in
       guard let user = call.broker.metadata.users[call.words[0]],
@@ -299,7 +301,7 @@ extension ControlTool {
       return .tag("Adding vhost \"\(name)\" ...", notices: [])
     },
     Subcommand(
-      name: "delete_vhost", wordCount: 1, syntax: "VHOST",
+      name: "delete_vhost", facts: .dropsObject, wordCount: 1, syntax: "VHOST",
       summary: "Removes a virtual host and everything in it."
     ) { (call) throws(EngineError) in
       guard let host = call.broker.metadata.hosts[call.words[0]] else {

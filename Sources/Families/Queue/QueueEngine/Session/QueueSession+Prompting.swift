@@ -153,13 +153,6 @@ extension QueueSession: PromptSupport {
     }
     return tokens
   }
-
-  func isSensitive(_ statement: String) -> Bool {
-    let words = statement.lowercased()
-    return words.contains("password=") || words.contains("--password")
-      || words.contains(AdminTool.name) && words.contains(" -p")
-      || ["add_user", "change_password", "authenticate_user"].contains { words.contains($0) }
-  }
 }
 
 /// Import and export of definitions files.

@@ -260,7 +260,8 @@ final class GatewayConnection: ClusterConnection {
     let timeout = Int(gateway.statementTimeoutMilliseconds) * Ticks.millisecond
     guard timeout > 0 else { return }
     ifStillWaiting(after: attempt.start + timeout - cluster.network.now) {
-      $0.request?.fail(Self.canceled(.queryCanceled, by: "statement timeout"))
+      $0.request?.fail(
+        Self.canceled(.queryCanceled, by: "statement timeout").because(.statementTimeout))
     }
   }
 
@@ -268,7 +269,7 @@ final class GatewayConnection: ClusterConnection {
     guard gateway.lockTimeoutMilliseconds > 0 else { return }
     ifStillWaiting(after: Int(gateway.lockTimeoutMilliseconds) * Ticks.millisecond) {
       guard $0.current?.waitsFor != nil else { return $0.scheduleLockTimeout() }
-      $0.request?.fail(Self.canceled(.lockNotAvailable, by: "lock timeout"))
+      $0.request?.fail(Self.canceled(.lockNotAvailable, by: "lock timeout").because(.lockTimeout))
     }
   }
 

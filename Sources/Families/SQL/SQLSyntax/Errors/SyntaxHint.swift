@@ -2,6 +2,11 @@ import EngineAPI
 
 /// Adds a hint to a syntax error: the keyword that was meant, or the version that has the syntax.
 enum SyntaxHint {
+  /// These are never suggested, because users tend to run whatever a hint suggests.
+  private static let destructive: [Keyword] = [
+    .delete, .drop, .truncate, .reset, .discard, .rollback, .abort,
+  ]
+
   /// Adds a hint if the word at the error, or the one before it, looks like a misspelling of an
   /// expected keyword.
   static func improved(
@@ -14,11 +19,11 @@ enum SyntaxHint {
       improved.hint = hint
       return improved
     }
-    guard error.hint == nil, error.message.hasPrefix("syntax error") else { return error }
+    guard error.hint == nil, error.reason == .unexpectedToken else { return error }
     for word in [parser.token, parser.previous] where word.kind == .identifier {
       let written = parser.lexer.name(word)
       let keywords = expected(at: word.start, in: text)
-      guard let near = NearestName.find(written, among: NearestName.nonDestructive(keywords)) else {
+      guard let near = NearestName.find(written, among: keywords) else {
         continue
       }
       var improved = error
@@ -32,7 +37,8 @@ enum SyntaxHint {
   private static func expected(
     at offset: Int32, in text: UnsafeBufferPointer<UInt8>
   ) -> [String] {
-    Expectations.collect(in: text, at: offset).keywords.map(\.spelling)
+    Expectations.collect(in: text, at: offset).keywords.filter { !destructive.contains($0) }
+      .map(\.spelling)
   }
 }
 

@@ -128,7 +128,8 @@ struct Parser {
 
   /// Returns a syntax error at the current token.
   func unexpected() -> EngineError {
-    .syntax(token.lexicalError ?? "syntax error", near: token.span, lexer)
+    EngineError.syntax(token.lexicalError ?? "syntax error", near: token.span, lexer)
+      .because(token.lexicalError == nil ? .unexpectedToken : nil)
   }
 
   /// Enters a nesting level and checks the depth limit. Balanced by ``leave()``.

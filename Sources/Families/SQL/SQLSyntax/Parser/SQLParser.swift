@@ -72,3 +72,15 @@ public enum SQLParser {
     }
   }
 }
+
+extension SQLParser {
+  /// The table of a leading INSERT or COPY. It reads only the first tokens.
+  public static func filledTable(in text: String) -> QualifiedName? {
+    var text = text
+    return text.withUTF8 { bytes in
+      var parser = Parser(bytes)
+      guard parser.take(.insert) && parser.take(.into) || parser.take(.copy) else { return nil }
+      return try? parser.qualifiedName()
+    }
+  }
+}

@@ -4,6 +4,7 @@ import EngineAPI
 struct Command: Sendable {
   /// The dotted name, such as `topic.create`. Users can type a space instead of the dot.
   var name: String
+  var facts: StatementFacts = []
   /// The argument syntax shown in help: `NAME [partitions=N]`.
   var syntax = ""
   var summary: String

@@ -59,7 +59,7 @@ struct CommandTable: Sendable {
         hint: NearestName.hint(whole, among: names) ?? "There are: "
           + names.map { $0.dropFirst(typed.count + 1) }.joined(separator: ", "))
     }
-    let harmless = NearestName.nonDestructive(visible.map(\.displayName))
+    let harmless = visible.filter { !$0.facts.contains(.destroysData) }.map(\.displayName)
     return .kafka(
       "UnknownCommandException", .syntax, "there is no command '\(typed.prefix(60))'",
       hint: NearestName.hint(typed, among: harmless) ?? "`\\help` lists the commands")

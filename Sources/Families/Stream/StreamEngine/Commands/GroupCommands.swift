@@ -32,10 +32,11 @@ enum GroupCommands {
       flags: ["to-earliest", "to-latest", "to-current", "dry-run"],
       repeatable: ["topic"], wordCount: 1...1, run: resetOffsets),
     Command(
-      name: "group.delete", syntax: "NAME", summary: "Deletes a group that has no members.",
+      name: "group.delete", facts: .destroysData, syntax: "NAME",
+      summary: "Deletes a group that has no members.",
       group: "groups", wordCount: 1...1, run: delete),
     Command(
-      name: "group.delete-offsets", syntax: "NAME topic=TOPIC",
+      name: "group.delete-offsets", facts: .destroysData, syntax: "NAME topic=TOPIC",
       summary: "Deletes a group's committed offsets for a topic.", group: "groups",
       options: ["topic"],
       repeatable: ["topic"], wordCount: 1...1, run: deleteOffsets),

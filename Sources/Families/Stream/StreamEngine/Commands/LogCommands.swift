@@ -19,7 +19,7 @@ enum LogCommands {
       summary: "Lists a partition's record batches as they are stored.", group: "logs",
       options: ["from", "max"], wordCount: 1...1, run: dump),
     Command(
-      name: "log.append",
+      name: "log.append", facts: .addsData,
       syntax:
         "TOPIC/PARTITION producer_id=N producer_epoch=N base_sequence=N count=N [transactional]",
       summary: "Appends a batch with the given producer ID, epoch and sequence number.",
@@ -53,11 +53,11 @@ enum LogCommands {
       group: "logs",
       wordCount: 1...1, run: compact),
     Command(
-      name: "log.delete-records", syntax: "TOPIC/PARTITION before=OFFSET",
+      name: "log.delete-records", facts: .destroysData, syntax: "TOPIC/PARTITION before=OFFSET",
       summary: "Deletes the records before an offset by advancing the log start offset.",
       group: "logs", options: ["before"], wordCount: 1...1, run: deleteRecords),
     Command(
-      name: "log.clean-by-retention", syntax: "TOPIC/PARTITION",
+      name: "log.clean-by-retention", facts: .destroysData, syntax: "TOPIC/PARTITION",
       summary: "Deletes the segments that exceed the retention time or size.", group: "logs",
       wordCount: 1...1,
       run: { (call) throws(EngineError) in

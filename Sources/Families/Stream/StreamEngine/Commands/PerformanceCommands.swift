@@ -7,7 +7,8 @@ enum PerformanceCommands {
 
   static let all: [Command] = [
     Command(
-      name: "perf.produce", syntax: "TOPIC records=N [size=BYTES] [acks=1] [batch.size=N]",
+      name: "perf.produce", facts: .addsData,
+      syntax: "TOPIC records=N [size=BYTES] [acks=1] [batch.size=N]",
       summary: "Produces records as fast as possible and reports the throughput.",
       group: "performance", options: ["records", "size"],
       settings: ProduceCommands.settings, wordCount: 1...1, run: produce),

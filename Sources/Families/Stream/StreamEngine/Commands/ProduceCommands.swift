@@ -12,7 +12,7 @@ enum ProduceCommands {
 
   static let all: [Command] = [
     Command(
-      name: "produce",
+      name: "produce", facts: .addsData,
       syntax: "TOPIC [key=K] [partition=N] [header.NAME=V] [timestamp=MS] [count=N] [VALUE]",
       summary:
         "Sends a record, or a tombstone if there is no value. The key's hash selects the "
@@ -43,7 +43,8 @@ enum ProduceCommands {
 
   /// Produces alternating keys and values, where an empty key means none. Used to import files.
   private static let produceRows = Command(
-    name: "produce-rows", summary: "", group: "producing", hasNoOptions: true, isHidden: true,
+    name: "produce-rows", facts: .addsData, summary: "", group: "producing", hasNoOptions: true,
+    isHidden: true,
     run: { (call) throws(EngineError) in
       let topic = try call.topic()
       let words = call.arguments.words.dropFirst()

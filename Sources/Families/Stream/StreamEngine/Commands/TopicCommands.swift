@@ -7,7 +7,7 @@ enum TopicCommands {
 
   static let all: [Command] = [
     Command(
-      name: "topic.create",
+      name: "topic.create", facts: .addsData,
       syntax: "NAME [partitions=N] [SETTING=VALUE …]",
       summary: "Creates a topic, with settings such as `cleanup.policy` and `retention.ms`.",
       group: "topics", options: ["partitions", replicationFactor, replicaAssignment],
@@ -28,7 +28,8 @@ enum TopicCommands {
       wordCount: 1...1,
       run: alter),
     Command(
-      name: "topic.delete", syntax: "NAME", summary: "Deletes a topic and all of its records.",
+      name: "topic.delete", facts: .dropsObject, syntax: "NAME",
+      summary: "Deletes a topic and all of its records.",
       group: "topics", flags: ["if-exists"], wordCount: 1...1,
       run: delete),
   ]

@@ -28,10 +28,12 @@ enum TransactionCommands {
       name: "transaction.commit", summary: "Commits the open transaction.", group: "transactions",
       wordCount: 0...0, run: { (call) throws(EngineError) in try end(call, isCommit: true) }),
     Command(
-      name: "transaction.abort", summary: "Aborts the open transaction.", group: "transactions",
+      name: "transaction.abort", facts: .destroysData, summary: "Aborts the open transaction.",
+      group: "transactions",
       wordCount: 0...0, run: { (call) throws(EngineError) in try end(call, isCommit: false) }),
     Command(
-      name: "abort", summary: "The same as `transaction abort`.", group: "transactions",
+      name: "abort", facts: .destroysData, summary: "The same as `transaction abort`.",
+      group: "transactions",
       wordCount: 0...0, run: { (call) throws(EngineError) in try end(call, isCommit: false) }),
     Command(
       name: "transaction.end", syntax: "producer_id=N producer_epoch=N type=COMMIT|ABORT",

@@ -19,7 +19,7 @@ struct FailureViewModel: ViewModel {
         + "memory; tombstones stop counting after gc_grace_seconds"
     case "Unavailable":
       "the statement did not run, because its consistency level needs more replicas than are up"
-    case _ where failure.message == "Batch too large":
+    case _ where failure.reason == .batchTooLarge:
       "the batch exceeds batch_size_fail_threshold_in_kb, so nothing was written"
     default: nil
     }

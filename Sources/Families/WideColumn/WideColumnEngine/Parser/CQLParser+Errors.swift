@@ -54,7 +54,8 @@ extension CQLParser {
       return "\(written) is a reserved word; as a name it needs double quotes."
     }
     guard !candidates.contains(written) else { return nil }
-    return NearestName.find(written, among: NearestName.nonDestructive(candidates)).map {
+    let harmless = candidates.filter { !Self.destructiveWords.contains($0) }
+    return NearestName.find(written, among: harmless).map {
       "Did you mean \($0)?"
     }
   }

@@ -115,6 +115,9 @@ struct CQLParser {
     "TRUNCATE", "UPDATE", "USE",
   ]
 
+  /// These are never suggested, because users tend to run whatever a hint suggests.
+  static let destructiveWords = ["DELETE", "DROP", "TRUNCATE"]
+
   /// Accepts a role or permission statement without parsing the rest of its text.
   mutating func authorization(_ name: String) -> Statement {
     position = tokens.count - 1

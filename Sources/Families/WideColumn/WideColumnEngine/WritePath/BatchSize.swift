@@ -52,7 +52,8 @@ enum BatchSize {
     throw EngineError(
       "InvalidRequestException", .limit, "Batch too large",
       hint: "It writes \(sizeBytes) bytes to \(partitions.count) partitions, and the limit is"
-        + " \(bytesMax >> 10) KiB. Send the statements separately, or one batch per partition.")
+        + " \(bytesMax >> 10) KiB. Send the statements separately, or one batch per partition."
+    ).because(.batchTooLarge)
   }
 
   private static func text(_ sizeBytes: Int) -> String {

@@ -152,8 +152,7 @@ struct LoadExperiment {
       let text = LoadDefinition.filling(statement, with: [("replicas", replicas)])
       do throws(EngineError) { _ = try host.execute(text.span, in: hosted) } catch {
         if error.category == .interrupted { throw error }
-        // An earlier load may have run the same setup.
-        if !error.message.contains("already exists") { failure = failure ?? error.message }
+        failure = failure ?? error.message
       }
     }
     if hosted.isWaiting { failure = failure ?? "it is blocked" }

@@ -68,10 +68,6 @@ extension DocumentSession: PromptSupport {
     let page = pages.first { $0.group == type?.group } ?? pages.first
     return page.map { String($0.syntax.dropFirst()) }
   }
-
-  func isSensitive(_ statement: String) -> Bool {
-    ["createUser", "updateUser", "changeUserPassword", ".auth("].contains { statement.contains($0) }
-  }
 }
 
 extension ScriptToken {

@@ -140,7 +140,7 @@ final class RedisConnection: ClusterConnection {
       return false
     }
     // A script that gets such an error may already have written.
-    guard !error.message.contains(" script: ") else { return false }
+    guard error.reason != .failedInScript else { return false }
     if error.code == "CLUSTERDOWN" { return retryLater(attempt) }
     guard error.code == "MOVED" || error.code == "ASK",
       let endpoint = error.message.split(separator: " ").last,

@@ -37,7 +37,7 @@ struct Refusal: Equatable, Sendable {
     case .uniqueViolation, .checkViolation, .foreignKeyViolation, .exclusionViolation:
       self = Self.constraint(error, names, key, session) ?? Self.other
     case .undefinedTable
-    where error.message.hasPrefix("relation") && names.first?.contains(".") == false:
+    where error.reason == .unknownTable && names.first?.contains(".") == false:
       self = Refusal(
         "the statement failed because relation \(names[0]) does not exist",
         .statements(["CREATE TABLE \(Deparser.quoted(names[0])) ()"]), names: [names[0]])
@@ -57,7 +57,7 @@ struct Refusal: Equatable, Sendable {
       self = Refusal(
         "the statement was canceled to break a deadlock; retry the transaction",
         .statements([]))
-    case .lockNotAvailable where error.message.contains("timeout"):
+    case .lockNotAvailable where error.reason == .lockTimeout:
       self = Refusal(
         "lock_timeout (\(session.setting("lock_timeout") ?? "")) expired; without it, the "
           + "statement would keep waiting", .disableTimeout("lock_timeout"))
@@ -67,7 +67,7 @@ struct Refusal: Equatable, Sendable {
         .statements([])
       )
     case .queryCanceled
-    where error.message.contains("statement timeout") && session.recorder.last.hasWaited:
+    where error.reason == .statementTimeout && session.recorder.last.hasWaited:
       self = Refusal(
         "statement_timeout (\(session.setting("statement_timeout") ?? "")) expired; without "
           + "it, the statement would keep waiting", .disableTimeout("statement_timeout"))
@@ -155,7 +155,7 @@ struct Refusal: Equatable, Sendable {
       return "\(name) rejected the row because it violates \(definition)"
     case .foreignKey(let reference):
       let parent = session.catalog.relation(reference.target)?.name ?? "its table"
-      if error.message.hasPrefix("insert") {
+      if error.reason == .missingParent {
         return "foreign key \(name) rejected the row because \(parent) has no row with \(key)"
       }
       return

@@ -38,8 +38,10 @@ extension EngineError {
   }
 
   static let lockTimeout = EngineError.sql(
-    .lockNotAvailable, "canceling statement due to lock timeout")
+    .lockNotAvailable, "canceling statement due to lock timeout"
+  ).because(.lockTimeout)
 
   static let statementTimeout = EngineError.sql(
-    .queryCanceled, "canceling statement due to statement timeout")
+    .queryCanceled, "canceling statement due to statement timeout"
+  ).because(.statementTimeout)
 }

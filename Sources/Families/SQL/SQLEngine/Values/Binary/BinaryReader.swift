@@ -25,7 +25,8 @@ struct BinaryReader {
   {
     let value = try read(type, &context)
     guard offset == end else {
-      throw .sql(.invalidBinaryRepresentation, "incorrect binary data format")
+      throw EngineError.sql(.invalidBinaryRepresentation, "incorrect binary data format")
+        .because(.trailingBytes)
     }
     return value
   }

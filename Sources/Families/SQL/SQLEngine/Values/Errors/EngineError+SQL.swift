@@ -24,7 +24,8 @@ extension EngineError {
   static func undefinedTable(_ name: String, at span: SyntaxSpan, hint: String? = nil)
     -> EngineError
   {
-    .sql(.undefinedTable, "relation \"\(name)\" does not exist", at: span, hint: hint)
+    sql(.undefinedTable, "relation \"\(name)\" does not exist", at: span, hint: hint)
+      .because(.unknownTable)
   }
 
   static func missingFromEntry(_ name: String, at span: SyntaxSpan, hint: String? = nil)

@@ -30,7 +30,8 @@ enum RegistryNames {
     switch type {
     case .regclass:
       guard let id = try context.catalog.relationID(named: name) else {
-        throw .sql(.undefinedTable, "relation \"\(name)\" does not exist")
+        throw EngineError.sql(.undefinedTable, "relation \"\(name)\" does not exist")
+          .because(.unknownTable)
       }
       return Int64(id)
     case .regtype:

@@ -36,7 +36,8 @@ extension EngineError {
   static func stopped(_ stop: StatementBudget.Stop) -> EngineError {
     switch stop {
     case .interrupted(.request): .sql(.queryCanceled, "canceling statement due to user request")
-    case .interrupted: .sql(.queryCanceled, "canceling statement due to statement timeout")
+    case .interrupted:
+      sql(.queryCanceled, "canceling statement due to statement timeout").because(.statementTimeout)
     case .memory(let wantedBytes, let freeBytes):
       .sql(
         .outOfMemory, "out of memory",

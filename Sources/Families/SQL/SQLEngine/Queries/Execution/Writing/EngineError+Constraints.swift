@@ -50,7 +50,8 @@ extension EngineError {
       .foreignKeyViolation,
       "insert or update on table \"\(table.name)\" violates foreign key constraint \"\(name)\"",
       detail: detail
-    ).about(table, in: session, constraint: name).with([.routine: "ri_ReportViolation"])
+    ).about(table, in: session, constraint: name).with([.routine: "ri_ReportViolation"]).because(
+      .missingParent)
   }
 
   /// The fields name the referencing table, which has the constraint.
