@@ -1,4 +1,5 @@
 import EngineAPI
+import EngineHost
 import ServerKit
 import Testing
 import Workbench
@@ -85,7 +86,9 @@ struct StatementFactsTests {
     "sql SET app.api_key TO 'Sesame';", "sql SELECT 1; -- password: Sesame",
     "cql INSERT INTO t (id, password) VALUES (1, 'Sesame');", "cql LOGIN ann 'Sesame'",
     "cql USE k; login ann Sesame", "cql CREATE USER ann WITH PASSWORD 'Sesame';",
-    "sql LOGIN ann 'Sesame'", "cypher CREATE (:User {password: 'Sesame'});",
+    "cqlsh db -u ann -p Sesame", "mongosh -u ann -p Sesame", "mongo shop -pSesame",
+    "cql UPDATE t SET old_password = 'Sesame' WHERE id = 1;", "sql LOGIN ann 'Sesame'",
+    "cypher CREATE (:User {password: 'Sesame'});",
     "cypher :param password => 'Sesame'", "doc db.users.find({password: {$eq: 'Sesame'}})",
     "doc db.runCommand({createUser: 'ann', pwd: secret})", "doc user['password'] = 'Sesame'",
     #"search POST /u/_doc {"password": "Sesame"}"#, "kv HSET user:1 password Sesame",
@@ -97,7 +100,7 @@ struct StatementFactsTests {
     "redis-cli -a Sesame PING", "valkey-cli --pass Sesame", "redis-cli -h db AUTH Sesame",
     "REDISCLI_AUTH=Sesame redis-cli", "docker exec -it db /usr/bin/redis-cli -a Sesame",
     "mongosh -u ann -p Sesame", "mongodump -pSesame", "cqlsh db -u ann -p Sesame",
-    "cqlsh -e \"LOGIN ann 'Sesame'\"", "nodetool -u ann -pw Sesame status", "mysql -pSesame",
+    "cqlsh -e \"LOGIN ann 'Sesame'\"", "nodetool -u ann -pw Sesame status", "mysql -u ann -pSesame",
     "cypher-shell -u neo4j \\\n  -p Sesame", "curl -su ann:Sesame db/", "PGPASSWORD=Sesame psql",
     "kcat -X sasl.password=Sesame -L", "neo4j-admin dbms set-initial-password Sesame",
   ]

@@ -31,6 +31,19 @@ enum ClientTool {
     }
   }
 
+  /// Whether a text starts like a tool's arguments with `-p` and something other than a port. The
+  /// tool's name may be missing, because `cqlsh` and `mongosh` also route a line to their family.
+  static func hasPasswordOption(_ text: String) -> Bool {
+    let opening = text.utf8.prefix(256)
+    guard opening.contains(UInt8(ascii: "-")) else { return false }
+    let words = opening.split(whereSeparator: ASCII.isSpace)
+    return words.indices.contains { index in
+      guard words[index].starts(with: "-p".utf8) else { return false }
+      let value = words[index].count > 2 ? words[index].dropFirst(2) : words[(index + 1)...].first
+      return value?.allSatisfy(ASCII.isDigit) == false
+    }
+  }
+
   private static func name(of word: Substring) -> Substring {
     word.split(separator: "/").last ?? word
   }

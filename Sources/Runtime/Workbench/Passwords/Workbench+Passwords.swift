@@ -4,8 +4,13 @@ import EngineHost
 extension Session {
   /// Whether statements have a password, which must not be written to a file.
   package func hasPassword(in text: String) -> Bool {
+    if rejectsToolArguments(text) { return true }
     guard mayHoldCredential(text) else { return false }
     return statesPassword(in: text) ?? (PasswordText.isIn(text) || PasswordText.isLogin(text))
+  }
+
+  fileprivate func rejectsToolArguments(_ text: String) -> Bool {
+    ClientTool.hasPasswordOption(text) && facts(ofText: text) == nil
   }
 
   /// Whether the family's parser finds a password; nil if it finds none, but rejects a statement.
@@ -39,6 +44,9 @@ extension Workbench {
   /// A statement or command for display, or a placeholder if it has a password. It may belong to
   /// any family and begin with a session's label. Call this before shortening the text.
   package func hidingPassword(_ text: String) -> String {
+    if ClientTool.hasPasswordOption(text), ClientTool.hasPassword(in: text) {
+      return PasswordText.placeholder
+    }
     let first = text.prefix { $0 != " " }
     let hasLabel = !first.allSatisfy(\.isLetter) || families.index(named: String(first)) != nil
     let isCommand = first.hasPrefix("\\")
@@ -69,12 +77,14 @@ extension Workbench {
 
   /// Whether typed lines have a password. Each may be a command or be addressed to any family.
   package func hasPassword(inLines text: String) -> Bool {
+    if SecretWords.isIn(text), ClientTool.hasPassword(in: text) { return true }
     var session: (any Session)?
     var statement = ""
     // The current session is opened only if a line is for it.
     func holdsPassword() -> Bool {
       guard !statement.isEmpty else { return false }
       guard let reader = session ?? currentReader?.session else { return PasswordText.isIn(text) }
+      if reader.rejectsToolArguments(statement) { return true }
       guard reader.mayHoldCredential(statement) || SecretWords.isIn(text) else { return false }
       return reader.statesPassword(in: statement) ?? PasswordText.isIn(text)
     }

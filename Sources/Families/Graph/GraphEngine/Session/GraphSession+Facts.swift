@@ -8,10 +8,21 @@ extension GraphSession {
       var text = Array(bytes)
       _ = StatementFiles(takenFrom: &text)
       let facts = ShellCommand(text) == nil ? Self.facts(ofQuery: text) : []
-      return facts?.holdingCredential(if: PasswordField.hasValue(in: text, lexer: tokens))
+      return facts?.holdingCredential(if: PasswordField.hasValue(in: text, lexer: Self.words))
     case .words(let words): return words.first.flatMap(Self.facts)
     case .request(let request):
       return (request as? CypherRequest).flatMap { Self.facts(ofQuery: $0.query) }
+    }
+  }
+
+  /// Unlike the highlighted tokens, these include the names of properties.
+  private static func words(in text: String) -> [Token] {
+    CypherLexer.tokensSoFar(of: Array(text.utf8)).compactMap { token in
+      switch token.kind {
+      case .text: Token(token.start..<token.end, .string)
+      case .name, .quotedName: Token(token.start..<token.end, .identifier)
+      default: nil
+      }
     }
   }
 
