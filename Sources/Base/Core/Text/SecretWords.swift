@@ -8,8 +8,9 @@ public enum SecretWords {
   private static var words: StaticString {
     """
     pass. password passw passphrase pwd auth. authorization authenticate_user add_user apikey \
-    api_key createuser curl rabbitmqadmin secret setuser updateuser :// \\set ^login. -cli. -benchmark \
-    -pw. -shell. cqlsh mongo. mongosh mongodump mongorestore mongoimport mongoexport\u{20}
+    api_key createuser curl rabbitmqadmin secret setuser updateuser :// \\set ^login. \
+    -cli. -benchmark -pw. -shell. cqlsh mongo. mongosh mongodump mongorestore mongoimport \
+    mongoexport\u{20}
     """
   }
 

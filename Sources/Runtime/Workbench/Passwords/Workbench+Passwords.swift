@@ -53,16 +53,16 @@ extension Workbench {
     let statements = hasLabel ? [text, String(text[first.endIndex...].dropFirst())] : [text]
     let sessions = activeHosts.filter(\.areSessionsReadable)
       .compactMap(\.hostedSessions.first?.session)
-    let answers = statements.flatMap { statement in
+    let findings = statements.flatMap { statement in
       sessions.filter { $0.mayHoldCredential(statement) }
         .compactMap { $0.statesPassword(in: statement) }
     }
     let isGuessed =
-      (answers.isEmpty || isCommand)
+      (findings.isEmpty || isCommand)
       && statements.contains {
         SecretWords.isIn($0) && (PasswordText.isIn($0) || PasswordText.isLogin($0))
       }
-    return isGuessed || answers.contains(true) ? PasswordText.placeholder : text
+    return isGuessed || findings.contains(true) ? PasswordText.placeholder : text
   }
 
   /// Whether ``hidingPassword(_:)`` hides the text, or already has.
