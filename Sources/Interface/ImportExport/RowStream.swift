@@ -53,6 +53,7 @@ struct RowStream {
         try budget.checkLimits()
         return false
       }
+      try RowLimit(budget: budget).check(record.bytes.count, line: record.line)
       if remainingSkipCount > 0 {
         remainingSkipCount -= 1
         continue

@@ -120,6 +120,7 @@ public final class SourceFile {
   public func text() throws(EngineError) -> (bytes: [UInt8], encoding: TextEncoding) {
     let bytes = try contents()
     do throws(EngineError) {
+      try budget.checkLimits(taking: 2 * bytes.count)
       try FormatDetector.rejectBinary(head)
       var encoding = TextEncoding.detected(from: head[...]) ?? .utf8
       if encoding == .utf8, String(validating: bytes, as: UTF8.self) == nil {

@@ -6,6 +6,7 @@ extension TableFile {
   /// - Returns: the first line that is invalid in the assumed encoding; nil if all are valid.
   func survey(_ findsKey: Bool) throws(EngineError) -> Int? {
     guard layout.isValid else { return layout.headerLine }
+    try source.budget.checkLimits(taking: 512 * layout.width)
     var rows = try stream()
     var columns = [ColumnSurvey](repeating: ColumnSurvey(), count: layout.width)
     var classifier = CellClassifier()
@@ -26,7 +27,7 @@ extension TableFile {
           sizeBytes += cell.count
         }
       }
-      try keys?.add(record)
+      try keys?.add(record, source.budget)
       rowCount += 1
       swap(&record, &last)
     }
@@ -118,7 +119,7 @@ extension TableFile {
       guard record.form(position) != .missing else { continue }
       key.begin(line: record.line)
       key.add(converter.identity(of: record[position], record.form(position)).utf8, .text)
-      try keys.add(key)
+      try keys.add(key, source.budget)
     }
     if keys.uniqueIndex == nil { shape.keyIndex = nil }
   }
@@ -230,8 +231,10 @@ struct KeySurvey {
 
   var uniqueIndex: Int? { isUnique ? index : nil }
 
-  mutating func add(_ record: Record) throws(EngineError) {
+  mutating func add(_ record: Record, _ budget: StatementBudget) throws(EngineError) {
     guard isUnique, let index else { return }
+    // A full set moves to a table of twice the size.
+    if seen.count == seen.capacity { try budget.checkLimits(taking: 22 * seen.count) }
     let hasValue = index < record.count && record.form(index) != .missing && !record[index].isEmpty
     if hasValue, hasOnlyDigits { hasOnlyDigits = record[index].allSatisfy { $0 &- 48 < 10 } }
     if hasValue, seen.insert(StableHash.hash(Array(record[index]))).inserted { return }

@@ -70,7 +70,7 @@ public final class TableFile {
   /// The member names of the file's first value; empty if it is not JSON.
   private var firstMembers: [String] {
     let first = source.head.first { !ASCII.isSpace($0) && $0 != UInt8(ascii: "[") }
-    guard first == UInt8(ascii: "{"), let input = try? decoded(.utf8) else { return [] }
+    guard first == UInt8(ascii: "{"), let input = try? elements(.utf8) else { return [] }
     var record = Record()
     let reader = JSONReader(input, rowsMember: "")
     return (try? reader.next(&record)) == true ? reader.names : []
@@ -167,22 +167,26 @@ public final class TableFile {
     DecodedInput(try source.open(), as: encoding)
   }
 
+  private func elements(_ encoding: TextEncoding) throws(EngineError) -> JSONElements {
+    JSONElements(try decoded(encoding), RowLimit(budget: source.budget))
+  }
+
   /// Opens a new stream at the first data row.
   func stream() throws(EngineError) -> RowStream {
     let reader: RowStream.Reader =
       switch plan {
       case .delimited(let dialect, let encoding):
-        .delimited(DelimitedReader(try decoded(encoding), dialect))
+        .delimited(DelimitedReader(try decoded(encoding), dialect, RowLimit(budget: source.budget)))
       case .json(let names, let member, let encoding):
-        .json(JSONReader(try decoded(encoding), names: names, rowsMember: member))
+        .json(JSONReader(try elements(encoding), names: names, rowsMember: member))
       case .documents(let member, let encoding):
         .documents(
           JSONDocumentReader(
-            try decoded(encoding), rowsMember: member, isChecked: shape.holdsDocuments))
+            try elements(encoding), rowsMember: member, isChecked: shape.holdsDocuments))
       case .messages(let member, let key, let encoding):
         .messages(
           JSONMessageReader(
-            try decoded(encoding), rowsMember: member, key: key, isChecked: !positions.isEmpty))
+            try elements(encoding), rowsMember: member, key: key, isChecked: !positions.isEmpty))
       case .workbook(let workbook, let sheet): .sheet(try SheetReader(workbook, sheet))
       }
     return RowStream(reader, layout, options, source.budget)

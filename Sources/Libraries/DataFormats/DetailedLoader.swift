@@ -6,11 +6,17 @@ public protocol DetailedLoader: BulkLoader {
   var storedCount: Int? { get }
   /// A sentence about the data that ``abandoning`` cannot remove; nil if it removes everything.
   var remainder: String? { get }
+  /// Whether a crash before the end of the import leaves none of its rows.
+  var isAtomic: Bool { get }
+  /// The additional memory that it takes to finish or roll back the rows so far.
+  var reserveBytes: Int { get }
 }
 
 extension DetailedLoader {
   public var storedCount: Int? { nil }
   public var remainder: String? { nil }
+  public var isAtomic: Bool { false }
+  public var reserveBytes: Int { 0 }
 }
 
 extension TableShape {

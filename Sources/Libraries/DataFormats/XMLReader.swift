@@ -37,6 +37,9 @@ public final class XMLReader {
   /// The number of tag bytes searched for quotes, which tests compare with the size of the input.
   private(set) var scannedCount = 0
 
+  /// Receives the size of a tag or text that has grown beyond a chunk, and may refuse it.
+  public var checkSize: (_ sizeBytes: Int) throws(EngineError) -> Void = { _ in }
+
   /// Reads a stream without checking that it is well-formed.
   public init(_ source: any InputSource) {
     (self.source, makeError, end) = (source, nil, 0)
@@ -57,12 +60,12 @@ public final class XMLReader {
     while let byte = peek() {
       guard byte == UInt8(ascii: "<") else {
         text.removeAll(keepingCapacity: true)
-        copy(upTo: UInt8(ascii: "<"), to: &text)
+        try copy(upTo: UInt8(ascii: "<"), to: &text)
         text = XMLEntities.decoded(text)
         return .text
       }
       position += 1
-      if !readTag(), makeError != nil { throw error("a tag is not closed") }
+      if try !readTag(), makeError != nil { throw error("a tag is not closed") }
       guard let event = event() else { continue }
       if makeError != nil, event != .text { try check(event) }
       return event
@@ -179,14 +182,14 @@ public final class XMLReader {
 
   /// Reads up to the `>` that ends the markup, which is not one in quotes or in a comment.
   /// - Returns: false if the input ends first.
-  private func readTag() -> Bool {
+  private func readTag() throws(EngineError) -> Bool {
     tag.removeAll(keepingCapacity: true)
     var quote: UInt8?
     // A document type declaration can contain nested declarations in angle brackets.
     var depth = 0
     while peek() != nil {
       var start = tag.count
-      copy(upTo: UInt8(ascii: ">"), to: &tag)
+      try copy(upTo: UInt8(ascii: ">"), to: &tag)
       guard peek() != nil else { break }
       position += 1
       if let (terminator, sizeMin) = Self.terminator(of: tag) {
@@ -223,8 +226,9 @@ public final class XMLReader {
     return tag.starts(with: cdataStart.utf8) ? ("]]".utf8, 10) : nil
   }
 
-  private func copy(upTo mark: UInt8, to output: inout [UInt8]) {
+  private func copy(upTo mark: UInt8, to output: inout [UInt8]) throws(EngineError) {
     while peek() != nil {
+      if output.count > Self.chunkSizeBytes { try checkSize(output.count) }
       let start = position
       while position < end, buffer[position] != mark { position += 1 }
       output.append(contentsOf: buffer[start..<position])

@@ -369,6 +369,7 @@ public final class EngineHost {
       failedFlushCount += 1
       throw error
     }
+    recordingDisk?.recordWrites()
   }
 
   /// When ``advance()`` next has something to do; nil if never.

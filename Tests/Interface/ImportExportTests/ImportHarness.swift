@@ -25,13 +25,14 @@ final class ImportHarness {
   let workbench: Workbench
   let console: Console
 
-  init() {
+  init(memory: (any MemoryGauge)? = nil) {
     workbench = Workbench(
       families: [
         sqlFamily, keyValueFamily, wideColumnFamily, documentFamily, searchFamily, graphFamily,
         streamFamily, queueFamily,
       ], disks: .memory,
-      clock: WorkbenchClock(virtual: VirtualClock()), interrupt: interrupt,
+      clock: WorkbenchClock(virtual: VirtualClock()),
+      budget: StatementBudget(interrupt: interrupt, memory: memory),
       options: Workbench.Options(seed: 1))
     console = Console(
       workbench: workbench, presentation: Presentation(width: 100), output: output, errors: errors,

@@ -35,6 +35,11 @@ final class FolderRun {
     return status == .ok ? text : nil
   }
 
+  /// Writes the logs, as the program does before it shows a result.
+  func acknowledge() { console.flushBeforeWaiting() }
+
+  func afterEachImportedBatch(_ work: @escaping () -> Void) { console.hooks.refreshPanes = work }
+
   var isOpen: Bool { workbench.isOpen(0) }
 
   var stoppedNode: String? {

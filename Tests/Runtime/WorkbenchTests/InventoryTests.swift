@@ -16,7 +16,7 @@ struct InventoryTests {
 
   private func perform(_ random: inout SeededRandom, on disk: InventoryDisk) throws(DiskError) {
     let (name, other) = (random.choice(["a", "b", "c", "t"]), random.choice(["a", "b", "d"]))
-    switch random.below(12) {
+    switch random.below(16) {
     case 0: try disk.remove(name)
     case 1 where name != other: try disk.rename(name, to: other)
     case 2, 3: try disk.syncNames()
@@ -25,6 +25,10 @@ struct InventoryTests {
     case 6: try disk.close()
     case 7: try disk.restore(DiskImage(files: [other: BlockedBytes([1, 2])]))
     case 8: try disk.crash()
+    case 9, 10: disk.recordWrites()
+    case 11, 12:
+      let file = try disk.open(name, create: true)
+      try file.write([7, 8], at: try file.sizeBytes)
     default: try disk.open(name, create: true).write([UInt8(random.below(9))], at: random.below(20))
     }
   }
@@ -36,13 +40,15 @@ struct InventoryTests {
       for _ in 0..<3 {
         let faulty = FaultyDisk(memory)
         let disk = try InventoryDisk(faulty, rule)
+        try disk.recovering(besides: []) {}
         let count = faulty.operationCount + random.below(200)
         faulty.fault = random.choice([
           .failing(at: count), .failingFrom(count), .tearing(at: count),
         ])
-        for _ in 0..<random.below(25) {
+        for _ in 0..<random.below(40) {
           try? perform(&random, on: disk)
           #expect(try problems(on: memory) == [], "seed \(seed)")
+          #expect(try InventoryDisk(memory, rule).findLosses(besides: []) == [:], "seed \(seed)")
         }
         memory.crash(tearing: &random)
         #expect(try problems(on: memory) == [], "seed \(seed)")

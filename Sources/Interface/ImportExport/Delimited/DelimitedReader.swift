@@ -15,6 +15,7 @@ final class DelimitedReader {
   private let source: any InputSource
   private let dialect: Dialect
   private let csv: CSVDialect
+  private let limit: RowLimit?
   private var buffer: [UInt8]
   private var isAtEnd = false
   private var position = 0
@@ -25,8 +26,9 @@ final class DelimitedReader {
   private(set) var unquotedCount = 0
   private(set) var quotedCount = 0
 
-  init(_ source: any InputSource, _ dialect: Dialect) {
-    self.source = source
+  /// - Parameter limit: nil for a sample, whose size is bounded.
+  init(_ source: any InputSource, _ dialect: Dialect, _ limit: RowLimit?) {
+    (self.source, self.limit) = (source, limit)
     self.dialect = dialect
     csv = CSVDialect(
       delimiter: dialect.separator ?? 10, quote: dialect.hasBackslashes ? nil : Self.quote)
@@ -53,6 +55,7 @@ final class DelimitedReader {
         try scanRow(UnsafeBufferPointer(rebasing: buffer[position..<end]), into: &record)
       }
       guard let scan else {
+        try limit?.check(end - position, line: line)
         fill()
         continue
       }
@@ -98,6 +101,9 @@ final class DelimitedReader {
       offset = field.end
       if offset == text.count || text[offset] == 10 || text[offset] == 13 { break }
       offset += 1
+      if record.count >= RowLimit.cellCountMax {
+        throw .file(line: line, "the row has more than \(RowLimit.cellCountMax) cells")
+      }
     }
     record.finish(UnsafeBufferPointer(rebasing: text[..<offset]))
     scan.sizeBytes = offset
@@ -198,7 +204,7 @@ final class DelimitedReader {
   /// Reads until the unconsumed bytes have doubled, so that rescanning a row takes linear time.
   private func fill() {
     let kept = end - position
-    buffer.replaceSubrange(..<kept, with: Array(buffer[position..<end]))
+    if position > 0 { buffer.replaceSubrange(..<kept, with: Array(buffer[position..<end])) }
     (position, end) = (0, kept)
     if buffer.count <= 2 * kept { buffer += repeatElement(0, count: buffer.count) }
     while !isAtEnd, end <= 2 * kept, end < buffer.count {

@@ -20,8 +20,12 @@ struct DialectGuess {
   {
     var sizeBytes = Self.sampleSizeBytes
     while true {
-      try budget.checkLimits(taking: 4 * sizeBytes)
+      try budget.checkLimits(taking: 8 * sizeBytes)
       let (sample, isTruncated) = try SourceFile.head(of: try open(), sizeBytes: sizeBytes)
+      if sizeBytes > Self.sampleSizeBytes {
+        let cellCount = Dialect.candidates.map { mark in sample.count { $0 == mark } }.max() ?? 0
+        try budget.checkLimits(taking: 6 * sizeBytes + 64 * cellCount)
+      }
       findSeparator(sample, isTruncated, options)
       if dialect.separator == 9 {
         dialect.hasBackslashes = try Self.hasBackslashes(try open(), budget)
@@ -78,7 +82,7 @@ struct DialectGuess {
   private static func read(_ sample: [UInt8], _ isTruncated: Bool, _ dialect: Dialect)
     -> (records: [Record], unquotedCount: Int, quotedCount: Int)
   {
-    let reader = DelimitedReader(MemoryInput(sample), dialect)
+    let reader = DelimitedReader(MemoryInput(sample), dialect, nil)
     var records: [Record] = []
     var record = Record()
     // An unterminated quote ends the sample. The error is reported when the file is read.

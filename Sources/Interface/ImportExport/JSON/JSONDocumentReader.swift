@@ -8,8 +8,8 @@ final class JSONDocumentReader {
   /// The line of the first value that is not an object.
   private(set) var wrappedLine: Int?
 
-  init(_ source: any InputSource, rowsMember: String?, isChecked: Bool) {
-    values = JSONValues(source, rowsMember: rowsMember, areDocuments: true)
+  init(_ elements: JSONElements, rowsMember: String?, isChecked: Bool) {
+    values = JSONValues(elements, rowsMember: rowsMember, areDocuments: true)
     values.isChecked = isChecked
   }
 

@@ -9,6 +9,10 @@ final class JSONElements {
   private static let quote = UInt8(ascii: "\"")
 
   private let source: any InputSource
+  private let limit: RowLimit
+  private var refusal: EngineError?
+  /// The sizes of the chunks that were read for the current value, and for its current string.
+  private var readBytes: (value: Int, string: Int?) = (0, nil)
   private var buffer: [UInt8]
   private var position = 0
   private var end = 0
@@ -17,19 +21,24 @@ final class JSONElements {
   private(set) var line = 1
   private(set) var isInArray = false
   private(set) var firstCommentLine: Int?
+  /// The number of elements and members in the current value, at any depth.
+  private var partCount = 0
   private var isStarted = false
   private var isDone = false
   /// An array of objects may end with a comma, and may be followed by another array.
   private var endsWithObject = false
 
-  init(_ source: any InputSource) {
-    self.source = source
+  private var failure: EngineError? { refusal ?? source.failure }
+
+  init(_ source: any InputSource, _ limit: RowLimit) {
+    (self.source, self.limit) = (source, limit)
     buffer = [UInt8](repeating: 0, count: Self.chunkSizeBytes)
   }
 
   /// Returns the text of the next value; nil at the end of the input.
   func next() throws(EngineError) -> [UInt8]? {
     guard !isDone else { return nil }
+    (readBytes.value, partCount) = (0, 0)
     try skipWhitespace()
     if !isStarted {
       isStarted = true
@@ -49,18 +58,25 @@ final class JSONElements {
       if endsWithObject, peek() == UInt8(ascii: "]") { return try finish() }
     }
     guard peek() != nil else {
-      if let failure = source.failure { throw failure }
+      if let failure { throw failure }
       if isInArray { throw error("the array is not closed") }
       return nil
     }
     line = lineFeedCount + 1
     endsWithObject = peek() == UInt8(ascii: "{")
-    return try readValue()
+    let value = try readValue()
+    if let refusal { throw refusal }
+    // A parsed value is much larger than its text.
+    if readBytes.value > Self.chunkSizeBytes {
+      try limit.budget.checkLimits(taking: 3 * value.count + 96 * partCount)
+    }
+    return value
   }
 
   /// Whether only whitespace remains.
   func isAtEnd() throws(EngineError) -> Bool {
     try skipWhitespace()
+    if let refusal { throw refusal }
     return peek() == nil
   }
 
@@ -73,13 +89,13 @@ final class JSONElements {
     }
     isDone = true
     guard peek() == nil else { throw error("unexpected text after the array") }
-    if let failure = source.failure { throw failure }
+    if let failure { throw failure }
     return nil
   }
 
   /// A source that fails ends early, so its failure is the cause of any syntax error.
   func error(_ message: String, line: Int? = nil) -> EngineError {
-    source.failure ?? .file(line: line ?? lineFeedCount + 1, "invalid JSON: \(message)")
+    failure ?? .file(line: line ?? lineFeedCount + 1, "invalid JSON: \(message)")
   }
 
   /// Copies a value up to its closing bracket, or up to a byte that cannot be part of it.
@@ -98,11 +114,13 @@ final class JSONElements {
         try skipComment()
         value += [0x20] + repeatElement(10, count: lineFeedCount - before)
         continue
-      case UInt8(ascii: "{"), UInt8(ascii: "["): depth += 1
+      case UInt8(ascii: "{"), UInt8(ascii: "["): (depth, partCount) = (depth + 1, partCount + 1)
       case UInt8(ascii: "}"), UInt8(ascii: "]"):
         if depth == 0 { return value }
         depth -= 1
-      case UInt8(ascii: ","), 0x20, 9, 10, 13: if depth == 0 { return value }
+      case UInt8(ascii: ","), 0x20, 9, 10, 13:
+        if depth == 0 { return value }
+        if byte == UInt8(ascii: ",") { partCount += 1 }
       default: break
       }
       value.append(byte)
@@ -113,6 +131,8 @@ final class JSONElements {
   }
 
   private func copyString(to value: inout [UInt8]) throws(EngineError) {
+    readBytes.string = 0
+    defer { readBytes.string = nil }
     let start = value.count
     value.append(Self.quote)
     position += 1
@@ -173,10 +193,24 @@ final class JSONElements {
 
   private func peek() -> UInt8? {
     if position == end {
-      end = buffer.withUnsafeMutableBytes { source.read(into: $0) }
-      position = 0
+      (position, end) = (0, readChunk())
       guard end > 0 else { return nil }
     }
     return buffer[position]
+  }
+
+  /// A value that exceeds the limit ends the input, as a failure of the source does.
+  private func readChunk() -> Int {
+    guard refusal == nil else { return 0 }
+    do throws(EngineError) {
+      try limit.check(readBytes.string ?? 0, line: line)
+      try limit.check(readBytes.value, line: line, sizeBytesMax: RowLimit.jsonValueSizeBytesMax)
+    } catch {
+      refusal = error
+      return 0
+    }
+    let count = buffer.withUnsafeMutableBytes { source.read(into: $0) }
+    readBytes = (readBytes.value + count, readBytes.string.map { $0 + count })
+    return count
   }
 }

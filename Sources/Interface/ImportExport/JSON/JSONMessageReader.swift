@@ -10,8 +10,8 @@ final class JSONMessageReader {
   private var isFirst = true
 
   /// - Parameter key: the key member's name; empty for no key, nil to infer it.
-  init(_ source: any InputSource, rowsMember: String?, key: String?, isChecked: Bool) {
-    values = JSONValues(source, rowsMember: rowsMember, areDocuments: true)
+  init(_ elements: JSONElements, rowsMember: String?, key: String?, isChecked: Bool) {
+    values = JSONValues(elements, rowsMember: rowsMember, areDocuments: true)
     (values.isChecked, values.infersRows) = (isChecked, true)
     requestedKey = key
   }

@@ -19,8 +19,8 @@ final class JSONReader {
   private var indexes: [String: Int] = [:]
 
   /// - Parameter names: the column names that an earlier pass found.
-  init(_ source: any InputSource, names: [String] = [], rowsMember: String?) {
-    values = JSONValues(source, rowsMember: rowsMember, areDocuments: false)
+  init(_ elements: JSONElements, names: [String] = [], rowsMember: String?) {
+    values = JSONValues(elements, rowsMember: rowsMember, areDocuments: false)
     for name in names { _ = index(of: name) }
   }
 

@@ -35,10 +35,8 @@ final class JSONValues {
   private(set) var keptMember: String?
 
   /// - Parameter areDocuments: allows NaN and Infinity, and opens an envelope only on request.
-  init(_ source: any InputSource, rowsMember: String?, areDocuments: Bool) {
-    (elements, self.rowsMember, self.areDocuments) = (
-      JSONElements(source), rowsMember, areDocuments
-    )
+  init(_ elements: JSONElements, rowsMember: String?, areDocuments: Bool) {
+    (self.elements, self.rowsMember, self.areDocuments) = (elements, rowsMember, areDocuments)
     infersRows = !areDocuments
   }
 

@@ -30,7 +30,10 @@ struct PackageParts {
   /// A reader for a part; nil if the package does not have it.
   func xml(at path: String) throws(EngineError) -> XMLReader? {
     guard let entry = entries[Self.key(of: path)] else { return nil }
-    return XMLReader(DecodedInput(try archive.open(entry)))
+    let xml = XMLReader(DecodedInput(try archive.open(entry)))
+    let limit = RowLimit(budget: archive.budget)
+    xml.checkSize = { (sizeBytes) throws(EngineError) in try limit.check(sizeBytes) }
+    return xml
   }
 
   func contains(_ path: String) -> Bool { entries[Self.key(of: path)] != nil }

@@ -63,6 +63,7 @@ final class SheetReader {
       }
       record.pad(to: column)
       try readCell(&record)
+      try xml.checkSize(record.bytes.count)
     }
   }
 
@@ -86,6 +87,7 @@ final class SheetReader {
         isValue = false
       } else if event == .text {
         if isValue { value += xml.text }
+        try xml.checkSize(value.count)
       } else if xml.isNamed("is") {
         try SharedStrings.readText(xml, until: "is", into: &value)
       } else {

@@ -42,7 +42,9 @@ struct Workbook {
     let relationships = try parts.relationships(of: main)
     try readSheets(xml, relationships)
     if let xml = try part("styles", relationships) { try readStyles(xml) }
-    if let xml = try part("sharedStrings", relationships) { strings = try SharedStrings(xml) }
+    if let xml = try part("sharedStrings", relationships) {
+      strings = try SharedStrings(xml, archive.budget)
+    }
   }
 
   /// The part of a type. Without a relationship of that type, it is found by its usual name.
@@ -111,11 +113,17 @@ struct SharedStrings {
 
   init() {}
 
-  init(_ xml: XMLReader) throws(EngineError) {
+  init(_ xml: XMLReader, _ budget: StatementBudget) throws(EngineError) {
+    var checkedBytes = 1 << 20
     while let event = try xml.next() {
       guard event == .open, xml.isNamed("si") else { continue }
       try Self.readText(xml, until: "si", into: &bytes)
       ends.append(bytes.count)
+      guard case let sizeBytes = bytes.count + 8 * ends.count, sizeBytes > checkedBytes else {
+        continue
+      }
+      checkedBytes = sizeBytes + sizeBytes / 4
+      try budget.checkLimits(taking: 2 * checkedBytes)
     }
   }
 
@@ -129,11 +137,14 @@ struct SharedStrings {
     throws(EngineError)
   {
     var isText = false
+    let start = output.count
     while let event = try xml.next() {
       switch event {
       case .open:
         if xml.isNamed("rPh") { try xml.skipElement() } else { isText = xml.isNamed("t") }
-      case .text: if isText { output += unescaped(xml.text) }
+      case .text:
+        if isText { output += unescaped(xml.text) }
+        try xml.checkSize(output.count - start)
       case .close:
         isText = false
         if xml.isNamed(name) { return }

@@ -20,7 +20,7 @@ struct ZipArchive {
   private static let commentSizeBytesMax = 65_535
 
   private let bytes: [UInt8]
-  private let budget: StatementBudget
+  let budget: StatementBudget
   private(set) var entries: [Entry] = []
 
   init(_ bytes: [UInt8], _ budget: StatementBudget) throws(EngineError) {
@@ -93,6 +93,7 @@ struct ZipArchive {
     guard entry.compressedSizeBytes >= 0, start <= bytes.count,
       entry.compressedSizeBytes <= bytes.count - start
     else { throw Self.damaged() }
+    try budget.checkLimits(taking: entry.compressedSizeBytes)
     let packed = bytes[start..<(start + entry.compressedSizeBytes)]
     switch entry.method {
     case 0: return MemoryInput(Array(packed))

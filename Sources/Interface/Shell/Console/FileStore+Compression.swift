@@ -8,7 +8,9 @@ extension FileStore {
   public func contents(of path: String, after prefix: [UInt8] = [], _ budget: StatementBudget)
     throws(EngineError) -> [UInt8]
   {
-    let bytes = try open(path).readAll(after: prefix)
+    let input = try open(path)
+    try budget.checkLimits(taking: input.sizeBytes ?? 0)
+    let bytes = try input.readAll(after: prefix)
     guard SourceFile.isCompressed(bytes[prefix.count...], name: path) else { return bytes }
     let packed = Array(bytes[prefix.count...])
     let file = try SourceFile(path, budget: budget) { () throws(EngineError) in MemoryInput(packed)

@@ -14,6 +14,8 @@ extension Workbench {
     else { return try execute(statement, parameters: parameters, in: hostedSession) }
     let text = statement.withUnsafeBufferPointer { Array($0) }
     let (attached, notices) = try read(names, for: hostedSession, files)
+    // The files are copied into the statement, and out of it again.
+    try budget.checkLimits(taking: attached.reduce(0) { $0 + 3 * $1.content.count })
     let whole = AttachedFiles.joined(text, attached)
     willSend(whole)
     let outcome = try execute(whole.span, parameters: parameters, in: hostedSession)
@@ -40,9 +42,7 @@ extension Workbench {
       }
       let (content, encoding) = try source.text()
       if encoding != .utf8 { notices.append("\(name) was read as \(encoding.rawValue)") }
-      if let stop = budget.poll(taking: content.count), case .interrupted = stop {
-        throw .interrupted()
-      }
+      try budget.checkLimits()
       found.append((name, content))
       open += hostedSession.session.importExport?.filesRead(by: content.span) ?? []
     }

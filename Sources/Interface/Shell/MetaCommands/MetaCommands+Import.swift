@@ -43,6 +43,13 @@ extension MetaCommand {
     if let statement = own {
       let unused = options.names.filter { $0 != "into" }
       let text = Array(statement.utf8)
+      // On a cluster, the statement may be several transactions.
+      let host = hostedSession.host
+      if host.engine is ClusterEngine {
+        host.recordingDisk?.record(
+          unfinishedWork: "the import of \(path) did not finish, and may have left some rows")
+      }
+      defer { host.noteEndOfImport() }
       let outcome = try call.workbench.execute(text.span, in: hostedSession, call.files)
       return call.result(outcome, notices: ImportOptions.warnings(unused: unused, file: path))
     }
@@ -73,6 +80,13 @@ extension MetaCall {
 
 /// Imports the rows of one file into a family.
 private struct ImportRun {
+  /// A smaller import is checked against the memory limit only as any statement is.
+  private static let uncheckedSizeBytes = 256 << 10
+  /// The copies of a batch that exist while an engine stores and logs it.
+  private static let batchCopyCount = 8
+  /// An engine's table of rows or keys grows by doubling, all at once.
+  private static let rowReserveBytes = 32
+
   private let workbench: Workbench
   private let hostedSession: HostedSession
   private let path: String
@@ -114,6 +128,7 @@ private struct ImportRun {
     let name = "\\import \(path)"
     workbench.steps.hold(as: name)
     defer { workbench.steps.release() }
+    defer { hostedSession.host.noteEndOfImport() }
     let reply = try hostedSession.host.runStep(
       named: name, sizeBytes: file.sizeBytes,
       isRolledBack: (intake as? any DetailedLoader)?.remainder == nil
@@ -138,10 +153,24 @@ private struct ImportRun {
     let opening = intake.setupStatements
     try execute(Array(opening.prefix(1)))
     let hasTransaction = hostedSession.isInTransaction
+    let detailed = intake as? any DetailedLoader
+    let isAtomic = detailed?.isAtomic ?? hasTransaction
+    var (rowCount, sizeBytes) = (0, 0)
+    if !isAtomic { noteUnfinished(intake, rowCount: 0) }
     do throws(EngineError) {
       try execute(Array(opening.dropFirst()))
       while let batch = try rows.nextBatch() {
-        do throws(EngineError) { try execute(try intake.statements(adding: batch)) } catch {
+        rowCount += batch.rowCount
+        sizeBytes += batch.sizeBytes + 8 * batch.rowCount * batch.columnCount
+        do throws(EngineError) {
+          if sizeBytes > Self.uncheckedSizeBytes {
+            try hostedSession.host.requireRoomForImport(
+              of: Self.batchCopyCount * batch.sizeBytes + Self.rowReserveBytes * rowCount
+                + (detailed?.reserveBytes ?? 0))
+          }
+          if !isAtomic { noteUnfinished(intake, rowCount: rowCount) }
+          try execute(try intake.statements(adding: batch))
+        } catch {
           throw withFileLineNumbers(error, rows.lines)
         }
         didLoadBatch()
@@ -155,6 +184,13 @@ private struct ImportRun {
       throw hasTransaction && !hostedSession.isInTransaction
         ? error : rollBack(intake, after: error)
     }
+  }
+
+  /// Leaves a message for the next opening of the data folder, in case the process is killed.
+  private func noteUnfinished(_ intake: any BulkLoader, rowCount: Int) {
+    hostedSession.host.recordingDisk?.record(
+      unfinishedWork: "the import of \(path) did not finish, and has left "
+        + "\(rowCount == 0 ? "no rows" : "up to " + counted(rowCount, "row")) in \(intake.target)")
   }
 
   /// Converts an error's line numbers from the batch that the family received to the file.
@@ -172,7 +208,11 @@ private struct ImportRun {
     let wasAsked = workbench.interrupt.isSet
     workbench.interrupt.clear()
     defer { if wasAsked { workbench.interrupt.set() } }
-    do throws(EngineError) { try execute(intake.rollbackStatements) } catch let second {
+    do throws(EngineError) {
+      try hostedSession.host.rollingBack { () throws(EngineError) in
+        try execute(intake.rollbackStatements)
+      }
+    } catch let second {
       return error.adding(detail: "The import could not be rolled back: \(second.message)")
     }
     return (intake as? any DetailedLoader)?.remainder.map { error.adding(detail: $0) } ?? error

@@ -71,10 +71,10 @@ extension WriteAheadLog {
     var reader = try LogReader(file: file, base: base)
     while try reader.next() != nil {}
     if try reader.end() != .clean {
-      let offset = reader.offset
+      let (offset, count) = (reader.offset, reader.sizeBytes - reader.offset)
       salvage.note(
-        "'\(disk.path(of: name))' is unreadable at offset \(offset), so its records from there on "
-          + "are left out")
+        "'\(disk.path(of: name))' is unreadable at offset \(offset), so its last "
+          + "\(counted(count, "byte")) \(agreeing(count, "is", "are")) left out")
       try onDisk { () throws(DiskError) in try file.truncate(toSizeBytes: offset) }
     }
     return reader.lsn

@@ -1,53 +1,33 @@
 import EngineAPI
 
-/// The files that a subfolder must have, so that a missing one never looks like an empty database.
+/// The files that a subfolder must have, and how they must end, so that a missing or shortened file
+/// never looks like a smaller database.
 ///
 ///     inventory-<hash of its first contents>
 ///
 ///     CRC version 1
-///     CRC + wal-0000000000000000              the file exists
-///     CRC - wal-0000000000000000              it is about to be removed
-///     CRC = 1411 9c2e4b07 wal-00000000000004a2   it exists, with this size and final checksum
-///     CRC closed                              the last process shut down cleanly
+///     CRC tracked                        acknowledged writes have fingerprints, also after a kill
+///     CRC + wal-0000000000000000         the file exists, and has no fingerprint
+///     CRC - wal-0000000000000000         it is about to be removed
+///     CRC = 1411 9c2e4b07 wal-…04a2      it exists, with this synced ``Fingerprint`` only
+///     CRC ~ 1411-1502 03f1a2c4 wal-…04a2 these bytes were written, but not synced
+///     CRC ! TEXT                         what a kill would now leave unfinished; empty for nothing
+///     CRC closed                         the last process shut down cleanly
 ///
 /// Each line starts with the CRC32C of its remainder. An inventory with an unreadable line is
 /// ignored, as are two in one folder. Recovery then has only the checks of its own formats.
 struct Inventory {
-  /// What a file looked like at a clean shutdown.
-  struct Fingerprint: Equatable {
-    /// This covers a small file completely. A large one has checksums of its own, but a log cannot
-    /// tell damage at its end from a torn write.
-    private static let checkedSizeBytes = 64 << 10
-
-    var sizeBytes: Int
-    /// The CRC32C of the bytes before ``sizeBytes``, up to ``checkedSizeBytes`` of them.
-    var checksum: UInt32
-
-    /// - Parameter sizeBytes: ignores the bytes from this offset on.
-    init(of file: any DiskFile, before sizeBytes: Int = .max) throws(DiskError) {
-      self.sizeBytes = min(sizeBytes, try file.sizeBytes)
-      let count = min(self.sizeBytes, Self.checkedSizeBytes)
-      checksum = CRC32C.checksum(try file.read(at: self.sizeBytes - count, count: count))
-    }
-
-    init?(parsing text: some StringProtocol) {
-      let words = text.split(separator: " ", maxSplits: 2)
-      guard words.count >= 2, let size = Int(words[0]), size >= 0,
-        let checksum = UInt32(words[1], radix: 16)
-      else { return nil }
-      (sizeBytes, self.checksum) = (size, checksum)
-    }
-
-    var text: String { "\(sizeBytes) \(Hexadecimal.text(of: checksum))" }
-  }
-
   static let namePrefix = "inventory-"
   private static let header = "version 1"
+  private static let trackingMark = "tracked"
   private static let trailer = "closed"
 
   var names: Set<String> = []
-  var fingerprints: [String: Fingerprint] = [:]
+  var writes: [String: NewestWrites] = [:]
+  var unfinishedWork = ""
   var isClosed = false
+  /// False for the inventory of an earlier release, which has fingerprints only if it is closed.
+  private(set) var isTracked = false
 
   init() {}
 
@@ -59,25 +39,48 @@ struct Inventory {
     guard lines.first == Self.header else { return nil }
     for line in lines.dropFirst() {
       guard let line, !isClosed else { return nil }
-      let rest = line.dropFirst(2)
-      switch line.first {
-      case "+": names.insert(String(rest))
-      case "-": names.remove(String(rest))
-      case "=":
-        let name = String(rest.split(separator: " ", maxSplits: 2).last ?? "")
-        names.insert(name)
-        fingerprints[name] = Fingerprint(parsing: rest)
-      default: isClosed = line == Self.trailer
-      }
+      apply(line)
     }
-    if !isClosed { fingerprints = [:] }
+  }
+
+  private mutating func apply(_ line: String) {
+    let rest = line.dropFirst(2)
+    switch line.first {
+    case "+":
+      names.insert(String(rest))
+      writes[String(rest)] = nil
+    case "-":
+      names.remove(String(rest))
+      writes[String(rest)] = nil
+    case "=", "~":
+      let name = String(rest.split(separator: " ", maxSplits: 2).last ?? "")
+      names.insert(name)
+      if line.first == "=" {
+        writes[name] = NewestWrites(synced: Fingerprint(parsing: rest))
+      } else {
+        writes[name, default: NewestWrites()].unsynced = Fingerprint(parsing: rest)
+      }
+    case "!": unfinishedWork = String(rest)
+    default:
+      isClosed = line == Self.trailer
+      isTracked = isTracked || isClosed || line == Self.trackingMark
+    }
   }
 
   var bytes: [UInt8] {
-    let entries = names.sorted().map { name in
-      (isClosed ? fingerprints[name] : nil).map { "= \($0.text) \(name)" } ?? "+ \(name)"
-    }
-    return ([Self.header] + entries + (isClosed ? [Self.trailer] : [])).flatMap(Self.line)
+    var bytes = Self.line(Self.header) + Self.line(Self.trackingMark)
+    for name in names.sorted() { bytes += Self.lines(of: name, writes[name] ?? NewestWrites()) }
+    if !unfinishedWork.isEmpty { bytes += Self.line("! " + unfinishedWork) }
+    return isClosed ? bytes + Self.line(Self.trailer) : bytes
+  }
+
+  /// - Parameter old: the fingerprints that earlier lines have stated.
+  static func lines(of name: String, _ writes: NewestWrites, after old: NewestWrites? = nil)
+    -> [UInt8]
+  {
+    let unsynced = writes.unsynced.map { line("~ \($0.text) \(name)") }
+    if let unsynced, let old, old.synced == writes.synced { return unsynced }
+    return line(writes.synced.map { "= \($0.text) \(name)" } ?? "+ \(name)") + (unsynced ?? [])
   }
 
   static func line(_ text: String) -> [UInt8] {

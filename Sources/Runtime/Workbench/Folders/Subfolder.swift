@@ -74,7 +74,10 @@ struct Subfolder {
         }
       }
       try target.syncNames()
-      return (source, try source.findDamage())
+      let damage = try source.findDamage()
+      for loss in source.findLosses(besides: damage).values.sorted() { salvage?.note(loss) }
+      if let work = source.unfinishedWork { salvage?.note(work) }
+      return (source, damage)
     } catch { throw .device(error) }
   }
 

@@ -137,8 +137,11 @@ extension Workbench {
       let disk = try folder.inventoried(revertible)
       let damage = try opening(disk.findDamage)
       do throws(EngineError) {
-        let host = try open(disk, damage)
+        let host = try disk.recovering(besides: damage) { () throws(EngineError) in
+          try open(disk, damage)
+        }
         revertible.keepChanges()
+        reportLosses(on: disk)
         return host
       } catch {
         try opening(revertible.revert)
@@ -150,6 +153,16 @@ extension Workbench {
         throw error
       }
     }
+  }
+
+  /// Reports once what the last process has lost or left unfinished.
+  private func reportLosses(on disk: InventoryDisk) {
+    for loss in disk.losses.values.sorted() {
+      reportDamage?(.warning(loss, hint: "Check the data that was written last."))
+    }
+    guard let work = disk.unfinishedWork else { return }
+    reportDamage?(.warning(work, hint: "Remove the partial data before you import again."))
+    disk.record(unfinishedWork: nil)
   }
 
   private func suggestingRemedies<Value>(

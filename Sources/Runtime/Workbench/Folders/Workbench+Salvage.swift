@@ -18,9 +18,11 @@ extension Workbench {
         for host in slots[index].savedHosts { try host.flushBuffers() }
         let lock = isOpen(index) ? nil : try lock(family, in: source)
         defer { withExtendedLifetime(lock) {} }
-        lines += try salvageStandalone(family, from: source, to: folder.tree)
+        lines += try salvageStandalone(
+          family, from: source, to: folder.tree, after: Self.salvage(after: slots[index].main))
         Subfolder(of: family, in: folder.tree).addToInventory()
-        lines += try salvageClusters(of: family, from: source, to: folder.tree)
+        lines += try salvageClusters(
+          of: family, from: source, to: folder.tree, running: slots[index].mainCluster)
       }
       try opening(folder.finish)
       return lines
@@ -28,6 +30,15 @@ extension Workbench {
       folder.discard()
       throw error
     }
+  }
+
+  /// Starts a salvage with the losses that the opening of the files has accepted.
+  private static func salvage(after host: EngineHost?) -> Salvage {
+    let salvage = Salvage()
+    for loss in (host?.recordingDisk as? InventoryDisk)?.losses.values.sorted() ?? [] {
+      salvage.note(loss)
+    }
+    return salvage
   }
 
   /// - Returns: nil if the folder cannot be written, so that no other process changes it either.
@@ -39,13 +50,11 @@ extension Workbench {
   }
 
   private func salvageStandalone(
-    _ family: Family, from source: any FolderTree, to target: any FolderTree
+    _ family: Family, from source: any FolderTree, to target: any FolderTree, after salvage: Salvage
   )
     throws(EngineError) -> String
   {
-    let (salvage, old, new) = (
-      Salvage(), Subfolder(of: family, in: source), Subfolder(of: family, in: target)
-    )
+    let (old, new) = (Subfolder(of: family, in: source), Subfolder(of: family, in: target))
     let disk = try new.inventoried(try new.open(for: .locking))
     do throws(EngineError) {
       guard old.hasFiles else {
@@ -66,7 +75,7 @@ extension Workbench {
   }
 
   private func salvageClusters(
-    of family: Family, from source: any FolderTree, to target: any FolderTree
+    of family: Family, from source: any FolderTree, to target: any FolderTree, running: EngineHost?
   )
     throws(EngineError) -> String
   {
@@ -74,7 +83,8 @@ extension Workbench {
     let entries = old.readableEntries
     var lines = ""
     for entry in entries ?? [] {
-      let (salvage, subject) = (Salvage(), ([family.name] + entry.settings).joined(separator: " "))
+      let salvage = Self.salvage(after: entry == entries?.last ? running : nil)
+      let subject = ([family.name] + entry.settings).joined(separator: " ")
       do throws(EngineError) {
         let (clustered, topology) = try old.clustered(as: entry)
         try new.add(entry.settings) { (disk) throws(EngineError) in

@@ -1,3 +1,4 @@
+import DataFormats
 import EngineAPI
 
 /// Loads a CSV file that has the header format of Neo4j's import tool.
@@ -10,7 +11,7 @@ import EngineAPI
 ///
 /// **Source:** Neo4j, Operations Manual, "CSV header format". **Differs:** an identifier without a
 /// name becomes the property `id`.
-final class HeaderLoader: BulkLoader {
+final class HeaderLoader: DetailedLoader {
   private enum Role: Equatable {
     case id(space: String), start(space: String), end(space: String)
     case labels, type, ignored
@@ -52,6 +53,8 @@ final class HeaderLoader: BulkLoader {
   let columns: [TableShape.Column]
   let target: String
   private(set) var inferredSettings: [InferredSetting] = []
+  private(set) var reserveBytes = 0
+  let isAtomic = true
   private let fields: [Field]
   private let isNodeFile: Bool
   /// The label for rows that specify none, derived from the file name.
@@ -91,6 +94,7 @@ final class HeaderLoader: BulkLoader {
   var rollbackStatements: [RawStatement] { [.text(":rollback")] }
 
   func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement] {
+    reserveBytes += NodeLoader.commitSizeBytes(of: batch, columns)
     let stored = fields.indices.filter { fields[$0].storedType != nil }
     var entities = EntityBatch(keys: stored.map { fields[$0].name }, capacity: 2 * batch.sizeBytes)
     var previousLabels: [String]?

@@ -2,10 +2,12 @@ import DataFormats
 import EngineAPI
 
 /// Loads each row of a file as a node, with the table's name as its label.
-final class NodeLoader: BulkLoader {
+final class NodeLoader: DetailedLoader {
   let columns: [TableShape.Column]
   let target: String
   private(set) var inferredSettings: [InferredSetting] = []
+  private(set) var reserveBytes = 0
+  let isAtomic = true
   private let label: String
 
   init(_ table: TableShape) {
@@ -16,9 +18,16 @@ final class NodeLoader: BulkLoader {
 
   static func label(for name: String) -> String { name.prefix(1).uppercased() + name.dropFirst() }
 
+  /// The commit builds one log record, in an array that doubles, and copies it to the log.
+  static func commitSizeBytes(of batch: RowBatch, _ columns: [TableShape.Column]) -> Int {
+    let rowBytes = columns.reduce(16) { $0 + $1.name.utf8.count + 4 }
+    return 4 * (batch.sizeBytes + batch.rowCount * rowBytes)
+  }
+
   var setupStatements: [RawStatement] { [.text(":begin")] }
 
   func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement] {
+    reserveBytes += Self.commitSizeBytes(of: batch, columns)
     var nodes = EntityBatch(keys: columns.map(\.name), capacity: 2 * batch.sizeBytes)
     var labels: [String]? = [label]
     let types = columns.map(\.type)

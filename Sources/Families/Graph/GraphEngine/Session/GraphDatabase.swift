@@ -183,7 +183,11 @@ final class GraphDatabase {
     try transaction.checkRecordSize(environment.budget)
     guard transaction.hasChanges else { return }
     if let replication { return replication.prepare(transaction) }
-    try write(transaction.record)
+    let record = transaction.record
+    guard record.count <= 1 << 30 else {
+      throw EngineError("LimitExceeded", .limit, "a transaction can write at most 1 GiB")
+    }
+    try write(record)
     transaction.markCommitted()
   }
 

@@ -44,6 +44,9 @@ final class HashLoader: DetailedLoader {
 
   var storedCount: Int? { createdKeys.rowCount }
 
+  /// The rollback has each key as a word, in the log and in the undo history.
+  var reserveBytes: Int { 3 * createdKeys.sizeBytes + 64 * createdKeys.rowCount }
+
   var setupStatements: [RawStatement] { [] }
 
   func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement] {

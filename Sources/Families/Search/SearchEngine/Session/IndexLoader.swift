@@ -58,6 +58,9 @@ final class IndexLoader: DetailedLoader {
 
   var storedCount: Int? { table.holdsDocuments ? itemCount : nil }
 
+  /// The server parses all documents of a request before it writes the first.
+  var reserveBytes: Int { 16 * body.count + 256 * itemCount }
+
   var setupStatements: [RawStatement] {
     guard isNew else { return [] }
     guard !table.holdsDocuments else { return [.text("PUT /\(name)")] }

@@ -16,6 +16,8 @@ final class CollectionImport {
 
   private static let batchCountMax = 1000
   private static let batchSizeBytesMax = 4 << 20
+  /// A transaction is one journal record, which has at most 1 GiB.
+  private static let loggedBytesMax = 1000 << 20
 
   private let session: SessionObject
   private let collection: CollectionObject
@@ -23,6 +25,8 @@ final class CollectionImport {
   private var isNewCollection = false
   private var isCapped = false
   private var count = 0
+  /// The size of the inserted documents in the journal.
+  private var loggedBytes = 0
   /// The IDs of the documents that were inserted outside a transaction.
   private var insertedIDs: [BSONValue] = []
   /// The IDs of a batch whose outcome is unknown, and whether no other document can have these IDs.
@@ -30,14 +34,17 @@ final class CollectionImport {
 
   private var shell: Shell { session.shell }
 
+  static func isTransaction(into name: String, _ shell: Shell) -> Bool {
+    shell.server == nil && shell.engine.interceptor == nil
+      && !name.hasPrefix(TimeSeriesBuckets.prefix)
+  }
+
   init(into target: CollectionObject) throws(ScriptError) {
     let (shell, name) = (target.shell, target.name)
     guard target.database.connection.transaction == nil else {
       throw shell.invalidInputError("a file cannot be imported inside a transaction")
     }
-    isTransaction =
-      shell.server == nil && shell.engine.interceptor == nil
-      && !name.hasPrefix(TimeSeriesBuckets.prefix)
+    isTransaction = Self.isTransaction(into: name, shell)
     // A user who may insert need not have the privilege to list collections.
     if !isTransaction,
       let found = try? target.database.list([
@@ -72,7 +79,7 @@ final class CollectionImport {
 
   private func insert(_ batch: [BSONDocument]) throws(ScriptError) {
     guard !batch.isEmpty else { return }
-    try shell.realm.charge(bytes: 1 << 16)
+    try requireRoom(for: batch)
     let documents = isTransaction ? batch : batch.map(withID)
     let command: BSONDocument = [
       "insert": .string(collection.name), "documents": .array(documents.map { .document($0) }),
@@ -91,6 +98,19 @@ final class CollectionImport {
     inDoubt = ([], true)
     count += insertedCount
     if let fault { throw shell.scriptError(writeError: fault) }
+  }
+
+  /// The commit needs the journal record, its copy in a disk in memory, and a checkpoint.
+  private func requireRoom(for batch: [BSONDocument]) throws(ScriptError) {
+    let sizeBytes = batch.reduce(0) { $0 + $1.sizeBytes + 40 }
+    guard isTransaction else { return try shell.realm.charge(bytes: 8 * sizeBytes) }
+    loggedBytes += sizeBytes
+    guard loggedBytes <= Self.loggedBytesMax else {
+      throw shell.invalidInputError("one import can write at most 1000 MiB; split the file")
+    }
+    do throws(EngineError) {
+      try shell.engine.environment.budget.checkLimits(taking: 3 * loggedBytes + 8 * sizeBytes)
+    } catch { throw .aborted(error) }
   }
 
   private func withID(_ document: BSONDocument) -> BSONDocument {

@@ -8,11 +8,12 @@ import EngineAPI
 ///
 /// A dot in a column name nests the field, as in mongoimport. The name is kept whole if it reads
 /// like a label (`No.`, `Price excl. tax`), and in a row that also has a value for `size` itself.
-final class DocumentLoader: BulkLoader {
+final class DocumentLoader: DetailedLoader {
   private enum Note { case nested, unnested, decimal, rounded, truncated, objectID }
 
   let target: String
   let columns: [TableShape.Column]
+  let isAtomic: Bool
   private(set) var inferredSettings: [InferredSetting] = []
   private var notes: Set<Note> = []
   private let table: TableShape
@@ -22,8 +23,8 @@ final class DocumentLoader: BulkLoader {
   /// The column that is copied to `_id`.
   private let keyIndex: Int?
 
-  init(_ table: TableShape) throws(EngineError) {
-    self.table = table
+  init(_ table: TableShape, isAtomic: Bool) throws(EngineError) {
+    (self.table, self.isAtomic) = (table, isAtomic)
     target = "collection \(table.name)"
     columns = table.columns
     let names = table.columns.map(\.name)

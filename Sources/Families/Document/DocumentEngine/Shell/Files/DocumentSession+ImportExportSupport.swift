@@ -90,6 +90,6 @@ extension DocumentSession: ImportExportSupport {
   }
 
   func bulkLoader(for table: TableShape) throws(EngineError) -> (any BulkLoader)? {
-    try DocumentLoader(table)
+    try DocumentLoader(table, isAtomic: CollectionImport.isTransaction(into: table.name, shell))
   }
 }
