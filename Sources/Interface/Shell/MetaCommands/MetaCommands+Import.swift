@@ -166,7 +166,7 @@ private struct ImportRun {
           if sizeBytes > Self.uncheckedSizeBytes {
             try hostedSession.host.requireRoomForImport(
               of: Self.batchCopyCount * batch.sizeBytes + Self.rowReserveBytes * rowCount
-                + (detailed?.reserveBytes ?? 0))
+                + (detailed?.reserveBytes ?? 0) + (isAtomic ? replicationBytes(of: sizeBytes) : 0))
           }
           if !isAtomic { noteUnfinished(intake, rowCount: rowCount) }
           try execute(try intake.statements(adding: batch))
@@ -184,6 +184,11 @@ private struct ImportRun {
       throw hasTransaction && !hostedSession.isInTransaction
         ? error : rollBack(intake, after: error)
     }
+  }
+
+  /// The memory that a cluster's nodes need to ship, log and apply a transaction when it ends.
+  private func replicationBytes(of sizeBytes: Int) -> Int {
+    6 * sizeBytes * ((hostedSession.host.engine as? ClusterEngine)?.cluster.nodes.count ?? 0)
   }
 
   /// Leaves a message for the next opening of the data folder, in case the process is killed.

@@ -13,7 +13,7 @@ def limit():
 for options in [["--memory", "100MB"], []]:
     for family in "sql doc kv cql cypher search stream queue".split():
         name = str.title if family == "cypher" else str
-        lines = [r"\import small.csv", r"\import big.csv", rf"\export {name('small')} kept.csv", rf"\export {name('big')} left.csv"]
+        lines = [r"\import small.csv", r"\import big.csv", rf"\export {name('small')} to kept.csv", rf"\export {name('big')} to left.csv"]
         done = subprocess.run(["loupe", family, "--keep-going", *options, *(word for line in lines for word in ("-c", line))],
                               capture_output=True, text=True, preexec_fn=None if options else limit)
         assert done.returncode == 1 and "out of memory" in done.stderr and "rolled back" not in done.stderr, (family, options, done)
