@@ -1,4 +1,5 @@
 import EngineAPI
+import Shell
 import Testing
 
 @testable import ImportExport

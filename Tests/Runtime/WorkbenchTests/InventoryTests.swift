@@ -40,6 +40,7 @@ struct InventoryTests {
       for _ in 0..<3 {
         let faulty = FaultyDisk(memory)
         let disk = try InventoryDisk(faulty, rule)
+        try disk.recovering(besides: []) {}
         let count = faulty.operationCount + random.below(200)
         faulty.fault = random.choice([
           .failing(at: count), .failingFrom(count), .tearing(at: count),

@@ -161,7 +161,7 @@ extension Workbench {
       reportDamage?(.warning(loss, hint: "Check the data that was written last."))
     }
     guard let work = disk.unfinishedWork else { return }
-    reportDamage?(.warning(work, hint: "Remove those rows before you import the file again."))
+    reportDamage?(.warning(work, hint: "Remove the partial data before you import again."))
     disk.record(unfinishedWork: nil)
   }
 
