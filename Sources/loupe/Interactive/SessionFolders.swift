@@ -1,4 +1,5 @@
 import EngineAPI
+import EngineHost
 import POSIX
 import Shell
 import Workbench
