@@ -134,6 +134,7 @@ public struct RecordReader {
     return items
   }
 
+  /// Reads a count followed by that many texts.
   public mutating func textList() throws(RecordError) -> [String] {
     try list { (reader) throws(RecordError) in try reader.text() }
   }
@@ -182,6 +183,7 @@ extension [UInt8] {
 
   public mutating func append(text: String) { append(sized: Array(text.utf8)) }
 
+  /// Appends a count followed by that many texts.
   public mutating func append(textList: [String]) { append(list: textList) { $0.append(text: $1) } }
 
   @inlinable

@@ -60,8 +60,9 @@ extension MetaCommand {
       details: [
         "While your data is only in memory, Loupe keeps a copy of it next to the history file. "
           + "The copy stays if Loupe is killed, or if you leave with unsaved changes. `\\recover` "
-          + "opens the newest one, with its forks, clusters, flows and variables. It asks before it "
-          + "replaces unsaved work. Open transactions, faults, loads and the undo history are lost.",
+          + "opens the newest one, with its forks, clusters, flows and variables. It asks before "
+          + "it replaces unsaved work. Open transactions, faults, loads and the undo history are "
+          + "lost.",
         "`list` numbers the copies, and `drop` deletes one. Five are kept, for 30 days and within "
           + "1 GiB. `loupe --no-history` writes none.",
       ], examples: [.init("\\recover 2", "opens the second newest copy")]
