@@ -74,7 +74,7 @@ import Testing
       var script = index == 0 ? [] : ["\\recover", "\\o after", "\\run reads.txt", "\\o"]
       script += lines + ["\\o before\(index)", "\\run reads.txt", "\\o"]
       for (count, line) in script.enumerated() {
-        try terminal.type("\(line)\r\\echo done  \(count).\r", until: "done \(count).")
+        try terminal.type("\(line)\r\\warn done  \(count).\r", until: "done \(count).")
       }
       if index > 0 {
         let before = try #require(home.text(of: "before\(index - 1)"))

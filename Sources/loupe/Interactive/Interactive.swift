@@ -228,7 +228,7 @@ struct Interactive {
   /// Starts keeping a copy of unsaved data, and offers that of a session that ended unexpectedly.
   private func setUpSessionRecovery() {
     guard let historyPath else { return }
-    let recovery = Recovery(
+    let recovery = SessionRecovery(
       of: console, in: SessionFolders(beside: historyPath, files: console.files))
     recovery.didUpdate = { CrashReport.isRecoverable = $0 }
     console.hooks.recovery = recovery

@@ -37,7 +37,7 @@ struct RecoveryTests {
   private final class Process {
     let (output, files, time) = (TextBuffer(), SessionFiles(), VirtualClock())
     let console: Console
-    let recovery: Recovery
+    let recovery: SessionRecovery
 
     init(_ storage: Storage) {
       let workbench = Workbench(
@@ -47,7 +47,7 @@ struct RecoveryTests {
         workbench: workbench, presentation: Presentation(), output: output, errors: output,
         files: files, stopwatch: time)
       console.sittingLog.keepLines()
-      recovery = Recovery(of: console, in: storage)
+      recovery = SessionRecovery(of: console, in: storage)
       (console.hooks.recovery, storage.running) = (recovery, self)
       _ = recovery.begin()
     }
@@ -125,12 +125,41 @@ struct RecoveryTests {
     #expect(result.contains("4711") && !result.lowercased().contains("error"), "\(result)")
   }
 
-  @Test func `a variable with a password is in no file`() throws {
-    Process(storage).type("kv SET a 1", "\\set password tiger")
+  @Test(arguments: [
+    "\\set password tiger", "CREATE ROLE r PASSWORD 'tiger';", "SET my.password = 'tiger';",
+    "PREPARE p AS SELECT 1 FROM t WHERE password = 'tiger';", "doc var password = 'tiger'",
+    "cypher :param password => 'tiger'", "queue rabbitmqctl add_user ann tiger",
+  ])
+  func `a credential is in no file`(line: String) throws {
+    Process(storage).type("CREATE DATABASE d;", "\\c d", "CREATE TABLE t (password text);", line)
     for file in try storage.disks[0].image().files.values {
       #expect(!file.bytes.contains("tiger".utf8))
     }
-    #expect(Process(storage).type("\\recover").contains("lacks 1 setting with a password"))
+    let reply = Process(storage).type("\\recover", "TABLE t;")
+    let isStored = line.contains("ROLE") || line.contains("add_user")
+    #expect(reply.contains("with a password") != isStored && !reply.contains("ERROR"), "\(reply)")
+  }
+
+  @Test func `a number means the session that was listed`() {
+    Process(storage).type("kv SET a 1")
+    let process = Process(storage)
+    process.type("\\recover list")
+    storage.sessions.insert(Stored("newer", .log(hasExited: true)), at: 0)
+    #expect(process.type("\\recover drop 1").contains("have changed"))
+    #expect(storage.endedSessions().count == 2)
+  }
+
+  @Test func `forks that a save leaves out stay in the copy`() {
+    Process(storage).type("kv", "SET a 1", "\\fork x", "SET b 4711", "\\save out")
+    #expect(recovered().type("GET b").contains("4711"))
+  }
+
+  @Test func `a copy that is deleted is written again`() throws {
+    let process = Process(storage)
+    process.type("kv SET a 4711")
+    try storage.disks[0].remove(ImageStore.blocksName)
+    process.type("kv SET b 1")
+    #expect(recovered().type("kv GET a").contains("4711"))
   }
 
   @Test func `unsaved work is replaced only after a question, and is kept`() {
@@ -146,7 +175,8 @@ struct RecoveryTests {
   @Test(arguments: [ImageStore.manifestName, ImageStore.blocksName])
   func `a damaged copy changes nothing, and stays`(name: String) throws {
     Process(storage).type("kv SET a 4701")
-    try storage.disks[0].open(name, create: false).write([0xEE], at: 9)
+    try storage.disks[0].open(name, create: false).write(
+      [UInt8](repeating: 0xEE, count: 1 << 20), at: 9)
     let process = Process(storage)
     process.console.hooks.confirm = { _ in true }
     let reply = process.type("kv SET a 4702", "\\recover", "kv GET a")
@@ -206,7 +236,7 @@ struct RecoveryTests {
     let process = Process(storage)
     process.files.texts["log"] = #"""
       {"session":"-","text":"\\start\n60191 1799461812505"}
-      {"session":"sql","text":"CREATE TABLE t AS SELECT 4701;"}
+      {"session":"sql","text":"CREATE TABLE t AS SELECT 4701 WHERE now() > '2027-01-09' AND now() < '2027-01-10';"}
       {"session":"sql","text":"CREATE DATABASE shop;"}
       {"session":"sql","text":"\\omitted\n"}
       {"session":"-","text":"\\line\n[\"command\",\"\\\\c shop\",\"sql\",\"\",\"0\",\"\",\"\",\"0\",\"0\",\"0\"]"}

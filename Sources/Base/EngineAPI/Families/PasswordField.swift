@@ -13,6 +13,13 @@ public enum PasswordField {
     return endings.contains { name.suffix($0.utf8.count).elementsEqual($0.utf8) }
   }
 
+  /// Whether bytes in an unknown format have such a name anywhere.
+  public static func isMentioned(in bytes: [UInt8]) -> Bool {
+    guard bytes.withUnsafeBytes(SecretWords.firstRange) != nil else { return false }
+    let folded = bytes.map(ASCII.lowercased)
+    return endings.contains { folded.contains(Array($0.utf8)) }
+  }
+
   /// Whether a statement gives such a field a value, also inside a string or a comment.
   /// - Parameter lexer: the family's lexer. It may leave out punctuation and comments.
   public static func hasValue(in text: [UInt8], lexer: (String) -> [Token]) -> Bool {
@@ -29,6 +36,8 @@ public enum PasswordField {
         if hasValue(inData: isQuoted ? word.dropFirst().dropLast() : word) { return true }
       }
       guard token.kind != .comment, isName(word) else { continue }
+      let before = text[..<word.startIndex].reversed().lazy.filter { !ASCII.isSpace($0) }
+      if token.kind != .string, before.starts(with: "='".utf8) { return true }
       let rest = text[end...]
       if isAssigned(rest, isCode: true) || token.kind != .string && hasArgument(rest) {
         return true
@@ -52,12 +61,15 @@ public enum PasswordField {
     }
   }
 
-  /// The remainder of `PASSWORD 'x'`, `password TO 'x'` or `set_password('x')`.
+  /// The remainder of `PASSWORD 'x'`, `password TO 'x'`, `password IN ('x')` or `set_password('x')`.
   private static func hasArgument(_ text: ArraySlice<UInt8>) -> Bool {
     if text.first == UInt8(ascii: "(") { return hasLiteral(text) }
     let rest = text.drop(while: ASCII.isSpace)
     let link = rest.prefix(while: ASCII.isWord).map(ASCII.lowercased)
-    return ["", "e", "to"].contains { link.elementsEqual($0.utf8) }
+    if link.elementsEqual("in".utf8) {
+      return rest.dropFirst(2).lazy.filter { !ASCII.isSpace($0) }.starts(with: "('".utf8)
+    }
+    return ["", "e", "to", "like", "ilike"].contains { link.elementsEqual($0.utf8) }
       && rest.dropFirst(link.count).first { !ASCII.isSpace($0) } == UInt8(ascii: "'")
   }
 

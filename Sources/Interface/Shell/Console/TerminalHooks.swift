@@ -31,7 +31,7 @@ public struct TerminalHooks {
   /// Replays a recorded lesson draft to update its results, and returns a summary of the outcome.
   public var finalizeDraft: ((_ path: String) throws(EngineError) -> String)?
   /// Keeps and opens the copies for `\recover`.
-  public var recovery: Recovery?
+  public var recovery: SessionRecovery?
   /// Refreshes the panes if a frame is due. A long command calls it between its statements.
   public var refreshPanes: () -> Void = {}
   /// Sleeps until the timeout, input or an interrupt. Used when a script's statement blocks with a

@@ -54,7 +54,13 @@ extension MetaCommand {
       return call.result(outcome, notices: ImportOptions.warnings(unused: unused, file: path))
     }
     let run = ImportRun(call.workbench, hostedSession, path) { call.console?.hooks.refreshPanes() }
-    let (report, reply) = try run.run(options, call.files)
+    let (report, reply): (ImportReport, Outcome?)
+    do throws(EngineError) { (report, reply) = try run.run(options, call.files) } catch var error {
+      if error.code == "memory", error.hint == nil {
+        error.hint = "A row of \(path) may be too long. Raise the limit (--memory or ulimit -v)."
+      }
+      throw error
+    }
     call.console?.importedTarget = report.target
     guard let reply, call.isReadByProgram else { return .view(name: "import", report) }
     let notices = report.assumptions.map {

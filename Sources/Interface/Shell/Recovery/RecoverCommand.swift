@@ -11,22 +11,35 @@ enum RecoverCommand {
     guard let console = call.console, let recovery = console.hooks.recovery else {
       throw .usage("there is nothing to recover: only a prompt with a history file keeps copies")
     }
-    let sessions = recovery.storage.endedSessions()
-    guard let number else { return list(sessions, console.files) }
+    guard let number else { return list(recovery, at: console) }
+    let stored = try session(numbered: number, of: recovery)
+    guard drops else { return try recover(stored, with: recovery, at: console) }
+    stored.remove()
+    return .message("deleted \(stored.path)")
+  }
+
+  /// The other sessions are unlocked again.
+  private static func session(numbered number: Int, of recovery: SessionRecovery)
+    throws(EngineError) -> any StoredSession
+  {
+    let (sessions, listed) = (recovery.storage.endedSessions(), recovery.listedPaths.take())
     guard number > 0, number <= sessions.count else {
       throw EngineError(
         "reference", .reference,
         "there is no session \(sessions.isEmpty ? "" : "\(number) ")to recover",
         hint: sessions.isEmpty ? nil : "`\\recover list` shows them.")
     }
-    let stored = sessions[number - 1]
-    guard drops else { return try recover(stored, with: recovery, at: console) }
-    stored.remove()
-    return .message("deleted \(stored.path)")
+    if let listed, listed.dropFirst(number - 1).first != sessions[number - 1].path {
+      recovery.listedPaths = listed
+      throw EngineError(
+        "conflict", .conflict, "the sessions have changed since you listed them",
+        hint: "`\\recover list` shows their new numbers.")
+    }
+    return sessions[number - 1]
   }
 
   private static func recover(
-    _ stored: any StoredSession, with recovery: Recovery, at console: Console
+    _ stored: any StoredSession, with recovery: SessionRecovery, at console: Console
   ) throws(EngineError) -> Outcome {
     let workbench = console.workbench
     for server in workbench.servers { try workbench.expectLocalEngine(server.familyIndex) }
@@ -35,7 +48,7 @@ enum RecoverCommand {
         "\\recover would replace the data in \(folder)",
         hint: "Start Loupe without a folder, run \\recover, and then \\save DIR.")
     }
-    let question = "Replace your unsaved data with that of \(age(of: stored)) ago?"
+    let question = "Replace your unsaved data with the copy from \(age(of: stored)) ago?"
     guard !workbench.hasUnsavedChanges || console.hooks.confirm?(question) == true else {
       return .message("recovered nothing")
     }
@@ -54,17 +67,22 @@ enum RecoverCommand {
     return .message(lines.compactMap { $0 }.joined(separator: "\n"))
   }
 
-  private static func list(_ sessions: [any StoredSession], _ files: any FileStore) -> Outcome {
+  private static func list(_ recovery: SessionRecovery, at console: Console) -> Outcome {
+    let sessions = recovery.storage.endedSessions()
+    recovery.listedPaths = sessions.map(\.path)
     var batch = RowBatch(columnCount: 5)
     for (index, stored) in sessions.enumerated() {
-      var summary = SessionCopy(stored)?.summary
+      let copy = SessionCopy(stored)
+      var summary = copy?.summary
       if case .log(let hasExited) = stored.content {
-        summary = try? StatementLog(at: stored.path, in: files).summary
+        let log = try? StatementLog(at: stored.path, in: console.files)
+        summary = log?.summary(at: console.workbench)
         summary?.hasExited = hasExited
       }
+      let state = summary.map { $0.hasExited ? "unsaved" : "ended unexpectedly" } ?? "unreadable"
       batch.append("\(index + 1)")
       batch.append(age(of: stored))
-      batch.append(summary.map { $0.hasExited ? "unsaved" : "ended unexpectedly" } ?? "unreadable")
+      batch.append(copy?.store.isOutdated == true ? "lacks its last changes" : state)
       batch.append(summary?.contents ?? "")
       batch.append(summary?.lastChange ?? "")
     }

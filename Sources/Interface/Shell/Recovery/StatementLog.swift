@@ -52,9 +52,10 @@ struct StatementLog {
     if let failure = reader.source.failure { throw failure }
   }
 
-  var summary: SessionCopy.Summary {
+  func summary(at workbench: Workbench) -> SessionCopy.Summary {
     let run = lines.filter { $0.kind == .statement || $0.kind == .command }
-    let words = run.last?.text.prefix(200).split(whereSeparator: \.isWhitespace) ?? []
+    let words = workbench.hidingPassword(run.last?.text ?? "").prefix(200)
+      .split(whereSeparator: \.isWhitespace)
     return .init(
       contents: "\(counted(run.count, "statement")) of 0.4.0",
       lastChange: words.joined(separator: " "))
@@ -147,8 +148,10 @@ struct StatementLog {
         warnIfChanged(line.text, at: console)
       } else if line.kind == .group, !line.text.isEmpty {
         groups.append((line.text, workbench.steps.last))
-      } else if line.kind == .group, let (name, start) = groups.popLast() {
-        workbench.steps.endScript(named: name, after: start)
+      } else if line.kind == .group {
+        if let (name, start) = groups.popLast() {
+          workbench.steps.endScript(named: name, after: start)
+        }
       } else if !run(line, by: runner), !line.hasFailed, !workbench.interrupt.isSet {
         failedCount += 1
         console.printer.output.flush()
@@ -174,8 +177,14 @@ struct StatementLog {
     if let (family, name) = runner.session(labelled: line.session) {
       runner.workbench.returnTo(family: family, session: name)
     }
-    guard line.kind == .statement else { return runner.runText(line.text) == .ok }
+    guard line.kind != .command else { return runner.runText(line.text) == .ok }
     do throws(EngineError) {
+      // A script would release the clock at its end.
+      if line.kind == .directive, let directive = Directive(line.text) {
+        if case .start = directive, !runner.workbench.isUnused { return true }
+        try runner.apply(directive)
+        return true
+      }
       // Its variables have been substituted, and its files are attached or read again.
       let (text, hosted) = (Array(line.text.utf8), try runner.workbench.currentSession())
       _ = try runner.workbench.execute(text.span, in: hosted, runner.files)

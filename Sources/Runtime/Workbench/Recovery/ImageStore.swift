@@ -44,6 +44,17 @@ package final class ImageStore {
 
   package var hasCopy: Bool { !manifest.isEmpty }
 
+  /// Whether another program has removed a file of the copy.
+  package var isDeleted: Bool {
+    func isMissing(_ name: String) -> Bool {
+      do throws(DiskError) { _ = try disk.open(name, create: false) } catch {
+        return error.code == .missing
+      }
+      return false
+    }
+    return hasCopy && (isMissing(Self.manifestName) || isMissing(Self.blocksName))
+  }
+
   // Writing.
 
   /// After an error, the earlier copy is intact.

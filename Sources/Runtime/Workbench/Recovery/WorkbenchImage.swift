@@ -77,9 +77,10 @@ package struct WorkbenchImage {
         family: family.name, current: selection.current, origin: selection.origin,
         cluster: live.cluster?.lineage, isClusterFromMain: live.cluster?.isFromMain == true)
       for (name, host) in live.forks {
-        var image = try HostImage(
-          of: host, after: earlierForks.first { $0.lineage == host.lineage }?.host)
+        let last = earlierForks.first { $0.lineage == host.lineage }?.host
+        var image = try HostImage(of: host, after: last)
         omittedCount += image.removeStatements(where: workbench.hasPassword(in:))
+        omittedCount += image.revertSecretStates(to: last)
         let topology = (host.engine as? ClusterEngine)?.cluster.topology.settings ?? []
         slot.forks.append(Fork(lineage: host.lineage, name: name, topology: topology, host: image))
       }
@@ -153,6 +154,22 @@ package struct WorkbenchImage {
 }
 
 extension HostImage {
+  /// Only its family can read a session's state, so one that may have a password stays as it was.
+  /// - Returns: how many states it has replaced.
+  fileprivate mutating func revertSecretStates(to earlier: HostImage?) -> Int {
+    let secret = sessions.indices.filter { index in
+      let state = sessions[index].savedState
+      return state.withUnsafeBytes(SecretWords.firstRange) != nil
+        && (PasswordField.isMentioned(in: state)
+          || PasswordText.isIn(String(decoding: state, as: UTF8.self)))
+    }
+    for index in secret {
+      sessions[index].savedState =
+        earlier?.sessions.first { $0.name == sessions[index].name }?.savedState ?? []
+    }
+    return secret.count
+  }
+
   /// - Returns: how many statements it has removed.
   fileprivate mutating func removeStatements(where isRemoved: (String) -> Bool) -> Int {
     var count = 0

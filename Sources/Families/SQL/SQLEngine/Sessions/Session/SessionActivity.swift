@@ -57,7 +57,9 @@ struct SessionActivity {
     bytes.append(number: startMicroseconds)
     bytes.append(number: stateChangeMicroseconds)
     bytes.append(optional: queryStartMicroseconds) { $0.append(number: $1) }
-    bytes.append(sized: queryBytes)
+    // A saved state may be written to a file.
+    let secret = queryBytes.withUnsafeBytes(SecretWords.firstRange)
+    bytes.append(sized: Array(queryBytes.prefix(secret?.lowerBound ?? .max)))
     bytes.append(text: clientAddress)
     bytes.append(text: serverAddress)
     bytes.append(termination?.rawValue ?? 0)

@@ -7,7 +7,7 @@ import Workbench
 /// 1. A copy exists only while there are unsaved changes, and is written only between statements.
 /// 2. Those of ended processes are bounded in number, size and age. The logs of 0.4.0 are not.
 /// 3. Opening a copy removes none: it continues as this session's, whose earlier one is kept.
-public final class Recovery {
+public final class SessionRecovery {
   static let countMax = 5
   static let ageSecondsMax = 30 * 86400
   private static let intervalNanoseconds: UInt64 = 1_000_000_000
@@ -20,6 +20,8 @@ public final class Recovery {
   private var version: WorkbenchImage.Version
   private var updatedNanoseconds: UInt64 = 0
   private var hasFailed = false
+  /// The sessions of the last `\recover list`, to which the next number refers.
+  var listedPaths: [String]?
   /// Receives whether a copy of this session exists, after each attempt to write it.
   public var didUpdate: (_ hasCopy: Bool) -> Void = { _ in }
 
@@ -35,9 +37,11 @@ public final class Recovery {
   /// Removes the expired copies.
   /// - Returns: a line that offers the newest session that ended unexpectedly, if there is one.
   public func begin() -> String? {
-    let index = removeExpired().firstIndex { stored in
-      if case .log(let hasExited) = stored.content { return !hasExited }
-      return SessionCopy(stored)?.summary?.hasExited == false
+    let sessions = removeExpired()
+    let index = sessions.indices.first { index in
+      // A log stays after it has been recovered.
+      if case .log(let hasExited) = sessions[index].content { return !hasExited && index == 0 }
+      return SessionCopy(sessions[index])?.summary?.hasExited == false
     }
     guard let index, workbench.isInMemory else { return nil }
     return "\\recover\(index == 0 ? "" : " \(index + 1)") restores the data of a session that "
@@ -101,6 +105,14 @@ public final class Recovery {
       updatedNanoseconds = console.stopwatch.monotonicNanoseconds
       didUpdate(copy?.store.hasCopy == true)
     }
+    if workbench.hasUnsavedForks, let copy, let image {
+      // The new folder lacks the forks, so the copy stays as it is.
+      (self.copy, self.image, summary.hasExited) = (nil, nil, true)
+      try? copy.write(image, .init(of: console), summary)
+      return console.printer.warn([
+        Notice("the forks are not in the folder; in a later session, \\recover has them as of now")
+      ])
+    }
     guard workbench.hasUnsavedChanges else { return removeCopy() }
     if earlier.data != version.data, let line = console.sittingLog.lastLocalLine {
       let words = line.unicodeScalars.prefix(200).split(whereSeparator: \.properties.isWhitespace)
@@ -126,6 +138,7 @@ public final class Recovery {
     self.image = image
     summary.contents = image.contents.joined(separator: ", ")
     do throws(DiskError) {
+      if copy?.store.isDeleted == true { copy.take()?.stored.remove() }
       if copy == nil { copy = SessionCopy(try storage.create()) }
       try copy?.write(image, .init(of: console), summary)
     } catch { throw .device(error) }
