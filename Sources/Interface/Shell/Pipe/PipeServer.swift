@@ -73,6 +73,8 @@ public final class PipeServer {
       let refusal = EngineError("request", .usage, error.message)
       write(PipeResult(error: PipeResponse.json(of: refusal, in: "")), id: error.id)
     }
+    // An interrupt that has canceled this request must not also end the wait for the next one.
+    workbench.interrupt.clear()
     output.write(response)
   }
 
