@@ -85,7 +85,8 @@ import Testing
   func `no frame of an animation has a password`(opening: String) throws {
     let home = try ScratchHome()
     let lines = Self.secret.filter { !$0.contains("connect") && !$0.hasPrefix("\\") }
-    let script = ([opening] + lines.flatMap { [$0, "\\back"] }).joined(separator: "\n")
+    let script = ([opening, Self.plain[0]] + lines.flatMap { [$0, "\\back"] }).joined(
+      separator: "\n")
     try script.write(
       to: home.url.appendingPathComponent("s.txt"), atomically: true, encoding: .utf8)
     _ = try home.run(["run", "s.txt", "--keep-going", "--svg", "s.svg", "--animate"])

@@ -9,7 +9,7 @@ public struct EngineError: Error, Equatable, Sendable {
 
   /// The cause of an error that Loupe acts on, where the code is too coarse to tell.
   public enum Reason: Sendable {
-    case unknownCommand, unknownTable, unknownProcedure, unknownConstraint
+    case unknownTable, unknownProcedure, unknownConstraint
     case unexpectedToken, lockTimeout, statementTimeout, tooManyClients, clientKilled
     case batchTooLarge, needsImplicitTransaction
     /// A binary value is longer than its type.

@@ -61,7 +61,7 @@ public enum PasswordField {
     }
   }
 
-  /// The remainder of `PASSWORD 'x'`, `password TO 'x'`, `password IN ('x')` or `set_password('x')`.
+  /// The remainder of `PASSWORD 'x'`, `password IN ('x')` or `set_password('x')`.
   private static func hasArgument(_ text: ArraySlice<UInt8>) -> Bool {
     if text.first == UInt8(ascii: "(") { return hasLiteral(text) }
     let rest = text.drop(while: ASCII.isSpace)

@@ -13,7 +13,7 @@ public var keyValueFamily: Family {
   keyValueEngineFamily
     .adding { respWire }
     .adding { ServerViews.redis }
-    .adding { respMonitoring }
+    .adding { respMonitoring(isCommand: CommandText.isCommand) }
     .adding { respRaces }
     .adding { MeterSupport { engine, _ in keyValueWork(of: engine) } }
     .adding { ReplicationSupport.redis }

@@ -2,13 +2,14 @@ import EngineAPI
 import Workbench
 
 /// How `\view requests` reads Redis commands.
-package var respMonitoring: MonitorSupport {
+/// - Parameter isCommand: whether the engine knows a name.
+package func respMonitoring(isCommand: @escaping @Sendable ([UInt8]) -> Bool) -> MonitorSupport {
   var support = MonitorSupport(queryPrefixes: ["get ", "hget ", "hgetall "])
   support.waitReasons = [
     ("pop", "data"), ("move ", "data"), ("xread", "data"), ("wait", "replicas"),
   ]
   support.shape = { CommandText.shape(of: $0) }
-  support.readable = { CommandText.readable($0, error: $1) }
+  support.readable = { text, _ in CommandText.readable(text, isCommand) }
   return support
 }
 
@@ -57,7 +58,9 @@ private enum CommandText {
     names.utf8.split(separator: 0x20).map { $0.reduce(0) { $0 &* 257 &+ UInt64($1) } }
   }
 
-  static func readable(_ text: [UInt8], error: EngineError?) -> (text: [UInt8], hasSecret: Bool) {
+  static func readable(_ text: [UInt8], _ isCommand: ([UInt8]) -> Bool) -> (
+    text: [UInt8], hasSecret: Bool
+  ) {
     let isArray = text.first == UInt8(ascii: "*")
     let words =
       isArray
@@ -68,7 +71,7 @@ private enum CommandText {
     let shownCount =
       switch (names.first, names.last) {
       // An unknown command may be a mistyped AUTH.
-      case _ where error?.reason == .unknownCommand: 1
+      case _ where words.first.map(isCommand) == false: 1
       case ("auth", _): 1
       case ("hello", _), ("acl", _): 2
       case ("config", _), ("sentinel", _): 3

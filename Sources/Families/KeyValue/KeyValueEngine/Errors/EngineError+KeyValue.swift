@@ -61,10 +61,9 @@ extension EngineError {
     let message = "ERR unknown command '\(name)', with args beginning with: \(arguments)"
     // Clients detect a missing feature by the start of this message, and they never see a hint.
     if let explanation = MissingCommands.explanation(of: name) {
-      return reply("\(message)(\(explanation))", .reference).because(.unknownCommand)
+      return reply("\(message)(\(explanation))", .reference)
     }
     return reply(message, .reference, hint: nearest.map { "Did you mean `\($0.uppercased())`?" })
-      .because(.unknownCommand)
   }
 
   static func unknownSubcommand(_ word: Word, of command: String) -> EngineError {

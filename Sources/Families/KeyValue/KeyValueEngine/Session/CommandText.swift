@@ -1,5 +1,10 @@
 /// Splits commands for code that has no session.
 package enum CommandText {
+  /// Whether a command has this name, in any case.
+  package static func isCommand(_ name: [UInt8]) -> Bool {
+    name.withUnsafeBytes { CommandTable.shared.command($0) } != nil
+  }
+
   /// The words of a typed line or a RESP array; empty if the text is blank or malformed.
   package static func words(of text: [UInt8]) -> [[UInt8]] {
     var splitter = WordSplitter()
