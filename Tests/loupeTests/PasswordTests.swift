@@ -85,8 +85,11 @@ import Testing
   func `no frame of an animation has a password`(opening: String) throws {
     let home = try ScratchHome()
     let lines = Self.secret.filter { !$0.contains("connect") && !$0.hasPrefix("\\") }
-    let script = ([opening, Self.plain[0]] + lines.flatMap { [$0, "\\back"] }).joined(
-      separator: "\n")
+    // A positional INSERT is a secret only if its table exists, and `\back` may remove that.
+    let steps = lines.flatMap {
+      ($0.contains("accounts VALUES") ? [Self.plain[0]] : []) + [$0, "\\back"]
+    }
+    let script = ([opening] + steps).joined(separator: "\n")
     try script.write(
       to: home.url.appendingPathComponent("s.txt"), atomically: true, encoding: .utf8)
     _ = try home.run(["run", "s.txt", "--keep-going", "--svg", "s.svg", "--animate"])
