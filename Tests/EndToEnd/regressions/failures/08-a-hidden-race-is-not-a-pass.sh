@@ -1,5 +1,6 @@
 # what: a race that only a switch inside a request, or a second cypher writer, would show is reported as not tested
 # source: Neo4j's manual on MERGE, which can duplicate a node without a constraint
+# shellcheck disable=SC2016,SC2254
 race() {
   loupe serve --shake 50 -c 'sql CREATE TABLE t AS SELECT 0 AS n' --race "$2" --race "$2" >out.txt 2>/dev/null
   case "$? $(head -n 1 out.txt)" in $1) ;; *) echo "$2"; cat out.txt; exit 1 ;; esac
