@@ -94,7 +94,8 @@ def test_a_mutex_or_a_spin_lock_prevents_the_race_until_a_lease_expires(loupe, k
     mutex = threading.Lock()
     with pytest.raises(ShakeError, match=r"passed. The search is incomplete.\n.*timing mattered"):
         race(lambda: mutex)
-    assert "longer than a minute" in race(lambda: kv.lock("L", timeout=600, sleep=0.001))
+    with pytest.raises(ShakeError, match=r"(?s)orders passed.*longer than a minute"):
+        race(lambda: kv.lock("L", timeout=600, sleep=0.001))
     assert schedule(race, lambda: kv.lock("L", timeout=30, sleep=0.001)) == "A2 T B A"
 
 

@@ -172,7 +172,8 @@ private struct ImportRun {
           if sizeBytes > Self.uncheckedSizeBytes {
             try hostedSession.host.requireRoomForImport(
               of: Self.batchCopyCount * batch.sizeBytes + Self.rowReserveBytes * rowCount
-                + (detailed?.reserveBytes ?? 0) + (isAtomic ? replicationBytes(of: sizeBytes) : 0))
+                + (detailed?.reserveBytes ?? 0) + (isAtomic ? replicationBytes(of: sizeBytes) : 0)
+                + checkpointBytes(of: sizeBytes))
           }
           if !isAtomic { noteUnfinished(intake, rowCount: rowCount) }
           try execute(try intake.statements(adding: batch))
@@ -191,6 +192,9 @@ private struct ImportRun {
         ? error : rollBack(intake, after: error)
     }
   }
+
+  /// A growing log starts a checkpoint, which writes the rows again and cannot stop midway.
+  private func checkpointBytes(of sizeBytes: Int) -> Int { workbench.isInMemory ? sizeBytes : 0 }
 
   /// The memory that a cluster's nodes need to ship, log and apply a transaction when it ends.
   private func replicationBytes(of sizeBytes: Int) -> Int {

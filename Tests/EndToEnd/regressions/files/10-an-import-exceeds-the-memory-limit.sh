@@ -16,7 +16,8 @@ for options in [["--memory", "100MB"], []]:
         lines = [r"\import small.csv", r"\import big.csv", rf"\export {name('small')} to kept.csv", rf"\export {name('big')} to left.csv"]
         done = subprocess.run(["loupe", family, "--keep-going", *options, *(word for line in lines for word in ("-c", line))],
                               capture_output=True, text=True, preexec_fn=None if options else limit)
-        assert done.returncode == 1 and "out of memory" in done.stderr and "rolled back" not in done.stderr, (family, options, done)
+        is_refused = "out of memory" in done.stderr or family == "search" and "circuit_breaking_exception" in done.stderr
+        assert done.returncode == 1 and is_refused and "rolled back" not in done.stderr, (family, options, done)
         assert "first" in open("kept.csv").read(), (family, options, done)
         assert not os.path.exists("left.csv") or "name 1 " not in open("left.csv").read(), (family, options)
         os.remove("kept.csv")
