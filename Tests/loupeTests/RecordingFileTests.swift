@@ -25,7 +25,9 @@ struct RecordingFileTests {
         terminal.send(line + "\r")
       }
       terminal.send("\\o seen.txt\r\\format tsv\rGET n\rXRANGE log - +\r\\o\r")
-      try terminal.type("\\panes off\r\\record all kept.txt\r", until: "Wrote")
+      terminal.send("\\panes off\r\\record all kept.txt\r")
+      // The lines before it simulate a failover of 30 seconds, which is slow on a busy machine.
+      try #require(terminal.wait(upToMilliseconds: 60_000) { $0.text.joined().contains("Wrote") })
       let seen = try #require(home.text(of: "seen.txt"))
       let (status, output) = try home.run(shell: "rm seen.txt; loupe run kept.txt")
       #expect(
