@@ -339,7 +339,9 @@ let testTargets: [Target] = [
   goldenTests(of: "Families/Queue/QueueFamily", uses: ["ServerKit"]),
   goldenTests(of: "Runtime/EngineHost", uses: ["Storage"]),
   goldenTests(of: "Runtime/Server", uses: ["ServerKit"] + everyFamily),
-  tests(of: "Runtime/Workbench", uses: ["ServerKit", "loupe"] + everyFamily),
+  tests(
+    of: "Runtime/Workbench", uses: ["ServerKit", "loupe"] + everyFamily,
+    exclude: ["CommandTable.txt"]),
   tests(of: "Runtime/ChangeCapture", uses: ["Demos"] + everyFamily),
   tests(of: "Clusters/Simulation", uses: ["SQLFamily"]),
   goldenTests(of: "Clusters/Topologies", uses: ["ServerKit"] + everyFamily),
