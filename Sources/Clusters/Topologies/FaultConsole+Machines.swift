@@ -1,55 +1,62 @@
 import EngineAPI
 import Simulation
 
-/// The commands that only clusters of real engines have: stop modes, disks and the clients' links.
+/// The faults of nodes, links and disks, and of the clients' links.
 extension FaultConsole {
-  /// Applies a fault to each node of a region.
-  func run(each commands: [String]) throws(EngineError) -> Outcome {
-    var (lines, view) = ([String](), Outcome?.none)
-    for command in commands {
-      let outcome = try execute(command)
+  /// Runs work on a node, or on each node of a region.
+  /// - Returns: the last view, or else all messages.
+  func each(of name: String, _ work: (NodeMachine) throws(EngineError) -> Outcome)
+    throws(EngineError) -> Outcome
+  {
+    var lines: [String] = []
+    var view: Outcome?
+    for node in try cluster.resolve(name) {
+      let outcome = try work(try cluster.presentNode(node))
       if case .tag(let text, _) = outcome { lines.append(text) } else { view = outcome }
     }
     return view ?? .tag(lines.joined(separator: "\n"), notices: [])
   }
 
-  func stop(_ words: [Substring]) throws(EngineError) -> Outcome {
-    guard words.count == 3, let mode = StopMode(rawValue: String(words[2])) else {
-      throw .cluster("usage: \\stop NODE [clean | kill | power]")
+  func inject(_ named: NamedFault) throws(EngineError) -> Outcome {
+    var outcome = Outcome.tag("", notices: [])
+    for fault in try named.resolved(nodeCount: cluster.nodes.count, by: cluster.resolve) {
+      for node in fault.nodes { _ = try cluster.presentNode(node) }
+      outcome = try change { () throws(EngineError) in try cluster.apply(fault) }
     }
-    let node = try cluster.node(named: words[1]).id
-    return try change { () throws(EngineError) in try cluster.stop(node, mode) }
+    return outcome
   }
 
-  func disk(_ words: [Substring]) throws(EngineError) -> Outcome {
-    let usage = EngineError.cluster("usage: \\disk NODE full | size SIZE | slow TIME | wipe | ok")
-    guard words.count > 1 else { throw usage }
-    let node = try cluster.node(named: words[0])
+  func stop(_ name: String, _ mode: StopMode) throws(EngineError) -> Outcome {
+    try each(of: name) { (node) throws(EngineError) in
+      try change { () throws(EngineError) in try cluster.stop(node.id, mode) }
+    }
+  }
+
+  func apply(_ fault: ClusterCommand.DiskFault, to node: NodeMachine) throws(EngineError) -> Outcome
+  {
     func limit(toBytes size: Int) {
       // In a script or a load, the logs' buffers can still hold acknowledged writes.
       try? cluster.capabilities.hosting.flushBuffers()
       node.disk.capacityBytes = size
     }
     let state: String
-    switch (words[1], words.count) {
-    case ("full", 2):
+    switch fault {
+    case .full:
       limit(toBytes: 0)
       state = "is full"
-    case ("ok", 2):
-      (node.disk.capacityBytes, node.disk.didSync, state) = (nil, nil, "works normally")
-    case ("size", 3):
-      guard let size = ByteSize.bytes(of: String(words[2])) else { throw usage }
-      limit(toBytes: size)
-      state = "holds at most \(words[2])"
-    case ("slow", 3):
-      guard let delay = Ticks.parse(words[2]), delay <= ClusterCommand.advanceMax else {
-        throw usage
-      }
+    case .ok:
+      node.disk.capacityBytes = nil
+      node.disk.didSync = nil
+      state = "works normally"
+    case .size(let size):
+      limit(toBytes: size.value)
+      state = "holds at most \(size.text)"
+    case .slow(let delay):
       node.disk.didSync = { [network = cluster.network, id = node.id] in
-        network.beginSync(on: id, lasting: delay)
+        network.beginSync(on: id, lasting: delay.value)
       }
-      state = "takes \(Ticks.exactText(delay)) for each sync"
-    case ("wipe", 2):
+      state = "takes \(Ticks.exactText(delay.value)) for each sync"
+    case .wipe:
       _ = try change { () throws(EngineError) in
         try cluster.apply(.stop(node.id))
         node.disk.capacityBytes = nil
@@ -57,23 +64,21 @@ extension FaultConsole {
         cluster.ledger.noteUntracked("writes that only a wiped disk held")
       }
       state = "has lost its data; the node is stopped until \\start \(node.name)"
-    default: throw usage
     }
     cluster.changes += 1
     return .tag("the disk of \(node.name) \(state)", notices: [])
   }
 
-  /// A partition in which `clients` is one of the endpoints.
-  func partitionClients(_ words: ArraySlice<Substring>) throws(EngineError) -> Outcome {
-    guard words.count(where: { $0 == "clients" }) == 1, !words.contains(">") else {
-      throw .cluster("usage: \\partition clients n2 n3 | n1")
-    }
-    for word in words where word != "|" && word != "clients" { _ = try cluster.node(named: word) }
-    // The parser takes the clients for one more node.
+  func partitionClients(_ named: NamedFault) throws(EngineError) -> Outcome {
+    // The clients count as one more node.
     let clients = cluster.nodes.count
-    let names = words.map { $0 == "clients" ? "n\(clients + 1)" : String($0) }
-    let text = "partition " + names.joined(separator: " ")
-    guard case .partition(let groups) = try Fault(parsing: text[...], nodeCount: clients + 1) else {
+    let faults = try named.resolved(nodeCount: clients + 1) { (name) throws(EngineError) in
+      guard name != "clients" else { return [clients] }
+      let nodes = try cluster.resolve(name)
+      for node in nodes { _ = try cluster.presentNode(node) }
+      return nodes
+    }
+    guard case .partition(let groups)? = faults.first else {
       throw .cluster("usage: \\partition clients n2 n3 | n1")
     }
     return try change { () throws(EngineError) in

@@ -10,7 +10,7 @@ extension FaultConsole {
       hint: "`\\topology FAMILY raft` elects a leader with Raft.")
   }
 
-  func align(_ names: ArraySlice<Substring>) throws(EngineError) -> Outcome {
+  func align(_ names: [String]) throws(EngineError) -> Outcome {
     let groups = try raftGroups(for: "election timers")
     guard !groups.isEmpty else { return .tag(RaftStateViewModel.Empty.words, notices: []) }
     guard names.isEmpty else { return try timeOut(names, in: groups) }
@@ -26,7 +26,7 @@ extension FaultConsole {
     return .tag(lines.joined(separator: "\n"), notices: [])
   }
 
-  private func timeOut(_ names: ArraySlice<Substring>, in groups: [ProtocolGroup<RaftNode>])
+  private func timeOut(_ names: [String], in groups: [ProtocolGroup<RaftNode>])
     throws(EngineError) -> Outcome
   {
     let nodes = try names.map { (name) throws(EngineError) in try cluster.node(named: name) }
@@ -44,10 +44,14 @@ extension FaultConsole {
     return .tag(formatted(lines), notices: [])
   }
 
+  func loseMessages(from: String, to: String) throws(EngineError) -> Outcome {
+    try each(of: from) { (sender) throws(EngineError) in
+      try each(of: to) { (receiver) throws(EngineError) in try loseMessage(sender, receiver) }
+    }
+  }
+
   /// Loses the Raft message that would arrive next on a link.
-  func loseMessage(_ names: [Substring]) throws(EngineError) -> Outcome {
-    guard names.count == 2 else { throw .cluster("usage: \\lose 10%, or \\lose n1 > n2") }
-    let (from, to) = (try cluster.node(named: names[0]), try cluster.node(named: names[1]))
+  private func loseMessage(_ from: NodeMachine, _ to: NodeMachine) throws(EngineError) -> Outcome {
     let flights = try raftGroups(for: "messages").flatMap(\.flights).filter { flight, _ in
       flight.from == from.id && flight.to == to.id && !flight.isDropped
     }

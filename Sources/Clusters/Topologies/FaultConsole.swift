@@ -1,63 +1,8 @@
 import EngineAPI
 import Simulation
 
-/// Commands that control a cluster: fault injection and advancing time.
-public enum ClusterCommand {
-  /// The session that runs cluster commands. They are journaled like any other statement, so they
-  /// can be undone.
-  public static let sessionName = ClientIdentity.control.name
-
-  /// The longest duration that `\advance` takes.
-  package static let advanceMax = 3600 * Ticks.second
-
-  /// How long `\settle` waits by default.
-  static let settleLimit = 300 * Ticks.second
-
-  /// The command that puts a cluster's clocks this far ahead of the workbench's. No event runs.
-  package static func setClocks(ahead elapsed: Tick) -> String { "clocks \(elapsed)" }
-
-  /// The command that advances time for the time controls.
-  /// - Parameter isPreview: the command counts as no change, so undone steps can still be redone.
-  package static func run(for duration: Tick, stopsAtEvent: Bool = false, isPreview: Bool = false)
-    -> String
-  {
-    "run \(duration)" + (stopsAtEvent ? " event" : "") + (isPreview ? " preview" : "")
-  }
-
-  /// Every command with its syntax.
-  public static let all: [(name: String, syntax: String, summary: String)] =
-    Fault.commands.filter { $0.name != "stop" && $0.name != "lose" } + [
-      (
-        "lose", "(SHARE% | NODE ['>'] NODE)",
-        "lose a percentage of packets, or one Raft message in flight"
-      ),
-      (
-        "stop", "NODE [clean | kill | power | when (prepared | decided)]",
-        "crash a node, or shut it down"
-      ),
-      ("disk", "NODE (full | size SIZE | slow DELAY | wipe | ok)", "make a node's disk fail"),
-      ("settle", "[DURATION]", "advance time until the cluster accepts writes and has caught up"),
-      ("align", "[NODE …]", "make Raft election timers expire: all together, or those named now"),
-      ("join", "", "add a node and copy data to it"),
-      ("leave", "NODE", "remove a node from the cluster permanently"),
-      (
-        "split", "NODE [at KEY] | TABLE at KEY",
-        "split a shard or a range in two, without downtime"
-      ),
-      ("lead", "TABLE [at KEY] on NODE", "move the leader of a range, and keep it there"),
-      (
-        "merge", "NODE NODE",
-        "merge two shards into one, without downtime"
-      ),
-      ("step", "[COUNT]", "run and show the next COUNT cluster events (default 1)"),
-      ("advance", "DURATION", "advance cluster time and show what happened"),
-    ]
-}
-
 /// The session that runs cluster commands, such as `\stop` and `\advance`.
 final class FaultConsole: Session {
-  static let stepCountMax = 1000
-
   let name = ClusterCommand.sessionName
   let engine: ClusterEngine
   var cluster: Cluster { engine.cluster }
@@ -68,60 +13,82 @@ final class FaultConsole: Session {
 
   func execute(_ statement: Span<UInt8>, parameters: Parameters) throws(EngineError) -> Outcome {
     let text = statement.withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
-    var words = text.drop { $0 == "\\" }.split(whereSeparator: \.isWhitespace)
-    // A table or a key can have the name of a role.
-    let namesTable = cluster.topology.kind == .spanner && ["split", "lead"].contains(words.first)
-    for index in words.indices.dropFirst() where words[index - 1] != "at" && !namesTable {
-      words[index] = try cluster.resolvingRole(String(words[index]))[...]
+    return try run(try ClusterCommand(line: text))
+  }
+
+  func execute(words: [[UInt8]]) throws(EngineError) -> Outcome {
+    var words = words.map { String(decoding: $0, as: UTF8.self) }
+    if words.first?.first == "\\" { words[0].removeFirst() }
+    return try run(try ClusterCommand(parsing: words))
+  }
+
+  func execute(request: any Request) throws(EngineError) -> Outcome {
+    guard let command = request as? ClusterCommand else {
+      return try execute(words: request.storedWords)
     }
-    if let commands = try cluster.expandingRegions(in: words) { return try run(each: commands) }
-    if let outcome = try engine.capabilities.commands?.run(command: words) { return outcome }
-    switch words.first {
-    case "step": return try step(words.dropFirst())
-    case "advance": return try advance(words.dropFirst())
-    case "run" where words.count > 1: return try run(for: Int(words[1]) ?? 0, words)
-    case "settle": return try settle(words.dropFirst())
-    case "disk": return try disk(Array(words.dropFirst()))
-    case "partition" where words.contains("clients"): return try partitionClients(words.dropFirst())
-    case "stop" where words.count != 2 && !words.contains("when"): return try stop(words)
-    case "unplug" where words.count == 2:
-      cluster.network.unplugged.insert(try cluster.node(named: words[1]).id)
-      cluster.changes += 1
-    case "failover" where words.count == 2:
-      let node = try cluster.node(named: words[1]).id
-      _ = try traced { () throws(EngineError) in try cluster.failOver(from: node) }
-    case "align": return try align(words.dropFirst())
-    case "lose" where words.count > 2:
-      return try loseMessage(words.dropFirst().filter { $0 != ">" })
-    case "join":
-      guard words.count == 1 else { throw .cluster("usage: \\join") }
-      return try change(engine.model.join)
-    case "leave": return try leave(words)
-    case "lead":
-      throw .cluster(
-        "this command needs the spanner topology",
-        hint: "`\\topology FAMILY spanner` divides tables into replicated ranges.")
-    case "split", "merge",
-      "stop" where words.count == 4 && words[2] == "when":
-      throw .cluster(
-        "this command needs a sharded topology",
-        hint: "`\\topology FAMILY sharded` distributes rows across shards.")
-    case ServedCluster.commandName[...]: try ServedCluster.run(words, on: cluster.network)
-    case "clocks" where words.count == 2:
-      cluster.network.elapsed = Int(words[1]) ?? cluster.network.elapsed
+    return try run(command)
+  }
+
+  func run(_ command: ClusterCommand) throws(EngineError) -> Outcome {
+    switch command {
+    case .inject(let fault): return try inject(fault)
+    case .partitionClients(let fault): return try partitionClients(fault)
+    case .stop(let name, let mode): return try stop(name, mode)
+    case .stopDuringCommit(let name, let phase):
+      return try each(of: name) { (node) throws(EngineError) in
+        try runInModel(.stopDuringCommit(node.name, phase))
+      }
+    case .disk(let name, let fault):
+      return try each(of: name) { (node) throws(EngineError) in try apply(fault, to: node) }
+    case .loseMessage(let from, let to): return try loseMessages(from: from, to: to)
+    case .align(let names): return try align(names)
+    case .join: return try change(engine.model.join)
+    case .leave(let name): return try leave(try cluster.node(named: name).id)
+    case .split, .lead, .merge: return try runInModel(command)
+    case .step(let count):
+      let lines = try lines(after: 60 * Ticks.second, countMax: count ?? 1)
+      return .tag(formatted(lines), notices: [])
+    case .advance(let duration): return try advance(by: duration.value)
+    case .settle(let limit): return try settle(within: limit?.value ?? ClusterCommand.settleLimit)
+    case .run(let duration, let stopsAtEvent, let isPreview, let holdsClocks):
+      let (changes, heldClocks) = (cluster.changes, cluster.network.holdsClocks)
+      cluster.network.holdsClocks = heldClocks || holdsClocks
+      defer {
+        cluster.network.holdsClocks = heldClocks
+        if isPreview { cluster.changes = changes }
+      }
+      return try advance(by: duration, stopsAtEvent: stopsAtEvent)
+    case .setClocks(let elapsed):
+      cluster.network.elapsed = elapsed
       try engine.capabilities.storage?.save()
-    default:
-      let fault = try Fault(
-        parsing: words.joined(separator: " ")[...], nodeCount: cluster.nodes.count)
-      for node in fault.nodes { _ = try cluster.presentNode(node) }
-      return try change { () throws(EngineError) in try cluster.apply(fault) }
+    case .unplug(let name):
+      cluster.network.unplugged.insert(try cluster.node(named: name).id)
+      cluster.changes += 1
+    case .failOver(let name):
+      let node = try cluster.node(named: name).id
+      _ = try traced { () throws(EngineError) in try cluster.failOver(from: node) }
+    case .serve(let mode, let addresses):
+      cluster.network.addresses = addresses
+      cluster.network.followsClock = mode == .real
+      cluster.network.holdsClocks = mode != .virtual
     }
     return .tag("", notices: [])
   }
 
-  private func leave(_ words: [Substring]) throws(EngineError) -> Outcome {
-    guard words.count == 2 else { throw .cluster("usage: \\leave NODE") }
-    let node = try cluster.node(named: words[1]).id
+  /// Runs a command that only some topologies have.
+  private func runInModel(_ command: ClusterCommand) throws(EngineError) -> Outcome {
+    if let outcome = try engine.capabilities.commands?.run(command) { return outcome }
+    if case .lead = command {
+      throw .cluster(
+        "this command needs the spanner topology",
+        hint: "`\\topology FAMILY spanner` divides tables into replicated ranges.")
+    }
+    throw .cluster(
+      "this command needs a sharded topology",
+      hint: "`\\topology FAMILY sharded` distributes rows across shards.")
+  }
+
+  private func leave(_ node: Int) throws(EngineError) -> Outcome {
     guard engine.model.memberNodes.count > 1 else {
       throw .cluster("the last node cannot leave the cluster")
     }
@@ -171,7 +138,8 @@ final class FaultConsole: Session {
     if cluster.environment.interrupt.isSet { throw .interrupted() }
     cluster.load?.failure = nil
     let (network, skipped) = (cluster.network, cluster.network.skipped)
-    (network.trace.isEnabled, network.tracesMessages) = (true, listsMessages)
+    network.trace.isEnabled = true
+    network.tracesMessages = listsMessages
     defer { network.trace = Trace() }
     cluster.changes += 1
     try cluster.uninterrupted { () throws(EngineError) in
@@ -186,11 +154,7 @@ final class FaultConsole: Session {
     return network.trace.lines
   }
 
-  private func settle(_ words: ArraySlice<Substring>) throws(EngineError) -> Outcome {
-    guard words.count < 2,
-      let limit = words.first.map({ Ticks.parse($0) }) ?? ClusterCommand.settleLimit,
-      limit <= ClusterCommand.advanceMax
-    else { throw .cluster("usage: \\settle [TIME], such as 30s, up to an hour") }
+  private func settle(within limit: Tick) throws(EngineError) -> Outcome {
     let start = cluster.network.now
     var isSettled = false
     let lines = try traced { isSettled = cluster.advance(atMost: limit) { engine.model.isSettled } }
@@ -204,25 +168,10 @@ final class FaultConsole: Session {
     return .tag((lines.isEmpty ? "" : formatted(lines.suffix(20)) + "\n") + verdict, notices: [])
   }
 
-  private func run(for duration: Tick, _ options: [Substring]) throws(EngineError) -> Outcome {
-    let changes = cluster.changes
-    defer { if options.contains("preview") { cluster.changes = changes } }
-    let lines = try lines(after: duration, stopsAtEvent: options.contains("event"))
+  private func advance(by duration: Tick, stopsAtEvent: Bool = false) throws(EngineError) -> Outcome
+  {
+    let lines = try lines(after: duration, stopsAtEvent: stopsAtEvent)
     return .tag(formatted(lines.suffix(20)), notices: [])
-  }
-
-  private func step(_ words: ArraySlice<Substring>) throws(EngineError) -> Outcome {
-    guard let count = words.first.map({ Int($0) }) ?? 1, (1...Self.stepCountMax).contains(count),
-      words.count < 2
-    else { throw .cluster("usage: \\step [COUNT], up to \(Self.stepCountMax)") }
-    return .tag(formatted(try lines(after: 60 * Ticks.second, countMax: count)), notices: [])
-  }
-
-  private func advance(_ words: ArraySlice<Substring>) throws(EngineError) -> Outcome {
-    guard words.count == 1, let duration = words.first.flatMap({ Ticks.parse($0) }),
-      duration <= ClusterCommand.advanceMax
-    else { throw .cluster("usage: \\advance DURATION, such as 200ms or 10s, up to an hour") }
-    return .tag(formatted(try lines(after: duration).suffix(20)), notices: [])
   }
 
   func formatted(_ lines: some Collection<Trace.Line>) -> String {

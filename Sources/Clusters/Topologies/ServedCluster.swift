@@ -15,7 +15,7 @@ package struct ServedCluster {
   }
 
   /// How a cluster's time relates to the workbench's clock.
-  package enum TimeMode: String {
+  package enum TimeMode: String, Sendable {
     /// Only commands move it, together with the nodes' clocks.
     case virtual
     /// Only commands move it, and the nodes' clocks stay with the workbench's.
@@ -23,8 +23,6 @@ package struct ServedCluster {
     /// It also follows the workbench's clock.
     case real
   }
-
-  static let commandName = "serve"
 
   package let engine: any Engine
   /// Empty for a cluster that clients reach through a single port.
@@ -56,25 +54,5 @@ package struct ServedCluster {
         state: $0.isReachable ? state : .paused, generation: $0.connectionEpoch,
         hasLeft: $0.hasLeft, isReachable: $0.isReachable)
     }
-  }
-
-  /// The cluster command that sets the addresses and starts or stops the clock. It changes no data,
-  /// and it is a command so that the undo journal replays it.
-  package static func command(addresses: [NodeAddress], timeMode: TimeMode) -> String {
-    ([commandName, timeMode.rawValue] + addresses.map { "\($0.host) \($0.port)" })
-      .joined(separator: " ")
-  }
-
-  /// Runs ``command(addresses:timeMode:)``.
-  static func run(_ words: [Substring], on network: ClusterNetwork) throws(EngineError) {
-    let addresses = stride(from: 3, to: words.count, by: 2).compactMap { index in
-      UInt16(words[index]).map { NodeAddress(host: String(words[index - 1]), port: Int($0)) }
-    }
-    guard words.count == 2 + 2 * addresses.count, let mode = TimeMode(rawValue: String(words[1]))
-    else {
-      throw .cluster("usage: \(commandName) real|frozen|virtual [HOST PORT]…")
-    }
-    (network.addresses, network.followsClock) = (addresses, mode == .real)
-    network.holdsClocks = mode != .virtual
   }
 }

@@ -13,7 +13,7 @@ extension EngineHost {
   }
 
   /// Runs a statement as a part of the last step.
-  package func continueStep(with statement: Span<UInt8>, in hosted: HostedSession)
+  package func continueStep(with submission: Submission, in hosted: HostedSession)
     throws(EngineError) -> Outcome
   {
     let start = journal.end
@@ -22,7 +22,7 @@ extension EngineHost {
       configuration.steps.release()
       if journal.end != start { journal.markLastAsContinuation() }
     }
-    return try execute(statement, in: hosted)
+    return try execute(submission, in: hosted)
   }
 
   /// Reapplies the most recent redo entry in full.

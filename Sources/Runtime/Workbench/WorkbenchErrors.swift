@@ -3,6 +3,8 @@ import EngineHost
 
 /// The errors that the workbench reports.
 extension EngineError {
+  static let advanceUnderLoad = usage("under a load, time advances by at most an hour at once")
+
   package static func usage(_ message: String, hint: String? = nil) -> EngineError {
     EngineError("usage", .usage, message, hint: hint)
   }

@@ -1,5 +1,6 @@
 import DateTime
 import EngineAPI
+import Simulation
 import Testing
 
 @testable import Shell
@@ -25,6 +26,7 @@ import Testing
   static let durations: [(String, Int64?)] = [
     ("60s", 60_000), ("500ms", 500), ("1.5h", 5_400_000), ("2", 2000), ("3d", 259_200_000),
     ("x", nil), ("-1s", nil), ("1y", nil), ("9999999999999d", nil), ("", nil),
+    ("1.001s", 1001), ("2500us", 2), ("5min", 300_000), ("1u", nil),
   ]
 
   @Test func `the first word of a line selects the engine`() {
@@ -51,7 +53,7 @@ import Testing
 
   @Test func `durations and timestamps are parsed`() {
     for (text, expected) in Self.durations {
-      check("\(DurationText.milliseconds(text[...]) ?? -1)", "\(expected ?? -1)", text)
+      check("\(Ticks.parseMilliseconds(text) ?? -1)", "\(expected ?? -1)", text)
     }
     for (milliseconds, expected) in [
       (0, "1970-01-01T00:00:00.000Z"), (951_782_400_123, "2000-02-29T00:00:00.123Z"),

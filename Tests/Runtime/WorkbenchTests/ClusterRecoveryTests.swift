@@ -11,6 +11,16 @@ struct ClusterRecoveryTests {
     #expect(run("TTL new") == "10")
   }
 
+  @Test(arguments: ["kv", "doc"])
+  func `a day passes with a cluster as it does without`(clustered: String) {
+    run("kv", "SET old v EX 7200", "SET new v EX 90000", #"\topology \#(clustered) replicas"#, "kv")
+    run(#"\advance 1d"#)
+    #expect(run("TTL old") == "-2")
+    #expect(run("TTL new") == "3600")
+    #expect(run(#"\back 3"#).contains(#"\advance 1d"#))
+    #expect(run("TTL old") == "7200")
+  }
+
   @Test(arguments: ["n1", "n4"])
   func `a full disk during a split duplicates no rows`(node: String) {
     run(

@@ -38,7 +38,7 @@ extension Fault {
 
 extension Fault: CustomStringConvertible {
   package var description: String {
-    func name(_ node: Int) -> String { "n\(node + 1)" }
+    let name = Self.name(of:)
     switch self {
     case .partition(let groups):
       let texts = groups.map { $0.map(name).joined(separator: " ") }
@@ -80,22 +80,19 @@ extension Fault {
     ("duplicate", "SHARE%", "deliver a percentage of messages twice"),
   ]
 
-  /// Parses a fault command.
+  /// Parses a fault command whose nodes have names such as `n3`.
   /// - Throws: `usage`, with the syntax.
   package init(parsing text: Substring, nodeCount: Int) throws(EngineError) {
-    let words = text.split(separator: " ").map(String.init)
-    let name = words.first ?? ""
-    guard let command = Self.commands.first(where: { $0.name == name }) else {
-      throw .cluster(
-        "there is no fault '\(name)'",
-        hint: NearestName.hint(name, among: Self.commands.map(\.name)))
+    let named = try NamedFault(parsing: text.split(separator: " ").map(String.init))
+    let faults = try named.resolved(nodeCount: nodeCount) { (name) throws(EngineError) in
+      [try Self.node(name, nodeCount: nodeCount)]
     }
-    let reader = FaultReader(words: Array(words.dropFirst()), nodeCount: nodeCount)
-    guard let fault = try reader.fault(name) else {
-      throw .cluster("\\\(name) needs \(command.syntax.filter { $0 != "'" })")
-    }
-    self = fault
+    assert(faults.count == 1, "each name stands for one node")
+    self = faults[0]
   }
+
+  /// The name of a node, such as `n3` for the index 2.
+  package static func name(of node: Int) -> String { "n\(node + 1)" }
 
   /// Parses a node name such as `n3` into a 0-based index.
   package static func node(_ name: some StringProtocol, nodeCount: Int) throws(EngineError) -> Int {
@@ -104,79 +101,6 @@ extension Fault {
       throw .cluster("there is no node '\(name)'", hint: "The nodes are n1 to n\(nodeCount).")
     }
     return number - 1
-  }
-}
-
-/// Parses the arguments of a fault command.
-private struct FaultReader {
-  let words: [String]
-  let nodeCount: Int
-
-  /// - Returns: nil if the arguments do not match the command's syntax.
-  func fault(_ name: String) throws(EngineError) -> Fault? {
-    switch (name, words.count) {
-    case ("partition", 1...): try partition()
-    case ("heal", 0): .heal
-    case ("stop", 1): .stop(try node())
-    case ("start", 1): .start(try node())
-    case ("pause", 1): .pause(try node())
-    case ("slow", 2): try slow()
-    case ("skew", 2): try skew()
-    case ("drift", 2): try drift()
-    case ("lose", 1): percent().map { .lose(percent: $0) }
-    case ("duplicate", 1): percent().map { .duplicate(percent: $0) }
-    default: nil
-    }
-  }
-
-  private func node() throws(EngineError) -> Int {
-    try Fault.node(words[0], nodeCount: nodeCount)
-  }
-
-  private func partition() throws(EngineError) -> Fault? {
-    if words.count == 3, words[1] == ">" {
-      return .cut(
-        from: try node(), to: try Fault.node(words[2], nodeCount: nodeCount))
-    }
-    var groups: [[Int]] = [[]]
-    var named = NodeSet()
-    for word in words {
-      guard word != "|" else {
-        groups.append([])
-        continue
-      }
-      let node = try Fault.node(word, nodeCount: nodeCount)
-      guard !named.contains(node) else { throw .cluster("\(word) is listed twice") }
-      named.insert(node)
-      groups[groups.count - 1].append(node)
-    }
-    // A single group is partitioned from all other nodes.
-    if groups.count == 1 { groups.append((0..<nodeCount).filter { !named.contains($0) }) }
-    return groups.contains([]) ? nil : .partition(groups)
-  }
-
-  private func slow() throws(EngineError) -> Fault? {
-    guard let delay = Ticks.parse(words[1]) else { return nil }
-    return .slow(try node(), by: delay)
-  }
-
-  private func skew() throws(EngineError) -> Fault? {
-    let (sign, text) = (words[1].first, words[1].dropFirst())
-    guard sign == "+" || sign == "-", let duration = Ticks.parse(text) else { return nil }
-    return .skew(try node(), by: sign == "-" ? -duration : duration)
-  }
-
-  private func drift() throws(EngineError) -> Fault? {
-    let text = words[1].hasSuffix("ppm") ? words[1].dropLast(3) : words[1][...]
-    guard let parts = Int(text), abs(parts) < 1_000_000 else { return nil }
-    return .drift(try node(), partsPerMillion: parts)
-  }
-
-  private func percent() -> Double? {
-    guard let text = words.first, text.hasSuffix("%"), let share = Double(text.dropLast()),
-      (0...100).contains(share)
-    else { return nil }
-    return share
   }
 }
 

@@ -13,9 +13,10 @@ package enum Ticks {
 
   package static func inMilliseconds(_ time: Tick) -> Double { Double(time) / Double(millisecond) }
 
+  /// ``exactText(_:)`` takes the first unit that fits, so it writes days as hours.
   private static let units: [(name: String, size: Tick)] = [
-    ("h", 3600 * second), ("min", 60 * second), ("m", 60 * second), ("s", second),
-    ("ms", millisecond), ("us", microsecond), ("ns", 1),
+    ("h", 3600 * second), ("d", 86_400 * second), ("min", 60 * second), ("m", 60 * second),
+    ("s", second), ("ms", millisecond), ("us", microsecond), ("ns", 1),
   ]
 
   /// Formats a time for display: `2.4 ms`, `159 ms`, `10.25 s`.
@@ -46,15 +47,35 @@ package enum Ticks {
     return "\(time / unit.size)\(unit.name)"
   }
 
-  /// Reads `200ms`, `1.5s`, `10us`, `5m`, `1h`; nil for anything else, and for more than a year.
-  package static func parse(_ text: some StringProtocol) -> Tick? {
+  /// Reads a duration with its unit: `200ms`, `1.5s`, `10us`, `5m`, `1h`, `2d`.
+  /// - Parameter limit: by default about a year, so that sums of durations cannot overflow.
+  /// - Returns: nil for anything else, and beyond the limit.
+  package static func parse(_ text: some StringProtocol, atMost limit: Tick = 32_000_000 * second)
+    -> Tick?
+  {
+    guard let (number, unit) = quantity(text) else { return nil }
+    return Int(exactly: (number * Double(unit)).rounded()).flatMap { $0 <= limit ? $0 : nil }
+  }
+
+  /// Reads a duration for the workbench's clock, which counts whole milliseconds and covers more
+  /// years than a ``Tick``. A number without a unit means seconds.
+  /// - Returns: nil if the text is not a duration, or exceeds a thousand years.
+  package static func parseMilliseconds(_ text: some StringProtocol) -> Int64? {
+    let suffix = text.last?.isLetter == true ? "" : "s"
+    guard let (number, unit) = quantity(String(text) + suffix) else { return nil }
+    // As a double, 1.001 seconds are slightly less than 1,001 milliseconds.
+    let count = number * inMilliseconds(unit) + inMilliseconds(1) / 2
+    return count < 3.2e13 ? Int64(count) : nil
+  }
+
+  /// The grammar of all durations: a decimal number, followed by a unit.
+  private static func quantity(_ text: some StringProtocol) -> (number: Double, unit: Tick)? {
     let digits = text.prefix { $0.isNumber || $0 == "." }
     let name = text.dropFirst(digits.count)
-    guard let number = Double(digits), number >= 0, number < 1e9,
-      let unit = units.first(where: { $0.name == name })
-    else { return nil }
-    let ticks = number * Double(unit.size)
-    return ticks < 3.2e16 ? Int(ticks.rounded()) : nil
+    guard let number = Double(digits), let unit = units.first(where: { $0.name == name }) else {
+      return nil
+    }
+    return (number, unit.size)
   }
 
   private static func trimmed(_ number: Double, decimals: Int) -> String {

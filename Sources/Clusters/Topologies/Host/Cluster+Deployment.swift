@@ -48,22 +48,14 @@ extension Cluster {
     return members?.isEmpty == false ? members?.filter { $0.status != .left }.map(\.id) : nil
   }
 
-  /// The commands on nodes that a fault on regions stands for; nil if it names no region.
-  func expandingRegions(in words: [Substring]) throws(EngineError) -> [String]? {
-    let faults = Fault.commands.map(\.name) + ["disk", "unplug"]
-    guard words.dropFirst().contains(where: { members(ofRegion: $0.lowercased()) != nil }),
-      faults.contains(String(words[0]))
-    else { return nil }
-    let isGrouping = words[0] == "partition" && !words.contains(">")
-    guard isGrouping || words.count <= 4 else { return nil }
-    var commands = [String(words[0])]
-    for word in words.dropFirst() {
-      var names = members(ofRegion: word.lowercased())?.map { nodes[$0].name } ?? [String(word)]
-      guard !names.isEmpty else { throw .cluster("the region \(word) has no nodes left") }
-      if isGrouping { names = [names.joined(separator: " ")] }
-      commands = commands.flatMap { command in names.map { "\(command) \($0)" } }
+  /// The nodes that a name, a role or a region stands for. A named node may have left.
+  func resolve(_ name: String) throws(EngineError) -> [Int] {
+    let resolved = try resolvingRole(name)
+    guard let members = members(ofRegion: resolved.lowercased()) else {
+      return [try Fault.node(resolved, nodeCount: nodes.count)]
     }
-    return commands
+    guard !members.isEmpty else { throw .cluster("the region \(name) has no nodes left") }
+    return members
   }
 
   // MARK: - Capacity

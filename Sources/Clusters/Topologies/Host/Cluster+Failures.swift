@@ -2,7 +2,7 @@ import EngineAPI
 import Simulation
 
 /// How `\stop` ends a node.
-package enum StopMode: String {
+package enum StopMode: String, Sendable {
   /// A shutdown. The node syncs its files, and hands over its roles if the real system does.
   case clean
   /// The process is killed. Its connections close, and the page cache survives.

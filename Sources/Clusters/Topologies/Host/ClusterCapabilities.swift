@@ -137,7 +137,7 @@ package protocol Leaderless: ClusterCapability {
 /// A model with cluster commands of its own, such as `\split`.
 package protocol CommandHandling: ClusterCapability {
   /// - Returns: nil for any other command.
-  func run(command words: [Substring]) throws(EngineError) -> Outcome?
+  func run(_ command: ClusterCommand) throws(EngineError) -> Outcome?
 }
 
 /// A model whose views take arguments that the prompt can complete.

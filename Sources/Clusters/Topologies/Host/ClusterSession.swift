@@ -110,23 +110,27 @@ final class ClusterSession: Session {
     (lastTrip, waitNotice) = (nil, nil)
     if !client.isDriver {
       if cluster.hasNodePorts, let command = nodeCommand(for: statement) {
-        return try FaultConsole(engine).execute(command)
+        return try FaultConsole(engine).run(command)
       }
       try requireReachableNode()
     }
     let result = Result { () throws(EngineError) in try perform(statement) }
     guard let (node, mode) = cluster.requestedStop.take() else { return try result.get() }
-    let nodes = try FaultConsole(engine).execute("stop n\(node + 1) \(mode)")
+    let nodes = try FaultConsole(engine).run(.stop(Fault.name(of: node), mode))
     if client.isDriver { throw cluster.family.replication.errors.lostConnection(to: node) }
     return nodes
   }
 
   /// The cluster command that has the effect of one of the real system's tools.
-  private func nodeCommand(for statement: ClientStatement) -> String? {
+  private func nodeCommand(for statement: ClientStatement) -> ClusterCommand? {
     guard let text = statement.text, text.count < 64 else { return nil }
     let words = String(decoding: text, as: UTF8.self).split { $0.isWhitespace || $0 == ";" }
-    return cluster.family.replication.nodeCommands[words.joined(separator: " ")]?
-      .replacing("NODE", with: "n\((client.node ?? engine.model.defaultNode) + 1)")
+    var node: Int { client.node ?? engine.model.defaultNode }
+    switch cluster.family.replication.nodeCommands[words.joined(separator: " ")] {
+    case .shutDown: return .stop(Fault.name(of: node), .clean)
+    case .start: return .fault(.start(node))
+    case nil: return nil
+    }
   }
 
   /// A driver's packets are held at the port instead, so that its own timeouts apply. Behind a

@@ -3,7 +3,7 @@ import Simulation
 
 /// Runs a cluster of real engines for a demo, and cuts its pictures into scenes.
 ///
-///     try story.command("stop n1")
+///     try story.command(.fault(.stop(0)))
 ///     try story.wait { story.raft?.leader != nil }
 ///     story.scene("election", "The others elect a new leader.")
 package final class ClusterStory {
@@ -134,10 +134,10 @@ package final class ClusterStory {
     return request
   }
 
-  /// Runs a cluster command, such as `stop n1`.
-  package func command(_ text: String) throws(EngineError) {
+  /// Runs a cluster command.
+  package func command(_ command: ClusterCommand) throws(EngineError) {
     actionCountAtCommand = network.history.actionCount
-    _ = try FaultConsole(engine).execute(text)
+    _ = try FaultConsole(engine).run(command)
   }
 
   package func pass(_ duration: Tick) { engine.cluster.run(until: network.now + duration) }

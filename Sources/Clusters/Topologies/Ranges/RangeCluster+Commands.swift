@@ -3,23 +3,16 @@ import Simulation
 
 /// `\split`, `\lead`, `\stop … when`, and changes of the cluster's nodes.
 extension RangeCluster: CommandHandling {
-  package func run(command words: [Substring]) throws(EngineError) -> Outcome? {
-    switch words.first {
-    case "split":
-      guard words.count > 3, words[2].lowercased() == "at" else {
-        throw .cluster("usage: \\split TABLE at KEY")
-      }
-      return .tag(try split(String(words[1]), at: words[3...].joined(separator: " ")), notices: [])
-    case "lead":
-      guard words.count == 4 || words.count > 5 && words[2].lowercased() == "at",
-        words[words.count - 2].lowercased() == "on"
-      else { throw .cluster("usage: \\lead TABLE [at KEY] on NODE") }
-      let key = words.count == 4 ? nil : words[3...].dropLast(2).joined(separator: " ")
-      let node = try cluster.node(named: words[words.count - 1]).id
-      return .tag(try lead(String(words[1]), at: key, on: node), notices: [])
-    case "merge": throw .cluster("the spanner topology does not merge ranges")
-    case "stop" where words.count == 4 && words[2] == "when":
-      trap = try CommitTrap(parsing: words, in: cluster)
+  package func run(_ command: ClusterCommand) throws(EngineError) -> Outcome? {
+    switch command {
+    case .split(let table, let key):
+      guard let key else { throw .cluster("usage: \\split TABLE at KEY") }
+      return .tag(try split(table, at: key), notices: [])
+    case .lead(let table, let key, let node):
+      return .tag(try lead(table, at: key, on: try cluster.node(named: node).id), notices: [])
+    case .merge: throw .cluster("the spanner topology does not merge ranges")
+    case .stopDuringCommit(let node, let phase):
+      trap = CommitTrap(node: try cluster.node(named: node).id, phase: phase)
       cluster.changes += 1
       return trap?.confirmation
     default: return nil

@@ -21,8 +21,8 @@ package struct ReplicationSupport: Sendable {
   package var localTags: Set<String> = []
   /// Status replies that report no data, and so need no read quorum.
   package var sessionStatuses: Set<String> = []
-  /// The real system's tools that stop or start a node, each with its cluster command.
-  package var nodeCommands: [String: String] = [:]
+  /// The command lines of the real system's tools that stop or start the client's node.
+  package var nodeCommands: [String: NodeCommand] = [:]
   /// Whether a read may run again at a new leader.
   package var isRetryable: @Sendable (ClientStatement) -> Bool = { _ in true }
   /// Recognizes a ``FollowerWait``, which the cluster handles itself.
@@ -35,4 +35,9 @@ package struct ReplicationSupport: Sendable {
 
 extension Family {
   var replication: ReplicationSupport { support(ReplicationSupport.self) ?? ReplicationSupport() }
+}
+
+/// What one of the real system's tools does to a node.
+package enum NodeCommand: Sendable {
+  case shutDown, start
 }

@@ -58,8 +58,8 @@ extension ClusterSchedule {
   /// A node joins, and some try to leave. Each command comes with a burst of requests.
   mutating func addMembershipChanges(leaveCount: Int) {
     var random = random(stream: 100)
-    let commands =
-      ["join"] + (0..<leaveCount).map { _ in "leave n\(1 + random.below(nodeCount + 1))" }
+    let leaving = (0..<leaveCount).map { _ in Fault.name(of: random.below(nodeCount + 1)) }
+    let commands = [ClusterCommand.join] + leaving.map(ClusterCommand.leave)
     for (time, command) in zip(bursts.prefix(3).sorted(), commands) {
       steps.append(Step(time: time + random.below(8) * Ticks.millisecond, command: command))
     }
@@ -71,7 +71,7 @@ extension ClusterSchedule {
     var random = random(stream: 101)
     for time in bursts where random.chance(1, in: 4) {
       let (node, phase) = (random.below(nodeCount), CommitTrap.Phase.allCases[random.below(2)])
-      steps.append(Step(time: time, command: "stop n\(node + 1) when \(phase)"))
+      steps.append(Step(time: time, command: .stopDuringCommit(Fault.name(of: node), phase)))
       add([.init(time + Ticks.second, .start(node))])
     }
   }

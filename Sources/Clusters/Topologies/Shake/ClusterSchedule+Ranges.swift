@@ -19,9 +19,10 @@ extension ClusterSchedule {
     var random = random(stream: 103)
     for key in TransactionWorkload.keys.dropFirst() {
       let time = random.chance(1, in: 3) ? 0 : duringBurst(&random)
-      steps.append(Step(time: time, command: "split \(table) at \(key)"))
+      steps.append(Step(time: time, command: .split(table, at: "\(key)")))
       guard random.chance(1, in: 3) else { continue }
-      let command = "lead \(table) at \(key) on n\(1 + random.below(nodeCount))"
+      let node = Fault.name(of: random.below(nodeCount))
+      let command = ClusterCommand.lead(table: table, at: "\(key)", on: node)
       steps.append(Step(time: duringBurst(&random), command: command))
     }
     add([])

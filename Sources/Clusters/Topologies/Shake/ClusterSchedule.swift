@@ -22,9 +22,12 @@ struct ClusterSchedule: Shrinkable, Equatable, Sendable {
   struct Step: Equatable, Sendable {
     var time: Tick
     var fault: Fault?
-    var command: String?
+    var command: ClusterCommand?
 
-    var text: String { "at \(Ticks.exactText(time)) \(fault?.description ?? command ?? "")" }
+    var text: String {
+      let action = fault?.description ?? command?.words.joined(separator: " ") ?? ""
+      return "at \(Ticks.exactText(time)) \(action)"
+    }
   }
 
   /// The key of all conditional operations. The next keys are overwritten often, and each of the
@@ -158,15 +161,17 @@ extension ClusterSchedule {
 extension ClusterSchedule.Step {
   /// - Returns: nil unless the line is a command that a schedule can contain.
   fileprivate init?(command line: Substring) {
-    let words = line.split(separator: " ")
-    guard words.count > 2, words[0] == "at", let time = Ticks.parse(words[1]),
-      time <= ClusterCommand.advanceMax
+    let words = line.split(separator: " ").map(String.init)
+    guard words.count > 2, words[0] == "at",
+      let time = Ticks.parse(words[1], atMost: ClusterCommand.advanceMax),
+      let command = try? ClusterCommand(parsing: Array(words[2...]))
     else { return nil }
-    self.init(time: time, command: words.dropFirst(2).joined(separator: " "))
-    if ["split 6", "lead 8"].contains("\(words[2]) \(words.count)"), words[4] == "at" { return }
-    guard words.count == 3 || (try? Fault.node(words[3], nodeCount: Cluster.nodeCountMax)) != nil,
-      ["join 3", "leave 4", "stop when prepared 6", "stop when decided 6"]
-        .contains(([words[2]] + words.dropFirst(4)).joined(separator: " ") + " \(words.count)")
-    else { return nil }
+    switch command {
+    case .join, .split(_, at: _?), .lead(_, at: _?, _): break
+    case .leave(let node), .stopDuringCommit(let node, _):
+      guard (try? Fault.node(node, nodeCount: Cluster.nodeCountMax)) != nil else { return nil }
+    default: return nil
+    }
+    self.init(time: time, command: command)
   }
 }

@@ -101,15 +101,18 @@ final class Trial {
       try cluster.uninterrupted { () throws(EngineError) in try cluster.apply(fault) }
     }
     guard let command = step.command else { return }
-    let words = command.split(separator: " ")
-    let node = words.dropFirst().first.flatMap { try? cluster.node(named: $0).id }
-    guard node.map(cluster.isRunning) ?? true else { return }
-    guard (try? FaultConsole(engine).execute(command)) != nil else {
-      if words[0] == "leave" { failedLeaves.append(step) }
-      return
+    switch command {
+    case .leave(let name), .stopDuringCommit(let name, _), .split(let name, _):
+      if let node = try? cluster.node(named: name), !cluster.isRunning(node.id) { return }
+    default: break
     }
-    if words[0] == "join" { totals.joinCount += 1 }
-    if words[0] == "leave" { totals.leaveCount += 1 }
+    let hasSucceeded = (try? FaultConsole(engine).run(command)) != nil
+    switch (command, hasSucceeded) {
+    case (.join, true): totals.joinCount += 1
+    case (.leave, true): totals.leaveCount += 1
+    case (.leave, false): failedLeaves.append(step)
+    default: break
+    }
   }
 
   /// Runs the cluster and its clients.

@@ -21,8 +21,8 @@ struct CommitRecord: Equatable, Sendable {
 }
 
 /// Crashes a coordinator when its transaction reaches a given phase of two-phase commit.
-struct CommitTrap: Equatable, Sendable {
-  enum Phase: String, CaseIterable, Sendable {
+package struct CommitTrap: Equatable, Sendable {
+  package enum Phase: String, CaseIterable, Sendable {
     /// All shards have voted yes, but the coordinator has not decided yet.
     case prepared
     /// The coordinator has decided, but has not notified the participants.
@@ -31,16 +31,6 @@ struct CommitTrap: Equatable, Sendable {
 
   var node: Int
   var phase: Phase
-}
-
-extension CommitTrap {
-  /// Reads `stop NODE when PHASE`.
-  init(parsing words: [Substring], in cluster: Cluster) throws(EngineError) {
-    guard let phase = Phase(rawValue: String(words[3])) else {
-      throw .cluster("usage: \\stop NODE when prepared | decided")
-    }
-    self.init(node: try cluster.node(named: words[1]).id, phase: phase)
-  }
 
   var confirmation: Outcome {
     .tag(

@@ -20,21 +20,16 @@ extension ShardedCluster {
     try flush(node)
   }
 
-  package func run(command words: [Substring]) throws(EngineError) -> Outcome? {
-    func node(_ index: Int) throws(EngineError) -> Int { try cluster.node(named: words[index]).id }
-    switch words.first {
-    case "split":
-      guard words.count == 2 || words.count == 4 && words[2] == "at" else {
-        throw .cluster("usage: \\split NODE [at KEY]")
-      }
-      try beginSplit(of: try node(1), at: words.count == 4 ? String(words[3]) : nil)
-    case "merge":
-      guard words.count == 3 else {
-        throw .cluster("usage: \\merge NODE NODE, which moves the second shard's rows to the first")
-      }
-      try beginMerge(of: try node(2), into: try node(1))
-    case "stop" where words.count == 4 && words[2] == "when":
-      trap = try CommitTrap(parsing: words, in: cluster)
+  package func run(_ command: ClusterCommand) throws(EngineError) -> Outcome? {
+    func node(_ name: String) throws(EngineError) -> Int { try cluster.node(named: name).id }
+    switch command {
+    case .split(let name, let key):
+      guard key?.contains(" ") != true else { throw .cluster("usage: \\split NODE [at KEY]") }
+      try beginSplit(of: try node(name), at: key)
+    case .merge(let source, let target):
+      try beginMerge(of: try node(source), into: try node(target))
+    case .stopDuringCommit(let name, let phase):
+      trap = CommitTrap(node: try node(name), phase: phase)
       changes += 1
       return trap?.confirmation
     default: return nil

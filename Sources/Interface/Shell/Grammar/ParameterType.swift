@@ -47,12 +47,12 @@ enum ParameterType: Equatable, Sendable {
     case .count: return Int(word) ?? -1 >= 0 || UInt64(word) != nil ? word : nil
     case .duration:
       let text = word.dropFirst(word.hasPrefix("+") ? 1 : 0)
-      guard Ticks.parse(text) == nil else { return String(text) }
-      return DurationText.milliseconds(text).map { Double(text) == nil ? "\($0)ms" : text + "s" }
+      guard Ticks.parseMilliseconds(text) != nil else { return nil }
+      return Double(text) == nil ? String(text) : text + "s"
     case .delay: return Ticks.parse(word) == nil ? nil : word
     case .seconds:
       guard Double(word) == nil else { return word }
-      return DurationText.milliseconds(word[...]).map { "\(Double($0) / 1000)" }
+      return Ticks.parseMilliseconds(word).map { "\(Double($0) / 1000)" }
     case .size: return word.first?.isNumber == true ? word : nil
     case .node: return word.count > 1 && word.hasPrefix("@") ? String(word.dropFirst()) : word
     default: return word

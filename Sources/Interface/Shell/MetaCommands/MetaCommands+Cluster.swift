@@ -89,7 +89,7 @@ extension MetaCommand {
     },
   ]
 
-  /// Cluster commands. The cluster's engine parses their arguments.
+  /// Cluster commands, whose arguments ``ClusterCommand`` parses.
   private static let faultCommands = ClusterCommand.all.map { command -> MetaCommand in
     if command.name == advanceCommand.name { return advanceCommand }
     return MetaCommand(
@@ -97,7 +97,7 @@ extension MetaCommand {
       details: faultDetails[command.name] ?? []
     ) { (call) throws(EngineError) in
       if command.name == "step" { return try TimelineCommand.step(call) }
-      return try call.workbench.runClusterCommand("\(command.name) \(call.rest)")
+      return try call.runClusterCommand(named: command.name)
     }
   }
 
@@ -280,6 +280,15 @@ extension MetaCommand {
     }
     let columns = ["demo", "what it shows"].map { Column($0, type: "text", kind: .text) }
     return .rows(RowList(columns: columns, batch: batch))
+  }
+}
+
+extension MetaCall {
+  /// Parses the call's arguments as those of a cluster command, and runs it.
+  func runClusterCommand(named name: String) throws(EngineError) -> Outcome {
+    let host = try workbench.clusterHost()
+    let words = [name] + rest.split(whereSeparator: \.isWhitespace).map(String.init)
+    return try workbench.runClusterCommand(try ClusterCommand(parsing: words), in: host)
   }
 }
 

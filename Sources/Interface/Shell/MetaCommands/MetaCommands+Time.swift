@@ -1,6 +1,7 @@
 import DateTime
 import EngineAPI
 import EngineHost
+import Simulation
 import Workbench
 
 extension MetaCommand {
@@ -111,13 +112,18 @@ extension MetaCommand {
     name: "advance", group: .faults, syntax: "DURATION [played]",
     summary: "move time forward, with or without a cluster",
     details: [
-      "In a cluster, \\advance runs the simulation for up to an hour, as in `200ms` or `10s`, and "
-        + "shows what happened. All clusters share one clock. It shows the current family's "
-        + "cluster, or else the only one that exists. `\\undo` reverts it.",
-      "Without such a cluster, it advances the clock that all families share, and shows the new "
-        + "time. DURATION is a number followed by ms, s, m, h or d. Events scheduled during that "
-        + "interval, such as key expirations, are processed in order. `\\undo` does not set this "
-        + "clock back. Under a `\\load`, it also sends requests, which `\\undo` reverts.",
+      "DURATION is a number followed by ns, us, ms, s, m, h or d. Without a unit, it is in "
+        + "seconds.",
+      "In a cluster, \\advance runs the simulation and shows what happened. All clusters share one "
+        + "clock. It shows the current family's cluster, or else the only one that exists. "
+        + "`\\undo` reverts it.",
+      "Without such a cluster, it advances the clock that all families share, in whole "
+        + "milliseconds, and shows the new time. Events scheduled during that interval, such as "
+        + "key expirations, are processed in order. `\\undo` does not set this clock back. Under a "
+        + "`\\load`, it also sends requests, which `\\undo` reverts.",
+      "A cluster simulates at most an hour of messages and timeouts. A longer DURATION also moves "
+        + "the clock that all families share, so that keys and rows expire as they do without a "
+        + "cluster. Under a `\\load`, DURATION can be at most an hour.",
       "A recording marks the time that passed by itself as `played`. `\\undo` reverts such time "
         + "together with the change before it.",
     ], examples: [.init("\\advance 60s", "expires a key that has a TTL of one minute")]
@@ -200,7 +206,7 @@ extension Workbench {
 private enum ClockCommand {
   static func run(_ call: MetaCall) throws(EngineError) -> Outcome? {
     if let text = call.arguments.first {
-      guard let duration = DurationText.milliseconds(text[...]) else {
+      guard let duration = Ticks.parseMilliseconds(text) else {
         throw call.usageError()
       }
       try call.workbench.moveClock(byMilliseconds: duration)
@@ -212,7 +218,7 @@ private enum ClockCommand {
     let workbench = call.workbench
     let (text, before) = (call.arguments[0][...], workbench.steps.last)
     if let server = workbench.chosenServer(of: workbench.currentFamilyIndex), server.load != nil {
-      guard let duration = DurationText.milliseconds(text) else { throw call.usageError() }
+      guard let duration = Ticks.parseMilliseconds(text) else { throw call.usageError() }
       call.console?.printer.output.flush()
       try workbench.wait(milliseconds: duration, at: server) { call.console?.hooks.repaint() }
       return nil
@@ -222,13 +228,16 @@ private enum ClockCommand {
         workbench.steps.played.insert(before + 1)
       }
     }
-    guard workbench.advancesClock else { return try workbench.advanceCluster(by: String(text)) }
+    guard workbench.advancesClock else {
+      guard let duration = Ticks.parse(text, atMost: .max) else { throw call.usageError() }
+      return try workbench.advanceCluster(by: duration, spelled: String(text))
+    }
     // In a comparison, time has played only on the sides with a cluster or a load.
     if call.arguments.count > 1, call.console?.player.isInLockstep == true, !workbench.isLoadRunning
     {
       return nil
     }
-    guard let duration = DurationText.milliseconds(text) else { throw call.usageError() }
+    guard let duration = Ticks.parseMilliseconds(text) else { throw call.usageError() }
     try workbench.waitForStatements()
     let step = workbench.steps.last + 1
     try workbench.advanceClock(byMilliseconds: duration)

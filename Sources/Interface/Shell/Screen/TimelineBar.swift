@@ -1,5 +1,6 @@
 import EngineAPI
 import Rendering
+import Workbench
 
 /// The timeline as one row of the screen.
 ///

@@ -2,6 +2,7 @@ import Rendering
 import DateTime
 import EngineHost
 import EngineAPI
+import Simulation
 import Workbench
 
 /// A line of a recording that repeats what nobody typed. It has the form of a comment.
@@ -46,13 +47,9 @@ enum Directive: Equatable {
     } else if words.count == 2, first == "step" {
       self = .step(family: String(last))
     } else if words.count == 1, first.hasPrefix("+"),
-      DurationText.milliseconds(first.dropFirst()) != nil
+      let milliseconds = Ticks.parseMilliseconds(first.dropFirst())
     {
-      // 1.001 seconds are not exactly 1,001 milliseconds as a double.
-      let seconds = first.hasSuffix("s") ? Double(first.dropFirst().dropLast()) : nil
-      self = .pause(
-        milliseconds: seconds.map { Int64(($0 * 1000).rounded()) }
-          ?? DurationText.milliseconds(first.dropFirst()) ?? 0)
+      self = .pause(milliseconds: milliseconds)
     } else if first.hasPrefix("seed="), let seed = UInt64(first.dropFirst(5)),
       last.hasPrefix("clock="), let time = Self.milliseconds(ofInstant: last.dropFirst(6))
     {

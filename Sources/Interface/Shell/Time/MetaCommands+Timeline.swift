@@ -147,7 +147,7 @@ enum TimelineCommand {
   static func step(_ call: MetaCall) throws(EngineError) -> Outcome {
     if call.console?.player.playback != nil { return try move(call, isForward: true) }
     call.console?.player.pause()
-    return try call.workbench.runClusterCommand("step \(call.rest)")
+    return try call.runClusterCommand(named: "step")
   }
 
   fileprivate static func play(_ call: MetaCall) throws(EngineError) -> Outcome? {

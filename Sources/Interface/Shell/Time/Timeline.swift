@@ -7,9 +7,7 @@ import Workbench
 struct Timeline: Equatable, Sendable {
   /// One step of the timeline.
   struct Entry: Equatable, Sendable {
-    enum Kind: String, Sendable {
-      case statement, fault, clock
-    }
+    typealias Kind = Workbench.Step.Kind
 
     var kind: Kind
     var text: String
@@ -47,12 +45,6 @@ extension Timeline {
 }
 
 extension Timeline.Entry {
-  private static let faults: Set<Substring> = [
-    "\\crash", "\\partition", "\\stop", "\\pause", "\\slow", "\\skew", "\\drift", "\\lose",
-    "\\duplicate", "\\align",
-  ]
-  private static let clockCommands: Set<Substring> = ["\\advance", "\\step", "\\clock"]
-
   /// The step in a word or two. Arguments are left out, because they can hold a password.
   var name: String {
     let words = text.split(whereSeparator: \.isWhitespace).prefix(3).drop {
@@ -73,18 +65,9 @@ extension Timeline.Entry {
   }
 
   fileprivate init(_ step: Workbench.Step) {
-    self.init(kind: .statement, text: step.text.trimmed)
-    // A cluster command that changed nothing was refused.
-    guard step.session == nil || step.session == ClusterCommand.sessionName,
-      !step.isIdle || step.duration != nil
-    else { return }
-    let words = text.split(separator: " ")
-    guard let name = words.first else { return }
-    if Self.clockCommands.contains(name) {
-      kind = .clock
-    } else if Self.faults.contains(name) {
-      kind = .fault
-      label = words.dropFirst().prefix { $0.hasPrefix("n") }.joined(separator: ",")
-    }
+    self.init(kind: step.kind, text: step.text.trimmed)
+    guard kind == .fault else { return }
+    label = text.split(separator: " ").dropFirst().prefix { $0.hasPrefix("n") }.joined(
+      separator: ",")
   }
 }

@@ -1,4 +1,5 @@
 import EngineAPI
+import Workbench
 
 /// The output of `\timeline`.
 struct TimelineViewModel: ViewModel {

@@ -1,4 +1,5 @@
 import EngineAPI
+import Simulation
 import Topologies
 
 /// The syntax of `\fault` and of `--replay`: `FAMILY[@NODE] EVENT [N] ACTION`.
@@ -48,7 +49,7 @@ extension ClientFault {
 
   /// The milliseconds in words such as `delay 2s`.
   static func duration(_ words: [String]) throws(EngineError) -> Int {
-    guard words.count == 2, let time = DurationText.milliseconds(words[1][...]) else {
+    guard words.count == 2, let time = Ticks.parseMilliseconds(words[1]) else {
       throw .usage("\(words[0]) takes one time, as in `\(words[0]) 2s`")
     }
     guard time == 0 || words[1].last?.isLetter == true else {

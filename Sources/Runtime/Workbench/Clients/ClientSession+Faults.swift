@@ -1,5 +1,6 @@
 import EngineAPI
 import EngineHost
+import Simulation
 import Topologies
 
 /// Injects the faults of `\fault` and `--shake` into a session's requests.
@@ -124,7 +125,7 @@ extension ClientSession {
       if fault == .failoverAfter {
         client.losesResponse = true
       } else {
-        _ = try host.runClusterCommand("unplug n\(node + 1)", continuesStep: false)
+        _ = try host.runClusterCommand(.unplug(Fault.name(of: node)), continuesStep: false)
       }
     }
     return true

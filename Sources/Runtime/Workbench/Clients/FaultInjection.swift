@@ -58,7 +58,7 @@ package final class FaultInjection {
     let client = failovers.remove(at: index).client
     guard let node = client.node, workbench.isReplicated(client.familyIndex) else { return true }
     _ = try workbench.runClusterCommand(
-      "failover n\(node + 1)", in: try workbench.localHost(client.familyIndex))
+      .failOver(from: Fault.name(of: node)), in: try workbench.localHost(client.familyIndex))
     return true
   }
 
@@ -76,7 +76,8 @@ package final class FaultInjection {
         ReplicaLag(
           host: host, node: node, earlierDelay: earlier ?? network.links.delays[node],
           endMilliseconds: workbench.clock.nowMilliseconds + Int64(milliseconds)))
-      _ = try host.runClusterCommand("slow n\(node + 1) \(milliseconds)ms", continuesStep: false)
+      let fault = Fault.slow(node, by: milliseconds * Ticks.millisecond)
+      _ = try host.runClusterCommand(.fault(fault), continuesStep: false)
     }
   }
 
@@ -87,7 +88,7 @@ package final class FaultInjection {
         continue
       }
       _ = try host.runClusterCommand(
-        "slow n\(lag.node + 1) \(Ticks.exactText(lag.earlierDelay))", continuesStep: true)
+        .fault(.slow(lag.node, by: lag.earlierDelay)), continuesStep: true)
     }
   }
 

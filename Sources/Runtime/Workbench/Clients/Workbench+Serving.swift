@@ -25,7 +25,6 @@ extension Workbench {
     throws(EngineError)
   {
     guard !host.isBusy else { return }
-    let command = ServedCluster.command(addresses: addresses, timeMode: timeMode)
-    _ = try host.runClusterCommand(command, continuesStep: true)
+    _ = try host.runClusterCommand(.serve(timeMode, addresses), continuesStep: true)
   }
 }

@@ -1,5 +1,6 @@
 import EngineAPI
 import EngineHost
+import Topologies
 
 /// Searches for the faults under which an application fails. The caller runs the application.
 ///
@@ -152,7 +153,7 @@ package final class ApplicationShake {
     // means.
     try? workbench.injection.endLags(dueBy: .max)
     for host in (try? workbench.clusterHosts()) ?? [] {
-      _ = try? workbench.runClusterCommand("settle", in: host)
+      _ = try? workbench.runClusterCommand(.settle(limit: nil), in: host)
     }
   }
 

@@ -86,8 +86,7 @@ extension Workbench {
         try clusterHost().requireRoomForLoad()
       }
       outcome = try runClusterCommand(
-        ClusterCommand.run(for: limit, stopsAtEvent: stopsAtEvent, isPreview: isPreview),
-        continuesStep: step != nil, isPreview: isPreview)
+        .run(limit, stopsAtEvent: stopsAtEvent, isPreview: isPreview), continuesStep: step != nil)
       duration = (clusterTime?.advanced ?? 0) - start
     }
     let total = (step?.duration ?? 0) + duration
@@ -114,10 +113,32 @@ extension Workbench {
 }
 
 extension Workbench.Step {
-  /// How far an `\advance` moves time; nil for any other step.
+  /// How the timeline draws a step.
+  package enum Kind: String, Sendable {
+    case statement, fault, clock
+  }
+
+  /// The cluster command that the step's name spells; nil for any other step.
+  package var command: ClusterCommand? {
+    text.hasPrefix("\\") ? try? ClusterCommand(line: text) : nil
+  }
+
+  /// How far an `\advance` of up to an hour moves time; nil for any other step.
   package var duration: Tick? {
-    let words = text.split(whereSeparator: \.isWhitespace)
-    guard words.count == 2, words[0] == "\\advance" else { return nil }
-    return Ticks.parse(words[1]).flatMap { $0 <= ClusterCommand.advanceMax ? $0 : nil }
+    if case .advance(let duration)? = command { duration.value } else { nil }
+  }
+
+  /// A cluster command that changed nothing was refused, and counts as a statement.
+  package var kind: Kind {
+    guard session == nil || session == ClusterCommand.sessionName, !isIdle || duration != nil
+    else { return .statement }
+    if case .step? = command { return .clock }
+    if command?.isFailure == true { return .fault }
+    // These also run without a cluster, where only the step's name records them.
+    switch text.split(separator: " ").first {
+    case "\\advance", "\\clock": return .clock
+    case "\\crash": return .fault
+    default: return .statement
+    }
   }
 }

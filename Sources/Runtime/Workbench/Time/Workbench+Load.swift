@@ -47,9 +47,7 @@ extension Workbench {
       $0.loadRunner?.isRunning == true && !Topology.isReplicated($0.engine)
     }
     guard !hosts.isEmpty else { return try moveClock(byMilliseconds: duration) }
-    guard duration <= ClusterCommand.advanceMax / Ticks.millisecond else {
-      throw .usage("under a load, time advances by at most an hour at once")
-    }
+    guard duration <= ClusterCommand.advanceMax / Ticks.millisecond else { throw .advanceUnderLoad }
     try expectLocalEngine(currentFamilyIndex)
     try waitForStatements()
     if !continuesStep { _ = steps.next() }

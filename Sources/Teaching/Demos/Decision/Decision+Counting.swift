@@ -1,5 +1,6 @@
 import ChangeCapture
 import EngineAPI
+import Simulation
 import Topologies
 
 /// Counts a candidate's records, and its stale reads on a cluster.
@@ -55,8 +56,11 @@ extension Decision {
     for statement in candidate.setupStatements {
       _ = try databases.run(statement, in: candidate.family)
     }
-    _ = try databases.run(
-      .text("advance 2s"), in: candidate.family, as: ClusterCommand.sessionName)
+    func control(_ command: ClusterCommand) throws(EngineError) {
+      _ = try databases.run(
+        .words(command.storedWords), in: candidate.family, as: ClusterCommand.sessionName)
+    }
+    try control(.advance(.init(2 * Ticks.second)))
     if !hasLeader {
       // All three nodes are replicas.
       let replication = "{'class': 'SimpleStrategy', 'replication_factor': 3}"
@@ -65,8 +69,7 @@ extension Decision {
     }
     if !hasLeader || reads != .latest {
       // Make the reader's node lag by a few milliseconds.
-      _ = try databases.run(
-        .text("slow n2 8ms"), in: candidate.family, as: ClusterCommand.sessionName)
+      try control(.fault(.slow(1, by: 8 * Ticks.millisecond)))
     }
     let usesReplica = candidate.system.servesReplicaReads && (!hasLeader || reads == .old)
     let reader = usesReplica ? "reader@n2" : "reader"

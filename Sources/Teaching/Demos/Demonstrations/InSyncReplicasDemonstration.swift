@@ -62,7 +62,7 @@ private struct InSyncReplicasRun {
     story.scene(
       "acks=all",
       "With acks=all, the leader responds once every in-sync replica (ISR) has fetched the record.")
-    try story.command("stop n3")
+    try story.command(.fault(.stop(2)))
     let stalled = try produce("a follower has crashed", acks: "all", waits: false)
     story.pass(5 * Ticks.second)
     story.scene(
@@ -75,7 +75,7 @@ private struct InSyncReplicasRun {
       "The controller fences n3 and removes it from the ISR, "
         + (stalled.hasSucceeded
           ? "so two replicas can commit the record." : "which is now too small for acks=all."))
-    try story.command("start n3")
+    try story.command(.fault(.start(2)))
     try story.wait(for: "orders-0: ISR")
     story.pass(5 * Ticks.millisecond)
     story.scene(
@@ -83,7 +83,7 @@ private struct InSyncReplicasRun {
   }
 
   private mutating func loseLeader() throws(EngineError) {
-    try story.command("partition n1")
+    try story.command(.fault(.partition([[0]])))
     try produce("the leader is cut off", acks: "1")
     story.scene(
       "acks=1",
@@ -93,7 +93,7 @@ private struct InSyncReplicasRun {
     story.pass(5 * Ticks.millisecond)
     story.scene(
       "failover", "A new controller elects another leader from the ISR, which lacks that record.")
-    try story.command("heal")
+    try story.command(.fault(.heal))
     try story.wait(for: "truncates orders-0")
     story.pass(5 * Ticks.millisecond)
     story.scene(

@@ -1,5 +1,6 @@
 import EngineAPI
 import Simulation
+import Topologies
 
 private let shards = Demonstration.Parameter.count("shards", 4, in: 2...8, "number of shards")
 private let users = Demonstration.Parameter.count(
@@ -70,7 +71,7 @@ struct IndexExperiment: Sendable {
       if !isFound { result.missCount += 1 }
     }
     try directory.waitForIndexer()
-    try database.command("stop n\(settings[shards])")
+    try database.command(.fault(.stop(settings[shards] - 1)))
     for id in 0..<Self.outageCount {
       let isAvailable = try database.succeeds { () throws(EngineError) in
         _ = try directory.finds(emails[id])
@@ -80,7 +81,7 @@ struct IndexExperiment: Sendable {
         try directory.signUp(id: count + id, email: emails[count + id])
       }
     }
-    try database.command("start n\(settings[shards])")
+    try database.command(.fault(.start(settings[shards] - 1)))
     try directory.waitForIndexer()
     if index != .local { result.mismatchCount = try directory.mismatchCount() }
     result.acceptsDuplicate = try database.succeeds { () throws(EngineError) in

@@ -83,9 +83,9 @@ final class ShardedDatabase {
       usesTwoPhaseCommit: cluster.twoPhaseCommitCount > commitCount)
   }
 
-  /// Runs a cluster command: `stop n2`.
-  func command(_ text: String) throws(EngineError) {
-    _ = try execute(text, as: ClusterCommand.sessionName)
+  func command(_ command: ClusterCommand) throws(EngineError) {
+    try budget.checkLimits()
+    _ = try engine.openSession(for: .control).execute(request: command)
   }
 
   /// Queries one shard directly, bypassing the router.

@@ -90,7 +90,7 @@ final class UserDirectory {
   }
 
   func waitForIndexer() throws(EngineError) {
-    try database.command("advance \(Ticks.exactText(options.lag))")
+    try database.command(.advance(.init(options.lag)))
     try runIndexer()
   }
 

@@ -6,14 +6,14 @@ extension Stories {
   /// The same partition and requests under Raft, and then without a leader.
   static func cap(_ settings: Settings) throws(EngineError) -> [Playback.Frame] {
     let count = settings.value(of: "nodes")
-    let minority = (0..<(count - 1) / 2).map(name).joined(separator: " ")
+    let minority = Array(0..<(count - 1) / 2)
     let story = try ClusterStory("kv raft nodes=\(count)", settings)
     story.begin()
     try story.send("SET stock 1", as: "Ann")
     story.pass(10 * Ticks.millisecond)
     story.scene(
       "Raft", "A shop has one tent in stock, and Raft copies that number to \(count) nodes.")
-    try story.command("partition \(minority)")
+    try story.command(.fault(.partition([minority])))
     try story.wait { story.raft?.leader ?? 0 >= (count - 1) / 2 }
     story.pass(20 * Ticks.millisecond)
     guard try story.send("SET stock 0", as: "Ann", at: story.raft?.leader).hasSucceeded else {
@@ -29,7 +29,7 @@ extension Stories {
     return story.scenes + (try leaderless(settings, minority: minority))
   }
 
-  private static func leaderless(_ settings: Settings, minority: String) throws(EngineError)
+  private static func leaderless(_ settings: Settings, minority: [Int]) throws(EngineError)
     -> [Playback.Frame]
   {
     let (count, r, w) = (
@@ -38,7 +38,7 @@ extension Stories {
     let story = try ClusterStory(
       "kv quorum nodes=\(count) n=\(count) r=\(r) w=\(w)", settings, setup: ["SET stock 1"])
     story.begin()
-    try story.command("partition \(minority)")
+    try story.command(.fault(.partition([minority])))
     let write = try story.send("SET stock 0", as: "Ann", at: count - 1)
     story.pass(10 * Ticks.millisecond)
     story.scene(
@@ -56,7 +56,7 @@ extension Stories {
         "error", "Bob's read needs \(r) replicas, so the minority is unavailable here too.")
     }
     story.pass(settings.value(of: "duration"))
-    try story.command("heal")
+    try story.command(.fault(.heal))
     story.pass(30 * Ticks.second)
     let later = try story.send("GET stock", as: "Bob", at: 0)
     story.scene(

@@ -10,7 +10,7 @@ extension Stories {
     let topology = "kv quorum nodes=\(count) tokens=1 n=1 r=1 w=1"
     let story = try ClusterStory(topology, settings, setup: names.map { "SET \($0) 1" })
     let before = try RingPicture(names, in: story, topology)
-    try story.command("join")
+    try story.command(.join)
     story.pass(60 * Ticks.second)
     let after = try RingPicture(names, in: story, topology)
     let moved = names.indices.filter { before.keys[$0].owner != after.keys[$0].owner }

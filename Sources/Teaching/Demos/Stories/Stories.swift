@@ -24,7 +24,7 @@ enum Stories {
     story.pass(10 * Ticks.millisecond)
     story.scene(
       "write", "The leader, \(name(old)), commits Ann's write once a majority has it in the log.")
-    try story.command("stop \(name(old))")
+    try story.command(.fault(.stop(old)))
     try story.wait(for: "election timeout")
     story.scene(
       "crash",
@@ -47,7 +47,7 @@ enum Stories {
       "Bob reads \(read.value ?? "an error"): only a node that has every committed write "
         + "can be elected."
     )
-    try story.command("start \(name(old))")
+    try story.command(.fault(.start(old)))
     try story.wait { raft[old].commitIndex == raft[new].log.lastIndex }
     story.scene(
       "rejoin",
@@ -89,7 +89,7 @@ enum Stories {
         + "has it, without a broadcast."
     )
     (story.network.history.routinePrefixes, story.annotate) = (routine, { _, _ in })
-    try story.command("stop n1")
+    try story.command(.fault(.stop(0)))
     story.pass(10 * Ticks.second)
     story.scene(
       "crash", "n1 crashes, so its counter stops, and each node's suspicion level (phi) rises.",
@@ -118,7 +118,7 @@ enum Stories {
     story.scene(
       "commit",
       "The coordinator asks each shard to prepare, and commits only after all have voted yes.")
-    try story.command("stop n1 when prepared")
+    try story.command(.stopDuringCommit("n1", .prepared))
     guard try !order().hasSucceeded else { return [] }
     story.pass(10 * Ticks.millisecond)
     story.scene(
@@ -132,7 +132,7 @@ enum Stories {
     story.scene(
       "in doubt",
       "A prepared shard cannot decide alone, so it keeps its locks, and Bob has to wait.")
-    try story.command("start n1")
+    try story.command(.fault(.start(0)))
     try story.wait { blocked.hasSucceeded }
     story.pass(300 * Ticks.millisecond)
     story.scene(

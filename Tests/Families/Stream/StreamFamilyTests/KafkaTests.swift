@@ -4,6 +4,7 @@ import ServerKit
 import StreamFamily
 import TestKit
 import Testing
+import Topologies
 
 @testable import KafkaWire
 @testable import Server
@@ -211,7 +212,7 @@ import Testing
     #expect(try run("poll t group=g").hasPrefix("partition 2, offset 1, key null, value typed"))
     let transactional: Value = ["transactional_id": "x", "timeout": 1000]
     #expect(try call("InitProducerId", 1, transactional, from: socket).integer("error") == 35)
-    _ = try harness.workbench.runClusterCommand("stop n2")
+    _ = try harness.workbench.runClusterCommand(ClusterCommand(line: "stop n2"))
     #expect(
       try partitions("Produce", 9, produce, from: socket).map { $0.integer("error") } == [
         0, 5, 0, 0,

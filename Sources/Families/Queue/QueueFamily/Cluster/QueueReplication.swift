@@ -10,8 +10,8 @@ extension ReplicationSupport {
       "TIMEOUT", "too few replicas confirmed that this node is up to date"
     )
     support.nodeCommands = [
-      "rabbitmqctl stop": "stop NODE clean", "rabbitmqctl shutdown": "stop NODE clean",
-      "rabbitmqctl stop_app": "stop NODE clean", "rabbitmqctl start_app": "start NODE",
+      "rabbitmqctl stop": .shutDown, "rabbitmqctl shutdown": .shutDown,
+      "rabbitmqctl stop_app": .shutDown, "rabbitmqctl start_app": .start,
     ]
     return support
   }

@@ -18,7 +18,7 @@ extension ReplicationSupport {
     )
     support.errors.inSyncSetting = "min.insync.replicas"
     support.nodeCommands = [
-      "kafka-server-stop.sh": "stop NODE clean", "kafka-server-stop": "stop NODE clean",
+      "kafka-server-stop.sh": .shutDown, "kafka-server-stop": .shutDown,
     ]
     return support
   }

@@ -10,7 +10,7 @@ extension ReplicationSupport {
     support.errors.unconfirmedRead = ("ReadTimeout", timeout)
     support.errors.timeoutMessage = { "Operation timed out - received only \($0) responses." }
     support.nodeCommands = [
-      "nodetool drain": "stop NODE clean", "nodetool stopdaemon": "stop NODE clean",
+      "nodetool drain": .shutDown, "nodetool stopdaemon": .shutDown,
     ]
     return support
   }

@@ -1,6 +1,7 @@
 import Experiments
 import EngineAPI
 import EngineHost
+import Simulation
 import Topologies
 import Workbench
 
@@ -31,7 +32,9 @@ extension Workbench {
     guard let family = families.indices.first(where: isReplicated) else {
       return try advanceClock(byMilliseconds: Int64(milliseconds))
     }
-    _ = try runClusterCommand("advance \(milliseconds)ms", in: try host(family))
+    let duration = ClusterCommand.Amount(
+      milliseconds * Ticks.millisecond, spelled: "\(milliseconds)ms")
+    _ = try runClusterCommand(.advance(duration), in: try host(family))
   }
 }
 

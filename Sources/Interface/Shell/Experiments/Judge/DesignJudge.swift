@@ -191,13 +191,13 @@ final class DesignJudge {
           .max { $0.1.rowCount < $1.1.rowCount }
         let node = stopped[family] ?? busiest?.0.node ?? 0
         stopped[family] = fault == .stop ? node : nil
-        let name = "n\(node + 1)"
         // The cut drops the messages that the node has sent but not delivered.
         if isLagging, fault != .lag {
-          _ = try workbench.runClusterCommand(fault == .stop ? "partition \(name)" : "heal")
+          _ = try workbench.runClusterCommand(.fault(fault == .stop ? .partition([[node]]) : .heal))
         }
+        let change: Fault = fault == .stop ? .stop(node) : .start(node)
         _ = try workbench.runClusterCommand(
-          fault == .lag ? "slow \(name) 200ms" : "\(fault.rawValue) \(name)")
+          .fault(fault == .lag ? .slow(node, by: 200 * Ticks.millisecond) : change))
       }
     }
     return nil

@@ -1,6 +1,7 @@
 import EngineAPI
 import EngineHost
 import Experiments
+import Simulation
 import Topologies
 import Workbench
 
@@ -22,12 +23,15 @@ struct FinalRead {
     family = workbench.currentFamilyIndex
     try LoadExperiment(healed).stop()
     let nodes = healed.nodeNames(of: family)
-    for command in nodes.isEmpty ? [] : ["heal"] + nodes.map({ "start \($0)" }) {
-      _ = try? healed.runClusterCommand(command, in: try healed.host(family))
+    let starts = nodes.compactMap { try? Fault.start(Fault.node($0, nodeCount: .max)) }
+    for fault in nodes.isEmpty ? [] : [Fault.heal] + starts {
+      _ = try? healed.runClusterCommand(.fault(fault), in: try healed.host(family))
     }
     var idle = IdleWait()
     while healed.isLoadRunning, try idle.advance(healed) {}
-    if !nodes.isEmpty { _ = try? healed.runClusterCommand("settle", in: try healed.host(family)) }
+    if !nodes.isEmpty {
+      _ = try? healed.runClusterCommand(.settle(limit: nil), in: try healed.host(family))
+    }
   }
 
   /// A view of the current family's loads with the result of a final read, if one is possible.
