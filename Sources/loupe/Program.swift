@@ -92,18 +92,19 @@ struct Program {
       return reportUsageError(message, hint: nil)
     }
     let workbench = makeWorkbench(options, isInteractive: isInteractive)
-    output.shouldFlush = { [errors] in workbench.isInMemory || Self.writeLogs(of: workbench, errors)
+    output.shouldFlush = { [errors] in
+      workbench.store.isInMemory || Self.writeLogs(of: workbench, errors)
     }
     do throws(EngineError) {
       if let name = options.family {
-        workbench.switchTo(family: try workbench.familyIndex(named: name))
+        workbench.current.switchTo(family: try workbench.families.requireIndex(named: name))
       }
     } catch {
       return reportUsageError(error.message, hint: error.hint)
     }
     var gateway: Gateway?
     do throws(EngineError) {
-      if let address = options.serverAddress { try workbench.connect(to: address) }
+      if let address = options.serverAddress { try workbench.servers.connect(to: address) }
       if options.command == .serve { gateway = try openGateway(workbench, options) }
     } catch {
       for notice in error.notices { errors.write(notice.text + "\n") }
@@ -197,18 +198,18 @@ struct Program {
         interrupt: Signals.interrupt, memory: memory, timer: statementTimer,
         secondCore: SecondThread()),
       options: settings)
-    memory.reclaim = { [weak workbench] in workbench?.releaseHistory(for: $0) ?? false }
+    memory.reclaim = { [weak workbench] in workbench?.time.releaseHistory(for: $0) ?? false }
     memory.isAddingData = { [weak workbench] in workbench?.isAddingData ?? false }
     CrashReport.install(showing: workbench.budget.statement)
-    workbench.didChangeFolder = { [unowned workbench] in
-      CrashReport.folder = workbench.folderPath.map { Array($0.utf8) }
+    workbench.store.didChangeFolder = { [unowned workbench] in
+      CrashReport.folder = workbench.store.folderPath.map { Array($0.utf8) }
     }
-    workbench.didChangeFolder?()
-    workbench.reportDamage = { [errors] notice in
+    workbench.store.didChangeFolder?()
+    workbench.store.reportDamage = { [errors] notice in
       Renderer(Presentation()).render(noticesOf: .tag("", notices: [notice]), to: errors)
       errors.flush()
     }
-    workbench.findServer = { (address) throws(EngineError) in
+    workbench.servers.findServer = { (address) throws(EngineError) in
       if let omitted = omittedFamilies.first(where: { $0.matches(address: address) }) {
         throw omitted.omissionError
       }
@@ -218,7 +219,7 @@ struct Program {
         password: isNamed ? TerminalState.variable("LOUPE_PASSWORD") : nil)
     }
     if isatty(STDIN_FILENO) == 1, isatty(STDERR_FILENO) == 1, options.command != .pipe {
-      workbench.askPassword = TerminalState.readPassword
+      workbench.servers.askPassword = TerminalState.readPassword
     }
     return workbench
   }
@@ -293,7 +294,7 @@ struct Program {
     if status == .ok { status = console.expectNoOpenRace() }
     // The picture's prompt and panes are those of the script's family.
     if picture != nil, let family = console.script.lastScriptFamilyIndex {
-      console.workbench.switchTo(family: family)
+      console.workbench.current.switchTo(family: family)
     }
     return picture?.finish(status) ?? status
   }
@@ -330,7 +331,7 @@ struct Program {
       if case .text = input, case .file? = previous,
         let family = console.script.lastScriptFamilyIndex
       {
-        console.workbench.switchTo(family: family)
+        console.workbench.current.switchTo(family: family)
       }
       previous = input
       let status = play(input, options, console)
@@ -434,7 +435,7 @@ struct Program {
   /// - Returns: false if the buffered results must be withheld, because they may report a change
   ///   that is not on the disk.
   private static func writeLogs(of workbench: Workbench, _ errors: DescriptorOutput) -> Bool {
-    do throws(EngineError) { try workbench.flushChanges() } catch {
+    do throws(EngineError) { try workbench.engines.flushChanges() } catch {
       errors.write(
         "loupe: \(error.message)\n"
           + "loupe: the latest changes may not be saved, so their results are not shown\n")

@@ -46,7 +46,7 @@ package final class ConnectedPrompt {
     let workbench = Workbench(
       families: families, disks: .memory, clock: WorkbenchClock(virtual: VirtualClock()),
       interrupt: InterruptFlag())
-    workbench.findServer = { [network] (address) throws(EngineError) in
+    workbench.servers.findServer = { [network] (address) throws(EngineError) in
       try protocols.family(at: address, among: families, over: network)
     }
     console = Console(

@@ -39,7 +39,7 @@ package struct ProtocolFuzzer {
       // A blocked write outlives its client, until the transaction that blocks it is aborted.
       server.wait(milliseconds: 61_000)
       _ = server.take(0)
-      guard server.workbench.clients.isEmpty else {
+      guard server.workbench.hub.clients.isEmpty else {
         return "clients that have gone are still there"
       }
       let prompt = ConnectedPrompt([family])

@@ -155,7 +155,7 @@ public final class Connection {
     if client.wakeMilliseconds == nil { isReady = true }
   }
 
-  private var now: UInt64 { client.workbench.clock.stopwatch.monotonicNanoseconds }
+  private var now: UInt64 { client.clock.stopwatch.monotonicNanoseconds }
 
   /// The time until held output is released or the handler must be woken; nil if there is no
   /// deadline.
@@ -166,7 +166,7 @@ public final class Connection {
       return end <= now ? 0 : Int((end - now + 999_999) / 1_000_000)
     }
     guard let wake = client.heldRequest?.dueMilliseconds ?? client.wakeMilliseconds,
-      !client.workbench.clock.isVirtual
+      !client.clock.isVirtual
     else { return nil }
     return max(0, Int(wake - client.nowMilliseconds))
   }
@@ -175,7 +175,7 @@ public final class Connection {
   func isHeld() -> Bool {
     guard !isFrozen, !client.isResponseHeld else { return true }
     if client.losesResponse, !isInCall { output = [] }
-    if client.workbench.hasPausedStatements, client.holdsResponses { return true }
+    if client.hub.engines.hasPausedStatements, client.holdsResponses { return true }
     if let milliseconds = client.delayMilliseconds {
       heldUntilNanoseconds = now + UInt64(milliseconds) * 1_000_000
       client.delayMilliseconds = nil

@@ -49,7 +49,7 @@ public final class ConnectionManager {
     guard let family = workbench.familyNames.firstIndex(of: service.family) else { return }
     clientCount += 1
     let client = Client(
-      number: clientCount, address: address, familyIndex: family, node: node, of: workbench)
+      number: clientCount, address: address, familyIndex: family, node: node, of: workbench.hub)
     let notes = notes[service.protocolName] ?? SharedNotes()
     self.notes[service.protocolName] = notes
     let connection = Connection(
@@ -142,7 +142,7 @@ public final class ConnectionManager {
 
   /// The time until the next timer is due, if no input arrives; nil if there is none.
   public var millisecondsToDeadline: Int? {
-    var earliest = workbench.millisecondsToDeadline
+    var earliest = workbench.timekeeper.millisecondsToDeadline
     for connection in activeConnections {
       guard let milliseconds = connection.millisecondsToDeadline else { continue }
       earliest = min(earliest ?? milliseconds, milliseconds)
@@ -162,18 +162,18 @@ public final class ConnectionManager {
   public func takeDeliveries() -> [Delivery] {
     isBusy = false
     closeEnded()
-    do throws(EngineError) { try workbench.advanceDue() } catch { report(error) }
+    do throws(EngineError) { try workbench.timekeeper.advanceDue() } catch { report(error) }
     deliverMissedCancels()
     processEvents()
     defer {
       do throws(EngineError) {
-        while try workbench.injection.runDueFailovers() { isBusy = true }
+        while try workbench.hub.injection.runDueFailovers() { isBusy = true }
       } catch {
         report(error)
       }
     }
     guard !activeConnections.isEmpty else { return [] }
-    do throws(EngineError) { try workbench.flushBuffers() } catch { report(error) }
+    do throws(EngineError) { try workbench.engines.flushBuffers() } catch { report(error) }
     var deliveries: [Delivery] = []
     deliveries.reserveCapacity(activeConnections.count)
     for connection in activeConnections where connection.hasOutput && !connection.isHeld() {
@@ -194,7 +194,7 @@ public final class ConnectionManager {
       isBusy = true
     }
     // Closing a session may wait for a busy engine, which must not delay the deliveries.
-    if !workbench.hasPausedStatements { closeEnded() }
+    if !workbench.engines.hasPausedStatements { closeEnded() }
     return deliveries
   }
 
@@ -204,9 +204,9 @@ public final class ConnectionManager {
   private func processEvents() {
     var isGoingOn = true
     while isGoingOn {
-      workbench.closeAbandonedSessions()
-      isGoingOn = workbench.runDeferredWork()
-      workbench.notifyClients()
+      workbench.hub.closeAbandonedSessions()
+      isGoingOn = workbench.hub.runDeferredWork()
+      workbench.hub.notifyClients()
       for connection in activeConnections {
         connection.pollPending()
         guard connection.isReady, !connection.isFrozen, !connection.isInCall else { continue }

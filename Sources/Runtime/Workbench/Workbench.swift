@@ -2,20 +2,23 @@ import EngineAPI
 import EngineHost
 import Topologies
 
-/// Owns the engines of all families in one process, with their sessions, forks and clock.
+/// The engines of all families in one process. It routes statements to their sessions, changes
+/// forks and topologies, and connects the parts that do everything else.
 ///
-///     Workbench ─┬─ kv ──┬─ main   EngineHost: engine, disk, clock, sessions, undo history
-///                │       └─ try    a fork: a second EngineHost of the same family
-///                ├─ sql ─── …      opened on first use
-///                ├─ servers        remote servers opened by `\connect`, one EngineHost each
-///                ├─ clients        external programs connected to `loupe serve`
-///                └─ current: kv/main
+///     Workbench     routing, `execute`, forks, topologies, copies of itself
+///     ─────────────────────────────────────────────────────────────────────
+///     ViewCatalog   Baselines   EventStepper   DataFolders
+///     ClientHub     TimeTravel  StepTimeline   Snapshots
+///     Flows         Timekeeper  SampleTracker  ClusterControl   Loads
+///     ─────────────────────────────────────────────────────────────────────
+///     Engines       with DataStore, ServerConnections and PromptContext
 ///
 /// The workbench runs statements and returns values. The shell formats those values for the
 /// terminal, and the server encodes them for drivers.
 ///
 /// Invariants:
-/// 1. An engine is opened on first use. A family that is never used opens nothing.
+/// 1. No part refers to the workbench, or to a part in a higher row. Each piece of state has one
+///    owner, which is a class. The parts that are structs have no state.
 /// 2. An engine's clock does not advance while a statement runs, and only the engine reads it.
 /// 3. This module imports no engine: families are passed in as values.
 public final class Workbench {
@@ -54,96 +57,67 @@ public final class Workbench {
   public let clock: WorkbenchClock
   /// The resource limits for each statement, in every family.
   public let budget: StatementBudget
-  package internal(set) var options: Options
-  package var callDepthMax: Int { options.callDepthMax }
+  package let steps: StepNumbers
+  package let notices: NoticeQueue
+  package let current: PromptContext
+  package let engines: Engines
+  package let store: DataStore
+  package let servers: ServerConnections
+  package let flows: Flows
+  package let samples: SampleTracker
+  package let timekeeper: Timekeeper
+  package let time: TimeTravel
+  package let hub: ClientHub
+  package let baselines: Baselines
+  package let views: ViewCatalog
+  let snapshots: Snapshots
   let routing: RoutingTable
-  package internal(set) var steps = StepNumbers()
-  /// The number of undo and rewind operations so far.
-  var undoCount: UInt64 = 0
-  var clockMoves = ClockMoves()
-  var disks: DiskProvider
-  /// The data folder's path as the user specified it; nil if the data is in memory.
-  public internal(set) var folderPath: String?
-  /// Called when `\save` or `\open` has changed the data folder.
-  public var didChangeFolder: (() -> Void)?
-  /// Called after a command that may have changed a cluster, so that a server can update its ports.
-  public var didChangeCluster: (() -> Void)?
-  var slots: [FamilySlot] { didSet { openHosts = slots.compactMap(\.current) } }
-  /// The family for lines without a family prefix.
-  package private(set) var currentFamilyIndex: Int
-  package private(set) var currentSessionName = Workbench.mainSession
-  /// A cache of the current session; cleared by a switch of session or fork.
-  var cachedSession: HostedSession?
-  /// The session that ran the last statement, and the statement's failure, if any.
-  var lastSession: HostedSession?
+  /// A copy of that option, for the path of a statement.
+  private let servesClients: Bool
   /// The statement of the prompt or a script, while it runs.
-  var executing: Submission?
-  var lastFailure: FailureViewModel?
-  /// The view that `\prove` tests.
-  package var lastView: ShownView?
-  /// The views that experiments have published.
-  package let reports = PublishedViews()
-  /// The running flows, which propagate table changes to other families.
-  package internal(set) var flows: [LiveFlow] = []
-  var flowHistory = FlowHistory()
-  /// What the running command has discarded or restarted. The shell shows and removes them.
-  package var notices: [Notice] = []
-  /// The number of times that `\open` has run.
-  var openCount: UInt64 = 0
-  var hasHadSample = false
-  /// The steps that concern two forks, by lineage: a switch, or a command for another fork's flow.
-  var forkLinks: [(step: UInt64, lineages: [Int])] = []
-  private var isClosed = false
-  /// External clients, in the order in which they connected.
-  public internal(set) var clients: [Client] = []
-  package internal(set) var hasHadClients = false
-  /// Records the clients' requests; nil unless it has been started.
-  var monitor: RequestMonitor?
-  /// Receives each client statement while a script is being recorded. The line is nil if the
-  /// request has no text form.
-  package var recordClient: ((_ label: String, _ line: String?) -> Void)?
-  /// The faults that those clients meet, and the search that chooses them.
-  package private(set) lazy var injection = FaultInjection(self)
-  /// The ``LogReplicating/epochs`` of each family's earlier clusters, if there have been clients.
-  var clusterEpochs: [Int: [Int]] = [:]
-  /// Pauses long statements; nil unless clients are served.
-  public internal(set) var fiberScheduler: FiberScheduler?
-  /// The last ``servedCluster(of:)`` of each family, reused while one of its statements is paused.
-  var servedClusters: [Int: ServedCluster] = [:]
-  /// The copies of a family's data that some clients use.
-  var copies: [ClientCopy] = []
-  /// The states that `\baseline save` has stored, by name.
-  var baselines: [String: Baseline] = [:]
-  /// The real servers that families are connected to.
-  package internal(set) var servers: [ConnectedServer] = []
-  /// Returns the family for a server address; nil if there is no network.
-  public var findServer: ((_ address: String) throws(EngineError) -> Family)?
-  /// Asks for a password that a server requires; nil without a terminal.
-  public var askPassword: PasswordPrompt?
-  /// Keeps the servers' loads and views running.
-  public private(set) lazy var serverBackground = ServerBackground(self)
-  /// Notifies the user of damage that opening has found. After a repair, the engine has a
-  /// `FAMILY.repair` topic.
-  public var reportDamage: ((Notice) -> Void)?
-  /// The error from the last failure to open a family. It ends a script with a distinct exit
-  /// status.
-  public private(set) var openingError: EngineError?
+  private var executing: Submission?
 
-  public init(
-    families: [Family], disks: DiskProvider, folderPath: String? = nil, clock: WorkbenchClock,
-    budget: StatementBudget, options: Options = Options()
+  package var clusters: ClusterControl { ClusterControl(engines: engines) }
+  package var loads: Loads { Loads(engines: engines) }
+  package var passwords: PasswordDetector { PasswordDetector(engines: engines) }
+  package var folders: DataFolders { DataFolders(engines: engines, flows: flows) }
+  package var timeline: StepTimeline { StepTimeline(engines: engines, timekeeper: timekeeper) }
+  package var events: EventStepper {
+    EventStepper(time: time, timeline: timeline, clusters: clusters, hub: hub)
+  }
+
+  init(
+    _ factory: HostFactory, disks: DiskProvider = .memory, folderPath: String? = nil,
+    baselines saved: [String: Baseline] = [:]
   ) {
-    self.families = families
-    self.disks = disks
-    self.folderPath = folderPath
-    self.clock = clock
-    self.budget = budget
-    self.options = options
+    families = factory.families
+    clock = factory.clock
+    budget = factory.budget
+    steps = factory.steps
+    servesClients = factory.options.servesClients
     // With capitals (`SQL`), a family's own name counts as an alias.
     routing = RoutingTable(
       familyNames: families.map(\.name), aliases: families.map { $0.names.aliases + [$0.name] })
-    slots = families.map { _ in FamilySlot() }
-    currentFamilyIndex = 0
+    engines = Engines(factory, disks: disks, folderPath: folderPath)
+    notices = engines.notices
+    current = engines.current
+    store = engines.store
+    servers = engines.servers
+    flows = Flows(engines)
+    samples = SampleTracker(engines)
+    timekeeper = Timekeeper(engines)
+    snapshots = Snapshots(engines: engines, flows: flows, timekeeper: timekeeper)
+    time = TimeTravel(snapshots)
+    hub = ClientHub(engines, flows, samples)
+    baselines = Baselines(saved, snapshots, hub)
+    views = ViewCatalog(engines, hub)
+  }
+
+  public convenience init(
+    families: [Family], disks: DiskProvider, folderPath: String? = nil, clock: WorkbenchClock,
+    budget: StatementBudget, options: Options = Options()
+  ) {
+    self.init(HostFactory(families, clock, budget, options), disks: disks, folderPath: folderPath)
   }
 
   public convenience init(
@@ -155,126 +129,28 @@ public final class Workbench {
       budget: StatementBudget(interrupt: interrupt), options: options)
   }
 
-  /// A host and its sessions retain each other.
-  deinit {
-    guard !isClosed else { return }
-    for host in slots.flatMap(\.hosts.values) + copies.map(\.host) { host.dropSessions() }
-  }
+  package var options: Options { engines.factory.options }
+
+  package var callDepthMax: Int { options.callDepthMax }
 
   public var interrupt: InterruptFlag { budget.interrupt }
 
   public var familyNames: [String] { families.map(\.name) }
 
-  // Families and their engines.
-
-  /// Looks up a family by name.
-  /// - Parameter name: a family's name or alias, in any case.
-  /// - Throws: a `reference` error that suggests the nearest name.
-  public func familyIndex(named name: String) throws(EngineError) -> Int {
-    guard let index = families.index(named: name) else {
-      throw .unknownFamily(name, among: families)
-    }
-    return index
-  }
-
-  public var currentFamily: Family? {
-    families.isEmpty ? nil : families[currentFamilyIndex]
-  }
-
-  package func isOpen(_ familyIndex: Int) -> Bool { slots[familyIndex].current != nil }
-
-  /// The local engine that a family's commands act on, opened if necessary.
-  /// - Throws: `unsupported` while the family is connected to a real server.
-  package func host(_ familyIndex: Int) throws(EngineError) -> EngineHost {
-    try expectLocalEngine(familyIndex)
-    return try localHost(familyIndex)
-  }
-
-  /// The host that receives a family's statements: a real server's, or the local engine's.
-  package func activeHost(_ familyIndex: Int) throws(EngineError) -> EngineHost {
-    let host =
-      if let server = chosenServer(of: familyIndex) { server.host } else {
-        try openedHost(familyIndex)
-      }
-    guard !host.areSessionsReadable else { return host }
-    try waitForSessions(of: host)
-    return try activeHost(familyIndex)
-  }
-
-  /// The family's current engine in this process, once none of its statements is paused.
-  package func localHost(_ familyIndex: Int) throws(EngineError) -> EngineHost {
-    while fiberScheduler != nil, let host = slots[familyIndex].current, host.isBusy {
-      try waitUntilFree(host)
-    }
-    return try openedHost(familyIndex)
-  }
-
-  /// The family's current engine in this process, opened if need be. It may be busy.
-  func openedHost(_ familyIndex: Int) throws(EngineError) -> EngineHost {
-    if let host = slots[familyIndex].current { return host }
-    let family = families[familyIndex]
-    do throws(EngineError) {
-      slots[familyIndex] = try openSlot(of: family, on: disks)
-    } catch {
-      openingError = error
-      throw error
-    }
-    if let engine = slots[familyIndex].main?.engine,
-      engine.topics.contains(where: { $0.name == family.name + ".repair" })
-    {
-      reportDamage?(Notice(engine.recovery.claim?.words ?? ""))
-    }
-    return try openedHost(familyIndex)
-  }
-
-  func hostConfiguration(for family: Family, on disks: DiskProvider) -> EngineHost.Configuration {
-    var configuration = EngineHost.Configuration(
-      family: family, clock: clock, budget: budget,
-      seed: StableHash.hash(family.name, seed: options.seed), steps: steps,
-      hasCheapImages: disks.isInMemory,
-      journalDisabledReason: options.keepsJournal ? nil : "this mode has no undo history",
-      callDepthMax: options.callDepthMax)
-    configuration.resumesWaits = options.servesClients
-    configuration.keepsTrail = options.expectsGoingBack && options.keepsJournal
-    configuration.realStopwatch = options.realStopwatch
-    configuration.systemMemory = options.systemMemory
-    configuration.makeLoad = { [budget, seed = options.seed] engine, clock in
-      LoadRunner(engine, of: family, clock: clock, budget: budget, seed: seed)
-    }
-    return configuration
-  }
-
-  /// The current host of each open family, in family order.
-  package private(set) var openHosts: [EngineHost] = []
-
-  /// The open local hosts, followed by the hosts of connected servers.
-  package var activeHosts: [EngineHost] {
-    servers.isEmpty ? openHosts : openHosts + servers.map(\.host)
-  }
-
-  var openHostsByFamily: [(familyIndex: Int, host: EngineHost)] {
-    slots.enumerated().compactMap { index, slot in slot.current.map { (index, $0) } }
-  }
-
-  /// The name of a family's current fork, and the names of all of its forks.
-  package func forks(of familyIndex: Int) -> (current: String, names: [String]) {
-    (slots[familyIndex].currentName, slots[familyIndex].forks.map(\.name))
-  }
-
-  // Session management.
+  // Sessions.
 
   /// Returns a family's session by name, opening it if necessary.
   public func hostedSession(family familyIndex: Int, session: String) throws(EngineError)
     -> HostedSession
   {
-    let host = try activeHost(familyIndex)
+    let host = try engines.activeHost(familyIndex)
     var client = ClientIdentity(parsing: session)
-    if client.node == -1, let cluster = (host.engine as? ClusterEngine)?.cluster {
+    if client.node == -1, let cluster = host.cluster {
       let owner = session.prefix { $0 != "@" }
       let node = try cluster.resolvingRole(String(session.dropFirst(owner.count + 1)))
       client = ClientIdentity(parsing: "\(owner)@\(node)")
     }
-    return try hostedSession(for: client, at: host)
+    return try engines.hostedSession(for: client, at: host)
   }
 
   /// A session that can read the text after a route. Typing a name must not open that session, so
@@ -287,44 +163,31 @@ public final class Workbench {
 
   /// Like ``reader(at:in:)``, for text without a route.
   package var currentReader: HostedSession? {
-    guard let server = chosenServer(of: currentFamilyIndex) else { return try? currentSession() }
+    guard let server = servers.chosen(of: current.familyIndex) else { return try? currentSession() }
     return try? currentSessionIfOpen ?? server.host.hostedSession(named: Self.mainSession)
   }
 
   /// The session that receives lines without a family prefix.
   public func currentSession() throws(EngineError) -> HostedSession {
-    if let found = cachedSession, found.isOpen, !found.host.isBusy { return found }
+    if let found = current.cachedSession, found.isOpen, !found.host.isBusy { return found }
     guard !families.isEmpty else { throw .noFamilies() }
-    let found = try hostedSession(family: currentFamilyIndex, session: currentSessionName)
-    cachedSession = found
+    let found = try hostedSession(family: current.familyIndex, session: current.sessionName)
+    current.cachedSession = found
     return found
   }
 
   /// The current session if it is already open. The prompt uses this to avoid opening one.
   public var currentSessionIfOpen: HostedSession? {
     guard !families.isEmpty else { return nil }
-    let host = chosenServer(of: currentFamilyIndex)?.host ?? slots[currentFamilyIndex].current
+    let host = servers.chosen(of: current.familyIndex)?.host ?? engines.currentHost
     guard let host, host.areSessionsReadable else { return nil }
-    return host.existingSession(named: currentSessionName)
+    return host.existingSession(named: current.sessionName)
   }
 
-  /// Makes a session the default target for lines without a route prefix.
-  public func switchTo(family familyIndex: Int, session: String = Workbench.mainSession) {
-    currentFamilyIndex = familyIndex
-    currentSessionName = session
-    cachedSession = nil
-  }
-
-  /// Switches back to an earlier session. If it was on a node of a cluster that no longer exists,
-  /// the family's main session is used instead.
-  package func returnTo(family familyIndex: Int, session: String) {
-    let isGone = session.contains("@") && !isReplicated(familyIndex)
-    switchTo(family: familyIndex, session: isGone ? Self.mainSession : session)
-  }
-
-  /// Clears cached references into an engine that is no longer current.
-  func clearCachedState() {
-    (cachedSession, lastSession, lastFailure, lastView) = (nil, nil, nil, nil)
+  /// The current session's database and user on a real server; nil if it names neither.
+  public var loginSummary: String? {
+    let summary = (currentSessionIfOpen?.session as? any RemoteSession)?.loginSummary
+    return summary?.isEmpty == true ? nil : summary
   }
 
   // Running statements.
@@ -333,28 +196,32 @@ public final class Workbench {
   public func execute(_ submission: Submission, in hosted: HostedSession) throws(EngineError)
     -> Outcome
   {
-    (lastSession, executing) = (hosted, submission)
-    defer { executing = nil }
-    if case .some = lastFailure { lastFailure = nil }
-    if !flows.isEmpty { advanceFlows(before: hosted.host) }
-    defer { if options.servesClients { continueShellStatements(at: hosted.host) } }
+    current.lastSession = hosted
+    executing = submission
+    if case .some = current.lastFailure { current.lastFailure = nil }
+    if !flows.running.isEmpty { flows.advance(before: hosted.host) }
     if !hosted.client.isDriver { budget.sleptMilliseconds = 0 }
-    defer { if budget.sleptMilliseconds > 0, !hosted.client.isDriver { passSleptTime() } }
     defer {
-      if hasHadSample, hosted.hasChangedData { forgetSamples(removedBy: submission, in: hosted) }
+      if samples.mayHaveAny, hosted.hasChangedData {
+        samples.forget(removedBy: submission, in: hosted)
+      }
+      if budget.sleptMilliseconds > 0, !hosted.client.isDriver { timekeeper.passSleptTime() }
+      if servesClients { hub.continueShellStatements(at: hosted.host) }
+      executing = nil
     }
     do throws(EngineError) {
       if hosted.host.isContended,
-        let outcome = try admit(submission.makePendingWork()(hosted.session), in: hosted)
+        let outcome = try engines.scheduler?.admit(
+          submission.makePendingWork()(hosted.session), in: hosted)
       {
         return outcome
       }
-      return try pausable(hosted) { () throws(EngineError) in
+      return try engines.pausable(hosted) { () throws(EngineError) in
         try hosted.host.execute(submission, in: hosted)
       }
     } catch {
       if case .text(let text, _) = submission {
-        lastFailure = FailureViewModel(Array(text), error, in: hosted.session)
+        current.lastFailure = FailureViewModel(Array(text), error, in: hosted.session)
       }
       throw error
     }
@@ -369,52 +236,20 @@ public final class Workbench {
     }
   }
 
-  /// The explanation of the last statement; nil if there was none.
-  package func why() -> (any ViewModel)? {
-    guard let lastSession, lastSession.isOpen, !lastSession.host.isBusy else { return lastFailure }
-    let session = lastSession.session
-    let why = lastFailure == nil ? session.why() : session.whyRefused() ?? lastFailure
-    return why.map { StatementPathViewModel($0, of: session) ?? $0 }
+  /// Whether a statement is running that adds data, in a family without a limit of its own.
+  public var isAddingData: Bool {
+    guard let executing, let hosted = current.lastSession else { return false }
+    return hosted.host.family.support(OwnMemoryLimit.self) == nil && hosted.addsData(executing)
   }
-
-  /// The host that ran the last statement, if its session is still open.
-  package var lastHost: EngineHost? { lastSession.flatMap { $0.isOpen ? $0.host : nil } }
 
   /// The events of all families, in order within each family.
-  public func takeEvents() -> [HostEvent] { activeHosts.flatMap { $0.takeEvents() } }
+  public func takeEvents() -> [HostEvent] { engines.activeHosts.flatMap { $0.takeEvents() } }
 
-  /// Cancels a session's blocked statement.
-  public func cancelWait(of hosted: HostedSession) {
-    prepareToCancelWait(of: hosted)
-    if hosted.isOpen { hosted.host.cancelWait(of: hosted) }
-  }
-
-  /// Waits until the engine can cancel a wait. A statement that has continued is interrupted.
-  func prepareToCancelWait(of hosted: HostedSession) {
-    if hosted.isContinuing, hosted.pausedMilliseconds != nil {
-      hosted.isStopRequested = true
-    }
-    admitUninterrupted(.cancelWait(hosted.session), in: hosted)
-  }
-
-  /// Closes a session, which rolls back its transaction, unsubscribes it and frees its name.
-  package func closeHostedSession(_ hosted: HostedSession) {
-    if hosted.pausedMilliseconds != nil, hosted.listener != nil {
-      hosted.isStopRequested = true
-    }
-    admitUninterrupted(.close(hosted.session), in: hosted)
-    if hosted.isOpen { hosted.host.close(hosted) }
-  }
-
-  /// Closes the engines. In-memory data is left for process exit to free, which is faster.
+  /// Disconnects from the servers, and closes the engines.
+  /// - Throws: the first failure.
   public func close() throws(EngineError) {
-    var failure = servers.compactMap { disconnect($0.familyIndex) }.first.map {
-      EngineError.usage($0)
-    }
-    isClosed = true
-    for host in disks.isInMemory ? [] : slots.flatMap(\.savedHosts) {
-      do throws(EngineError) { try host.closeEngine() } catch { failure = failure ?? error }
-    }
-    if let failure { throw failure }
+    let leftover = servers.connected.compactMap { servers.disconnect($0.familyIndex) }.first
+    do throws(EngineError) { try engines.close() } catch { if leftover == nil { throw error } }
+    if let leftover { throw .usage(leftover) }
   }
 }

@@ -13,14 +13,6 @@ extension EngineError {
     EngineError("usage", .usage, "no family is installed")
   }
 
-  static func unknownFamily(_ name: String, among families: [Family]) -> EngineError {
-    let known = families.map(\.name)
-    return EngineError(
-      "reference", .reference, "there is no family '\(name)'",
-      hint: NearestName.hint(name, among: known + families.flatMap(\.names.aliases))
-        ?? "Available: \(known.joined(separator: ", "))")
-  }
-
   package static func noCluster(_ family: String) -> EngineError {
     EngineError(
       "cluster", .usage, "\(family) runs on one node",
@@ -51,5 +43,18 @@ extension EngineError {
   /// The error for a family's disk that failed to open.
   static func cannotOpen(_ error: DiskError) -> EngineError {
     EngineError("open", error.code == .damaged ? .corruption : .device, error.description)
+  }
+}
+
+extension [Family] {
+  /// Looks up a family by its name or an alias, in any case.
+  /// - Throws: a `reference` error that suggests the nearest name.
+  package func requireIndex(named name: String) throws(EngineError) -> Int {
+    if let index = index(named: name) { return index }
+    let known = map(\.name)
+    throw EngineError(
+      "reference", .reference, "there is no family '\(name)'",
+      hint: NearestName.hint(name, among: known + flatMap(\.names.aliases))
+        ?? "Available: \(known.joined(separator: ", "))")
   }
 }

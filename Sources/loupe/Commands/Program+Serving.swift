@@ -18,7 +18,7 @@ extension Program {
       try TLSContext(certificatePath: path, keyPath: options.keyPath ?? path)
     }
     if TerminalState.variable("LOUPE_MONITOR") != "off" {
-      workbench.startRequestMonitor(clock: SystemClock())
+      workbench.hub.startRequestMonitor(clock: SystemClock())
     }
     let control = ControlServer(workbench) { output, errors in
       let files = DirectoryFiles(interrupt: Signals.interrupt, readsStandardInput: false)

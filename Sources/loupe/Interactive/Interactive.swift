@@ -85,7 +85,7 @@ struct Interactive {
     console.hooks.learn = { (arguments) throws(EngineError) in
       var options = options
       options.seed = nil
-      console.workbench.serverBackground.settle()
+      console.workbench.servers.background.settle()
       try LessonLoop(console, source, terminal).run(arguments, options)
     }
     let assistant = AssistantBridge(rewriter) { menuEntry(for: $0) != nil }
@@ -99,7 +99,7 @@ struct Interactive {
     console.hooks.repaint = { terminal?.repaintDuringCommand() }
     console.hooks.repaintServerPanes = { terminal?.repaintServerPanes() }
     gateway?.didServeBetweenSlices = { terminal?.repaintRequestsIfDue() }
-    console.workbench.fiberScheduler?.mayWait = false
+    console.workbench.engines.scheduler?.mayWait = false
     while !console.isQuitting, !console.printer.output.isClosed {
       Signals.interrupt.clear()
       console.flushBeforeWaiting()
@@ -128,13 +128,14 @@ struct Interactive {
     let (console, workbench) = (console, console.workbench)
     let idle = IdleWork(
       delayMilliseconds: {
-        guard !workbench.hasIdleWork else { return 0 }
-        let deadline = gateway?.millisecondsToDeadline ?? workbench.millisecondsToDeadline
+        guard !workbench.time.hasIdleWork else { return 0 }
+        let deadline =
+          gateway?.millisecondsToDeadline ?? workbench.timekeeper.millisecondsToDeadline
         return [deadline, console.hooks.recovery?.millisecondsToUpdate].compactMap { $0 }.min()
       },
       lines: {
         gateway?.serve()
-        workbench.doIdleWork()
+        workbench.time.doIdleWork()
         console.hooks.recovery?.updateIfDue()
         return console.takeIdleLines()
       })
@@ -159,7 +160,7 @@ struct Interactive {
     let output = console.printer.output
     console.printer.presentation.hasPrompt = true
     console.printer.runMeter = runningLine
-    let (source, terminal, background) = (source, terminal, console.workbench.serverBackground)
+    let (source, terminal, background) = (source, terminal, console.workbench.servers.background)
     let readReply = { (prompt: String, choices: [String]) -> String? in
       runningLine.hide()
       output.flush()
@@ -187,12 +188,12 @@ struct Interactive {
 
   /// Installs the callbacks that give the terminal to another program, or turn its echo off.
   private func installLendingCallbacks() {
-    let background = console.workbench.serverBackground
+    let background = console.workbench.servers.background
     console.hooks.page = { (write) throws(EngineError) in
       background.settle()
       try lendTerminal { () throws(EngineError) in try Pager().show(write) }
     }
-    console.workbench.askPassword = { prompt in
+    console.workbench.servers.askPassword = { prompt in
       // Highlighting may open the current session, while the editor has the terminal.
       guard (source as? LineEditor)?.isEditing != true else { return nil }
       background.settle()
@@ -242,10 +243,10 @@ struct Interactive {
     let hasExited = Signals.terminationStatus == nil && TerminalState.isInteractive
     let remedy = console.hooks.recovery?.end(hasExited: hasExited)
     guard hasExited else { return }
-    if console.workbench.hasUnsavedChanges {
+    if console.workbench.folders.hasUnsavedChanges {
       let text = "Your changes were not saved. \(remedy ?? "\\save DIR would have kept them.")\n"
       console.printer.output.write(TerminalText.escaped(text, keepsColors: false))
-    } else if console.workbench.hasUnsavedForks {
+    } else if console.workbench.folders.hasUnsavedForks {
       console.printer.output.write("Your forks were only in memory, and were not saved.\n")
     }
   }
@@ -271,7 +272,7 @@ struct Interactive {
     }
     // Run every statement of a pasted block even after an error, as if each had been typed
     // separately.
-    console.workbench.fiberScheduler?.mayWait = true
+    console.workbench.engines.scheduler?.mayWait = true
     // The import's report belongs in the transcript beside the data.
     if console.showsNextImport, text.hasPrefix("\\import"), terminal?.isOpen == false,
       (try? console.browseData()) != nil
@@ -288,7 +289,7 @@ struct Interactive {
     } else if console.showsNextImport {
       (source as? LineEditor)?.setDraft("\\import ")
     }
-    console.workbench.fiberScheduler?.mayWait = false
+    console.workbench.engines.scheduler?.mayWait = false
     guard let edited = rewriter.editedText.take() else { return }
     rewriter.discardDraft()
     console.printer.output.write(TerminalText.escaped(edited, keepsColors: false) + "\n")
@@ -316,7 +317,7 @@ struct Interactive {
   private func menuEntry(for text: String) -> StartMenu.Entry? {
     guard text.utf8.count <= 3, !rewriter.hasDraft,
       !rewriter.hasTakenStatement
-        || console.workbench.currentFamily?.shellSupport.runsExpressions != true
+        || console.workbench.current.family?.shellSupport.runsExpressions != true
     else { return nil }
     return menu?.entry(numbered: text.trimmed)
   }
@@ -324,10 +325,10 @@ struct Interactive {
   private func greet() {
     let workbench = console.workbench
     let greeting = Greeting(
-      families: builtFamilies, folder: workbench.folderPath,
+      families: builtFamilies, folder: workbench.store.folderPath,
       isBesidePanes: terminal?.isOpen == true,
       menu: menu,
-      server: workbench.chosenServer(of: workbench.currentFamilyIndex).map {
+      server: workbench.servers.chosen(of: workbench.current.familyIndex).map {
         ($0.engine.connection.summary, workbench.loginSummary)
       })
     let presentation: Presentation = console.printer.presentation

@@ -19,7 +19,7 @@ extension Gateway {
   func serveUntilDisconnected(except isExempt: @escaping (Client) -> Bool = { _ in false }) {
     let deadline = fibers.nowMilliseconds + 1000
     run(pollMilliseconds: 10) { [self] in
-      workbench.clients.allSatisfy { $0.hasLeft || isExempt($0) }
+      workbench.hub.clients.allSatisfy { $0.hasLeft || isExempt($0) }
         || fibers.nowMilliseconds > deadline
     }
   }

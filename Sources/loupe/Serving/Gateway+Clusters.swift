@@ -11,7 +11,7 @@ extension Gateway {
   /// Opens the clusters that the data folder has saved, so that their nodes get ports.
   func openSavedClusters() {
     for family in familyPorts {
-      do throws(EngineError) { try workbench.openSavedCluster(family.familyIndex) } catch {
+      do throws(EngineError) { try workbench.engines.openSavedCluster(family.familyIndex) } catch {
         warn(error.message)
       }
     }
@@ -27,11 +27,11 @@ extension Gateway {
   /// - Returns: whether a cluster or the state of a node has changed since the last call.
   @discardableResult
   func syncWithClusters() -> Bool {
-    guard workbench.hasForks || hasClusters else { return false }
+    guard workbench.engines.hasForks || hasClusters else { return false }
     defer { hasClusters = familyPorts.contains { $0.served != nil } }
     var hasChanged = false
     for family in familyPorts {
-      let (old, new) = (family.served, workbench.servedCluster(of: family.familyIndex))
+      let (old, new) = (family.served, workbench.hub.servedCluster(of: family.familyIndex))
       if case (nil, nil) = (old, new) { continue }
       if let new { announcePorts(of: family, to: new.cluster, at: new.host) }
       guard
@@ -69,7 +69,7 @@ extension Gateway {
       workbench.clock.isVirtual ? .virtual : runsClusterTime ? .real : .frozen
     guard cluster.addresses != addresses || cluster.timeMode != mode else { return }
     do throws(EngineError) {
-      try workbench.announce(addresses, timeMode: mode, to: owner)
+      try workbench.hub.announce(addresses, timeMode: mode, to: owner)
     } catch { warn(error.message) }
   }
 }

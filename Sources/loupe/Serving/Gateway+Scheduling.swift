@@ -11,7 +11,7 @@ extension Gateway {
 
   /// Enables time slicing, so that long statements are paused to serve other clients.
   func startScheduler() {
-    fibers.scheduler = FiberScheduler(workbench, source: fibers)
+    fibers.scheduler = FiberScheduler(workbench.engines, source: fibers)
     fibers.serve = { [unowned self] in serveBetweenSlices() }
   }
 

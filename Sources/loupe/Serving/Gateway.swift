@@ -51,7 +51,7 @@ final class Gateway {
       tls: tls, handleEarly: { cancellations.handleEarly(at: $0, for: services) },
       interrupt: workbench.interrupt, wake: { TerminalSignals.wake() })
     connectionManager.report = { [unowned self] in warn($0.message) }
-    workbench.didChangeCluster = { [weak self] in _ = self?.syncWithClusters() }
+    workbench.hub.didChangeCluster = { [weak self] in _ = self?.syncWithClusters() }
     control.describeAddresses = { [unowned self] in addresses }
     control.serveClients = { [unowned self] milliseconds in
       serve(waitingAtMost: milliseconds)
@@ -67,7 +67,7 @@ final class Gateway {
     for service in services {
       let requested = ports.last { $0.family == service.family }?.number
       let port = requested ?? (isAnyFree ? 0 : service.port)
-      let familyIndex = try workbench.familyIndex(named: service.family)
+      let familyIndex = try workbench.families.requireIndex(named: service.family)
       do throws(SocketError) {
         let bound = try server.listen(on: host, port: port)
         workbench.budget.ports[service.family] = bound
@@ -174,7 +174,7 @@ final class Gateway {
         if size > Connection.outputSizeMax { server.disconnect(delivery.id) }
       }
       if control.runPendingCommands() { hasChanged = true }
-      if workbench.injection.trial?.advance() == true { hasChanged = true }
+      if workbench.hub.injection.trial?.advance() == true { hasChanged = true }
     }
     for (id, bytes) in control.takeResponses() { _ = server.send(bytes, to: id, isLast: true) }
   }
@@ -218,7 +218,7 @@ final class Gateway {
 
   func close() {
     stopScheduler()
-    workbench.didChangeCluster = nil
+    workbench.hub.didChangeCluster = nil
     controlSocket.take()?.remove()
     control.finish()
     connectionManager.closeAll()

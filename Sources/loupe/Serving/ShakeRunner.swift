@@ -40,8 +40,8 @@ struct ShakeRunner {
       actorCount: options.raceCommands.count, workerCount: options.workerCommands.count,
       hasCheck: options.checkCommand != nil)
     let trial = try ApplicationTrial(gateway.workbench, settings, processes)
-    gateway.workbench.injection.trial = trial
-    defer { gateway.workbench.injection.trial = nil }
+    gateway.workbench.hub.injection.trial = trial
+    defer { gateway.workbench.hub.injection.trial = nil }
     let isReplay = settings.replay != nil
     var evidence: [String] = []
     while true {

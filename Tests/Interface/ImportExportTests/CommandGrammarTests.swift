@@ -39,9 +39,9 @@ import Workbench
       return
     }
     do throws(EngineError) {
-      harness.workbench.notices = []
+      harness.workbench.notices.take()
       _ = try harness.console.parse(command: line).checked()
-      #expect(harness.workbench.notices.contains { $0.text.contains(text) }, "\(line)")
+      #expect(harness.workbench.notices.pending.contains { $0.text.contains(text) }, "\(line)")
     } catch {
       #expect(error.message.contains(text), "\(line)")
       #expect(error.hint?.contains(command.usage) == true, "\(line)")

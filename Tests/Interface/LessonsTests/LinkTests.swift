@@ -129,7 +129,8 @@ import Workbench
       guard let name = entry.view?.split(separator: " ").dropFirst().first else { continue }
       let stages = [sandbox] + clusters
       #expect(
-        stages.contains { (try? $0.console.workbench.findTopic(String(name))) != nil }, "\(name)")
+        stages.contains { (try? $0.console.workbench.views.findTopic(String(name))) != nil },
+        "\(name)")
     }
     for term in ["mvcc", "write skew", "Bloom filters", "checkpoint", "WAL", "quorum"] {
       #expect(sandbox.run("\\help \(term)").lines.contains { $0.contains("\\learn ") }, "\(term)")
@@ -164,7 +165,7 @@ import Workbench
     } else if words[0] == "\\topology" {
       #expect(!Self.sandbox().run(command).hasFailed, "\(command)")
     } else if words[0] == "\\view" {
-      let topic = try? sandbox.console.workbench.findTopic(String(words[1]))
+      let topic = try? sandbox.console.workbench.views.findTopic(String(words[1]))
       #expect(topic != nil, "\(command)")
     } else {
       #expect(!sandbox.run(command).hasFailed, "\(command)")

@@ -36,10 +36,10 @@ import Testing
     let workbench = Workbench(
       families: [family], disks: .memory, clock: WorkbenchClock(virtual: VirtualClock()),
       interrupt: InterruptFlag())
-    _ = try workbench.host(0)
+    _ = try workbench.engines.host(0)
     let start = workbench.clock.nowMilliseconds
     #expect(throws: EngineError.interrupted()) {
-      try workbench.moveClock(byMilliseconds: 3_600_000)
+      try workbench.timekeeper.moveClock(byMilliseconds: 3_600_000)
     }
     #expect(workbench.clock.nowMilliseconds == start + 10_000)
   }

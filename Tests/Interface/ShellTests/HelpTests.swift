@@ -37,7 +37,7 @@ import Testing
 
   @Test func `the list of views names the other families without opening them`() {
     #expect(harness.run("\\view").contains("lists the views of other"))
-    #expect(!harness.workbench.isOpen(1))
+    #expect(!harness.workbench.engines.isOpen(1))
   }
 
   @Test func `help reflows to a narrow pane without losing a word`() {
@@ -52,7 +52,7 @@ import Testing
     _ = harness.run("\\help")
     #expect(harness.console.hooks.library.index == nil)
     #expect(harness.run("\\help spreadsheets").contains("\\import"))
-    #expect(!harness.workbench.isOpen(1))
+    #expect(!harness.workbench.engines.isOpen(1))
   }
 
   @Test func `advance moves the clock unless there is a cluster`() {

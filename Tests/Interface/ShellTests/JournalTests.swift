@@ -54,7 +54,7 @@ import Testing
 
   /// Returns the keys through a view, which adds nothing to the journal.
   static func keys(_ harness: ShellHarness) -> String {
-    (try? harness.workbench.host(0).engine.viewModel(of: "toy.keys", arguments: [])).map {
+    (try? harness.workbench.engines.host(0).engine.viewModel(of: "toy.keys", arguments: [])).map {
       "\($0)"
     } ?? ""
   }
@@ -77,10 +77,10 @@ import Testing
       // The observable state after each step, which undo must restore.
       var seen: [String] = []
       func mark() {
-        let probe = (try? harness.workbench.host(0))?.journal.end
+        let probe = (try? harness.workbench.engines.host(0))?.journal.end
         seen.append(Self.observableState(harness))
         // Remove the probing statements from the journal, so that they do not count as steps.
-        if let probe { try? harness.workbench.host(0).rewind(to: probe) }
+        if let probe { try? harness.workbench.engines.host(0).rewind(to: probe) }
       }
       mark()
       for operation in operations {
@@ -125,7 +125,7 @@ import Testing
   }
 
   static func observeWithoutJournaling(_ harness: ShellHarness) -> String {
-    guard let host = try? harness.workbench.host(0) else { return "" }
+    guard let host = try? harness.workbench.engines.host(0) else { return "" }
     let position = host.journal.end
     let text = observableState(harness)
     try? host.rewind(to: position)
@@ -141,7 +141,7 @@ import Testing
     }
     _ = harness.run("toy/B use place")
     _ = harness.run(script)
-    let host = try? harness.workbench.host(0)
+    let host = try? harness.workbench.engines.host(0)
     check(host?.journal.segments.count == 4, "an image every so many events")
     let before = harness.run("get drawn")
     _ = harness.run("draw")
@@ -154,7 +154,7 @@ import Testing
 
   @Test func `a closed session's name is discarded with its events`() throws {
     let harness = ShellHarness()
-    let host = try harness.workbench.host(0)
+    let host = try harness.workbench.engines.host(0)
     for value in 1...2 {
       _ = harness.run("toy/B set k \(value)")
       host.close(try host.hostedSession(named: "B"))
@@ -185,7 +185,7 @@ import Testing
 
   @Test func `undo is exact where images have been discarded`() throws {
     let harness = ShellHarness()
-    let host = try harness.workbench.host(0)
+    let host = try harness.workbench.engines.host(0)
     var drawn: [String] = []
     for _ in 0..<(2 * UndoHistory.imageCountMax) {
       _ = harness.run("draw")
@@ -203,7 +203,7 @@ import Testing
     let harness = ShellHarness()
     _ = harness.run("begin")
     _ = harness.run(String(repeating: "incr a\n", count: UndoHistory.eventCountPerImage + 10))
-    let host = try? harness.workbench.host(0)
+    let host = try? harness.workbench.engines.host(0)
     check(host?.journal.segments.count == 1, "no image within a transaction")
     _ = harness.run("commit")
     check(host?.journal.segments.count == 2, "and one after it")

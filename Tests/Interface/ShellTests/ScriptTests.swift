@@ -52,7 +52,7 @@ import Testing
       errors: harness.errors)
     var runner = ScriptRunner(console, source: EndlessLines(count: Self.lineCount), name: "long")
     let status = runner.run()
-    let journal = (try? harness.workbench.host(0))?.journal
+    let journal = (try? harness.workbench.engines.host(0))?.journal
     let journalSize = journal?.segments.reduce(0) { $0 + $1.bytes.count } ?? 0
     check(
       status == .ok && output.lineCount == Self.lineCount,

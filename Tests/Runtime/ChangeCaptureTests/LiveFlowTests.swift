@@ -16,29 +16,29 @@ import Testing
 
   init() throws {
     try run("sql", "CREATE TABLE t (id int PRIMARY KEY, v int)")
-    try workbench.begin(ChangeFlow(from: "sql", "t", to: ["kv"], among: workbench.families))
+    try workbench.flows.begin(ChangeFlow(from: "sql", "t", to: ["kv"], among: workbench.families))
     for id in 1...3 {
       try run("sql", "INSERT INTO t VALUES (\(id), 0)")
-      _ = workbench.retryFlows()
+      _ = workbench.flows.retry()
     }
   }
 
   @discardableResult
   private func run(_ family: String, _ text: String) throws -> Reply? {
     let session = try workbench.hostedSession(
-      family: workbench.familyIndex(named: family), session: "main")
+      family: workbench.families.requireIndex(named: family), session: "main")
     guard case .reply(let reply) = try workbench.execute(Array(text.utf8).span, in: session) else {
       return nil
     }
     return reply
   }
 
-  private func statementCounts() -> [Int] { workbench.openHosts.map(\.journal.end.event) }
+  private func statementCounts() -> [Int] { workbench.engines.openHosts.map(\.journal.end.event) }
 
   @Test func `a change needs no catalog query and no read of an offset`() throws {
     try run("sql", "INSERT INTO t VALUES (4, 0)")
     let before = statementCounts()
-    #expect(workbench.retryFlows().claim?.words.hasSuffix("received every change to t") == true)
+    #expect(workbench.flows.retry().claim?.words.hasSuffix("received every change to t") == true)
     // Expected statements in sql: three reads of the position, two peeks, and three writes of the
     // position and the slot. In kv: DEL, HSET and SET.
     #expect(Array(zip(statementCounts(), before).map(-).prefix(2)) == [8, 3])
@@ -48,14 +48,14 @@ import Testing
     for name in ["a", "b"] {
       try run("sql", "ALTER TABLE t ADD COLUMN \(name) int DEFAULT 7")
       #expect(try run("kv", "HGET t:1 \(name)") == .bulk(Array("7".utf8)))
-      _ = try workbench.undo(in: nil)
+      _ = try workbench.time.undo(in: nil)
     }
     #expect(try run("kv", "HLEN t:1") == .integer(2))
   }
 
   @Test func `a target that has lost its offset gets all rows again`() throws {
     try run("kv", "FLUSHALL")
-    _ = workbench.retryFlows()
+    _ = workbench.flows.retry()
     #expect(try run("kv", "EXISTS t:1 t:2 t:3") == .integer(3))
   }
 }

@@ -22,11 +22,11 @@ private final class Application {
 
   /// - Returns: an integer reply, or 0.
   @discardableResult func send(_ statement: String) throws -> Int64 {
-    for client in workbench.clients where client.isLost { client.leave() }
+    for client in workbench.hub.clients where client.isLost { client.leave() }
     clientCount += 1
     let client =
-      workbench.clients.first
-      ?? Client(number: clientCount, address: "test", familyIndex: 0, of: workbench)
+      workbench.hub.clients.first
+      ?? Client(number: clientCount, address: "test", familyIndex: 0, of: workbench.hub)
     let text = Array(statement.utf8)
     var result: ClientSession.StatementResult?
     if !client.isLost { try client.session().run(text.span) { result = $0 } }

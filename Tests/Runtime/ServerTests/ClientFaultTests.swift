@@ -12,7 +12,9 @@ import Workbench
   @Test func `drop after runs the request, even one that waits, and loses only its reply`() {
     let harness = Harness([keyValueFamily])
     let (counter, consumer, other) = (harness.connect(), harness.connect(), harness.connect())
-    harness.workbench.injection.faults = [fault("incr", .dropAfter), fault("blpop", .dropAfter)]
+    harness.workbench.hub.injection.faults = [
+      fault("incr", .dropAfter), fault("blpop", .dropAfter),
+    ]
     #expect(harness.send("INCR n\r\n", from: counter) == "")
     #expect(harness.send("BLPOP jobs 0\r\n", from: consumer) == "")
     #expect(harness.closedClients == [counter])
@@ -24,7 +26,7 @@ import Workbench
   @Test(arguments: ["incr", "exec"])
   func `an injected error discards a transaction`(event: String) {
     let harness = Harness([keyValueFamily])
-    harness.workbench.injection.faults = [fault(event, .error(code: "OOM", message: "OOM"))]
+    harness.workbench.hub.injection.faults = [fault(event, .error(code: "OOM", message: "OOM"))]
     let replies = harness.send(
       "MULTI\r\nSET a 1\r\nINCR n\r\nEXEC\r\nDBSIZE\r\n", from: harness.connect())
     #expect(replies.contains("-OOM") && replies.hasSuffix(":0\r\n"))
@@ -41,15 +43,15 @@ import Workbench
 
   @Test func `a fault for one node spares other clients`() {
     let harness = Harness([keyValueFamily])
-    harness.workbench.injection.faults = [fault("any", .drop)]
-    harness.workbench.injection.faults[0].node = 1
+    harness.workbench.hub.injection.faults = [fault("any", .drop)]
+    harness.workbench.hub.injection.faults[0].node = 1
     #expect(harness.send("INCR n\r\n", from: harness.connect()) == ":1\r\n")
   }
 
   @Test(arguments: ["429", "503"])
   func `search responds with the injected status`(code: String) {
     let harness = Harness([searchFamily])
-    harness.workbench.injection.faults = [fault("_search", .error(code: code, message: "busy"))]
+    harness.workbench.hub.injection.faults = [fault("_search", .error(code: code, message: "busy"))]
     let response = harness.send("GET /_search HTTP/1.1\r\n\r\n", from: harness.connect())
     #expect(response.hasPrefix("HTTP/1.1 \(code)"))
   }

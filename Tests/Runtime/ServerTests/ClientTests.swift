@@ -12,7 +12,7 @@ import Testing
 struct ClientTests {
   @Test func anInjectedFaultFiresOnce() {
     let harness = Harness([keyValueFamily])
-    harness.workbench.injection.faults = [
+    harness.workbench.hub.injection.faults = [
       ClientFault(
         familyIndex: 0, event: "get", number: 2, action: .error(code: "BUSY", message: "BUSY now"))
     ]
@@ -22,7 +22,7 @@ struct ClientTests {
 
   @Test func aDroppedConnectionGetsNoResponse() {
     let harness = Harness([keyValueFamily])
-    harness.workbench.injection.faults = [
+    harness.workbench.hub.injection.faults = [
       ClientFault(familyIndex: 0, event: ClientFault.any, number: 1, action: .drop)
     ]
     harness.open(1, "kv")
@@ -34,14 +34,14 @@ struct ClientTests {
     let harness = Harness([keyValueFamily])
     harness.open(1, "kv")
     _ = harness.send("SET a 1\r\n", from: 1)
-    let client = Client(number: 9, address: "", familyIndex: 0, of: harness.workbench)
+    let client = Client(number: 9, address: "", familyIndex: 0, of: harness.workbench.hub)
     try client.useCopy(named: "test-1")
     let session = try client.session()
     session.run(Array("SET a 2".utf8).span) { _ in }
     #expect(harness.send("GET a\r\n", from: 1) == "$1\r\n1\r\n")
-    #expect(harness.workbench.copies.count == 1)
+    #expect(harness.workbench.hub.copies.count == 1)
     client.leave()
-    #expect(harness.workbench.copies.isEmpty && harness.workbench.clients.count == 1)
+    #expect(harness.workbench.hub.copies.isEmpty && harness.workbench.hub.clients.count == 1)
   }
 
   @Test(arguments: [["AUTH"], ["hello", "2", "auth"]])
@@ -59,7 +59,7 @@ struct ClientTests {
   @Test func `a copy has the committed data, and replays no statement`() throws {
     let harness = Harness([sqlFamily])
     func run(_ text: String, as number: Int, in copy: String?) throws -> Client {
-      let client = Client(number: number, address: "", familyIndex: 0, of: harness.workbench)
+      let client = Client(number: number, address: "", familyIndex: 0, of: harness.workbench.hub)
       try client.useCopy(named: copy)
       for statement in text.split(separator: ";") {
         try client.session().run(Array(statement.utf8).span) {
@@ -72,7 +72,7 @@ struct ClientTests {
     let table = "CREATE TABLE t (id uuid PRIMARY KEY, n int UNIQUE)"
     _ = try run("\(table); \(insert); BEGIN; UPDATE t SET n = 1", as: 1, in: nil)
     let copy = try run("\(insert); INSERT INTO t VALUES (gen_random_uuid(), 1)", as: 2, in: "a")
-    let journal = try #require(harness.workbench.copies.first).host.journal
+    let journal = try #require(harness.workbench.hub.copies.first).host.journal
     #expect(journal.end.event <= 4)
     copy.leave()
   }
@@ -81,7 +81,7 @@ struct ClientTests {
     let harness = Harness([keyValueFamily])
     harness.open(1, "kv")
     _ = harness.send("SET a 1\r\nSET a 2\r\n", from: 1)
-    _ = try harness.workbench.undo(in: 0)
+    _ = try harness.workbench.time.undo(in: 0)
     #expect(harness.send("GET a\r\n", from: 1) == "$1\r\n1\r\n")
     #expect(harness.closedClients.isEmpty)
   }
@@ -90,7 +90,7 @@ struct ClientTests {
     let harness = Harness([keyValueFamily])
     harness.open(1, "kv")
     _ = harness.send("SET a 1\r\n", from: 1)
-    try harness.workbench.host(0).restart()
+    try harness.workbench.engines.host(0).restart()
     _ = harness.send("GET a\r\n", from: 1)
     #expect(harness.closedClients == [1])
   }

@@ -10,7 +10,8 @@ struct OtherPortTests {
   @Test(arguments: allFamilies.map(\.name).filter { $0 != "search" })
   func `non-HTTP ports disconnect on an HTTP request and change nothing`(name: String) throws {
     let harness = Harness(allFamilies)
-    let host = try harness.workbench.host(harness.workbench.familyIndex(named: name))
+    let host = try harness.workbench.engines.host(
+      harness.workbench.families.requireIndex(named: name))
     let changeCount = host.engine.changeCount
     for method in ["GET", "HEAD", "POST", "OPTIONS"] {
       let id = harness.connect(name)

@@ -12,14 +12,14 @@ import Testing
 struct RequestMonitorTests {
   private let harness = Harness([keyValueFamily, sqlFamily])
 
-  init() { harness.workbench.startRequestMonitor(clock: harness.workbench.clock.stopwatch) }
+  init() { harness.workbench.hub.startRequestMonitor(clock: harness.workbench.clock.stopwatch) }
 
   private func view() throws -> RequestsViewModel {
-    try #require(try harness.workbench.viewModel(of: .requests) as? RequestsViewModel)
+    try #require(try harness.workbench.views.viewModel(of: .requests) as? RequestsViewModel)
   }
 
   private func details(_ row: RequestsViewModel.Row) throws -> String {
-    let list = try #require(try harness.workbench.requestList(columns: nil).open(row.id))
+    let list = try #require(try harness.workbench.views.requestList(columns: nil).open(row.id))
     return list.panel.body.texts.joined(separator: "\n")
   }
 
@@ -73,7 +73,7 @@ struct RequestMonitorTests {
       _ = harness.send(resp("GET \(prefix):1") + resp("GET b"), from: id)
     }
     _ = harness.send(resp("SET a " + String(repeating: "x", count: 9000)), from: id)
-    let folds = try #require(harness.workbench.monitor).folds.values
+    let folds = try #require(harness.workbench.hub.monitor).folds.values
     #expect(folds.count <= 256 && folds.allSatisfy { $0.text.count <= 2048 })
     #expect(folds.map(\.count).max() == 300)
   }
@@ -114,7 +114,7 @@ struct RequestMonitorTests {
     let (kv, sql) = (harness.connect(), connectSQL())
     func check() throws {
       for row in try view().requests { #expect(try !details(row).contains("hunter2")) }
-      for client in harness.workbench.clients {
+      for client in harness.workbench.hub.clients {
         #expect(!client.redactedLastStatement.contains("hunter2"))
         guard case .view(_, let why)? = try client.why() else { continue }
         #expect(!why.figure().texts.joined().contains("hunter2"))
@@ -154,10 +154,11 @@ struct RequestMonitorTests {
     Fuzzing.onLargeStack {
       let prompt = ConnectedPrompt(allFamilies)
       let server = prompt.network.server?.workbench
-      server?.startRequestMonitor(clock: VirtualClock())
+      server?.hub.startRequestMonitor(clock: VirtualClock())
       let port = scheme == "http" ? ":9200" : ""
       let replies = ["\\connect \(scheme)://localhost\(port)", typed].map(prompt.reply)
-      let rows = ((try? server?.viewModel(of: .requests)) as? RequestsViewModel)?.requests ?? []
+      let rows =
+        ((try? server?.views.viewModel(of: .requests)) as? RequestsViewModel)?.requests ?? []
       let row = rows.first { $0.statement.hasPrefix(statement) }
       #expect(row?.result?.hasPrefix(result) == true, "\(replies) \(rows)")
     }

@@ -22,7 +22,7 @@ final class FolderRun {
     console = Console(
       workbench: workbench, presentation: Presentation(format: .tsv), output: output,
       errors: output, files: files)
-    workbench.reportDamage = { [output] in output.write($0.text + "\n") }
+    workbench.store.reportDamage = { [output] in output.write($0.text + "\n") }
   }
 
   deinit { try? workbench.endProcess() }
@@ -40,7 +40,7 @@ final class FolderRun {
 
   func afterEachImportedBatch(_ work: @escaping () -> Void) { console.hooks.refreshPanes = work }
 
-  var isOpen: Bool { workbench.isOpen(0) }
+  var isOpen: Bool { workbench.engines.isOpen(0) }
 
   var stoppedNode: String? {
     transcript.firstMatch(of: /(n\d+) of the \w+ cluster stays stopped/).map { String($0.1) }

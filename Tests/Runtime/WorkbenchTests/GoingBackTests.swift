@@ -70,7 +70,7 @@ struct GoingBackTests {
     let (quick, slow) = (Sitting(), Sitting(keepsTrail: false))
     for line in start { #expect(quick.run(line) == slow.run(line), "\(line)") }
     for lines in moves {
-      while quick.console.workbench.hasIdleWork { quick.console.workbench.doIdleWork() }
+      while quick.console.workbench.time.hasIdleWork { quick.console.workbench.time.doIdleWork() }
       #expect(try quick.host.trail?.hasCopy == true && slow.host.trail == nil)
       for line in lines + looks { #expect(quick.run(line) == slow.run(line), "\(line)") }
     }

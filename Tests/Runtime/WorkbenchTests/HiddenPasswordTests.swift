@@ -20,7 +20,7 @@ struct HiddenPasswordTests {
     "SET api_key = 'Sesame'", "apikey=Sesame", "passphrase: Sesame",
   ])
   func `every form of a password is hidden`(text: String) {
-    #expect(workbench.hidingPassword(text) == PasswordText.placeholder)
+    #expect(workbench.passwords.hiding(text) == PasswordText.placeholder)
     #expect(!SecretWords.truncating(text).contains("Sesame"))
   }
 
@@ -29,6 +29,6 @@ struct HiddenPasswordTests {
     "CREATE TABLE t (password text);", "CONFIG GET requirepass", "SET page https://example.org/",
   ])
   func `other statements are unchanged`(text: String) {
-    #expect(workbench.hidingPassword(text) == text)
+    #expect(workbench.passwords.hiding(text) == text)
   }
 }

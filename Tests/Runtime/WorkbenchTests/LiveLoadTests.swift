@@ -37,7 +37,7 @@ struct LiveLoadTests {
       while screen.millisecondsToTick == 0 { screen.tick() }
       screen.refresh()
     }
-    return (screen.console.workbench.loadTime ?? 0) / Ticks.millisecond
+    return (screen.console.workbench.loads.time ?? 0) / Ticks.millisecond
   }
 
   @Test func `the time controls drive a load on one node`() {
@@ -74,7 +74,7 @@ struct LiveLoadTests {
   @Test func `played time is one step on each side of a comparison`() throws {
     _ = type("kv", #"\compare default vs raft"#, #"\load 5/s"#)
     for side in try #require(screen.console.comparison).sides {
-      let step = side.workbench.pastSteps(countMax: 1).steps.first
+      let step = side.workbench.timeline.pastSteps(countMax: 1).steps.first
       #expect(step?.duration == 1000 * Ticks.millisecond)
       #expect(step?.number == side.workbench.steps.last)
     }
@@ -84,7 +84,7 @@ struct LiveLoadTests {
     _ = type(
       "doc", #"\compare w:1 vs w:majority"#, #"\load 2/s"#, #"\slow n1 200ms"#,
       "db.t.insertOne({_id: 1})")
-    let times = try #require(screen.console.comparison).sides.map { $0.workbench.loadTime ?? 0 }
+    let times = try #require(screen.console.comparison).sides.map { $0.workbench.loads.time ?? 0 }
     #expect(times[0] > 0 && abs(times[0] - times[1]) < 3 * Ticks.millisecond)
   }
 
@@ -92,7 +92,7 @@ struct LiveLoadTests {
     _ = type("kv", #"\topology kv raft nodes=5"#, "kv@n5", #"\load 20/s"#)
     _ = type(#"\compare default vs raft"#, #"\load 5/s"#)
     for side in try #require(screen.console.comparison).sides {
-      #expect(side.workbench.loadView()?.sent == 5)
+      #expect(side.workbench.loads.viewModel()?.sent == 5)
     }
   }
 

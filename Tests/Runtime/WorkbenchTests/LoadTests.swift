@@ -20,7 +20,7 @@ struct LoadTests {
 
   private let run = TimelineTests.Prompt()
 
-  private func view() throws -> LoadViewModel { try #require(run.workbench.loadView()) }
+  private func view() throws -> LoadViewModel { try #require(run.workbench.loads.viewModel()) }
 
   @Test(arguments: Effort.sample(setups, oneIn: 3))
   func `the default load succeeds and can be replayed`(setup: [String]) throws {
@@ -46,7 +46,7 @@ struct LoadTests {
   @Test(arguments: ["50", "0/s", "5/s keys=0", "5/s clients=999", "5/s skew=x", "5/s speed=1"])
   func `a bad option starts nothing`(arguments: String) {
     run("kv", #"\load \#(arguments)"#)
-    #expect(!run.workbench.hasLoad)
+    #expect(!run.workbench.loads.hasLoad)
   }
 
   @Test(arguments: [false, true])
@@ -73,10 +73,10 @@ struct LoadTests {
 
   @Test func `slices of time are one step`() throws {
     run("kv", #"\load 100/s INCR a"#, #"\advance 1s"#)
-    try run.workbench.advance(by: 50_000_000, stopsAtEvent: false)
+    try run.workbench.timekeeper.advance(by: 50_000_000, stopsAtEvent: false)
     for _ in 1..<20 {
-      let step = run.workbench.pastSteps(countMax: 1).steps.first
-      try run.workbench.advance(by: 50_000_000, after: step, stopsAtEvent: false)
+      let step = run.workbench.timeline.pastSteps(countMax: 1).steps.first
+      try run.workbench.timekeeper.advance(by: 50_000_000, after: step, stopsAtEvent: false)
     }
     #expect(run("GET a") == "200")
     #expect(run(#"\undo"#, #"\advance 100ms"#, "GET a") == "110")
@@ -186,7 +186,9 @@ struct LoadTests {
       run("\(script.name)/R \($0)").split { !$0.isLetter && !$0.isNumber }
     }
     let found = words.filter { $0.hasPrefix("zq") }.compactMap { Int($0.dropFirst(2)) }
-    let (missing, lost) = (acknowledged.subtracting(found), run.workbench.loadView()?.lost ?? -1)
+    let (missing, lost) = (
+      acknowledged.subtracting(found), run.workbench.loads.viewModel()?.lost ?? -1
+    )
     guard acknowledged.isEmpty || missing.count != lost else { return nil }
     let summary = "\(lost) of \(acknowledged.count) reported lost, but missing: \(missing.sorted())"
     return ([summary] + lines + faults).joined(separator: "\n")

@@ -75,9 +75,9 @@ struct LoadVerdictTests {
 
   @Test func `the final read leaves the run undisturbed`() throws {
     run("cql", #"\topology cluster"#, #"\load 10/s keys=5"#, #"\partition n1"#, #"\advance 2s"#)
-    let (before, nodes) = (run.workbench.loadView(), run(#"\nodes"#))
+    let (before, nodes) = (run.workbench.loads.viewModel(), run(#"\nodes"#))
     #expect(try json(#"\view load --json"#)["missingWrites"] == 0)
-    #expect(run.workbench.loadView() == before && run(#"\nodes"#) == nodes)
+    #expect(run.workbench.loads.viewModel() == before && run(#"\nodes"#) == nodes)
   }
 
   @Test(arguments: ["stream", "queue"])
@@ -133,7 +133,7 @@ struct LoadVerdictTests {
       run(
         "kv", #"\topology sentinel capacity=20/s"#, #"\load \#(rate)/s arrivals=random GET a"#,
         #"\advance 60s"#)
-      return try #require(run.workbench.loadView()).p50Milliseconds
+      return try #require(run.workbench.loads.viewModel()).p50Milliseconds
     }
     #expect(medians[0] == 50 && medians[1] > 100, "\(medians)")
   }
@@ -143,7 +143,7 @@ struct LoadVerdictTests {
     run(
       "kv", #"\topology sentinel capacity=20/s"#, #"\load 16/s timeout=1s \#(options) GET a"#,
       #"\pause n1"#, #"\advance 2s"#, #"\start n1"#, #"\advance 20s"#)
-    let last = try #require(run.workbench.loadView()).intervals.suffix(20)
+    let last = try #require(run.workbench.loads.viewModel()).intervals.suffix(20)
     #expect(last.contains { $0.acknowledged > 0 } == recovers)
   }
 
@@ -151,16 +151,16 @@ struct LoadVerdictTests {
     run(
       "doc", #"\topology replicaset capacity=20/s"#,
       #"\load 25/s db.t.find().readPref('secondary').toArray()"#, #"\advance 4s"#)
-    #expect(try #require(run.workbench.loadView()).acknowledged > 90)
+    #expect(try #require(run.workbench.loads.viewModel()).acknowledged > 90)
   }
 
   @Test func `a ring's clients leave an isolated coordinator`() throws {
     run(
       "cql", #"\topology cluster"#, "CONSISTENCY QUORUM;", #"\load 4/s"#, #"\partition n1"#,
       #"\advance 30s"#)
-    let failed = try #require(run.workbench.loadView()).failed
+    let failed = try #require(run.workbench.loads.viewModel()).failed
     run(#"\advance 10s"#)
-    #expect(failed > 0 && failed < 40 && run.workbench.loadView()?.failed == failed)
+    #expect(failed > 0 && failed < 40 && run.workbench.loads.viewModel()?.failed == failed)
   }
 
   /// A topology, its fault, and the bounds of the share of requests that succeed in time.
@@ -175,7 +175,7 @@ struct LoadVerdictTests {
     run(
       String(topology.prefix { $0 != " " }), #"\topology \#(topology)"#, #"\load 20/s"#,
       "\\" + fault, #"\advance 6s"#)
-    let requests = try #require(run.workbench.loadView()).requests
+    let requests = try #require(run.workbench.loads.viewModel()).requests
     #expect(share.contains(requests.availability ?? -1), "\(requests)")
     #expect((requests.outageMilliseconds > 1000) == isOutage, "\(requests)")
   }
@@ -185,7 +185,7 @@ struct LoadVerdictTests {
       run(
         "kv", #"\topology raft regions=a,b,c"#, #"\load 100/s \#(option) SET a :n"#, #"\advance 1s"#
       )
-      let view = try #require(run.workbench.loadView())
+      let view = try #require(run.workbench.loads.viewModel())
       #expect((view.poolLimit != nil) == isLimit && (view.p50Milliseconds > 100) == isLimit)
     }
   }

@@ -50,7 +50,7 @@ final class RandomSession {
   var model: [String: [String]] = [:]
   /// The ends of the session's flow. They stay the same when it is started again.
   var flowEnds: (source: FamilyScript, target: FamilyScript)?
-  var isInFolder: Bool { !console.workbench.isInMemory }
+  var isInFolder: Bool { !console.workbench.store.isInMemory }
   private(set) var lines: [String] = []
   /// The results of the last line, and its errors and notices.
   private(set) var reply = (output: "", errors: "")
@@ -74,7 +74,7 @@ final class RandomSession {
       families: families, disks: folder.map { DiskProvider(files.openFolder($0).tree) } ?? .memory,
       folderPath: folder, clock: WorkbenchClock(virtual: VirtualClock()),
       budget: StatementBudget(interrupt: InterruptFlag()))
-    workbench.reportDamage = { [errors] in errors.write("is damaged: \($0.message)\n") }
+    workbench.store.reportDamage = { [errors] in errors.write("is damaged: \($0.message)\n") }
     console = Console(
       workbench: workbench, presentation: Presentation(format: .tsv), output: output,
       errors: errors, files: files)
@@ -101,7 +101,7 @@ final class RandomSession {
     do {
       for (index, step) in steps.enumerated() {
         random = SeededRandom(seed: step.seed)
-        if let folder = console.workbench.folderPath, index < 2 || random.chance(1, in: 4) {
+        if let folder = console.workbench.store.folderPath, index < 2 || random.chance(1, in: 4) {
           try checkForeignFiles()
           files.addForeignFiles(to: folder, families: families)
         }
@@ -113,7 +113,7 @@ final class RandomSession {
       try check()
       if isInFolder { try console.workbench.endProcess() }
       try checkForeignFiles()
-      return (nil, lines, console.workbench.folderPath)
+      return (nil, lines, console.workbench.store.folderPath)
     } catch { return ("\(error)", lines, nil) }
   }
 
@@ -185,11 +185,11 @@ final class RandomSession {
     model[script.name]?.append(value)
   }
 
-  var isLoadRunning: Bool { console.workbench.isLoadRunning }
+  var isLoadRunning: Bool { console.workbench.loads.isRunning }
   /// `\flow` does not report a pause if the flow has also stopped.
-  var isFlowPaused: Bool { console.workbench.flows.contains(where: \.isPaused) }
+  var isFlowPaused: Bool { console.workbench.flows.running.contains(where: \.isPaused) }
   var familiesAfterDiskError: [String] {
-    console.workbench.openHosts.filter {
+    console.workbench.engines.openHosts.filter {
       $0.journal.unavailableReason?.contains("disk error") == true
     }.map(\.family.name)
   }

@@ -59,9 +59,9 @@ struct RecordingTests {
       for line in lines {
         let end = time.nowMilliseconds + pause
         while time.nowMilliseconds < end {
-          let due = Int64(console.workbench.millisecondsToDeadline ?? .max)
+          let due = Int64(console.workbench.timekeeper.millisecondsToDeadline ?? .max)
           time.advance(byMilliseconds: min(max(1, due), end - time.nowMilliseconds))
-          try? console.workbench.advanceDue()
+          try? console.workbench.timekeeper.advanceDue()
         }
         _ = console.runText(line, keepsGoing: true)
       }
@@ -69,7 +69,7 @@ struct RecordingTests {
 
     func play(ticks: Int) {
       let players = (console.comparison?.sides.map(\.console) ?? [console]).map(\.player)
-      for player in players where player.hasLoad || player.workbench.clusterTime != nil {
+      for player in players where player.hasLoad || player.workbench.clusters.time != nil {
         for _ in 0..<ticks { player.advance(by: 50 * Ticks.millisecond, stopsAtEvent: false) }
         player.pause()
       }
@@ -212,9 +212,9 @@ struct RecordingTests {
   @Test func `a finished load can be shown after saving`() {
     let sitting = Sitting(seed: 1)
     sitting.type(["kv", "\\load 10/s", "\\advance 2s", "\\load off"])
-    let before = sitting.console.workbench.loadView()?.sent
+    let before = sitting.console.workbench.loads.viewModel()?.sent
     sitting.type(["\\save kept", "\\view load"])
-    #expect(before == 20 && sitting.console.workbench.loadView()?.sent == before)
+    #expect(before == 20 && sitting.console.workbench.loads.viewModel()?.sent == before)
     #expect(sitting.errors.text.isEmpty)
   }
 }

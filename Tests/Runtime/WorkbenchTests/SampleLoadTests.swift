@@ -22,11 +22,11 @@ struct SampleLoadTests {
   @Test(arguments: samples)
   func `every sample has a load whose requests succeed`(words: [String]) throws {
     run(words[0])
-    #expect(run.workbench.sampleLoad() == nil)
+    #expect(run.workbench.samples.load() == nil)
     run(#"\sample \#(words[1])"#)
-    #expect(run.workbench.sampleLoad() != nil)
+    #expect(run.workbench.samples.load() != nil)
     run(#"\load 20/s"#, #"\advance 1s"#)
-    let view = try #require(run.workbench.loadView())
+    let view = try #require(run.workbench.loads.viewModel())
     #expect(view.failed == 0 && view.acknowledged >= 18)
   }
 
@@ -36,8 +36,10 @@ struct SampleLoadTests {
     var values: [Int] = []
     for _ in 0..<30 {
       run(#"\advance 1s"#)
-      let value = try #require(run.workbench.readGauges().first { $0.gauge.label == effect[1] })
-        .value
+      let value = try #require(
+        run.workbench.loads.readGauges().first { $0.gauge.label == effect[1] }
+      )
+      .value
       values.append(value)
       if effect[2] == "grows" ? value > values[0] + 50 : values.contains(where: { $0 > value }) {
         return
@@ -48,7 +50,7 @@ struct SampleLoadTests {
 
   @Test func `data with all of a sample's names gets no sample load`() {
     run("stream", #"\sample shop"#, #"\reset"#, "topic create orders")
-    #expect(run.workbench.sampleLoad() == nil)
+    #expect(run.workbench.samples.load() == nil)
     run(#"\sample chat"#)
     #expect(run(#"\load 1/s"#).contains("new messages"))
   }
@@ -60,19 +62,19 @@ struct SampleLoadTests {
   ])
   func `a sample that a statement has removed gets no load`(lines: [String]) {
     run(lines[0], #"\sample shop"#, lines[1], lines[2])
-    #expect(run.workbench.sampleLoad() == nil)
+    #expect(run.workbench.samples.load() == nil)
     run(#"\undo"#, #"\undo"#)
-    #expect(run.workbench.sampleLoad() != nil)
+    #expect(run.workbench.samples.load() != nil)
   }
 
   @Test func `a sample that a transaction has replaced gets no load`() {
     run("sql", #"\sample shop"#, "BEGIN;", "ALTER TABLE products RENAME TO p;")
     run("CREATE TABLE products AS TABLE p;", "COMMIT;")
-    #expect(run.workbench.sampleLoad() == nil)
+    #expect(run.workbench.samples.load() == nil)
   }
 
   @Test func `a table that only shares a sample's name gets no sample load`() {
     run("sql", "CREATE TABLE products (id integer PRIMARY KEY, stock integer);")
-    #expect(run.workbench.sampleLoad() == nil)
+    #expect(run.workbench.samples.load() == nil)
   }
 }

@@ -74,7 +74,7 @@ final class SessionFiles: FileStore {
 extension Workbench {
   /// Closes the engines, and lets them be freed with their locks, as the end of the process does.
   func endProcess() throws {
-    defer { for host in slots.flatMap(\.hosts.values) { host.dropSessions() } }
+    defer { for host in engines.slots.flatMap(\.hosts.values) { host.dropSessions() } }
     try close()
   }
 }

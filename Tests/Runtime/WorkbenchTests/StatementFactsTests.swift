@@ -9,7 +9,7 @@ struct StatementFactsTests {
   private let workbench = Harness(FamilyScript.all.map(\.family)).workbench
 
   private func session(of family: String) throws -> any Session {
-    let index = try workbench.familyIndex(named: family)
+    let index = try workbench.families.requireIndex(named: family)
     return try workbench.hostedSession(family: index, session: Workbench.mainSession).session
   }
 
@@ -120,7 +120,7 @@ struct StatementFactsTests {
     for text in Self.pasted {
       #expect(try session(of: family).hasPassword(in: text), "\(text)")
       #expect(workbench.hasPassword(inLines: "\(family) \(text)"), "\(text)")
-      #expect(workbench.hasPassword(in: text), "\(text)")
+      #expect(workbench.passwords.isIn(text), "\(text)")
     }
   }
 }

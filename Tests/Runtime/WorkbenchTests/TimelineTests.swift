@@ -324,11 +324,11 @@ struct TimelineTests {
   @Test(arguments: [#"\undo"#, #"\fork main"#, #"\baseline restore"#])
   func `a load leaves tables alone that only look like a sample`(command: String) {
     run("sql", #"\fork x"#, #"\baseline save"#, #"\sample shop"#, #"\undo"#, #"\redo"#)
-    #expect(run.workbench.sampleLoad() != nil)
+    #expect(run.workbench.samples.load() != nil)
     run(
       command, "CREATE TABLE products (id int, name text, category text, price int, stock int);",
       "INSERT INTO products VALUES (1, 'a', 'b', 1, 1);")
-    #expect(run.workbench.sampleLoad() == nil)
+    #expect(run.workbench.samples.load() == nil)
   }
 
   @Test func `a load quotes variables in its family's language, and keeps its own`() {
@@ -395,7 +395,7 @@ struct TimelineTests {
 
   @Test func `a cluster's long history stays bounded and usable`() throws {
     run("kv", #"\topology raft"#, "SET k 0")
-    let host = try run.workbench.clusterHost()
+    let host = try run.workbench.clusters.host()
     let words = [Array("EXISTS".utf8), [UInt8](repeating: 0x61, count: 1 << 20)]
     for _ in 0..<17 { _ = try host.execute(.words(words), in: run.workbench.currentSession()) }
     for _ in 0..<40 { run("INCR k") }

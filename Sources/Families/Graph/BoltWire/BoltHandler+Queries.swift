@@ -72,7 +72,7 @@ extension BoltHandler {
   }
 
   private var nanoseconds: UInt64 {
-    connection.client.workbench.clock.stopwatch.monotonicNanoseconds
+    connection.client.clock.stopwatch.monotonicNanoseconds
   }
 
   private func milliseconds(since start: UInt64) -> [UInt8] {

@@ -112,7 +112,7 @@ extension AMQPHandler {
     guard let due = client.wakeMilliseconds, due <= client.nowMilliseconds else { return }
     // Input is not read while a request waits.
     if client.isWaiting { heartbeat?.hasTraffic = true }
-    let elapsed = Int64(client.workbench.clock.stopwatch.monotonicNanoseconds / 1_000_000)
+    let elapsed = Int64(client.clock.stopwatch.monotonicNanoseconds / 1_000_000)
     // RabbitMQ closes the socket without a `connection.close`.
     if heartbeat?.fire(stopwatchMilliseconds: elapsed) == false { return connection.end() }
     AMQPWriter.append(to: &connection.output) { $0.frame(.heartbeat, on: 0) { _ in } }

@@ -217,7 +217,7 @@ final class PostgreSQLHandler: ProtocolHandler {
 
   /// Sends changed settings and pending notifications, then ReadyForQuery.
   func writeReady() {
-    connection.client.workbench.notifyClients()
+    connection.client.hub.notifyClients()
     guard !connection.isClosing else { return }
     let state = transactionState
     if state == .none { portals.removeAll(keepingCapacity: true) }

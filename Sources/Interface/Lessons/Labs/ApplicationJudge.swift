@@ -88,7 +88,7 @@ final class ApplicationJudge {
     defer {
       output += realm.takeOutput()
       process.stop()
-      for client in workbench.clients { client.leave() }
+      for client in workbench.hub.clients { client.leave() }
     }
     let entry = entryNames[name] ?? name
     var problem: String?
@@ -156,8 +156,8 @@ final class ApplicationJudge {
     let (realm, text) = (call.realm, Array(try call.realm.text(of: call[0]).utf8))
     requestCount += 1
     let client =
-      workbench.clients.first { $0.familyIndex == family }
-      ?? Client(number: requestCount, address: "lab", familyIndex: family, of: workbench)
+      workbench.hub.clients.first { $0.familyIndex == family }
+      ?? Client(number: requestCount, address: "lab", familyIndex: family, of: workbench.hub)
     var rows: [[(String, String?)]] = []
     var value: JSON?
     do throws(EngineError) {

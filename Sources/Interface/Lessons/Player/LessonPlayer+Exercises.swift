@@ -35,7 +35,7 @@ extension LessonPlayer {
   private func offerQueryView(after attempt: Attempt) {
     guard !attempt.exercise.queries.isEmpty, let last = attempt.entries.last, !last.isChange,
       !last.output.hasFailed,
-      let view = sandbox.console.workbench.currentFamily?.shellSupport.queryView
+      let view = sandbox.console.workbench.current.family?.shellSupport.queryView
     else { return }
     showParagraph("`\\view \(view)` shows what each clause of your query did.")
   }

@@ -48,7 +48,7 @@ final class LessonSandbox {
       budget: configuration.budget,
       options: Workbench.Options(seed: lesson.seed, callDepthMax: configuration.callDepthMax))
     let index = lesson.families.first.flatMap(workbench.families.index(named:))
-    if let index { workbench.switchTo(family: index) }
+    if let index { workbench.current.switchTo(family: index) }
     let console = Console(
       workbench: workbench, presentation: configuration.presentation, output: output,
       errors: output,
@@ -110,7 +110,7 @@ final class LessonSandbox {
   func go(to input: Input) throws(EngineError) {
     guard let address = input.address else { return }
     console.switchTo(
-      family: try console.workbench.familyIndex(named: address.family),
+      family: try console.workbench.families.requireIndex(named: address.family),
       session: address.session ?? Workbench.mainSession)
   }
 
@@ -185,7 +185,7 @@ final class LessonSandbox {
     let before = (changes: newestChanges, transactions: openTransactions)
     var entry = TypedEntry(inputs: inputs)
     for (index, input) in inputs.enumerated() {
-      entry.inputs[index].address = input.address ?? .init(label: console.workbench.currentLabel)
+      entry.inputs[index].address = input.address ?? .init(label: console.workbench.current.label)
       let (answer, statements) = type(input)
       entry.statements += statements
       entry.output.lines += answer.lines
@@ -206,12 +206,14 @@ final class LessonSandbox {
   // MARK: - State
 
   private var newestChanges: [UInt64] {
-    console.workbench.activeHosts.compactMap(\.journal.newestChange)
+    console.workbench.engines.activeHosts.compactMap(\.journal.newestChange)
   }
 
-  var familyName: String { console.workbench.familyNames[console.workbench.currentFamilyIndex] }
+  var familyName: String { console.workbench.familyNames[console.workbench.current.familyIndex] }
 
-  private var sessions: [HostedSession] { console.workbench.activeHosts.flatMap(\.hostedSessions) }
+  private var sessions: [HostedSession] {
+    console.workbench.engines.activeHosts.flatMap(\.hostedSessions)
+  }
 
   /// The labels of the sessions that are in a transaction.
   var openTransactions: [String] { sessions.filter(\.isInTransaction).map(\.label) }

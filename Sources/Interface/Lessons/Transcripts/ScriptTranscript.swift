@@ -26,7 +26,7 @@ public final class ScriptTranscript {
     console.echo = { [unowned self, unowned console] text, label in
       endLine()
       echo?(text, label)
-      let shown = console.workbench.hidingPassword(text.trimmed)
+      let shown = console.workbench.passwords.hiding(text.trimmed)
       isSecret = shown != text.trimmed
       let prompt = label.map { $0 + "> " } ?? console.prompt
       let lines = TerminalText.escaped(shown, keepsColors: false).split(separator: "\n")

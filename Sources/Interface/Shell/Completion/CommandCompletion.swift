@@ -97,7 +97,7 @@ struct CommandCompletion {
 
   private var nodes: [String] {
     let own = console.comparison?.sides.first?.workbench ?? workbench
-    return own.families.isEmpty ? [] : own.nodeNames(of: own.currentFamilyIndex)
+    return own.families.isEmpty ? [] : own.engines.nodeNames(of: own.current.familyIndex)
   }
 
   /// The candidates for a placeholder whose meaning the command gives.
@@ -116,7 +116,8 @@ struct CommandCompletion {
     case .variable: return console.script.variables.sorted.map { .init($0.name, summary: $0.value) }
     case .fork:
       let names =
-        workbench.families.isEmpty ? [] : workbench.forks(of: workbench.currentFamilyIndex).names
+        workbench.families.isEmpty
+        ? [] : workbench.engines.forks(of: workbench.current.familyIndex).names
       return names.map { .init($0) }
     case .words(let words): return words.map { .init($0) }
     case .changeSource:
@@ -172,24 +173,25 @@ struct CommandCompletion {
   }
 
   private var sessions: [CompletionList.Candidate] {
-    guard workbench.currentFamily != nil, workbench.isOpen(workbench.currentFamilyIndex) else {
+    guard workbench.current.family != nil, workbench.engines.isOpen(workbench.current.familyIndex)
+    else {
       return []
     }
-    let host = try? workbench.host(workbench.currentFamilyIndex)
+    let host = try? workbench.engines.host(workbench.current.familyIndex)
     return (host?.hostedSessions ?? []).map { .init($0.name) }
   }
 
   /// The completions for the arguments of the last topic typed.
   private func topicArguments(after words: [String]) -> [String] {
     for (index, word) in words.enumerated().reversed() {
-      guard let found = try? workbench.findTopic(word),
-        let host = try? workbench.host(found.familyIndex)
+      guard let found = try? workbench.views.findTopic(word),
+        let host = try? workbench.engines.host(found.familyIndex)
       else { continue }
       let known = Array(words[(index + 1)...])
-      guard workbench.isNodeView(found.topic.name, of: found.familyIndex) else {
+      guard workbench.views.isNodeView(found.topic.name, of: found.familyIndex) else {
         return host.engine.arguments(of: found.topic.name, after: known)
       }
-      let nodes = workbench.nodeNames(of: found.familyIndex).map { "@" + $0 }
+      let nodes = workbench.engines.nodeNames(of: found.familyIndex).map { "@" + $0 }
       // The node is the last argument.
       if known.last.map(nodes.contains) == true { return [] }
       return host.engine.arguments(of: found.topic.name, after: known) + nodes
@@ -201,16 +203,16 @@ struct CommandCompletion {
     if word.contains("."),
       let index = workbench.families.index(named: String(word.prefix { $0 != "." }))
     {
-      let own = (try? workbench.viewedHost(index))?.engine.topics ?? []
+      let own = (try? workbench.engines.viewedHost(index))?.engine.topics ?? []
       return own.map { .init($0.name, summary: $0.summary) }
     }
     // A family that fails to open offers no topics. The error is reported when it is opened
     // explicitly.
-    let topics = (try? workbench.topics()) ?? workbench.sharedTopics
-    let family = workbench.currentFamily?.name ?? ""
+    let topics = (try? workbench.views.topics()) ?? workbench.views.sharedTopics
+    let family = workbench.current.family?.name ?? ""
     return topics.map {
       CompletionList.Candidate(
-        Workbench.shortName($0.name, family: family), summary: $0.summary)
+        ViewCatalog.shortName($0.name, family: family), summary: $0.summary)
     }
   }
 

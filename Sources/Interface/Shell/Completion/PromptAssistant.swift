@@ -113,9 +113,9 @@ public final class PromptAssistant {
   private func routedCommandCompletions(in text: String, at offset: Int) -> CompletionList? {
     guard let route = commandRoute(of: text), case let start = route.bodyStart, start < offset
     else { return nil }
-    let origin = (family: workbench.currentFamilyIndex, session: workbench.currentSessionName)
-    workbench.switchTo(family: route.familyIndex)
-    defer { workbench.switchTo(family: origin.family, session: origin.session) }
+    let origin = (family: workbench.current.familyIndex, session: workbench.current.sessionName)
+    workbench.current.switchTo(family: route.familyIndex)
+    defer { workbench.current.switchTo(family: origin.family, session: origin.session) }
     let command = String(decoding: text.utf8.dropFirst(start), as: UTF8.self)
     var list = CommandCompletion(console).completions(in: command, at: offset - start)
     list.replaced = list.replaced.lowerBound + start..<list.replaced.upperBound + start

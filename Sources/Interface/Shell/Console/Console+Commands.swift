@@ -12,8 +12,8 @@ extension Console {
   func runCommand(_ line: String, at location: ScriptLocation?) -> ExitStatus {
     sittingLog.appendPlayedTime()
     announce(line, at: nil)
-    observer?(.started(line, label: workbench.currentLabel))
-    defer { workbench.didChangeCluster?() }
+    observer?(.started(line, label: workbench.current.label))
+    defer { workbench.hub.didChangeCluster?() }
     var logged: (line: OpenLine, call: MetaCall)?
     var (status, hasThrown) = (ExitStatus.ok, false)
     do throws(EngineError) {
@@ -22,7 +22,7 @@ extension Console {
       logged = beginLine(line, of: call).map { ($0, call) }
       status = try run(call, at: location)
     } catch {
-      let shown = hints.aliases?.addingHint(error, of: line, in: workbench.currentFamily) ?? error
+      let shown = hints.aliases?.addingHint(error, of: line, in: workbench.current.family) ?? error
       (status, hasThrown) = (report(shown, in: "", at: location), true)
     }
     if let (line, call) = logged {
@@ -43,9 +43,9 @@ extension Console {
   {
     if script.restriction == nil, try comparison?.run(call, at: location) == true { return .ok }
     let isRecording = !["record", "e", "!"].contains(call.command.name)
-    workbench.notices = []
+    workbench.notices.take()
     let outcome = try call.run()
-    printer.warn(exchange(&workbench.notices, with: []))
+    printer.warn(workbench.notices.take())
     if let outcome {
       // Messages about settings and scripts are not results, so `\o` does not take them.
       var isResult = true
@@ -106,11 +106,11 @@ extension Console {
     let conditionDepth = script.enter(path)
     defer { script.leave(closingConditionsTo: conditionDepth) }
     var runner = ScriptRunner(self, source: source, name: path == "-" ? "stdin" : path)
-    let origin = (family: workbench.currentFamilyIndex, session: workbench.currentSessionName)
+    let origin = (family: workbench.current.familyIndex, session: workbench.current.sessionName)
     let implied =
       script.picksFamilyByExtension
       ? ScriptFamily(workbench).index(for: path) { runner.peek() } : nil
-    if let implied { workbench.switchTo(family: implied) }
+    if let implied { workbench.current.switchTo(family: implied) }
     let wasInRace = script.race != nil
     var status = runner.run()
     if !wasInRace, script.race.take() != nil, status == .ok {
@@ -126,9 +126,9 @@ extension Console {
         printer.warn([Notice(message)])
       }
     }
-    script.lastScriptFamilyIndex = implied == workbench.currentFamilyIndex ? implied : nil
+    script.lastScriptFamilyIndex = implied == workbench.current.familyIndex ? implied : nil
     if script.lastScriptFamilyIndex != nil {
-      workbench.switchTo(family: origin.family, session: origin.session)
+      workbench.current.switchTo(family: origin.family, session: origin.session)
     }
     return status
   }

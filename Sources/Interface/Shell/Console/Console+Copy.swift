@@ -8,7 +8,7 @@ extension Console {
   /// - Returns: nil if the statement should be sent as it is. A real server uses its own files.
   func fileCopy(_ statement: Span<UInt8>, in session: HostedSession) -> FileTransfer? {
     guard let copy = psqlDialect(of: session)?.fileCopy(statement), files.isUnrestricted,
-      !workbench.isAtServer(session)
+      !workbench.servers.isAtServer(session)
     else { return nil }
     return copy
   }

@@ -14,7 +14,7 @@ extension Console {
 
   /// Processes due timers and shows the resulting events.
   func showIdleEvents() {
-    do throws(EngineError) { try workbench.advanceDue() } catch {
+    do throws(EngineError) { try workbench.timekeeper.advanceDue() } catch {
       report(error, in: "", at: nil)
     }
     show(workbench.takeEvents(), beside: nil)
@@ -25,7 +25,7 @@ extension Console {
   public func takeIdleLines() -> [String] {
     let buffer = TextBuffer()
     player.showPlayedLines(to: buffer)
-    do throws(EngineError) { try workbench.advanceDue() } catch {
+    do throws(EngineError) { try workbench.timekeeper.advanceDue() } catch {
       printer.errorRenderer.render(error, in: "", to: buffer)
     }
     show(workbench.takeEvents(), beside: nil, to: buffer)
@@ -38,8 +38,8 @@ extension Console {
   func show(
     _ events: [HostEvent], beside current: HostedSession?, to output: (any TextOutput)? = nil
   ) {
-    if !workbench.servers.isEmpty { showServerNotices(to: output) }
-    for host in workbench.openHosts {
+    if !workbench.servers.connected.isEmpty { showServerNotices(to: output) }
+    for host in workbench.engines.openHosts {
       guard let warning = host.warning.take() else { continue }
       let warnings = [warning]
       if let output {
@@ -78,7 +78,7 @@ extension Console {
 
   /// - Parameter output: nil means the error output.
   private func showServerNotices(to output: (any TextOutput)?) {
-    for remark in workbench.servers.flatMap({ $0.engine.takeNotices() }) {
+    for remark in workbench.servers.connected.flatMap({ $0.engine.takeNotices() }) {
       self.printer.output.flush()
       printer.errorRenderer.render(
         noticesOf: .tag("", notices: [remark]), to: output ?? printer.errors)
@@ -118,11 +118,11 @@ extension Console {
   /// can run.
   func awaitResult(of session: HostedSession, at location: ScriptLocation?) -> ExitStatus? {
     while session.isWaiting {
-      guard let milliseconds = workbench.millisecondsToDeadline else {
+      guard let milliseconds = workbench.timekeeper.millisecondsToDeadline else {
         return report(.stillWaiting(session.label), in: "", at: location)
       }
       if workbench.interrupt.isSet {
-        workbench.cancelWait(of: session)
+        workbench.engines.cancelWait(of: session)
         logCancel(of: session)
         return report(.interrupted(), in: "", at: location)
       }
@@ -140,7 +140,7 @@ extension Console {
   /// At the end of a script, waits for all blocked statements to complete or time out.
   /// - Returns: a failure if any blocked statement of the script did not end as expected.
   public func awaitAll() -> ExitStatus {
-    for host in workbench.activeHosts {
+    for host in workbench.engines.activeHosts {
       for session in host.hostedSessions where session.isWaiting {
         if let failure = awaitResult(of: session, at: nil) { return failure }
       }

@@ -7,7 +7,7 @@ import Workbench
 extension Console {
   /// Makes a session the current one, on every side of a comparison too.
   public func switchTo(family: Int, session: String) {
-    workbench.switchTo(family: family, session: session)
+    workbench.current.switchTo(family: family, session: session)
     comparison?.switchTo(family: family, session: session)
   }
 
@@ -25,19 +25,19 @@ extension Console {
     if let block = script.refusedBlock { return "\(block.name) (refused)> " }
     if tools.producer != nil { return "> " }
     if let comparison { return comparison.prompt }
-    guard let family = workbench.currentFamily else { return "> " }
+    guard let family = workbench.current.family else { return "> " }
     var text = family.name
     // Ignore an error here: the first statement will report it.
-    try? workbench.openSavedCluster(workbench.currentFamilyIndex)
-    let fork = workbench.forks(of: workbench.currentFamilyIndex).current
-    if let server = workbench.chosenServer(of: workbench.currentFamilyIndex) {
+    try? workbench.engines.openSavedCluster(workbench.current.familyIndex)
+    let fork = workbench.engines.forks(of: workbench.current.familyIndex).current
+    if let server = workbench.servers.chosen(of: workbench.current.familyIndex) {
       text += "=\(server.engine.connection.endpoint)"
     } else if fork != Workbench.mainFork {
       text +=
         fork.hasPrefix("@")
         ? "@" + (workbench.topologyName ?? String(fork.dropFirst())) : "~\(fork)"
     }
-    text += HostedSession.suffix(of: workbench.currentSessionName)
+    text += HostedSession.suffix(of: workbench.current.sessionName)
     if let hostedSession = workbench.currentSessionIfOpen {
       text += hostedSession.session.promptSupport?.promptMark ?? ""
       let unsafeCount =
@@ -64,7 +64,7 @@ extension Console {
     guard let hostedSession = workbench.currentSessionIfOpen, hostedSession.isWaiting else {
       return
     }
-    workbench.cancelWait(of: hostedSession)
+    workbench.engines.cancelWait(of: hostedSession)
     logCancel(of: hostedSession)
     show(workbench.takeEvents(), beside: nil)
   }
@@ -79,6 +79,6 @@ extension Console {
 extension Workbench {
   /// The word with which the user chose the current cluster, such as `sentinel`.
   var topologyName: String? {
-    (currentEngine as? ClusterEngine)?.cluster.topology.settings.first?.lowercased()
+    (engines.currentEngine as? ClusterEngine)?.cluster.topology.settings.first?.lowercased()
   }
 }

@@ -18,7 +18,8 @@ extension Console {
   var previousStatement: (text: [UInt8], session: HostedSession)? {
     if script.race != nil { return (try? workbench.currentSession()).map { ([], $0) } }
     let previous = script.previous
-    guard !previous.text.isEmpty, let family = try? workbench.familyIndex(named: previous.family),
+    guard !previous.text.isEmpty,
+      let family = try? workbench.families.requireIndex(named: previous.family),
       let session = try? workbench.hostedSession(family: family, session: previous.session)
     else { return nil }
     return (previous.text, session)
@@ -171,7 +172,7 @@ extension Console {
   }
 
   private func describe(_ statement: [UInt8], in hosted: HostedSession) throws(EngineError) {
-    try workbench.waitForStatements()
+    try workbench.engines.waitForStatements()
     guard !hosted.isWaiting else { throw .stillWaiting(hosted.label) }
     let described: [Column]
     if let remote = hosted.session as? any RemoteSession {

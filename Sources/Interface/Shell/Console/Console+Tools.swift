@@ -41,7 +41,7 @@ extension Console {
     -> (text: [UInt8], session: HostedSession)?
   {
     guard isTyped, let recognize = session.host.family.shellSupport.terminalTool,
-      case .consumer(let text)? = recognize(text(statement)), !workbench.isAtServer(session)
+      case .consumer(let text)? = recognize(text(statement)), !workbench.servers.isAtServer(session)
     else { return nil }
     guard session.name == Workbench.mainSession else { return (Array(text.utf8), session) }
     let name = (1...).lazy.map { "consumer\($0 == 1 ? "" : "\($0)")" }.first { name in
@@ -95,7 +95,7 @@ extension Console {
     guard word.contains("/"), word.count < text.trimmed.count,
       let (family, name) = session(labelled: word)
     else { return true }
-    let host = workbench.isOpen(family) ? try? workbench.localHost(family) : nil
+    let host = workbench.engines.isOpen(family) ? try? workbench.engines.localHost(family) : nil
     return name.count != 1 && host?.existingSession(named: name) == nil
   }
 
@@ -117,7 +117,8 @@ extension Console {
     guard runsTools, tools.producer.take() == nil,
       workbench.currentSessionIfOpen?.isWaiting != true,
       let label =
-        (tools.listeners.last { $0.label == workbench.currentLabel } ?? tools.listeners.last)?.label
+        (tools.listeners.last { $0.label == workbench.current.label } ?? tools.listeners.last)?
+        .label
     else { return }
     let ended = tools.listeners.filter { $0.label == label }
     tools.listeners.removeAll { $0.label == label }
@@ -136,7 +137,7 @@ extension Console {
     // After going back, a poll would discard the later steps.
     guard tools.listeners.contains(where: { $0.poll != nil }), comparison == nil,
       workbench.steps.last == workbench.newestUndoStep,
-      workbench.futureSteps(countMax: 1).steps.isEmpty, !workbench.interrupt.isSet
+      workbench.timeline.futureSteps(countMax: 1).steps.isEmpty, !workbench.interrupt.isSet
     else { return }
     workbench.steps.holdLast()
     defer { workbench.steps.release() }

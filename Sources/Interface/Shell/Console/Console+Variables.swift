@@ -36,7 +36,7 @@ extension Console {
   }
 
   /// Whether the current family's scripts are written for psql.
-  var isInPsqlFamily: Bool { workbench.currentFamily?.shellSupport.psqlDialect != nil }
+  var isInPsqlFamily: Bool { workbench.current.family?.shellSupport.psqlDialect != nil }
 
   /// - Returns: nil if the statement uses no variable.
   func substituting(_ statement: Span<UInt8>, in session: HostedSession) -> [UInt8]? {
@@ -134,7 +134,7 @@ extension Console {
     if setting.session !== session, runSilently(setting.statement, in: session) {
       script.autocommits[session.label] = AutocommitSetting(isOn: setting.isOn, ranIn: session)
     }
-    guard !setting.isOn, !workbench.openHosts.contains(where: { $0 === session.host }),
+    guard !setting.isOn, !workbench.engines.openHosts.contains(where: { $0 === session.host }),
       !session.isInTransaction,
       !AutocommitSetting.needsNoBegin(statement)
     else { return }
@@ -154,11 +154,11 @@ extension Console {
   func setSavepoint(in session: HostedSession) -> UInt64? {
     guard let mode = script.variables["ON_ERROR_ROLLBACK"], psqlDialect(of: session) != nil,
       Conditions.boolean(of: mode) ?? (printer.presentation.hasPrompt && script.runDepth == 0),
-      let family = try? workbench.familyIndex(named: session.host.family.name)
+      let family = try? workbench.families.requireIndex(named: session.host.family.name)
     else { return nil }
     // A cluster's transaction is on a node. Outside a transaction, SAVEPOINT fails harmlessly.
     let isInTransaction = session.session.transactionStatus.state == .open
-    guard isInTransaction || workbench.isReplicated(family) else { return nil }
+    guard isInTransaction || workbench.engines.isReplicated(family) else { return nil }
     let step = workbench.steps.last
     if runSilently(Self.savepoint, in: session) { script.guardedSessions.insert(session.label) }
     return step

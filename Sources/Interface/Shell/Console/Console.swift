@@ -71,9 +71,9 @@ public final class Console {
     sittingLog = SittingLog(workbench)
     player.didPlay = { [sittingLog, unowned workbench] duration, step, continuesStep in
       sittingLog.note(
-        played: duration, in: workbench.currentLabel, step: step, continuesStep: continuesStep)
+        played: duration, in: workbench.current.label, step: step, continuesStep: continuesStep)
     }
-    workbench.reports.publish(CapacityViewModel(), as: .capacity, isListed: false)
+    workbench.views.publish(CapacityViewModel(), as: .capacity, isListed: false)
   }
 
   // Statement execution.
@@ -89,9 +89,10 @@ public final class Console {
     isVerbatim: Bool = false, into consumer: Consumer? = nil
   ) -> ExitStatus? {
     if script.race != nil { return collect(statement, at: location) }
-    let isAtServer = !workbench.servers.isEmpty && workbench.isAtServer(hostedSession)
-    if isAtServer { workbench.serverBackground.didStep = hooks.repaintServerPanes }
-    defer { if isAtServer { workbench.serverBackground.didStep = nil } }
+    let isAtServer =
+      !workbench.servers.connected.isEmpty && workbench.servers.isAtServer(hostedSession)
+    if isAtServer { workbench.servers.background.didStep = hooks.repaintServerPanes }
+    defer { if isAtServer { workbench.servers.background.didStep = nil } }
     if script.typedEntry != nil, let (text, own) = listener(replacing: statement, in: hostedSession)
     {
       return run(text.span, in: own, at: location, isVerbatim: isVerbatim, into: consumer)
@@ -281,7 +282,7 @@ public final class Console {
   {
     observer?(.failed(error.message))
     sittingLog.lastError = error
-    script.lastFailure = LineFailure(ofCommand: error, in: workbench.currentFamily)
+    script.lastFailure = LineFailure(ofCommand: error, in: workbench.current.family)
     if let recorder, recorder.form == .lesson {
       printer.renderer.render(error, in: statement, to: recorder.transcript)
     }
@@ -301,19 +302,19 @@ public final class Console {
     }
     if let label = error.lostSession {
       // The errors of a file that `\compare` runs are not shown as such.
-      if comparedRun == nil { workbench.acknowledgeLoss(of: label) }
+      if comparedRun == nil { workbench.servers.acknowledgeLoss(of: label) }
       return .cannotOpen
     }
-    return error == workbench.openingError ? .cannotOpen : .statementFailed
+    return error == workbench.store.openingError ? .cannotOpen : .statementFailed
   }
 
   /// Flushes the engines' buffers and the output before waiting for input.
   public func flushBeforeWaiting() {
-    workbench.advanceFlows()
+    workbench.flows.advance()
     // The output checks the log writes that its results depend on, so it must come first.
     printer.output.flush()
     do throws(EngineError) {
-      try workbench.flushBuffers()
+      try workbench.engines.flushBuffers()
       lastFlushError = nil
     } catch {
       // Report a persistent error, such as a full disk, only once instead of before every prompt.

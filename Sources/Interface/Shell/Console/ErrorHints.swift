@@ -13,7 +13,8 @@ public struct ErrorHints {
   mutating func adding(to error: EngineError, of statement: String, in workbench: Workbench)
     -> EngineError
   {
-    var error = aliases?.addingHint(error, of: statement, in: workbench.lastHost?.family) ?? error
+    var error =
+      aliases?.addingHint(error, of: statement, in: workbench.current.lastHost?.family) ?? error
     if let hint = familyHints?.hint(for: error, of: statement, workbench) { error.hint = hint }
     if let hint = PastedText.hint(for: error, in: statement) { error.hint = hint }
     return error

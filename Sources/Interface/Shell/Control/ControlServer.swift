@@ -73,7 +73,7 @@ public final class ControlServer {
     terminal.console.printer.errorRenderer = Renderer(Presentation())
     terminal.console.hints.familyHints = FamilyHints()
     terminal.output.willFlush = { [unowned workbench, unowned terminal] in
-      do throws(EngineError) { try workbench.flushChanges() } catch {
+      do throws(EngineError) { try workbench.engines.flushChanges() } catch {
         (terminal.output.bytes, terminal.logFailure) = ([], error)
       }
     }
@@ -111,8 +111,10 @@ public final class ControlServer {
     }
     do throws(EngineError) {
       if let name = request.format { call.presentation.format = try OutputFormat.named(name) }
-      call.route.family = workbench.currentFamilyIndex
-      if let name = request.family { call.route.family = try workbench.familyIndex(named: name) }
+      call.route.family = workbench.current.familyIndex
+      if let name = request.family {
+        call.route.family = try workbench.families.requireIndex(named: name)
+      }
     } catch { reject(call, error.message + (error.hint.map { "\nHINT:  \($0)" } ?? "")) }
   }
 
@@ -126,7 +128,7 @@ public final class ControlServer {
     guard let index = calls.firstIndex(where: { $0.id == id }) else { return }
     for session in calls.remove(at: index).waits {
       session.listener = nil
-      if session.isOpen, session.isWaiting { workbench.cancelWait(of: session) }
+      if session.isOpen, session.isWaiting { workbench.engines.cancelWait(of: session) }
     }
   }
 
@@ -241,14 +243,16 @@ public final class ControlServer {
       // The caller can disconnect while its command runs.
       if !owns(call.id) {
         session.listener = nil
-        workbench.cancelWait(of: session)
+        workbench.engines.cancelWait(of: session)
       }
     }
   }
 
   /// The blocked sessions that belong to no client and no other request.
   private var waitingSessions: [HostedSession] {
-    workbench.activeHosts.flatMap(\.hostedSessions).filter { $0.isWaiting && $0.listener == nil }
+    workbench.engines.activeHosts.flatMap(\.hostedSessions).filter {
+      $0.isWaiting && $0.listener == nil
+    }
   }
 
   private func showEndedWaits(of call: Call, in console: Console) {

@@ -72,7 +72,7 @@ extension MetaCall {
   }
 
   private func quoting(_ text: String) -> String {
-    workbench.hasPassword(in: "\\\(command.name) \(rest)")
+    workbench.passwords.isIn("\\\(command.name) \(rest)")
       ? "these words" : "'\(Excerpt.line(of: ArraySlice(text.utf8), lengthMax: 40))'"
   }
 
@@ -101,7 +101,7 @@ extension MetaCall {
       return "`\\play \(first)` starts that tour."
     case "replay" where first.isEmpty:
       return "`\\play last` replays the last step, and `\\replay FILE` a schedule of \\shake."
-    case "panes" where first == "ring" && (try? workbench.findTopic(first)) == nil:
+    case "panes" where first == "ring" && (try? workbench.views.findTopic(first)) == nil:
       return "The ring is a view of a cluster. `\\topology cql cluster` starts one."
     case "pane" where first == "off": return "`\\panes off` closes all panes."
     case "partition", "slow", "lose", "duplicate":

@@ -51,7 +51,7 @@ struct Versus: ViewModel {
       }
     }
     for way in intention.variants where workbench.familyNames.contains(way.family) {
-      workbench.switchTo(family: try workbench.familyIndex(named: way.family))
+      workbench.current.switchTo(family: try workbench.families.requireIndex(named: way.family))
       for line in ["\\sample \(intention.sample)"] + way.preparation { try run(line) }
       let statement = Array(way.statement.utf8)
       let outcome = try workbench.execute(statement.span, in: try workbench.currentSession())
@@ -63,7 +63,7 @@ struct Versus: ViewModel {
       var columns: [String] = []
       if case .rows = outcome, !rows.isEmpty { columns = rows.removeFirst() }
       let (work, isMeasured) = try Self.work(of: way, in: workbench)
-      try workbench.flushBuffers()
+      try workbench.engines.flushBuffers()
       var sizeBytes = 0
       if let disk = disks[way.family] {
         do throws(DiskError) {
@@ -86,7 +86,7 @@ struct Versus: ViewModel {
     switch variant.work {
     case .described(let text): return (text, false)
     case .counted:
-      let why = workbench.why()
+      let why = workbench.current.why()
       return (why.flatMap { counts(in: $0.figure()) } ?? why?.claim?.words ?? "", true)
     case .profiled:
       let statement = Array("PROFILE \(variant.statement)".utf8)

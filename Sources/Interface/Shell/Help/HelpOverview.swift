@@ -39,8 +39,8 @@ enum HelpOverview {
   /// The page of `\help`, which fits an 80×24 screen and leads to all other pages.
   static func tasks(in workbench: Workbench) -> [HelpBlock] {
     let other: String = workbench.families.prefix(2).last?.name ?? ""
-    let own: String = workbench.currentFamily?.name ?? other
-    let server = workbench.chosenServer(of: workbench.currentFamilyIndex)?.engine.connection
+    let own: String = workbench.current.family?.name ?? other
+    let server = workbench.servers.chosen(of: workbench.current.familyIndex)?.engine.connection
     return [
       .paragraph(
         server.map { "Statements run on \($0.summary), and are final." }

@@ -45,8 +45,9 @@ struct HelpSystem {
   func search(_ text: String, isTyping: Bool = false, shareMin: Double = 0.18) -> [HelpEntry] {
     let index: HelpIndex = hooks.library.index ?? HelpIndex(entries, families: workbench.families)
     hooks.library.index = index
-    let isInUse = !workbench.families.isEmpty && workbench.isOpen(workbench.currentFamilyIndex)
-    let family = isInUse || workbench.currentFamilyIndex > 0 ? workbench.currentFamily?.name : nil
+    let isInUse =
+      !workbench.families.isEmpty && workbench.engines.isOpen(workbench.current.familyIndex)
+    let family = isInUse || workbench.current.familyIndex > 0 ? workbench.current.family?.name : nil
     return index.search(text, in: family, isTyping: isTyping, shareMin: shareMin)
   }
 
@@ -57,7 +58,7 @@ struct HelpSystem {
     topics += MetaCommand.Group.allCases.map { ($0.rawValue, $0.title) }
     topics += articles.map { ($0.name, $0.summary) }
     topics.append(("glossary", "database terms"))
-    topics += workbench.currentFamily?.manual().pages.map { ($0.name, $0.summary) } ?? []
+    topics += workbench.current.family?.manual().pages.map { ($0.name, $0.summary) } ?? []
     return topics
   }
 
@@ -82,7 +83,7 @@ struct HelpSystem {
     guard let index = workbench.families.index(named: words[0]) else { return nil }
     let isOwn: Bool =
       words[0] != words[0].lowercased()
-      && workbench.currentFamily?.manual().page(for: words.joined(separator: " ")) != nil
+      && workbench.current.family?.manual().page(for: words.joined(separator: " ")) != nil
     return isOwn ? nil : workbench.families[index]
   }
 
@@ -119,7 +120,7 @@ struct HelpSystem {
     }
     let text: String = words.joined(separator: " ")
     if let found = find(words.dropFirst().joined(separator: " "), in: family(selectedBy: words))
-      ?? find(text, in: workbench.currentFamily)
+      ?? find(text, in: workbench.current.family)
     {
       return found
     }

@@ -38,7 +38,7 @@ struct CommandAliases {
   /// Whether the text is invalid in the current family but is a complete one-line command
   /// elsewhere, so that no `;` will follow.
   func isForeign(_ statement: String) -> Bool {
-    guard let family = workbench.currentFamily, !statement.contains("\n"),
+    guard let family = workbench.current.family, !statement.contains("\n"),
       statement.utf8.count <= Self.sizeBytesMax
     else { return false }
     let bytes = Array(statement.utf8.drop(while: Whitespace.contains))

@@ -33,7 +33,7 @@ package struct CopiedText {
   /// - Returns: nil if the text has no prompt, and no prefix of a tool.
   package func parts(of text: String) -> [Part]? {
     var (parts, hasChanged) = ([Part](), false)
-    var family = workbench.currentFamily?.name ?? ""
+    var family = workbench.current.family?.name ?? ""
     /// The number of characters of the last part that had prompts.
     var promptedCount = 0
     for line in text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline) {
@@ -92,8 +92,8 @@ package struct CopiedText {
   private func isComplete(_ text: String, in family: String) -> Bool {
     text.allSatisfy(\.isWhitespace)
       || assistant.isComplete(text)
-        && (text.hasPrefix("\\") || family == workbench.currentFamily?.name)
-      || family != workbench.currentFamily?.name && assistant.isComplete("\(family) \(text)")
+        && (text.hasPrefix("\\") || family == workbench.current.family?.name)
+      || family != workbench.current.family?.name && assistant.isComplete("\(family) \(text)")
   }
 
   /// Whether the lines between a statement and the next prompt are its printed result.

@@ -17,9 +17,9 @@ public struct FamilyHints {
   mutating func hint(for error: EngineError, of statement: String, _ workbench: Workbench)
     -> String?
   {
-    guard remainingCount > 0, !statement.isEmpty, let family = workbench.lastHost?.family,
+    guard remainingCount > 0, !statement.isEmpty, let family = workbench.current.lastHost?.family,
       error.category == .syntax || !family.shellSupport.hasFullGrammar,
-      workbench.servers.isEmpty
+      workbench.servers.connected.isEmpty
     else { return nil }
     remainingCount -= 1
     guard let home = Self.owningFamily(of: statement, from: family, workbench), home != family.name

@@ -35,9 +35,9 @@ public final class InputRewriter {
   }
 
   private var destination: String {
-    let family = console.workbench.currentFamilyIndex
+    let family = console.workbench.current.familyIndex
     return
-      "\(family) \(console.workbench.chosenServer(of: family)?.engine.connection.endpoint ?? "")"
+      "\(family) \(console.workbench.servers.chosen(of: family)?.engine.connection.endpoint ?? "")"
   }
 
   public init(_ console: Console) {
@@ -225,7 +225,7 @@ extension InputRewriter {
   /// Whether an entry of the history could be typed in the current family.
   public func fits(historyEntry entry: String) -> Bool {
     let (workbench, bytes) = (console.workbench, Array(entry.utf8))
-    guard let family = workbench.currentFamily, !entry.hasPrefix("\\"),
+    guard let family = workbench.current.family, !entry.hasPrefix("\\"),
       workbench.route(bytes.span, in: bytes.indices) == nil
     else { return true }
     return assistant.isComplete(entry)

@@ -9,11 +9,13 @@ enum BaselineCommand {
     let title = name.isEmpty ? "baseline" : "baseline '\(name)'"
     switch words.count <= 2 ? words.first : nil {
     case "save":
-      try call.workbench.saveBaseline(named: name)
+      try call.workbench.baselines.save(named: name)
       return .message("saved the \(title)")
     case "restore", "reset":
-      func restore() throws(EngineError) -> Bool { try call.workbench.restoreBaseline(named: name) }
-      guard try words[0] == "reset" ? call.workbench.keepingIdleConnections(restore) : restore()
+      func restore() throws(EngineError) -> Bool {
+        try call.workbench.baselines.restore(named: name)
+      }
+      guard try words[0] == "reset" ? call.workbench.hub.keepingIdleConnections(restore) : restore()
       else {
         throw .usage("there is no \(title)", hint: "`\\baseline save` creates one.")
       }

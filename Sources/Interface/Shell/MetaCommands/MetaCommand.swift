@@ -164,12 +164,13 @@ struct MetaCall {
       throw .usage("commands are restricted; only \\unrestrict KEY is allowed")
     }
     if command.isBuiltInOnly {
-      try workbench.expectLocalEngine(workbench.currentFamilyIndex, for: "\\" + command.name)
+      try workbench.servers.expectLocalEngine(
+        workbench.current.familyIndex, for: "\\" + command.name)
     }
-    if !command.runsBesideStatements { try workbench.waitForStatements() }
+    if !command.runsBesideStatements { try workbench.engines.waitForStatements() }
     workbench.budget.statement.set(Array("\\\(command.name) \(rest)".utf8).span)
     let restoresSessions = command.group == .time && command.name != "clock"
-    defer { if restoresSessions { workbench.closeAbandonedSessions() } }
+    defer { if restoresSessions { workbench.hub.closeAbandonedSessions() } }
     do throws(EngineError) { return try command.run(try checked()) } catch {
       var error = error
       if error.category != .interrupted, let nearMiss { error.hint = nearMiss }
@@ -216,8 +217,8 @@ struct MetaCall {
   /// The family that an argument names, or the current one.
   func family(at index: Int = 0) throws(EngineError) -> Int {
     guard !workbench.families.isEmpty else { throw .noFamilies() }
-    guard arguments.count > index else { return workbench.currentFamilyIndex }
-    return try workbench.familyIndex(named: arguments[index])
+    guard arguments.count > index else { return workbench.current.familyIndex }
+    return try workbench.families.requireIndex(named: arguments[index])
   }
 
   /// Parses a Boolean. With no argument, returns the opposite of the current value.

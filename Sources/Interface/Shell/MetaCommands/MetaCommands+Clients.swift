@@ -52,12 +52,12 @@ extension MetaCommand {
       ]
     ) { (call) throws(EngineError) in
       if call.arguments == ["off"] {
-        call.workbench.injection.faults = []
+        call.workbench.hub.injection.faults = []
         return .message("no faults are configured")
       }
       if !call.arguments.isEmpty {
         guard call.arguments.count >= 3 else { throw call.usageError() }
-        call.workbench.injection.faults.append(
+        call.workbench.hub.injection.faults.append(
           try ClientFault(parsing: call.arguments, in: call.workbench))
       }
       return FaultList.outcome(call.workbench)
@@ -89,16 +89,16 @@ extension MetaCommand {
 /// Implements `\clients`.
 private enum ClientList {
   static func outcome(_ workbench: Workbench) -> Outcome {
-    guard !workbench.clients.isEmpty else {
+    guard !workbench.hub.clients.isEmpty else {
       return .message("no clients are connected; `loupe serve` accepts connections")
     }
     var batch = RowBatch(columnCount: 7)
-    for client in workbench.clients {
+    for client in workbench.hub.clients {
       batch.append("\(client.number)")
       let suffix = client.copyName ?? client.node.map { "n\($0 + 1)" }
       batch.append(workbench.families[client.familyIndex].name + (suffix.map { "@\($0)" } ?? ""))
       batch.append(client.address)
-      batch.append(client.program.isEmpty ? nil : workbench.hidingPassword(client.program))
+      batch.append(client.program.isEmpty ? nil : workbench.passwords.hiding(client.program))
       batch.append(client.isRunning ? "runs" : client.isWaiting || client.isQueued ? "waits" : nil)
       batch.append("\(client.statementCount)")
       batch.append(client.redactedLastStatement)
@@ -110,7 +110,7 @@ private enum ClientList {
   }
 
   static func why(_ word: String, _ workbench: Workbench) throws(EngineError) -> Outcome {
-    guard let client = workbench.clients.first(where: { "\($0.number)" == word }) else {
+    guard let client = workbench.hub.clients.first(where: { "\($0.number)" == word }) else {
       throw EngineError(
         "reference", .reference, "there is no client '\(word)'", hint: "\\clients lists them")
     }
@@ -121,9 +121,11 @@ private enum ClientList {
 /// Implements `\fault`.
 private enum FaultList {
   static func outcome(_ workbench: Workbench) -> Outcome {
-    guard !workbench.injection.faults.isEmpty else { return .message("no faults are configured") }
+    guard !workbench.hub.injection.faults.isEmpty else {
+      return .message("no faults are configured")
+    }
     var batch = RowBatch(columnCount: 5)
-    for fault in workbench.injection.faults {
+    for fault in workbench.hub.injection.faults {
       batch.append(
         workbench.families[fault.familyIndex].name + (fault.node.map { "@n\($0 + 1)" } ?? ""))
       batch.append(fault.event)

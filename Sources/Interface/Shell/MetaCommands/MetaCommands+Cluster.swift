@@ -85,7 +85,7 @@ extension MetaCommand {
       name: "nodes", group: .cluster,
       summary: "show each node's role, state and reachability"
     ) { (call) throws(EngineError) in
-      return .view(name: "nodes", try call.workbench.viewNodes())
+      return .view(name: "nodes", try call.workbench.views.viewNodes())
     },
   ]
 
@@ -214,7 +214,7 @@ extension MetaCommand {
         return try shakeProgram(call)
       }
       let report = try Shake.run(
-        call.arguments, among: workbench.families, current: workbench.currentEngine,
+        call.arguments, among: workbench.families, current: workbench.engines.currentEngine,
         workbench.budget)
       call.console?.player.lastSchedule = Shake.schedule(in: report)
       return .view(name: "shake", report)
@@ -286,9 +286,9 @@ extension MetaCommand {
 extension MetaCall {
   /// Parses the call's arguments as those of a cluster command, and runs it.
   func runClusterCommand(named name: String) throws(EngineError) -> Outcome {
-    let host = try workbench.clusterHost()
+    let host = try workbench.clusters.host()
     let words = [name] + rest.split(whereSeparator: \.isWhitespace).map(String.init)
-    return try workbench.runClusterCommand(try ClusterCommand(parsing: words), in: host)
+    return try workbench.clusters.run(try ClusterCommand(parsing: words), in: host)
   }
 }
 
@@ -305,7 +305,7 @@ private enum TopologyCommand {
   static func run(_ call: MetaCall) throws(EngineError) -> Outcome? {
     let workbench = call.workbench
     var words = call.arguments
-    guard let first = words.first else { return .view(name: "nodes", try workbench.nodes()) }
+    guard let first = words.first else { return .view(name: "nodes", try workbench.views.nodes()) }
     var family = try call.family(at: .max)
     if let named = workbench.families.index(named: first) {
       family = named
@@ -313,12 +313,12 @@ private enum TopologyCommand {
     }
     let name = workbench.familyNames[family]
     if words == ["standalone"] || words == ["off"] {
-      try workbench.expectLocalEngine(family, for: "a simulated cluster")
+      try workbench.servers.expectLocalEngine(family, for: "a simulated cluster")
       guard let kept = try workbench.leaveCluster(family) else { throw .noCluster(name) }
       return Outcome.message("\(name) runs on a single node again, with its original data").after(
         kept)
     }
     let storage = try workbench.replicate(family, on: try Topology(parsing: words))
-    return Outcome.view(name: "nodes", try workbench.nodes()).after(storage)
+    return Outcome.view(name: "nodes", try workbench.views.nodes()).after(storage)
   }
 }

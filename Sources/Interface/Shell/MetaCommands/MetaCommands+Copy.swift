@@ -88,7 +88,7 @@ extension Workbench {
       let file = try files.replaceCompressing(transfer.path)
       let outcome = try execute(statement.span, in: hostedSession)
       if case .blocked = outcome {
-        cancelWait(of: hostedSession)
+        engines.cancelWait(of: hostedSession)
         throw .usage(
           "the copy was canceled, because it cannot wait while it writes a file",
           hint: "End the transaction that blocks it, and try again.")

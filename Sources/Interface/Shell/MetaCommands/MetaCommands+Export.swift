@@ -151,7 +151,7 @@ private struct ExportRequest {
       let text = Array(statement.utf8)
       let outcome = try workbench.execute(text.span, in: hostedSession)
       guard case .blocked = outcome else { return outcome }
-      workbench.cancelWait(of: hostedSession)
+      workbench.engines.cancelWait(of: hostedSession)
       throw .usage("'\(source)' is blocked by another session")
     }
     var target: InsertTarget?

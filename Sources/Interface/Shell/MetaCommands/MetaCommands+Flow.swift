@@ -46,9 +46,9 @@ extension MetaCommand {
     switch (words.first, words.count) {
     case (nil, _): break
     case ("pause", 1), ("resume", 1):
-      try workbench.setFlowsPaused(words[0] == "pause")
+      try workbench.flows.setPaused(words[0] == "pause")
     case ("off", 1):
-      try workbench.endFlows()
+      try workbench.flows.endAll()
       return .message("all flows are stopped")
     default:
       guard words.count > 3, words[2] == "to" else { throw call.usageError() }
@@ -60,13 +60,13 @@ extension MetaCommand {
         families.removeLast()
       }
       let names = ([words[0]] + families).map { workbench.families.canonicalName(of: $0) ?? $0 }
-      try workbench.begin(
+      try workbench.flows.begin(
         ChangeFlow(
           from: names[0], words[1], to: Array(names[1...]), by: capture, among: workbench.families))
     }
-    guard !workbench.flows.isEmpty else {
+    guard !workbench.flows.running.isEmpty else {
       throw .usage("no flow is running", hint: "`\\flow sql TABLE to kv search` starts one.")
     }
-    return .view(name: "flow", workbench.retryFlows())
+    return .view(name: "flow", workbench.flows.retry())
   }
 }

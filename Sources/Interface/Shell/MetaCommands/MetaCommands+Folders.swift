@@ -16,7 +16,8 @@ extension MetaCommand {
       examples: [.init("\\save shop", "stores data in the folder shop from now on")]
     ) { (call) throws(EngineError) in
       guard call.arguments.count == 1, call.arguments != [""] else { throw call.usageError() }
-      let unsaved = try call.workbench.save(into: try call.files.createFolder(call.arguments[0]))
+      let unsaved = try call.workbench.folders.save(
+        into: try call.files.createFolder(call.arguments[0]))
       return Outcome.message("saved in \(call.arguments[0]); later changes are stored there too")
         .after(unsaved)
     },
@@ -31,7 +32,7 @@ extension MetaCommand {
       examples: [.init("\\open shop", "same as running `loupe shop`")]
     ) { (call) throws(EngineError) in
       guard call.arguments.count == 1, call.arguments != [""] else { throw call.usageError() }
-      let names = try call.workbench.open(try call.files.openFolder(call.arguments[0]))
+      let names = try call.workbench.folders.open(try call.files.openFolder(call.arguments[0]))
       return .message("now in \(call.arguments[0]): \(names.joined(separator: ", "))")
     },
     MetaCommand(
@@ -48,7 +49,8 @@ extension MetaCommand {
       examples: [.init("\\salvage rescued", "writes the folder rescued, for `\\open rescued`")]
     ) { (call) throws(EngineError) in
       guard call.arguments.count == 1, call.arguments != [""] else { throw call.usageError() }
-      let report = try call.workbench.salvage(into: try call.files.createFolder(call.arguments[0]))
+      let report = try call.workbench.folders.salvage(
+        into: try call.files.createFolder(call.arguments[0]))
       return Outcome.message(
         "salvaged into \(call.arguments[0]); `\\open \(call.rest)` opens the copy"
       )

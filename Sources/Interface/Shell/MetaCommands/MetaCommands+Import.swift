@@ -194,7 +194,9 @@ private struct ImportRun {
   }
 
   /// A growing log starts a checkpoint, which writes the rows again and cannot stop midway.
-  private func checkpointBytes(of sizeBytes: Int) -> Int { workbench.isInMemory ? sizeBytes : 0 }
+  private func checkpointBytes(of sizeBytes: Int) -> Int {
+    workbench.store.isInMemory ? sizeBytes : 0
+  }
 
   /// The memory that a cluster's nodes need to ship, log and apply a transaction when it ends.
   private func replicationBytes(of sizeBytes: Int) -> Int {
@@ -250,7 +252,7 @@ private struct ImportRun {
       }
       last = outcome
       if case .blocked(let holder) = outcome {
-        workbench.cancelWait(of: hostedSession)
+        workbench.engines.cancelWait(of: hostedSession)
         if holder == nil, Topology.isReplicated(hostedSession.host.engine) {
           throw EngineError(
             "waiting", .conflict, "the import stopped waiting for other nodes",

@@ -44,7 +44,7 @@ extension Workbench {
     guard var script = sample.script(for: family, seed: seed) else {
       throw .usage("\(family.name) has no sample '\(sample)'")
     }
-    if isReplicated(currentFamilyIndex), let opening = script.clusterOpening {
+    if engines.isReplicated(current.familyIndex), let opening = script.clusterOpening {
       script.statements[0] = opening
     }
     if let probe = script.probe, isLoaded(probe, in: session) {
@@ -70,7 +70,7 @@ extension Workbench {
       }
     }
     if let index = Sample.allCases.firstIndex(of: sample) {
-      noteSample(at: index, in: session.host)
+      samples.note(at: index, in: session.host)
     }
     return script
   }
@@ -81,7 +81,7 @@ extension Workbench {
       return false
     }
     // A load is named after its sample, and is never found for the user's own tables.
-    return sampleLoad()?.name.contains(sample.rawValue) == true
+    return samples.load()?.name.contains(sample.rawValue) == true
   }
 
   private func isLoaded(_ probe: String, in session: HostedSession) -> Bool {

@@ -48,8 +48,8 @@ extension MetaCommand {
       guard RoutingTable.isName(call.arguments[0]) else {
         throw .usage("a session name can contain only letters, digits, '_', '-' and '.'")
       }
-      call.workbench.switchTo(
-        family: call.workbench.currentFamilyIndex, session: call.arguments[0])
+      call.workbench.current.switchTo(
+        family: call.workbench.current.familyIndex, session: call.arguments[0])
       return nil
     },
     MetaCommand(
@@ -74,7 +74,7 @@ extension MetaCommand {
 private enum FamilyList {
   static func page(_ workbench: Workbench) -> [HelpBlock] {
     let rows = workbench.families.enumerated().map { index, family in
-      let state = workbench.isOpen(index) ? " (open)" : ""
+      let state = workbench.engines.isOpen(index) ? " (open)" : ""
       return (family.name, "\(family.system)\(state): \(family.summary)")
     }
     return [.rows(rows)]
@@ -85,7 +85,7 @@ private enum FamilyList {
     for (index, family) in workbench.families.enumerated() {
       batch.append(family.name)
       batch.append(family.system)
-      batch.append(workbench.isOpen(index) ? "open" : "")
+      batch.append(workbench.engines.isOpen(index) ? "open" : "")
       batch.append(family.summary)
     }
     let columns = ["family", "speaks", "state", "what"].map {
@@ -99,9 +99,10 @@ private enum FamilyList {
 private enum SessionList {
   static func outcome(_ workbench: Workbench) -> Outcome {
     var batch = RowBatch(columnCount: 3)
-    for hostedSession in workbench.activeHosts.flatMap(\.hostedSessions) {
+    for hostedSession in workbench.engines.activeHosts.flatMap(\.hostedSessions) {
       let isCurrent = hostedSession === workbench.currentSessionIfOpen
-      batch.append(hostedSession.label + (workbench.isAtServer(hostedSession) ? " (there)" : ""))
+      batch.append(
+        hostedSession.label + (workbench.servers.isAtServer(hostedSession) ? " (there)" : ""))
       batch.append(hostedSession.isWaiting ? "waits" : isCurrent ? "current" : "")
       batch.append(hostedSession.session.promptSupport?.promptMark ?? "")
     }
@@ -112,14 +113,14 @@ private enum SessionList {
   static func close(_ call: MetaCall) throws(EngineError) -> Outcome? {
     let workbench = call.workbench
     guard !workbench.families.isEmpty else { throw .noFamilies() }
-    let host = try workbench.activeHost(workbench.currentFamilyIndex)
-    let name = call.arguments.first ?? workbench.currentSessionName
+    let host = try workbench.engines.activeHost(workbench.current.familyIndex)
+    let name = call.arguments.first ?? workbench.current.sessionName
     guard let hostedSession = host.existingSession(named: name) else {
       throw .unknownSession(name, known: host.hostedSessions.map(\.name))
     }
-    workbench.closeHostedSession(hostedSession)
-    if name == workbench.currentSessionName {
-      workbench.switchTo(family: workbench.currentFamilyIndex)
+    workbench.engines.closeHostedSession(hostedSession)
+    if name == workbench.current.sessionName {
+      workbench.current.switchTo(family: workbench.current.familyIndex)
     }
     return nil
   }

@@ -23,9 +23,9 @@ extension MetaCommand {
       ], examples: [.init("\\undo", "undone: SET a 1")]
     ) { (call) throws(EngineError) in
       let family = call.arguments.isEmpty ? nil : try call.family()
-      let undone = try call.workbench.undo(in: family)
-      let names = undone.map(call.workbench.name(of:))
-      if call.console?.player.isPlaying == true, call.workbench.isLoadRunning {
+      let undone = try call.workbench.time.undo(in: family)
+      let names = undone.map(call.workbench.time.name(of:))
+      if call.console?.player.isPlaying == true, call.workbench.loads.isRunning {
         call.workbench.notices.append(
           "time is paused, so that \\redo works; \\play resumes the load")
       }
@@ -39,7 +39,8 @@ extension MetaCommand {
           + "reverted changes."
       ]
     ) { (call) throws(EngineError) in
-      let families = try call.workbench.redo(in: call.arguments.isEmpty ? nil : try call.family())
+      let families = try call.workbench.time.redo(
+        in: call.arguments.isEmpty ? nil : try call.family())
       let names = families.map { call.workbench.families[$0].name }.joined(separator: " and ")
       return .message("reapplied the reverted steps in \(names)")
     },
@@ -50,7 +51,7 @@ extension MetaCommand {
     ) { (call) throws(EngineError) in
       guard let count = Int(call.arguments[0]), count > 0 else { throw call.usageError() }
       let family = try call.family(at: 1)
-      let text = try call.workbench.rewind(family, stepCount: count)
+      let text = try call.workbench.time.rewind(family, stepCount: count)
       let steps = counted(count, "step")
       return .message("went back \(steps), to before: \(text)")
     },
@@ -135,7 +136,7 @@ private enum ForkCommand {
   static func run(_ call: MetaCall) throws(EngineError) -> Outcome? {
     let workbench = call.workbench
     let family = try call.family(at: .max)
-    try workbench.openSavedCluster(family)
+    try workbench.engines.openSavedCluster(family)
     switch call.arguments.count {
     case 0: return list(workbench, family)
     case 1: return try switchToFork(call.arguments[0], workbench, family)
@@ -154,9 +155,10 @@ private enum ForkCommand {
     -> Outcome?
   {
     // Open the engine first: a fork needs state to copy, and a main fork to return to.
-    _ = try workbench.host(family)
+    _ = try workbench.engines.host(family)
     if try workbench.switchFork(family, to: name) {
-      return Outcome.message("now in \(name)").after(workbench.unsavedWarnings(of: [family]))
+      return Outcome.message("now in \(name)").after(
+        workbench.folders.unsavedWarnings(of: [family]))
     }
     guard RoutingTable.isName(name), name != "drop" else {
       throw .usage("a fork name can contain only letters, digits, '_', '-' and '.'")
@@ -165,11 +167,11 @@ private enum ForkCommand {
     return Outcome.message(
       "\(name) is a copy of \(workbench.families[family].name); now in \(name)"
     )
-    .after(workbench.unsavedWarnings(of: [family]))
+    .after(workbench.folders.unsavedWarnings(of: [family]))
   }
 
   private static func list(_ workbench: Workbench, _ family: Int) -> Outcome {
-    let forks = workbench.forks(of: family)
+    let forks = workbench.engines.forks(of: family)
     var batch = RowBatch(columnCount: 2)
     for name in forks.names.isEmpty ? [forks.current] : forks.names {
       batch.append(name)
@@ -184,7 +186,7 @@ private enum ForkCommand {
     guard name != Workbench.mainFork else {
       return .usage("main is the original and cannot be dropped")
     }
-    let known = workbench.forks(of: family).names
+    let known = workbench.engines.forks(of: family).names
     return .usage("there is no fork '\(name)'", hint: NearestName.hint(name, among: known))
   }
 }
@@ -192,12 +194,12 @@ private enum ForkCommand {
 extension Workbench {
   /// Whether there is no cluster for cluster commands to act on, so `\advance` moves the clock.
   var advancesClock: Bool {
-    if hasStandaloneLoad || chosenServer(of: currentFamilyIndex) != nil { return true }
+    if loads.hasStandaloneLoad || servers.chosen(of: current.familyIndex) != nil { return true }
     do throws(EngineError) {
-      _ = try clusterHost()
+      _ = try clusters.host()
       return false
     } catch {
-      return currentFamily.map { error == .noCluster($0.name) } ?? false
+      return current.family.map { error == .noCluster($0.name) } ?? false
     }
   }
 }
@@ -209,7 +211,7 @@ private enum ClockCommand {
       guard let duration = Ticks.parseMilliseconds(text) else {
         throw call.usageError()
       }
-      try call.workbench.moveClock(byMilliseconds: duration)
+      try call.workbench.timekeeper.moveClock(byMilliseconds: duration)
     }
     return time(of: call.workbench.clock)
   }
@@ -217,10 +219,13 @@ private enum ClockCommand {
   static func advance(_ call: MetaCall) throws(EngineError) -> Outcome? {
     let workbench = call.workbench
     let (text, before) = (call.arguments[0][...], workbench.steps.last)
-    if let server = workbench.chosenServer(of: workbench.currentFamilyIndex), server.load != nil {
+    if let server = workbench.servers.chosen(of: workbench.current.familyIndex), server.load != nil
+    {
       guard let duration = Ticks.parseMilliseconds(text) else { throw call.usageError() }
       call.console?.printer.output.flush()
-      try workbench.wait(milliseconds: duration, at: server) { call.console?.hooks.repaint() }
+      try workbench.servers.wait(milliseconds: duration, at: server) {
+        call.console?.hooks.repaint()
+      }
       return nil
     }
     defer {
@@ -230,17 +235,18 @@ private enum ClockCommand {
     }
     guard workbench.advancesClock else {
       guard let duration = Ticks.parse(text, atMost: .max) else { throw call.usageError() }
-      return try workbench.advanceCluster(by: duration, spelled: String(text))
+      return try workbench.timekeeper.advanceCluster(by: duration, spelled: String(text))
     }
     // In a comparison, time has played only on the sides with a cluster or a load.
-    if call.arguments.count > 1, call.console?.player.isInLockstep == true, !workbench.isLoadRunning
+    if call.arguments.count > 1, call.console?.player.isInLockstep == true,
+      !workbench.loads.isRunning
     {
       return nil
     }
     guard let duration = Ticks.parseMilliseconds(text) else { throw call.usageError() }
-    try workbench.waitForStatements()
+    try workbench.engines.waitForStatements()
     let step = workbench.steps.last + 1
-    try workbench.advanceClock(byMilliseconds: duration)
+    try workbench.timekeeper.advanceClock(byMilliseconds: duration)
     if !workbench.steps.isHeld { workbench.steps.rename(step, to: "\\advance \(text)") }
     return time(of: workbench.clock)
   }

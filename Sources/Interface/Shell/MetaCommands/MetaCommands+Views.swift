@@ -42,18 +42,18 @@ extension MetaCommand {
       name: "why", group: .views,
       summary: "explain how the last statement was executed, in any family"
     ) { (call) throws(EngineError) in
-      if let server = call.workbench.chosenServer(of: call.workbench.currentFamilyIndex),
+      if let server = call.workbench.servers.chosen(of: call.workbench.current.familyIndex),
         let topic = server.engine.planTopic
       {
         let session = try call.workbench.currentSession().name
         return .view(name: "why", try server.engine.viewModel(of: topic, arguments: [session]))
       }
-      try call.workbench.expectLocalEngine(call.workbench.currentFamilyIndex)
-      guard let why = call.workbench.why() else {
+      try call.workbench.servers.expectLocalEngine(call.workbench.current.familyIndex)
+      guard let why = call.workbench.current.why() else {
         return .message("there is no statement to explain; run one, and then \\why")
       }
-      guard !call.workbench.hasPassword(in: why) else { return .hiddenExplanation }
-      call.workbench.lastView = .why
+      guard !call.workbench.passwords.isIn(why) else { return .hiddenExplanation }
+      call.workbench.current.lastView = .why
       return .view(name: "why", why)
     },
     MetaCommand(
@@ -68,7 +68,7 @@ extension MetaCommand {
       ],
       examples: [.init("\\prove", "after `\\view wal`, shows what a power failure would lose")]
     ) { (call) throws(EngineError) in
-      try call.workbench.expectLocalEngine(call.workbench.currentFamilyIndex)
+      try call.workbench.servers.expectLocalEngine(call.workbench.current.familyIndex)
       return try call.workbench.prove()
     },
   ]
@@ -82,7 +82,7 @@ private enum ViewCommand {
     let isLive = remove("--live", from: &words)
     // A key or a table can be called `rows=2`.
     let needsArgument =
-      (try? call.workbench.findTopic(words.first ?? ""))?.topic.syntax.first?.isLetter == true
+      (try? call.workbench.views.findTopic(words.first ?? ""))?.topic.syntax.first?.isLetter == true
     if let index = words.dropFirst(needsArgument ? 2 : 1).firstIndex(of: "format=json") {
       words.remove(at: index)
       wantsJSON = true
@@ -98,12 +98,13 @@ private enum ViewCommand {
     guard let name = words.first else { return try ViewList(call).listOpenFamilies() }
     if words.count == 1, let family = call.workbench.families.index(named: name),
       // A view with a family's name is meant only if it needs no argument.
-      (try? call.workbench.findTopic(name)).map({ $0.topic.syntax.first?.isLetter == true }) ?? true
+      (try? call.workbench.views.findTopic(name)).map({ $0.topic.syntax.first?.isLetter == true })
+        ?? true
     {
       return try ViewList(call).list(family: family)
     }
     let found = try call.workbench.findTopicInAnyFamily(name)
-    let arguments = try call.workbench.arguments(Array(words.dropFirst()), of: found)
+    let arguments = try call.workbench.views.arguments(Array(words.dropFirst()), of: found)
     let workbench = call.workbench
     let view = Watch.View(
       familyIndex: found.familyIndex, topic: found.topic.name, arguments: arguments)
@@ -111,13 +112,13 @@ private enum ViewCommand {
       let page = try ItemPage(view, pageOptions, in: workbench)
       return wantsJSON ? .json(JSON(reflecting: page)) : .view(name: view.topic, page)
     }
-    var viewModel = try workbench.viewModel(
+    var viewModel = try workbench.views.viewModel(
       of: found.topic.name, arguments: arguments, family: found.familyIndex)
     if let load = viewModel as? LoadViewModel, !isLive, load.server == nil {
       viewModel = FinalRead.completing(load, of: workbench, on: .copy)
     }
     if wantsJSON { return .json(JSON(reflecting: viewModel)) }
-    workbench.lastView = .topic(
+    workbench.current.lastView = .topic(
       found.topic.name, arguments: arguments, familyIndex: found.familyIndex)
     if isLive, let screen = call.console?.screen {
       screen.showLive(view)

@@ -6,14 +6,14 @@ enum TrialCommand {
   static func run(_ call: MetaCall) throws(EngineError) -> String {
     let (workbench, words) = (call.workbench, call.arguments)
     func trial() throws(EngineError) -> ApplicationTrial {
-      guard let trial = workbench.injection.trial else {
+      guard let trial = workbench.hub.injection.trial else {
         throw .usage("no trial is running", hint: "Use \\trial start RUNS.")
       }
       return trial
     }
     switch (words.first, words.count) {
     case ("start", 2...):
-      workbench.injection.trial = try start(call)
+      workbench.hub.injection.trial = try start(call)
       return "again"
     case ("poll", 1), ("busy", 1):
       let busy = try words[0] == "busy" ? Set(0..<trial().processes.programCount) : []
@@ -36,7 +36,7 @@ enum TrialCommand {
       guard let verdict = try trial.finishRun(hasPassed: words[0] == "passed") else {
         return "again"
       }
-      workbench.injection.trial = nil
+      workbench.hub.injection.trial = nil
       let isIncomplete = trial.settings.repliesIncomplete && verdict == .incomplete
       let word = verdict == .passed ? "passed" : isIncomplete ? "incomplete" : "failed"
       return ([word] + trial.report).joined(separator: "\n")

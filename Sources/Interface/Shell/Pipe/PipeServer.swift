@@ -49,12 +49,14 @@ public final class PipeServer {
     // Check only the buffer: polling for more input would cost as much as the write it saves.
     guard reader.bufferedLineEnd == nil else { return }
     // No response depends on this or on the timers below. The next write reports a failing disk.
-    try? workbench.flushBuffers()
+    try? workbench.engines.flushBuffers()
     output.flush()
-    while let milliseconds = workbench.hasIdleWork ? 0 : workbench.millisecondsToDeadline {
+    while let milliseconds = workbench.time.hasIdleWork
+      ? 0 : workbench.timekeeper.millisecondsToDeadline
+    {
       if reader.source.waitForInput(milliseconds: milliseconds) { return }
-      workbench.doIdleWork()
-      try? workbench.advanceDue()
+      workbench.time.doIdleWork()
+      try? workbench.timekeeper.advanceDue()
       collectFinished()
     }
   }
@@ -83,7 +85,7 @@ public final class PipeServer {
   private func serveStatements(_ request: PipeRequest) {
     var result = PipeResult()
     do throws(EngineError) {
-      let family = try workbench.familyIndex(named: request.family)
+      let family = try workbench.families.requireIndex(named: request.family)
       let hostedSession = try workbench.hostedSession(family: family, session: request.session)
       if case .words(let words) = request.body, commandChecks[family]?(words) == false {
         throw .usage(
@@ -153,7 +155,7 @@ public final class PipeServer {
 
   /// A request fails if its changes cannot be written to the log.
   private func flushChanges() throws(EngineError) {
-    if !workbench.isInMemory { try workbench.flushChanges() }
+    if !workbench.store.isInMemory { try workbench.engines.flushChanges() }
   }
 
   /// Adds the session's pushed messages to the last outcome, or to a new one.
@@ -176,7 +178,7 @@ public final class PipeServer {
 
   /// Matches finished waits with their requests, and runs the statements that they blocked.
   private func collectFinished() {
-    for host in workbench.openHosts {
+    for host in workbench.engines.openHosts {
       while true {
         let finished = host.takeFinishedWaits()
         guard !finished.isEmpty else { break }

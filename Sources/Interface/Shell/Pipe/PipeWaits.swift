@@ -28,7 +28,7 @@ struct PipeWaits {
   /// Discards the waits of closed sessions (after `\reset`), which will never complete.
   mutating func removeClosed(_ workbench: Workbench) {
     guard !waits.isEmpty else { return }
-    let open = workbench.openHosts.flatMap(\.hostedSessions)
+    let open = workbench.engines.openHosts.flatMap(\.hostedSessions)
     waits.removeAll { entry in !open.contains { $0 === entry.hostedSession } }
   }
 }

@@ -42,14 +42,16 @@ enum RecoverCommand {
     _ stored: any StoredSession, with recovery: SessionRecovery, at console: Console
   ) throws(EngineError) -> Outcome {
     let workbench = console.workbench
-    for server in workbench.servers { try workbench.expectLocalEngine(server.familyIndex) }
-    if let folder = workbench.folderPath {
+    for server in workbench.servers.connected {
+      try workbench.servers.expectLocalEngine(server.familyIndex)
+    }
+    if let folder = workbench.store.folderPath {
       throw .usage(
         "\\recover would replace the data in \(folder)",
         hint: "Start Loupe without a folder, run \\recover, and then \\save DIR.")
     }
     let question = "Replace your unsaved data with the copy from \(age(of: stored)) ago?"
-    guard !workbench.hasUnsavedChanges || console.hooks.confirm?(question) == true else {
+    guard !workbench.folders.hasUnsavedChanges || console.hooks.confirm?(question) == true else {
       return .message("recovered nothing")
     }
     let copy = SessionCopy(stored)

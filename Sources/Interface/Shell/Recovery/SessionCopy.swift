@@ -75,7 +75,7 @@ extension SessionCopy.ConsoleState {
       }
     }
     for (name, steps) in script.operations.sorted(by: { $0.key < $1.key }) {
-      guard !steps.contains(where: { workbench.hasPassword(in: $0.text) }) else {
+      guard !steps.contains(where: { workbench.passwords.isIn($0.text) }) else {
         omittedCount += 1
         continue
       }
@@ -84,7 +84,7 @@ extension SessionCopy.ConsoleState {
       }
     }
     listeners = console.tools.listeners.filter {
-      !workbench.hasPassword(in: $0.poll ?? "") && !workbench.hasPassword(in: $0.stop)
+      !workbench.passwords.isIn($0.poll ?? "") && !workbench.passwords.isIn($0.stop)
     }
   }
 

@@ -43,7 +43,7 @@ public final class SessionRecovery {
       if case .log(let hasExited) = sessions[index].content { return !hasExited && index == 0 }
       return SessionCopy(sessions[index])?.summary?.hasExited == false
     }
-    guard let index, workbench.isInMemory else { return nil }
+    guard let index, workbench.store.isInMemory else { return nil }
     return "\\recover\(index == 0 ? "" : " \(index + 1)") restores the data of a session that "
       + "ended unexpectedly.\n"
   }
@@ -84,7 +84,9 @@ public final class SessionRecovery {
 
   /// When ``updateIfDue()`` next has work; nil if the copy is current.
   public var millisecondsToUpdate: Int? {
-    guard workbench.isInMemory, version != WorkbenchImage.Version(of: workbench) else { return nil }
+    guard workbench.store.isInMemory, version != WorkbenchImage.Version(of: workbench) else {
+      return nil
+    }
     let passed = console.stopwatch.monotonicNanoseconds &- updatedNanoseconds
     return Int(Self.intervalNanoseconds - min(passed, Self.intervalNanoseconds) + 999_999)
       / 1_000_000
@@ -105,7 +107,7 @@ public final class SessionRecovery {
       updatedNanoseconds = console.stopwatch.monotonicNanoseconds
       didUpdate(copy?.store.hasCopy == true)
     }
-    if workbench.hasUnsavedForks, let copy, let image {
+    if workbench.folders.hasUnsavedForks, let copy, let image {
       // The new folder lacks the forks, so the copy stays as it is.
       (self.copy, self.image, summary.hasExited) = (nil, nil, true)
       try? copy.write(image, .init(of: console), summary)
@@ -113,7 +115,7 @@ public final class SessionRecovery {
         Notice("the forks are not in the folder; in a later session, \\recover has them as of now")
       ])
     }
-    guard workbench.hasUnsavedChanges else { return removeCopy() }
+    guard workbench.folders.hasUnsavedChanges else { return removeCopy() }
     if earlier.data != version.data, let line = console.sittingLog.lastLocalLine {
       let words = line.unicodeScalars.prefix(200).split(whereSeparator: \.properties.isWhitespace)
       summary.lastChange = words.map { String(Substring($0)) }.joined(separator: " ")

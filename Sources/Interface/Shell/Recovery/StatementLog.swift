@@ -54,7 +54,7 @@ struct StatementLog {
 
   func summary(at workbench: Workbench) -> SessionCopy.Summary {
     let run = lines.filter { $0.kind == .statement || $0.kind == .command }
-    let words = workbench.hidingPassword(run.last?.text ?? "").prefix(200)
+    let words = workbench.passwords.hiding(run.last?.text ?? "").prefix(200)
       .split(whereSeparator: \.isWhitespace)
     return .init(
       contents: "\(counted(run.count, "statement")) of 0.4.0",
@@ -161,21 +161,21 @@ struct StatementLog {
       if workbench.interrupt.isSet { throw .interrupted() }
     }
     workbench.clock.unpin(to: pin)
-    workbench.advanceFlows()
+    workbench.flows.advance()
     let warnings = [
       failedCount > 0 ? "\(counted(failedCount, "statement")) failed, so data may be missing" : nil,
       omittedCount > 0 ? "the file lacks \(counted(omittedCount, "change")) with a password" : nil,
       lacksScriptCommands
         ? "the file lacks commands of a script, such as \\c; check the data" : nil,
     ]
-    console.workbench.notices += warnings.compactMap { $0.map { .warning($0) } }
+    console.workbench.notices.append(contentsOf: warnings.compactMap { $0.map { .warning($0) } })
     return (try WorkbenchImage(of: workbench), .init(of: runner))
   }
 
   /// - Returns: whether it succeeded.
   private func run(_ line: Line, by runner: Console) -> Bool {
     if let (family, name) = runner.session(labelled: line.session) {
-      runner.workbench.returnTo(family: family, session: name)
+      runner.workbench.engines.returnTo(family: family, session: name)
     }
     guard line.kind != .command else { return runner.runText(line.text) == .ok }
     do throws(EngineError) {

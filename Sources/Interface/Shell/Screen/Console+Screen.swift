@@ -28,7 +28,7 @@ extension Console {
   /// The session that a statement is for, if its line has named one with a prefix.
   func label(of session: HostedSession) -> String? {
     guard let comparison else {
-      return session.label == workbench.currentLabel ? nil : session.label
+      return session.label == workbench.current.label ? nil : session.label
     }
     return comparison.route.map {
       workbench.familyNames[$0.family] + HostedSession.suffix(of: $0.session)

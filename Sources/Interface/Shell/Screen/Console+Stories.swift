@@ -7,8 +7,8 @@ import Workbench
 extension Console {
   /// Runs a tour's setup, and shows its first line.
   func play(_ tour: Tour, on screen: Screen) throws(EngineError) {
-    let family: Int = try workbench.familyIndex(named: tour.family)
-    guard workbench.isInMemory, workbench.chosenServer(of: family) == nil else {
+    let family: Int = try workbench.families.requireIndex(named: tour.family)
+    guard workbench.store.isInMemory, workbench.servers.chosen(of: family) == nil else {
       throw .usage(
         "a tour changes data, so it does not run in a data folder or on a real server",
         hint: "Start `loupe` with no arguments.")

@@ -79,12 +79,13 @@ struct DataBrowser {
     let isFirst: Bool = tree.roots.isEmpty
     tree.roots = workbench.families.indices.map { index in
       let name: String = workbench.families[index].name
-      if workbench.chosenServer(of: index) != nil {
+      if workbench.servers.chosen(of: index) != nil {
         return DataEntry(name, detail: "remote server")
       }
       if workbench.isBusy(family: name) { return DataEntry(name, detail: "busy") }
       guard
-        workbench.isOpen(index) || index == workbench.currentFamilyIndex || tree.isExpanded(name)
+        workbench.engines.isOpen(index) || index == workbench.current.familyIndex
+          || tree.isExpanded(name)
       else {
         return DataEntry(name)
       }
@@ -95,13 +96,13 @@ struct DataBrowser {
         name, detail: entries.isEmpty ? "empty" : "", children: entries.sorted { $0.name < $1.name }
       )
     }
-    if isFirst { tree.select(family: workbench.currentFamily?.name ?? "") }
+    if isFirst { tree.select(family: workbench.current.family?.name ?? "") }
   }
 
   private static func entries(of family: Int, in workbench: Workbench) throws(EngineError)
     -> [DataEntry]?
   {
-    let engine: any Engine = try workbench.host(family).engine
+    let engine: any Engine = try workbench.engines.host(family).engine
     guard let node = try NodeViews.catalogEngine(in: engine) else {
       return (engine as? any DataListing)?.dataEntries
     }
@@ -117,6 +118,6 @@ struct DataBrowser {
 extension Workbench {
   /// Whether a family's engine has a paused statement.
   func isBusy(family name: String) -> Bool {
-    openHosts.contains { $0.isBusy && $0.family.name == name }
+    engines.openHosts.contains { $0.isBusy && $0.family.name == name }
   }
 }

@@ -26,9 +26,10 @@ final class KeptPictures {
 
   /// Takes the pictures of what has happened since the last call.
   func record(_ workbench: Workbench, isPlaying: Bool = false) {
-    guard let host = try? workbench.clusterHost(), !host.isBusy,
+    guard let host = try? workbench.clusters.host(), !host.isBusy,
       let engine = host.engine as? ClusterEngine,
-      let now = workbench.clusterTime?.now, let step = workbench.pastSteps(countMax: 1).steps.first
+      let now = workbench.clusters.time?.now,
+      let step = workbench.timeline.pastSteps(countMax: 1).steps.first
     else { return watcher = nil }
     if lineage != host.lineage { (pictures, lineage) = ([], host.lineage) }
     if watcher?.engine !== engine { watcher = EventWatcher(engine) }
@@ -52,7 +53,7 @@ final class KeptPictures {
   /// - Returns: nil if there is no picture of the past.
   func playback(of workbench: Workbench) -> Playback? {
     record(workbench)
-    let steps = workbench.pastSteps(countMax: 4 * Self.countMax).steps.map(\.number)
+    let steps = workbench.timeline.pastSteps(countMax: 4 * Self.countMax).steps.map(\.number)
     let kept = pictures.compactMap { picture in
       steps.firstIndex(of: picture.step).map { (picture, $0) }
     }

@@ -81,8 +81,8 @@ private enum PaneCommand {
       guard console.comparison == nil else {
         throw .usage("a comparison has no session columns", hint: "End it with \\compare off.")
       }
-      if !names.contains(call.workbench.currentSessionName) {
-        call.workbench.switchTo(family: family, session: names[0])
+      if !names.contains(call.workbench.current.sessionName) {
+        call.workbench.current.switchTo(family: family, session: names[0])
       }
     default: return try show(Array(call.arguments), in: console)
     }
@@ -106,14 +106,15 @@ private enum PaneCommand {
       throw .usage("there can be at most \(paneCountMax) panes")
     }
     // A word after a view that takes no argument is a mistyped view.
-    for view in views where (try? workbench.findTopic(view.topic))?.topic.syntax.isEmpty == true {
+    for view in views
+    where (try? workbench.views.findTopic(view.topic))?.topic.syntax.isEmpty == true {
       for word in view.arguments where !word.hasPrefix("@") {
-        workbench.notices = []
-        _ = try workbench.findTopic(word)
+        workbench.notices.take()
+        _ = try workbench.views.findTopic(word)
       }
     }
     let plain = Set(views.filter(\.arguments.isEmpty).map(\.topic))
-    if let whole = try workbench.topics().first(where: {
+    if let whole = try workbench.views.topics().first(where: {
       !$0.parts.isEmpty && plain.isSuperset(of: $0.parts)
     }) {
       views.removeAll { $0.arguments.isEmpty && whole.parts.contains($0.topic) }
@@ -169,7 +170,7 @@ private enum PaneCommand {
   /// A key or table that does not exist yet may be watched, but wrong usage is refused at once.
   private static func check(_ view: Watch.View, in workbench: Workbench) throws(EngineError) {
     do throws(EngineError) {
-      _ = try workbench.viewModel(
+      _ = try workbench.views.viewModel(
         of: view.topic, arguments: view.arguments, family: view.familyIndex)
     } catch {
       if error.category == .usage { throw error }

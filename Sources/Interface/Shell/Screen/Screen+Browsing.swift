@@ -121,11 +121,11 @@ extension Screen {
 
   func openPicker() {
     let workbench = console.comparison?.sides.first?.console.workbench ?? console.workbench
-    guard !showsBusyFamily, let family = workbench.currentFamily,
-      let topics = try? workbench.viewedHost(workbench.currentFamilyIndex).engine.topics
+    guard !showsBusyFamily, let family = workbench.current.family,
+      let topics = try? workbench.engines.viewedHost(workbench.current.familyIndex).engine.topics
     else { return }
-    let rows = (workbench.sharedTopics + topics).map { topic in
-      let name = Workbench.shortName(topic.name, family: family.name)
+    let rows = (workbench.views.sharedTopics + topics).map { topic in
+      let name = ViewCatalog.shortName(topic.name, family: family.name)
       let needsArgument = !topic.syntax.isEmpty && !topic.syntax.hasPrefix("[")
       return FigureTable.Row(
         styled: [

@@ -148,7 +148,7 @@ extension Screen {
     case .query(let query):
       guard canType(query) else { return .handled }
       let command: String =
-        family == workbench.currentFamilyIndex ? query : "\(line.path[0]) \(query)"
+        family == workbench.current.familyIndex ? query : "\(line.path[0]) \(query)"
       if isDraft { data.focus = nil } else { data.awaitsResult = true }
       return isDraft ? .draft(command) : .run(command, isSilent: false)
     case .items where workbench.isBusy(family: line.path[0]):
@@ -160,7 +160,7 @@ extension Screen {
           focus.notice = "\(line.entry.name) is empty."
           return .handled
         }
-        let scope: String = workbench.isReplicated(family) ? " on one node" : ""
+        let scope: String = workbench.engines.isReplicated(family) ? " on one node" : ""
         data.grid = ResultGrid(try ResultTable(items: list), subject: line.entry.name + scope)
         (data.focus, data.isCurrent) = (.result, false)
       } catch { focus.notice = error.message }
@@ -188,7 +188,7 @@ extension Console {
   /// Shows the catalog and the rows of the table that the last `\import` has filled.
   package func showImportedData() {
     guard let screen, let name = importedTarget.take(), (try? browseData()) != nil else { return }
-    let family = screen.data.tree.roots.first { $0.name == workbench.currentFamily?.name }
+    let family = screen.data.tree.roots.first { $0.name == workbench.current.family?.name }
     guard
       let entry = family?.children.filter({ name.contains($0.name) }).max(by: {
         $0.name.count < $1.name.count

@@ -121,7 +121,7 @@ extension Screen {
   /// - Returns: false if the key should move the cluster itself.
   private func browseEarlierPictures() -> Bool {
     guard frame.mode == .panes, playing.script == nil,
-      let host = try? console.workbench.clusterHost(),
+      let host = try? console.workbench.clusters.host(),
       host.replayNanoseconds > Self.quickReplayNanoseconds || host.journal.endsAfterRestartImage,
       let playback = playing.pictures.playback(of: console.workbench)
     else { return false }
@@ -166,7 +166,7 @@ extension Screen {
     guard canType(command) else { return .handled }
     let workbench = console.workbench
     if index < slots.count, slots[index].side == nil, let family = slots[index].view?.familyIndex,
-      family != workbench.currentFamilyIndex,
+      family != workbench.current.familyIndex,
       !command.hasPrefix(workbench.familyNames[family] + "/")
     {
       command = "\(workbench.families[family].name) \(command)"

@@ -56,7 +56,8 @@ extension Screen {
   func views(of panes: LessonPanes) -> [Watch.View] {
     panes.names.map { name in
       (try? console.view(named: name, families: panes.families))
-        ?? Watch.View(familyIndex: console.workbench.currentFamilyIndex, topic: name, arguments: [])
+        ?? Watch.View(
+          familyIndex: console.workbench.current.familyIndex, topic: name, arguments: [])
     }
   }
 
@@ -90,12 +91,12 @@ extension Screen {
   package func playLastStatement() -> Bool {
     let (player, workbench) = (console.player, console.workbench)
     let shown = views.lazy.compactMap {
-      try? workbench.viewModel(of: $0.topic, arguments: $0.arguments, family: $0.familyIndex)
+      try? workbench.views.viewModel(of: $0.topic, arguments: $0.arguments, family: $0.familyIndex)
         .playback
     }
     let playback =
       player.playback?.playback ?? shown.first
-      ?? Playback("cluster", frames: (try? workbench.framesOfLastStep()) ?? [])
+      ?? Playback("cluster", frames: (try? workbench.events.framesOfLastStep()) ?? [])
     guard playback.frames.count > 1 else { return false }
     player.load(playback)
     let milliseconds = playback.frames.reduce(0) {
@@ -131,19 +132,19 @@ extension Console {
     let words = text.split(separator: " ").map(String.init)
     let name = words.first ?? ""
     let known = ([name] + families.map { "\($0).\(name)" }).first {
-      (try? workbench.findTopic($0)) != nil
+      (try? workbench.views.findTopic($0)) != nil
     }
-    let found = try workbench.findTopic(known ?? name)
+    let found = try workbench.views.findTopic(known ?? name)
     return Watch.View(
       familyIndex: found.familyIndex, topic: found.topic.name,
-      arguments: try workbench.arguments(Array(words.dropFirst()), of: found))
+      arguments: try workbench.views.arguments(Array(words.dropFirst()), of: found))
   }
 
   /// Why a lesson's pane cannot be drawn now; nil if it can.
   package func problem(withPane text: String, families: [String]) -> String? {
     do throws(EngineError) {
       let view = try view(named: text, families: families)
-      _ = try workbench.viewModel(
+      _ = try workbench.views.viewModel(
         of: view.topic, arguments: view.arguments, family: view.familyIndex)
       return nil
     } catch { return error.message }

@@ -27,13 +27,15 @@ extension Screen {
     for player in players { player.hadLoad = hasLoad }
     defer { resumeLoad() }
     guard hadLoad || hasLoad, console.player.playback == nil else { return }
-    let hasFuture = players.contains { !$0.workbench.futureSteps(countMax: 1).steps.isEmpty }
+    let hasFuture = players.contains {
+      !$0.workbench.timeline.futureSteps(countMax: 1).steps.isEmpty
+    }
     if !hasLoad || hasFuture && playing.pacer != nil {
       for player in players { player.pause() }
     } else if !hadLoad, !hasFuture, playing.script == nil {
       // A served cluster follows the real clock by itself.
       for player in players
-      where player.workbench.clusterTime.map({ $0.frameDuration != nil }) ?? true {
+      where player.workbench.clusters.time.map({ $0.frameDuration != nil }) ?? true {
         try? player.start(hasPrompt: true)
       }
     }
@@ -59,7 +61,9 @@ extension Screen {
     var pace = playing.pacer ?? LoadPacer(at: stopwatch.monotonicNanoseconds)
     let speed = players.first?.speed ?? 1
     let milliseconds = pace.nextSlice(at: stopwatch.monotonicNanoseconds, speed: speed)
-    let running = players.filter { $0.isPlaying && ($0.hasLoad || $0.workbench.clusterTime != nil) }
+    let running = players.filter {
+      $0.isPlaying && ($0.hasLoad || $0.workbench.clusters.time != nil)
+    }
     for player in running { player.holdClock() }
     for player in running where milliseconds > 0 {
       player.advance(by: milliseconds * Ticks.millisecond, stopsAtEvent: false)
@@ -109,7 +113,7 @@ extension Screen {
     } else if index < frame.layout.boxes.count, let last = frame.layout.boxes[index] {
       box = last
     }
-    return (slots[index].side?.workbench ?? console.workbench).loadView()?
+    return (slots[index].side?.workbench ?? console.workbench).loads.viewModel()?
       .fitting(
         columns: box.inner.columns, rows: box.inner.rows,
         gauges: leadsWithLoad ? playing.history.rows : []
@@ -129,7 +133,8 @@ extension Screen {
 
   /// The gauges follow a view's default object, so a pane with arguments has no history.
   private func gaugedName(of slot: Slot) -> String {
-    Workbench.shortName(slot.view?.name ?? "", family: console.workbench.currentFamily?.name ?? "")
+    ViewCatalog.shortName(
+      slot.view?.name ?? "", family: console.workbench.current.family?.name ?? "")
   }
 
   /// Puts the load on top, and one other pane under it if there is room.
@@ -141,7 +146,7 @@ extension Screen {
     let name = gaugedName(of: slots[other])
     let least = name == "cluster" ? Self.companionRowsMin.picture : Self.companionRowsMin.other
     // One node has no latencies and no failovers to draw.
-    let isReplicated = console.workbench.isReplicated(console.workbench.currentFamilyIndex)
+    let isReplicated = console.workbench.engines.isReplicated(console.workbench.current.familyIndex)
     let rows = Self.loadRows - (isReplicated ? 0 : 2) + playing.history.rows.count
     if other > 0, room.rows >= rows + least {
       let (upper, lower) = room.split(rows: rows)

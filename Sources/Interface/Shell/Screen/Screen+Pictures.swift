@@ -36,7 +36,7 @@ extension Screen {
     let prompt = label.map { $0 + "> " } ?? console.prompt
     // A picture is made to be shared.
     let shown =
-      assistant.isSensitive(typed) || console.workbench.hasPassword(in: typed)
+      assistant.isSensitive(typed) || console.workbench.passwords.isIn(typed)
       ? palette.painted(PasswordText.placeholder, as: .dim)
       : Self.colored(typed, from: prefix.utf8.count, assistant, palette)
     let lines = shown.split(separator: "\n", omittingEmptySubsequences: false)
@@ -52,7 +52,7 @@ extension Screen {
   /// prompt still needs the message.
   func hidingPassword(in error: EngineError, of statement: String) -> EngineError? {
     guard isPicture || isOpen && lessonLines == nil,
-      transcript.hidesTypedLine || console.workbench.hasPassword(in: statement)
+      transcript.hidesTypedLine || console.workbench.passwords.isIn(statement)
     else { return nil }
     var shown = isPicture ? error.hidingStatement : error
     shown.span = nil
@@ -114,7 +114,7 @@ extension Screen {
     let workbench = console.workbench
     var views = console.watch.views
     if views.isEmpty {
-      views = Watch.defaultViews(of: workbench.currentFamilyIndex, .family, in: workbench)
+      views = Watch.defaultViews(of: workbench.current.familyIndex, .family, in: workbench)
     }
     let panes = views.map { Pane($0.figure(in: workbench), title: $0.topic) }
     let room = Area(rows: 24, columns: 100)

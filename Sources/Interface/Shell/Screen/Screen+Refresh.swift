@@ -32,7 +32,7 @@ extension Screen {
     refreshVerdict()
     if !showsBusyFamily { refreshSlots() }
     // While one write is watched, a periodic sync must wait for the cluster's paused time.
-    if slots.contains(where: \.isCombined), console.workbench.isInMemory {
+    if slots.contains(where: \.isCombined), console.workbench.store.isInMemory {
       console.player.holdClock()
     }
     if console.comparison == nil, lessonPanes == nil, !followsClients, !isPicture {
@@ -78,7 +78,7 @@ extension Screen {
         var slot = slot(view.name, view)
         if !old.contains(where: { $0.name == view.name }) {
           slot.isCombined =
-            (try? console.workbench.findTopic(view.topic))?.topic.parts.isEmpty == false
+            (try? console.workbench.views.findTopic(view.topic))?.topic.parts.isEmpty == false
         }
         return slot
       }
@@ -109,7 +109,7 @@ extension Screen {
 
   /// Whether the current family is on a real server, which has no steps to go back to.
   var showsServer: Bool {
-    console.workbench.chosenServer(of: console.workbench.currentFamilyIndex) != nil
+    console.workbench.servers.chosen(of: console.workbench.current.familyIndex) != nil
   }
 
   /// Reads the panes of real servers, which is safe while a statement waits for one.
@@ -117,7 +117,7 @@ extension Screen {
     let workbench = console.workbench
     guard isOpen, frame.mode != .comparison, console.player.playback == nil else { return }
     for (index, slot) in slots.enumerated() {
-      guard let view = slot.view, workbench.chosenServer(of: view.familyIndex) != nil,
+      guard let view = slot.view, workbench.servers.chosen(of: view.familyIndex) != nil,
         view.shared == nil || view.shared == .load, !isHiddenViewOfServer(view, index)
       else { continue }
       var figure = loadFigure(inPane: index) ?? view.figure(in: workbench, mayWait: false)
@@ -128,20 +128,20 @@ extension Screen {
 
   /// A real server is asked only for the panes that can be seen.
   private func isHiddenViewOfServer(_ view: Watch.View, _ index: Int) -> Bool {
-    console.workbench.chosenServer(of: view.familyIndex) != nil && view.shared == nil
+    console.workbench.servers.chosen(of: view.familyIndex) != nil && view.shared == nil
       && frame.layout.boxes.indices.contains(index) && frame.layout.boxes[index] == nil
   }
 
   /// Whether a pane's engine has a paused statement. The panes then keep their last picture.
   var showsBusyFamily: Bool {
-    guard console.workbench.hasPausedStatements, console.player.playback == nil,
+    guard console.workbench.engines.hasPausedStatements, console.player.playback == nil,
       console.comparison == nil
     else { return false }
     guard console.watch.views.isEmpty else {
       return console.watch.views.contains { $0.shared != .requests && isBusy($0.familyIndex) }
     }
-    let index = sessions?.familyIndex ?? console.workbench.currentFamilyIndex
-    return isBusy(index) && (!showsRequests || console.workbench.isReplicated(index))
+    let index = sessions?.familyIndex ?? console.workbench.current.familyIndex
+    return isBusy(index) && (!showsRequests || console.workbench.engines.isReplicated(index))
   }
 
   private func isBusy(_ familyIndex: Int?) -> Bool {
@@ -160,14 +160,14 @@ extension Screen {
     if let lessonPanes, sessions == nil { return views(of: lessonPanes) }
     if showsRequests { return servingViews }
     return Watch.defaultViews(
-      of: sessions?.familyIndex ?? workbench.currentFamilyIndex,
+      of: sessions?.familyIndex ?? workbench.current.familyIndex,
       sessions == nil ? .family : .sessions, in: workbench)
   }
 
   private func view(ofSide workbench: Workbench) -> Watch.View? {
-    let index = workbench.currentFamilyIndex
+    let index = workbench.current.familyIndex
     let kind: Watch.Defaults =
-      workbench.isReplicated(index) || workbench.hasLoad ? .family : .sessions
+      workbench.engines.isReplicated(index) || workbench.loads.hasLoad ? .family : .sessions
     return console.watch.views.last ?? Watch.defaultViews(of: index, kind, in: workbench).first
   }
 
@@ -176,7 +176,8 @@ extension Screen {
     let workbench = console.workbench
     let counts = workbench.families.indices.map { index -> Int? in
       if isBusy(index) { return index < changeCounts.count ? changeCounts[index] : nil }
-      return workbench.isOpen(index) ? (try? workbench.localHost(index))?.engine.changeCount : nil
+      return workbench.engines.isOpen(index)
+        ? (try? workbench.engines.localHost(index))?.engine.changeCount : nil
     }
     defer { changeCounts = counts }
     guard !startsStep, counts.count == changeCounts.count else { return }
@@ -186,22 +187,22 @@ extension Screen {
   private var currentHeading: FigureText {
     let workbench = console.workbench
     guard !workbench.families.isEmpty else { return "" }
-    let index = workbench.currentFamilyIndex
+    let index = workbench.current.familyIndex
     var parts = [FigureText(workbench.families[index].name, .accent)]
-    let fork = workbench.forks(of: index).current
+    let fork = workbench.engines.forks(of: index).current
     if let comparison = console.comparison {
       parts.append(FigureText(comparison.sides.map(\.setting).joined(separator: " vs ")))
-    } else if let server = workbench.chosenServer(of: index) {
+    } else if let server = workbench.servers.chosen(of: index) {
       parts.append("server \(server.engine.connection.endpoint)")
     } else if fork.hasPrefix("@") {
       parts.append(FigureText(String(fork.dropFirst())))
-      let count = workbench.nodeNames(of: index).count
+      let count = workbench.engines.nodeNames(of: index).count
       if count > 0 { parts.append(FigureText(counted(count, "node"))) }
     } else {
-      parts.append(FigureText(workbench.folderPath ?? "in memory"))
+      parts.append(FigureText(workbench.store.folderPath ?? "in memory"))
       if fork != Workbench.mainFork { parts.append("fork \(fork)") }
     }
-    if followsClients { parts.append(FigureText(counted(workbench.clients.count, "client"))) }
+    if followsClients { parts.append(FigureText(counted(workbench.hub.clients.count, "client"))) }
     if showsBusyFamily { parts.append(FigureText("panes wait for a statement", .warning)) }
     return FigureText(joining: parts, separator: " · ")
   }
@@ -210,7 +211,7 @@ extension Screen {
     var milliseconds = console.player.playback == nil ? console.player.clusterTimeMilliseconds : nil
     let hasEvents = milliseconds != nil || console.player.playback != nil
     if !hasEvents, console.player.hasLoad {
-      milliseconds = console.workbench.loadTime.map { Int64($0 / Ticks.millisecond) }
+      milliseconds = console.workbench.loads.time.map { Int64($0 / Ticks.millisecond) }
     }
     guard milliseconds != nil || console.player.playback != nil else { return .init() }
     let decimals = isPlayingLoad ? 1 : 3
@@ -231,13 +232,13 @@ extension Screen {
     let workbench = console.workbench
     return names.map { name in
       let label = workbench.families[familyIndex].name + HostedSession.suffix(of: name)
-      let session = (try? workbench.activeHost(familyIndex))?.existingSession(named: name)
+      let session = (try? workbench.engines.activeHost(familyIndex))?.existingSession(named: name)
       let isWaiting = session?.isWaiting ?? false
       return ScreenTranscript.SessionColumn(
         name: name, label: label,
         prompt:
           "\(label)\(session?.session.promptSupport?.promptMark ?? "")\(isWaiting ? "…" : "")>",
-        isCurrent: label == workbench.currentLabel, isWaiting: isWaiting)
+        isCurrent: label == workbench.current.label, isWaiting: isWaiting)
     }
   }
 }

@@ -5,16 +5,17 @@ import Workbench
 /// The pane of the request monitor, which needs the full width and changes without statements.
 extension Screen {
   var showsRequests: Bool {
-    guard currentMode == .panes, console.workbench.monitorsRequests else { return false }
+    guard currentMode == .panes, console.workbench.hub.monitorsRequests else { return false }
     return console.watch.views.isEmpty || console.watch.views.contains { $0.shared == .requests }
   }
 
   /// The default panes of `loupe serve`: the requests, and the current family's cluster, if any.
   var servingViews: [Watch.View] {
-    let (workbench, index) = (console.workbench, console.workbench.currentFamilyIndex)
+    let (workbench, index) = (console.workbench, console.workbench.current.familyIndex)
     let topic = WorkbenchView.requests.rawValue
     let others =
-      workbench.isReplicated(index) ? Watch.defaultViews(of: index, .family, in: workbench) : []
+      workbench.engines.isReplicated(index)
+      ? Watch.defaultViews(of: index, .family, in: workbench) : []
     return [Watch.View(familyIndex: index, topic: topic, arguments: [])] + others.prefix(1)
   }
 
@@ -24,8 +25,8 @@ extension Screen {
 
   /// The real time until rates and ages must be drawn again; nil if none are changing.
   public var millisecondsToRefresh: Int? {
-    if isOpen, console.workbench.servers.contains(where: \.isChosen) { return 250 }
-    return isOpen && showsRequests && console.workbench.hasRecentRequests ? 500 : nil
+    if isOpen, console.workbench.servers.connected.contains(where: \.isChosen) { return 250 }
+    return isOpen && showsRequests && console.workbench.hub.hasRecentRequests ? 500 : nil
   }
 
   func width(ofPane index: Int) -> Int {
@@ -36,7 +37,7 @@ extension Screen {
   /// Reads the requests, even while the other panes wait for a statement.
   public func refreshRequests() {
     guard let index = slots.firstIndex(where: { $0.view?.shared == .requests }) else { return }
-    if transcript.showsGreeting, console.workbench.hasMonitoredRequests {
+    if transcript.showsGreeting, console.workbench.hub.hasMonitoredRequests {
       // An application has found the server, so its addresses give up their room.
       scrollback.beginEntry()
       transcript.showsGreeting = false

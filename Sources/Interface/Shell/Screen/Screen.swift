@@ -184,10 +184,10 @@ public final class Screen {
     console.printer.output.flush()
     let typed = text.trimmed
     // A lesson's passwords are examples. A picture's lines arrive hidden, with their own prompt.
-    transcript.hidesTypedLine = lessonLines == nil && console.workbench.hasPassword(in: typed)
+    transcript.hidesTypedLine = lessonLines == nil && console.workbench.passwords.isIn(typed)
     let shown =
       transcript.hidesTypedLine && !isPicture ? [console.prompt + PasswordText.placeholder] : lines
-    transcript.begin(typed, shownAs: shown, in: console.workbench.currentLabel)
+    transcript.begin(typed, shownAs: shown, in: console.workbench.current.label)
     let name = typed.hasPrefix("\\") ? typed.dropFirst().prefix { !$0.isWhitespace } : ""
     let command = MetaCommand.named(String(name))?.name ?? ""
     transcript.runsClusterCommand =
@@ -245,7 +245,8 @@ public final class Screen {
     let workbench = console.workbench
     let showsNodes =
       showsNodeStates
-      || console.watch.views.isEmpty && workbench.isReplicated(workbench.currentFamilyIndex)
+      || console.watch.views.isEmpty
+        && workbench.engines.isReplicated(workbench.current.familyIndex)
     if name == "nodes", currentMode != .data, transcript.runsClusterCommand, showsNodes, showsPanes,
       !needsFigure
     {
@@ -265,7 +266,7 @@ public final class Screen {
 
   /// The pane with the picture of the current family's cluster.
   var clusterPane: Pane? {
-    let topic = "\(console.workbench.currentFamily?.name ?? "").cluster"
+    let topic = "\(console.workbench.current.family?.name ?? "").cluster"
     return slots.first { $0.side == nil && $0.view?.topic == topic }?.pane
   }
 

@@ -78,7 +78,7 @@ public final class ScriptAnimation {
   /// Only the cluster's pane can be updated in the middle of a statement.
   private func watchCluster() {
     let workbench = screen.console.workbench
-    guard !isFull, let engine = workbench.currentEngine as? ClusterEngine,
+    guard !isFull, let engine = workbench.engines.currentEngine as? ClusterEngine,
       let pane = screen.clusterPane
     else { return }
     camera = ClusterCamera(engine)

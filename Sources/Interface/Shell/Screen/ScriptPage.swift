@@ -87,8 +87,8 @@ public final class ScriptPage {
     guard !isFull, motionCount < Self.motionCountMax.page else { return }
     films = screen.slots.compactMap { slot in
       let workbench = slot.side?.workbench ?? console.workbench
-      guard slot.view?.topic == "\(workbench.currentFamily?.name ?? "").cluster",
-        let engine = workbench.currentEngine as? ClusterEngine
+      guard slot.view?.topic == "\(workbench.current.family?.name ?? "").cluster",
+        let engine = workbench.engines.currentEngine as? ClusterEngine
       else { return nil }
       return Film(slot, engine)
     }

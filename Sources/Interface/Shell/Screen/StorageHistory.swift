@@ -17,9 +17,9 @@ struct StorageHistory {
 
   /// - Parameter isChanged: whether a typed statement may have changed the current values.
   mutating func record(_ workbench: Workbench, isChanged: Bool) {
-    guard let time = workbench.loadTime else { return self = StorageHistory() }
-    let (family, now) = (workbench.currentFamilyIndex, time / Self.interval)
-    let subject = "\(family) \(workbench.forks(of: family).current)"
+    guard let time = workbench.loads.time else { return self = StorageHistory() }
+    let (family, now) = (workbench.current.familyIndex, time / Self.interval)
+    let subject = "\(family) \(workbench.engines.forks(of: family).current)"
     guard isChanged || now != lastInterval || subject != self.subject else { return }
     if subject != self.subject { series = [] }
     let distance = min(now - lastInterval, Self.valueCountMax)
@@ -31,7 +31,7 @@ struct StorageHistory {
       let values = Array(kept) + Array(repeating: filler, count: max(0, distance - 1)) + [nil]
       series[index].values = values.suffix(Self.valueCountMax)
     }
-    for (gauge, value) in workbench.readGauges() {
+    for (gauge, value) in workbench.loads.readGauges() {
       if let index = series.firstIndex(where: { $0.gauge.label == gauge.label }) {
         series[index].values = series[index].values.dropLast() + [value]
       } else {

@@ -19,9 +19,9 @@ struct ScriptFamily {
   /// - Returns: the family to switch to; nil to stay.
   func index(for path: String, head: () -> ArraySlice<UInt8>) -> Int? {
     let path = Codec.uncompressedName(path)
-    guard let current = workbench.currentFamily,
-      let index = workbench.families.index(forScript: path), index != workbench.currentFamilyIndex,
-      workbench.chosenServer(of: workbench.currentFamilyIndex) == nil,
+    guard let current = workbench.current.family,
+      let index = workbench.families.index(forScript: path), index != workbench.current.familyIndex,
+      workbench.servers.chosen(of: workbench.current.familyIndex) == nil,
       !current.names.sharedFileExtensions.contains(Family.fileExtension(of: path))
     else { return nil }
     return selectsOwnFamilies(head(), current: current, implied: workbench.families[index])

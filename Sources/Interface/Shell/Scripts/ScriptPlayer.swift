@@ -48,7 +48,7 @@ final class ScriptPlayer {
   init(_ source: any InputSource, named path: String, in console: Console) throws(EngineError) {
     let (workbench, bytes) = (console.workbench, try Self.read(source, named: path))
     (self.path, self.console) = (path, console)
-    address = (workbench.currentFamilyIndex, workbench.currentSessionName)
+    address = (workbench.current.familyIndex, workbench.current.sessionName)
     if console.script.picksFamilyByExtension,
       let implied = ScriptFamily(workbench).index(for: path, head: { bytes[...] })
     {
@@ -86,7 +86,7 @@ final class ScriptPlayer {
       let bytes = Array(text.utf8.prefix(200))
       return workbench.route(bytes.span, in: bytes.indices) != nil
     }
-    guard label == workbench.currentLabel else {
+    guard label == workbench.current.label else {
       return text.isEmpty || hasRoute(text) ? text : "\(label) \(text)"
     }
     guard text.hasPrefix(label + " ") else { return text }
@@ -94,15 +94,17 @@ final class ScriptPlayer {
     return hasRoute(body) ? text : body
   }
 
-  private var timeline: Workbench {
+  private var timedWorkbench: Workbench {
     console.comparison?.sides.first?.console.workbench ?? console.workbench
   }
 
-  private var forks: [String] { timeline.families.indices.map { timeline.forks(of: $0).current } }
+  private var forks: [String] {
+    timedWorkbench.families.indices.map { timedWorkbench.engines.forks(of: $0).current }
+  }
 
   private var state: State {
     State(
-      address: (console.workbench.currentFamilyIndex, console.workbench.currentSessionName),
+      address: (console.workbench.current.familyIndex, console.workbench.current.sessionName),
       variables: console.script.variables)
   }
 
@@ -116,7 +118,7 @@ final class ScriptPlayer {
   private func history(after start: UInt64) -> (stepCount: Int, previousChange: UInt64?) {
     var countMax = 16
     while true {
-      let past = timeline.pastSteps(countMax: countMax)
+      let past = timedWorkbench.timeline.pastSteps(countMax: countMax)
       let change = past.steps.first { $0.number <= start && !$0.isIdle }
       if change != nil || past.omittedCount == 0 {
         return (past.steps.count { $0.number > start }, change?.number)
@@ -131,10 +133,10 @@ final class ScriptPlayer {
   /// - Parameter work: runs ``nextText``.
   func advance(transcript: Scrollback.Mark, _ work: () -> Void) {
     console.switchTo(family: address.family, session: address.session)
-    let (timeline, line) = (timeline, lines[position])
-    let start = timeline.steps.last
+    let (timedWorkbench, line) = (timedWorkbench, lines[position])
+    let start = timedWorkbench.steps.last
     var run = Run(
-      before: state, after: state, timeline: timeline, forks: forks, start: start,
+      before: state, after: state, timeline: timedWorkbench, forks: forks, start: start,
       previousChange: history(after: start).previousChange, transcript: transcript)
     // The line comes from a file, so it has the rights and the directory of a script.
     let conditionDepth = console.script.enter(path)
@@ -142,7 +144,8 @@ final class ScriptPlayer {
     console.script.leave(closingConditionsTo: conditionDepth)
     guard console.screen?.playing.script?.player === self else { return }
     run.after = state
-    run.step = timeline.pastSteps(countMax: 1).steps.first { $0.number > start }?.number
+    run.step =
+      timedWorkbench.timeline.pastSteps(countMax: 1).steps.first { $0.number > start }?.number
     runs[position...] = [run]
     // A command such as `\connect` has switched to a family with another syntax.
     if case let family = run.after.address.family, family != line.family,
@@ -159,15 +162,15 @@ final class ScriptPlayer {
   func backCommand() throws(EngineError) -> String {
     guard position > 0 else { throw .usage("This is the first line.") }
     let (run, workbench) = (runs[position - 1], console.workbench)
-    guard workbench.families.indices.allSatisfy({ workbench.chosenServer(of: $0) == nil }) else {
+    guard workbench.families.indices.allSatisfy({ workbench.servers.chosen(of: $0) == nil }) else {
       throw .usage("Cannot go back while connected to a real server.")
     }
     if run.timeline === workbench, console.comparison != nil { return "\\compare off" }
-    if run.timeline === timeline {
+    if run.timeline === timedWorkbench {
       let (count, change) = history(after: run.start)
       if change == run.previousChange {
         if count > 0 { return "\\back \(count)" }
-        let hasGap = timeline.openHosts.contains {
+        let hasGap = timedWorkbench.engines.openHosts.contains {
           $0.journal.unavailableReason != nil || $0.journal.lastUnreachableStep > run.start
         }
         if !hasGap, forks == run.forks { return "" }
@@ -197,9 +200,9 @@ final class ScriptPlayer {
     guard after != before else { return }
     let undone = after.subtracting(before)
     let redone = before.intersection(
-      timeline.pastSteps(countMax: Self.stepCountMax).steps.map(\.number))
+      timedWorkbench.timeline.pastSteps(countMax: Self.stepCountMax).steps.map(\.number))
     func has(_ run: Run, in steps: Set<UInt64>) -> Bool {
-      run.timeline === timeline && run.step.map(steps.contains) == true
+      run.timeline === timedWorkbench && run.step.map(steps.contains) == true
     }
     if let index = runs[..<position].firstIndex(where: { has($0, in: undone) }) {
       move(to: index, runs[index].before)
@@ -209,6 +212,6 @@ final class ScriptPlayer {
   }
 
   private var futureSteps: [UInt64] {
-    timeline.futureSteps(countMax: Self.stepCountMax).steps.map(\.number)
+    timedWorkbench.timeline.futureSteps(countMax: Self.stepCountMax).steps.map(\.number)
   }
 }

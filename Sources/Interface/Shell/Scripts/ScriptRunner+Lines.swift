@@ -74,7 +74,7 @@ extension ScriptRunner {
     guard !expectsFailure, let mark = FailureMark(startOf: reader.buffer[offset..<lineEnd]),
       case let body = offset + mark.text.utf8.count, body < lineEnd
     else { return nil }
-    guard console.workbench.currentFamily?.shellSupport.runsExpressions == true,
+    guard console.workbench.current.family?.shellSupport.runsExpressions == true,
       reader.buffer[body] != UInt8(ascii: "\\")
     else { return mark }
     // `! stream && f()` is an expression, but a family's name before another word is not.

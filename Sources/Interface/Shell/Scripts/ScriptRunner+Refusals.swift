@@ -8,7 +8,7 @@ extension ScriptRunner {
   private var isTyped: Bool { name == nil && console.printer.presentation.hasPrompt }
 
   /// A real server has no `\undo`, so a failure ends a pasted entry there.
-  var stopsForServer: Bool { isTyped && !console.workbench.servers.isEmpty }
+  var stopsForServer: Bool { isTyped && !console.workbench.servers.connected.isEmpty }
 
   /// - Returns: whether the script continues.
   mutating func recordFailure(_ failure: ExitStatus, ofCommand line: String) -> Bool {
@@ -22,7 +22,7 @@ extension ScriptRunner {
     }
     // An unknown command may be a misspelling of any other.
     guard continues, case .redirected = MetaCommand.named(by: line)?.laterLines ?? .redirected,
-      !console.workbench.servers.isEmpty
+      !console.workbench.servers.connected.isEmpty
     else { return continues }
     // The status also stops the scripts around this one.
     console.printer.warn(["the script stops, because its later lines could reach the wrong data"])
@@ -74,7 +74,7 @@ extension ScriptRunner {
     if isTyped, block.isMisspelled { return false }
     // A comparison on the built-in engines is let go, because its error usually asks for other
     // commands first.
-    return block.name == "race" || !console.workbench.servers.isEmpty
+    return block.name == "race" || !console.workbench.servers.connected.isEmpty
       || !isTyped && console.script.keepsGoing
   }
 }

@@ -99,7 +99,7 @@ public struct ScriptRunner {
     if byte == UInt8(ascii: "\\") { return runCommand(first..<lineEnd) }
     guard console.script.conditions.isActive, console.script.refusedBlock == nil else {
       console.script.refusedBlock?.skippedCount += 1
-      skipToCommand(before: lineEnd, in: console.workbench.currentFamily)
+      skipToCommand(before: lineEnd, in: console.workbench.current.family)
       return true
     }
     if pending != nil { return resumePending(to: lineEnd) }
@@ -172,7 +172,7 @@ public struct ScriptRunner {
     guard let (text, session) = pending, !skipsStatement, name == nil,
       console.script.typedEntry != nil, let keepDraft = console.hooks.keepDraft
     else { return false }
-    let prefix = session.label == console.workbench.currentLabel ? "" : session.label + " "
+    let prefix = session.label == console.workbench.current.label ? "" : session.label + " "
     keepDraft(prefix + String(decoding: text, as: UTF8.self) + (text.last == 0x0A ? "" : "\n"))
     return true
   }
@@ -287,9 +287,9 @@ public struct ScriptRunner {
   private func sessionName(of route: RoutingTable.Route) throws(EngineError) -> String {
     guard let node = route.node else { return route.session.map(text) ?? Workbench.mainSession }
     let workbench = console.workbench
-    try workbench.openSavedCluster(route.familyIndex)
-    guard workbench.isReplicated(route.familyIndex) || runsElsewhere else {
-      try workbench.expectLocalEngine(route.familyIndex, for: "a node's name")
+    try workbench.engines.openSavedCluster(route.familyIndex)
+    guard workbench.engines.isReplicated(route.familyIndex) || runsElsewhere else {
+      try workbench.servers.expectLocalEngine(route.familyIndex, for: "a node's name")
       throw .noCluster(workbench.familyNames[route.familyIndex])
     }
     return (route.session.map(text) ?? "") + "@" + text(node)
@@ -306,17 +306,17 @@ public struct ScriptRunner {
       return runCommand(route.bodyStart..<lineEnd)
     }
     if let node = route.node {
-      try workbench.expectNode(text(node), of: route.familyIndex)
+      try workbench.views.expectNode(text(node), of: route.familyIndex)
     } else if route.session != nil {
       _ = try workbench.hostedSession(family: route.familyIndex, session: session)
     }
-    let origin = (family: workbench.currentFamilyIndex, session: workbench.currentSessionName)
-    workbench.switchTo(family: route.familyIndex, session: session)
-    let label = workbench.currentLabel
+    let origin = (family: workbench.current.familyIndex, session: workbench.current.sessionName)
+    workbench.current.switchTo(family: route.familyIndex, session: session)
+    let label = workbench.current.label
     // If the command switched to another session, do not switch back.
     defer {
-      if workbench.currentLabel == label {
-        workbench.returnTo(family: origin.family, session: origin.session)
+      if workbench.current.label == label {
+        workbench.engines.returnTo(family: origin.family, session: origin.session)
       }
     }
     return runCommand(route.bodyStart..<lineEnd)
@@ -401,7 +401,7 @@ public struct ScriptRunner {
     let workbench = console.workbench
     do throws(EngineError) {
       hostedSession = try workbench.hostedSession(
-        family: try workbench.familyIndex(named: hostedSession.host.family.name),
+        family: try workbench.families.requireIndex(named: hostedSession.host.family.name),
         session: hostedSession.name)
       return true
     } catch {

@@ -54,21 +54,21 @@ extension MetaCommand {
     ) { (call) throws(EngineError) in
       let (workbench, word) = (call.workbench, call.arguments.first ?? "")
       if let address = serverAddress(in: call) {
-        let connection = try workbench.connect(to: address)
+        let connection = try workbench.servers.connect(to: address)
         return .message(
-          "\(workbench.currentFamily?.name ?? "") is connected to \(connection.summary)")
+          "\(workbench.current.family?.name ?? "") is connected to \(connection.summary)")
       }
       // Without a server connection, `here` and `there` are ordinary database names.
       if ["here", "there"].contains(call.rest),
-        workbench.server(of: try call.family(at: .max)) != nil
+        workbench.servers.server(of: try call.family(at: .max)) != nil
       {
-        if word == "here", workbench.serverLoad?.isRunning == true {
+        if word == "here", workbench.loads.serverLoad?.isRunning == true {
           workbench.notices.append(Notice("the load on the server goes on until \\load off"))
         }
-        try workbench.choose(server: word == "there")
+        try workbench.servers.choose(server: word == "there")
         return try connectionInfo(workbench)
       }
-      if workbench.currentFamily?.shellSupport.connectsToDatabases != true {
+      if workbench.current.family?.shellSupport.connectsToDatabases != true {
         throw call.usageError()
       }
       let words = call.arguments.compactMap(databaseWord)
@@ -80,10 +80,10 @@ extension MetaCommand {
       summary: "disconnect from a real server and return to the built-in engine"
     ) { (call) throws(EngineError) in
       let family = try call.family()
-      guard let server = call.workbench.server(of: family) else {
+      guard let server = call.workbench.servers.server(of: family) else {
         throw .notConnected(call.workbench.families[family].name)
       }
-      call.workbench.disconnect(family)
+      call.workbench.servers.disconnect(family)
       return .message("disconnected from \(server.engine.connection.endpoint)")
     },
     MetaCommand(
@@ -96,7 +96,7 @@ extension MetaCommand {
 
   private static func connectionInfo(_ workbench: Workbench) throws(EngineError) -> Outcome {
     let label = try workbench.currentSession().label
-    let server = workbench.chosenServer(of: workbench.currentFamilyIndex)
+    let server = workbench.servers.chosen(of: workbench.current.familyIndex)
     let location = server.map { "with \($0.engine.connection.summary)" } ?? "in this process"
     let login = workbench.loginSummary.map { "\nIt uses \($0)." } ?? ""
     return .message("This is session \(label), \(location).\(login)")

@@ -72,12 +72,12 @@ struct ServerComparison: ViewModel {
   /// Runs a file on both sides. Its changes persist on both.
   init(playing path: String, at console: Console) throws(EngineError) {
     let workbench = console.workbench
-    let (family, session) = (workbench.currentFamilyIndex, workbench.currentSessionName)
-    guard let connected = workbench.server(of: family) else {
-      throw .notConnected(workbench.currentFamily?.name ?? "")
+    let (family, session) = (workbench.current.familyIndex, workbench.current.sessionName)
+    guard let connected = workbench.servers.server(of: family) else {
+      throw .notConnected(workbench.current.family?.name ?? "")
     }
     func play(atServer: Bool) throws(EngineError) -> [ComparedRun.Step] {
-      try workbench.choose(server: atServer)
+      try workbench.servers.choose(server: atServer)
       let run = ComparedRun(family: workbench.families[family].name, runsOthers: !atServer)
       let player = Console(
         workbench: workbench, presentation: Presentation(), output: run.output,
@@ -87,8 +87,8 @@ struct ServerComparison: ViewModel {
       player.script.picksFamilyByExtension = false
       player.sittingLog = console.sittingLog
       defer {
-        workbench.switchTo(family: family, session: session)
-        try? workbench.choose(server: connected.isChosen)
+        workbench.current.switchTo(family: family, session: session)
+        try? workbench.servers.choose(server: connected.isChosen)
       }
       _ = try player.play(path)
       if workbench.interrupt.isSet { throw .interrupted() }
@@ -113,7 +113,7 @@ struct ServerComparison: ViewModel {
       if sides[0].sorted() != sides[1].sorted() {
         differences.append(
           Difference(
-            line: step.line, statement: console.workbench.hidingPassword(step.statement),
+            line: step.line, statement: console.workbench.passwords.hiding(step.statement),
             here: sides[0], there: sides[1]))
       } else if sides[0] != sides[1] {
         reorderedCount += 1

@@ -33,19 +33,19 @@ extension Console {
 
   /// The session that a line without a prefix goes to.
   var addressedLabel: String {
-    guard let (family, session) = comparison?.address else { return workbench.currentLabel }
+    guard let (family, session) = comparison?.address else { return workbench.current.label }
     return workbench.familyNames[family] + HostedSession.suffix(of: session)
   }
 
   private func open(_ line: SittingLine?, pinsClock: Bool) -> OpenLine {
     var open = OpenLine(
-      line: line, step: workbench.steps.last, clusterTime: workbench.clusterTime?.now,
+      line: line, step: workbench.steps.last, clusterTime: workbench.clusters.time?.now,
       movedMilliseconds: workbench.clock.movedMilliseconds,
       label: addressedLabel, recorder: sittingLog.recorder)
     guard line != nil else { return open }
     sittingLog.lastError = nil
     sittingLog.recorder?.willRun(isSecret: line?.kind == .secret, at: sittingLog.depth, of: self)
-    if pinsClock, workbench.servers.isEmpty, !workbench.options.servesClients {
+    if pinsClock, workbench.servers.connected.isEmpty, !workbench.options.servesClients {
       open.earlierPin = .some(workbench.clock.pin())
     }
     // The sides of a comparison have clocks of their own.
@@ -61,7 +61,7 @@ extension Console {
     var line = line(
       of: statement, in: comparison == nil ? session.label : addressedLabel,
       sentBy: sittingLog.sendingCommand.take(), session.session)
-    if workbench.isAtServer(session) {
+    if workbench.servers.isAtServer(session) {
       line.dependency = serverDependency(of: session.host.family.name)
     } else if line.kind == .statement {
       let read = session.session.importExport?.filesRead(by: Array(statement.utf8).span).first
@@ -96,7 +96,8 @@ extension Console {
     sittingLog.append(line)
     guard line.kind == .secret else { return }
     _ = leavingOut(open)
-    guard let change = workbench.laterSteps(after: open.step).last(where: { !$0.isIdle }) else {
+    guard let change = workbench.timeline.laterSteps(after: open.step).last(where: { !$0.isIdle })
+    else {
       return
     }
     sittingLog.stepWeights[workbench.steps.last] = nil
@@ -157,7 +158,7 @@ extension Console {
     } else if call.command.name == "save", line.kind == .command {
       line = SittingLine(.directive, Directive.save.text, at: line.milliseconds)
     } else if call.command.name == "connect", line.dependency == nil {
-      line.dependency = serverDependency(of: workbench.currentFamily?.name ?? "")
+      line.dependency = serverDependency(of: workbench.current.family?.name ?? "")
     }
     guard line.kind != .command || !line.text.isEmpty else { return }
     // A recording that has begun inside the command has only the rest of it.
@@ -172,7 +173,7 @@ extension Console {
   /// The `\advance` for the time that has passed since a line began; nil if none has.
   private func advance(since open: OpenLine) -> String? {
     let moved = Tick(workbench.clock.movedMilliseconds - open.movedMilliseconds) * Ticks.millisecond
-    let passed = workbench.clusterTime.map { $0.now - (open.clusterTime ?? $0.now) } ?? moved
+    let passed = workbench.clusters.time.map { $0.now - (open.clusterTime ?? $0.now) } ?? moved
     return passed > 0 ? "\\advance \(Ticks.argumentText(passed))" : nil
   }
 
@@ -196,7 +197,7 @@ extension Console {
       let words = call.arguments.map { String($0.filter { $0 != "'" }) }
       line.dependency = words.first(where: files.hasContent).map { .file($0) }
     }
-    if let server = serverDependency(of: workbench.currentFamily?.name ?? "") {
+    if let server = serverDependency(of: workbench.current.family?.name ?? "") {
       line.dependency = server
     }
     return line
@@ -211,7 +212,8 @@ extension Console {
     else { return nil }
     let window =
       name == "forward"
-      ? workbench.futureSteps(countMax: count) : workbench.pastSteps(countMax: count)
+      ? workbench.timeline.futureSteps(countMax: count)
+      : workbench.timeline.pastSteps(countMax: count)
     let own = window.steps.reduce(0) { $0 + (weights[$1.number] ?? 1) }
     guard own != window.steps.count else { return nil }
     return own == 0
@@ -221,13 +223,13 @@ extension Console {
   // Both.
 
   private func serverDependency(of family: String) -> SittingLine.Dependency? {
-    let server = workbench.familyNames.firstIndex(of: family).flatMap(workbench.chosenServer)
+    let server = workbench.familyNames.firstIndex(of: family).flatMap(workbench.servers.chosen)
     return server.map { .server("\($0.engine.connection.endpoint)") }
   }
 
   private func hasNoEffect(_ open: OpenLine) -> Bool {
-    workbench.clusterTime?.now == open.clusterTime
-      && workbench.laterSteps(after: open.step).allSatisfy(\.isIdle)
+    workbench.clusters.time?.now == open.clusterTime
+      && workbench.timeline.laterSteps(after: open.step).allSatisfy(\.isIdle)
   }
 
   private func leavingOut(_ open: OpenLine, as kind: SittingLine.Kind = .typo) -> SittingLine {
@@ -242,7 +244,7 @@ extension Console {
     guard observer != nil || sittingLog.wantsLines,
       let mark = ["#", "--", "//"].first(where: line.hasPrefix), !line.hasPrefix("#!"),
       case let text = String(line.drop { $0 == mark.first }).trimmed, !text.isEmpty,
-      !workbench.hasPassword(in: text)
+      !workbench.passwords.isIn(text)
     else { return }
     if script.runDepth <= 1 { observer?(.comment(text)) }
     sittingLog.append(SittingLine(.comment, text))

@@ -26,12 +26,14 @@ extension Console {
     let recorder = Recorder(Self.form(of: name), file: file, path: name, of: self)
     self.recorder = recorder
     if recorder.form == .script {
-      workbench.recordClient = { [unowned workbench] in recorder.record($1, of: $0, in: workbench) }
+      workbench.hub.recordClient = { [unowned workbench] in
+        recorder.record($1, of: $0, in: workbench)
+      }
     }
     if name == "all" || Self.isPage(name) {
       workbench.notices.append(
         "this starts a script; \\record all FILE writes what has happened, also as FILE.html")
-    } else if isOwnPrompt, workbench.hasUnsavedChanges {
+    } else if isOwnPrompt, workbench.folders.hasUnsavedChanges {
       workbench.notices.append(
         "the recording lacks the earlier steps and their data; \\record all FILE has them")
     }
@@ -51,14 +53,14 @@ extension Console {
   private func closeRecording() throws(EngineError) -> String? {
     guard let recorder else { return nil }
     sittingLog.appendPlayedTime()
-    (self.recorder, workbench.recordClient) = (nil, nil)
+    (self.recorder, workbench.hub.recordClient) = (nil, nil)
     try recorder.end(with: closingLines)
     return recorder.form == .lesson ? try hooks.finalizeDraft?(recorder.path) : nil
   }
 
   /// A script shows a verdict only at the end of a comparison, and must not end in a wait.
   private var closingLines: [SittingLine] {
-    let waiting = workbench.activeHosts.flatMap(\.hostedSessions).filter {
+    let waiting = workbench.engines.activeHosts.flatMap(\.hostedSessions).filter {
       $0.isWaiting && $0.listener == nil
     }
     return (comparison == nil ? [] : [SittingLine(.command, "\\compare off")])
@@ -90,7 +92,7 @@ extension Console {
         "this session is too long to be kept in memory",
         hint: "\\record FILE writes a session of any length as it happens.")
     }
-    if workbench.hasHadClients {
+    if workbench.hub.hasHadClients {
       lines.insert(SittingLine(.comment, "This lacks the requests of other programs."), at: 1)
     }
     var script = SittingScript(form)
@@ -125,7 +127,7 @@ extension Console {
       script.counts[.stopped].map {
         "\(counted($0, "line")) that Ctrl-C stopped, so sequences and random values may differ"
       },
-      workbench.hasHadClients ? "the requests of other programs" : nil,
+      workbench.hub.hasHadClients ? "the requests of other programs" : nil,
     ]
     let sentences =
       ["Wrote \(counted(stepCount, "step")) to \(path)\(typos). \(remark)"]

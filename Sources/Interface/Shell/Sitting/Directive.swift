@@ -93,7 +93,7 @@ extension Console {
       try workbench.pause(milliseconds: milliseconds)
       show(workbench.takeEvents(), beside: nil)
     case .cancel(let label):
-      let (family, name) = (workbench.currentFamilyIndex, workbench.currentSessionName)
+      let (family, name) = (workbench.current.familyIndex, workbench.current.sessionName)
       let address = comparison?.address ?? (family: family, session: name)
       guard let target = session(labelled: label) else { return }
       switchTo(family: target.family, session: target.name)
@@ -107,18 +107,19 @@ extension Console {
       sittingLog.append(SittingLine(.directive, directive.text))
     case .failure(let label): script.lateFailureCounts[label, default: 0] -= 1
     case .step(let name):
-      let (family, session) = (workbench.currentFamilyIndex, workbench.currentSessionName)
-      defer { workbench.switchTo(family: family, session: session) }
-      workbench.switchTo(family: try workbench.familyIndex(named: name))
-      workbench.addPlaceholderStep(named: "(not recorded)", isIdle: false)
+      let (family, session) = (workbench.current.familyIndex, workbench.current.sessionName)
+      defer { workbench.current.switchTo(family: family, session: session) }
+      workbench.current.switchTo(family: try workbench.families.requireIndex(named: name))
+      workbench.timeline.addPlaceholderStep(named: "(not recorded)", isIdle: false)
       sittingLog.append(SittingLine(.directive, directive.text))
     case .save:
       // Data that a user goes on with must not seem to be saved, or leave a real folder.
       guard !printer.presentation.hasPrompt, !workbench.options.servesClients,
-        workbench.isInMemory || workbench.folderPath == Self.replayFolder
+        workbench.store.isInMemory || workbench.store.folderPath == Self.replayFolder
       else { return printer.warn(["the recording's \\save is not repeated"]) }
-      _ = try workbench.save(into: DataFolder(path: Self.replayFolder, tree: MemoryFolder()))
-      workbench.notices = []
+      _ = try workbench.folders.save(
+        into: DataFolder(path: Self.replayFolder, tree: MemoryFolder()))
+      workbench.notices.take()
       sittingLog.append(SittingLine(.directive, directive.text))
     }
   }

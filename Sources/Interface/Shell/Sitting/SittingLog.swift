@@ -66,7 +66,7 @@ public final class SittingLog {
     var line = SittingLine(
       .start, "\(workbench.options.seed) \(workbench.clock.nowMilliseconds)",
       at: workbench.clock.passedMilliseconds)
-    if workbench.hasStoredData { line.dependency = .folder(workbench.folderPath ?? "") }
+    if workbench.store.hasStoredData { line.dependency = .folder(workbench.store.folderPath ?? "") }
     return line
   }
 

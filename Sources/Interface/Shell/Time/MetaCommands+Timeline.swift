@@ -103,11 +103,11 @@ enum TimelineCommand {
     }
     let time = call.arguments.count == 3 ? Ticks.parse(call.arguments[2]) : nil
     var steps = try steps(call.workbench, isByEvent ? nil : count, isForward)
-    if let time, call.workbench.clusterTime != nil {
-      try call.workbench.preview(to: time)
+    if let time, call.workbench.clusters.time != nil {
+      try call.workbench.events.preview(to: time)
       steps = []
     }
-    if steps.isEmpty, let time = call.workbench.clusterTime {
+    if steps.isEmpty, let time = call.workbench.clusters.time {
       return .message(
         "\(Ticks.clockText(time.now))  \(time.eventText ?? ClusterTime.noEventsMessage)")
     }
@@ -119,19 +119,20 @@ enum TimelineCommand {
   /// - Parameter count: nil for one event.
   /// - Returns: the steps that were passed; none if the move ended inside a step.
   private static func steps(_ workbench: Workbench, _ count: Int?, _ isForward: Bool)
-    throws(EngineError) -> [Workbench.Step]
+    throws(EngineError) -> [TimelineStep]
   {
     guard let count else {
-      let step = try isForward ? workbench.goForwardOneEvent() : workbench.goBackOneEvent()
+      let step =
+        try isForward ? workbench.events.goForwardOneEvent() : workbench.events.goBackOneEvent()
       return step.map { [$0] } ?? []
     }
     return try isForward
-      ? workbench.goForward(stepCount: count) : workbench.goBack(stepCount: count)
+      ? workbench.time.goForward(stepCount: count) : workbench.time.goBack(stepCount: count)
   }
 
   /// Without a screen, the events are listed.
   private static func playLastStep(in console: Console) throws(EngineError) -> Outcome {
-    let frames = try console.workbench.framesOfLastStep()
+    let frames = try console.workbench.events.framesOfLastStep()
     console.offerScreen()
     guard console.screen?.isOpen == true else {
       let captions = frames.dropFirst().dropLast().map(\.caption)
@@ -159,7 +160,7 @@ enum TimelineCommand {
     }
     guard try call.flag(now: false) else {
       console.player.pause()
-      let time = console.player.playback == nil ? console.workbench.clusterTime : nil
+      let time = console.player.playback == nil ? console.workbench.clusters.time : nil
       return .message("paused" + (time.map { " at \($0.text)" } ?? ""))
     }
     try console.player.start(hasPrompt: console.printer.presentation.hasPrompt)
@@ -172,7 +173,7 @@ enum TimelineCommand {
     let range = hasPlayback ? Player.frameSpeedRange : Player.speedRange
     let current =
       hasPlayback
-      ? console.player.frameSpeed : console.player.baseSpeed(at: call.workbench.clusterTime)
+      ? console.player.frameSpeed : console.player.baseSpeed(at: call.workbench.clusters.time)
     let speeds = Player.speeds.filter(range.contains)
     var speed: Double?
     switch call.arguments.first {
@@ -197,7 +198,7 @@ enum TimelineCommand {
   }
 
   private static func speedWords(_ console: Console) -> String {
-    let (player, time) = (console.player, console.workbench.clusterTime)
+    let (player, time) = (console.player, console.workbench.clusters.time)
     guard player.playback == nil else { return player.speedText }
     let text = Player.text(ofSpeed: player.baseSpeed(at: time))
     if player.followsEvents(at: time) {

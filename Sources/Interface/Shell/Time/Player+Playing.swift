@@ -25,7 +25,7 @@ extension Player {
 
   /// The cluster's current time; nil if there is no cluster.
   var clusterTimeMilliseconds: Int64? {
-    workbench.clusterTime.map { Int64(($0.now + Ticks.millisecond / 2) / Ticks.millisecond) }
+    workbench.clusters.time.map { Int64(($0.now + Ticks.millisecond / 2) / Ticks.millisecond) }
   }
 
   // Playbacks.
@@ -85,8 +85,8 @@ extension Player {
     if let (playback, index) = playback {
       if index == playback.frames.count - 1 { show(frame: 0, isAnimated: true) }
     } else if !hasLoad {
-      _ = try workbench.clusterHost()
-      if let time = workbench.clusterTime { currentSpeed = nextTick(at: time).speed }
+      _ = try workbench.clusters.host()
+      if let time = workbench.clusters.time { currentSpeed = nextTick(at: time).speed }
     }
     isPlaying = true
     scheduleTick()
@@ -125,7 +125,7 @@ extension Player {
       return scheduleTick()
     }
     scheduleTick()
-    guard let time = workbench.clusterTime else { return pause() }
+    guard let time = workbench.clusters.time else { return pause() }
     let (limit, speed) = nextTick(at: time)
     currentSpeed = speed
     advance(by: limit, stopsAtEvent: followsEvents(at: time))
@@ -143,7 +143,7 @@ extension Player {
 
   /// Played time moves the databases' clocks, so the system time must not move them as well.
   func holdClock() {
-    if workbench.hasStandaloneLoad || workbench.clusterTime?.frameDuration != nil {
+    if workbench.loads.hasStandaloneLoad || workbench.clusters.time?.frameDuration != nil {
       workbench.clock.hold()
     }
   }
@@ -160,10 +160,10 @@ extension Player {
   }
 
   private func extendPlayedStep(by limit: Tick, stopsAtEvent: Bool) throws(EngineError) {
-    let step = workbench.pastSteps(countMax: 1).steps.first {
+    let step = workbench.timeline.pastSteps(countMax: 1).steps.first {
       $0.number == playedStep && ($0.duration ?? 0) + limit <= ClusterCommand.advanceMax
     }
-    let (duration, outcome) = try workbench.advance(
+    let (duration, outcome) = try workbench.timekeeper.advance(
       by: limit, after: step, stopsAtEvent: stopsAtEvent)
     playedStep = step?.number ?? workbench.steps.last
     workbench.steps.played.insert(step?.number ?? workbench.steps.last)

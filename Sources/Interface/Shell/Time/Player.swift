@@ -63,7 +63,7 @@ public final class Player {
   }
 
   /// Whether the controls drive a load, which runs at a constant speed.
-  var hasLoad: Bool { playback == nil && workbench.isLoadRunning }
+  var hasLoad: Bool { playback == nil && workbench.loads.isRunning }
 
   private var adaptsSpeed: Bool { !isInLockstep && !hasLoad }
 

@@ -7,7 +7,7 @@ import Workbench
 struct Timeline: Equatable, Sendable {
   /// One step of the timeline.
   struct Entry: Equatable, Sendable {
-    typealias Kind = Workbench.Step.Kind
+    typealias Kind = TimelineStep.Kind
 
     var kind: Kind
     var text: String
@@ -28,11 +28,11 @@ struct Timeline: Equatable, Sendable {
 
 extension Timeline {
   init(_ workbench: Workbench, entryCountMax: Int = Timeline.entryCountMax) {
-    var future = workbench.futureSteps(countMax: entryCountMax / 2)
-    let past = workbench.pastSteps(countMax: entryCountMax - future.steps.count)
+    var future = workbench.timeline.futureSteps(countMax: entryCountMax / 2)
+    let past = workbench.timeline.pastSteps(countMax: entryCountMax - future.steps.count)
     // Inside an `\advance`, only its remainder is still to come.
     let previews = past.steps.prefix { $0.isIdle }.filter {
-      $0.duration != nil && workbench.isDetour($0)
+      $0.duration != nil && workbench.timeline.isDetour($0)
     }
     if let done = previews.first?.duration, let total = future.steps.first?.duration, total >= done
     {
@@ -64,7 +64,7 @@ extension Timeline.Entry {
     return String(first.dropFirst()) + (nodes.isEmpty ? "" : " " + nodes)
   }
 
-  fileprivate init(_ step: Workbench.Step) {
+  fileprivate init(_ step: TimelineStep) {
     self.init(kind: step.kind, text: step.text.trimmed)
     guard kind == .fault else { return }
     label = text.split(separator: " ").dropFirst().prefix { $0.hasPrefix("n") }.joined(

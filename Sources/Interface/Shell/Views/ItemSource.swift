@@ -15,17 +15,17 @@ struct ItemSource {
     throws(EngineError)
   {
     if view.shared == .requests {
-      list = try workbench.requestList(columns: columns)
+      list = try workbench.views.requestList(columns: columns)
       return
     }
     guard
-      let (engine, arguments) = try workbench.browsableEngine(
+      let (engine, arguments) = try workbench.views.browsableEngine(
         for: view.topic, arguments: view.arguments, family: view.familyIndex)
     else { return nil }
     recorders?.attach(to: engine)
     guard let list = try engine.itemList(of: view.topic, arguments: arguments) else { return nil }
     (self.list, recorder) = (list, engine.itemRecorder)
-    if let node = workbench.shownNode(
+    if let node = workbench.views.shownNode(
       of: view.topic, arguments: view.arguments, family: view.familyIndex)
     {
       self.list.panel.subject += (list.panel.subject.isEmpty ? "@" : " @") + node

@@ -15,14 +15,15 @@ struct ViewList {
   /// families, whose engines stay closed.
   func listOpenFamilies() throws(EngineError) -> Outcome {
     guard !workbench.families.isEmpty else { throw .noFamilies() }
-    let all = try workbench.topics()
-    let otherNames = workbench.families.map(\.name).filter { $0 != workbench.currentFamily?.name }
+    let all = try workbench.views.topics()
+    let otherNames = workbench.families.map(\.name).filter { $0 != workbench.current.family?.name }
     let pointer =
       otherNames.isEmpty
       ? [] : ["\\view FAMILY lists the views of \(otherNames.joined(separator: ", "))."]
     guard call.showsListsAsPages else { return rows(all, notices: pointer) }
     let own =
-      try workbench.viewedHost(workbench.currentFamilyIndex).engine.topics + workbench.sharedTopics
+      try workbench.engines.viewedHost(workbench.current.familyIndex).engine.topics
+      + workbench.views.sharedTopics
     let advice: [HelpBlock] =
       [.blank, .paragraph("\\view NAME draws a view, and \\panes keeps views on the screen.")]
       + pointer.map { .paragraph($0) }
@@ -35,7 +36,7 @@ struct ViewList {
   }
 
   func list(family familyIndex: Int) throws(EngineError) -> Outcome {
-    let topics = try workbench.viewedHost(familyIndex).engine.topics
+    let topics = try workbench.engines.viewedHost(familyIndex).engine.topics
     return call.showsListsAsPages ? call.page([block(topics)]) : rows(topics)
   }
 

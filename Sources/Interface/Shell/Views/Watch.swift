@@ -28,15 +28,15 @@ struct Watch {
     ///   - mayWait: false for the last known state of a real server.
     func figure(in workbench: Workbench, isAwaited: Bool = false, mayWait: Bool = true) -> Figure {
       do throws(EngineError) {
-        if !mayWait, shared == nil, let server = workbench.chosenServer(of: familyIndex)?.engine {
+        if !mayWait, shared == nil, let server = workbench.servers.chosen(of: familyIndex)?.engine {
           return try server.latestViewModel(of: topic, arguments: arguments)?.figure()
             ?? .text("Waiting for \(server.connection.endpoint).")
         }
-        return try workbench.viewModel(of: topic, arguments: arguments, family: familyIndex)
+        return try workbench.views.viewModel(of: topic, arguments: arguments, family: familyIndex)
           .figure()
       } catch {
         if isAwaited { return .text("Nothing to show yet.") }
-        let advice = workbench.chosenServer(of: familyIndex) == nil ? nil : error.hint
+        let advice = workbench.servers.chosen(of: familyIndex) == nil ? nil : error.hint
         return .text("\(topic): \(error.message)" + (advice.map { ". \($0)" } ?? ""))
       }
     }
@@ -61,14 +61,14 @@ struct Watch {
   static func views(named words: [String], in workbench: Workbench, prefersArguments: Bool = false)
     throws(EngineError) -> [View]
   {
-    var typed: [(found: Workbench.FoundTopic, words: [String])] = []
+    var typed: [(found: ViewCatalog.FoundTopic, words: [String])] = []
     for word in words {
       guard let last = typed.last else {
         typed.append((try workbench.findTopicInAnyFamily(word), []))
         continue
       }
       if !prefersArguments || last.found.topic.syntax.isEmpty,
-        let found = try? workbench.findTopic(word)
+        let found = try? workbench.views.findTopic(word)
       {
         typed.append((found, []))
       } else {
@@ -78,7 +78,7 @@ struct Watch {
     return try typed.map { (found, words) throws(EngineError) in
       View(
         familyIndex: found.familyIndex, topic: found.topic.name,
-        arguments: try workbench.arguments(words, of: found))
+        arguments: try workbench.views.arguments(words, of: found))
     }
   }
 
@@ -88,23 +88,23 @@ struct Watch {
   static func defaultViews(of familyIndex: Int, _ kind: Defaults, in workbench: Workbench) -> [View]
   {
     guard workbench.families.indices.contains(familyIndex),
-      let topics = (try? workbench.viewedHost(familyIndex))?.engine.topics
+      let topics = (try? workbench.engines.viewedHost(familyIndex))?.engine.topics
     else { return [] }
     func ranked(by rank: (Topic) -> Int?) -> [Topic] {
       topics.filter { rank($0) != nil }.sorted { rank($0) ?? 0 < rank($1) ?? 0 }
     }
     // A cluster lists the views of its nodes' engines, too, but its own panes replace theirs.
-    let own = ranked { workbench.isNodeView($0.name, of: familyIndex) ? nil : $0.pane }
-    let nodes = ranked { workbench.isNodeView($0.name, of: familyIndex) ? $0.pane : nil }
+    let own = ranked { workbench.views.isNodeView($0.name, of: familyIndex) ? nil : $0.pane }
+    let nodes = ranked { workbench.views.isNodeView($0.name, of: familyIndex) ? $0.pane : nil }
     var chosen = kind == .sessions ? ranked(by: \.sessionPane) : []
     if chosen.isEmpty { chosen = own.count > 1 ? own : Array((own + nodes).prefix(2)) }
     if chosen.isEmpty { chosen = Array(topics.prefix(1)) }
     var names = chosen.map(\.name)
-    if kind == .family, familyIndex == workbench.currentFamilyIndex, workbench.hasLoad {
-      if let pane = workbench.activitySupport?.pane, workbench.serverLoad == nil {
+    if kind == .family, familyIndex == workbench.current.familyIndex, workbench.loads.hasLoad {
+      if let pane = workbench.loads.activitySupport?.pane, workbench.loads.serverLoad == nil {
         let storage = "\(workbench.families[familyIndex].name).\(pane)"
         names.removeAll { $0 == storage }
-        names.insert(storage, at: workbench.isReplicated(familyIndex) ? names.count : 0)
+        names.insert(storage, at: workbench.engines.isReplicated(familyIndex) ? names.count : 0)
       }
       names.insert(WorkbenchView.load.rawValue, at: 0)
     }
@@ -121,7 +121,7 @@ extension Console {
     guard script.runDepth <= watch.runDepth, screen?.isOpen != true else { return }
     if let defaults = watch.defaults {
       let old = watch.views
-      watch.views = Watch.defaultViews(of: workbench.currentFamilyIndex, defaults, in: workbench)
+      watch.views = Watch.defaultViews(of: workbench.current.familyIndex, defaults, in: workbench)
         .map { view in old.first { $0.name == view.name } ?? view }
     }
     var marked = printer.presentation

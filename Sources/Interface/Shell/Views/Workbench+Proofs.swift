@@ -15,8 +15,8 @@ extension Workbench {
     guard let claim = viewModel.claim else { return .message("this view makes no claim to test") }
     switch claim.basis {
     case .experiment(let experiment):
-      if case .topic(let name, let arguments, let familyIndex)? = lastView,
-        isNodeView(name, of: familyIndex)
+      if case .topic(let name, let arguments, let familyIndex)? = current.lastView,
+        views.isNodeView(name, of: familyIndex)
       {
         return try prove(claim, by: experiment, at: host, families[familyIndex], arguments)
       }
@@ -53,15 +53,16 @@ extension Workbench {
   }
 
   private func pollPending() throws(EngineError) -> (any ViewModel, EngineHost)? {
-    switch lastView {
+    switch current.lastView {
     case nil: return nil
     case .why?:
-      guard let lastHost else { return nil }
-      try lastHost.advance()
-      return why().map { ($0, lastHost) }
+      guard let host = current.lastHost else { return nil }
+      try host.advance()
+      return current.why().map { ($0, host) }
     case .topic(let name, let arguments, let familyIndex)?:
       return (
-        try viewModel(of: name, arguments: arguments, family: familyIndex), try host(familyIndex)
+        try views.viewModel(of: name, arguments: arguments, family: familyIndex),
+        try engines.host(familyIndex)
       )
     }
   }

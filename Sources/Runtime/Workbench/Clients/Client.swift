@@ -14,7 +14,7 @@ public final class Client {
   public let familyIndex: Int
   /// The node whose port it connected to, from 0; nil if the family has a single port.
   public let node: Int?
-  public let workbench: Workbench
+  package let hub: ClientHub
   /// The program name that the client reports.
   public var program = ""
   public private(set) var statementCount = 0
@@ -63,31 +63,26 @@ public final class Client {
 
   private static let statementSizeMax = 200
 
-  /// Registers a new client with the workbench.
+  /// Registers a new client with a hub.
   /// - Parameter address: the client's address in display form.
-  public init(
-    number: Int, address: String, familyIndex: Int, node: Int? = nil, of workbench: Workbench
-  ) {
+  package init(number: Int, address: String, familyIndex: Int, node: Int? = nil, of hub: ClientHub)
+  {
     (self.number, self.address, self.familyIndex) = (number, address, familyIndex)
-    (self.node, self.workbench) = (node, workbench)
-    workbench.clients.append(self)
-    workbench.hasHadClients = true
-    if let node, let cluster = workbench.servedCluster(of: familyIndex)?.cluster,
-      node < cluster.nodes.count
-    {
+    (self.node, self.hub) = (node, hub)
+    hub.add(self)
+    if let node, let cluster = servedCluster, node < cluster.nodes.count {
       attachment = (cluster.engine, cluster.nodes[node].generation)
     }
     isLost = nodeState == .stopped
-    guard !workbench.injection.faults.isEmpty else { return }
-    if workbench.injection.isInOutage(self)
-      || workbench.injection.requestLog?.idleConnections.refuses(self) == true
-    {
-      workbench.injection.requestLog?.refusedCount += 1
+    let injection = hub.injection
+    guard !injection.faults.isEmpty else { return }
+    if injection.isInOutage(self) || injection.requestLog?.idleConnections.refuses(self) == true {
+      injection.requestLog?.refusedCount += 1
       isLost = true
       return
     }
-    if workbench.injection.requestLog?.programState == .disconnected { isLost = true }
-    let fault = workbench.injection.fault(for: self) { $0.event == ClientFault.connection }
+    if injection.requestLog?.programState == .disconnected { isLost = true }
+    let fault = injection.fault(for: self) { $0.event == ClientFault.connection }
     switch fault {
     case .delay(let milliseconds)?: delayMilliseconds = milliseconds
     case .error?: connectionFault = fault
@@ -96,15 +91,21 @@ public final class Client {
     }
   }
 
-  /// The current time on the workbench's clock.
-  public var nowMilliseconds: Int64 { workbench.clock.nowMilliseconds }
+  var family: Family { hub.engines.families[familyIndex] }
+
+  /// The workbench's clock.
+  package var clock: WorkbenchClock { hub.engines.clock }
+
+  /// The current time on that clock.
+  public var nowMilliseconds: Int64 { clock.nowMilliseconds }
+
+  private var servedCluster: ServedCluster? { hub.servedCluster(of: familyIndex)?.cluster }
 
   /// The state of its node. It stays `stopped` permanently once the node has closed its
   /// connections.
   private var nodeState: ServedCluster.Node.State {
     guard let node else { return .running }
-    guard let attachment, let cluster = workbench.servedCluster(of: familyIndex)?.cluster,
-      cluster.engine === attachment.engine,
+    guard let attachment, let cluster = servedCluster, cluster.engine === attachment.engine,
       cluster.nodes[node].generation == attachment.generation || !cluster.nodes[node].isReachable
     else { return .stopped }
     return cluster.nodes[node].state
@@ -151,7 +152,7 @@ public final class Client {
 
   /// Continues the statements that this client has unblocked.
   package func runDeferredWork() {
-    if let host = sessions.first?.host { _ = workbench.runDeferredWork(at: host) }
+    if let host = sessions.first?.host { _ = hub.runDeferredWork(at: host) }
   }
 
   /// Whether its responses must wait until a busy engine has written its log.
@@ -163,13 +164,12 @@ public final class Client {
     if let name, !copyNames.contains(name) {
       guard node == nil else {
         // A copy would have nodes of its own, which no fault and no port could reach.
-        let family = workbench.families[familyIndex].name
         throw EngineError(
           "unsupported", .unsupported,
-          "the copy '@\(name)' is not available while \(family) runs as a cluster; "
+          "the copy '@\(name)' is not available while \(family.name) runs as a cluster; "
             + "for fresh data, repeat the \\topology command")
       }
-      try workbench.joinCopy(named: name, of: familyIndex)
+      try hub.joinCopy(named: name, of: familyIndex)
       copyNames.append(name)
     }
     copyName = name
@@ -181,7 +181,7 @@ public final class Client {
     if let open = sessions.first(where: { $0.suffix == suffix && $0.copyName == copyName }) {
       return open
     }
-    let host = try workbench.host(of: familyIndex, copy: copyName)
+    let host = try hub.host(of: familyIndex, copy: copyName)
     let session = try ClientSession(identity(suffix, at: host), suffix, of: self, at: host)
     sessions.append(session)
     return session
@@ -189,14 +189,12 @@ public final class Client {
 
   /// Whether the family's own data, rather than a copy, has a database of exactly this name.
   public func hasDatabase(named name: String) throws(EngineError) -> Bool {
-    let host = try workbench.host(of: familyIndex, copy: nil)
-    let hosted = try workbench.hostedSession(for: identity(".lookup", at: host), at: host)
-    defer { workbench.closeHostedSession(hosted) }
+    let host = try hub.host(of: familyIndex, copy: nil)
+    let hosted = try hub.engines.hostedSession(for: identity(".lookup", at: host), at: host)
+    defer { hub.engines.closeHostedSession(hosted) }
     let words = ["has", "database", name].map { Array($0.utf8) }
-    guard case .value(.boolean(true))? = try hosted.session.peek(words: words) else {
-      return false
-    }
-    return true
+    if case .value(.boolean(true))? = try hosted.session.peek(words: words) { return true }
+    return false
   }
 
   public func close(_ session: ClientSession) {
@@ -209,8 +207,8 @@ public final class Client {
     for session in sessions { session.close() }
     sessions.removeAll()
     heldRequest = nil
-    workbench.clients.removeAll { $0 === self }
-    for name in copyNames { workbench.leaveCopy(named: name, of: familyIndex) }
+    hub.remove(self)
+    for name in copyNames { hub.leaveCopy(named: name, of: familyIndex) }
     (copyNames, copyName) = ([], nil)
   }
 
@@ -227,16 +225,10 @@ public final class Client {
     statement.extracting(0..<size).withUnsafeBufferPointer { lastStatement.append(contentsOf: $0) }
   }
 
-  func note(_ words: [[UInt8]]) {
+  func note(text: some Collection<UInt8>) {
     statementCount += 1
     lastError = nil
-    lastStatement = Array(Excerpt.text(ofWords: words).prefix(Self.statementSizeMax))
-  }
-
-  func note(_ summary: RequestSummary) {
-    statementCount += 1
-    lastError = nil
-    lastStatement = Array(summary.line.utf8.prefix(Self.statementSizeMax))
+    lastStatement = Array(text.prefix(Self.statementSizeMax))
   }
 
   /// The start of the last statement on one line, with a space for each unprintable byte.
@@ -251,7 +243,7 @@ public final class Client {
   package var redactedLastStatement: String { redacted.line }
 
   private var redacted: RedactedText {
-    let support = workbench.families[familyIndex].support(MonitorSupport.self) ?? MonitorSupport()
+    let support = family.support(MonitorSupport.self) ?? MonitorSupport()
     let readable = support.readable(lastStatement, lastError)
     return RedactedText(
       readable.hasSecret ? readable.text : Array(lastStatementText.utf8), isCut: readable.hasSecret
@@ -260,7 +252,7 @@ public final class Client {
 
   /// The execution path of the first session's last statement, for `\why`.
   package func why() throws(EngineError) -> Outcome? {
-    if let host = sessions.first?.host { try workbench.waitUntilFree(host) }
+    if let host = sessions.first?.host { try hub.engines.waitUntilFree(host) }
     guard let why = sessions.first?.session.why() else { return nil }
     let hasSecret = redacted.hasSecret || why.figure().texts.contains { RedactedText($0).hasSecret }
     return hasSecret ? .hiddenExplanation : .view(name: "why", why)
@@ -270,7 +262,7 @@ public final class Client {
   /// - Parameter canWait: false for a step of the protocol, whose handler needs its result at once.
   func takeFault(for words: [String], canWait: Bool) -> ClientFault.Action? {
     connectionFault.take()
-      ?? workbench.injection.fault(for: self) {
+      ?? hub.injection.fault(for: self) {
         if case .hold = $0.action, !canWait { return false }
         return $0.event == ClientFault.any || words.contains($0.event)
       }

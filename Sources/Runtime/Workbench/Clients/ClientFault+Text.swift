@@ -12,7 +12,7 @@ extension ClientFault {
   {
     guard words.count >= 3 else { throw .usage("a fault is FAMILY EVENT [N] ACTION") }
     let target = words[0].split(separator: "@", maxSplits: 1, omittingEmptySubsequences: false)
-    let family = try workbench.familyIndex(named: String(target[0]))
+    let family = try workbench.families.requireIndex(named: String(target[0]))
     var (rest, number) = (Array(words.dropFirst(2)), 1)
     // A number before other text is an error code with its message.
     if rest.count > 1, let given = Int(rest[0]), given > 0,
@@ -36,7 +36,8 @@ extension ClientFault {
       throw .usage("`\(action.text)` applies only to a request")
     }
     guard target.count == 2 || rest[0] == "failover" || rest[0] == "lag" else { return }
-    guard let served = workbench.servedCluster(of: family)?.cluster, !served.nodes.isEmpty else {
+    guard let served = workbench.hub.servedCluster(of: family)?.cluster, !served.nodes.isEmpty
+    else {
       throw .usage("this fault needs `\\topology \(target[0]) cluster`")
     }
     let cluster = (served.engine as? ClusterEngine)?.cluster

@@ -6,13 +6,13 @@ import Topologies
 /// Injects the faults of `\fault` and `--shake` into a session's requests.
 extension ClientSession {
   var isIntercepted: Bool {
-    !client.workbench.injection.faults.isEmpty || client.workbench.injection.requestLog != nil
+    !hub.injection.faults.isEmpty || hub.injection.requestLog != nil
   }
 
   /// Like ``perform(_:fault:_:)``, with the fault that is due.
   func intercept(_ submission: Submission, _ take: @escaping (StatementResult) -> Void) {
     let kept = ClientStatement(submission)
-    let log = client.workbench.injection.requestLog
+    let log = hub.injection.requestLog
     if let log, log.programState != .running, !log.survivesCrash(client) { return freeze(take) }
     let entry = RequestLog.Entry(kept, of: client)
     var events = ClientFault.words(of: kept.text ?? client.lastStatement)
@@ -81,7 +81,7 @@ extension ClientSession {
 
   /// Leaves a request of a crashed program without a reply, so that the program cannot react.
   private func freeze(_ take: @escaping (StatementResult) -> Void) {
-    guard client.workbench.injection.requestLog?.programState == .frozen else {
+    guard hub.injection.requestLog?.programState == .frozen else {
       return client.disconnect()
     }
     pendingCompletion = take
@@ -90,7 +90,7 @@ extension ClientSession {
 
   /// Logs a long poll that has received data.
   func logResult(of request: any Request, _ outcome: Outcome) {
-    guard let log = client.workbench.injection.requestLog else { return }
+    guard let log = hub.injection.requestLog else { return }
     let entry = RequestLog.Entry(ClientStatement(request: request), of: client)
     guard log.isIgnored?(client, entry) != true else { return }
     entry.finish(.success(outcome), of: request, hasChangedData: false, nil)
@@ -113,15 +113,15 @@ extension ClientSession {
       return false
     case .dropAfter: client.losesResponse = true
     case .dropListeners, .dropIdle:
-      client.workbench.injection.requestLog?.idleConnections.apply(fault, at: client)
+      hub.injection.requestLog?.idleConnections.apply(fault, at: client)
     case .delay(let milliseconds): client.delayMilliseconds = milliseconds
     case .error(let code, let message): try fail(hosted, code, message)
     case .hold: break
     case .lag(let node, let milliseconds):
-      try client.workbench.injection.beginLag(of: node, milliseconds: milliseconds, for: client)
+      try hub.injection.beginLag(of: node, milliseconds: milliseconds, for: client)
     case .failover, .failoverAfter:
       guard let node = client.node else { break }
-      client.workbench.injection.failovers.append((client, fault == .failoverAfter))
+      hub.injection.failovers.append((client, fault == .failoverAfter))
       if fault == .failoverAfter {
         client.losesResponse = true
       } else {

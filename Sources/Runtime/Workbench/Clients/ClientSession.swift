@@ -28,14 +28,17 @@ public final class ClientSession {
   init(_ identity: ClientIdentity, _ suffix: String, of client: Client, at host: EngineHost)
     throws(EngineError)
   {
-    (name, self.suffix, self.client, self.host) = (identity.name, suffix, client, host)
-    copyName = client.copyName
-    tracker = client.workbench.monitor.map { RequestTracker($0, of: client) }
-    hosted = try client.workbench.hostedSession(for: identity, at: host)
+    (name, self.suffix, copyName) = (identity.name, suffix, client.copyName)
+    (self.client, self.host) = (client, host)
+    tracker = client.hub.monitor.map { RequestTracker($0, of: client) }
+    hosted = try client.hub.engines.hostedSession(for: identity, at: host)
     listen()
   }
 
   deinit { hosted.listener = nil }
+
+  var hub: ClientHub { client.hub }
+  private var engines: Engines { client.hub.engines }
 
   /// Whether one of the session's statements is blocked.
   public var isWaiting: Bool { pendingCompletion != nil }
@@ -67,14 +70,12 @@ public final class ClientSession {
     return hosted.session
   }
 
-  private func waitForSessions() {
-    if !host.areSessionsReadable { waitUntilFree() }
-  }
+  private func waitForSessions() { if !host.areSessionsReadable { waitUntilFree() } }
 
   func waitUntilFree() {
-    client.workbench.admitUninterrupted(.exclusive, in: hosted)
+    engines.scheduler?.admitUninterrupted(.exclusive, in: hosted)
     // The wait above returns early if the session has been closed.
-    client.workbench.fiberScheduler?.waitUninterrupted { !host.isBusy }
+    engines.scheduler?.waitUninterrupted { !host.isBusy }
   }
 
   /// Runs a driver's request.
@@ -84,7 +85,7 @@ public final class ClientSession {
     then take: @escaping (StatementResult) -> Void
   ) {
     note(submission)
-    if client.workbench.recordClient != nil { record(submission, as: form()) }
+    if hub.recordClient != nil { record(submission, as: form()) }
     if isIntercepted { intercept(submission, take) } else { perform(submission, take) }
   }
 
@@ -111,11 +112,11 @@ public final class ClientSession {
       client.note(text.span)
       tracker?.begin(text.span)
     case .words(let words):
-      client.note(words)
+      client.note(text: Excerpt.text(ofWords: words))
       let text = client.lastStatement
       tracker?.begin(text.span)
     case .request(let request):
-      client.note(request.summary)
+      client.note(text: request.summary.line.utf8)
       tracker?.begin(request)
     }
   }
@@ -123,24 +124,23 @@ public final class ClientSession {
   /// Runs the leading statements of a client's input in one call, if the engine supports that and
   /// nothing needs to see each statement first. Otherwise `results` stays empty.
   public func run(pipeline input: Span<UInt8>, into results: inout PipelineResults) {
-    let workbench = client.workbench
-    guard hosted.isOpen, !mustQueue, workbench.flows.isEmpty,
-      !isIntercepted, workbench.recordClient == nil
+    guard hosted.isOpen, !mustQueue, hub.flows.running.isEmpty, !isIntercepted,
+      hub.recordClient == nil
     else { return }
-    workbench.interrupt.clear()
+    engines.budget.interrupt.clear()
     let startNanoseconds = tracker?.now ?? 0
     host.execute(pipeline: input, in: hosted, into: &results)
     let count = results.statements.count
     guard count > 0 else { return }
     input.withUnsafeBufferPointer {
       tracker?.record(results, of: $0, start: startNanoseconds, in: hosted)
-      guard workbench.hasHadSample else { return }
+      guard hub.samples.mayHaveAny else { return }
       var offset = 0
       for statement in results.statements {
         let range = exchange(&offset, with: statement.end)..<statement.end
         guard statement.hasChangedData else { continue }
         let text = UnsafeBufferPointer(rebasing: $0[range])
-        workbench.forgetSamples(removedBy: .text(text, .none), in: hosted)
+        hub.samples.forget(removedBy: .text(text, .none), in: hosted)
       }
     }
     if results.statements.contains(where: \.hasChangedData) { client.noteReportedChange(at: host) }
@@ -181,11 +181,19 @@ public final class ClientSession {
     }
   }
 
+  /// Runs a request that the client did not send and that never waits, without any fault.
+  package func runUnlisted(_ submission: Submission) throws(EngineError) -> Outcome {
+    var result = StatementResult.failure(.interrupted())
+    perform(submission) { result = $0 }
+    cancelWait()
+    return try result.get()
+  }
+
   /// Runs a command that the protocol needs and the client did not send, and that never waits.
   /// It is not counted, recorded, or subject to `\fault`.
   public func runUnlisted(words: [String]) throws(EngineError) -> Outcome {
     let words = words.map { Array($0.utf8) }
-    client.workbench.interrupt.clear()
+    engines.budget.interrupt.clear()
     if mustQueue, let outcome = try admit({ .words(words, $0) }) { return outcome }
     let hosted = try currentSession()
     defer { hosted.interrupt.end() }
@@ -197,21 +205,17 @@ public final class ClientSession {
   /// Waits until the busy engine admits some work of this session.
   /// - Returns: the result that the engine supplies instead of running it, if any.
   private func admit(_ work: (any Session) -> PendingWork) throws(EngineError) -> Outcome? {
-    let workbench = client.workbench
     // A cancel request is for a statement, not for a request that ends or fails its transaction.
-    if case .request = work(hosted.session), !client.isCanceledByDisconnect() {
-      workbench.fiberScheduler?.context.client = nil
-    } else {
-      workbench.fiberScheduler?.context.client = client
-    }
-    defer { workbench.fiberScheduler?.context.client = nil }
-    return try workbench.admit(
-      { () throws(EngineError) in work(try currentSession().session) }, to: host, in: hosted)
+    var canceling: Client? = client
+    if case .request = work(hosted.session), !client.isCanceledByDisconnect() { canceling = nil }
+    return try engines.scheduler?.admit(
+      { () throws(EngineError) in work(try currentSession().session) }, to: host, in: hosted,
+      for: canceling)
   }
 
   /// Records a request if `\record` is on.
   private func record(_ line: () -> String?) {
-    guard let record = client.workbench.recordClient else { return }
+    guard let record = hub.recordClient else { return }
     waitForSessions()
     let label = host.family.name + HostedSession.suffix(of: name)
     record(label, line().map(terminated))
@@ -232,9 +236,8 @@ public final class ClientSession {
     _ submission: Submission, fault: ClientFault.Action? = nil,
     _ take: @escaping (StatementResult) -> Void
   ) {
-    let workbench = client.workbench
     do throws(EngineError) {
-      workbench.interrupt.clear()
+      engines.budget.interrupt.clear()
       if mustQueue, let outcome = try admit(submission.makePendingWork()) {
         tracker?.take(.success(outcome), in: hosted)
         return take(.success(outcome))
@@ -245,15 +248,15 @@ public final class ClientSession {
       }
       let hosted = try currentSession()
       if let fault, try !apply(fault, in: hosted) { return }
-      if !workbench.flows.isEmpty { workbench.advanceFlows(before: host) }
+      if !hub.flows.running.isEmpty { hub.flows.advance(before: host) }
       defer { hosted.interrupt.end() }
       tracker?.hasReachedEngine = true
-      let outcome = try workbench.pausable(hosted, for: client) { () throws(EngineError) in
+      let outcome = try engines.pausable(hosted, for: client) { () throws(EngineError) in
         try host.execute(submission, in: hosted)
       }
       if hosted.hasChangedData { client.noteReportedChange(at: host) }
-      if workbench.hasHadSample, hosted.hasChangedData {
-        workbench.forgetSamples(removedBy: submission, in: hosted)
+      if hub.samples.mayHaveAny, hosted.hasChangedData {
+        hub.samples.forget(removedBy: submission, in: hosted)
       }
       guard case .blocked = outcome else { return deliver(.success(outcome), to: take) }
       tracker?.take(.success(outcome), in: hosted)
@@ -346,18 +349,18 @@ public final class ClientSession {
   }
 
   private func computeNext(of rows: any RowSource) throws(EngineError) -> RowBatch? {
-    client.workbench.interrupt.clear()
+    engines.budget.interrupt.clear()
     if client.hasLeft { throw .interrupted() }
     if mustQueue { _ = try admit { .read($0) } }
     hosted.interrupt.begin()
     defer { hosted.interrupt.end() }
-    return try client.workbench.pausable(hosted, for: client, rows.nextBatch)
+    return try engines.pausable(hosted, for: client, rows.nextBatch)
   }
 
   /// Cancels the wait and responds with an error, unless the statement has finished meanwhile.
   public func endWait(_ error: EngineError) {
     guard isWaiting else { return }
-    client.workbench.prepareToCancelWait(of: hosted)
+    engines.prepareToCancelWait(of: hosted)
     host.notifyListeners()
     guard let take = pendingCompletion else { return }
     tracker?.hasReachedEngine = false
@@ -372,13 +375,13 @@ public final class ClientSession {
     guard pendingCompletion != nil else { return }
     pendingCompletion = nil
     tracker?.abandon()
-    if hosted.isOpen { client.workbench.cancelWait(of: hosted) }
+    if hosted.isOpen { engines.cancelWait(of: hosted) }
   }
 
   /// Closes the session, which rolls back its transaction, unsubscribes it and frees its name.
   public func close() {
     tracker?.abandon()
     cancelWait()
-    if hosted.isOpen { client.workbench.closeHostedSession(hosted) }
+    if hosted.isOpen { engines.closeHostedSession(hosted) }
   }
 }

@@ -13,7 +13,7 @@ struct ReplicaLag {
 
 /// The faults that external clients meet, whether `\fault` or a search has chosen them.
 package final class FaultInjection {
-  private unowned let workbench: Workbench
+  private unowned let hub: ClientHub
   package var faults: [ClientFault] = []
   /// The clients whose nodes a fault is about to crash.
   var failovers: [(client: Client, waitsForResult: Bool)] = []
@@ -23,7 +23,9 @@ package final class FaultInjection {
   /// Records the clients' requests during a run of an ``ApplicationShake``.
   var requestLog: RequestLog?
 
-  init(_ workbench: Workbench) { self.workbench = workbench }
+  init(_ hub: ClientHub) { self.hub = hub }
+
+  private var engines: Engines { hub.engines }
 
   /// Drops all faults, because the data that they affected has been replaced.
   func reset() { (faults, failovers, lags, requestLog) = ([], [], [], nil) }
@@ -39,8 +41,8 @@ package final class FaultInjection {
       guard faults[index].hasFired, found == nil else { continue }
       found = fault.action
       if case .outage(let milliseconds) = fault.action {
-        faults[index].outageEndMilliseconds = workbench.clock.nowMilliseconds + Int64(milliseconds)
-        for other in workbench.clients where fault.affects(other) { other.disconnect() }
+        faults[index].outageEndMilliseconds = engines.clock.nowMilliseconds + Int64(milliseconds)
+        for other in hub.clients where fault.affects(other) { other.disconnect() }
       }
     }
     return found
@@ -50,21 +52,21 @@ package final class FaultInjection {
   /// it once responses have been taken.
   /// - Returns: whether a node has crashed.
   package func runDueFailovers() throws(EngineError) -> Bool {
-    if !lags.isEmpty, !workbench.hasPausedStatements {
-      try endLags(dueBy: workbench.clock.nowMilliseconds)
+    if !lags.isEmpty, !engines.hasPausedStatements {
+      try endLags(dueBy: engines.clock.nowMilliseconds)
     }
     guard let index = failovers.firstIndex(where: { !$0.waitsForResult || !$0.client.isWaiting })
     else { return false }
     let client = failovers.remove(at: index).client
-    guard let node = client.node, workbench.isReplicated(client.familyIndex) else { return true }
-    _ = try workbench.runClusterCommand(
-      .failOver(from: Fault.name(of: node)), in: try workbench.localHost(client.familyIndex))
+    guard let node = client.node, engines.isReplicated(client.familyIndex) else { return true }
+    _ = try ClusterControl(engines: engines).run(
+      .failOver(from: Fault.name(of: node)), in: try engines.localHost(client.familyIndex))
     return true
   }
 
   /// - Parameter chosen: nil for all nodes but the client's.
   func beginLag(of chosen: Int?, milliseconds: Int, for client: Client) throws(EngineError) {
-    guard let (host, served) = workbench.servedCluster(of: client.familyIndex),
+    guard let (host, served) = hub.servedCluster(of: client.familyIndex),
       let network = (served.engine as? ClusterEngine)?.cluster.network
     else { return }
     for node in served.nodes.indices where !served.nodes[node].hasLeft {
@@ -75,7 +77,7 @@ package final class FaultInjection {
       lags.append(
         ReplicaLag(
           host: host, node: node, earlierDelay: earlier ?? network.links.delays[node],
-          endMilliseconds: workbench.clock.nowMilliseconds + Int64(milliseconds)))
+          endMilliseconds: engines.clock.nowMilliseconds + Int64(milliseconds)))
       let fault = Fault.slow(node, by: milliseconds * Ticks.millisecond)
       _ = try host.runClusterCommand(.fault(fault), continuesStep: false)
     }
@@ -84,9 +86,7 @@ package final class FaultInjection {
   func endLags(dueBy milliseconds: Int64) throws(EngineError) {
     while let index = lags.firstIndex(where: { $0.endMilliseconds <= milliseconds }) {
       let lag = lags.remove(at: index)
-      guard let host = lag.host, workbench.openHosts.contains(where: { $0 === host }) else {
-        continue
-      }
+      guard let host = engines.openHosts.first(where: { $0 === lag.host }) else { continue }
       _ = try host.runClusterCommand(
         .fault(.slow(lag.node, by: lag.earlierDelay)), continuesStep: true)
     }
@@ -95,7 +95,7 @@ package final class FaultInjection {
   /// Whether an outage keeps a client from its server.
   func isInOutage(_ client: Client) -> Bool {
     faults.contains {
-      $0.affects(client) && $0.outageEndMilliseconds > workbench.clock.nowMilliseconds
+      $0.affects(client) && $0.outageEndMilliseconds > engines.clock.nowMilliseconds
     }
   }
 
@@ -109,7 +109,9 @@ package final class FaultInjection {
 extension Client {
   /// Closes the connection, and discards its held request and further pushed messages.
   func disconnect() {
-    (isLost, heldRequest, takePush) = (true, nil, { _, _ in })
+    isLost = true
+    heldRequest = nil
+    takePush = { _, _ in }
     resume()
   }
 }

@@ -23,7 +23,7 @@ public protocol FiberHost: AnyObject {
 /// 3. A statement is not paused inside a command that is one step of `\undo`, such as `\import`.
 public final class FiberScheduler: StatementScheduler {
   /// The state of the running fiber.
-  struct Context {
+  private struct Context {
     /// The session whose statement may be paused.
     var running: HostedSession?
     /// When that statement saw its first request to pause.
@@ -41,24 +41,25 @@ public final class FiberScheduler: StatementScheduler {
   }
 
   /// The shell's saved state while a `loupe control` request uses it instead of the prompt.
-  struct BorrowedShell {
+  private struct BorrowedShell {
     var prompt: (family: Int, session: String)
     var isAbandoned: () -> Bool
   }
 
-  var context = Context()
+  private var context = Context()
   /// The number of paused statements, in all families.
   private(set) var pausedCount = 0
   /// Set when the process ends: every paused statement is interrupted.
   public var isShuttingDown = false
-  private unowned let workbench: Workbench
+  private unowned let engines: Engines
   private let source: any FiberHost
 
-  /// Installs itself in a workbench and its budget.
-  public init(_ workbench: Workbench, source: any FiberHost) {
-    (self.workbench, self.source) = (workbench, source)
-    workbench.fiberScheduler = self
-    workbench.budget.scheduler = self
+  /// Installs itself in a workbench's engines and their budget.
+  package init(_ engines: Engines, source: any FiberHost) {
+    assert(engines.scheduler == nil, "one thread has one scheduler")
+    (self.engines, self.source) = (engines, source)
+    engines.scheduler = self
+    engines.budget.scheduler = self
   }
 
   /// Preserves the caller's context while `work` runs another fiber.
@@ -75,8 +76,20 @@ public final class FiberScheduler: StatementScheduler {
     set { context.mayWait = newValue }
   }
 
+  /// Lets a statement be paused until ``endPausable(_:)``.
+  /// - Parameter client: the client that can cancel it.
+  func beginPausable(_ hosted: HostedSession, for client: Client?) {
+    (context.running, context.client) = (hosted, client)
+    (context.firstRequestMilliseconds, context.refusedMilliseconds) = (nil, nil)
+  }
+
+  func endPausable(_ hosted: HostedSession) {
+    (context.running, context.client) = (nil, nil)
+    hosted.host.endPausable(hosted)
+  }
+
   public func pause() {
-    let interrupt = workbench.interrupt
+    let interrupt = engines.budget.interrupt
     interrupt.isPauseRequested = false
     guard let hosted = context.running else { return }
     guard let start = context.firstRequestMilliseconds else {
@@ -85,19 +98,17 @@ public final class FiberScheduler: StatementScheduler {
     let deadline = source.suspendTimer().map { nowMilliseconds + $0 }
     defer { if let deadline { resumeTimer(until: deadline) } }
     guard hosted.interrupt.suspend() else { return }
-    let statement = Array(workbench.budget.statement.bytes)
+    let statement = Array(engines.budget.statement.bytes)
     let resume = hosted.host.pause(hosted)
     pausedCount += 1
-    func isStopped() -> Bool {
-      hosted.isStopRequested || isCancelled
-    }
+    func isStopped() -> Bool { hosted.isStopRequested || isCancelled }
     repeat {
       yield()
       hosted.pausedMilliseconds = Int(nowMilliseconds - start)
     } while !isStopped() && nowMilliseconds < deadline ?? .max && !mayResume(hosted)
     pausedCount -= 1
     resume()
-    workbench.budget.statement.set(statement.span)
+    engines.budget.statement.set(statement.span)
     hosted.interrupt.begin()
     if isStopped() { interrupt.set() }
     hosted.isStopRequested = false
@@ -107,9 +118,8 @@ public final class FiberScheduler: StatementScheduler {
   /// A statement that others keep from resuming closes the queue. The queue then stays closed for
   /// the same length of time again, so that the statement gets at least half of the time.
   private func mayResume(_ hosted: HostedSession) -> Bool {
-    let (host, work, now) = (
-      hosted.host, PendingWork.resume(hosted.session), nowMilliseconds
-    )
+    let (host, work) = (hosted.host, PendingWork.resume(hosted.session))
+    let now = nowMilliseconds
     guard case .wait = host.admission(of: work) else {
       if let since = context.refusedMilliseconds.take() {
         context.compensatedMilliseconds = now + (now - since)
@@ -121,21 +131,22 @@ public final class FiberScheduler: StatementScheduler {
     if context.refusedMilliseconds == nil { context.refusedMilliseconds = now }
     if hosted.resumeEntry == nil {
       let entry = host.enqueue(work)
-      (entry.wasRefused, entry.closesQueue, hosted.resumeEntry) = (true, true, entry)
+      (entry.wasRefused, entry.closesQueue) = (true, true)
+      hosted.resumeEntry = entry
     }
     return false
   }
 
   private func resumeTimer(until deadline: Int64) {
-    guard nowMilliseconds < deadline else { return workbench.interrupt.set(.statementTimeout) }
-    workbench.budget.startTimer(milliseconds: deadline - nowMilliseconds)
+    guard nowMilliseconds < deadline else { return engines.budget.interrupt.set(.statementTimeout) }
+    engines.budget.startTimer(milliseconds: deadline - nowMilliseconds)
   }
 
   var nowMilliseconds: Int64 { source.nowMilliseconds }
 
   /// Whether the work was canceled by Ctrl-C, a cancel request, process shutdown or a disconnect.
   private var isCancelled: Bool {
-    isShuttingDown || workbench.interrupt.isSet || context.client?.isCancelRequested == true
+    isShuttingDown || engines.budget.interrupt.isSet || context.client?.isCancelRequested == true
       || context.client?.hasAbandonedRequest == true || context.borrowedShell?.isAbandoned() == true
   }
 
@@ -157,18 +168,100 @@ public final class FiberScheduler: StatementScheduler {
   /// Like ``wait(until:)``, for work that cannot fail.
   func waitUninterrupted(until isReady: () -> Bool) { while !isReady() { yield() } }
 
+  /// Queues some work, and waits for its turn.
+  /// - Parameter hosted: the session that the work is for, if it is open.
+  /// - Returns: the result that the engine supplies instead of running it, if any.
+  @discardableResult
+  func admit(
+    _ work: () throws(EngineError) -> PendingWork, to host: EngineHost, in hosted: HostedSession?
+  ) throws(EngineError) -> Outcome? {
+    let entry = host.enqueue(try work())
+    let start = nowMilliseconds
+    defer { host.dequeue(entry) }
+    lazy var timeout = host.timeout(of: entry.work)
+    var directResult: Result<Outcome, EngineError>?
+    try wait { () throws(EngineError) in
+      if let failure = entry.failure { throw failure }
+      // `\undo` may have replaced the session.
+      entry.work = try work()
+      entry.elapsedMilliseconds = Int(nowMilliseconds - start)
+      switch host.admission(of: entry) {
+      case .respond(let result): directResult = result
+      case .run: break
+      case .wait:
+        if let timeout, entry.elapsedMilliseconds >= timeout.milliseconds { throw timeout.error }
+        return false
+      }
+      return true
+    }
+    if let directResult { return try directResult.get() }
+    hosted?.arrivalNumber = entry.number
+    if entry.work.statementSession != nil {
+      hosted?.queuedMilliseconds = Int64(entry.elapsedMilliseconds)
+    }
+    return nil
+  }
+
+  /// Like ``admit(_:to:in:)``, for work that cannot fail. It ends early if the session is closed.
+  func admitUninterrupted(_ work: PendingWork, in hosted: HostedSession) {
+    let host = hosted.host
+    guard hosted.isOpen, host.isContended else { return }
+    let entry = host.enqueue(work)
+    defer { host.dequeue(entry) }
+    waitUninterrupted {
+      guard hosted.isOpen else { return true }
+      if hosted.pausedMilliseconds != nil {
+        entry.wasRefused = true
+        return false
+      }
+      if case .wait = host.admission(of: entry) { return false }
+      return true
+    }
+  }
+
+  /// Waits until a statement of the shell is admitted. The prompt and `loupe control` share
+  /// sessions, so this also waits for the session's own statement.
+  func admit(_ work: PendingWork, in hosted: HostedSession) throws(EngineError) -> Outcome? {
+    let host = hosted.host
+    try wait { hosted.pausedMilliseconds == nil && host.queue.statement(of: hosted.session) == nil }
+    let result = try admit({ work }, to: host, in: hosted)
+    guard hosted.isOpen else {
+      throw EngineError("session", .conflict, "the session ended before its statement")
+    }
+    return result
+  }
+
+  /// Like ``admit(_:to:in:)``, for a wait that a client can cancel.
+  func admit(
+    _ work: () throws(EngineError) -> PendingWork, to host: EngineHost, in hosted: HostedSession,
+    for client: Client?
+  ) throws(EngineError) -> Outcome? {
+    context.client = client
+    defer { context.client = nil }
+    return try admit(work, to: host, in: hosted)
+  }
+
+  /// Gives the prompt its own family and session back whenever this fiber yields.
+  /// - Parameter isAbandoned: whether the borrower has disconnected.
+  func borrowShell(isAbandoned: @escaping () -> Bool) {
+    context.borrowedShell = BorrowedShell(prompt: engines.current.route, isAbandoned: isAbandoned)
+  }
+
+  /// - Returns: the prompt's family and session, which it may have changed meanwhile.
+  func returnShell() -> (family: Int, session: String)? { context.borrowedShell.take()?.prompt }
+
   private func yield() {
     var saved = context
-    let own = (family: workbench.currentFamilyIndex, session: workbench.currentSessionName)
+    let own = engines.current.route
     if let prompt = saved.borrowedShell?.prompt {
-      workbench.returnTo(family: prompt.family, session: prompt.session)
+      engines.returnTo(family: prompt.family, session: prompt.session)
     }
     source.yield()
     if saved.borrowedShell != nil {
-      saved.borrowedShell?.prompt = (workbench.currentFamilyIndex, workbench.currentSessionName)
-      workbench.returnTo(family: own.family, session: own.session)
+      saved.borrowedShell?.prompt = engines.current.route
+      engines.returnTo(family: own.family, session: own.session)
     }
     context = saved
-    workbench.interrupt.isPauseRequested = false
+    engines.budget.interrupt.isPauseRequested = false
   }
 }

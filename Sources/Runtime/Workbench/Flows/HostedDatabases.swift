@@ -4,23 +4,23 @@ import EngineHost
 
 /// Gives a flow access to the data that it belongs to, through dedicated sessions.
 final class HostedDatabases: ShardedDatabases {
-  private let workbench: Workbench
+  private let engines: Engines
   private let live: LiveFlow
   private let onlyHost: EngineHost?
 
   /// - Parameter host: receives all statements, even if it is not the current fork.
-  init(_ workbench: Workbench, _ live: LiveFlow, only host: EngineHost? = nil) {
-    (self.workbench, self.live, onlyHost) = (workbench, live, host)
+  init(_ engines: Engines, _ live: LiveFlow, only host: EngineHost? = nil) {
+    (self.engines, self.live, onlyHost) = (engines, live, host)
   }
 
   /// Why the flow cannot use a family's current data; nil if it can.
   func obstacle(in family: String) -> String? {
     if let reason = live.stopReason { return "the flow has stopped, because \(reason)" }
-    guard let index = workbench.families.firstIndex(where: { $0.name == family }),
+    guard let index = engines.families.firstIndex(where: { $0.name == family }),
       let lineage = live.flow.families.firstIndex(of: family).map({ live.lineages[$0] }),
-      workbench.slots[index].current?.lineage != lineage
+      engines[index].current?.lineage != lineage
     else { return nil }
-    return workbench.slots[index].layout.name(of: lineage).map {
+    return engines[index].layout.name(of: lineage).map {
       "the flow waits until \(family) returns to the fork \($0)"
     } ?? "the flow has stopped, because its fork of \(family) is gone"
   }
@@ -29,11 +29,8 @@ final class HostedDatabases: ShardedDatabases {
     if onlyHost == nil, let obstacle = obstacle(in: family) {
       throw EngineError("flow", .conflict, obstacle)
     }
-    let host =
-      if let onlyHost { onlyHost } else {
-        try workbench.localHost(workbench.familyIndex(named: family))
-      }
-    let hosted = try host.hostedSession(named: Workbench.flowSession)
+    let host = if let onlyHost { onlyHost } else { try engines.localHost(named: family) }
+    let hosted = try host.hostedSession(named: Flows.sessionName)
     hosted.isBackground = true
     let outcome: Outcome
     switch statement {
@@ -48,8 +45,8 @@ final class HostedDatabases: ShardedDatabases {
   }
 
   func shards(of family: String) -> (any Shards)? {
-    guard let index = try? workbench.familyIndex(named: family),
-      let cluster = (onlyHost ?? workbench.slots[index].current)?.shardedCluster,
+    guard let index = engines.families.index(named: family),
+      let cluster = (onlyHost ?? engines[index].current)?.shardedCluster,
       onlyHost != nil || obstacle(in: family) == nil
     else { return nil }
     return HostedShards(cluster: cluster, family: family, databases: self)
@@ -57,10 +54,10 @@ final class HostedDatabases: ShardedDatabases {
 
   func version(of family: String) -> DatabaseVersion? {
     // A family with forks may be a cluster, whose failover changes data without a statement.
-    guard let index = try? workbench.familyIndex(named: family),
-      workbench.slots[index].layout.forks.count == 1, let host = workbench.slots[index].current,
+    guard let index = engines.families.index(named: family),
+      engines[index].layout.forks.count == 1, let host = engines[index].current,
       !host.isBusy, let changeCount = host.engine.changeCount,
-      host.existingSession(named: Workbench.flowSession) != nil
+      host.existingSession(named: Flows.sessionName) != nil
     else { return nil }
     return DatabaseVersion(
       engine: host.engineNumber, data: changeCount, definitions: host.catalogVersion ?? changeCount)
@@ -70,9 +67,13 @@ final class HostedDatabases: ShardedDatabases {
 extension EngineHost {
   private static let catalogVersionQuery = ["catalog", "version"].map { Array($0.utf8) }
 
+  func hasFlowWrite(from step: UInt64) -> Bool {
+    journal.hasWrite(by: Flows.sessionName, from: step)
+  }
+
   /// The version of the definitions that flows see; nil if the engine does not report one.
   var catalogVersion: Int? {
-    guard !isBusy, let session = existingSession(named: Workbench.flowSession)?.session,
+    guard !isBusy, let session = existingSession(named: Flows.sessionName)?.session,
       case .value(.int64(let version))? = try? session.peek(words: Self.catalogVersionQuery)
     else { return nil }
     return Int(version)

@@ -41,12 +41,6 @@ struct ClusterStore {
 
   init(_ family: Family, in tree: any FolderTree) { (self.tree, self.family) = (tree, family) }
 
-  /// Fails for in-memory disks, which store no clusters.
-  init?(_ family: Family, on disks: DiskProvider) {
-    guard let tree = disks.folder else { return nil }
-    self.init(family, in: tree)
-  }
-
   /// False if there are certainly no clusters. Creates and locks nothing.
   var exists: Bool { hasList || inventory.lists(name) || !storedNumbers.isEmpty }
 

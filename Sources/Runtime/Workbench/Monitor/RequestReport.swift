@@ -20,7 +20,7 @@ struct RequestReport {
   static let rowCountMax = 30
   private static let rateSecondCount = 3
 
-  let workbench: Workbench
+  let families: [Family]
   let monitor: RequestMonitor
   let now: UInt64
   private let nowMilliseconds: Int64
@@ -28,11 +28,12 @@ struct RequestReport {
   /// Newest first. The folds of a running workload keep their order, so that they can be read.
   let folds: [RequestFold]
 
-  init(_ monitor: RequestMonitor, in workbench: Workbench) {
+  init(_ monitor: RequestMonitor, of hub: ClientHub) {
     let now = monitor.clock.monotonicNanoseconds
-    (self.workbench, self.monitor, self.now) = (workbench, monitor, now)
+    (self.monitor, self.now) = (monitor, now)
+    families = hub.engines.families
     nowMilliseconds = monitor.clock.nowMilliseconds
-    sessions = workbench.clients.flatMap(\.sessions)
+    sessions = hub.clients.flatMap(\.sessions)
       .compactMap { session in session.tracker.map { (session: session, tracker: $0) } }
       .sorted { $0.tracker.start < $1.tracker.start }
     func rank(_ fold: RequestFold) -> (Int, Int) {
@@ -52,7 +53,7 @@ struct RequestReport {
     let entries = entries
     return RequestsViewModel(
       requestCount: monitor.requestCounts.reduce(0, +), errorCount: monitor.errorCount,
-      families: workbench.families.indices.filter { monitor.requestCounts[$0] > 0 }.map(traffic),
+      families: families.indices.filter { monitor.requestCounts[$0] > 0 }.map(traffic),
       requests: entries.prefix(rowCount).map(row), omittedCount: max(0, entries.count - rowCount),
       finding: finding)
   }
@@ -80,7 +81,7 @@ struct RequestReport {
     let count = buckets.suffix(Self.rateSecondCount + 1).reduce(0) { $0 + $1.count }
     let seconds = Double(Self.rateSecondCount) + Double(now % RequestMonitor.second) / 1e9
     return RequestsViewModel.Traffic(
-      family: workbench.families[family].name, requestCount: monitor.requestCounts[family],
+      family: families[family].name, requestCount: monitor.requestCounts[family],
       requestsPerSecond: (Double(count) / seconds * 10).rounded() / 10,
       latencyMilliseconds: buckets.map {
         $0.count == 0 ? nil : Double($0.nanoseconds / UInt64($0.count)) / 1e6
@@ -108,7 +109,7 @@ struct RequestReport {
     {
       RequestsViewModel.Row(
         id: entry.id, time: timeOfDay(time), client: origin.client,
-        program: RedactedText(origin.program).line, family: workbench.families[family].name,
+        program: RedactedText(origin.program).line, family: families[family].name,
         node: origin.node.map { "n\($0 + 1)" }, statement: statement(of: entry).line,
         milliseconds: Double(nanoseconds) / 1e6)
     }

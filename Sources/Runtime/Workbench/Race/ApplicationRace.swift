@@ -45,14 +45,14 @@ final class ApplicationRace {
   ) throws(EngineError) {
     (self.workbench, self.baseline, self.processes) = (workbench, baseline, processes)
     (runCountMax, self.replay) = (runCount, replay)
-    try workbench.restoreForRun(baseline)
+    try workbench.baselines.restoreForRun(baseline)
     gate = RequestGate(workbench, RaceRun(), processes, profile, isWarmUp: true)
   }
 
   var schedule: String { (failure?.gate ?? gate).run.schedule.description }
 
   private func begin(_ run: RaceRun) throws(EngineError) -> Verdict? {
-    try workbench.restoreForRun(baseline)
+    try workbench.baselines.restoreForRun(baseline)
     gate = RequestGate(workbench, run, processes, profile, isWarmUp: false)
     if failure == nil { runCount += 1 }
     return nil
@@ -61,7 +61,7 @@ final class ApplicationRace {
   /// - Parameter failed: the programs or actors that ended with an error.
   /// - Returns: nil if the next run has begun.
   func finishRun(hasPassed: Bool, failed: Set<Int>) throws(EngineError) -> Verdict? {
-    workbench.injection.requestLog = nil
+    workbench.hub.injection.requestLog = nil
     if let error = gate.failure { throw error }
     if gate.isWarmUp {
       for (shape, streak) in gate.actors.flatMap({ $0.loops }) {
@@ -86,7 +86,8 @@ final class ApplicationRace {
       }
       failure = (first, count + 1)
     } else if !hasPassed {
-      (failure, isControlRun) = ((gate, 1), runCount > 1)
+      failure = (gate, 1)
+      isControlRun = runCount > 1
       if isControlRun { return try begin(RaceRun()) }
     }
     if let failure { return try begin(RaceRun(following: failure.gate.run.schedule)) }
@@ -159,9 +160,7 @@ final class ApplicationRace {
 
   private func concludeReplay() -> Verdict {
     guard gate.actors.count(where: { $0.stepCount > 0 }) > 1 else { return conclude() }
-    guard gate.hasLeftSchedule else {
-      return end(.passed, "The replay passed.")
-    }
+    guard gate.hasLeftSchedule else { return end(.passed, "The replay passed.") }
     let headline = "The schedule was not tested, because the requests allowed only \(schedule)."
     return end(.untested, headline + " Search again.", gate.log)
   }

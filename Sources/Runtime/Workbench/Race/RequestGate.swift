@@ -63,11 +63,11 @@ final class RequestGate {
     actors += processes.workers.map { ProgramActor(.worker, process: $0, index: nil) }
     for member in actors { member.knownLoops = profile.loops }
     log.gate = { [weak self] in self?.hold($1, of: $0, run: $2) ?? false }
-    workbench.injection.requestLog = log
+    workbench.hub.injection.requestLog = log
   }
 
   /// Real time, which the application follows even if the workbench's clock is virtual.
-  var now: Int64 { workbench.fiberScheduler?.nowMilliseconds ?? workbench.clock.nowMilliseconds }
+  var now: Int64 { workbench.engines.scheduler?.nowMilliseconds ?? workbench.clock.nowMilliseconds }
 
   /// An unchanged program's first run only measures its pauses.
   var holdsRequests: Bool { !isWarmUp || processes.actorCount > 0 }
@@ -122,7 +122,8 @@ final class RequestGate {
   /// Takes the next step if it is due.
   /// - Returns: whether a connection has new work.
   func advance() -> Bool {
-    guard workbench.injection.requestLog === log, log.gate != nil, holdsRequests, hasBegun else {
+    guard workbench.hub.injection.requestLog === log, log.gate != nil, holdsRequests, hasBegun
+    else {
       return false
     }
     for member in actors {
@@ -130,7 +131,7 @@ final class RequestGate {
       guard client.heldRequest == nil, !client.isRunning, !client.isQueued else { return false }
       if !client.isWaiting {
         completeStep(of: member)
-      } else if workbench.isReplicated(client.familyIndex),
+      } else if workbench.engines.isReplicated(client.familyIndex),
         now - stepMilliseconds < Self.replicationMilliseconds
       {
         return false
@@ -217,7 +218,7 @@ final class RequestGate {
       // A worker that is not blocked on a request may find its job only with its next poll.
       let mayPoll =
         step.entry.isWrite
-        && !workbench.clients.contains {
+        && !workbench.hub.clients.contains {
           $0.isWaiting && processes.worker(of: $0) == worker.process
         }
       worker.graceMilliseconds = mayPoll ? WorkerTraffic.idleMilliseconds : Self.wakeMilliseconds
@@ -255,7 +256,8 @@ final class RequestGate {
     hasMovedClock = true
     let duration = milliseconds % 1000 == 0 ? "\(milliseconds / 1000) s" : "\(milliseconds) ms"
     log.note("T: \(previous?.name ?? "") pauses for \(duration), and its lease on \(key) expires")
-    do throws(EngineError) { try workbench.moveClock(byMilliseconds: milliseconds + 1) } catch {
+    let timekeeper = workbench.timekeeper
+    do throws(EngineError) { try timekeeper.moveClock(byMilliseconds: milliseconds + 1) } catch {
       failure = error
     }
   }

@@ -14,24 +14,23 @@ package struct ImageOpening {
 
   /// After an error, nothing has changed. What does not return is in ``Workbench/notices``.
   package func run() throws(EngineError) {
-    assert(workbench.isInMemory, "a data folder is never replaced")
-    try workbench.waitForStatements()
+    assert(workbench.store.isInMemory, "a data folder is never replaced")
+    try workbench.engines.waitForStatements()
     let clock = workbench.clock
     let time =
-      image.clockMilliseconds
-      &+ (image.isClockVirtual ? 0 : clock.stopwatch.nowMilliseconds)
+      image.clockMilliseconds &+ (image.isClockVirtual ? 0 : clock.stopwatch.nowMilliseconds)
     // An engine discards expired data as it starts, so the clock has to be set first.
     let shift = min(max(0, time), WorkbenchClock.lastMilliseconds) - clock.nowMilliseconds
     clock.pass(milliseconds: shift)
-    workbench.openCount += 1
+    workbench.store.beginOpening()
     var slots = workbench.families.map { _ in FamilySlot() }
     do throws(EngineError) {
       for stored in image.slots {
-        let index = try workbench.familyIndex(named: stored.family)
+        let index = try workbench.families.requireIndex(named: stored.family)
         try open(stored, of: index, into: &slots[index])
       }
     } catch {
-      for host in slots.flatMap(\.hosts.values) { host.dropSessions() }
+      workbench.engines.discard(slots)
       clock.pass(milliseconds: -shift)
       throw error
     }
@@ -45,7 +44,7 @@ package struct ImageOpening {
     for fork in stored.forks {
       let topology = fork.topology.isEmpty ? nil : try Topology(parsing: fork.topology)
       var family = workbench.families[index]
-      if let topology { family = try workbench.clusterFamily(index, on: topology) }
+      if let topology { family = try workbench.hub.clusterFamily(index, on: topology) }
       let host = try start(fork, of: family)
       slot.put(host)
       if fork.lineage == stored.cluster, let topology {
@@ -68,10 +67,10 @@ package struct ImageOpening {
   private func start(_ fork: WorkbenchImage.Fork, of family: Family) throws(EngineError)
     -> EngineHost
   {
-    var configuration = workbench.hostConfiguration(for: family, on: .memory)
+    var configuration = workbench.engines.factory.configuration(for: family)
     // Otherwise, a fixed seed would generate the IDs in the files again.
     configuration.seed = StableHash.hash(
-      "\(fork.host.files.sizeBytes) \(workbench.openCount)", seed: configuration.seed)
+      "\(fork.host.files.sizeBytes) \(workbench.store.openCount)", seed: configuration.seed)
     var host = fork.host
     if host.statements?.isEmpty == false {
       // Another release may have written them.
@@ -88,21 +87,18 @@ package struct ImageOpening {
   }
 
   private func adopt(_ slots: [FamilySlot]) {
-    for host in workbench.slots.flatMap(\.hosts.values) { host.dropSessions() }
-    workbench.slots = slots
-    (workbench.flows, workbench.flowHistory) = ([], FlowHistory())
-    (workbench.forkLinks, workbench.clockMoves) = ([], ClockMoves())
-    workbench.hasHadSample = true
-    workbench.clearCachedState()
-    workbench.returnTo(
-      family: workbench.families.index(named: image.currentFamily) ?? workbench.currentFamilyIndex,
+    workbench.engines.replaceSlots(with: slots)
+    workbench.engines.forkLinks = []
+    workbench.flows.restore(FlowHistory())
+    workbench.timekeeper.forgetMoves()
+    workbench.samples.noteRecoveredHosts()
+    workbench.current.forgetEngines()
+    workbench.engines.returnTo(
+      family: workbench.families.index(named: image.currentFamily) ?? workbench.current.familyIndex,
       session: image.currentSession)
-    for client in workbench.clients {
-      client.isLost = true
-      client.resume()
-    }
+    workbench.hub.loseClients()
     // The data is complete without this, which only changes the times that views show.
-    try? workbench.alignClusterClocks()
+    try? workbench.clusters.alignClocks()
     image.flows.forEach(resume)
     for host in slots.flatMap(\.hosts.values) {
       host.journal.barrier = (workbench.steps.last, "`\\recover` brings back no history")
@@ -117,7 +113,7 @@ package struct ImageOpening {
     do throws(EngineError) {
       let flow = try ChangeFlow(
         from: source, stored.table, to: Array(stored.families[1...]), among: workbench.families)
-      try workbench.begin(flow, isPaused: stored.isPaused)
+      try workbench.flows.begin(flow, isPaused: stored.isPaused)
     } catch {
       workbench.notices.append(.warning("\(name) has not resumed: \(error.message)"))
     }

@@ -64,14 +64,14 @@ package struct WorkbenchImage {
 
   /// - Parameter earlier: the last image of the same workbench.
   package init(of workbench: Workbench, after earlier: WorkbenchImage? = nil) throws(EngineError) {
-    (currentFamily, currentSession) = (
-      workbench.currentFamily?.name ?? "", workbench.currentSessionName
-    )
+    currentFamily = workbench.current.family?.name ?? ""
+    currentSession = workbench.current.sessionName
     let clock = workbench.clock
     isClockVirtual = clock.isVirtual
     clockMilliseconds = clock.isVirtual ? clock.nowMilliseconds : clock.offsetMilliseconds
     let earlierForks = earlier?.slots.flatMap(\.forks) ?? []
-    for (family, live) in zip(workbench.families, workbench.slots) where live.current != nil {
+    for (family, live) in zip(workbench.families, workbench.engines.slots) where live.current != nil
+    {
       let selection = live.layout.selection
       var slot = Slot(
         family: family.name, current: selection.current, origin: selection.origin,
@@ -79,15 +79,15 @@ package struct WorkbenchImage {
       for (name, host) in live.forks {
         let last = earlierForks.first { $0.lineage == host.lineage }?.host
         var image = try HostImage(of: host, after: last)
-        omittedCount += image.removeStatements(where: workbench.hasPassword(in:))
+        omittedCount += image.removeStatements(where: workbench.passwords.isIn)
         omittedCount += image.revertSecretStates(to: last)
-        let topology = (host.engine as? ClusterEngine)?.cluster.topology.settings ?? []
+        let topology = host.cluster?.topology.settings ?? []
         slot.forks.append(Fork(lineage: host.lineage, name: name, topology: topology, host: image))
       }
       slots.append(slot)
     }
-    let current = Set(workbench.openHosts.map(\.lineage))
-    flows = workbench.flows.map {
+    let current = Set(workbench.engines.openHosts.map(\.lineage))
+    flows = workbench.flows.running.map {
       Flow(
         table: $0.flow.table, families: $0.flow.families, isPaused: $0.isPaused,
         canContinue: $0.stopReason == nil && current.isSuperset(of: $0.lineages))
@@ -196,8 +196,8 @@ extension WorkbenchImage {
     package let data: [Int?]
 
     package init(of workbench: Workbench) {
-      (step, isBusy) = (workbench.steps.last, workbench.hasPausedStatements)
-      data = workbench.openHosts.filter(\.holdsChanges).flatMap {
+      (step, isBusy) = (workbench.steps.last, workbench.engines.hasPausedStatements)
+      data = workbench.engines.openHosts.filter(\.holdsChanges).flatMap {
         [$0.engineNumber, $0.engine.changeCount]
       }
     }

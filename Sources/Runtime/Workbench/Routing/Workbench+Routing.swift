@@ -44,9 +44,50 @@ extension Workbench {
     text.extracting(range).withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
   }
 
-  /// The current family and session as a line prefix: `sql`, `kv/B`, `cql@n2`.
-  package var currentLabel: String {
-    (currentFamily?.name ?? "") + HostedSession.suffix(of: currentSessionName)
+  /// Whether typed lines have a password. Each may be a command or be addressed to any family.
+  package func hasPassword(inLines text: String) -> Bool {
+    if SecretWords.isIn(text), ClientTool.hasPassword(in: text) { return true }
+    var session: (any Session)?
+    var statement = ""
+    // The current session is opened only if a line is for it.
+    func holdsPassword() -> Bool {
+      guard !statement.isEmpty else { return false }
+      guard let reader = session ?? currentReader?.session else { return PasswordText.isIn(text) }
+      if reader.rejectsToolArguments(statement) { return true }
+      guard reader.mayHoldCredential(statement) || SecretWords.isIn(text) else { return false }
+      return reader.statesPassword(in: statement) ?? PasswordText.isIn(text)
+    }
+    for line in text.split(whereSeparator: \.isNewline) {
+      let bytes = Array(line.utf8.drop(while: ASCII.isSpace))
+      if bytes.isEmpty { continue }
+      if bytes[0] == UInt8(ascii: "\\"), !bytes.starts(with: "\\.".utf8) {
+        if PasswordText.isIn(String(line)) { return true }
+        continue
+      }
+      guard let route = self.route(bytes.span, in: bytes.indices) else {
+        statement += line + "\n"
+        continue
+      }
+      if holdsPassword() { return true }
+      session = reader(at: route, in: bytes)?.session
+      statement = String(decoding: bytes[route.bodyStart...], as: UTF8.self) + "\n"
+    }
+    return holdsPassword()
+  }
+
+  /// Runs a request of `loupe control` in its own family and session. The prompt keeps its own.
+  /// - Parameter isAbandoned: whether the caller has disconnected.
+  package func lendShell(
+    to route: inout (family: Int, session: String), isAbandoned: @escaping () -> Bool,
+    _ work: () -> Void
+  ) {
+    var prompt = current.route
+    engines.scheduler?.borrowShell(isAbandoned: isAbandoned)
+    engines.returnTo(family: route.family, session: route.session)
+    work()
+    route = current.route
+    prompt = engines.scheduler?.returnShell() ?? prompt
+    engines.returnTo(family: prompt.family, session: prompt.session)
   }
 }
 

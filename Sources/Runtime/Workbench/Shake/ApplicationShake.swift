@@ -44,6 +44,7 @@ package final class ApplicationShake {
   private static let chartLineCountMax = 20
 
   private unowned let workbench: Workbench
+  private var injection: FaultInjection { workbench.hub.injection }
   private let settings: Settings
   private let baseline: Baseline
   private var plan: FaultPlan
@@ -64,7 +65,7 @@ package final class ApplicationShake {
 
   /// Saves the workbench's state, and begins the first run.
   package init(_ workbench: Workbench, _ settings: Settings) throws(EngineError) {
-    guard workbench.injection.faults.isEmpty else {
+    guard workbench.hub.injection.faults.isEmpty else {
       throw .usage(
         "each run sets its own faults, so none may be configured", hint: "Use \\fault off.")
     }
@@ -77,7 +78,7 @@ package final class ApplicationShake {
       return try ClientFault(
         parsing: text.split(separator: " ").map(String.init), in: workbench, mayCrash: true)
     }
-    baseline = try workbench.makeBaseline()
+    baseline = try workbench.baselines.make()
     try begin(planned)
   }
 
@@ -97,15 +98,15 @@ package final class ApplicationShake {
   }
 
   /// Grows while the current run makes progress.
-  package var progress: Int { (workbench.injection.requestLog ?? log).count + log.refusedCount }
+  package var progress: Int { (injection.requestLog ?? log).count + log.refusedCount }
 
   /// Whether a fault has given the program a reason to fail. Read it after ``endFaults()``.
   package var mayProgramFail: Bool { !schedule.isEmpty }
 
   private func begin(_ faults: [ClientFault]) throws(EngineError) {
-    try workbench.restoreForRun(baseline)
+    try workbench.baselines.restoreForRun(baseline)
     (schedule, log) = (faults, RequestLog())
-    (workbench.injection.faults, workbench.injection.requestLog) = (faults, log)
+    (injection.faults, injection.requestLog) = (faults, log)
   }
 
   // MARK: - Crashes and outages
@@ -117,7 +118,7 @@ package final class ApplicationShake {
   package func disconnectProgram() {
     guard isCrashDue else { return }
     log.programState = .disconnected
-    for client in workbench.clients where !log.survivesCrash(client) { client.disconnect() }
+    for client in workbench.hub.clients where !log.survivesCrash(client) { client.disconnect() }
   }
 
   /// Call it whenever the program has ended.
@@ -130,7 +131,7 @@ package final class ApplicationShake {
       log.note("\(name) is killed, and starts again")
       return true
     }
-    guard hasFailed, workbench.injection.endOutages() else { return false }
+    guard hasFailed, injection.endOutages() else { return false }
     log.note("the program fails, and starts again after the outage")
     return true
   }
@@ -139,28 +140,28 @@ package final class ApplicationShake {
 
   /// Delivers held requests, removes the faults, and lets the clusters settle.
   package func endFaults() {
-    guard workbench.injection.requestLog === log else { return }
+    guard injection.requestLog === log else { return }
     disconnectProgram()
     log.programState = .running
-    for client in workbench.clients { client.heldRequest.take()?.run() }
+    for client in workbench.hub.clients { client.heldRequest.take()?.run() }
     func isInjected(_ fault: ClientFault) -> Bool {
       fault.hasFired && (!fault.action.closesOtherConnections || log.idleConnections.hasClosedAny)
     }
-    schedule = zip(schedule, workbench.injection.faults).filter { isInjected($1) }.map(\.0)
-    missed = workbench.injection.faults.filter { !isInjected($0) }
-    (workbench.injection.faults, workbench.injection.requestLog) = ([], RequestLog())
+    schedule = zip(schedule, injection.faults).filter { isInjected($1) }.map(\.0)
+    missed = injection.faults.filter { !isInjected($0) }
+    (injection.faults, injection.requestLog) = ([], RequestLog())
     // A cluster that the setup has left broken cannot settle, and the check decides what that
     // means.
-    try? workbench.injection.endLags(dueBy: .max)
-    for host in (try? workbench.clusterHosts()) ?? [] {
-      _ = try? workbench.runClusterCommand(.settle(limit: nil), in: host)
+    try? injection.endLags(dueBy: .max)
+    for host in (try? workbench.clusters.hosts()) ?? [] {
+      _ = try? workbench.clusters.run(.settle(limit: nil), in: host)
     }
   }
 
   /// - Returns: nil if the next run has begun.
   package func finishRun(hasPassed: Bool) throws(EngineError) -> Verdict? {
     endFaults()
-    workbench.injection.requestLog = nil
+    injection.requestLog = nil
     let step = failure?.next(hasPassed: hasPassed, injected: schedule, log) ?? search(hasPassed)
     isReportedRun = failure?.log === log || settings.replay != nil
     switch step {
@@ -173,7 +174,7 @@ package final class ApplicationShake {
       try begin(planned)
     case .verdict(let found):
       verdict = found
-      workbench.endRuns(from: baseline)
+      workbench.baselines.endRuns(from: baseline)
     }
     return verdict
   }
@@ -195,7 +196,8 @@ package final class ApplicationShake {
     guard let next else {
       return .verdict(plan.coverage.untestedReport(runCount: runCount) == nil ? .passed : .untested)
     }
-    (planned, runCount) = (next, runCount + 1)
+    planned = next
+    runCount += 1
     return .run(next)
   }
 

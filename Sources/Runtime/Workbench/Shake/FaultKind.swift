@@ -25,7 +25,7 @@ struct FaultKind {
     /// What the kind needs and the workbench lacks.
     func missingRequirement(in workbench: Workbench) -> String? {
       if self == .failover || self == .lag,
-        !workbench.families.indices.contains(where: workbench.isReplicated)
+        !workbench.families.indices.contains(where: workbench.engines.isReplicated)
       {
         return "a cluster"
       }
@@ -92,7 +92,7 @@ struct FaultKind {
       let messages = workbench.families[entry.familyIndex].support(FaultSupport.self)?.messages
       return entry.errorTarget.possibleErrors.map { .error(code: $0, message: messages?[$0] ?? $0) }
     case .lag:
-      guard entry.isWrite, let cluster = workbench.servedCluster(of: entry.familyIndex)?.cluster
+      guard entry.isWrite, let cluster = workbench.hub.servedCluster(of: entry.familyIndex)?.cluster
       else { return [] }
       let others: [Int?] = cluster.nodes.indices.filter {
         $0 != entry.node && !cluster.nodes[$0].hasLeft

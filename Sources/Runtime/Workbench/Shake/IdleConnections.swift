@@ -11,7 +11,7 @@ struct IdleConnections {
   private var refusals: [(familyIndex: Int, worker: Int?)] = []
 
   private func others(than client: Client, onlyListeners: Bool) -> [Client] {
-    client.workbench.clients.filter { other in
+    client.hub.clients.filter { other in
       guard other !== client, !other.isLost, !other.hasLeft else { return false }
       // A connection that serves only one request is open now by chance.
       let isKept = other.statementCount > 1 || other.isWaiting

@@ -49,7 +49,7 @@ extension RequestLog {
     init(_ statement: ClientStatement, of client: Client) {
       (familyIndex, clientNumber, node) = (client.familyIndex, client.number, client.node)
       support =
-        client.workbench.families[familyIndex].support(MonitorSupport.self) ?? MonitorSupport()
+        client.family.support(MonitorSupport.self) ?? MonitorSupport()
       if let request = statement.request {
         var described: [UInt8] = []
         shape = support.describe(request, &described)

@@ -40,7 +40,7 @@ final class RequestLog {
 
   /// Tracks the state of a connection. This includes the requests that ``isIgnored`` selects.
   func noteArrival(of entry: Entry, from client: Client) {
-    let family = client.workbench.families[entry.familyIndex]
+    let family = client.hub.engines.families[entry.familyIndex]
     if family.support(FaultSupport.self)?.listenWords.contains(entry.operation) == true {
       idleConnections.listeners.insert(client.number)
     }

@@ -26,6 +26,7 @@ package final class ApplicationTrial {
   private var gaps: [String] = []
   package let settings: ApplicationShake.Settings
   private unowned let workbench: Workbench
+  private var injection: FaultInjection { workbench.hub.injection }
   private var shake: ApplicationShake?
   private var shakeVerdict: Verdict?
   private var race: ApplicationRace?
@@ -50,7 +51,7 @@ package final class ApplicationTrial {
     }
     if isOnlyRace || kinds.contains("race") || kinds.contains("all") {
       try checkRace(order)
-      raceBaseline = try workbench.makeBaseline()
+      raceBaseline = try workbench.baselines.make()
     }
     try beginningRun { () throws(EngineError) in
       if isOnlyRace { try startRace(order) } else { shake = try .init(workbench, settings) }
@@ -58,7 +59,7 @@ package final class ApplicationTrial {
   }
 
   private func checkRace(_ order: RaceSchedule?) throws(EngineError) {
-    guard workbench.injection.faults.isEmpty else {
+    guard injection.faults.isEmpty else {
       throw .usage("a search needs a server without configured faults", hint: "Use \\fault off.")
     }
     let count = processes.workers.upperBound
@@ -86,16 +87,16 @@ package final class ApplicationTrial {
   private func beginningRun<Value>(_ body: () throws(EngineError) -> Value) throws(EngineError)
     -> Value
   {
-    let value = try workbench.keepingIdleConnections(body)
+    let value = try workbench.hub.keepingIdleConnections(body)
     failedProcesses = []
     if !processes.workers.isEmpty {
-      workbench.injection.requestLog?.isIgnored = { [processes, workerTraffic] client, entry in
+      injection.requestLog?.isIgnored = { [processes, workerTraffic] client, entry in
         if entry.shape.kind == .application { processes.noteRequest(of: client) }
         return workerTraffic.isRoutine(entry, of: client)
       }
-      workbench.injection.requestLog?.isNotable = workerTraffic.hasUnusualEffect
-      workbench.injection.requestLog?.idleConnections.worker = processes.worker
-      workbench.injection.requestLog?.survivesCrash = { [weak self, processes] client in
+      injection.requestLog?.isNotable = workerTraffic.hasUnusualEffect
+      injection.requestLog?.idleConnections.worker = processes.worker
+      injection.requestLog?.survivesCrash = { [weak self, processes] client in
         processes.worker(of: client) != self?.crashedWorker
       }
     }
@@ -109,18 +110,16 @@ package final class ApplicationTrial {
   }
 
   /// The failing schedule, or else the current one.
-  package var schedule: String {
-    return race?.schedule ?? shake?.failingSchedule ?? ""
-  }
+  package var schedule: String { race?.schedule ?? shake?.failingSchedule ?? "" }
 
   /// How long the workers must be idle. A listener that has lost its connection may pause first.
   package var requiredIdleMilliseconds: Int64 {
-    workbench.injection.requestLog?.idleConnections.hasClosedAny == true
+    injection.requestLog?.idleConnections.hasClosedAny == true
       ? WorkerTraffic.longIdleMilliseconds : workerTraffic.requiredIdleMilliseconds
   }
 
   /// Changes while the application sends requests.
-  package var progress: Int { shake?.progress ?? workbench.injection.requestLog?.count ?? 0 }
+  package var progress: Int { shake?.progress ?? injection.requestLog?.count ?? 0 }
 
   package var isRacing: Bool { race != nil }
 
@@ -128,21 +127,17 @@ package final class ApplicationTrial {
 
   /// Whether the search or a fault keeps a process from doing its work.
   package var isDelayingRequests: Bool {
-    workbench.clients.contains { $0.heldRequest != nil } || !familiesInOutage.isEmpty
+    workbench.hub.clients.contains { $0.heldRequest != nil } || !familiesInOutage.isEmpty
   }
 
   private var familiesInOutage: [Int] {
     let now = workbench.clock.nowMilliseconds
-    return workbench.injection.faults.filter { $0.outageEndMilliseconds > now }.map(\.familyIndex)
+    return injection.faults.filter { $0.outageEndMilliseconds > now }.map(\.familyIndex)
   }
 
   /// The worker whose request has triggered a `crash` fault; nil if none has, or the program's did.
   package var crashedWorker: Int? {
-    guard shake?.isCrashDue == true, let client = workbench.injection.requestLog?.crashedClient
-    else {
-      return nil
-    }
-    return processes.worker(of: client)
+    shake?.isCrashDue == true ? injection.requestLog?.crashedClient.flatMap(processes.worker) : nil
   }
 
   /// Releases the next request of a race if it is due. Call it after serving clients.
@@ -153,7 +148,7 @@ package final class ApplicationTrial {
   package func poll(busy: Set<Int>) throws(EngineError) -> Instruction? {
     for family in familiesInOutage { workerTraffic.noteOutage(of: family) }
     guard let gate = race?.gate else { return shake?.isCrashDue == true ? .crash : nil }
-    guard workbench.injection.requestLog != nil else {
+    guard injection.requestLog != nil else {
       throw .usage(
         "the data was reset during a run of the race",
         hint: "Leave out \\baseline reset, because the search resets the data before each run.")
@@ -183,13 +178,11 @@ package final class ApplicationTrial {
   /// - Returns: false if the exit statuses fail the run, whatever a check would say.
   package func endRun() -> Bool {
     shake?.endFaults()
-    if let gate = race?.gate, workbench.injection.requestLog === gate.log {
+    if let gate = race?.gate, injection.requestLog === gate.log {
       gate.open()
-      workbench.injection.requestLog = RequestLog()
+      injection.requestLog = RequestLog()
     }
-    workbench.injection.requestLog?.isIgnored = { [processes] client, _ in
-      processes.isWorker(client)
-    }
+    injection.requestLog?.isIgnored = { [processes] client, _ in processes.isWorker(client) }
     guard !failedProcesses.isEmpty else { return true }
     guard let race else { return processes.hasCheck && shake?.mayProgramFail == true }
     // The loser of a race may be rejected, but a serial order must have a winner.
@@ -240,7 +233,7 @@ package final class ApplicationTrial {
     isReportedRun = !hasPassed || settings.replay != nil
     guard let race, let verdict = try race.finishRun(hasPassed: hasPassed, failed: failedProcesses)
     else { return nil }
-    if let raceBaseline { workbench.endRuns(from: raceBaseline) }
+    if let raceBaseline { workbench.baselines.endRuns(from: raceBaseline) }
     gaps += race.gaps
     guard let shakeVerdict, verdict == .passed || verdict == .untested else {
       report = race.report

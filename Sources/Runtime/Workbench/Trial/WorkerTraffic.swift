@@ -82,7 +82,7 @@ package final class WorkerTraffic {
       return routineRequest()
     }
     // A job's transaction ends with the same request as a poll's.
-    let support = client.workbench.families[client.familyIndex].support(ProgramRaceSupport.self)
+    let support = client.family.support(ProgramRaceSupport.self)
     let role = support?.role(words.map(String.init), nil)
     if role == .commits, working.remove(client.number) != nil { return false }
     guard entry.shape.kind != .background else { return true }

@@ -74,7 +74,7 @@ import Testing
       "{}",
     ]
     #expect(Array(replies.dropFirst()) == expected)
-    #expect(harness.connections.workbench.clients.first?.program == "books")
+    #expect(harness.connections.workbench.hub.clients.first?.program == "books")
   }
 
   /// Malformed messages, each with a substring of the expected final reply.
@@ -135,7 +135,7 @@ import Testing
 
   @Test func `a fault matches the command or its collection, not the documents`() {
     let socket = harness.connect()
-    harness.workbench.injection.faults = ["delete", "shop.inks"].map {
+    harness.workbench.hub.injection.faults = ["delete", "shop.inks"].map {
       ClientFault(familyIndex: 0, event: $0, number: 1, action: .error(code: "112", message: $0))
     }
     func insert(into name: BSONValue) -> String {
@@ -149,7 +149,7 @@ import Testing
 
   @Test(arguments: ["11600", "InterruptedAtShutdown"])
   func `an injected error has its code and its label`(code: String) {
-    harness.workbench.injection.faults = [
+    harness.workbench.hub.injection.faults = [
       ClientFault(
         familyIndex: 0, event: "insert", number: 1, action: .error(code: code, message: ""))
     ]
@@ -286,7 +286,7 @@ import Testing
     let find: BSONDocument = ["distinct": "c", "key": "n", "$db": "t"]
     for _ in 0..<2 { #expect(run(update, from: socket) == #"{"n":1,"nModified":1}"#) }
     #expect(run(find, from: socket) == #"{"values":[1]}"#)
-    let undone = try harness.workbench.undo(in: nil)
+    let undone = try harness.workbench.time.undo(in: nil)
     #expect(undone.map(\.description) == ["update t.c"])
     #expect(run(find, from: socket) == #"{"values":[0]}"#)
   }

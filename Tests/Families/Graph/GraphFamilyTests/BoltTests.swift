@@ -180,7 +180,7 @@ import Workbench
 
   @Test func `a fault matches a word of the query`() throws {
     let socket = connect()
-    harness.workbench.injection.faults = [
+    harness.workbench.hub.injection.faults = [
       ClientFault(familyIndex: 0, event: "create", number: 1, action: .drop)
     ]
     #expect(try run("RETURN 1", from: socket)[1] == "record [1]")

@@ -39,13 +39,13 @@ struct PipelineTests {
         let undoCount = random.below(3)
         for harness in [piped, single] {
           harness.wait(milliseconds: 3)
-          for _ in 0..<undoCount { _ = try? harness.workbench.undo(in: 0) }
+          for _ in 0..<undoCount { _ = try? harness.workbench.time.undo(in: 0) }
         }
         if let failure = difference(["EXEC", "MGET a b", "LRANGE l 0 -1", "SCARD s"]) {
           return failure
         }
       }
-      let counts = [piped, single].map { $0.workbench.clients.map(\.statementCount) }
+      let counts = [piped, single].map { $0.workbench.hub.clients.map(\.statementCount) }
       return counts[0] == counts[1] ? nil : "\(counts)"
     }
   }
@@ -54,7 +54,7 @@ struct PipelineTests {
     let harness = Harness([keyValueFamily])
     harness.open(1, "kv")
     _ = harness.send(["INCR a", "INCR a", "INCR a", "GET a"].map(Self.array).joined(), from: 1)
-    _ = try harness.workbench.undo(in: 0)
+    _ = try harness.workbench.time.undo(in: 0)
     #expect(harness.send(Self.array("GET a"), from: 1) == "$1\r\n2\r\n")
   }
 

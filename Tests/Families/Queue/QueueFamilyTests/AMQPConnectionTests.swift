@@ -19,7 +19,7 @@ struct AMQPConnectionTests {
   }
 
   private func admin(_ line: String) throws {
-    let family = try harness.workbench.familyIndex(named: "queue")
+    let family = try harness.workbench.families.requireIndex(named: "queue")
     let session = try harness.workbench.hostedSession(family: family, session: "main")
     _ = try harness.workbench.execute(Array(line.utf8).span, in: session)
   }
@@ -154,7 +154,7 @@ struct AMQPConnectionTests {
 
   @Test(arguments: ["raft", "replicas", "cluster"])
   func `a cluster rejects a wrong password before it tunes`(topology: String) throws {
-    let family = try harness.workbench.familyIndex(named: "queue")
+    let family = try harness.workbench.families.requireIndex(named: "queue")
     try harness.workbench.replicate(family, on: Topology(parsing: [topology]))
     #expect(send(login("ann", "wrong"), from: greet()) == ["connection 403"])
     #expect(send(login("ann", "secret"), from: greet()).first == "10.30")
@@ -201,9 +201,10 @@ struct AMQPConnectionTests {
     let id = connect()
     _ = send(
       declare("ann.q", isExclusive: true) + publish("kept", to: "ann.q") + close(1), from: id)
-    try harness.workbench.host(harness.workbench.familyIndex(named: "queue")).takeImage()
+    try harness.workbench.engines.host(harness.workbench.families.requireIndex(named: "queue"))
+      .takeImage()
     try admin("queue.declare undone")
-    _ = try harness.workbench.undo(in: nil)
+    _ = try harness.workbench.time.undo(in: nil)
     #expect(send(open(1) + get("ann.q"), from: id) == ["20.11", "60.71", "kept"])
     try admin("rabbitmqctl close_connection client1")
     #expect(send([], from: id) == ["connection 320"])
@@ -212,14 +213,14 @@ struct AMQPConnectionTests {
   @Test func `undoing a login does not turn the client into guest`() throws {
     let id = greet()
     _ = send(login("ann", "secret"), from: id)
-    _ = try harness.workbench.undo(in: nil)
+    _ = try harness.workbench.time.undo(in: nil)
     #expect(send(open(1) + declare("q"), from: id) == ["20.11", "connection 320"])
   }
 
   @Test func `undoing confirm mode closes the channel instead of leaving it waiting`() throws {
     let id = connect()
     #expect(send(frame(1, [0, 85, 0, 10, 0]), from: id) == ["85.11"])
-    _ = try harness.workbench.undo(in: nil)
+    _ = try harness.workbench.time.undo(in: nil)
     #expect(send(publish("one", to: "ann.q"), from: id) == ["channel 406"])
   }
 
@@ -242,7 +243,7 @@ struct AMQPConnectionTests {
 
   @Test func `the list of clients does not show a password`() {
     _ = connect()
-    let shown = harness.workbench.clients.map(\.lastStatementText)
+    let shown = harness.workbench.hub.clients.map(\.lastStatementText)
     #expect(shown == ["connection.open shop ann"])
   }
 
@@ -250,7 +251,7 @@ struct AMQPConnectionTests {
     let id = connect()
     _ = send(declare("ann.q", isExclusive: true) + publish("one", to: "ann.q"), from: id)
     harness.disconnect(id)
-    _ = try harness.workbench.undo(in: nil)
+    _ = try harness.workbench.time.undo(in: nil)
     #expect(send(declare("ann.q", isExclusive: true), from: connect()) == ["50.11"])
   }
 }

@@ -181,8 +181,8 @@ struct QueueManagementTests {
       "POST /definitions \(file)": "204", #"PUT /vhosts/%2F {"defaultqueuetype":"stream"}"#: "204",
       "GET /vhosts/%2F?columns=default_queue_type": #"200 {"default_queue_type":"stream"}"#,
     ])
-    _ = try harness.workbench.undo(in: 0)
-    try harness.workbench.host(of: 0, copy: nil).crash()
+    _ = try harness.workbench.time.undo(in: 0)
+    try harness.workbench.engines.host(0).crash()
     check([
       "PUT /vhosts/%2F {}": "204", "GET /definitions": #"200 "default_queue_type":"quorum""#,
       #"PUT /queues/%2F/q {"durable":true}"#: "201", "GET /queues/%2F/q": #"200 "type":"quorum""#,
@@ -207,9 +207,9 @@ struct QueueManagementTests {
     check([#"PUT /queues/%2F/q {"durable":true}"#: "201"])
     for _ in 0..<2 { check([Self.publish(properties: #"{"delivery_mode":2}"#): "200"]) }
     check([count: #"200 {"messages":2}"#])
-    _ = try harness.workbench.undo(in: 0)
+    _ = try harness.workbench.time.undo(in: 0)
     check([count: #"200 {"messages":1}"#])
-    try harness.workbench.host(of: 0, copy: nil).crash()
+    try harness.workbench.engines.host(0).crash()
     check([count: #"200 {"messages":1}"#])
   }
 }

@@ -60,7 +60,7 @@ struct PostgreSQLClientTests {
     _ = open(1)
     _ = send(1, "Query create table t (a int)", "Query insert into t values (1)")
     #expect(send(1, "Parse s - insert into t values ($1)", "Sync") == ["1", "Z I"])
-    _ = try harness.workbench.undo(in: nil)
+    _ = try harness.workbench.time.undo(in: nil)
     #expect(send(1, "Query table t") == ["T a:23", "C SELECT 0", "Z I"])
     #expect(send(1, "Bind - s 5", "Execute -", "Sync") == ["2", "C INSERT 0 1", "Z I"])
     #expect(send(1, "Query table t") == ["T a:23", "D 5", "C SELECT 1", "Z I"])

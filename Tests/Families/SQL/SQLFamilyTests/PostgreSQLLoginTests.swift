@@ -125,7 +125,7 @@ struct PostgreSQLLoginTests {
     let password = String(repeating: "longer than a block ", count: 4)
     try run("CREATE USER ann", "ALTER USER postgres PASSWORD '\(password)'")
     if isCheckpointed { try run("CHECKPOINT") }
-    try harness.workbench.host(0).crash()
+    try harness.workbench.engines.host(0).crash()
     #expect(try logIn("postgres", password) == "scram")
     #expect(try logIn("postgres") == "28P01")
     #expect(try logIn("ann") == "28P01")
@@ -151,7 +151,7 @@ struct PostgreSQLLoginTests {
     for (user, database) in [("postgres", "postgres@home"), ("postgres@work", "postgres@work")] {
       let id = harness.connect()
       #expect(try logIn(user, database: database, id: id) == "trust")
-      #expect(harness.workbench.copies.isEmpty)
+      #expect(harness.workbench.hub.copies.isEmpty)
       harness.disconnect(id)
     }
   }

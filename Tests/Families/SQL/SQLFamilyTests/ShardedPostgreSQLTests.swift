@@ -147,7 +147,7 @@ struct ShardedPostgreSQLTests {
     try harness.shard()
     _ = try Self.transcript("Parse s - select v from t where id = $1\nSync", on: harness)
     for command in ["split n1", "advance 2s", "stop n1", "start n1"] {
-      _ = try harness.workbench.runClusterCommand(ClusterCommand(line: command))
+      _ = try harness.workbench.clusters.run(ClusterCommand(line: command))
     }
     for id in 1...9 {
       let bytes = ["Bind - s \(id)", "Execute -", "Sync"].flatMap {

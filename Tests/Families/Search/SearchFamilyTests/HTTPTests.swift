@@ -33,7 +33,7 @@ struct HTTPTests {
   @Test(arguments: ["_search", "pets", "post"])
   func `a fault matches the endpoint, the index or the method`(event: String) {
     let harness = harness()
-    harness.workbench.injection.faults = [
+    harness.workbench.hub.injection.faults = [
       ClientFault(familyIndex: 0, event: event, number: 1, action: .drop)
     ]
     #expect(harness.send("GET /_cat/indices HTTP/1.1\r\n\r\n", from: 1).hasPrefix("HTTP/1.1 200"))

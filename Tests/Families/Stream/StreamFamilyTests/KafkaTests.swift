@@ -52,7 +52,7 @@ import Topologies
 
   /// Runs a statement in the prompt's session and returns its records as text.
   private func run(_ statement: String) throws -> String {
-    let host = try harness.workbench.host(0)
+    let host = try harness.workbench.engines.host(0)
     let session = try host.hostedSession(named: "main")
     guard
       case .records(let records) = try host.execute(Array(statement.utf8).span, in: session)
@@ -212,7 +212,7 @@ import Topologies
     #expect(try run("poll t group=g").hasPrefix("partition 2, offset 1, key null, value typed"))
     let transactional: Value = ["transactional_id": "x", "timeout": 1000]
     #expect(try call("InitProducerId", 1, transactional, from: socket).integer("error") == 35)
-    _ = try harness.workbench.runClusterCommand(ClusterCommand(line: "stop n2"))
+    _ = try harness.workbench.clusters.run(ClusterCommand(line: "stop n2"))
     #expect(
       try partitions("Produce", 9, produce, from: socket).map { $0.integer("error") } == [
         0, 5, 0, 0,
@@ -275,7 +275,7 @@ import Topologies
     harness.wait(milliseconds: 1)
     #expect(!harness.take(reader).isEmpty)
     // Read-only requests are not recorded in the undo journal.
-    #expect(try harness.workbench.undo(in: nil).map(\.description) == ["Produce/7"])
+    #expect(try harness.workbench.time.undo(in: nil).map(\.description) == ["Produce/7"])
   }
 
   @Test func `drivers and the prompt are members of one group`() throws {
@@ -317,7 +317,7 @@ import Topologies
 
   @Test func `an injected fault returns Kafka's error code`() throws {
     _ = try run("topic create t")
-    harness.workbench.injection.faults = [
+    harness.workbench.hub.injection.faults = [
       ClientFault(
         familyIndex: 0, event: "produce", number: 1,
         action: .error(code: "NOT_LEADER_OR_FOLLOWER", message: ""))

@@ -68,7 +68,7 @@ import WideColumnFamily
         + "Did you mean SELECT?", "change DROPPED KEYSPACE pens",
     ]
     #expect(responses == expected)
-    #expect(harness.workbench.clients.first?.program == "Apache Cassandra Python Driver 3.30.1")
+    #expect(harness.workbench.hub.clients.first?.program == "Apache Cassandra Python Driver 3.30.1")
   }
 
   /// Malformed input, each with the error response that precedes the disconnect.
@@ -167,7 +167,7 @@ import WideColumnFamily
     let (socket, other) = (connect(), connect())
     _ = harness.send(Self.message(.register, [0, 1, 0, 13] + "SCHEMA_CHANGE".utf8), from: other)
     _ = try run(Self.keyspace, from: socket)
-    _ = try harness.workbench.undo(in: 0)
+    _ = try harness.workbench.time.undo(in: 0)
     _ = harness.take(other)
     _ = try run(Self.keyspace, from: socket)
     let events = try CQLResponses.texts(in: harness.take(other))
@@ -177,7 +177,7 @@ import WideColumnFamily
   @Test func `driver statements are recorded in script syntax`() throws {
     let socket = connect()
     var lines: [String?] = []
-    harness.workbench.recordClient = { lines.append($1) }
+    harness.workbench.hub.recordClient = { lines.append($1) }
     for statement in [
       "SELECT key FROM system.local", "USE system;", "SELECT key FROM local -- all",
     ] { _ = try run(statement, from: socket) }
@@ -224,7 +224,7 @@ import WideColumnFamily
 
   @Test func `an injected error has the fields of its error code`() throws {
     let socket = connect()
-    harness.workbench.injection.faults = [
+    harness.workbench.hub.injection.faults = [
       ClientFault(
         familyIndex: 0, event: "select", number: 1,
         action: .error(code: "Unavailable", message: "too few"))

@@ -72,7 +72,7 @@ final class HostedConnection: ExperimentConnection, SteppingClient {
 
   func close() {
     fiber?.unwind()
-    if session.isOpen { workbench.closeHostedSession(session) }
+    if session.isOpen { workbench.engines.closeHostedSession(session) }
   }
 
   /// Passes a result on outside the fiber, because the client may close the connection.
@@ -82,7 +82,7 @@ final class HostedConnection: ExperimentConnection, SteppingClient {
     if workbench.budget.writeDigest != digest { hasWritten = true }
     guard let result = finalResult.take() else { return }
     // A server's writes are known only from the command tag.
-    if workbench.isAtServer(session), case .success(.tag(let tag, _)) = result {
+    if workbench.servers.isAtServer(session), case .success(.tag(let tag, _)) = result {
       hasWritten = tag.wholeMatch(of: /(INSERT 0|UPDATE|DELETE|MERGE) [1-9]\d*/) != nil
     }
     client?.receive(result)

@@ -22,19 +22,19 @@ struct IdleWait {
 
 extension Workbench {
   /// Takes disk images, so that the copies that follow need not replay the journals.
-  func prepareForCopies() { for host in openHosts { host.takeImage() } }
+  func prepareForCopies() { for host in engines.openHosts { host.takeImage() } }
 
   /// Advances the clusters, or the clock if there is no cluster.
   func letTimePass(milliseconds: Int) throws(EngineError) {
-    if let server = chosenServer(of: currentFamilyIndex) {
-      return try wait(milliseconds: Int64(milliseconds), at: server)
+    if let server = servers.chosen(of: current.familyIndex) {
+      return try servers.wait(milliseconds: Int64(milliseconds), at: server)
     }
-    guard let family = families.indices.first(where: isReplicated) else {
-      return try advanceClock(byMilliseconds: Int64(milliseconds))
+    guard let family = families.indices.first(where: engines.isReplicated) else {
+      return try timekeeper.advanceClock(byMilliseconds: Int64(milliseconds))
     }
     let duration = ClusterCommand.Amount(
       milliseconds * Ticks.millisecond, spelled: "\(milliseconds)ms")
-    _ = try runClusterCommand(.advance(duration), in: try host(family))
+    _ = try clusters.run(.advance(duration), in: try engines.host(family))
   }
 }
 

@@ -51,7 +51,7 @@ extension ComparedSide {
 
   /// The family's first default pane, for a frame of a playback.
   var state: Figure {
-    guard let engine = workbench.currentEngine,
+    guard let engine = workbench.engines.currentEngine,
       let topic = engine.topics.first(where: { $0.pane == 1 }),
       let viewModel = try? engine.viewModel(of: topic.name, arguments: [])
     else { return .text("") }

@@ -43,7 +43,9 @@ final class ComparedSide {
     console.watch = Watch()
     console.player.isDriven = original.printer.presentation.hasPrompt
     console.player.isInLockstep = true
-    if family != console.workbench.currentFamilyIndex { console.workbench.switchTo(family: family) }
+    if family != console.workbench.current.familyIndex {
+      console.workbench.current.switchTo(family: family)
+    }
     // The clients of an earlier load would not have this side's setting.
     inheritsLoad = try LoadExperiment(console.workbench).forget() && parsed.topology == nil
     if parsed.topology != nil { _ = try console.workbench.leaveCluster(family) }
@@ -61,7 +63,7 @@ final class ComparedSide {
       }
     }
     check = HistoryCheck(
-      origin: origin, isSharded: console.workbench.forks(of: family).current == "@sharded")
+      origin: origin, isSharded: console.workbench.engines.forks(of: family).current == "@sharded")
     for statement in try classify(parsed.statements) { _ = execute(statement, step: 0) }
     firstUndoStep = workbench.newestUndoStep
     history.noteNewest(firstUndoStep)
@@ -87,10 +89,10 @@ final class ComparedSide {
   /// A copy without faults. If the data is in a cluster, all of its replicas take part in reads.
   private static func reference(for console: Console) throws(EngineError) -> ReferenceEngine.Origin
   {
-    let nodes = console.workbench.nodeNames(of: console.workbench.currentFamilyIndex)
+    let nodes = console.workbench.engines.nodeNames(of: console.workbench.current.familyIndex)
     guard !nodes.isEmpty else { return try .init(console) }
     let origin = try console.copied(output: TextBuffer(), errors: TextBuffer())
-    let strongest = origin.workbench.currentFamily?.shellSupport.namedSettings["all"]
+    let strongest = origin.workbench.current.family?.shellSupport.namedSettings["all"]
     for line in ["\\heal"] + nodes.map({ "\\start \($0)" }) + ["\\advance 10s", strongest ?? ""] {
       _ = origin.runText(line)
     }
@@ -104,11 +106,11 @@ final class ComparedSide {
   {
     guard !statements.isEmpty else { return [] }
     // A named setting that works without data does not depend on it, and a copy can take seconds.
-    if statements.allSatisfy(\.isNamed), !workbench.isReplicated(family),
+    if statements.allSatisfy(\.isNamed), !workbench.engines.isReplicated(family),
       workbench.currentSessionIfOpen?.isInTransaction != true
     {
       let empty = workbench.blank()
-      empty.switchTo(family: family)
+      empty.current.switchTo(family: family)
       if let setup = try? classify(statements, on: empty), settingNotices.isEmpty { return setup }
       (sessionSetup, settingNotices) = ([], [])
     }
@@ -142,7 +144,7 @@ final class ComparedSide {
     let operations = history.operations
     lostWrites.follow(workbench.newestUndoStep, at: history.time)
     let lostTimes = inOwnFamily { lostWrites.times(in: operations, workbench) }
-    var load = inOwnFamily { workbench.loadView() }
+    var load = inOwnFamily { workbench.loads.viewModel() }
     if checkedRevision != history.revision || checkedLostTimes != lostTimes {
       let transactions = RecordedTransaction.all(in: operations)
       // The reference runs no load, so it cannot predict results that a load may have changed.
@@ -151,7 +153,7 @@ final class ComparedSide {
       check.update(transactions.filter { $0.end < end })
       (checkedRevision, checkedLostTimes) = (history.revision, lostTimes)
       checkedVerdict = ComparisonVerdict(operations, transactions, check, lostTimes: lostTimes)
-      checkedVerdict.isCluster = workbench.isReplicated(family)
+      checkedVerdict.isCluster = workbench.engines.isReplicated(family)
     }
     var verdict = checkedVerdict
     if finalRead != nil || check.anomaly != nil {
@@ -161,7 +163,7 @@ final class ComparedSide {
       lostWrites.mayMissLosses(in: operations, workbench)
     }
     verdict.metrics.mayHaveConflicts =
-      inOwnFamily { (workbench.currentEngine as? ClusterEngine)?.resolvesConflicts == true }
+      inOwnFamily { (workbench.engines.currentEngine as? ClusterEngine)?.resolvesConflicts == true }
       && verdict.succeededCount > 0
       && (hasWriteSinceAnomaly
         || operations.contains { $0.kind == .command(RecordedOperation.clockFault) })
@@ -200,17 +202,17 @@ final class ComparedSide {
   }
 
   private func inOwnFamily<Value>(_ read: () -> Value) -> Value {
-    let (current, session) = (workbench.currentFamilyIndex, workbench.currentSessionName)
+    let (current, session) = (workbench.current.familyIndex, workbench.current.sessionName)
     guard current != family else { return read() }
-    workbench.switchTo(family: family)
-    defer { workbench.switchTo(family: current, session: session) }
+    workbench.current.switchTo(family: family)
+    defer { workbench.current.switchTo(family: current, session: session) }
     return read()
   }
 
   /// Makes a session the current one. A single node also serves the clients of other nodes.
   func select(family: Int, session: String) {
-    let isServed = !session.contains("@") || workbench.isReplicated(family)
-    workbench.switchTo(
+    let isServed = !session.contains("@") || workbench.engines.isReplicated(family)
+    workbench.current.switchTo(
       family: family, session: isServed ? session : ClientIdentity(parsing: session).owner)
   }
 
@@ -229,7 +231,7 @@ final class ComparedSide {
 
   /// Applies the side's setting to the current session if that is new, and then runs `work`.
   func withSessionSetup(for line: String, _ work: () -> RecordedResult) -> RecordedResult {
-    let (family, session) = (workbench.currentFamilyIndex, workbench.currentSessionName)
+    let (family, session) = (workbench.current.familyIndex, workbench.current.sessionName)
     guard family == self.family, !sessionSetup.isEmpty, !history.hasUsed(session, of: family) else {
       return work()
     }
@@ -242,12 +244,12 @@ final class ComparedSide {
 
   /// Extends the newest step by the time for which it waited on another side.
   func runLoad(for duration: Tick) {
-    guard duration >= Ticks.millisecond, workbench.isLoadRunning,
+    guard duration >= Ticks.millisecond, workbench.loads.isRunning,
       workbench.steps.last == workbench.newestUndoStep
     else { return }
     workbench.steps.holdLast()
     defer { workbench.steps.release() }
-    _ = try? workbench.advance(by: duration, stopsAtEvent: false)
+    _ = try? workbench.timekeeper.advance(by: duration, stopsAtEvent: false)
   }
 
   /// Takes an empty step while the sides of another family run a line.
@@ -264,7 +266,7 @@ final class ComparedSide {
     }
     let undoStep = workbench.newestUndoStep
     let receipt =
-      workbench.currentFamilyIndex == family ? LostWrites.nextReceipt(in: workbench) : nil
+      workbench.current.familyIndex == family ? LostWrites.nextReceipt(in: workbench) : nil
     var (operation, result) = submit(statement.text)
     if workbench.currentSessionIfOpen == nil, workbench.newestUndoStep == undoStep {
       addEmptyUndoStep(named: statement.text)
@@ -308,17 +310,17 @@ final class ComparedSide {
   /// Adds a placeholder for a step that only other sides could run, so that all sides undo in
   /// lockstep.
   func addEmptyUndoStep(named name: String) {
-    guard let host = try? workbench.host(workbench.currentFamilyIndex),
+    guard let host = try? workbench.engines.host(workbench.current.familyIndex),
       let session = try? host.hostedSession(named: ClusterCommand.sessionName)
     else { return }
     workbench.steps.hold(as: stepName(name))
     _ = try? host.execute([UInt8]().span, in: session)
     workbench.steps.release()
-    if !workbench.isReplicated(workbench.currentFamilyIndex) { host.close(session) }
+    if !workbench.engines.isReplicated(workbench.current.familyIndex) { host.close(session) }
   }
 
   private func stepName(_ text: String) -> String {
-    Excerpt.line(of: ArraySlice(workbench.hidingPassword(text).utf8), lengthMax: 60)
+    Excerpt.line(of: ArraySlice(workbench.passwords.hiding(text).utf8), lengthMax: 60)
   }
 
   /// Records a command that has run.
@@ -332,10 +334,10 @@ final class ComparedSide {
 
   private func append(_ operation: RecordedOperation, step: Int) {
     var own = operation
-    (own.family, own.session) = (workbench.currentFamilyIndex, workbench.currentSessionName)
+    (own.family, own.session) = (workbench.current.familyIndex, workbench.current.sessionName)
     (own.step, own.undoStep) = (step, workbench.newestUndoStep)
     own.clockMilliseconds = workbench.clock.nowMilliseconds
-    own.hasPassword = workbench.hasPassword(in: own.text)
+    own.hasPassword = workbench.passwords.isIn(own.text)
     history.append(own)
   }
 
@@ -343,7 +345,7 @@ final class ComparedSide {
   private func complete(
     _ completion: RecordedOperation.Completion, in session: HostedSession?, step: Int
   ) {
-    let single = workbench.isReplicated(family) ? nil : try? workbench.host(family)
+    let single = workbench.engines.isReplicated(family) ? nil : try? workbench.engines.host(family)
     var own = completion
     (own.step, own.unsyncedCount) = (step, single?.engine.unsyncedWrites.recordCount ?? 0)
     own.latencyNanoseconds = session.flatMap { StatementTime($0.session)?.duration }
@@ -354,5 +356,5 @@ final class ComparedSide {
 
 extension Workbench {
   /// The number of the step that going back would undo; 0 if there is none.
-  var newestUndoStep: UInt64 { pastSteps(countMax: 1).steps.first?.number ?? 0 }
+  var newestUndoStep: UInt64 { timeline.pastSteps(countMax: 1).steps.first?.number ?? 0 }
 }

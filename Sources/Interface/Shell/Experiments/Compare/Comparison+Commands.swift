@@ -85,7 +85,9 @@ extension Comparison {
     }
     if name == "redo" { return "\\forward \(count)" }
     let counts = sides.map { side in
-      side.workbench.pastSteps(countMax: count).steps.count { $0.number > side.firstUndoStep }
+      side.workbench.timeline.pastSteps(countMax: count).steps.count {
+        $0.number > side.firstUndoStep
+      }
     }
     guard let possible = counts.min(), possible > 0 else {
       throw .usage("cannot go back: this is the start of the comparison")
@@ -126,7 +128,7 @@ extension Comparison {
     let hasStatement = load?.title.isEmpty == false
     var flags = sides.map { _ in true }
     if hasStatement || call.command.name == "copy" { flags = try recipients() }
-    let loadTimes = sides.map(\.workbench.loadTime)
+    let loadTimes = sides.map(\.workbench.loads.time)
     let undoSteps = sides.map(\.workbench.newestUndoStep)
     let results = zip(sides, flags).map { $1 ? result(of: line, load: load, on: $0) : nil }
     let failures = results.compactMap(\.self).map(\.failure)
@@ -140,7 +142,7 @@ extension Comparison {
       side.syncAfterTimeTravel()
       guard let kind, let number else { continue }
       let sharesData =
-        hasRun && load != nil && (hasStatement || !isMixed && side.workbench.sampleLoad() != nil)
+        hasRun && load != nil && (hasStatement || !isMixed && side.workbench.samples.load() != nil)
       let recorded = isLoad && !hasRun ? "" : line
       side.record(hasRun ? kind : .event, recorded, step: number, sharesDataWithLoad: sharesData)
     }

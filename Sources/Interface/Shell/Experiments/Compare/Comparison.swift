@@ -44,13 +44,13 @@ final class Comparison {
 
   init(_ settings: [String], at console: Console) throws(EngineError) {
     let workbench = console.workbench
-    _ = try workbench.host(workbench.currentFamilyIndex)
+    _ = try workbench.engines.host(workbench.current.familyIndex)
     let settings = try SideSetting.all(settings, in: workbench)
     let sides = try Side.all(settings, of: console)
     (self.sides, self.console) = (sides, console)
-    origin = (workbench.currentFamilyIndex, workbench.currentSessionName)
+    origin = (workbench.current.familyIndex, workbench.current.sessionName)
     chosen = origin
-    omitsLoad = workbench.isLoadRunning
+    omitsLoad = workbench.loads.isRunning
     let implied = settings.filter(\.isTopologyImplied)
     impliedClusters = Set(
       implied.map { "\(workbench.familyNames[$0.family]) \($0.topology ?? "")" }
@@ -59,7 +59,7 @@ final class Comparison {
       // A side's own cluster may lack the prompt's node.
       let (client, family) = (ClientIdentity(parsing: origin.session), origin.family)
       let isServed = sides.allSatisfy {
-        let nodes = $0.workbench.nodeNames(of: family)
+        let nodes = $0.workbench.engines.nodeNames(of: family)
         return nodes.isEmpty || client.node.map { nodes.contains("n\($0 + 1)") } != false
       }
       switchTo(family: family, session: isServed ? origin.session : client.owner)
@@ -89,7 +89,7 @@ final class Comparison {
       side.console.player.didPlay = { [weak self] duration, _, continuesStep in
         guard let self,
           sides[..<index].allSatisfy({
-            !$0.workbench.isLoadRunning && $0.workbench.clusterTime == nil
+            !$0.workbench.loads.isRunning && $0.workbench.clusters.time == nil
           })
         else { return }
         console.sittingLog.note(
@@ -100,20 +100,20 @@ final class Comparison {
 
   /// Returns the console to the user's own data.
   func close() {
-    console.workbench.switchTo(family: origin.family, session: origin.session)
+    console.workbench.current.switchTo(family: origin.family, session: origin.session)
     console.comparison = nil
   }
 
   // Sessions.
 
   var address: (family: Int, session: String) {
-    let family = console.workbench.currentFamilyIndex
+    let family = console.workbench.current.familyIndex
     return route ?? (family, chosen.family == family ? chosen.session : Workbench.mainSession)
   }
 
   func switchTo(family: Int, session: String) {
     (chosen, route) = ((family, session), nil)
-    console.workbench.switchTo(family: family)
+    console.workbench.current.switchTo(family: family)
     prepareSides()
   }
 
@@ -148,7 +148,7 @@ final class Comparison {
     var hasCanceled = false
     for side in sides {
       guard let session = side.workbench.currentSessionIfOpen, session.isWaiting else { continue }
-      side.workbench.cancelWait(of: session)
+      side.workbench.engines.cancelWait(of: session)
       side.receive(.failure(.interrupted()), in: session, step: side.history.stepCount)
       _ = side.workbench.takeEvents()
       hasCanceled = true
@@ -166,7 +166,7 @@ final class Comparison {
     do throws(EngineError) { flags = try recipients() } catch {
       return console.report(error, in: "", at: location)
     }
-    let loadTimes = sides.map(\.workbench.loadTime)
+    let loadTimes = sides.map(\.workbench.loads.time)
     var processorTimes = sides.map { _ in 0 }
     let results = sides.enumerated().map { index, side -> RecordedResult? in
       guard flags[index] else {
@@ -220,7 +220,7 @@ final class Comparison {
   /// Runs each side's load for as long as the step took on the slowest side.
   func alignLoads(since starts: [Tick?]) {
     let durations = zip(sides, starts).map { side, start -> Tick? in
-      guard let start, let now = side.workbench.loadTime, now >= start else { return nil }
+      guard let start, let now = side.workbench.loads.time, now >= start else { return nil }
       return now - start
     }
     let longest = durations.compactMap(\.self).max() ?? 0
@@ -248,7 +248,7 @@ final class Comparison {
   func step(_ line: String, number: Int?, results: [RecordedResult?]) -> Step {
     let presentation = console.printer.presentation
     let results = results.map { result in
-      guard let error = result?.thrownError, console.workbench.hasPassword(in: line) else {
+      guard let error = result?.thrownError, console.workbench.passwords.isIn(line) else {
         return result
       }
       return RecordedResult { () throws(EngineError) in throw error.hidingStatement }
@@ -272,7 +272,7 @@ final class Comparison {
       $0.takeEvents(step: number ?? $0.history.stepCount, usesASCII: presentation.usesASCII)
     }
     return Step(
-      number: number, line: console.workbench.hidingPassword(line),
+      number: number, line: console.workbench.passwords.hiding(line),
       results: zip(own, events).map { $0 + $1 },
       failures: results.map { $0?.failure != nil },
       isDifferent: events.contains { $0 != events[0] },

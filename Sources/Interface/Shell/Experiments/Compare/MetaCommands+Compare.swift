@@ -145,7 +145,7 @@ private enum CompareCommand {
     _ head: [UInt8], named path: String, under settings: [String], at console: Console
   ) throws(EngineError) -> Outcome {
     let workbench = console.workbench
-    let (family, session) = (workbench.currentFamilyIndex, workbench.currentSessionName)
+    let (family, session) = (workbench.current.familyIndex, workbench.current.sessionName)
     let keepsGoing = console.script.keepsGoing
     // The file runs on copies, so its settings, and `\quit`, end with it.
     let saved = (
@@ -161,12 +161,12 @@ private enum CompareCommand {
       ) = saved
       console.isQuitting = false
       console.screen?.fitPresentation()
-      workbench.switchTo(family: family, session: session)
+      workbench.current.switchTo(family: family, session: session)
     }
     if console.script.picksFamilyByExtension,
       let implied = ScriptFamily(workbench).index(for: path, head: { head[...] })
     {
-      workbench.switchTo(family: implied)
+      workbench.current.switchTo(family: implied)
     }
     let comparison = try Comparison(settings, at: console)
     comparison.collected = comparison.viewModel

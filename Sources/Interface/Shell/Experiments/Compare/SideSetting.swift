@@ -29,7 +29,7 @@ struct SideSetting {
   static func all(_ texts: [String], in workbench: Workbench) throws(EngineError) -> [SideSetting] {
     var settings: [SideSetting] = []
     for text in texts { settings.append(try SideSetting(text, in: workbench)) }
-    let open = settings.filter { $0.topology == nil && !workbench.isReplicated($0.family) }
+    let open = settings.filter { $0.topology == nil && !workbench.engines.isReplicated($0.family) }
     for (index, setting) in settings.enumerated() where setting.topology == nil {
       let implied = open.filter { $0.family == setting.family }.flatMap(\.impliedTopologies)
       // The longest one is the most specific.
@@ -40,13 +40,13 @@ struct SideSetting {
   }
 
   private init(_ text: String, in workbench: Workbench) throws(EngineError) {
-    guard workbench.currentFamily != nil else { throw .noFamilies() }
+    guard workbench.current.family != nil else { throw .noFamilies() }
     let first = text.trimmed.prefix { !$0.isWhitespace && $0 != ";" }
-    let named = try? workbench.familyIndex(named: String(first))
-    (self.text, family) = (text, named ?? workbench.currentFamilyIndex)
+    let named = try? workbench.families.requireIndex(named: String(first))
+    (self.text, family) = (text, named ?? workbench.current.familyIndex)
     // This also resumes a saved cluster.
-    _ = try workbench.host(family)
-    try workbench.expectLocalEngine(family)
+    _ = try workbench.engines.host(family)
+    try workbench.servers.expectLocalEngine(family)
     let support = workbench.families[family].shellSupport
     let parts = Self.parts(of: named == nil ? text : String(text.trimmed.dropFirst(first.count)))
     for part in parts where part != "default" {

@@ -40,19 +40,19 @@ final class DesignClients {
 
   func session(_ family: Int, client: Int = 0) throws(EngineError) -> HostedSession {
     let name = "judge\(client)"
-    if let open = try workbench.host(family).existingSession(named: name) { return open }
+    if let open = try workbench.engines.host(family).existingSession(named: name) { return open }
     let session = try workbench.hostedSession(family: family, session: name)
     for text in settings[family] ?? [] { _ = try execute(text, in: session) }
     return session
   }
 
   func sessions(of client: Int) -> [HostedSession] {
-    workbench.openHosts.compactMap { $0.existingSession(named: "judge\(client)") }
+    workbench.engines.openHosts.compactMap { $0.existingSession(named: "judge\(client)") }
   }
 
   /// Closes a client's connections, which rolls back their transactions.
   func disconnect(_ client: Int = 0) {
-    for session in sessions(of: client) { workbench.closeHostedSession(session) }
+    for session in sessions(of: client) { workbench.engines.closeHostedSession(session) }
   }
 
   func execute(_ text: String, in session: HostedSession) throws(EngineError) -> Outcome {
@@ -106,14 +106,14 @@ final class DesignClients {
   func wait(_ seconds: Int) throws(EngineError) {
     let families = settings.keys.sorted()
     // Cluster time does not pass for single nodes, whereas the workbench's clock moves for all.
-    let isClustered = !families.isEmpty && families.allSatisfy(workbench.isReplicated)
+    let isClustered = !families.isEmpty && families.allSatisfy(workbench.engines.isReplicated)
     let simulated = min(seconds, Self.simulatedSecondsMax)
     let networked = isClustered ? min(simulated, hasHadFault ? 60 : 1) : 0
     guard
       workbench.clock.nowMilliseconds + Int64(seconds) * 1000 <= WorkbenchClock.lastMilliseconds
     else { throw .usage("the workload waits past the year 2500") }
     workbench.clock.advance(byMilliseconds: Int64(seconds - simulated) * 1000)
-    try workbench.moveClock(byMilliseconds: Int64(simulated - networked) * 1000)
+    try workbench.timekeeper.moveClock(byMilliseconds: Int64(simulated - networked) * 1000)
     if networked > 0 { try workbench.letTimePass(milliseconds: networked * 1000) }
   }
 }

@@ -45,7 +45,7 @@ final class DesignJudge {
     reference = try DesignReference(workload, like: original, seed: seed)
     report = DesignReport(seed: seed, parSharePercent: workload.parSharePercent)
     for family in families {
-      let engine = try design.workbench.host(family).engine
+      let engine = try design.workbench.engines.host(family).engine
       if let setup = LoadMeter.unsupportedSetup(of: engine) {
         throw .usage("\\judge does not support \(setup)", hint: "Change it with \\topology.")
       }
@@ -148,7 +148,7 @@ final class DesignJudge {
   private var unmeasured: String? {
     let workbench = design.workbench
     let family = families.first {
-      !LoadMeter.canMeasure(try? workbench.host($0).engine, of: workbench.families[$0])
+      !LoadMeter.canMeasure(try? workbench.engines.host($0).engine, of: workbench.families[$0])
     }
     return family.map { "The judge cannot count rows in this \(workbench.familyNames[$0]) setup" }
   }
@@ -173,9 +173,9 @@ final class DesignJudge {
     coverage.faults.insert(fault)
     defer { isLagging = fault == .lag || isLagging && fault == .stop }
     for family in families {
-      workbench.switchTo(family: family)
+      workbench.current.switchTo(family: family)
       if fault == .crash {
-        let host = try workbench.host(family)
+        let host = try workbench.engines.host(family)
         let settings = ServerSettings(of: host.engine)
         try host.crash()
         try settings.apply(to: host.engine)
@@ -184,7 +184,7 @@ final class DesignJudge {
           try design.run(call)
           if let failure = call.failure { return "Recovery failed: \(failure)" }
         }
-      } else if !workbench.isReplicated(family) {
+      } else if !workbench.engines.isReplicated(family) {
         return "The only \(workbench.familyNames[family]) node failed"
       } else {
         let busiest = zip(nodes, report.load.nodes).filter { $0.0.family == family }
@@ -193,10 +193,10 @@ final class DesignJudge {
         stopped[family] = fault == .stop ? node : nil
         // The cut drops the messages that the node has sent but not delivered.
         if isLagging, fault != .lag {
-          _ = try workbench.runClusterCommand(.fault(fault == .stop ? .partition([[node]]) : .heal))
+          _ = try workbench.clusters.run(.fault(fault == .stop ? .partition([[node]]) : .heal))
         }
         let change: Fault = fault == .stop ? .stop(node) : .start(node)
-        _ = try workbench.runClusterCommand(
+        _ = try workbench.clusters.run(
           .fault(fault == .lag ? .slow(node, by: 200 * Ticks.millisecond) : change))
       }
     }
@@ -215,7 +215,8 @@ final class DesignJudge {
       guard let support = design.workbench.families[family].support(MeterSupport.self) else {
         continue
       }
-      meters.append((family, try LoadMeter(try design.workbench.host(family).engine, support)))
+      meters.append(
+        (family, try LoadMeter(try design.workbench.engines.host(family).engine, support)))
     }
     var errorCount = 0
     for request in requests {

@@ -9,7 +9,7 @@ struct DesignReference {
   private let family: Int
 
   init(_ workload: DesignWorkload, like original: Workbench, seed: UInt64) throws(EngineError) {
-    family = try original.familyIndex(named: workload.family)
+    family = try original.families.requireIndex(named: workload.family)
     let empty = Workbench(
       families: original.families, disks: .memory, clock: WorkbenchClock(virtual: VirtualClock()),
       budget: original.budget, options: .init(seed: seed))

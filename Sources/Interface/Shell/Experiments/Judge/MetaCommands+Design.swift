@@ -60,7 +60,7 @@ extension MetaCommand {
       let report = try DesignJudge(
         workload, operations: script.operations, on: call.workbench, seed: seed
       ).run()
-      call.workbench.reports.publish(report.load, as: .capacity)
+      call.workbench.views.publish(report.load, as: .capacity)
       if !report.hasPassed { script.noteVerdict(.violation) }
       return .view(name: "judge", report)
     },
@@ -72,7 +72,7 @@ extension MetaCommand {
       let lines = script.operations.sorted { $0.key < $1.key }.flatMap { name, steps in
         steps.enumerated().map {
           "\(name) \($0 == 0 ? "" : "\($1.condition.rawValue) ")\(families[$1.family]) "
-            + call.workbench.hidingPassword($1.text)
+            + call.workbench.passwords.hiding($1.text)
         }
       }
       return .message(lines.isEmpty ? "No operations are defined." : lines.joined(separator: "\n"))

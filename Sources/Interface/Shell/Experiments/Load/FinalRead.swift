@@ -20,17 +20,17 @@ struct FinalRead {
 
   init(after workbench: Workbench, on target: Target) throws(EngineError) {
     healed = target == .copy ? try workbench.copied() : workbench
-    family = workbench.currentFamilyIndex
+    family = workbench.current.familyIndex
     try LoadExperiment(healed).stop()
-    let nodes = healed.nodeNames(of: family)
+    let nodes = healed.engines.nodeNames(of: family)
     let starts = nodes.compactMap { try? Fault.start(Fault.node($0, nodeCount: .max)) }
     for fault in nodes.isEmpty ? [] : [Fault.heal] + starts {
-      _ = try? healed.runClusterCommand(.fault(fault), in: try healed.host(family))
+      _ = try? healed.clusters.run(.fault(fault), in: try healed.engines.host(family))
     }
     var idle = IdleWait()
-    while healed.isLoadRunning, try idle.advance(healed) {}
+    while healed.loads.isRunning, try idle.advance(healed) {}
     if !nodes.isEmpty {
-      _ = try? healed.runClusterCommand(.settle(limit: nil), in: try healed.host(family))
+      _ = try? healed.clusters.run(.settle(limit: nil), in: try healed.engines.host(family))
     }
   }
 
@@ -39,9 +39,9 @@ struct FinalRead {
     -> LoadViewModel
   {
     guard view.findings != nil,
-      target == .original || view.sent <= runningRequestCountMax || !workbench.isLoadRunning,
-      let end = workbench.loadTime, let read = try? FinalRead(after: workbench, on: target),
-      let findings = read.healed.loadRunner?.finalFindings(until: end, readers: read.readers)
+      target == .original || view.sent <= runningRequestCountMax || !workbench.loads.isRunning,
+      let end = workbench.loads.time, let read = try? FinalRead(after: workbench, on: target),
+      let findings = read.healed.loads.runner?.finalFindings(until: end, readers: read.readers)
     else { return view }
     var view = view
     view.complete(with: findings)
@@ -51,8 +51,8 @@ struct FinalRead {
   /// Each runs a statement, and returns nil if it fails. Where replicas can differ for good, there
   /// is one for each node.
   var readers: [(String) -> RecordedValue?] {
-    let hasPeers = (healed.currentEngine as? ClusterEngine)?.resolvesConflicts == true
-    let suffixes = hasPeers ? healed.nodeNames(of: family).map { "@" + $0 } : [""]
+    let hasPeers = (healed.engines.currentEngine as? ClusterEngine)?.resolvesConflicts == true
+    let suffixes = hasPeers ? healed.engines.nodeNames(of: family).map { "@" + $0 } : [""]
     return suffixes.map { suffix in
       { [healed, family] text in
         guard

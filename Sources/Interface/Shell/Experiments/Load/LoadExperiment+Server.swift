@@ -10,9 +10,9 @@ extension LoadExperiment {
   /// - Returns: a message for the user.
   func startAtServer(_ arguments: String, at console: Console?) throws(EngineError) -> String {
     var definition = try LoadDefinition(parsing: arguments)
-    let index = workbench.currentFamilyIndex
-    guard let server = workbench.server(of: index) else {
-      throw .notConnected(workbench.currentFamily?.name ?? "")
+    let index = workbench.current.familyIndex
+    guard let server = workbench.servers.server(of: index) else {
+      throw .notConnected(workbench.current.family?.name ?? "")
     }
     // A load that has ended is replaced, unless it has left data behind.
     let running = server.load.flatMap { $0.isRunning || $0.data != nil ? $0 : nil }
@@ -24,8 +24,8 @@ extension LoadExperiment {
       throw .usage("the server has a default load already", hint: "`\\load off` ends it.")
     }
     // The user's statements must keep going where they went before.
-    defer { try? workbench.choose(server: server.isChosen) }
-    try workbench.choose(server: true)
+    defer { try? workbench.servers.choose(server: server.isChosen) }
+    try workbench.servers.choose(server: true)
     let current = try workbench.currentSession()
     let background = try server.engine.background(like: current.session)
     guard running?.server.hasSameTarget(as: background) != false else {
@@ -47,7 +47,7 @@ extension LoadExperiment {
     } else {
       try add(LoadMix(typed, requests: [typed]), to: &definition, in: current, console)
     }
-    workbench.set(load, ofServer: index)
+    workbench.servers.set(load, ofServer: index)
     try load.start(definition)
     let data = load.data.map {
       ": reads and writes.\nIts data is \($0.name), which \\load off removes"

@@ -22,7 +22,7 @@ struct LoadExperiment {
   {
     var definition = try LoadDefinition(parsing: arguments)
     let (current, host) = (
-      try workbench.currentSession(), try workbench.host(workbench.currentFamilyIndex)
+      try workbench.currentSession(), try workbench.engines.host(workbench.current.familyIndex)
     )
     let support = host.family.support(LoadSupport.self)
     let typed = definition.title
@@ -30,7 +30,7 @@ struct LoadExperiment {
     else {
       throw .usage("\(host.family.name) has no default load, so give a statement")
     }
-    guard workbench.loadRunner?.sendingCount ?? 0 < LoadRunner.loadCountMax else {
+    guard workbench.loads.runner?.sendingCount ?? 0 < LoadRunner.loadCountMax else {
       throw .usage("at most \(LoadRunner.loadCountMax) loads can run at once")
     }
     guard let settings = current.session.restoreStatements else {
@@ -84,19 +84,20 @@ struct LoadExperiment {
 
   /// Stops sending. Requests that have arrived still run as time passes.
   func stop() throws(EngineError) {
-    guard workbench.loadRunner?.sendingCount ?? 0 > 0 else { return }
+    guard workbench.loads.runner?.sendingCount ?? 0 > 0 else { return }
     workbench.steps.hold(as: "\\load off")
     defer { workbench.steps.release() }
-    try workbench.host(workbench.currentFamilyIndex).perform(loadCommand: LoadCommand.stop)
+    try workbench.engines.host(workbench.current.familyIndex).perform(loadCommand: LoadCommand.stop)
   }
 
   /// Drops the loads and their figures.
   /// - Returns: whether requests were waiting. Those that were sent can still take effect.
   func forget() throws(EngineError) -> Bool {
-    guard let view = workbench.loadView() else { return false }
+    guard let view = workbench.loads.viewModel() else { return false }
     workbench.steps.hold(as: "\\load off")
     defer { workbench.steps.release() }
-    try workbench.host(workbench.currentFamilyIndex).perform(loadCommand: LoadCommand.forget)
+    try workbench.engines.host(workbench.current.familyIndex).perform(
+      loadCommand: LoadCommand.forget)
     return view.waiting > 0
   }
 

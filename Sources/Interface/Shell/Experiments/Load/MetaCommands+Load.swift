@@ -31,28 +31,30 @@ extension MetaCommand {
     let workbench = call.workbench
     switch call.rest {
     case "":
-      let lines = (workbench.loadView()?.loads ?? []).filter(\.isSending).map {
+      let lines = (workbench.loads.viewModel()?.loads ?? []).filter(\.isSending).map {
         "\($0.options) \($0.title)"
       }
       return .message(
         lines.isEmpty
           ? "No load is running. `\\load 50/s` starts one." : lines.joined(separator: "\n"))
     case "off":
-      if let server = workbench.server(of: workbench.currentFamilyIndex), let load = server.load,
+      if let server = workbench.servers.server(of: workbench.current.familyIndex),
+        let load = server.load,
         server.isChosen || load.isRunning || load.data != nil
       {
         try LoadExperiment(workbench).stop()
         return .message(try LoadExperiment(workbench).stop(load))
       }
-      guard workbench.isLoadRunning else { return .message("No load is running.") }
+      guard workbench.loads.isRunning else { return .message("No load is running.") }
       try LoadExperiment(workbench).stop()
       return .message("The load is off. `\\view load` shows its results.")
     case let rest where rest.prefix(while: { !$0.isWhitespace }) == "there":
       return .message(
         try LoadExperiment(workbench).startAtServer(String(rest.dropFirst(5)), at: call.console))
     default:
-      do throws(EngineError) { try workbench.expectLocalEngine(workbench.currentFamilyIndex) } catch
-      {
+      do throws(EngineError) {
+        try workbench.servers.expectLocalEngine(workbench.current.familyIndex)
+      } catch {
         let isValid = call.rest.first?.isNumber == true
         throw error.suggestingThere("\\load there \(isValid ? call.rest : "RATE …")")
       }
@@ -68,7 +70,7 @@ extension MetaCommand {
               + "the option is `\(words[0].drop { $0 == "-" })=\(words[1])`"
           ))
       }
-      let mix = words.isEmpty ? workbench.sampleLoad() : nil
+      let mix = words.isEmpty ? workbench.samples.load() : nil
       return .message(try LoadExperiment(workbench).start(call.rest, mix: mix, at: call.console))
     }
   }

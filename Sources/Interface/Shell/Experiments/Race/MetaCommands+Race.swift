@@ -81,7 +81,7 @@ extension Console {
     let text = statement.withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }.trimmed
     do throws(EngineError) {
       if script.race?.isAtServer != true {
-        do throws(EngineError) { try workbench.expectLocalEngine(family) } catch {
+        do throws(EngineError) { try workbench.servers.expectLocalEngine(family) } catch {
           throw error.suggestingThere("\\race there")
         }
       }
@@ -106,7 +106,7 @@ extension Console {
   }
 
   private var currentAddress: (family: Int, session: String) {
-    comparison?.address ?? (workbench.currentFamilyIndex, workbench.currentSessionName)
+    comparison?.address ?? (workbench.current.familyIndex, workbench.current.sessionName)
   }
 
   fileprivate func race(_ call: MetaCall) throws(EngineError) -> Outcome? {
@@ -166,7 +166,7 @@ extension Console {
   /// setting's name by chance, which is too little to trust a real server's data to.
   func mayHaveMeantSetting(_ word: String?) -> Bool {
     guard let word else { return true }
-    return workbench.servers.isEmpty ? !namesScript(word) : !Self.looksLikeScript(word)
+    return workbench.servers.connected.isEmpty ? !namesScript(word) : !Self.looksLikeScript(word)
   }
 
   private static func looksLikeScript(_ word: String) -> Bool {
@@ -230,10 +230,10 @@ extension Console {
   {
     if let comparison { return comparison.sides }
     // The settings are those of a family that races.
-    let (family, session) = (workbench.currentFamilyIndex, workbench.currentSessionName)
-    defer { workbench.switchTo(family: family, session: session) }
+    let (family, session) = (workbench.current.familyIndex, workbench.current.sessionName)
+    defer { workbench.current.switchTo(family: family, session: session) }
     if let first = race.racing.first, !race.racing.contains(where: { $0.family == family }) {
-      workbench.switchTo(family: first.family)
+      workbench.current.switchTo(family: first.family)
     }
     return try ComparedSide.all(try SideSetting.all(settings, in: workbench), of: self)
   }

@@ -132,7 +132,7 @@ struct RaceCheck {
   /// The clients that change data when they run in this order.
   private func writers(in order: [String]) throws(EngineError) -> [String] {
     let (engine, budget) = (try context.makeEngine(variant: 0), origin.workbench.budget)
-    let lacksDigest = origin.workbench.openHosts.contains {
+    let lacksDigest = origin.workbench.engines.openHosts.contains {
       ($0.engine as? ClusterEngine)?.bypassesWriteDigest == true
     }
     var writers: [String] = []

@@ -72,7 +72,7 @@ struct RaceExploration {
     }
     origin.script.variables = play.variables
     for statement in script.racing + script.setup + script.checks {
-      let host = try origin.workbench.host(statement.family)
+      let host = try origin.workbench.engines.host(statement.family)
       // The main session reads the final data.
       for name in [statement.session, Workbench.mainSession] {
         if let open = host.existingSession(named: name), open.isInTransaction || open.isWaiting {
@@ -80,7 +80,8 @@ struct RaceExploration {
         }
       }
     }
-    result.isOnCluster = script.racing.map(\.family).contains(where: origin.workbench.isReplicated)
+    result.isOnCluster = script.racing.map(\.family).contains(
+      where: origin.workbench.engines.isReplicated)
     // A timestamp from the race must differ from the setup's, because it may serve as a version.
     origin.workbench.clock.advance(byMilliseconds: 1)
     origin.workbench.prepareForCopies()
@@ -118,7 +119,7 @@ struct RaceExploration {
   private mutating func switchInsideStatements() throws(EngineError) {
     var (canStep, serializedClients) = (false, Set<String>())
     for statement in script.racing {
-      let host = try origin.workbench.host(statement.family)
+      let host = try origin.workbench.engines.host(statement.family)
       let support = host.family.raceSupport
       canStep = canStep || support.canStep(on: host.engine)
       let lacksPauses = support.stepper != nil && !support.canStep(on: host.engine)
@@ -208,7 +209,7 @@ struct RaceExploration {
   private func reseededCopy(_ number: Int) throws(EngineError) -> Workbench {
     let copy = try origin.workbench.copied()
     for family in Set(script.racing.map(\.family)).sorted() {
-      try copy.host(family).engine.reseed(StableHash.hash(UInt64(number << 8 + family)))
+      try copy.engines.host(family).engine.reseed(StableHash.hash(UInt64(number << 8 + family)))
     }
     return copy
   }
@@ -308,7 +309,8 @@ struct RaceExploration {
       for workbench in [play.workbench, untouched.workbench] {
         let known = Set(queries.map(\.text))
         queries += try workbench.families[family].raceSupport.dataQueries(
-          of: try workbench.host(family).engine, named: texts.flatMap { MetaCall.words(of: $0) }
+          of: try workbench.engines.host(family).engine,
+          named: texts.flatMap { MetaCall.words(of: $0) }
         ).filter { !known.contains($0.text) }
       }
       for (name, text) in queries {

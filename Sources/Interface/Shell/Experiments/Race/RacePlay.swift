@@ -114,7 +114,8 @@ final class RacePlay {
   }
 
   private func start(_ statement: Statement, of program: Int) throws(EngineError) {
-    let name = workbench.isReplicated(statement.family) ? statement.session : statement.client
+    let name =
+      workbench.engines.isReplicated(statement.family) ? statement.session : statement.client
     let session = try workbench.hostedSession(family: statement.family, session: name)
     sessions.append(session)
     let typed = Array(statement.text.utf8)
@@ -176,7 +177,7 @@ final class RacePlay {
     guard !continues, statement.client != Workbench.mainSession else { return }
     stopped.insert(statement.client)
     for own in sessions where own.isOpen && own.client.owner == statement.client {
-      workbench.closeHostedSession(own)
+      workbench.engines.closeHostedSession(own)
     }
   }
 }

@@ -27,8 +27,8 @@ final class RaceServer {
   /// Creates the database, and sends the family's statements to its built-in engine until
   /// ``close()``.
   init(for race: RaceScript, in workbench: Workbench) throws(EngineError) {
-    let family = race.racing.first?.family ?? workbench.currentFamilyIndex
-    guard let connected = workbench.server(of: family) else {
+    let family = race.racing.first?.family ?? workbench.current.familyIndex
+    guard let connected = workbench.servers.server(of: family) else {
       throw .notConnected(workbench.familyNames[family])
     }
     guard (race.setup + race.racing + race.checks).allSatisfy({ $0.family == family }) else {
@@ -37,7 +37,7 @@ final class RaceServer {
     (self.workbench, self.connected) = (workbench, connected)
     summary = connected.engine.connection.summary
     database = try connected.engine.makeScratchDatabase()
-    try workbench.choose(server: false, of: family)
+    try workbench.servers.choose(server: false, of: family)
     do throws(EngineError) {
       for statement in race.racing + race.checks { try database.check(statement.text) }
     } catch {
@@ -76,8 +76,8 @@ final class RaceServer {
   {
     try database.fill(from: dump)
     let copy = origin.blank()
-    try copy.connect(database.family)
-    defer { copy.disconnect(connected.familyIndex) }
+    try copy.servers.connect(database.family)
+    defer { copy.servers.disconnect(connected.familyIndex) }
     for (name, statements) in settings {
       let session = try copy.hostedSession(family: connected.familyIndex, session: name)
       // Only a superuser can have a deadlock found sooner than after a second.
@@ -90,7 +90,7 @@ final class RaceServer {
   }
 
   func close() throws(EngineError) {
-    try workbench.choose(server: connected.isChosen, of: connected.familyIndex)
+    try workbench.servers.choose(server: connected.isChosen, of: connected.familyIndex)
     try database.drop()
   }
 }

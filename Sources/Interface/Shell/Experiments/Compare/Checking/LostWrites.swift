@@ -17,7 +17,7 @@ struct LostWrites {
 
   /// Identifies the writes of the next statement; nil on a single node.
   static func nextReceipt(in workbench: Workbench) -> Topologies.WriteReceipt? {
-    let ledger = (workbench.currentEngine as? ClusterEngine)?.cluster.ledger
+    let ledger = (workbench.engines.currentEngine as? ClusterEngine)?.cluster.ledger
     ledger?.nextReceipt = Topologies.WriteReceipt()
     return ledger?.nextReceipt
   }
@@ -35,7 +35,7 @@ struct LostWrites {
   mutating func times(in operations: [RecordedOperation], _ workbench: Workbench) -> Set<Int> {
     let tracked = operations.filter { $0.time > untrackedTime && receipts[$0.time] != nil }
     // One audit updates all receipts.
-    if !tracked.isEmpty, let engine = workbench.currentEngine as? ClusterEngine {
+    if !tracked.isEmpty, let engine = workbench.engines.currentEngine as? ClusterEngine {
       engine.cluster.ledger.audit(engine.model)
     }
     for operation in tracked {
@@ -48,10 +48,10 @@ struct LostWrites {
 
   /// Whether a fault may have destroyed writes that are not tracked.
   func mayMissLosses(in operations: [RecordedOperation], _ workbench: Workbench) -> Bool {
-    let ledger = (workbench.currentEngine as? ClusterEngine)?.cluster.ledger
+    let ledger = (workbench.engines.currentEngine as? ClusterEngine)?.cluster.ledger
     let isPartial =
       ledger?.hasUntrackedWrites == true
-      || workbench.currentFamily?.support(LoadSupport.self)?.untracked != nil
+      || workbench.current.family?.support(LoadSupport.self)?.untracked != nil
     let end = isPartial ? .max : untrackedTime
     return operations.contains(where: \.isFault)
       && operations.contains { $0.time <= end && $0.step > 0 && receipts[$0.time] != nil }

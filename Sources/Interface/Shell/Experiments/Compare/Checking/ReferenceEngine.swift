@@ -41,7 +41,9 @@ final class ReferenceEngine {
   }
 
   /// A counter that increases when data changes.
-  var changeCount: Int { workbench.openHosts.reduce(0) { $0 + ($1.engine.changeCount ?? 0) } }
+  var changeCount: Int {
+    workbench.engines.openHosts.reduce(0) { $0 + ($1.engine.changeCount ?? 0) }
+  }
 
   /// - Returns: each operation's result; nil for one that was not run.
   func run(_ transaction: RecordedTransaction) throws(EngineError) -> [RecordedValue?] {
@@ -51,7 +53,7 @@ final class ReferenceEngine {
       return [nil]
     }
     if variant > 0, reseededFamilies.insert(family).inserted {
-      try workbench.host(family).engine.reseed(StableHash.hash(UInt64(variant)))
+      try workbench.engines.host(family).engine.reseed(StableHash.hash(UInt64(variant)))
     }
     let hasVariables = workbench.families[family].raceSupport.rollback != nil
     if hasVariables, transaction.status == .aborted {
@@ -85,7 +87,7 @@ final class ReferenceEngine {
       isSkewed = true
       return
     }
-    workbench.switchTo(family: family, session: session)
+    workbench.current.switchTo(family: family, session: session)
     _ = console.runText(line)
   }
 
@@ -102,8 +104,9 @@ final class ReferenceEngine {
       }
       let hosted = try workbench.hostedSession(family: operation.family, session: session)
       if operation.clockMilliseconds > sideClockMilliseconds {
-        workbench.switchTo(family: operation.family)
-        try workbench.moveClock(byMilliseconds: operation.clockMilliseconds - sideClockMilliseconds)
+        workbench.current.switchTo(family: operation.family)
+        try workbench.timekeeper.moveClock(
+          byMilliseconds: operation.clockMilliseconds - sideClockMilliseconds)
         sideClockMilliseconds = operation.clockMilliseconds
       }
       // The side ran the statement at some point within the cluster time that it took.
@@ -112,7 +115,7 @@ final class ReferenceEngine {
       let result = HostedClient(hosted, on: workbench, files: console.files).submit(operation.text)
       workbench.clock.advance(byMilliseconds: elapsed)
       if workbench.interrupt.isSet { throw .interrupted() }
-      if hosted.isWaiting { workbench.cancelWait(of: hosted) }
+      if hosted.isWaiting { workbench.engines.cancelWait(of: hosted) }
       _ = workbench.takeEvents()
       results.append(result)
     }
@@ -120,7 +123,7 @@ final class ReferenceEngine {
   }
 
   private func rollBack(_ session: String, of family: Int) throws(EngineError) {
-    guard let hosted = try workbench.host(family).existingSession(named: session),
+    guard let hosted = try workbench.engines.host(family).existingSession(named: session),
       hosted.isInTransaction
     else { return }
     hosted.host.family.raceSupport.rollBack(hosted.session) {
@@ -128,7 +131,7 @@ final class ReferenceEngine {
       let bytes = Array(text.utf8)
       return try workbench.execute(bytes.span, in: hosted)
     }
-    if hosted.isInTransaction { workbench.closeHostedSession(hosted) }
+    if hosted.isInTransaction { workbench.engines.closeHostedSession(hosted) }
   }
 
   /// A client has the same settings at every node.

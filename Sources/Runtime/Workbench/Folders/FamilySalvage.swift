@@ -2,34 +2,27 @@ import EngineAPI
 import EngineHost
 import Topologies
 
-/// `\salvage`. It copies each subfolder, and recovers the copy with ``Disk/salvage`` set. The
-/// original is only read, and every copy has opened normally before it counts as salvaged.
-extension Workbench {
-  /// Copies all that is readable in the data folder into a new one.
+/// The part of `\salvage` for one family. It copies each subfolder, and recovers the copy with
+/// ``Disk/salvage`` set.
+///
+/// Invariants:
+/// 1. The original is only read.
+/// 2. Every copy has opened normally before it counts as salvaged.
+struct FamilySalvage {
+  let family: Family
+  let source: any FolderTree
+  let target: any FolderTree
+  let factory: HostFactory
+
+  /// - Parameter slot: the family's hosts on the source, if it is open.
   /// - Returns: message lines that say what was left behind.
-  package func salvage(into folder: DataFolder) throws(EngineError) -> String {
-    do throws(EngineError) {
-      guard let source = disks.folder else {
-        throw .usage(
-          "no data folder is open", hint: "Open the damaged one first, with `\\open DIR`.")
-      }
-      var lines = ""
-      for (index, family) in families.enumerated() where source.hasData(of: family) {
-        for host in slots[index].savedHosts { try host.flushBuffers() }
-        let lock = isOpen(index) ? nil : try lock(family, in: source)
-        defer { withExtendedLifetime(lock) {} }
-        lines += try salvageStandalone(
-          family, from: source, to: folder.tree, after: Self.salvage(after: slots[index].main))
-        Subfolder(of: family, in: folder.tree).addToInventory()
-        lines += try salvageClusters(
-          of: family, from: source, to: folder.tree, running: slots[index].mainCluster)
-      }
-      try opening(folder.finish)
-      return lines
-    } catch {
-      folder.discard()
-      throw error
-    }
+  func run(beside slot: FamilySlot) throws(EngineError) -> String {
+    for host in slot.savedHosts { try host.flushBuffers() }
+    let lock = slot.current == nil ? try lock() : nil
+    defer { withExtendedLifetime(lock) {} }
+    let lines = try salvageStandalone(after: Self.salvage(after: slot.main))
+    Subfolder(of: family, in: target).addToInventory()
+    return try lines + salvageClusters(running: slot.mainCluster)
   }
 
   /// Starts a salvage with the losses that the opening of the files has accepted.
@@ -41,19 +34,17 @@ extension Workbench {
     return salvage
   }
 
+  /// Keeps other processes out of a family that is not open.
   /// - Returns: nil if the folder cannot be written, so that no other process changes it either.
-  private func lock(_ family: Family, in tree: any FolderTree) throws(EngineError) -> (any Disk)? {
-    do throws(DiskError) { return try tree.open(family.name, for: .locking) { _ in false } } catch {
+  private func lock() throws(EngineError) -> (any Disk)? {
+    do throws(DiskError) { return try source.open(family.name, for: .locking) { _ in false } } catch
+    {
       guard error.code == .locked else { return nil }
       throw .cannotOpen(error)
     }
   }
 
-  private func salvageStandalone(
-    _ family: Family, from source: any FolderTree, to target: any FolderTree, after salvage: Salvage
-  )
-    throws(EngineError) -> String
-  {
+  private func salvageStandalone(after salvage: Salvage) throws(EngineError) -> String {
     let (old, new) = (Subfolder(of: family, in: source), Subfolder(of: family, in: target))
     let disk = try new.inventoried(try new.open(for: .locking))
     do throws(EngineError) {
@@ -74,11 +65,7 @@ extension Workbench {
     return Self.report(of: family.name, salvage)
   }
 
-  private func salvageClusters(
-    of family: Family, from source: any FolderTree, to target: any FolderTree, running: EngineHost?
-  )
-    throws(EngineError) -> String
-  {
+  private func salvageClusters(running: EngineHost?) throws(EngineError) -> String {
     let (old, new) = (ClusterStore(family, in: source), ClusterStore(family, in: target))
     let entries = old.readableEntries
     var lines = ""
@@ -98,7 +85,7 @@ extension Workbench {
           try opening { () throws(DiskError) in try disk.mark(damage.filter(\.belongsToNode)) }
           if hasOneCopy { try recover(family, on: disk, salvage) }
           do throws(EngineError) { try recover(clustered, on: disk, salvage) } catch {
-            guard !Self.stopsSalvage(error), let node = try keepLargestNode(of: family, on: disk)
+            guard !Self.stopsSalvage(error), let node = try keepLargestNode(on: disk)
             else { throw error }
             salvage.note(error.message)
             salvage.note("no node could start, so a new cluster has the data of \(node) only")
@@ -132,9 +119,7 @@ extension Workbench {
 
   /// Keeps only one node's engine files. A cluster starts from them as from standalone data.
   /// - Returns: the node's name; nil if no node has a whole engine.
-  private func keepLargestNode(of family: Family, on disk: InventoryDisk) throws(EngineError)
-    -> String?
-  {
+  private func keepLargestNode(on disk: InventoryDisk) throws(EngineError) -> String? {
     let rule = FileRule(StoredFiles(engineOf: family))
     let nodes = NodeMachine.engineFiles(
       in: try opening { () throws(DiskError) in try disk.contents() }
@@ -155,7 +140,8 @@ extension Workbench {
   private func recover(_ family: Family, on disk: InventoryDisk, _ salvage: Salvage)
     throws(EngineError)
   {
-    (disk.salvage, salvage.unreadablePath) = (salvage, nil)
+    disk.salvage = salvage
+    salvage.unreadablePath = nil
     do throws(EngineError) {
       let host = try openCopy(of: family, on: disk)
       do throws(EngineError) {
@@ -176,17 +162,17 @@ extension Workbench {
     }
     disk.salvage = nil
     let host = try openCopy(of: family, on: disk)
-    for (node, reason) in (host.engine as? ClusterEngine)?.cluster.damagedNodes ?? [] {
+    for (node, reason) in host.cluster?.damagedNodes ?? [] {
       salvage.note("\(node.name) stays stopped: \(reason.message)")
     }
     try host.closeEngine()
   }
 
   private func openCopy(of family: Family, on disk: any Disk) throws(EngineError) -> EngineHost {
-    var configuration = hostConfiguration(for: family, on: disks)
+    var configuration = factory.configuration(for: family, isInMemory: false)
     configuration.journalDisabledReason = "this is a salvage"
     configuration.seed = StableHash.hash(
-      "salvage \(steps.nextEngineNumber())", seed: configuration.seed)
+      "salvage \(factory.steps.nextEngineNumber())", seed: configuration.seed)
     return try EngineHost(configuration, disk: disk)
   }
 

@@ -12,31 +12,54 @@ package struct ConnectedServer {
   package var load: ServerLoad?
 }
 
-extension Workbench {
+/// The real servers that `\connect` has opened.
+///
+/// Invariants:
+/// 1. A family has at most one server.
+/// 2. While there is a server, the budget gives turns to ``background``.
+package final class ServerConnections {
+  package private(set) var connected: [ConnectedServer] = []
+  /// Returns the family for a server address; nil if there is no network.
+  package var findServer: ((_ address: String) throws(EngineError) -> Family)?
+  /// Asks for a password that a server requires; nil without a terminal.
+  package var askPassword: PasswordPrompt?
+  /// Keeps the servers' loads and views running.
+  package private(set) lazy var background = ServerBackground(self)
+  private let factory: HostFactory
+  private let current: PromptContext
+  private let notices: NoticeQueue
+
+  init(_ factory: HostFactory, _ current: PromptContext, _ notices: NoticeQueue) {
+    (self.factory, self.current, self.notices) = (factory, current, notices)
+  }
+
+  private var budget: StatementBudget { factory.budget }
+
   /// Connects the address's family to that server and switches to it. If the server is unreachable,
   /// nothing changes.
   @discardableResult
-  public func connect(to address: String) throws(EngineError) -> RemoteConnection {
+  package func connect(to address: String) throws(EngineError) -> RemoteConnection {
     guard let findServer else { throw .usage("cannot connect to a server from a lesson or a copy") }
-    budget.backgroundWork = serverBackground
-    defer { if servers.isEmpty { budget.backgroundWork = nil } }
+    budget.backgroundWork = background
+    defer { if connected.isEmpty { budget.backgroundWork = nil } }
     return try connect(try findServer(address))
   }
 
   /// - Parameter family: its engine is a ``RemoteEngine``.
   @discardableResult
   package func connect(_ family: Family) throws(EngineError) -> RemoteConnection {
-    let index = try familyIndex(named: family.name)
-    var configuration = hostConfiguration(for: family, on: .memory)
+    let index = try factory.families.requireIndex(named: family.name)
+    var configuration = factory.configuration(for: family)
     configuration.journalDisabledReason = "a real server has no undo history"
     let host = try EngineHost(configuration, disk: MemoryDisk())
     guard let engine = host.engine as? any RemoteEngine else { throw .builtInOnly("this family") }
     // The prompt installs its own way to ask, after the command line's address is connected.
     if askPassword != nil { engine.askPassword = { [weak self] in self?.askPassword?($0) } }
-    _ = try host.hostedSession(named: Self.mainSession)
+    _ = try host.hostedSession(named: HostedSession.mainName)
     disconnect(index)
-    servers.append(ConnectedServer(familyIndex: index, host: host, engine: engine))
-    switchTo(family: index)
+    assert(server(of: index) == nil, "a family has at most one server")
+    connected.append(ConnectedServer(familyIndex: index, host: host, engine: engine))
+    current.switchTo(family: index)
     return engine.connection
   }
 
@@ -44,53 +67,41 @@ extension Workbench {
   /// - Returns: a notice if a load's data remains on the server.
   @discardableResult
   package func disconnect(_ familyIndex: Int) -> String? {
-    guard let index = servers.firstIndex(where: { $0.familyIndex == familyIndex }) else {
-      return nil
-    }
-    let server = servers.remove(at: index)
+    guard let index = index(of: familyIndex) else { return nil }
+    let server = connected.remove(at: index)
     for hosted in server.host.hostedSessions { server.host.close(hosted) }
     let notice = server.load?.close()
     if let notice { notices.append(Notice(notice)) }
     try? server.engine.close()
-    if servers.isEmpty, budget.backgroundWork === serverBackground { budget.backgroundWork = nil }
-    clearCachedState()
+    if connected.isEmpty, budget.backgroundWork === background { budget.backgroundWork = nil }
+    current.forgetEngines()
     return notice
   }
 
   /// Routes a family's statements to its server or to its built-in engine.
   package func choose(server isChosen: Bool, of family: Int? = nil) throws(EngineError) {
-    guard let index = servers.firstIndex(where: { $0.familyIndex == family ?? currentFamilyIndex })
-    else {
-      throw .notConnected(currentFamily?.name ?? "")
+    guard let index = index(of: family ?? current.familyIndex) else {
+      throw .notConnected(current.family?.name ?? "")
     }
-    servers[index].isChosen = isChosen
-    clearCachedState()
+    connected[index].isChosen = isChosen
+    current.forgetEngines()
   }
 
   package func server(of familyIndex: Int) -> ConnectedServer? {
-    servers.first { $0.familyIndex == familyIndex }
+    connected.first { $0.familyIndex == familyIndex }
   }
 
   /// The server that receives a family's statements; nil if they go to the local engine.
-  package func chosenServer(of familyIndex: Int) -> ConnectedServer? {
-    servers.first { $0.familyIndex == familyIndex && $0.isChosen }
+  package func chosen(of familyIndex: Int) -> ConnectedServer? {
+    connected.first { $0.familyIndex == familyIndex && $0.isChosen }
   }
-
-  /// The host whose views a family shows: a real server's, or the local engine's.
-  package func viewedHost(_ familyIndex: Int) throws(EngineError) -> EngineHost {
-    if let server = chosenServer(of: familyIndex) {
-      server.host
-    } else {
-      try localHost(familyIndex)
-    }
-  }
-
-  /// The load on the server that the current family's statements go to.
-  package var serverLoad: ServerLoad? { chosenServer(of: currentFamilyIndex)?.load }
 
   package func set(_ load: ServerLoad, ofServer familyIndex: Int) {
-    guard let index = servers.firstIndex(where: { $0.familyIndex == familyIndex }) else { return }
-    servers[index].load = load
+    if let index = index(of: familyIndex) { connected[index].load = load }
+  }
+
+  private func index(of familyIndex: Int) -> Int? {
+    connected.firstIndex { $0.familyIndex == familyIndex }
   }
 
   /// Sleeps in real time, while the servers' loads and blocked statements continue.
@@ -99,7 +110,7 @@ extension Workbench {
   {
     let end = server.engine.nowMilliseconds + milliseconds
     while server.engine.nowMilliseconds < end {
-      if interrupt.isSet { throw .interrupted() }
+      if budget.interrupt.isSet { throw .interrupted() }
       server.engine.pause()
       budget.backgroundWork?.step()
       try server.host.advance()
@@ -109,20 +120,13 @@ extension Workbench {
 
   /// Called once the user has seen an error that has a ``EngineError/lostSession``.
   package func acknowledgeLoss(of label: String) {
-    for hosted in servers.flatMap(\.host.hostedSessions) where hosted.label == label {
+    for hosted in connected.flatMap(\.host.hostedSessions) where hosted.label == label {
       (hosted.session as? any RemoteSession)?.acknowledgeLoss()
     }
   }
 
-  /// The current session's database and user on a real server; nil if it names neither.
-  public var loginSummary: String? {
-    ((currentSessionIfOpen?.session as? any RemoteSession)?.loginSummary).flatMap {
-      $0.isEmpty ? nil : $0
-    }
-  }
-
   package func isAtServer(_ hosted: HostedSession) -> Bool {
-    servers.contains { $0.host === hosted.host }
+    connected.contains { $0.host === hosted.host }
   }
 
   /// Checks that the family is using its local engine.
@@ -130,10 +134,10 @@ extension Workbench {
   package func expectLocalEngine(_ familyIndex: Int, for feature: String = "this")
     throws(EngineError)
   {
-    guard let server = chosenServer(of: familyIndex) else { return }
+    guard let server = chosen(of: familyIndex) else { return }
     var error = EngineError.builtInOnly(feature)
     error.detail =
-      "\(families[familyIndex].name) is connected to \(server.engine.connection.summary)."
+      "\(factory.families[familyIndex].name) is connected to \(server.engine.connection.summary)."
     throw error
   }
 }
