@@ -322,7 +322,7 @@ struct Program {
 
   func play(_ options: Arguments, _ console: Console) -> ExitStatus {
     let inputs = options.inputs.isEmpty ? [Arguments.Input.file("-")] : options.inputs
-    console.hints.familyHints = FamilyHints()
+    console.printer.hints.familyHints = FamilyHints()
     console.script.picksFamilyByExtension = options.family == nil
     var worst = ExitStatus.ok
     var previous: Arguments.Input?
@@ -416,7 +416,7 @@ struct Program {
 
   func finish(_ console: Console, _ status: ExitStatus) -> Never {
     console.endRecording()
-    let hasLostFile = !console.endRedirection() || console.hasLostRecording
+    let hasLostFile = !console.endRedirection() || console.sittingLog.hasLostRecording
     let hasLost = hasLostOutput() || hasLostFile
     end(console.workbench, status == .ok && hasLost ? .cannotOpen : status)
   }

@@ -2,6 +2,8 @@
 public final class StepNumbers {
   package private(set) var last: UInt64 = 0
   private var holdCount = 0
+  /// The name of a held step that has not begun.
+  private var nextName: String?
   private var engineCount = 0
   /// For a copy: the original, which numbers the engines of both.
   private var original: StepNumbers?
@@ -17,7 +19,10 @@ public final class StepNumbers {
   /// never extends a step of another.
   package func copied() -> StepNumbers {
     let copy = StepNumbers()
-    (copy.last, copy.names, copy.scripts, copy.original) = (last, names, scripts, original ?? self)
+    copy.last = last
+    copy.names = names
+    copy.scripts = scripts
+    copy.original = original ?? self
     copy.played = played
     return copy
   }
@@ -27,6 +32,7 @@ public final class StepNumbers {
   /// The number of the current step, which is new unless the numbers are held.
   package func next() -> UInt64 {
     if holdCount == 0 { last += 1 }
+    if holdCount == 1, let name = nextName.take() { begin(as: name) }
     return last
   }
 
@@ -39,17 +45,29 @@ public final class StepNumbers {
 
   /// Groups everything until the matching ``release()`` into one new step with this name.
   public func hold(as name: String) {
-    if holdCount == 0 {
-      last += 1
-      names[last] = name
-    }
+    if holdCount == 0 || holdCount == 1 && nextName.take() != nil { begin(as: name) }
     holdCount += 1
+  }
+
+  /// Like ``hold(as:)``, but there is no step if nothing runs.
+  package func holdNext(as name: String) {
+    if holdCount == 0 { nextName = name }
+    holdCount += 1
+  }
+
+  private func begin(as name: String) {
+    last += 1
+    names[last] = name
   }
 
   /// Adds everything until the matching ``release()`` to the last step, as a consequence of it.
   public func holdLast() { holdCount += 1 }
 
-  public func release() { holdCount -= 1 }
+  public func release() {
+    assert(holdCount > 0, "a release without a hold")
+    holdCount -= 1
+    if holdCount == 0 { nextName = nil }
+  }
 
   /// Makes `\undo` revert all steps after `start` together.
   package func endScript(named name: String, after start: UInt64) {

@@ -45,7 +45,7 @@ extension Program {
         finish(console, status)
       }
       console.flushBeforeWaiting()
-      console.hints.familyHints = nil
+      console.printer.hints.familyHints = nil
       console.printer.progress = nil
     }
     do throws(EngineError) { try gateway.openControlSocket(options) } catch {

@@ -151,7 +151,7 @@ struct Interactive {
       if !hadText { console.endTool() }
     }
     if !hadText { console.cancelCurrentWait() }
-    console.showsNextImport = false
+    console.script.showsNextImport = false
   }
 
   /// Installs the console callbacks that need a terminal: prompts, paging and the progress line.
@@ -252,12 +252,12 @@ struct Interactive {
   }
 
   private func run(_ text: String, isEdited: Bool = false) {
-    if console.isRecord(text) { return console.send(records: text) }
+    if console.modes.offer({ $0.receive(entry: text, at: console) }) != .passed { return }
     guard !text.utf8.allSatisfy({ $0 <= 0x20 }) else { return }
     // A command from a pane's key binding is not appended to a partial statement or added to the
     // history.
     let isFromKey = (source as? LineEditor)?.isEntryFromKey ?? false
-    if !text.hasPrefix("\\import") { console.showsNextImport = false }
+    if !text.hasPrefix("\\import") { console.script.showsNextImport = false }
     guard let text = isFromKey ? text : rewriter.take(menuCommand(for: text) ?? text) else {
       return
     }
@@ -274,7 +274,7 @@ struct Interactive {
     // separately.
     console.workbench.engines.scheduler?.mayWait = true
     // The import's report belongs in the transcript beside the data.
-    if console.showsNextImport, text.hasPrefix("\\import"), terminal?.isOpen == false,
+    if console.script.showsNextImport, text.hasPrefix("\\import"), terminal?.isOpen == false,
       (try? console.browseData()) != nil
     {
       terminal?.screen.begin(
@@ -283,10 +283,10 @@ struct Interactive {
     console.script.typedEntry = isFromKey || isEdited ? nil : text
     progressIndicator.showWhileRunning { _ = console.runText(text, keepsGoing: true) }
     console.script.typedEntry = nil
-    if console.showsNextImport, console.importedTarget != nil {
-      console.showsNextImport = false
+    if console.script.showsNextImport, console.script.importedTarget != nil {
+      console.script.showsNextImport = false
       console.showImportedData()
-    } else if console.showsNextImport {
+    } else if console.script.showsNextImport {
       (source as? LineEditor)?.setDraft("\\import ")
     }
     console.workbench.engines.scheduler?.mayWait = false
@@ -310,7 +310,7 @@ struct Interactive {
     guard let entry = menuEntry(for: text) else { return nil }
     guard let family = entry.draftFamily else { return entry.command }
     console.printer.output.write("Type the file's name. Tab completes it.\n")
-    (console.showsNextImport, console.importedTarget) = (true, nil)
+    (console.script.showsNextImport, console.script.importedTarget) = (true, nil)
     return family
   }
 

@@ -8,7 +8,7 @@ import Workbench
 /// Tests that follow from the commands' declarations.
 @Suite struct CommandGrammarTests {
   private let harness = ImportHarness()
-  private static let checked = MetaCommand.all.filter { !$0.readsItsText }
+  private static let checked = MetaCommand.all.filter { $0.text == .grammar }
 
   private static func sample(of term: CommandGrammar.Term) -> String {
     switch term.type {
@@ -33,15 +33,20 @@ import Workbench
     }
   }
 
+  private func arguments(of line: String) throws(EngineError) -> CommandArguments {
+    var arguments = try CommandArguments(parsing: line, in: harness.workbench, files: NoFiles())
+    _ = try arguments.substituteVariables(of: line, at: harness.console)
+    return arguments
+  }
+
   private func expectRefusal(_ command: MetaCommand, _ words: [String], naming text: String) {
     let line = (["\\" + command.name] + words).joined(separator: " ")
     guard command.programSyntax.flatMap({ try? CommandGrammar($0).read(words) }) == nil else {
       return
     }
     do throws(EngineError) {
-      harness.workbench.notices.take()
-      _ = try harness.console.parse(command: line).checked()
-      #expect(harness.workbench.notices.pending.contains { $0.text.contains(text) }, "\(line)")
+      _ = try arguments(of: line).checked()
+      Issue.record("\(line) was accepted")
     } catch {
       #expect(error.message.contains(text), "\(line)")
       #expect(error.hint?.contains(command.usage) == true, "\(line)")
@@ -85,10 +90,22 @@ import Workbench
     }
   }
 
+  @Test(arguments: [
+    ("\\compare seriali", "serializable"), ("\\race default vs rep", "replicas"),
+    ("\\compare \"read c", "\"read committed\""), ("\\learn eveni", "evening-class"),
+    ("\\load 5/s cli", "clients="), ("\\play fail", "failover"),
+  ])
+  func `tab offers the values of a parameter's type`(line: String, value: String) {
+    _ = harness.reply("sql")
+    harness.console.hooks.library.lessons = { ["---\nlesson: evening-class\ntitle: A\n---\n"] }
+    let list = CommandCompletion(harness.console).completions(in: line, at: line.utf8.count)
+    #expect(list.candidates.map(\.text).contains(value))
+  }
+
   @Test func `every example fits its declaration`() throws {
     for example in MetaCommand.all.flatMap(\.examples) where example.text.hasPrefix("\\") {
       #expect(throws: Never.self, "\(example.text)") {
-        try harness.console.parse(command: example.text).checked()
+        try arguments(of: example.text).checked()
       }
     }
   }

@@ -30,16 +30,17 @@ struct RecordingTests {
         workbench: workbench, presentation: Presentation(), output: output, errors: errors,
         files: SessionFiles())
       console.sittingLog.keepLines()
-      console.observer = { [unowned self] event in
-        switch event {
-        case .started(let text, _):
-          endStatement()
-          statement = text.hasPrefix("\\") ? nil : text.trimmed
-        case .failed: statement = nil
-        case .verdict(let text): results.append(text)
-        default: break
-        }
-      }
+      console.observers.append(
+        EventHandler { [unowned self] event in
+          switch event {
+          case .started(let text, _):
+            endStatement()
+            statement = text.hasPrefix("\\") ? nil : text.trimmed
+          case .failed: statement = nil
+          case .verdict(let text): results.append(text)
+          default: break
+          }
+        })
     }
 
     private func endStatement() {
@@ -75,7 +76,7 @@ struct RecordingTests {
       }
     }
 
-    var script: String { get throws { try console.sitting(as: .script).0 } }
+    var script: String { get throws { try console.sittingLog.script(as: .script, at: console).0 } }
   }
 
   private func expectReplay(of sitting: Sitting, _ note: String = "") throws {

@@ -48,6 +48,18 @@ struct TimelineTests {
       #"\flow sql t to "# + targets)
   }
 
+  @Test(arguments: [
+    ("kv", #"\sample shop"#), ("search", #"\sample shop"#), ("queue", #"\sample shop"#),
+    ("search", #"\export parts to a.csv"#), ("doc", #"\export parts to a.csv"#),
+    ("sql", #"\export parts to a.sql"#), ("sql", #"\copy parts to a.csv"#), ("sql", #"\encoding"#),
+    ("sql", #"\sf now"#), ("sql", #"\set AUTOCOMMIT off"#),
+  ])
+  func `a command is one step, under its own name`(family: String, command: String) {
+    run(family, #"\import parts.csv"#, command)
+    let steps = run.workbench.timeline.pastSteps(countMax: 9).steps.map(\.text)
+    #expect(steps == [command, #"\import parts.csv"#])
+  }
+
   @Test func `a repeated delivery keeps the redo`() {
     run("kv", "CONFIG SET appendfsync always", #"\topology sharded"#)
     startFlow()

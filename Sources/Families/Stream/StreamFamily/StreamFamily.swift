@@ -38,6 +38,7 @@ private let shellSupport: ShellSupport = {
     case nil: nil
     }
   }
+  shell.hasPolledTools = true
   shell.hasWordStatements = true
   shell.variableSites = { text, _ in
     let comment = WordSyntax.Enclosure("--", "\n")

@@ -157,21 +157,24 @@ final class LessonSandbox {
       if isInResult { statements[statements.count - 1].output = Self.lines(of: text.withoutColors) }
       isInResult = false
     }
-    console.observer = { event in
-      switch event {
-      case .started(let text, let label):
-        endResult()
-        statements.append(
-          .init(
-            input: Input(
-              address: .init(label: label), text: text.trimmed, isRestricted: input.isRestricted)))
-        isInResult = true
-      case .failed(let message): if isInResult { statements[statements.count - 1].error = message }
-      case .willShowWatched: endResult()
-      case .comment, .verdict: break
-      }
-    }
-    defer { console.observer = nil }
+    console.observers.append(
+      EventHandler { event in
+        switch event {
+        case .started(let text, let label):
+          endResult()
+          statements.append(
+            .init(
+              input: Input(
+                address: .init(label: label), text: text.trimmed, isRestricted: input.isRestricted))
+          )
+          isInResult = true
+        case .failed(let message):
+          if isInResult { statements[statements.count - 1].error = message }
+        case .willShowWatched: endResult()
+        case .comment, .verdict, .threw: break
+        }
+      })
+    defer { console.observers = [] }
     do throws(EngineError) { try go(to: input) } catch {
       return (StatementOutput(lines: [error.message], hasFailed: true), [])
     }

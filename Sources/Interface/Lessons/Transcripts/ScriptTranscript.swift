@@ -22,8 +22,8 @@ public final class ScriptTranscript {
       recording: Recording(title: title, width: console.printer.presentation.width, height: 24),
       sleep: output == nil ? nil : console.hooks.sleep)
     self.player = player
-    let echo = console.echo
-    console.echo = { [unowned self, unowned console] text, label in
+    let echo = console.hooks.echo
+    console.hooks.echo = { [unowned self, unowned console] text, label in
       endLine()
       echo?(text, label)
       let shown = console.workbench.passwords.hiding(text.trimmed)

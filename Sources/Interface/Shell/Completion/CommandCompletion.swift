@@ -4,6 +4,7 @@ import EngineAPI
 import EngineHost
 import ImportExport
 import Rendering
+import Topologies
 import Workbench
 
 /// Completion after a backslash: command names and their arguments.
@@ -21,7 +22,7 @@ struct CommandCompletion {
     let start = Self.wordStart(in: bytes)
     let word = String(decoding: bytes[start...], as: UTF8.self)
     let line = String(decoding: bytes[..<start], as: UTF8.self)
-    let words = MetaCall.words(of: line)
+    let words = CommandArguments.words(of: line)
     var candidates: [CompletionList.Candidate]
     if let name = words.first {
       guard let command = MetaCommand.named(String(name.dropFirst())) else {
@@ -60,10 +61,7 @@ struct CommandCompletion {
   private func candidates(for command: MetaCommand, after words: [String], _ word: String)
     -> [CompletionList.Candidate]
   {
-    guard !command.readsItsText || command.name == "load" || command.name == "connect"
-    else {
-      return own(of: command, after: words, word)
-    }
+    if case .transfer = command.argument { return own(of: command, after: words, word) }
     let grammar = command.grammar
     var found = grammar.terms(after: words).flatMap { term -> [CompletionList.Candidate] in
       switch term.type {
@@ -72,15 +70,14 @@ struct CommandCompletion {
       case .node:
         nodes.map { .init((term.text.hasPrefix("@") || word.hasPrefix("@") ? "@" : "") + $0) }
       case .file:
-        paths(word)
-          + (command.name == "play" ? Tour.all.map { .init($0.name, summary: $0.title) } : [])
+        paths(word) + (command.argument == .tours ? own(of: command, after: words, word) : [])
       case .view: topics(startingWith: word)
+      case .viewArgument: topicArguments(after: words).map { .init($0) }
       case .format: OutputFormat.allCases.map { .init($0.rawValue) }
-      case .word where term.text == "ARGUMENT": topicArguments(after: words).map { .init($0) }
-      case .word where term.text == "RATE": [.init("50/s")]
-      case .word where ["SETTING", "PARAMETER=VALUE"].contains(term.text): []
-      case .word where term.text == "OPTION=VALUE" && command.name == "view":
-        words.isEmpty ? [] : ItemPage.Options.names.map { .init($0 + "=") }
+      case .rate: [.init("50/s")]
+      case .sideSetting: settings(startingWith: word)
+      case .lesson: HelpSystem(workbench, console).lessons
+      case .setting: []
       case .word, .text: own(of: command, after: words, word)
       case .count, .duration, .delay, .seconds, .size: []
       }
@@ -96,8 +93,19 @@ struct CommandCompletion {
   }
 
   private var nodes: [String] {
-    let own = console.comparison?.sides.first?.workbench ?? workbench
+    let own = console.shownWorkbench
     return own.families.isEmpty ? [] : own.engines.nodeNames(of: own.current.familyIndex)
+  }
+
+  /// The current family's named settings, the topologies and the families. A setting of several
+  /// words is quoted.
+  private func settings(startingWith word: String) -> [CompletionList.Candidate] {
+    let named = workbench.current.family?.shellSupport.namedSettings ?? [:]
+    let others = ["default"] + Topology.words.filter { !$0.contains("=") } + workbench.familyNames
+    let all = named.sorted { $0.key < $1.key }.map { ($0.key, $0.value) } + others.map { ($0, "") }
+    return all.map { name, summary in
+      .init(name.contains(" ") || word.hasPrefix("\"") ? "\"\(name)\"" : name, summary: summary)
+    }
   }
 
   /// The candidates for a placeholder whose meaning the command gives.
@@ -120,6 +128,8 @@ struct CommandCompletion {
         ? [] : workbench.engines.forks(of: workbench.current.familyIndex).names
       return names.map { .init($0) }
     case .words(let words): return words.map { .init($0) }
+    case .tours: return Tour.all.map { .init($0.name, summary: $0.title) }
+    case .pageOptions: return words.isEmpty ? [] : ItemPage.Options.names.map { .init($0 + "=") }
     case .changeSource:
       let sources = workbench.families.filter {
         $0.support(ChangeCaptureSupport.self)?.sources != nil
@@ -146,7 +156,7 @@ struct CommandCompletion {
   /// File names, quoted if they contain spaces. A folder's quote stays open so that the path can
   /// continue.
   private func paths(_ word: String) -> [CompletionList.Candidate] {
-    let typed = MetaCall.words(of: word).first ?? ""
+    let typed = CommandArguments.words(of: word).first ?? ""
     let quote = word.first.flatMap { "'\"".contains($0) ? $0 : nil }
     return console.files.paths(startingWith: typed).map { path in
       guard quote != nil || path.contains(where: \.isWhitespace) else { return .init(path) }

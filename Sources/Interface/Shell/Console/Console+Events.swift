@@ -29,7 +29,7 @@ extension Console {
       printer.errorRenderer.render(error, in: "", to: buffer)
     }
     show(workbench.takeEvents(), beside: nil, to: buffer)
-    pollListeners(isIdle: true, to: buffer)
+    tools.poll(isIdle: true, at: self, to: buffer)
     // The line editor writes these itself.
     let text = TerminalText.escaped(buffer.text, keepsColors: true)
     return text.split(separator: "\n", omittingEmptySubsequences: false).dropLast().map(String.init)
@@ -64,14 +64,14 @@ extension Console {
         }
         if output === printer.target { printer.showNotices(of: outcome) }
         script.variables.status.note(outcome)
-        endSavepoint(in: session)
+        script.transactions.endSavepoint(in: session, at: self)
       case .finished(let session, .failure(let error)):
         write(of: session, nil, to: output) {
           printer.renderer.render(noticesOf: error, to: $0)
           printer.renderer.render(error, in: "", to: $0)
         }
         script.variables.status.note(error)
-        endSavepoint(in: session)
+        script.transactions.endSavepoint(in: session, at: self)
       }
     }
   }
@@ -79,7 +79,7 @@ extension Console {
   /// - Parameter output: nil means the error output.
   private func showServerNotices(to output: (any TextOutput)?) {
     for remark in workbench.servers.connected.flatMap({ $0.engine.takeNotices() }) {
-      self.printer.output.flush()
+      printer.output.flush()
       printer.errorRenderer.render(
         noticesOf: .tag("", notices: [remark]), to: output ?? printer.errors)
       printer.errors.flush()
@@ -123,7 +123,7 @@ extension Console {
       }
       if workbench.interrupt.isSet {
         workbench.engines.cancelWait(of: session)
-        logCancel(of: session)
+        sittingLog.noteCancel(in: session.label)
         return report(.interrupted(), in: "", at: location)
       }
       printer.output.flush()

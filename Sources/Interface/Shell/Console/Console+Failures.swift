@@ -60,7 +60,7 @@ extension Console {
   ) -> ExitStatus {
     script.variables.status.note(error)
     defer { script.lastFailure = lineFailure(.init(error), in: session) }
-    return report(error, in: text(statement), at: location)
+    return report(error, in: statement.statementText, at: location)
   }
 
   private func lineFailure(_ reported: ShellSupport.ReportedFailure, in session: HostedSession)

@@ -8,8 +8,22 @@ extension Console {
   /// Makes a session the current one, on every side of a comparison too.
   public func switchTo(family: Int, session: String) {
     workbench.current.switchTo(family: family, session: session)
-    comparison?.switchTo(family: family, session: session)
+    modes.runner?.select((family, session))
   }
+
+  /// The session that a line without a prefix goes to.
+  var addressedLabel: String {
+    modes.runner.map { workbench.label(of: $0.address) } ?? workbench.current.label
+  }
+
+  /// The workbench on which statements run.
+  var shownWorkbench: Workbench { modes.runner?.shownWorkbench ?? workbench }
+
+  /// Whether this is the console of the user's own prompt, and not of a lesson or a script.
+  var isOwnPrompt: Bool { hooks.edit != nil }
+
+  /// Whether typed statements can start tools.
+  var runsTools: Bool { isOwnPrompt && modes.router == nil }
 
   /// The prompt text, such as `kv> ` or `kv~try/B[3]*12…> `.
   ///
@@ -21,10 +35,7 @@ extension Console {
   ///
   /// An unused family has no markers, and is opened only if it has a saved cluster.
   public var prompt: String {
-    if script.race != nil { return "race> " }
-    if let block = script.refusedBlock { return "\(block.name) (refused)> " }
-    if tools.producer != nil { return "> " }
-    if let comparison { return comparison.prompt }
+    for mode in modes.all { if let prompt = mode.prompt(at: self) { return prompt } }
     guard let family = workbench.current.family else { return "> " }
     var text = family.name
     // Ignore an error here: the first statement will report it.
@@ -51,28 +62,6 @@ extension Console {
   /// The continuation prompt. It is as wide as `prompt`, so that a statement's lines align.
   public var continuationPrompt: String {
     String(repeating: ".", count: max(1, prompt.count - 2)) + "> "
-  }
-
-  /// Handles Ctrl-C at the prompt by canceling the current session's wait.
-  public func cancelCurrentWait() {
-    sittingLog.appendPlayedTime()
-    if let comparison {
-      guard comparison.cancelWaits() else { return }
-      return sittingLog.append(
-        SittingLine(.directive, Directive.cancel(session: addressedLabel).text))
-    }
-    guard let hostedSession = workbench.currentSessionIfOpen, hostedSession.isWaiting else {
-      return
-    }
-    workbench.engines.cancelWait(of: hostedSession)
-    logCancel(of: hostedSession)
-    show(workbench.takeEvents(), beside: nil)
-  }
-
-  func logCancel(of session: HostedSession) {
-    sittingLog.appendPlayedTime()
-    let text = Directive.cancel(session: session.label).text
-    sittingLog.append(SittingLine(.directive, text, at: workbench.clock.passedMilliseconds))
   }
 }
 

@@ -6,10 +6,12 @@ import Workbench
 
 /// Runs statements and backslash commands on a workbench, for a person or a script.
 ///
-///     statement ─► variables ─► log of the sitting ─► Workbench ─► printer ─► watched views
+///     statement ─► variables ─► sitting's log ─► modes ─► Workbench ─► printer ─► watched views
+///     command ───► Dispatcher
 ///
 /// Its parts each own one job: ``printer`` writes results, ``script`` holds the state of running
-/// scripts, ``hooks`` reach the terminal, and ``player`` plays time.
+/// scripts, ``modes`` change what input does, ``hooks`` reach the terminal, and ``player`` plays
+/// time.
 public final class Console {
   public let workbench: Workbench
   public let files: any FileStore
@@ -21,40 +23,21 @@ public final class Console {
   public let printer: ResultPrinter
   public let script = ScriptContext()
   public let player: Player
-  public internal(set) var sittingLog: SittingLog
+  public let sittingLog: SittingLog
   public var hooks = TerminalHooks()
-  public var hints = ErrorHints()
+  package var modes = ModeStack()
+  package var observers: [any ConsoleObserver] = []
 
   /// The full-screen workbench, open or not; nil where there is neither a terminal nor a picture.
   weak var screen: Screen?
-  /// Receives each statement and command of a script, with its session label, for rendering a
-  /// picture.
-  package var echo: ((_ text: String, _ label: String?) -> Void)?
-  package var observer: ((ConsoleEvent) -> Void)?
   var watch = Watch()
   let itemRecorders = ItemRecorders()
-  var experiments = LastExperiments()
-  var tools = TerminalTools()
-  /// Set while `\compare` runs a file.
-  var comparedRun: ComparedRun?
-  /// Set while `\compare` sends the input to copies under different settings.
-  var comparison: Comparison?
-  /// The modes in the order in which they began; see ``innermostMode``.
-  var modes: [PromptMode] = []
-  /// What the last `\import` has filled, such as `table trips`.
-  package var importedTarget: String?
-  /// Set by the start menu's entry for a file, until an `\import` has succeeded.
-  package var showsNextImport = false
-
-  /// The last statement typed, which `\watch 2` repeats.
-  var lastStatement: (text: [UInt8], hostedSession: HostedSession)?
+  let experiments = LastExperiments()
+  let tools: TerminalTools
   /// Whether `\quit` has been entered.
   public internal(set) var isQuitting = false
-  /// Whether a `\record` file is incomplete because a write failed.
-  public internal(set) var hasLostRecording = false
   /// Those of the family that ran the last statement, which saves lookups for each statement.
   var cachedSupports: FamilySupports?
-  private var lastFlushError: EngineError?
 
   public init(
     workbench: Workbench, presentation: Presentation, output: any TextOutput,
@@ -69,6 +52,7 @@ public final class Console {
       presentation, output: output, errors: errors, interrupt: workbench.interrupt)
     player = Player(workbench, stopwatch: stopwatch)
     sittingLog = SittingLog(workbench)
+    tools = TerminalTools(workbench)
     player.didPlay = { [sittingLog, unowned workbench] duration, step, continuesStep in
       sittingLog.note(
         played: duration, in: workbench.current.label, step: step, continuesStep: continuesStep)
@@ -78,64 +62,132 @@ public final class Console {
 
   // Statement execution.
 
-  /// Receives a statement's result instead of the output.
-  typealias Consumer = (Outcome) throws(EngineError) -> Void
-
-  /// Runs one statement and shows its result, or passes it to a consumer.
-  /// - Parameter isVerbatim: whether variables are left as they are.
+  /// Runs one statement as it was written, and shows its result.
   /// - Returns: nil if it succeeded.
-  func run(
-    _ statement: Span<UInt8>, in hostedSession: HostedSession, at location: ScriptLocation?,
-    isVerbatim: Bool = false, into consumer: Consumer? = nil
-  ) -> ExitStatus? {
-    if script.race != nil { return collect(statement, at: location) }
-    let isAtServer =
-      !workbench.servers.connected.isEmpty && workbench.servers.isAtServer(hostedSession)
+  func run(_ statement: Span<UInt8>, _ origin: StatementOrigin) -> ExitStatus? {
+    if modes.collectsStatements { return execute(statement, as: nil, origin) }
+    let session = origin.session
+    let isAtServer = !workbench.servers.connected.isEmpty && workbench.servers.isAtServer(session)
     if isAtServer { workbench.servers.background.didStep = hooks.repaintServerPanes }
     defer { if isAtServer { workbench.servers.background.didStep = nil } }
-    if script.typedEntry != nil, let (text, own) = listener(replacing: statement, in: hostedSession)
-    {
-      return run(text.span, in: own, at: location, isVerbatim: isVerbatim, into: consumer)
+    if let (text, own) = tools.listener(replacing: statement, in: session, at: self) {
+      var origin = origin
+      origin.session = own
+      return run(text.span, origin)
     }
-    if hostedSession.isWaiting, let failure = awaitResult(of: hostedSession, at: location) {
+    if session.isWaiting, let failure = awaitResult(of: session, at: origin.location) {
       return failure
     }
-    if consumer == nil,
-      let line = hostedSession.session.importExport?.workbenchCommand(for: statement),
-      (try? workbench.currentSession()) === hostedSession
+    if origin.consumer == nil,
+      let line = session.session.importExport?.workbenchCommand(for: statement),
+      (try? workbench.currentSession()) === session
     {
-      let status = runCommand(line, at: location)
+      let status = Dispatcher(console: self, location: origin.location).run(line)
       return status == .ok ? nil : status
     }
     if printer.presentation.hasPrompt, script.runDepth == 0 {
-      lastStatement = (statement.withUnsafeBufferPointer { Array($0) }, hostedSession)
+      script.lastTyped = (statement.withUnsafeBufferPointer { Array($0) }, session)
       experiments.editableText = nil
     }
-    if let location { printer.warnAboutEncoding(statement, in: hostedSession, at: location) }
+    if let location = origin.location {
+      printer.warnAboutEncoding(statement, in: session, at: location)
+    }
     printer.beginStatement()
-    let dialect = psqlDialect(of: hostedSession)
+    let dialect = psqlDialect(of: session)
     if dialect == nil { script.previous.clear() }
-    if !isVerbatim, dialect != nil || !script.variables.isEmpty {
-      if let replaced = substituting(statement, in: hostedSession) {
-        remember(replaced.span, in: hostedSession)
-        return consumer == nil
-          ? runSubstituted(replaced, in: hostedSession, at: location)
-          : runExactly(replaced.span, in: hostedSession, at: location, into: consumer)
+    if !origin.isVerbatim, dialect != nil || !script.variables.isEmpty {
+      if let replaced = substituting(statement, in: session) {
+        return run(substituted: replaced, in: dialect, origin)
       }
-      remember(statement, in: hostedSession)
+      if dialect != nil { remember(statement, in: session) }
     }
-    guard consumer == nil, !hasExtras, dialect?.fileCopy(statement) == nil else {
-      return runExactly(statement, in: hostedSession, at: location, into: consumer)
+    return runObserved(statement, in: dialect, origin)
+  }
+
+  private func remember(_ statement: Span<UInt8>, in session: HostedSession) {
+    script.previous.set(statement, family: supports(of: session).family, session: session.name)
+  }
+
+  /// Runs text after variable substitution, which may have produced several statements.
+  private func run(
+    substituted text: [UInt8], in dialect: (any PsqlDialect)?, _ origin: StatementOrigin
+  )
+    -> ExitStatus?
+  {
+    if dialect != nil { remember(text.span, in: origin.session) }
+    var worst: ExitStatus?
+    for range in origin.session.session.statementRanges(in: text.span) {
+      if let status = runObserved(text.span.extracting(range), in: dialect, origin) {
+        worst = status
+        guard script.continues(after: status) else { break }
+      }
     }
+    return worst
+  }
+
+  /// Runs a statement in sight of the observers, the log and the tools.
+  private func runObserved(
+    _ statement: Span<UInt8>, in dialect: (any PsqlDialect)?, _ origin: StatementOrigin
+  )
+    -> ExitStatus?
+  {
+    let session = origin.session
+    if hooks.echo != nil { announce(statement.statementText, at: label(of: session)) }
+    notify(.started(statement.statementText, label: session.label))
+    var copy: FileTransfer?
+    if let dialect {
+      copy = StatementFiles(files, workbench).copy(in: statement, of: dialect, session)
+    }
+    let failure: ExitStatus?
+    if sittingLog.wantsLines {
+      let running = RunningStatement(statement.statementText, origin, copy: copy, at: self)
+      failure = execute(statement, as: copy, origin)
+      running.end(hasFailed: failure != nil)
+    } else {
+      failure = execute(statement, as: copy, origin)
+    }
+    if failure == nil { tools.note(statement, in: session, at: self) }
+    tools.poll(at: self, to: printer.target)
+    return failure
+  }
+
+  /// Gives a statement to the mode that takes it, or else to its engine.
+  private func execute(_ statement: Span<UInt8>, as copy: FileTransfer?, _ origin: StatementOrigin)
+    -> ExitStatus?
+  {
+    for mode in modes.all {
+      guard case .taken(let status) = mode.receive(statement, origin, at: self) else { continue }
+      return status == .ok ? nil : status
+    }
+    let (session, engine) = (origin.session, StatementFiles(files, workbench))
+    let stepBefore = script.transactions.begin(statement.statementText, in: session, at: self)
+    let start = printer.showsTiming ? stopwatch.monotonicNanoseconds : 0
     var failure: ExitStatus?
     do throws(EngineError) {
-      let outcome = try workbench.execute(statement, in: hostedSession, files)
-      try show(outcome, to: printer.output)
-      failure = judge(outcome, of: statement, in: hostedSession, at: location)
+      let outcome =
+        if let copy { try engine.execute(statement, as: copy, in: session) } else {
+          try engine.execute(statement, in: session)
+        }
+      if let consumer = origin.consumer {
+        printer.warn(outcome.notices)
+        try consumer(outcome)
+      } else {
+        try showProfiledRows(before: outcome, of: session)
+        try show(outcome, to: printer.target)
+      }
+      failure = judge(outcome, of: statement, in: session, at: origin.location)
     } catch {
-      failure = report(error, of: statement, in: hostedSession, at: location)
+      notify(.threw(error))
+      failure = report(error, of: statement, in: session, at: origin.location)
     }
-    showEvents(of: hostedSession)
+    if let stepBefore {
+      script.transactions.end(statement.statementText, after: stepBefore, in: session, at: self)
+    }
+    if printer.showsTiming {
+      printer.showTiming(nanoseconds: stopwatch.monotonicNanoseconds - start, of: session.session)
+    }
+    showEvents(of: session)
+    if watch.isOn { showWatched() }
     return failure
   }
 
@@ -158,118 +210,26 @@ public final class Console {
 
   /// Prints a result, unless the screen shows it in a pane.
   func render(_ outcome: Outcome, to output: any TextOutput) throws(EngineError) {
-    if case .view(let name, let viewModel) = outcome { noteVerdict(of: viewModel, named: name) }
     if printer.quietRun == nil, screen?.intercepts(outcome) == true { return }
     guard let screen, screen.isOpen else { return try printer.render(outcome, to: output) }
     try screen.transcript.write(
       outcome, with: printer, to: output, isKept: screen.lessonLines == nil)
   }
 
-  /// Whether statements need any processing besides execution.
-  private var hasExtras: Bool {
-    !script.variables.isEmpty || printer.showsTiming || watch.isOn || sittingLog.wantsLines
-      || !tools.listeners.isEmpty
-      || workbench.clock.pinnedMilliseconds != nil
-      || printer.redirection != nil || comparedRun != nil || comparison != nil || echo != nil
-      || observer != nil
+  /// Tells the observers. The event is built only if there are any.
+  func notify(_ event: @autoclosure () -> ConsoleEvent) {
+    guard !observers.isEmpty else { return }
+    let event = event()
+    for observer in observers { observer.observe(event) }
   }
 
-  private func remember(_ statement: Span<UInt8>, in hostedSession: HostedSession) {
-    let supports = supports(of: hostedSession)
-    guard supports.dialect != nil else { return }
-    script.previous.set(statement, family: supports.family, session: hostedSession.name)
-  }
-
-  /// Runs text after variable substitution, which may have produced several statements.
-  private func runSubstituted(
-    _ text: [UInt8], in hostedSession: HostedSession, at location: ScriptLocation?
-  )
-    -> ExitStatus?
-  {
-    var worst: ExitStatus?
-    for range in hostedSession.session.statementRanges(in: text.span) {
-      if let status = runExactly(text.span.extracting(range), in: hostedSession, at: location) {
-        worst = status
-        guard script.continues(after: status) else { break }
-      }
-    }
-    return worst
-  }
-
-  private func runExactly(
-    _ statement: Span<UInt8>, in hostedSession: HostedSession, at location: ScriptLocation?,
-    into consumer: Consumer? = nil
-  ) -> ExitStatus? {
-    if echo != nil { announce(text(statement), at: label(of: hostedSession)) }
-    observer?(.started(text(statement), label: hostedSession.label))
-    let copy = fileCopy(statement, in: hostedSession)
-    let line =
-      sittingLog.wantsLines ? beginLine(text(statement), in: hostedSession, copy: copy) : nil
-    let failure = run(statement, as: copy, in: hostedSession, at: location, into: consumer)
-    if let line { endLine(line, in: hostedSession, hasFailed: failure != nil) }
-    if failure == nil { noteTool(statement, in: hostedSession) }
-    pollListeners(to: printer.target)
-    return failure
-  }
-
-  private func run(
-    _ statement: Span<UInt8>, as copy: FileTransfer?, in hostedSession: HostedSession,
-    at location: ScriptLocation?, into consumer: Consumer?
-  ) -> ExitStatus? {
-    if let comparison {
-      script.variables.status = StatementStatus()
-      if copy?.direction == .intoFile { return report(.severalResults(), in: "", at: location) }
-      return comparison.run(text(statement), at: location)
-    }
-    guard comparedRun?.begin(text(statement), in: hostedSession, at: location) != false else {
-      return nil
-    }
-    if !script.autocommits.isEmpty { applyAutocommit(in: hostedSession, before: text(statement)) }
-    let stepBefore = setSavepoint(in: hostedSession)
-    let start = printer.showsTiming ? stopwatch.monotonicNanoseconds : 0
-    var failure: ExitStatus?
-    do throws(EngineError) {
-      let outcome = try execute(statement, as: copy, in: hostedSession)
-      if let consumer {
-        printer.warn(outcome.notices)
-        try consumer(outcome)
-      } else {
-        try showProfiledRows(before: outcome, of: hostedSession)
-        try show(outcome, to: printer.target)
-      }
-      failure = judge(outcome, of: statement, in: hostedSession, at: location)
-    } catch {
-      comparedRun?.note(error)
-      failure = report(error, of: statement, in: hostedSession, at: location)
-    }
-    if let stepBefore {
-      endGuardedStep(named: text(statement), after: stepBefore, in: hostedSession)
-    }
-    if printer.showsTiming {
-      printer.showTiming(
-        nanoseconds: stopwatch.monotonicNanoseconds - start, of: hostedSession.session)
-    }
-    showEvents(of: hostedSession)
-    if watch.isOn { showWatched() }
-    return failure
-  }
-
-  /// Calls ``echo`` for a line of the outermost script.
+  /// Echoes a line of the outermost script.
   func announce(_ text: String, at label: String?) {
     guard script.runDepth <= 1 else { return }
     // Drawing a prompt ends the effect of the line's prefix.
-    let route = comparison?.route
-    echo?(text, label)
-    comparison?.route = route
-  }
-
-  /// A statement's text for error messages, without trailing whitespace.
-  func text(_ statement: Span<UInt8>) -> String {
-    var end = statement.count
-    while end > 0, Whitespace.contains(statement[end - 1]) { end -= 1 }
-    return statement.extracting(0..<end).withUnsafeBufferPointer {
-      String(decoding: $0, as: UTF8.self)
-    }
+    let route = modes.runner?.route
+    hooks.echo?(text, label)
+    modes.runner?.route = route
   }
 
   // Error reporting.
@@ -280,10 +240,10 @@ public final class Console {
   public func report(_ error: EngineError, in statement: String, at location: ScriptLocation?)
     -> ExitStatus
   {
-    observer?(.failed(error.message))
+    notify(.failed(error.message))
     sittingLog.lastError = error
     script.lastFailure = LineFailure(ofCommand: error, in: workbench.current.family)
-    if let recorder, recorder.form == .lesson {
+    if let recorder = sittingLog.recorder, recorder.form == .lesson {
       printer.renderer.render(error, in: statement, to: recorder.transcript)
     }
     if let screen, let hidden = screen.hidingPassword(in: error, of: statement) {
@@ -293,7 +253,7 @@ public final class Console {
       if !screen.isPicture { screen.scrollback.makePrivate(after: start) }
     } else {
       printer.render(
-        hints.adding(to: error, of: statement, in: workbench), in: statement, at: location)
+        printer.hints.adding(to: error, of: statement, in: workbench), in: statement, at: location)
     }
     // Check the flag, because a statement can also be canceled by its own timeout or the memory
     // limit.
@@ -301,8 +261,7 @@ public final class Console {
       return timeLimit.isSet ? .timeLimit : .interrupted
     }
     if let label = error.lostSession {
-      // The errors of a file that `\compare` runs are not shown as such.
-      if comparedRun == nil { workbench.servers.acknowledgeLoss(of: label) }
+      if script.showsErrors { workbench.servers.acknowledgeLoss(of: label) }
       return .cannotOpen
     }
     return error == workbench.store.openingError ? .cannotOpen : .statementFailed
@@ -315,15 +274,33 @@ public final class Console {
     printer.output.flush()
     do throws(EngineError) {
       try workbench.engines.flushBuffers()
-      lastFlushError = nil
+      printer.lastFlushError = nil
     } catch {
-      // Report a persistent error, such as a full disk, only once instead of before every prompt.
-      if error != lastFlushError { report(error, in: "", at: nil) }
-      lastFlushError = error
+      if error != printer.lastFlushError { report(error, in: "", at: nil) }
+      printer.lastFlushError = error
     }
     printer.redirection?.flush()
     recorder?.flush()
     if recorder?.isBroken == true { endRecording() }
+  }
+
+  var recorder: Recorder? { sittingLog.recorder }
+
+  /// Closes an active recording, also at process exit. A failed write is reported.
+  public func endRecording() {
+    do throws(EngineError) { _ = try sittingLog.closeRecorder(at: self) } catch {
+      sittingLog.hasLostRecording = true
+      report(error, in: "", at: nil)
+    }
+  }
+}
+
+extension Span<UInt8> {
+  /// A statement's text for messages, without trailing whitespace.
+  var statementText: String {
+    var end = count
+    while end > 0, Whitespace.contains(self[end - 1]) { end -= 1 }
+    return extracting(0..<end).withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
   }
 }
 

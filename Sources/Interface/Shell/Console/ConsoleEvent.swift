@@ -1,8 +1,25 @@
-/// An event that a console reports to its observer, such as a lesson that checks the learner's
-/// input.
+import EngineAPI
+
+/// Follows what a console does, as a lesson does to check the learner's input.
+package protocol ConsoleObserver: AnyObject {
+  func observe(_ event: ConsoleEvent)
+}
+
+/// An observer that calls a closure.
+package final class EventHandler: ConsoleObserver {
+  private let handle: (ConsoleEvent) -> Void
+
+  package init(_ handle: @escaping (ConsoleEvent) -> Void) { self.handle = handle }
+
+  package func observe(_ event: ConsoleEvent) { handle(event) }
+}
+
+/// An event that a console reports to its observers.
 package enum ConsoleEvent {
   /// A statement or command is about to run in the session with this label.
   case started(String, label: String)
+  /// An engine has refused the statement with this error.
+  case threw(EngineError)
   /// It has failed with this message.
   case failed(String)
   /// A script has a comment with this text.

@@ -10,7 +10,9 @@ final class FamilySupports {
   let outcome: OutcomeSupport
 
   init(_ family: Family) {
-    (self.family, shell, outcome) = (family.name, family.shellSupport, family.outcomeSupport)
+    self.family = family.name
+    shell = family.shellSupport
+    outcome = family.outcomeSupport
   }
 
   var dialect: (any PsqlDialect)? { shell.psqlDialect }
@@ -24,5 +26,19 @@ extension Console {
     let supports = FamilySupports(session.host.family)
     cachedSupports = supports
     return supports
+  }
+
+  func psqlDialect(of session: HostedSession) -> (any PsqlDialect)? {
+    supports(of: session).dialect
+  }
+
+  /// Whether the current family's scripts are written for psql.
+  var isInPsqlFamily: Bool { workbench.current.family?.shellSupport.psqlDialect != nil }
+
+  /// - Returns: nil if the statement uses no variable.
+  func substituting(_ statement: Span<UInt8>, in session: HostedSession) -> [UInt8]? {
+    script.variables.substituting(statement, isPsql: psqlDialect(of: session) != nil) {
+      session.variableSites(in: $0)
+    }
   }
 }

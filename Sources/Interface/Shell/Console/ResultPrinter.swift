@@ -34,6 +34,9 @@ public final class ResultPrinter {
   public var progress: Progress?
   /// Shows the elapsed time of a running statement in interactive sessions.
   public var runMeter: (any RunMeter)?
+  public var hints = ErrorHints()
+  /// A persistent error, such as a full disk, is reported once instead of before every prompt.
+  var lastFlushError: EngineError?
   private var hasWarnedAboutEncoding = false
 
   init(
@@ -129,6 +132,11 @@ public final class ResultPrinter {
     output.flush()
     errorRenderer.render(noticesOf: .tag("", notices: notices), to: errors)
     errors.flush()
+  }
+
+  /// Writes advice for the person at the prompt.
+  func showHint(_ text: String) {
+    output.write(presentation.palette.painted(text, as: .dim) + "\n")
   }
 
   /// Warns once that a file is not UTF-8. Each family interprets the bytes itself, so a name may be

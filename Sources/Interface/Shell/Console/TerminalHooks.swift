@@ -30,6 +30,9 @@ public struct TerminalHooks {
   public var learn: ((_ arguments: [String]) throws(EngineError) -> Void)?
   /// Replays a recorded lesson draft to update its results, and returns a summary of the outcome.
   public var finalizeDraft: ((_ path: String) throws(EngineError) -> String)?
+  /// Receives each statement and command of a script, with its session label, for rendering a
+  /// picture.
+  package var echo: ((_ text: String, _ label: String?) -> Void)?
   /// Keeps and opens the copies for `\recover`.
   public var recovery: SessionRecovery?
   /// Refreshes the panes if a frame is due. A long command calls it between its statements.

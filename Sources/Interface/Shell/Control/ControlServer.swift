@@ -71,7 +71,7 @@ public final class ControlServer {
   private func makeTerminal() -> Terminal {
     let terminal = Terminal(makeConsole)
     terminal.console.printer.errorRenderer = Renderer(Presentation())
-    terminal.console.hints.familyHints = FamilyHints()
+    terminal.console.printer.hints.familyHints = FamilyHints()
     terminal.output.willFlush = { [unowned workbench, unowned terminal] in
       do throws(EngineError) { try workbench.engines.flushChanges() } catch {
         (terminal.output.bytes, terminal.logFailure) = ([], error)
@@ -178,10 +178,9 @@ public final class ControlServer {
     let lines = call.request?.commands.first?.split(whereSeparator: \.isNewline) ?? []
     return lines.allSatisfy { line in
       let words = line.split(whereSeparator: \.isWhitespace).prefix(2)
-      guard let name = words.first(where: { $0.hasPrefix("\\") })?.dropFirst(),
-        let command = MetaCommand.named(String(name))
-      else { return true }
-      return command.leavesConsoleUnchanged
+      guard let name = words.first(where: { $0.hasPrefix("\\") }) else { return true }
+      return shared.effect(ofCommand: String(line[name.startIndex...]))?.leavesConsoleUnchanged
+        != false
     }
   }
 

@@ -6,7 +6,8 @@ import EngineAPI
 ///     [FAMILY] KIND [SETTING …]         an optional part, and a repeated one
 ///     [--json] [rows=N]                 options, which may stand anywhere
 ///
-/// Checking, errors and completion all follow from it. Of several readings, the first one counts.
+/// Checking, errors and completion all follow from it. Of several readings, one that takes a word
+/// as a keyword counts, and otherwise the first.
 struct CommandGrammar {
   enum Term: Equatable {
     case keyword(String)
@@ -14,7 +15,7 @@ struct CommandGrammar {
 
     var text: String {
       switch self {
-      case .keyword(let text), .placeholder(let text): text
+      case .keyword(let text), .placeholder(let text): text.filter { $0 != "\"" }
       }
     }
 
@@ -38,9 +39,12 @@ struct CommandGrammar {
     var expected: [Term]
   }
 
+  /// A word in the spelling that commands receive, and what it stands for; nil for an option.
+  typealias Binding = (word: String, term: Term?)
+
   /// One way to read the words so far.
   private struct Reading {
-    var words: [String] = []
+    var words: [Binding] = []
     /// The parts that must follow, the next one last.
     var rest: [Node]
   }
@@ -48,7 +52,7 @@ struct CommandGrammar {
   /// Such as `--json` and `rows=N`.
   private(set) var options: [String] = []
   /// All keywords and placeholders.
-  private var names: Set<String> = []
+  private(set) var names: Set<String> = []
   private var root = Node.sequence([])
   /// Whether `on` and `off` can be any of psql's Booleans.
   private var takesBoolean = false
@@ -81,7 +85,7 @@ struct CommandGrammar {
         options.append(String(token))
       default:
         // `'|'` is a keyword, and `"SETTING"` a placeholder that is usually quoted.
-        let text = token.filter { $0 != "'" && $0 != "\"" }
+        let text = token.filter { $0 != "'" }
         names.insert(text)
         parts.append(
           .term(text.contains(where: \.isUppercase) ? .placeholder(text) : .keyword(text)))
@@ -93,8 +97,7 @@ struct CommandGrammar {
 
   // MARK: - Matching
 
-  /// The words in the spelling that commands receive.
-  func read(_ words: [String]) throws(Mismatch) -> [String] {
+  func read(_ words: [String]) throws(Mismatch) -> [Binding] {
     let positions = words.indices.filter { !isOption(words[$0]) }
     var readings = expanded([Reading(rest: [root])])
     for position in positions {
@@ -107,7 +110,7 @@ struct CommandGrammar {
     guard let complete = readings.first(where: \.rest.isEmpty) else {
       throw Mismatch(word: nil, expected: terms(of: readings))
     }
-    var result = words
+    var result: [Binding] = words.map { ($0, nil) }
     for (position, word) in zip(positions, complete.words) { result[position] = word }
     return result
   }
@@ -140,15 +143,15 @@ struct CommandGrammar {
   }
 
   private func advanced(_ readings: [Reading], by word: String) -> [Reading] {
-    expanded(
-      readings.compactMap { reading in
-        var reading = reading
-        guard case .term(let term)? = reading.rest.popLast(), let own = spelling(of: word, as: term)
-        else { return nil }
-        reading.words.append(own)
-        if term.type == .text { reading.rest.append(.choice([.term(term), .sequence([])])) }
-        return reading
-      })
+    var (keywords, others) = ([Reading](), [Reading]())
+    for var reading in readings {
+      guard case .term(let term)? = reading.rest.popLast(), let own = spelling(of: word, as: term)
+      else { continue }
+      reading.words.append((own, term))
+      if term.type == .text { reading.rest.append(.choice([.term(term), .sequence([])])) }
+      if term == .keyword(word) { keywords.append(reading) } else { others.append(reading) }
+    }
+    return expanded(keywords + others)
   }
 
   private func spelling(of word: String, as term: Term) -> String? {

@@ -6,6 +6,11 @@ import Workbench
 /// What a placeholder in a command's syntax stands for. The type follows from its name.
 enum ParameterType: Equatable, Sendable {
   case count, duration, delay, seconds, size, node, family, file, view, format
+  /// A side of a comparison or a race.
+  case sideSetting
+  /// One that only the command knows.
+  case setting
+  case lesson, rate, viewArgument
   /// One word, whose meaning the command gives in ``MetaCommand/argument``.
   case word
   /// All remaining words.
@@ -24,6 +29,11 @@ enum ParameterType: Equatable, Sendable {
       case "FILE", "FILE.svg", "FILE.js", "DIR", "FOLDER": .file
       case "VIEW": .view
       case "FORMAT": .format
+      case "\"SETTING\"": .sideSetting
+      case "SETTING", "PARAMETER=VALUE": .setting
+      case "LESSON": .lesson
+      case "RATE": .rate
+      case "ARGUMENT": .viewArgument
       case "TEXT", "STATEMENT", "QUERY", "COMMAND", "WORDS": .text
       default: .word
       }

@@ -103,6 +103,7 @@ extension MetaCommand {
     name: "guide", group: .session,
     syntax: "[systems | ideas | messages | shop | social | FAMILY]",
     summary: "explain which database to choose for each use case",
+    useCase: "learn the differences and trade-offs between SQL and NoSQL databases",
     examples: [
       .init("\\guide", "lists use cases and the best family for each"),
       .init("\\guide systems", "compares all systems"),
@@ -113,9 +114,10 @@ extension MetaCommand {
     ],
     argument: .words(
       ["systems", "ideas"] + Guide.comparisons.map(\.name) + Guide.systems.map(\.family))
-  ) { (call) throws(EngineError) in
+  ) { arguments throws(EngineError) in
+
     let table: GuideViewModel.Table
-    switch call.arguments.first {
+    switch arguments.words.first {
     case nil: table = .uses
     case "systems": table = .systems
     case "ideas": table = .ideas
@@ -124,11 +126,16 @@ extension MetaCommand {
         table = .comparison(index)
         break
       }
-      let family = call.workbench.families.canonicalName(of: name) ?? name
-      guard Guide.systems.contains(where: { $0.family == family }) else { throw call.usageError() }
+      let family = arguments.workbench.families.canonicalName(of: name) ?? name
+      guard Guide.systems.contains(where: { $0.family == family }) else {
+        throw arguments.usageError()
+      }
       table = .system(family: family)
     }
-    let families = call.workbench.families.map(\.name)
-    return .view(name: "guide", GuideViewModel(table: table, families: families))
+    let families = arguments.workbench.families.map(\.name)
+    return Action(effect: .display, needs: .noEngine) { _ in
+      .view(name: "guide", GuideViewModel(table: table, families: families))
+    }
+
   }
 }

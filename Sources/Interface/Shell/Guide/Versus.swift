@@ -146,6 +146,7 @@ extension MetaCommand {
   static let versusCommand = MetaCommand(
     name: "vs", group: .session, syntax: "[QUERY]",
     summary: "run a predefined query in every family that supports it",
+    useCase: "compare the syntax of the query languages",
     details: [
       "QUERY is the name of a predefined query. With no argument, `\\vs` lists the "
         + "queries.",
@@ -159,19 +160,23 @@ extension MetaCommand {
       .init("\\vs friends of friends", "compares graph traversal, joins and sets"),
       .init("\\vs job", "claims the next job from a work queue"),
     ], argument: .words(ExampleQuery.all.map(\.name))
-  ) { (call) throws(EngineError) in
-    guard !call.arguments.isEmpty else {
-      return call.page([.rows(ExampleQuery.all.map { ("\\vs \($0.name)", $0.summary) })])
+  ) { arguments throws(EngineError) in
+    let text = arguments.all("QUERY").joined(separator: " ")
+    guard !text.isEmpty else {
+      return Action(effect: .display, needs: .noEngine) {
+        $0.page([.rows(ExampleQuery.all.map { ("\\vs \($0.name)", $0.summary) })])
+      }
     }
-    let text = call.arguments.joined(separator: " ")
-    guard let intention = ExampleQuery.named(text) else {
+    guard let query = ExampleQuery.named(text) else {
       throw .usage(
         "no predefined query matches '\(text)'",
         hint: "The queries are: \(ExampleQuery.all.map(\.name).joined(separator: ", ")). "
           + "\\compare runs your own statements side by side.")
     }
-    let budget = call.workbench.budget
-    return .view(
-      name: "vs", try Versus(intention, families: call.workbench.families, budget: budget))
+    return Action(effect: .display, needs: .noEngine) { context throws(EngineError) in
+      let workbench = context.workbench
+      return .view(
+        name: "vs", try Versus(query, families: workbench.families, budget: workbench.budget))
+    }
   }
 }

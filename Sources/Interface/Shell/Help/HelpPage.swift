@@ -32,7 +32,7 @@ public struct HelpPage: ViewModel, CustomReflectable {
   }
 }
 
-extension MetaCall {
+extension CommandContext {
   /// Text that is shown in full, unlike a table, which is cut to fit the window.
   func page(_ blocks: [HelpBlock]) -> Outcome {
     .view(name: "help", HelpPage(blocks, for: console?.printer.presentation))

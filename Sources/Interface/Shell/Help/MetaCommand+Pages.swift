@@ -1,17 +1,15 @@
 import EngineAPI
 
 extension MetaCommand {
-  /// Whether lists and searches offer the command. The others repeat a command or serve a tool.
-  var isListed: Bool {
-    !["cache", "pool", "rewind", "trial", "restrict", "unrestrict"].contains(name)
-  }
-
   var usage: String { "\\\(name)" + (syntax.isEmpty ? "" : " \(shownSyntax)") }
 
   /// The page of `\help NAME`.
   var page: [HelpBlock] {
     let sentence: String = summary.prefix(1).uppercased() + summary.dropFirst() + "."
-    var blocks: [HelpBlock] = [.title(usage), .blank, .paragraph(sentence + useCase)]
+    var blocks: [HelpBlock] = [
+      .title(usage), .blank,
+      .paragraph(sentence + (explainsUseCase ? " Use it to \(useCase)." : "")),
+    ]
     for paragraph in CommandPurpose.advice(on: name) + details {
       blocks += [.blank, .paragraph(paragraph)]
     }

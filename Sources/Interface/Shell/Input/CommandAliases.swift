@@ -124,7 +124,7 @@ extension String {
 extension Console {
   /// Whether errors suggest an equivalent command. They do for statements typed at the prompt.
   public var suggestsEquivalents: Bool {
-    get { hints.aliases != nil }
-    set { hints.aliases = newValue ? CommandAliases(workbench) : nil }
+    get { printer.hints.aliases != nil }
+    set { printer.hints.aliases = newValue ? CommandAliases(workbench) : nil }
   }
 }

@@ -73,7 +73,7 @@ package struct CopiedText {
   /// The text without its prompts. A line switches to the session of each of Loupe's own.
   func plain(_ text: String) -> String {
     guard let parts = parts(of: text) else { return text }
-    var current = console.script.race == nil ? console.addressedLabel : ""
+    var current = console.modes.collectsStatements ? "" : console.addressedLabel
     return parts.map { part in
       guard let label = part.label, exchange(&current, with: label) != label else {
         return part.text

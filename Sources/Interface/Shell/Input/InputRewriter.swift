@@ -84,7 +84,7 @@ public final class InputRewriter {
           "\(word) is not a command, so this statement will fail. Ctrl-C discards it\n")
         return nil
       }
-      if isUnknown || Console.sends(aside.line) && word != "\\watch" {
+      if isUnknown || ![nil, .repeat].contains(Sending.use(of: word)) {
         lastStatement = whole
         return whole
       }

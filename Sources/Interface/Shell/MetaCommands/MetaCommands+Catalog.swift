@@ -6,8 +6,12 @@ import Workbench
 extension MetaCommand {
   /// `\d` and related commands, which list the current family's catalog.
   static let catalogCommands: [MetaCommand] = [
-    catalog("d", "[PATTERN]", "relations, or describe those matching PATTERN; + adds detail"),
-    catalog("dt", "[PATTERN]", "tables; + adds detail"),
+    catalog(
+      "d", "[PATTERN]", "relations, or describe those matching PATTERN; + adds detail",
+      useCase: "see a table's schema: its columns, types, indexes and constraints"),
+    catalog(
+      "dt", "[PATTERN]", "tables; + adds detail", useCase: "see which tables exist, and their sizes"
+    ),
     catalog("dv", "[PATTERN]", "views; + adds detail"),
     catalog("dm", "[PATTERN]", "materialized views; + adds detail"),
     catalog("di", "[PATTERN]", "indexes; + adds detail"),
@@ -17,7 +21,7 @@ extension MetaCommand {
     catalog("dT", "[PATTERN]", "types", after: "DROP TYPE "),
     catalog("dD", "[PATTERN]", "domains", after: "DROP DOMAIN "),
     catalog("dO", "[PATTERN]", "collations", after: "DROP COLLATION "),
-    catalog("du", "[PATTERN]", "roles"),
+    catalog("du", "[PATTERN]", "roles", useCase: "see the users"),
     catalog("dx", "[PATTERN]", "extensions"),
     catalog("dp", "[PATTERN]", "privileges"),
     catalog("l", "", "databases", after: nil), dumpCommand,
@@ -27,6 +31,7 @@ extension MetaCommand {
   private static let dumpCommand = MetaCommand(
     name: "dump", group: .data, syntax: "[FILE]",
     summary: "back up the current database as a script that recreates it",
+    useCase: "make a backup that \\run can restore",
     details: [
       "A sql dump contains the same objects as pg_dump's output: types, functions, tables, rows, "
         + "keys, indexes, triggers and privileges. Load it into PostgreSQL with psql, or into "
@@ -36,22 +41,25 @@ extension MetaCommand {
       "The file is replaced atomically: an error or Ctrl-C leaves it unchanged.",
     ],
     examples: [.init("\\dump shop.sql", "dumps the current database to shop.sql")]
-  ) { (call) throws(EngineError) in
-    let hostedSession = try call.workbench.currentSession()
-    let listing = try hostedSession.session.promptSupport?.listing(
-      "dump", pattern: nil, isLong: false)
-    guard case .rows(let rows)? = listing else {
-      throw .usage("\(hostedSession.host.family.name) cannot write its data as a script")
+  ) { arguments in
+    let path = arguments["FILE"]
+    return Action(effect: .files, needs: .allEngines) { context throws(EngineError) in
+      let hostedSession = try context.workbench.currentSession()
+      let listing = try hostedSession.session.promptSupport?.listing(
+        "dump", pattern: nil, isLong: false)
+      guard case .rows(let rows)? = listing else {
+        throw .usage("\(hostedSession.host.family.name) cannot write its data as a script")
+      }
+      guard let path else {
+        guard let console = context.console else { return listing }
+        try write(rows, to: console.printer.renderer.dataOutput(console.printer.target))
+        return nil
+      }
+      let file = try context.files.replaceCompressing(path)
+      let count = try write(rows, to: file)
+      try file.finish()
+      return .message("\(counted(count, "line")) to \(path)")
     }
-    guard let path = call.arguments.last else {
-      guard let console = call.console else { return listing }
-      try write(rows, to: console.printer.renderer.dataOutput(console.printer.target))
-      return nil
-    }
-    let file = try call.files.replaceCompressing(path)
-    let count = try write(rows, to: file)
-    try file.finish()
-    return .message("\(counted(count, "line")) to \(path)")
   }
 
   /// Writes each row as a line.
@@ -74,31 +82,35 @@ extension MetaCommand {
   ///   disables completion.
   private static func catalog(
     _ name: String, _ syntax: String, _ what: String,
-    after beginning: String? = CommandCompletion.beforeRelation
+    after beginning: String? = CommandCompletion.beforeRelation, useCase: String = ""
   ) -> MetaCommand {
     MetaCommand(
       name: name, aliases: [name + "+"], group: .catalog, syntax: syntax,
-      summary: "list \(what)",
+      psql: .own, summary: "list \(what)", useCase: useCase,
       argument: beginning.map { .name(after: $0) } ?? .none
-    ) { (call) throws(EngineError) in
-      let hostedSession = try call.workbench.currentSession()
+    ) { arguments in
       // In psql's patterns, double quotes keep the case.
-      let keepsQuotes =
-        hostedSession.host.family.shellSupport.psqlDialect != nil && !call.rest.hasPrefix("'")
-      let typed = keepsQuotes ? call.rest.prefixMatch(of: /(?:"[^"]*"|[^\s"])+/)?.output : nil
-      let listing = try hostedSession.session.promptSupport?.listing(
-        name, pattern: typed.map(String.init) ?? call.arguments.first, isLong: call.isLong)
-      guard let listing else {
-        throw .usage("'\\\(name)' needs a family with a catalog, such as sql")
+      let text = arguments.text.hasPrefix("'") ? "" : arguments.text
+      let quoted = text.prefixMatch(of: /(?:"[^"]*"|[^\s"])+/).map { String($0.output) }
+      let (plain, isLong) = (arguments.words.first, arguments.isLong)
+      return Action(effect: .reads, needs: .allEngines) { context throws(EngineError) in
+        let hostedSession = try context.workbench.currentSession()
+        let keepsQuotes = hostedSession.host.family.shellSupport.psqlDialect != nil
+        let listing = try hostedSession.session.promptSupport?.listing(
+          name, pattern: keepsQuotes ? quoted ?? plain : plain, isLong: isLong)
+        guard let listing else {
+          throw .usage("'\\\(name)' needs a family with a catalog, such as sql")
+        }
+        guard case .view(_, let description) = listing,
+          var wide = context.console?.printer.presentation,
+          !wide.isTerminal, ![.json, .jsonl].contains(wide.format)
+        else { return listing }
+        // In a pipe, each column or constraint stays on one line.
+        wide.fit(width: 10_000, height: wide.height)
+        let text = TextBuffer()
+        Renderer(wide).render(description.figure(), to: text)
+        return .printed(text.text, then: nil)
       }
-      guard case .view(_, let description) = listing, var wide = call.console?.printer.presentation,
-        !wide.isTerminal, ![.json, .jsonl].contains(wide.format)
-      else { return listing }
-      // In a pipe, each column or constraint stays on one line.
-      wide.fit(width: 10_000, height: wide.height)
-      let text = TextBuffer()
-      Renderer(wide).render(description.figure(), to: text)
-      return .printed(text.text, then: nil)
     }
   }
 }

@@ -8,6 +8,7 @@ extension MetaCommand {
     MetaCommand(
       name: "clients", group: .session, syntax: "[NUMBER]",
       summary: "list the clients connected to `loupe serve`",
+      useCase: "see which applications are connected, and their queries",
       details: [
         "If you specify NUMBER, \\clients explains how that client's last statement was executed.",
         "A client that connects to a database name such as `shop@NAME` works on a copy of the "
@@ -16,14 +17,19 @@ extension MetaCommand {
         "A client on the port of a cluster node is listed with that node, as in `sql@n2`.",
       ],
       examples: [.init("\\clients 2", "explains client 2's last statement")]
-    ) { (call) throws(EngineError) in
-      guard let word = call.arguments.first else { return ClientList.outcome(call.workbench) }
-      return try ClientList.why(word, call.workbench)
+    ) { arguments in
+      let number = arguments["NUMBER"]
+      return Action(effect: .display, needs: .oneEngine) { context throws(EngineError) in
+        guard let number else { return ClientList.outcome(context.workbench) }
+        return try ClientList.why(number, context.workbench)
+      }
     },
     MetaCommand(
       name: "fault", group: .faults,
       syntax: "[FAMILY EVENT [N] ACTION … | off]",
       summary: "inject a fault into a connected client's request",
+      useCase: "test how your application handles errors, timeouts and dropped connections",
+      explainsUseCase: true,
       details: [
         "With no argument, \\fault lists the configured faults.",
         "EVENT is one of a request's first four words (`commit`, `_search`, `basic.publish`), "
@@ -50,22 +56,23 @@ extension MetaCommand {
         .init("\\fault kv any drop", "the next command drops the connection"),
         .init("\\fault search _search delay 2s", "delays the next search by two seconds"),
       ]
-    ) { (call) throws(EngineError) in
-      if call.arguments == ["off"] {
-        call.workbench.hub.injection.faults = []
-        return .message("no faults are configured")
+    ) { arguments throws(EngineError) in
+      let (clears, words) = (arguments.has("off"), arguments.words)
+      let fault =
+        clears || words.isEmpty ? nil : try ClientFault(parsing: words, in: arguments.workbench)
+      return Action(
+        effect: .fault, needs: .oneEngine, subject: .builtIn, compared: .init(destination: .sides)
+      ) {
+        context in
+        if clears { context.workbench.hub.injection.faults = [] }
+        if let fault { context.workbench.hub.injection.faults.append(fault) }
+        return FaultList.outcome(context.workbench)
       }
-      if !call.arguments.isEmpty {
-        guard call.arguments.count >= 3 else { throw call.usageError() }
-        call.workbench.hub.injection.faults.append(
-          try ClientFault(parsing: call.arguments, in: call.workbench))
-      }
-      return FaultList.outcome(call.workbench)
     },
     MetaCommand(
       name: "trial", group: .faults, syntax: "start RUNS [SETTING …] | end | passed | failed",
       programSyntax: "poll | busy | disconnect | exit PROCESS STATUS",
-      summary: "drive `serve --shake` from a test framework",
+      isListed: false, summary: "drive `serve --shake` from a test framework",
       details: [
         "`start` saves the current state and begins the first run. Its settings are faults=LIST, "
           + "max-faults=N, seed=N and replay=SCHEDULE. Run your code, send `end` to stop the "
@@ -82,7 +89,13 @@ extension MetaCommand {
           + "With the setting check=off, any status other than 0 does.",
       ],
       examples: [.init("\\trial start 50 faults=drop-after", "tries to lose each write's reply")]
-    ) { (call) throws(EngineError) in .tag(try TrialCommand.run(call), notices: []) },
+    ) { arguments throws(EngineError) in
+      let command = try TrialCommand(arguments)
+      return Action(effect: .fault, needs: .oneEngine, subject: .builtIn) {
+        context throws(EngineError) in
+        .message(try command.run(on: context.workbench))
+      }
+    },
   ]
 }
 
@@ -92,21 +105,19 @@ private enum ClientList {
     guard !workbench.hub.clients.isEmpty else {
       return .message("no clients are connected; `loupe serve` accepts connections")
     }
-    var batch = RowBatch(columnCount: 7)
-    for client in workbench.hub.clients {
-      batch.append("\(client.number)")
+    let rows = workbench.hub.clients.map { client -> [String?] in
       let suffix = client.copyName ?? client.node.map { "n\($0 + 1)" }
-      batch.append(workbench.families[client.familyIndex].name + (suffix.map { "@\($0)" } ?? ""))
-      batch.append(client.address)
-      batch.append(client.program.isEmpty ? nil : workbench.passwords.hiding(client.program))
-      batch.append(client.isRunning ? "runs" : client.isWaiting || client.isQueued ? "waits" : nil)
-      batch.append("\(client.statementCount)")
-      batch.append(client.redactedLastStatement)
+      return [
+        "\(client.number)",
+        workbench.families[client.familyIndex].name + (suffix.map { "@\($0)" } ?? ""),
+        client.address,
+        client.program.isEmpty ? nil : workbench.passwords.hiding(client.program),
+        client.isRunning ? "runs" : client.isWaiting || client.isQueued ? "waits" : nil,
+        "\(client.statementCount)", client.redactedLastStatement,
+      ]
     }
-    let columns = ["client", "family", "address", "program", "state", "statements", "last"].map {
-      Column($0, type: "text", kind: $0 == "statements" ? .number : .text)
-    }
-    return .rows(RowList(columns: columns, batch: batch))
+    let names = ["client", "family", "address", "program", "state", "statements", "last"]
+    return .table(names, numeric: "statements", rows: rows)
   }
 
   static func why(_ word: String, _ workbench: Workbench) throws(EngineError) -> Outcome {
@@ -124,19 +135,14 @@ private enum FaultList {
     guard !workbench.hub.injection.faults.isEmpty else {
       return .message("no faults are configured")
     }
-    var batch = RowBatch(columnCount: 5)
-    for fault in workbench.hub.injection.faults {
-      batch.append(
-        workbench.families[fault.familyIndex].name + (fault.node.map { "@n\($0 + 1)" } ?? ""))
-      batch.append(fault.event)
-      batch.append("\(fault.number)")
-      batch.append(fault.action.summary)
-      batch.append(fault.hasFired ? "triggered" : "\(fault.seenCount) seen")
+    let rows = workbench.hub.injection.faults.map { fault -> [String?] in
+      [
+        workbench.families[fault.familyIndex].name + (fault.node.map { "@n\($0 + 1)" } ?? ""),
+        fault.event, "\(fault.number)", fault.action.summary,
+        fault.hasFired ? "triggered" : "\(fault.seenCount) seen",
+      ]
     }
-    let columns = ["family", "event", "number", "what", "state"].map {
-      Column($0, type: "text", kind: $0 == "number" ? .number : .text)
-    }
-    return .rows(RowList(columns: columns, batch: batch))
+    return .table(["family", "event", "number", "what", "state"], numeric: "number", rows: rows)
   }
 
 }

@@ -14,6 +14,7 @@ extension MetaCommand {
       name: "topology", group: .cluster,
       syntax: "[[FAMILY] (KIND [SETTING …] | off)]", laterLines: .redirected,
       summary: "run a family as a simulated cluster",
+      useCase: "set up replication with a primary and replicas, or to shard data over nodes",
       details: [
         "`cluster` runs the kind of cluster that the real system runs, with its failures and "
           + "status commands: WAL streaming to standbys (sql), a replica set (doc), Redis Cluster "
@@ -80,65 +81,25 @@ extension MetaCommand {
         .init("\\topology kv standalone", "returns to the original single node"),
       ],
       argument: .words(Topology.words)
-    ) { (call) throws(EngineError) in try TopologyCommand.run(call) },
+    ) { arguments throws(EngineError) in
+      try TopologyCommand.action(arguments)
+    },
     MetaCommand(
       name: "nodes", group: .cluster,
-      summary: "show each node's role, state and reachability"
-    ) { (call) throws(EngineError) in
-      return .view(name: "nodes", try call.workbench.views.viewNodes())
+      summary: "show each node's role, state and reachability",
+      useCase: "check a cluster's status and health, and see which node is the leader"
+    ) { _ in
+      Action(effect: .reads, needs: .allEngines) { context throws(EngineError) in
+        .view(name: "nodes", try context.workbench.views.viewNodes())
+      }
     },
-  ]
-
-  /// Cluster commands, whose arguments ``ClusterCommand`` parses.
-  private static let faultCommands = ClusterCommand.all.map { command -> MetaCommand in
-    if command.name == advanceCommand.name { return advanceCommand }
-    return MetaCommand(
-      name: command.name, group: .faults, syntax: command.syntax, summary: command.summary,
-      details: faultDetails[command.name] ?? []
-    ) { (call) throws(EngineError) in
-      if command.name == "step" { return try TimelineCommand.step(call) }
-      return try call.runClusterCommand(named: command.name)
-    }
-  }
-
-  private static let faultDetails = [
-    "stop": [
-      "NODE is a name such as n2, or a role: `primary` or `leader`, or `replica` for the first "
-        + "running replica. Roles work wherever a node is named.",
-      "`clean` is a shutdown, which hands over the node's roles. `kill` ends the process, and the "
-        + "page cache survives. `power` loses the page cache, and leaves connections open but "
-        + "silent. Without a word, unsynced writes are lost and connections close.",
-      "Add `when prepared` or `when decided` to crash a coordinator during two-phase commit.",
-    ],
-    "split": [
-      "On `sharded`, `\\split n1` moves half of a shard's rows to a new shard. On `spanner`, "
-        + "`\\split orders at 500` starts a new range at a key of a table or index."
-    ],
-    "lead": [
-      "On `spanner`, `\\lead orders at 500 on n2` moves the leader of the range with that key. "
-        + "Without a key, it moves the leaders of all ranges of the table or index. The move "
-        + "aborts open transactions that hold locks there."
-    ],
-    "partition": ["`clients` is an endpoint too, as in `\\partition clients n2 n3 | n1`."],
-    "disk": [
-      "`full` lets no file grow, and `size 2MB` limits their total size. `slow` makes each sync "
-        + "take DELAY. `wipe` stops the node and erases its data. `ok` ends the other faults."
-    ],
-    "align": [
-      "Without a node, all timers expire with the earliest one, which can split the vote. "
-        + "`\\align n3` makes n3 time out now, and `\\step` then delivers its requests."
-    ],
-    "lose": [
-      "TCP sends the packets of `\\lose 10%` again, so they are only delayed. `\\lose n1 > n2` "
-        + "drops the next Raft message on that link for good. `\\view raft` lists those in flight."
-    ],
-    "settle": ["It fails if that takes longer than DURATION, which is 5 minutes by default."],
   ]
 
   private static let demonstrationCommands: [MetaCommand] = [
     MetaCommand(
       name: "demo", group: .cluster, syntax: "[NAME [SEED] [PARAMETER=VALUE …]]",
       summary: "run a distributed-systems demo",
+      useCase: "watch an animated explanation of a classic result",
       details: [
         "With no argument, \\demo lists the available demos.",
         "A demo simulates a small cluster and runs the same clients and faults under "
@@ -160,16 +121,23 @@ extension MetaCommand {
         .init("\\demo cap 7", "simulates a network partition with seed 7"),
         .init("\\demo cap nodes=7", "simulates the same partition in a larger cluster"),
       ],
-      argument: .words(Demonstration.all.map(\.name))
-    ) { (call) throws(EngineError) in
-      guard let name = call.arguments.first else { return demonstrationList(call) }
-      let demo: Outcome = try playDemonstration(name, Array(call.arguments.dropFirst()), call)
-      return try call.console?.playStory(of: demo) == true ? nil : demo
+      argument: .words(Demonstration.all.map(\.name)),
+      nearMiss: { call in
+        Tour.all.contains { $0.name == call.first }
+          ? "`\\play \(call.first)` starts that tour." : nil
+      }
+    ) { arguments throws(EngineError) in
+      guard let name = arguments["NAME"] else {
+        return Action(effect: .display, needs: .noEngine, run: demonstrationList)
+      }
+      return try demonstration(name, arguments, playsStory: true)
     },
     MetaCommand(
       name: "shake", group: .cluster,
       syntax: "[COUNT] [FAMILY [KIND] [SETTING …] | PROTOCOL [DEFECT] | FILE.js [SETTING …]]",
       summary: "test a cluster's guarantees under random faults",
+      useCase: "run a chaos test in the style of Jepsen, and find consistency bugs",
+      explainsUseCase: true,
       details: [
         "Each fault schedule cuts network links, crashes and pauses nodes, and drops and "
           + "duplicates "
@@ -207,17 +175,21 @@ extension MetaCommand {
         .init("\\shake async", "shows writes lost when the leader crashes"),
       ],
       argument: .words(Nemesis.subjects + Shake.words)
-    ) { (call) throws(EngineError) in
-      let workbench = call.workbench
-      call.console?.lastLabReport = nil
-      if call.arguments.prefix(2).contains(where: NodeProgram.isPath) {
-        return try shakeProgram(call)
+    ) { arguments in
+      let words = arguments.words
+      return Action(effect: .experiment, needs: .allEngines, inputs: words.map { .file($0) }) {
+        context throws(EngineError) in
+        let workbench = context.workbench
+        context.console?.lastLabReport = nil
+        if words.prefix(2).contains(where: NodeProgram.isPath) {
+          return try shakeProgram(words, context)
+        }
+        let report = try Shake.run(
+          words, among: workbench.families, current: workbench.engines.currentEngine,
+          workbench.budget)
+        context.console?.player.lastSchedule = Shake.schedule(in: report)
+        return .view(name: "shake", report)
       }
-      let report = try Shake.run(
-        call.arguments, among: workbench.families, current: workbench.engines.currentEngine,
-        workbench.budget)
-      call.console?.player.lastSchedule = Shake.schedule(in: report)
-      return .view(name: "shake", report)
     },
     MetaCommand(
       name: "replay", group: .cluster, syntax: "[FILE]",
@@ -226,69 +198,65 @@ extension MetaCommand {
         "Without FILE, it runs the schedule of the last `\\shake`. In the full-screen "
           + "workbench, the "
           + "schedule plays in the cluster picture, and the timeline marks the violation."
-      ]
-    ) { (call) throws(EngineError) in
-      if call.arguments.isEmpty, var report = call.console?.lastLabReport, report.canReplay {
-        call.console?.offerScreen()
-        report.isReplay = true
+      ],
+      nearMiss: {
+        $0.first.isEmpty
+          ? "`\\play last` replays the last step, and `\\replay FILE` a schedule of \\shake." : nil
+      }
+    ) { arguments in
+      let path = arguments["FILE"]
+      return Action(effect: .experiment, needs: .allEngines, inputs: path.map { [.file($0)] } ?? [])
+      { context throws(EngineError) in
+        if path == nil, var report = context.console?.lastLabReport, report.canReplay {
+          context.console?.offerScreen()
+          report.isReplay = true
+          return .view(name: "replay", report)
+        }
+        var schedule = context.console?.player.lastSchedule
+        if let path {
+          schedule = String(decoding: try context.files.open(path).readAll(), as: UTF8.self)
+        }
+        guard let schedule else {
+          throw .usage(
+            "there is no schedule to replay",
+            hint: "Name a file, or run a \\shake that finds a violation.")
+        }
+        if path == nil { context.console?.offerScreen() }
+        let report = try SimulationControl.run(until: context.workbench.interrupt) {
+          () throws(EngineError) in
+          try Shake.replay(
+            schedule, among: context.workbench.families,
+            context.workbench.budget)
+        }
         return .view(name: "replay", report)
       }
-      var schedule = call.console?.player.lastSchedule
-      if let path = call.arguments.first {
-        schedule = String(decoding: try call.files.open(path).readAll(), as: UTF8.self)
-      }
-      guard let schedule else {
-        throw .usage(
-          "there is no schedule to replay",
-          hint: "Name a file, or run a \\shake that finds a violation.")
-      }
-      if call.arguments.isEmpty { call.console?.offerScreen() }
-      let report = try SimulationControl.run(until: call.workbench.interrupt) {
-        () throws(EngineError) in
-        try Shake.replay(
-          schedule, among: call.workbench.families,
-          call.workbench.budget)
-      }
-      return .view(name: "replay", report)
     },
   ]
 
-  private static func shakeProgram(_ call: MetaCall) throws(EngineError) -> Outcome {
-    let (count, words) = try Nemesis.count(in: call.arguments)
-    let program = try NodeProgram(path: words[0], bytes: call.files.open(words[0]).readAll())
-    let settings = (words == call.arguments ? [] : ["schedules=\(count)"]) + words.dropFirst()
+  private static func shakeProgram(_ typed: [String], _ context: CommandContext) throws(EngineError)
+    -> Outcome
+  {
+    let (count, words) = try Nemesis.count(in: typed)
+    let program = try NodeProgram(path: words[0], bytes: context.files.open(words[0]).readAll())
+    let settings = (words == typed ? [] : ["schedules=\(count)"]) + words.dropFirst()
     var report = try LabJudge(
-      program, settings: settings, budget: call.workbench.budget,
-      callDepthMax: call.workbench.callDepthMax
+      program, settings: settings, budget: context.workbench.budget,
+      callDepthMax: context.workbench.callDepthMax
     ).report()
     report.advice = "Type \\replay to step through this schedule."
-    call.console?.lastLabReport = report
+    context.console?.lastLabReport = report
     return .view(name: "shake", report)
   }
 
-  private static func demonstrationList(_ call: MetaCall) -> Outcome {
-    if call.showsListsAsPages {
+  private static func demonstrationList(_ context: CommandContext) -> Outcome {
+    if context.showsListsAsPages {
       let rows = Demonstration.all.map { ($0.name, $0.summary) }
       // The list is taller than most windows, so it ends with all names.
       let names = "\\demo NAME runs one of: " + rows.map(\.0).joined(separator: ", ")
-      return call.page([.rows(rows), .blank, .paragraph(names)])
+      return context.page([.rows(rows), .blank, .paragraph(names)])
     }
-    var batch = RowBatch(columnCount: 2)
-    for demonstration in Demonstration.all {
-      batch.append(demonstration.name)
-      batch.append(demonstration.summary)
-    }
-    let columns = ["demo", "what it shows"].map { Column($0, type: "text", kind: .text) }
-    return .rows(RowList(columns: columns, batch: batch))
-  }
-}
-
-extension MetaCall {
-  /// Parses the call's arguments as those of a cluster command, and runs it.
-  func runClusterCommand(named name: String) throws(EngineError) -> Outcome {
-    let host = try workbench.clusters.host()
-    let words = [name] + rest.split(whereSeparator: \.isWhitespace).map(String.init)
-    return try workbench.clusters.run(try ClusterCommand(parsing: words), in: host)
+    return .table(
+      ["demo", "what it shows"], rows: Demonstration.all.map { [$0.name, $0.summary] })
   }
 }
 
@@ -302,23 +270,26 @@ extension Console {
 
 /// Implements `\topology`.
 private enum TopologyCommand {
-  static func run(_ call: MetaCall) throws(EngineError) -> Outcome? {
-    let workbench = call.workbench
-    var words = call.arguments
-    guard let first = words.first else { return .view(name: "nodes", try workbench.views.nodes()) }
-    var family = try call.family(at: .max)
-    if let named = workbench.families.index(named: first) {
-      family = named
-      words.removeFirst()
+  static func action(_ arguments: CommandArguments) throws(EngineError) -> Action {
+    guard let first = arguments.words.first else {
+      return Action(effect: .reads, needs: .allEngines) { context throws(EngineError) in
+        .view(name: "nodes", try context.workbench.views.nodes())
+      }
     }
-    let name = workbench.familyNames[family]
-    if words == ["standalone"] || words == ["off"] {
-      try workbench.servers.expectLocalEngine(family, for: "a simulated cluster")
+    let named = arguments.workbench.families.index(named: first)
+    let words = Array(arguments.words.dropFirst(named == nil ? 0 : 1))
+    let topology = words == ["standalone"] || words == ["off"] ? nil : try Topology(parsing: words)
+    return Action(effect: .storage, needs: .allEngines, subject: .family(named)) {
+      context throws(EngineError) in
+      let (workbench, family) = (context.workbench, try context.family(named))
+      if let topology {
+        let storage = try workbench.replicate(family, on: topology)
+        return Outcome.view(name: "nodes", try workbench.views.nodes()).after(storage)
+      }
+      let name = workbench.familyNames[family]
       guard let kept = try workbench.leaveCluster(family) else { throw .noCluster(name) }
       return Outcome.message("\(name) runs on a single node again, with its original data").after(
         kept)
     }
-    let storage = try workbench.replicate(family, on: try Topology(parsing: words))
-    return Outcome.view(name: "nodes", try workbench.views.nodes()).after(storage)
   }
 }

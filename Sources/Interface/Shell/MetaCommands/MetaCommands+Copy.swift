@@ -9,8 +9,8 @@ extension MetaCommand {
   /// `\copy`: transfers data between a file and the current session.
   static let copyCommand = MetaCommand(
     name: "copy", group: .data,
-    syntax: "TABLE [(COLUMNS)] | (QUERY) FROM | TO FILE [OPTIONS]", readsItsText: true,
-    summary: "copy rows to or from a file, as in psql",
+    syntax: "TABLE [(COLUMNS)] | (QUERY) FROM | TO FILE [OPTIONS]", text: .statement,
+    psql: .own, role: .inlineCopy, summary: "copy rows to or from a file, as in psql",
     details: [
       "Options after the file name are passed to COPY, for example `WITH (FORMAT csv, HEADER)`.",
       "In sql, FILE can be `stdout`, or `stdin` for the lines of the script up to `\\.`. "
@@ -22,38 +22,50 @@ extension MetaCommand {
         "\\copy stock from stock.csv with (format csv, header)", "loads the CSV file into the table"
       ),
     ], argument: .transfer(["from", "to"])
-  ) { (call) throws(EngineError) in
-    let hostedSession = try call.workbench.currentSession()
-    var transfer = try standardInputCopy(call, in: hostedSession)
-    if transfer == nil {
-      transfer = try hostedSession.session.importExport?.fileTransfer(call.rest)
+  ) { arguments in
+    let words = arguments.words.map { $0.filter { $0 != "'" } }
+    let (text, writesFile) = (arguments.text, words.contains { $0.lowercased() == "to" })
+    return Action(
+      effect: writesFile ? .files : .data(onServer: true), needs: .allEngines,
+      inputs: writesFile ? [] : words.map { .file($0) }, compared: .init(isInFamilyLanguage: true)
+    ) { context throws(EngineError) in
+      try copy(text, context)
     }
-    guard let transfer else {
-      throw .usage("'\\copy' needs a family with COPY, such as sql")
+  }
+
+  private static func copy(_ text: String, _ context: CommandContext) throws(EngineError) -> Outcome
+  {
+    let session = try context.workbench.currentSession()
+    var transfer = try standardInputCopy(text, context, in: session)
+    if transfer == nil { transfer = try session.session.importExport?.fileTransfer(text) }
+    guard let transfer else { throw .usage("'\\copy' needs a family with COPY, such as sql") }
+    let (script, name) = (context.console?.script, "\\copy \(text)")
+    let stepBefore = context.console.flatMap {
+      $0.script.transactions.begin("COPY", in: session, at: $0)
     }
-    let (console, name) = (call.console, "\\copy \(call.rest)")
-    console?.applyAutocommit(in: hostedSession, before: "COPY")
-    let stepBefore = console?.setSavepoint(in: hostedSession)
     defer {
-      if let stepBefore {
-        console?.endGuardedStep(named: name, after: stepBefore, in: hostedSession)
+      if let stepBefore, let console = context.console {
+        script?.transactions.end(name, after: stepBefore, in: session, at: console)
       }
     }
     do throws(EngineError) {
-      let outcome = try call.workbench.run(transfer, named: name, in: hostedSession, call.files)
-      console?.script.variables.status.note(outcome)
+      let outcome = try StatementFiles(context.files, context.workbench).run(
+        transfer, named: name, in: session)
+      script?.variables.status.note(outcome)
       return outcome
     } catch {
-      console?.script.variables.status.note(error)
+      script?.variables.status.note(error)
       throw error
     }
   }
 
-  private static func standardInputCopy(_ call: MetaCall, in session: HostedSession)
+  private static func standardInputCopy(
+    _ text: String, _ context: CommandContext, in session: HostedSession
+  )
     throws(EngineError) -> FileTransfer?
   {
-    guard let console = call.console,
-      let copy = console.psqlDialect(of: session)?.streamCopy(call.rest),
+    guard let console = context.console,
+      let copy = console.psqlDialect(of: session)?.streamCopy(text),
       copy.direction == .intoSession
     else { return nil }
     guard !console.printer.presentation.hasPrompt else {
@@ -62,52 +74,5 @@ extension MetaCommand {
         hint: "Type COPY … FROM STDIN; and then the rows.")
     }
     return FileTransfer(.intoSession, path: "-", statement: copy.statement)
-  }
-}
-
-extension Workbench {
-  /// Copies rows between a file and a session.
-  /// - Parameter step: the text that the user typed.
-  func run(
-    _ transfer: FileTransfer, named step: String, in hostedSession: HostedSession,
-    _ files: any FileStore
-  ) throws(EngineError) -> Outcome {
-    let statement = Array(transfer.statement.utf8)
-    switch transfer.direction {
-    case .intoSession:
-      if hostedSession.session.importExport?.filesRead(by: statement.span).isEmpty == false {
-        return try execute(statement.span, in: hostedSession, files)
-      }
-      var text = try files.contents(of: transfer.path, after: statement + [0x0A], budget)
-      if text.last != 0x0A { text.append(0x0A) }
-      return try hostedSession.host.runStep(named: step, sizeBytes: text.count) {
-        () throws(EngineError) in try execute(text.span, in: hostedSession)
-      }
-    case .intoFile:
-      // The file is opened first, because the query may delete the rows that it returns.
-      let file = try files.replaceCompressing(transfer.path)
-      let outcome = try execute(statement.span, in: hostedSession)
-      if case .blocked = outcome {
-        engines.cancelWait(of: hostedSession)
-        throw .usage(
-          "the copy was canceled, because it cannot wait while it writes a file",
-          hint: "End the transaction that blocks it, and try again.")
-      }
-      guard case .rows(let source) = outcome else { return outcome }
-      let name = Codec.uncompressedName(transfer.path).lowercased()
-      let words = transfer.statement.lowercased().split { !$0.isLetter }
-      let isCSV = name.hasSuffix(".csv") || name.hasSuffix(".tsv") || words.contains("csv")
-      var formulas = FormulaCheck()
-      while !file.isClosed, !interrupt.isSet, let batch = try source.nextBatch() {
-        for row in 0..<batch.rowCount where !interrupt.isSet {
-          let line = batch.cell(row: row, column: 0) ?? []
-          if isCSV { formulas.add(line: line) }
-          file.write(line + [0x0A])
-        }
-      }
-      if interrupt.isSet { throw .interrupted() }
-      try file.finish()
-      return .tag(source.tag ?? "", notices: formulas.notices)
-    }
   }
 }

@@ -9,6 +9,7 @@ extension MetaCommand {
     name: "decide", group: .session,
     syntax: "[WORKLOAD] [REQUIREMENT …] [seed=N]",
     summary: "recommend a family for a workload, with reasons and caveats",
+    useCase: "choose which database is best for your application, and estimate its capacity",
     details: [
       "`\\decide` first excludes the systems that fail a requirement. It then ranks the others by "
         + "how well their design handles the workload's dominant cost. The ranking is Loupe's "
@@ -38,19 +39,24 @@ extension MetaCommand {
         "\\decide readings loss=none machines=many",
         "recommends a family for sensor data that must not be lost"),
     ], argument: .words(Decision.workloads.map(\.name))
-  ) { (call) throws(EngineError) in
-    var words = call.arguments
-    if words.isEmpty {
-      guard let console = call.console, let read = console.hooks.readReply else { return choices }
-      guard let arguments = Questionnaire(output: console.printer.output, read: read).run() else {
-        return .message("canceled; no recommendation was made")
+  ) { arguments in
+    let typed = arguments.words
+    return Action(effect: .display, needs: .noEngine) { context throws(EngineError) in
+      var words = typed
+      if words.isEmpty {
+        guard let console = context.console, let read = console.hooks.readReply else {
+          return choices
+        }
+        guard let arguments = Questionnaire(output: console.printer.output, read: read).run() else {
+          return .message("canceled; no recommendation was made")
+        }
+        words = arguments
       }
-      words = arguments
+      let decision = try SimulationControl.run(until: context.workbench.interrupt) {
+        () throws(EngineError) in try Decision(words, families: context.workbench.families)
+      }
+      return .view(name: "decide", decision)
     }
-    let decision = try SimulationControl.run(until: call.workbench.interrupt) {
-      () throws(EngineError) in try Decision(words, families: call.workbench.families)
-    }
-    return .view(name: "decide", decision)
   }
 
   /// The choices that a script can pass as arguments.

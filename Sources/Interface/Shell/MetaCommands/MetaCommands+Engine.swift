@@ -7,44 +7,65 @@ extension MetaCommand {
     MetaCommand(
       name: "crash", group: .engine, destroysData: true, syntax: "[FAMILY]",
       summary: "simulate a power failure and show how the database recovers",
+      useCase: "pull the plug and test durability: see if writes survive or are lost",
       details: [
         "Writes that were not synced to disk are lost, and all of the family's connections are "
           + "closed. The prompt shows how much a crash would lose: `kv*3>` means that three "
           + "acknowledged records are not yet on stable storage."
-      ]
-    ) { (call) throws(EngineError) in
-      let family = try call.family()
-      let host = try call.workbench.engines.host(family)
-      try host.crash()
-      return .view(name: "recovery", host.engine.recovery)
+      ],
+      nearMiss: { $0.namesNode ? "`\\stop \($0.first)` crashes one node." : nil }
+    ) { arguments throws(EngineError) in
+      try reopening(arguments, cutsPower: true)
     },
     MetaCommand(
       name: "restart", group: .engine, syntax: "[FAMILY]",
-      summary: "shut down the engine cleanly and restart it"
-    ) { (call) throws(EngineError) in
-      let host = try call.workbench.engines.host(try call.family())
-      try host.restart()
-      return .view(name: "recovery", host.engine.recovery)
+      summary: "shut down the engine cleanly and restart it",
+      nearMiss: {
+        $0.namesNode ? "`\\stop \($0.first)` and then `\\start \($0.first)` restart one node." : nil
+      }
+    ) { arguments throws(EngineError) in
+      try reopening(arguments, cutsPower: false)
     },
     MetaCommand(
       name: "checkpoint", group: .engine, syntax: "[FAMILY]",
       summary: "write a snapshot and truncate the log"
-    ) { (call) throws(EngineError) in
-      return try call.workbench.engines.host(try call.family()).perform(.checkpoint)
+    ) { arguments throws(EngineError) in
+      maintenance(.checkpoint, of: try arguments.family())
     },
     MetaCommand(
       name: "flush", group: .engine, syntax: "[FAMILY]",
       summary: "flush in-memory buffers to disk"
-    ) { (call) throws(EngineError) in
-      return try call.workbench.engines.host(try call.family()).perform(.flush)
+    ) { arguments throws(EngineError) in
+      maintenance(.flush, of: try arguments.family())
     },
     MetaCommand(
       name: "compact", group: .engine, syntax: "[step]",
-      summary: "compact storage; with `step`, run only one compaction step"
-    ) { (call) throws(EngineError) in
-      guard call.arguments.isEmpty || call.arguments == ["step"] else { throw call.usageError() }
-      let host = try call.workbench.engines.host(try call.family(at: .max))
-      return try host.perform(.compact(oneStep: !call.arguments.isEmpty))
+      summary: "compact storage; with `step`, run only one compaction step",
+      useCase: "merge data files and reclaim disk space"
+    ) { arguments in
+      maintenance(.compact(oneStep: arguments.has("step")), of: nil)
     },
   ]
+
+  private static func reopening(_ arguments: CommandArguments, cutsPower: Bool) throws(EngineError)
+    -> Action
+  {
+    let family = try arguments.family()
+    // A correct system keeps every acknowledged write, as it does in a clean restart.
+    let compared = ComparedCommand(
+      reference: "\\restart \(arguments["FAMILY"] ?? "")", closes: .all, cutsPower: cutsPower)
+    return Action(effect: .fault, needs: .oneEngine, subject: .family(family), compared: compared) {
+      context throws(EngineError) in
+      let host = try context.workbench.engines.host(try context.family(family))
+      try cutsPower ? host.crash() : host.restart()
+      return .view(name: "recovery", host.engine.recovery)
+    }
+  }
+
+  private static func maintenance(_ work: MaintenanceTask, of family: Int?) -> Action {
+    Action(effect: .fault, needs: .oneEngine, subject: .family(family)) {
+      context throws(EngineError) in
+      try context.workbench.engines.host(try context.family(family)).perform(work)
+    }
+  }
 }

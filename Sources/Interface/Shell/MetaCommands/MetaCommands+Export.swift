@@ -11,8 +11,9 @@ extension MetaCommand {
   static let exportCommand = MetaCommand(
     name: "export", group: .data,
     syntax: "(NAME | QUERY) to FILE [separator=C] [header=no] [sheet=NAME]",
-    readsItsText: true,
+    text: .statementToFile,
     summary: "export a table or query result to a file",
+    useCase: "save results as CSV, JSON or an Excel spreadsheet",
     details: [
       "The file extension selects the format: .csv, .tsv, .xlsx, .json, .jsonl, .md, "
         + ".html or .sql. `\\import` can read .csv, .tsv, .xlsx, .json and .jsonl files "
@@ -36,15 +37,25 @@ extension MetaCommand {
       .init(
         "\\export stock to stock.csv separator=;", "uses semicolons, for European spreadsheets"),
     ], argument: .transfer(["to"])
-  ) { (call) throws(EngineError) in
-    let hostedSession = try call.workbench.currentSession()
-    if let outcome = try ExportRequest.exportNatively(call, in: hostedSession) { return outcome }
-    let request = try ExportRequest(parsing: call)
-    let (rows, target) = try request.rows(in: hostedSession, call.workbench)
-    let output = try call.files.replaceCompressing(request.path)
-    let (count, notices) = try request.write(rows, of: target, to: output, call.workbench)
-    try output.finish()
-    return .tag("\(counted(count, "row")) to \(request.path)", notices: notices)
+  ) { arguments throws(EngineError) in
+    guard let (source, rest) = ExportRequest.split(arguments.text), !source.isEmpty,
+      case let words = CommandArguments.words(of: rest), let path = words.first
+    else { throw arguments.usageError() }
+    let options = Array(words.dropFirst())
+    return Action(effect: .files, needs: .allEngines) { context throws(EngineError) in
+      let hostedSession = try context.workbench.currentSession()
+      if let outcome = try ExportRequest.exportNatively(
+        source, to: path, options, context, in: hostedSession)
+      {
+        return outcome
+      }
+      let request = try ExportRequest(source, to: path, options)
+      let (rows, target) = try request.rows(in: hostedSession, context.workbench)
+      let output = try context.files.replaceCompressing(request.path)
+      let (count, notices) = try request.write(rows, of: target, to: output, context.workbench)
+      try output.finish()
+      return .tag("\(counted(count, "row")) to \(request.path)", notices: notices)
+    }
   }
 }
 
@@ -72,20 +83,18 @@ private struct ExportRequest {
   /// Whether to escape formulas; nil to warn about them.
   private var escapesFormulas: Bool?
 
-  init(parsing call: MetaCall) throws(EngineError) {
-    guard let (source, rest) = Self.split(call.rest) else { throw call.usageError() }
-    var words = MetaCall.words(of: rest)
-    guard let path = words.first, !source.isEmpty else { throw call.usageError() }
+  init(_ source: String, to path: String, _ options: [String]) throws(EngineError) {
+    var words = options
     self.source = source
     self.path = path
-    if let index = words.dropFirst().firstIndex(where: { $0.lowercased().hasPrefix("formulas=") }) {
+    if let index = words.firstIndex(where: { $0.lowercased().hasPrefix("formulas=") }) {
       let value = NamedValue(words.remove(at: index)).value
       guard let escapes = ["escape": true, "keep": false][value.lowercased()] else {
         throw .usage("'formulas' must be escape | keep, not '\(value)'")
       }
       escapesFormulas = escapes
     }
-    options = try ImportOptions(parsing: words.dropFirst())
+    self.options = try ImportOptions(parsing: words[...])
     let ending = Codec.uncompressedName(path).split(separator: ".").last?.lowercased() ?? ""
     guard let form = Self.forms.first(where: { $0.ending == ending })?.form else {
       let known = Self.forms.map { ".\($0.ending)" }.joined(separator: ", ")
@@ -97,26 +106,28 @@ private struct ExportRequest {
 
   /// Exports to a file format that the family writes natively; returns nil for other formats.
   static func exportNatively(
-    _ call: MetaCall, in hostedSession: HostedSession
+    _ source: String, to path: String, _ options: [String], _ context: CommandContext,
+    in hostedSession: HostedSession
   ) throws(EngineError) -> Outcome? {
-    guard let (source, rest) = split(call.rest), let path = MetaCall.words(of: rest).first,
+    guard
       let statement = try hostedSession.session.importExport?.exportStatement(
         source, file: Codec.uncompressedName(path))
     else { return nil }
     let text = Array(statement.utf8)
     guard
-      case .value(.bytes(let content, _)) = try call.workbench.execute(text.span, in: hostedSession)
+      case .value(.bytes(let content, _)) = try context.workbench.execute(
+        text.span, in: hostedSession)
     else { throw .usage("'\(source)' returns nothing to export") }
-    let output = try call.files.replaceCompressing(path)
+    let output = try context.files.replaceCompressing(path)
     output.write(content)
     try output.finish()
-    let names = MetaCall.words(of: rest).dropFirst().map { NamedValue($0).name }
+    let names = options.map { NamedValue($0).name }
     let notices = ImportOptions.warnings(unused: names, file: path)
     return .tag("\(counted(content.count, "byte")) to \(path)", notices: notices)
   }
 
   /// Splits at the last `to` outside quotes.
-  private static func split(_ text: String) -> (source: String, rest: String)? {
+  static func split(_ text: String) -> (source: String, rest: String)? {
     let bytes = Array(text.utf8)
     var found: Int?
     var quote: UInt8?

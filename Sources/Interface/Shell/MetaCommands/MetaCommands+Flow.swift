@@ -8,6 +8,8 @@ extension MetaCommand {
     name: "flow", group: .data,
     syntax: "[SOURCE TABLE to FAMILY … [by (log | trigger)] | pause | resume | off]",
     summary: "stream a table's changes to other families (change data capture)",
+    useCase: "keep a cache or a search index in sync with a table, or copy it to another database",
+    explainsUseCase: true,
     details: [
       "With no argument, \\flow shows the progress of each flow.",
       "In sql, a replication slot reads committed transactions from the write-ahead log "
@@ -41,32 +43,35 @@ extension MetaCommand {
         "streams changes to kv and search; to check, update a row and run HGETALL "
           + "customers:1 in kv")
     ], argument: .changeSource
-  ) { (call) throws(EngineError) in
-    let (workbench, words) = (call.workbench, call.arguments)
-    switch (words.first, words.count) {
-    case (nil, _): break
-    case ("pause", 1), ("resume", 1):
-      try workbench.flows.setPaused(words[0] == "pause")
-    case ("off", 1):
-      try workbench.flows.endAll()
-      return .message("all flows are stopped")
-    default:
-      guard words.count > 3, words[2] == "to" else { throw call.usageError() }
-      var families = Array(words[3...])
-      var capture: ChangeFlow.Capture?
-      if families.count > 2, families[families.count - 2] == "by" {
-        capture = ChangeFlow.Capture(rawValue: families.removeLast())
-        guard capture != nil else { throw call.usageError() }
-        families.removeLast()
+  ) { arguments throws(EngineError) in
+    let workbench = arguments.workbench
+    let (pauses, resumes, ends) = (
+      arguments.has("pause"), arguments.has("resume"), arguments.has("off")
+    )
+    var flow: ChangeFlow?
+    if let source = arguments["SOURCE"] {
+      let names = ([source] + arguments.all("FAMILY")).map {
+        workbench.families.canonicalName(of: $0) ?? $0
       }
-      let names = ([words[0]] + families).map { workbench.families.canonicalName(of: $0) ?? $0 }
-      try workbench.flows.begin(
-        ChangeFlow(
-          from: names[0], words[1], to: Array(names[1...]), by: capture, among: workbench.families))
+      let capture: ChangeFlow.Capture? =
+        arguments.has("log") ? .log : arguments.has("trigger") ? .trigger : nil
+      flow = try ChangeFlow(
+        from: names[0], try arguments.required("TABLE"), to: Array(names[1...]), by: capture,
+        among: workbench.families)
     }
-    guard !workbench.flows.running.isEmpty else {
-      throw .usage("no flow is running", hint: "`\\flow sql TABLE to kv search` starts one.")
+    return Action(effect: .storage, needs: .allEngines, subject: .builtIn) {
+      context throws(EngineError) in
+      let workbench = context.workbench
+      if ends {
+        try workbench.flows.endAll()
+        return .message("all flows are stopped")
+      }
+      if pauses || resumes { try workbench.flows.setPaused(pauses) }
+      if let flow { try workbench.flows.begin(flow) }
+      guard !workbench.flows.running.isEmpty else {
+        throw .usage("no flow is running", hint: "`\\flow sql TABLE to kv search` starts one.")
+      }
+      return .view(name: "flow", workbench.flows.retry())
     }
-    return .view(name: "flow", workbench.flows.retry())
   }
 }

@@ -11,6 +11,7 @@ extension MetaCommand {
   static let importCommand = MetaCommand(
     name: "import", group: .data, syntax: "FILE [into NAME] [OPTION=VALUE …]",
     summary: "import a CSV, TSV, JSON, JSON Lines or Excel file as a table",
+    useCase: "load a CSV file, a spreadsheet or other data of your own",
     details: [
       "The separator, encoding, header and column types are inferred from the whole file. "
         + "The output shows each inferred setting and the option that overrides it. If the "
@@ -34,43 +35,51 @@ extension MetaCommand {
       ),
       .init("\\import report.xlsx into report sheet=Sheet1", "imports one sheet of a workbook"),
     ], argument: .importedFile
-  ) { (call) throws(EngineError) in
-    guard let path = call.arguments.first else { throw call.usageError() }
-    let options = try ImportOptions(parsing: call.arguments.dropFirst())
-    let hostedSession = try call.workbench.currentSession()
-    let own = try hostedSession.session.importExport?.importStatement(
-      file: path, into: options.target)
-    if let statement = own {
-      let unused = options.names.filter { $0 != "into" }
-      let text = Array(statement.utf8)
-      // On a cluster, the statement may be several transactions.
-      let host = hostedSession.host
-      if host.engine is ClusterEngine {
-        host.recordingDisk?.record(
-          unfinishedWork: "the import of \(path) did not finish, and may have left some rows")
+  ) { arguments throws(EngineError) in
+    let path = try arguments.required("FILE")
+    let options = try ImportOptions(parsing: arguments.words.dropFirst())
+    return Action(effect: .data(onServer: true), needs: .allEngines, inputs: [.file(path)]) {
+      context throws(EngineError) in
+      let hostedSession = try context.workbench.currentSession()
+      let own = try hostedSession.session.importExport?.importStatement(
+        file: path, into: options.target)
+      if let statement = own {
+        let unused = options.names.filter { $0 != "into" }
+        let text = Array(statement.utf8)
+        // On a cluster, the statement may be several transactions.
+        let host = hostedSession.host
+        if host.engine is ClusterEngine {
+          host.recordingDisk?.record(
+            unfinishedWork: "the import of \(path) did not finish, and may have left some rows")
+        }
+        defer { host.noteEndOfImport() }
+        let outcome = try StatementFiles(context.files, context.workbench).execute(
+          text.span, in: hostedSession)
+        return context.result(outcome, notices: ImportOptions.warnings(unused: unused, file: path))
       }
-      defer { host.noteEndOfImport() }
-      let outcome = try call.workbench.execute(text.span, in: hostedSession, call.files)
-      return call.result(outcome, notices: ImportOptions.warnings(unused: unused, file: path))
-    }
-    let run = ImportRun(call.workbench, hostedSession, path) { call.console?.hooks.refreshPanes() }
-    let (report, reply): (ImportReport, Outcome?)
-    do throws(EngineError) { (report, reply) = try run.run(options, call.files) } catch var error {
-      if error.code == "memory", error.hint == nil {
-        error.hint = "A row of \(path) may be too long. Raise the limit (--memory or ulimit -v)."
+      let run = ImportRun(context.workbench, hostedSession, path) {
+        context.console?.hooks.refreshPanes()
       }
-      throw error
+      let (report, reply): (ImportReport, Outcome?)
+      do throws(EngineError) { (report, reply) = try run.run(options, context.files) } catch var
+        error
+      {
+        if error.code == "memory", error.hint == nil {
+          error.hint = "A row of \(path) may be too long. Raise the limit (--memory or ulimit -v)."
+        }
+        throw error
+      }
+      context.console?.script.importedTarget = report.target
+      guard let reply, context.isReadByProgram else { return .view(name: "import", report) }
+      let notices = report.assumptions.map {
+        Notice($0.text, hint: $0.otherwise.isEmpty ? nil : "To override: \($0.otherwise)")
+      }
+      return context.result(reply, notices: notices)
     }
-    call.console?.importedTarget = report.target
-    guard let reply, call.isReadByProgram else { return .view(name: "import", report) }
-    let notices = report.assumptions.map {
-      Notice($0.text, hint: $0.otherwise.isEmpty ? nil : "To override: \($0.otherwise)")
-    }
-    return call.result(reply, notices: notices)
   }
 }
 
-extension MetaCall {
+extension CommandContext {
   fileprivate var isReadByProgram: Bool {
     console.map { [.json, .jsonl, .csv, .tsv].contains($0.printer.presentation.format) } ?? true
   }

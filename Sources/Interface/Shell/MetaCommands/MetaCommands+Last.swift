@@ -7,6 +7,8 @@ extension MetaCommand {
   static let lastCommand = MetaCommand(
     name: "last", group: .results, syntax: "[format=FORMAT] [--pager]",
     summary: "show the last table or list again, in full",
+    useCase: "scroll through a long result, or read values that were truncated",
+    explainsUseCase: true,
     details: [
       "FORMAT is any format that `\\format` accepts. Use `vertical` to see values that are too "
         + "wide for a table.",
@@ -18,22 +20,23 @@ extension MetaCommand {
       .init("\\last", "shows all rows"),
       .init("\\last format=json", "shows the same result as JSON"),
     ]
-  ) { (call) throws(EngineError) in
-    let words = call.arguments.filter { $0 != "--pager" }
-    let name = words.last.map { NamedValue($0).value }
-    try call.requireConsole().showLast(
-      as: try name.map(OutputFormat.named),
-      inPager: words.count < call.arguments.count)
-    return nil
+  ) { arguments throws(EngineError) in
+    let format = try arguments.option("format").map(OutputFormat.named)
+    let inPager = arguments.has("--pager")
+    return Action(effect: .session, needs: .noEngine) { context throws(EngineError) in
+      try showLast(as: format, inPager: inPager, context)
+      return nil
+    }
   }
-}
 
-extension Console {
   /// A width that fits any table, since a pager scrolls horizontally.
   private static let pagerWidth = 100_000
 
   /// Shows the last result again. Only content wider than the window is hidden.
-  fileprivate func showLast(as format: OutputFormat?, inPager: Bool) throws(EngineError) {
+  private static func showLast(as format: OutputFormat?, inPager: Bool, _ context: CommandContext)
+    throws(EngineError)
+  {
+    let (printer, workbench) = (try context.requireConsole().printer, context.workbench)
     guard printer.presentation.hasPrompt else {
       throw .usage("\\last works only at the prompt; other output is never truncated")
     }
@@ -42,7 +45,9 @@ extension Console {
     whole.linesShownMax = nil
     if let format { whole.format = format }
     if inPager {
-      guard let page = hooks.page else { throw .usage("no pager is available here") }
+      guard let page = context.console?.hooks.page else {
+        throw .usage("no pager is available here")
+      }
       whole.width = Self.pagerWidth
       (whole.isRedirected, whole.isPaged) = (false, true)
       let renderer = Renderer(whole, interrupt: workbench.interrupt)

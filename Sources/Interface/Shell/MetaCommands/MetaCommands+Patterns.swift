@@ -15,25 +15,31 @@ extension MetaCommand {
   /// Creates a command that is a shortcut for `\demo NAME`.
   private static func demonstrationCommand(_ name: String, _ summary: String) -> MetaCommand {
     MetaCommand(
-      name: name, group: .cluster, syntax: "[SEED] [PARAMETER=VALUE …]", summary: summary,
+      name: name, group: .cluster, syntax: "[SEED] [PARAMETER=VALUE …]", isListed: false,
+      summary: summary,
       details: ["This is the same as `\\demo \(name)`."]
-    ) { (call) throws(EngineError) in
-      try playDemonstration(name, call.arguments, call)
-    }
+    ) { arguments throws(EngineError) in try demonstration(name, arguments, playsStory: false) }
   }
 
   /// Runs a demo. Ctrl-C cancels it.
-  /// - Parameter words: the parameters, and at most one seed.
-  static func playDemonstration(_ name: String, _ words: [String], _ call: MetaCall)
-    throws(EngineError) -> Outcome
+  static func demonstration(_ name: String, _ arguments: CommandArguments, playsStory: Bool)
+    throws(EngineError) -> Action
   {
+    // The seed can also follow the parameters.
+    let words = arguments.all("SEED") + arguments.all("PARAMETER=VALUE")
     let seeds = words.filter { !$0.contains("=") }
-    guard seeds.count <= 1, let seed = UInt64(seeds.first ?? "1") else { throw call.usageError() }
+    guard seeds.count <= 1, let seed = UInt64(seeds.first ?? "1") else {
+      throw arguments.usageError()
+    }
     let demonstration = try Demonstration.named(name, among: Demonstration.all)
       .configured(with: words.filter { $0.contains("=") })
-    let report = try SimulationControl.run(until: call.workbench.interrupt) {
-      demonstration.play(seed: seed, families: call.workbench.families)
+    return Action(effect: .display, needs: .allEngines) { context throws(EngineError) in
+      let report = try SimulationControl.run(until: context.workbench.interrupt) {
+        demonstration.play(seed: seed, families: context.workbench.families)
+      }
+      let demo = Outcome.view(name: "demo", DemonstrationViewModel(report, of: demonstration))
+      guard playsStory, try context.console?.playStory(of: demo) == true else { return demo }
+      return nil
     }
-    return .view(name: "demo", DemonstrationViewModel(report, of: demonstration))
   }
 }

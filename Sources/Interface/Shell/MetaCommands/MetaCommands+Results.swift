@@ -7,37 +7,51 @@ extension MetaCommand {
     MetaCommand(
       name: "format", group: .results, syntax: "[FORMAT]",
       summary: "show or set the output format",
+      useCase: "print results as JSON, CSV, Markdown or a table",
       details: [
         "FORMAT is one of \(OutputFormat.allCases.map(\.rawValue).joined(separator: ", "))."
       ],
       examples: [.init("\\format json", "prints subsequent results as JSON")]
-    ) { (call) throws(EngineError) in
-      let console = try call.requireConsole()
-      guard let name = call.arguments.first else {
-        return .message(console.printer.presentation.format.rawValue)
+    ) { arguments throws(EngineError) in
+      let format = try arguments["FORMAT"].map(OutputFormat.named)
+      return Action(effect: .settings, needs: .noEngine) { context throws(EngineError) in
+        let printer = try context.requireConsole().printer
+        guard let format else { return .message(printer.presentation.format.rawValue) }
+        printer.presentation.format = format
+        return nil
       }
-      console.printer.presentation.format = try OutputFormat.named(name)
-      return nil
     },
     MetaCommand(
       name: "x", group: .results, syntax: "[on | off | auto]",
+      psql: .wordsIgnoringSemicolon,
       summary: "toggle expanded output (one line per column) for wide rows",
+      useCase: "read rows vertically when a table is too wide for the screen",
+      explainsUseCase: true,
       details: ["`auto` expands only the tables that are too wide for the window."]
-    ) { (call) throws(EngineError) in
-      guard let isOn = try PrintSetting.setExpanded(call) else {
-        return .message("Expanded display is used automatically.")
+    ) { arguments in
+      let (flag, isAutomatic) = (arguments.flag, arguments.has("auto"))
+      return Action(effect: .settings, needs: .noEngine) { context throws(EngineError) in
+        let printer = try context.requireConsole().printer
+        guard let isOn = PrintSetting.setExpanded(flag, isAutomatic: isAutomatic, of: printer)
+        else {
+          return .message("Expanded display is used automatically.")
+        }
+        return .message(
+          isOn ? "one line per column" : "format \(printer.presentation.format.rawValue)")
       }
-      let format = try call.requireConsole().printer.presentation.format
-      return .message(isOn ? "one line per column" : "format \(format.rawValue)")
     },
     lastCommand,
     MetaCommand(
       name: "timing", group: .results, syntax: "[on | off]",
-      summary: "toggle the display of each statement's execution time"
-    ) { (call) throws(EngineError) in
-      let console = try call.requireConsole()
-      console.printer.showsTiming = try call.flag(now: console.printer.showsTiming)
-      return .message("timing is \(console.printer.showsTiming ? "on" : "off")")
+      psql: .words, summary: "toggle the display of each statement's execution time",
+      useCase: "measure how long a query takes"
+    ) { arguments in
+      let flag = arguments.flag
+      return Action(effect: .settings, needs: .noEngine) { context throws(EngineError) in
+        let printer = try context.requireConsole().printer
+        printer.showsTiming = flag ?? !printer.showsTiming
+        return .message("timing is \(printer.showsTiming ? "on" : "off")")
+      }
     },
   ]
 }

@@ -6,7 +6,9 @@ extension MetaCommand {
   static let scriptCommands: [MetaCommand] = [
     MetaCommand(
       name: "run", aliases: ["i", "include"], group: .scripts, syntax: "[--echo] FILE",
+      psql: .wordsIgnoringSemicolon,
       summary: "run the statements in a file",
+      useCase: "execute a script, or restore a dump",
       details: [
         "Execution stops at the first error unless Loupe was started with --keep-going.",
         "The file's extension selects its family (.sql, .cql, .cypher, .js, .redis, .http), "
@@ -14,15 +16,18 @@ extension MetaCommand {
         "When you run a long file from the prompt, only errors, notices and a final summary "
           + "are printed. Use `--echo` to print every result.",
       ]
-    ) { (call) throws(EngineError) in
-      let words = call.arguments.filter { $0 != "--echo" }
-      guard words.count == 1 else { throw call.usageError() }
-      return try call.requireConsole().runFile(
-        words[0], showsResults: words.count < call.arguments.count)
+    ) { arguments throws(EngineError) in
+      let (path, showsResults) = (try arguments.required("FILE"), arguments.has("--echo"))
+      return Action(effect: .script, needs: .allEngines, inputs: [.file(path)]) {
+        context throws(EngineError) in
+        try ScriptFile(path, at: try context.requireConsole()).run(showsResults: showsResults)
+      }
     },
     MetaCommand(
       name: "record", group: .scripts, syntax: "FILE | all FILE | off",
       summary: "write the session as a script, a draft lesson or a web page",
+      useCase: "turn a session into a script to share or replay, or to write your own lesson",
+      explainsUseCase: true,
       details: [
         "`\\record all FILE` writes what has happened so far. `\\record FILE` writes what "
           + "happens next, until `\\record off`.",
@@ -37,14 +42,20 @@ extension MetaCommand {
         .init("\\record shop.lesson.md", "starts a draft lesson"),
         .init("\\record off", "stops recording"),
       ]
-    ) { (call) throws(EngineError) in
-      let (console, words) = (try call.requireConsole(), call.arguments)
-      return words.count == 2
-        ? try console.recordAll(to: words[1]) : try console.record(to: words[0])
+    ) { arguments in
+      let (path, isWhole) = (arguments["FILE"], arguments.has("all"))
+      return Action(effect: .script, needs: .allEngines, recording: .omitted) {
+        context throws(EngineError) in
+        let console = try context.requireConsole()
+        guard let path else { return try console.sittingLog.stopRecorder(at: console) }
+        let file = RecordingFile(path: path, console: console)
+        return try isWhole ? file.writeSitting() : file.startRecorder()
+      }
     },
     MetaCommand(
       name: "learn", group: .scripts, syntax: "[FOLDER] [LESSON | WORDS]",
       summary: "start a lesson; with no argument, list the lessons",
+      useCase: "take or continue a course for beginners, with exercises, and see your progress",
       details: [
         "Specify a lesson by its number, name, topic or file. To use your own course, "
           + "specify a FOLDER of `.lesson.md` files. Lessons use separate databases, so "
@@ -57,16 +68,20 @@ extension MetaCommand {
           + "docs/reference/writing-lessons.md describes the format.",
       ],
       examples: [.init("\\learn mvcc", "starts the lesson on MVCC")]
-    ) { (call) throws(EngineError) in
-      guard let learn = call.console?.hooks.learn else {
-        throw .usage("\\learn needs a prompt", hint: "loupe run plays a lesson without one")
+    ) { arguments in
+      let words = arguments.words
+      return Action(effect: .session, needs: .allEngines, recording: .omitted) {
+        context throws(EngineError) in
+        guard let learn = context.console?.hooks.learn else {
+          throw .usage("\\learn needs a prompt", hint: "loupe run plays a lesson without one")
+        }
+        try learn(words)
+        return nil
       }
-      try learn(call.arguments)
-      return nil
     },
     MetaCommand(
       name: "set", group: .scripts, syntax: "[NAME [TEXT]]",
-      summary: "set a variable; with no argument, list the variables",
+      psql: .assignment, summary: "set a variable; with no argument, list the variables",
       details: [
         "In a statement, `:name` is replaced by the value and `:'name'` by the quoted "
           + "value. Use `:{name}` when the name is directly followed by letters. Loupe does "
@@ -74,75 +89,95 @@ extension MetaCommand {
         "In sql, strings and variables are joined without spaces, as in psql.",
       ],
       examples: [.init("\\set key user:1", "GET :key now reads user:1")], argument: .variable
-    ) { (call) throws(EngineError) in
-      let console = try call.requireConsole()
-      guard let name = call.arguments.first else { return variableList(console.script.variables) }
+    ) { arguments throws(EngineError) in
+      guard let name = arguments["NAME"] else {
+        return Action(effect: .script, needs: .noEngine) { context throws(EngineError) in
+          variableList(try context.requireConsole().script.variables)
+        }
+      }
       guard Variables.isName(name) else {
         throw .usage("a variable name can contain only letters, digits and '_'")
       }
-      try console.set(variable: name, to: call.arguments.dropFirst().joined())
-      return nil
+      return assignment(of: arguments.all("TEXT").joined(), to: name)
     },
     MetaCommand(
-      name: "unset", group: .scripts, syntax: "NAME", summary: "delete a variable",
+      name: "unset", group: .scripts, syntax: "NAME", psql: .words, summary: "delete a variable",
       argument: .variable
-    ) { (call) throws(EngineError) in
-      try call.requireConsole().set(variable: call.arguments[0], to: nil)
-      return nil
+    ) { arguments throws(EngineError) in
+      assignment(of: nil, to: try arguments.required("NAME"))
     },
     MetaCommand(
-      name: "echo", group: .scripts, syntax: "[-n] [TEXT]", readsItsText: true,
-      summary: "print a line of text",
+      name: "echo", group: .scripts, syntax: "[-n] [TEXT]", text: .words,
+      psql: .text, summary: "print a line of text",
       details: ["`-n` omits the line break."]
-    ) { (call) throws(EngineError) in
-      let console = try call.requireConsole()
-      console.printer.renderer.dataOutput(console.printer.target).write(call.echoedText)
-      return nil
+    ) { arguments in
+      echo(arguments)
     },
     MetaCommand(
       name: "restrict", group: .scripts, syntax: "KEY",
+      isListed: false,
       summary: "block backslash commands until \\unrestrict is run with the same key",
       details: [
         "pg_dump wraps its output in \\restrict and \\unrestrict, so that dumped data cannot be "
           + "run as backslash commands."
       ]
-    ) { (call) throws(EngineError) in
-      try call.requireConsole().script.restriction = call.arguments[0]
-      return nil
+    ) { arguments throws(EngineError) in
+      let key = try arguments.required("KEY")
+      return Action(effect: .script, needs: .noEngine) { context throws(EngineError) in
+        try context.requireConsole().script.restriction = key
+        return nil
+      }
     },
     MetaCommand(
       name: "unrestrict", group: .scripts, syntax: "KEY",
+      role: .endsRestriction, isListed: false,
       summary: "allow backslash commands again after \\restrict"
-    ) { (call) throws(EngineError) in
-      let console = try call.requireConsole()
-      guard console.script.restriction == call.arguments[0] else {
-        throw .usage(
-          console.script.restriction == nil
-            ? "commands are not restricted" : "the key does not match the one given to \\restrict")
+    ) { arguments throws(EngineError) in
+      let key = try arguments.required("KEY")
+      return Action(effect: .script, needs: .noEngine) { context throws(EngineError) in
+        let console = try context.requireConsole()
+        guard console.script.restriction == key else {
+          throw .usage(
+            console.script.restriction == nil
+              ? "commands are not restricted" : "the key does not match the one given to \\restrict"
+          )
+        }
+        console.script.restriction = nil
+        return nil
       }
-      console.script.restriction = nil
-      return nil
     },
     MetaCommand(
       name: "history", group: .scripts, syntax: "[COUNT]",
       summary: "show the most recent statements",
+      useCase: "find commands that you typed earlier",
       examples: [.init("\\history 20", "shows the last 20 statements")]
-    ) { (call) throws(EngineError) in
-      let console = try call.requireConsole()
-      let count = call.arguments.first.map { Int($0) } ?? 50
-      guard let count, count > 0 else { throw call.usageError() }
-      for entry in console.hooks.history(count) { console.printer.target.write(entry + "\n") }
-      return nil
+    ) { arguments throws(EngineError) in
+      let count = try arguments.count("COUNT") ?? 50
+      return Action(effect: .display, needs: .noEngine, recording: .omitted) {
+        context throws(EngineError) in
+        let console = try context.requireConsole()
+        for entry in console.hooks.history(count) { console.printer.target.write(entry + "\n") }
+        return nil
+      }
     },
   ]
 
-  private static func variableList(_ variables: Variables) -> Outcome {
-    var batch = RowBatch(columnCount: 2)
-    for (name, value) in variables.sorted {
-      batch.append(name)
-      batch.append(value)
+  private static func assignment(of text: String?, to name: String) -> Action {
+    // The sides of a comparison have no client that could keep such a setting.
+    let isRefused = text != nil && TransactionSettings.names.contains(name)
+    return Action(
+      effect: .script, needs: name == TransactionSettings.autocommit ? .oneEngine : .noEngine,
+      compared: .init(destination: isRefused ? .refused : nil)
+    ) { context throws(EngineError) in
+      let script = try context.requireConsole().script
+      try context.asOneStep { () throws(EngineError) in
+        try script.set(variable: name, to: text, in: context.workbench)
+      }
+      return nil
     }
-    let columns = ["variable", "value"].map { Column($0, type: "text", kind: .text) }
-    return .rows(RowList(columns: columns, batch: batch))
+  }
+
+  private static func variableList(_ variables: Variables) -> Outcome {
+    .table(["variable", "value"], rows: variables.sorted.map { [$0.name, $0.value] })
   }
 }

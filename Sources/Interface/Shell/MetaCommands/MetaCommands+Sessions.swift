@@ -19,53 +19,73 @@ extension MetaCommand {
         .init("\\help undo", "explains \\undo"),
         .init("\\help keys", "lists the keyboard shortcuts"),
       ], argument: .help
-    ) { (call) throws(EngineError) in
-      call.page(try HelpSystem(call.workbench, call.console).page(call.arguments))
+    ) { arguments in
+      let words = arguments.words
+      return Action(effect: .display, needs: .noEngine, recording: .omitted) {
+        context throws(EngineError) in
+        context.page(try HelpSystem(context.workbench, context.console).page(words))
+      }
     },
     MetaCommand(
       name: "families", group: .session,
-      summary: "list the database families and the systems they emulate"
-    ) { (call) throws(EngineError) in
-      return call.showsListsAsPages
-        ? call.page(FamilyList.page(call.workbench)) : FamilyList.outcome(call.workbench)
+      summary: "list the database families and the systems they emulate",
+      useCase: "see which kinds of database are available, and their versions"
+    ) { _ in
+      Action(effect: .display, needs: .noEngine) { context throws(EngineError) in
+        context.showsListsAsPages
+          ? context.page(FamilyList.page(context.workbench)) : FamilyList.outcome(context.workbench)
+      }
     },
     MetaCommand(
       name: "sessions", group: .session, summary: "list the open sessions"
-    ) { (call) throws(EngineError) in
-      return SessionList.outcome(call.workbench)
+    ) { _ in
+      Action(effect: .reads, needs: .allEngines) { SessionList.outcome($0.workbench) }
     },
     MetaCommand(
       name: "session", group: .session, syntax: "NAME",
       summary: "switch to another session of the current family",
+      useCase: "open a second connection, and run two concurrent transactions as two users",
+      explainsUseCase: true,
       details: [
         "Typing `kv/B` on a line by itself does the same. Each session is a separate connection "
           + "with its own transaction, selected database and subscriptions. A session is opened "
           + "on first use."
       ],
       examples: [.init("\\session B", "the prompt becomes kv/B>")], argument: .session
-    ) { (call) throws(EngineError) in
-      guard !call.workbench.families.isEmpty else { throw .noFamilies() }
-      guard RoutingTable.isName(call.arguments[0]) else {
+    ) { arguments throws(EngineError) in
+      let name = try arguments.required("NAME")
+      guard RoutingTable.isName(name) else {
         throw .usage("a session name can contain only letters, digits, '_', '-' and '.'")
       }
-      call.workbench.current.switchTo(
-        family: call.workbench.current.familyIndex, session: call.arguments[0])
-      return nil
+      return Action(
+        effect: .session, needs: .oneEngine, compared: .init(destination: .session(name))
+      ) { context throws(EngineError) in
+        context.warn(ifOff: name, "`\\session main` returns to the first session")
+        context.workbench.current.switchTo(family: try context.family(), session: name)
+        return nil
+      }
     },
     MetaCommand(
       name: "close", group: .session, syntax: "[NAME]",
       summary: "close a session, ending any transaction, subscription or blocked statement",
       examples: [.init("\\close B", "closes kv/B")], argument: .session
-    ) { (call) throws(EngineError) in
-      return try SessionList.close(call)
+    ) { arguments in
+      let name = arguments["NAME"]
+      return Action(
+        effect: .data(onServer: true), needs: .allEngines, compared: .init(closes: .session(name))
+      ) { context throws(EngineError) in
+        try SessionList.close(name, context)
+      }
     },
     MetaCommand(
       name: "quit", aliases: ["q"], group: .session,
-      summary: "exit Loupe"
-    ) {
-      (call) throws(EngineError) in
-      try call.requireConsole().isQuitting = true
-      return nil
+      psql: .own, summary: "exit Loupe", useCase: "leave the program"
+    ) { _ in
+      Action(effect: .settings, needs: .noEngine, recording: .omitted) {
+        context throws(EngineError) in
+        try context.requireConsole().isQuitting = true
+        return nil
+      }
     },
   ]
 }
@@ -81,40 +101,30 @@ private enum FamilyList {
   }
 
   static func outcome(_ workbench: Workbench) -> Outcome {
-    var batch = RowBatch(columnCount: 4)
-    for (index, family) in workbench.families.enumerated() {
-      batch.append(family.name)
-      batch.append(family.system)
-      batch.append(workbench.engines.isOpen(index) ? "open" : "")
-      batch.append(family.summary)
+    let rows = workbench.families.enumerated().map { index, family in
+      [family.name, family.system, workbench.engines.isOpen(index) ? "open" : "", family.summary]
     }
-    let columns = ["family", "speaks", "state", "what"].map {
-      Column($0, type: "text", kind: .text)
-    }
-    return .rows(RowList(columns: columns, batch: batch))
+    return .table(["family", "speaks", "state", "what"], rows: rows)
   }
 }
 
 /// Implements `\sessions` and `\close`.
 private enum SessionList {
   static func outcome(_ workbench: Workbench) -> Outcome {
-    var batch = RowBatch(columnCount: 3)
-    for hostedSession in workbench.engines.activeHosts.flatMap(\.hostedSessions) {
-      let isCurrent = hostedSession === workbench.currentSessionIfOpen
-      batch.append(
-        hostedSession.label + (workbench.servers.isAtServer(hostedSession) ? " (there)" : ""))
-      batch.append(hostedSession.isWaiting ? "waits" : isCurrent ? "current" : "")
-      batch.append(hostedSession.session.promptSupport?.promptMark ?? "")
+    let rows = workbench.engines.activeHosts.flatMap(\.hostedSessions).map { hosted -> [String?] in
+      [
+        hosted.label + (workbench.servers.isAtServer(hosted) ? " (there)" : ""),
+        hosted.isWaiting ? "waits" : hosted === workbench.currentSessionIfOpen ? "current" : "",
+        hosted.session.promptSupport?.promptMark ?? "",
+      ]
     }
-    let columns = ["session", "state", "mark"].map { Column($0, type: "text", kind: .text) }
-    return .rows(RowList(columns: columns, batch: batch))
+    return .table(["session", "state", "mark"], rows: rows)
   }
 
-  static func close(_ call: MetaCall) throws(EngineError) -> Outcome? {
-    let workbench = call.workbench
-    guard !workbench.families.isEmpty else { throw .noFamilies() }
-    let host = try workbench.engines.activeHost(workbench.current.familyIndex)
-    let name = call.arguments.first ?? workbench.current.sessionName
+  static func close(_ named: String?, _ context: CommandContext) throws(EngineError) -> Outcome? {
+    let workbench = context.workbench
+    let host = try workbench.engines.activeHost(try context.family())
+    let name = named ?? workbench.current.sessionName
     guard let hostedSession = host.existingSession(named: name) else {
       throw .unknownSession(name, known: host.hostedSessions.map(\.name))
     }

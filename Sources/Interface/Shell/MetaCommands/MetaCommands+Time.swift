@@ -9,6 +9,7 @@ extension MetaCommand {
     MetaCommand(
       name: "undo", group: .time, syntax: "[FAMILY]",
       summary: "undo the last statement or command that changed something",
+      useCase: "take back a mistake, such as deleted rows or a dropped table",
       details: [
         "\\undo reverts the most recent change in any family. If you specify FAMILY, it "
           + "reverts the most recent change in that family. Statements that changed nothing are "
@@ -20,16 +21,22 @@ extension MetaCommand {
         "`\\redo` reapplies the change.",
         "Undo requires an in-memory copy of the data files, so it may be unavailable when "
           + "you work in a large data folder.",
-      ], examples: [.init("\\undo", "undone: SET a 1")]
-    ) { (call) throws(EngineError) in
-      let family = call.arguments.isEmpty ? nil : try call.family()
-      let undone = try call.workbench.time.undo(in: family)
-      let names = undone.map(call.workbench.time.name(of:))
-      if call.console?.player.isPlaying == true, call.workbench.loads.isRunning {
-        call.workbench.notices.append(
-          "time is paused, so that \\redo works; \\play resumes the load")
+      ], examples: [.init("\\undo", "undone: SET a 1")],
+      nearMiss: {
+        Int($0.first) == nil ? nil : "`\\rewind \($0.first)` reverts that many statements."
       }
-      return .message("undone: \(names.joined(separator: "; "))")
+    ) { arguments throws(EngineError) in
+      let family = try arguments.family()
+      return Action(effect: .time(.back(.change)), needs: .allEngines, subject: .family(family)) {
+        context throws(EngineError) in
+        let undone = try context.workbench.time.undo(in: family)
+        let names = undone.map(context.workbench.time.name(of:))
+        if context.console?.player.isPlaying == true, context.workbench.loads.isRunning {
+          context.workbench.notices.append(
+            "time is paused, so that \\redo works; \\play resumes the load")
+        }
+        return .message("undone: \(names.joined(separator: "; "))")
+      }
     },
     MetaCommand(
       name: "redo", group: .time, syntax: "[FAMILY]",
@@ -38,27 +45,34 @@ extension MetaCommand {
         "After you make a new change in a family, you can no longer redo its "
           + "reverted changes."
       ]
-    ) { (call) throws(EngineError) in
-      let families = try call.workbench.time.redo(
-        in: call.arguments.isEmpty ? nil : try call.family())
-      let names = families.map { call.workbench.families[$0].name }.joined(separator: " and ")
-      return .message("reapplied the reverted steps in \(names)")
+    ) { arguments throws(EngineError) in
+      let family = try arguments.family()
+      return Action(effect: .time(.forward(.change)), needs: .allEngines, subject: .family(family))
+      { context throws(EngineError) in
+        let families = try context.workbench.time.redo(in: family)
+        let names = families.map { context.workbench.families[$0].name }.joined(separator: " and ")
+        return .message("reapplied the reverted steps in \(names)")
+      }
     },
     MetaCommand(
       name: "rewind", group: .time, syntax: "N [FAMILY]",
-      summary: "revert the last N statements, including ones that changed nothing",
+      isListed: false, summary: "revert the last N statements, including ones that changed nothing",
       examples: [.init("\\rewind 3", "reverts the last three statements")]
-    ) { (call) throws(EngineError) in
-      guard let count = Int(call.arguments[0]), count > 0 else { throw call.usageError() }
-      let family = try call.family(at: 1)
-      let text = try call.workbench.time.rewind(family, stepCount: count)
-      let steps = counted(count, "step")
-      return .message("went back \(steps), to before: \(text)")
+    ) { arguments throws(EngineError) in
+      let (count, family) = (try arguments.count() ?? 1, try arguments.family())
+      return Action(
+        effect: .time(.back(.steps(count))), needs: .allEngines, subject: .family(family)
+      ) { context throws(EngineError) in
+        let text = try context.workbench.time.rewind(try context.family(family), stepCount: count)
+        return .message("went back \(counted(count, "step")), to before: \(text)")
+      }
     },
     MetaCommand(
       name: "fork", group: .time, syntax: "[NAME | drop NAME]", laterLines: .redirected,
       summary:
         "switch to a fork (a copy) of the current database; with no argument, list the forks",
+      useCase: "branch off and try something risky without changing the original",
+      explainsUseCase: true,
       details: [
         "`\\fork try` copies the family's whole state, including its sessions, and switches "
           + "to the copy. If the fork already exists, \\fork just switches to it. `\\fork main` "
@@ -70,12 +84,14 @@ extension MetaCommand {
         .init("\\fork drop try", "deletes the fork"),
       ],
       argument: .fork
-    ) { (call) throws(EngineError) in try ForkCommand.run(call) },
+    ) { arguments in
+      ForkCommand.action(arguments["NAME"], drops: arguments.has("drop"))
+    },
     MetaCommand(
       name: "baseline", group: .time, syntax: "(save | restore | reset) [NAME]",
-      isBuiltInOnly: true,
       laterLines: .redirected,
       summary: "remember the data of all families, or return to it, as before each test",
+      useCase: "take a named snapshot and restore it later",
       details: [
         "`restore` discards every change since `save`, with all sessions, forks, clusters, faults "
           + "and the undo history. It reverts \\clock and disconnects all clients. A baseline can "
@@ -88,14 +104,38 @@ extension MetaCommand {
         .init("\\baseline save", "after loading a test suite's data"),
         .init("\\baseline restore", "before each test"),
       ]
-    ) { (call) throws(EngineError) in try BaselineCommand.run(call) },
+    ) { arguments throws(EngineError) in
+      let name = arguments["NAME"] ?? ""
+      let title = name.isEmpty ? "baseline" : "baseline '\(name)'"
+      let (saves, keepsConnections) = (arguments.has("save"), arguments.has("reset"))
+      return Action(effect: .storage, needs: .allEngines) { context throws(EngineError) in
+        let workbench = context.workbench
+        if saves {
+          try workbench.baselines.save(named: name)
+          return .message("saved the \(title)")
+        }
+        func restore() throws(EngineError) -> Bool { try workbench.baselines.restore(named: name) }
+        guard try keepsConnections ? workbench.hub.keepingIdleConnections(restore) : restore()
+        else {
+          throw .usage("there is no \(title)", hint: "`\\baseline save` creates one.")
+        }
+        return .message("restored the \(title)")
+      }
+    },
     MetaCommand(
       name: "reset", group: .time, destroysData: true, syntax: "[FAMILY]",
-      summary: "delete all of a family's data and close its sessions"
-    ) { (call) throws(EngineError) in
-      let family = try call.family()
-      try call.workbench.reset(family)
-      return .message("\(call.workbench.families[family].name) is empty")
+      summary: "delete all of a family's data and close its sessions",
+      useCase: "start over with a clean, empty database"
+    ) { arguments throws(EngineError) in
+      let named = try arguments.family()
+      return Action(
+        effect: .data(onServer: false), needs: .allEngines, subject: .family(named),
+        compared: .init(closes: .all)
+      ) { context throws(EngineError) in
+        let family = try context.family(named)
+        try context.workbench.reset(family)
+        return .message("\(context.workbench.families[family].name) is empty")
+      }
     },
     MetaCommand(
       name: "clock", group: .time, syntax: "[DURATION]",
@@ -105,13 +145,24 @@ extension MetaCommand {
           + "interval, such as key expirations, are processed in order.",
         "With `--clock virtual`, the clock advances only with this command or `\\advance`.",
       ], examples: [.init("\\clock +60s", "advances the clock by one minute")]
-    ) { (call) throws(EngineError) in try ClockCommand.run(call) },
+    ) { arguments throws(EngineError) in
+      let duration = try arguments.duration()
+      return Action(effect: duration == nil ? .reads : .time(.clock), needs: .allEngines) {
+        context throws(EngineError) in
+        if let duration {
+          try context.workbench.timekeeper.moveClock(byMilliseconds: duration.milliseconds)
+        }
+        return ClockCommand.time(of: context.workbench.clock)
+      }
+    },
   ]
 
   /// It belongs to the faults, because in a cluster it is a step that `\undo` reverts.
   static let advanceCommand = MetaCommand(
     name: "advance", group: .faults, syntax: "DURATION [played]",
     summary: "move time forward, with or without a cluster",
+    useCase: "skip ahead instead of waiting for a TTL to expire or for a timeout",
+    explainsUseCase: true,
     details: [
       "DURATION is a number followed by ns, us, ms, s, m, h or d. Without a unit, it is in "
         + "seconds.",
@@ -128,25 +179,28 @@ extension MetaCommand {
       "A recording marks the time that passed by itself as `played`. `\\undo` reverts such time "
         + "together with the change before it.",
     ], examples: [.init("\\advance 60s", "expires a key that has a TTL of one minute")]
-  ) { (call) throws(EngineError) in try ClockCommand.advance(call) }
+  ) { arguments throws(EngineError) in
+    try ClockCommand.advance(arguments)
+  }
 }
 
 /// Implements `\fork`.
 private enum ForkCommand {
-  static func run(_ call: MetaCall) throws(EngineError) -> Outcome? {
-    let workbench = call.workbench
-    let family = try call.family(at: .max)
-    try workbench.engines.openSavedCluster(family)
-    switch call.arguments.count {
-    case 0: return list(workbench, family)
-    case 1: return try switchToFork(call.arguments[0], workbench, family)
-    case 2 where call.arguments[0] == "drop":
-      let (name, confirm) = (call.arguments[1], call.console?.hooks.confirm)
-      guard let deleted = try workbench.dropFork(family, named: name, confirm: confirm) else {
-        throw unknown(call.arguments[1], workbench, family)
+  static func action(_ name: String?, drops: Bool) -> Action {
+    Action(effect: name == nil ? .reads : .data(onServer: false), needs: .allEngines) {
+      context throws(EngineError) in
+      let (workbench, family) = (context.workbench, try context.family())
+      try workbench.engines.openSavedCluster(family)
+      guard let name else { return list(workbench, family) }
+      guard drops else {
+        context.warn(ifOff: name, "`\\fork main` returns to the original")
+        return try switchToFork(name, workbench, family)
       }
-      return Outcome.message("dropped \(call.arguments[1])").after(deleted)
-    default: throw call.usageError()
+      let confirm = context.console?.hooks.confirm
+      guard let deleted = try workbench.dropFork(family, named: name, confirm: confirm) else {
+        throw unknown(name, workbench, family)
+      }
+      return Outcome.message("dropped \(name)").after(deleted)
     }
   }
 
@@ -172,13 +226,9 @@ private enum ForkCommand {
 
   private static func list(_ workbench: Workbench, _ family: Int) -> Outcome {
     let forks = workbench.engines.forks(of: family)
-    var batch = RowBatch(columnCount: 2)
-    for name in forks.names.isEmpty ? [forks.current] : forks.names {
-      batch.append(name)
-      batch.append(name == forks.current ? "current" : "")
-    }
-    let columns = ["fork", "state"].map { Column($0, type: "text", kind: .text) }
-    return .rows(RowList(columns: columns, batch: batch))
+    let names = forks.names.isEmpty ? [forks.current] : forks.names
+    return .table(
+      ["fork", "state"], rows: names.map { [$0, $0 == forks.current ? "current" : ""] })
   }
 
   private static func unknown(_ name: String, _ workbench: Workbench, _ family: Int) -> EngineError
@@ -206,52 +256,49 @@ extension Workbench {
 
 /// Implements `\clock` and `\advance`.
 private enum ClockCommand {
-  static func run(_ call: MetaCall) throws(EngineError) -> Outcome? {
-    if let text = call.arguments.first {
-      guard let duration = Ticks.parseMilliseconds(text) else {
-        throw call.usageError()
-      }
-      try call.workbench.timekeeper.moveClock(byMilliseconds: duration)
+  static func advance(_ arguments: CommandArguments) throws(EngineError) -> Action {
+    guard let duration = try arguments.duration() else { throw arguments.usageError() }
+    let wasPlayed = arguments.has("played")
+    return Action(
+      effect: .time(.clock), needs: .oneEngine,
+      compared: .init(destination: wasPlayed ? .sides : nil)
+    ) { context throws(EngineError) in
+      try advance(by: duration, wasPlayed: wasPlayed, context)
     }
-    return time(of: call.workbench.clock)
   }
 
-  static func advance(_ call: MetaCall) throws(EngineError) -> Outcome? {
-    let workbench = call.workbench
-    let (text, before) = (call.arguments[0][...], workbench.steps.last)
+  private static func advance(
+    by duration: TypedDuration, wasPlayed: Bool, _ context: CommandContext
+  )
+    throws(EngineError) -> Outcome?
+  {
+    let (workbench, console) = (context.workbench, context.console)
+    let before = workbench.steps.last
     if let server = workbench.servers.chosen(of: workbench.current.familyIndex), server.load != nil
     {
-      guard let duration = Ticks.parseMilliseconds(text) else { throw call.usageError() }
-      call.console?.printer.output.flush()
-      try workbench.servers.wait(milliseconds: duration, at: server) {
-        call.console?.hooks.repaint()
+      console?.printer.output.flush()
+      try workbench.servers.wait(milliseconds: duration.milliseconds, at: server) {
+        console?.hooks.repaint()
       }
       return nil
     }
-    defer {
-      if call.arguments.count > 1, !workbench.steps.isHeld {
-        workbench.steps.played.insert(before + 1)
-      }
-    }
+    defer { if wasPlayed, !workbench.steps.isHeld { workbench.steps.played.insert(before + 1) } }
     guard workbench.advancesClock else {
-      guard let duration = Ticks.parse(text, atMost: .max) else { throw call.usageError() }
-      return try workbench.timekeeper.advanceCluster(by: duration, spelled: String(text))
+      guard let ticks = duration.ticks else {
+        throw .usage("\(duration.text) is too long for a cluster's clock")
+      }
+      return try workbench.timekeeper.advanceCluster(by: ticks, spelled: duration.text)
     }
     // In a comparison, time has played only on the sides with a cluster or a load.
-    if call.arguments.count > 1, call.console?.player.isInLockstep == true,
-      !workbench.loads.isRunning
-    {
-      return nil
-    }
-    guard let duration = Ticks.parseMilliseconds(text) else { throw call.usageError() }
+    if wasPlayed, console?.player.isInLockstep == true, !workbench.loads.isRunning { return nil }
     try workbench.engines.waitForStatements()
     let step = workbench.steps.last + 1
-    try workbench.timekeeper.advanceClock(byMilliseconds: duration)
-    if !workbench.steps.isHeld { workbench.steps.rename(step, to: "\\advance \(text)") }
+    try workbench.timekeeper.advanceClock(byMilliseconds: duration.milliseconds)
+    if !workbench.steps.isHeld { workbench.steps.rename(step, to: "\\advance \(duration.text)") }
     return time(of: workbench.clock)
   }
 
-  private static func time(of clock: WorkbenchClock) -> Outcome {
+  static func time(of clock: WorkbenchClock) -> Outcome {
     var text = InstantText.text(ofMilliseconds: clock.nowMilliseconds)
     if clock.isVirtual { text += " (virtual)" }
     if clock.offsetMilliseconds > 0 { text += " (real time +\(clock.offsetMilliseconds) ms)" }

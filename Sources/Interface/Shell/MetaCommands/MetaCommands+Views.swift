@@ -10,6 +10,7 @@ extension MetaCommand {
       name: "view", aliases: ["inspect"], group: .views,
       syntax: "[VIEW [ARGUMENT …] [@NODE]] [--json] [--live] [OPTION=VALUE …]",
       summary: "show an engine's internal state; with no argument, list the views",
+      useCase: "look inside a database, at how its data is stored in memory and on disk",
       details: [
         "NAME is a view such as `keyspace`. If the current family lacks it, the other families "
           + "are searched. A prefix chooses the family, as in `kv.keyspace`.",
@@ -21,11 +22,15 @@ extension MetaCommand {
         "Many views can list all of their items. `rows=N` prints N of them, `from=ID` starts "
           + "at an item, `filter=TEXT` keeps those that contain the text, and `open=ID` shows "
           + "an item's contents. Repeat `open=` to go deeper.",
-      ]
-    ) { (call) throws(EngineError) in try ViewCommand.run(call) },
+      ], argument: .pageOptions
+    ) { arguments throws(EngineError) in
+      try ViewCommand(arguments).action
+    },
     MetaCommand(
       name: "watch", group: .views, syntax: "[off | SECONDS | (VIEW [ARGUMENT …]) …]",
-      summary: "redraw views after each statement and mark the changes",
+      role: .sending(.repeat), summary: "redraw views after each statement and mark the changes",
+      useCase: "see what each statement changes, or repeat a query every few seconds",
+      explainsUseCase: true,
       details: [
         "`+` marks what the statement added, `~` what it changed, `-` what it removed and `›` "
           + "what it read. With no argument, `\\watch` lists the watched views.",
@@ -37,24 +42,30 @@ extension MetaCommand {
         .init("\\watch keyspace", "shows the keyspace view after each statement"),
         .init("\\watch off", "stops watching"),
       ]
-    ) { (call) throws(EngineError) in try ViewCommand.watch(call) },
+    ) { arguments in
+      ViewCommand.watch(arguments)
+    },
     MetaCommand(
       name: "why", group: .views,
-      summary: "explain how the last statement was executed, in any family"
-    ) { (call) throws(EngineError) in
-      if let server = call.workbench.servers.chosen(of: call.workbench.current.familyIndex),
-        let topic = server.engine.planTopic
-      {
-        let session = try call.workbench.currentSession().name
-        return .view(name: "why", try server.engine.viewModel(of: topic, arguments: [session]))
+      summary: "explain how the last statement was executed, in any family",
+      useCase: "find out why a query was slow, failed or returned nothing, and if it used an index",
+      explainsUseCase: true
+    ) { arguments in
+      Action(effect: .reads, needs: .allEngines) { context throws(EngineError) in
+        if let server = context.workbench.servers.chosen(of: context.workbench.current.familyIndex),
+          let topic = server.engine.planTopic
+        {
+          let session = try context.workbench.currentSession().name
+          return .view(name: "why", try server.engine.viewModel(of: topic, arguments: [session]))
+        }
+        try context.workbench.servers.expectLocalEngine(context.workbench.current.familyIndex)
+        guard let why = context.workbench.current.why() else {
+          return .message("there is no statement to explain; run one, and then \\why")
+        }
+        guard !context.workbench.passwords.isIn(why) else { return .hiddenExplanation }
+        context.workbench.current.lastView = .why
+        return .view(name: "why", why)
       }
-      try call.workbench.servers.expectLocalEngine(call.workbench.current.familyIndex)
-      guard let why = call.workbench.current.why() else {
-        return .message("there is no statement to explain; run one, and then \\why")
-      }
-      guard !call.workbench.passwords.isIn(why) else { return .hiddenExplanation }
-      call.workbench.current.lastView = .why
-      return .view(name: "why", why)
     },
     MetaCommand(
       name: "prove", group: .views,
@@ -67,45 +78,61 @@ extension MetaCommand {
           + "view shows a single cluster node, only that node is copied.",
       ],
       examples: [.init("\\prove", "after `\\view wal`, shows what a power failure would lose")]
-    ) { (call) throws(EngineError) in
-      try call.workbench.servers.expectLocalEngine(call.workbench.current.familyIndex)
-      return try call.workbench.prove()
+    ) { _ in
+      Action(effect: .reads, needs: .allEngines) { context throws(EngineError) in
+        try context.workbench.servers.expectLocalEngine(context.workbench.current.familyIndex)
+        return try context.workbench.prove()
+      }
     },
   ]
 }
 
 /// Implements `\view` and `\watch`.
-private enum ViewCommand {
-  static func run(_ call: MetaCall) throws(EngineError) -> Outcome? {
-    var words = call.arguments
-    var wantsJSON = remove("--json", from: &words)
-    let isLive = remove("--live", from: &words)
+private struct ViewCommand {
+  /// The view's name and its arguments.
+  private var words: [String]
+  private var wantsJSON: Bool
+  private let isLive: Bool
+  private let pageOptions: ItemPage.Options?
+
+  init(_ arguments: CommandArguments) throws(EngineError) {
+    var words = arguments.words.filter { $0 != "--json" && $0 != "--live" }
+    wantsJSON = arguments.has("--json")
+    isLive = arguments.has("--live")
     // A key or a table can be called `rows=2`.
     let needsArgument =
-      (try? call.workbench.views.findTopic(words.first ?? ""))?.topic.syntax.first?.isLetter == true
+      (try? arguments.workbench.views.findTopic(words.first ?? ""))?.topic.syntax.first?.isLetter
+      == true
     if let index = words.dropFirst(needsArgument ? 2 : 1).firstIndex(of: "format=json") {
       words.remove(at: index)
       wantsJSON = true
     }
-    let pageOptions = try ItemPage.Options(takingFrom: &words, argumentCount: needsArgument ? 1 : 0)
+    pageOptions = try ItemPage.Options(takingFrom: &words, argumentCount: needsArgument ? 1 : 0)
     if let option = words.first(where: { $0.hasPrefix("--") }) {
       throw .usage(
         "there is no option '\(option)'",
         hint: NearestName.hint(
           option, among: ["--json", "--live"] + ItemPage.Options.names.map { $0 + "=" }))
     }
-    guard pageOptions == nil || !words.isEmpty && !isLive else { throw call.usageError() }
-    guard let name = words.first else { return try ViewList(call).listOpenFamilies() }
-    if words.count == 1, let family = call.workbench.families.index(named: name),
+    guard pageOptions == nil || !words.isEmpty && !isLive else { throw arguments.usageError() }
+    self.words = words
+  }
+
+  var action: Action { Action(effect: .reads, needs: .oneEngine, run: run) }
+
+  private func run(_ context: CommandContext) throws(EngineError) -> Outcome? {
+    guard let name = words.first else { return try ViewList(context).listOpenFamilies() }
+    if words.count == 1, let family = context.workbench.families.index(named: name),
       // A view with a family's name is meant only if it needs no argument.
-      (try? call.workbench.views.findTopic(name)).map({ $0.topic.syntax.first?.isLetter == true })
+      (try? context.workbench.views.findTopic(name)).map({ $0.topic.syntax.first?.isLetter == true }
+      )
         ?? true
     {
-      return try ViewList(call).list(family: family)
+      return try ViewList(context).list(family: family)
     }
-    let found = try call.workbench.findTopicInAnyFamily(name)
-    let arguments = try call.workbench.views.arguments(Array(words.dropFirst()), of: found)
-    let workbench = call.workbench
+    let found = try context.workbench.findTopicInAnyFamily(name)
+    let arguments = try context.workbench.views.arguments(Array(words.dropFirst()), of: found)
+    let workbench = context.workbench
     let view = Watch.View(
       familyIndex: found.familyIndex, topic: found.topic.name, arguments: arguments)
     if let pageOptions {
@@ -120,46 +147,45 @@ private enum ViewCommand {
     if wantsJSON { return .json(JSON(reflecting: viewModel)) }
     workbench.current.lastView = .topic(
       found.topic.name, arguments: arguments, familyIndex: found.familyIndex)
-    if isLive, let screen = call.console?.screen {
+    if isLive, let screen = context.console?.screen {
       screen.showLive(view)
       return nil
     }
     if let load = viewModel as? LoadViewModel,
-      let width = call.console?.printer.presentation.figureWidth, width < 78
+      let width = context.console?.printer.presentation.figureWidth, width < 78
     {
       viewModel = load.fitting(columns: width - 2, rows: nil)
     }
     return .view(name: found.topic.name, viewModel)
   }
 
-  static func watch(_ call: MetaCall) throws(EngineError) -> Outcome? {
-    let console = try call.requireConsole()
-    switch call.arguments {
-    case []:
-      let names = console.watch.views.map(\.topic).joined(separator: ", ")
-      return .message(names.isEmpty ? "nothing is watched" : "watched: \(names)")
-    case ["off"]:
-      console.watch = Watch()
-      return nil
-    case let words where words.count == 1 && Double(words[0]) != nil:
-      guard let last = console.lastStatement else {
-        throw .usage(
-          "there is no statement to repeat",
-          hint: "\\watch \(words[0]) repeats the previous statement.")
+  static func watch(_ arguments: CommandArguments) -> Action {
+    let (words, compared) = (arguments.words, ComparedCommand(destination: .sidesOfFile))
+    if let seconds = arguments["SECONDS"] {
+      return Action(effect: .script, needs: .oneEngine, recording: .omitted, compared: compared) {
+        context throws(EngineError) in
+        let console = try context.requireConsole()
+        guard let last = console.script.lastTyped else {
+          throw .usage(
+            "there is no statement to repeat",
+            hint: "\\watch \(seconds) repeats the previous statement.")
+        }
+        _ = try Sending(last.text, in: last.session, at: console).repeat(every: seconds)
+        return nil
       }
-      _ = try console.repeat(last.text.span, every: words[0], in: last.hostedSession, at: nil)
-      return nil
-    default: break
     }
-    let views = try Watch.views(named: call.arguments, in: call.workbench)
-    console.watch = Watch(views: views, runDepth: console.script.runDepth)
-    console.showWatched()
-    return nil
-  }
-
-  private static func remove(_ option: String, from words: inout [String]) -> Bool {
-    let count = words.count
-    words.removeAll { $0 == option }
-    return words.count < count
+    let ends = arguments.has("off")
+    return Action(effect: .script, needs: .oneEngine, compared: compared) {
+      context throws(EngineError) in
+      let console = try context.requireConsole()
+      guard !words.isEmpty else {
+        let names = console.watch.views.map(\.topic).joined(separator: ", ")
+        return .message(names.isEmpty ? "nothing is watched" : "watched: \(names)")
+      }
+      let views = ends ? [] : try Watch.views(named: words, in: context.workbench)
+      console.watch = Watch(views: views, runDepth: console.script.runDepth)
+      if !ends { console.showWatched() }
+      return nil
+    }
   }
 }

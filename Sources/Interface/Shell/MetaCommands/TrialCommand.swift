@@ -1,53 +1,35 @@
 import EngineAPI
 import Workbench
 
-/// Implements `\trial`.
+/// A message of a test framework that drives `serve --shake`.
 enum TrialCommand {
-  static func run(_ call: MetaCall) throws(EngineError) -> String {
-    let (workbench, words) = (call.workbench, call.arguments)
-    func trial() throws(EngineError) -> ApplicationTrial {
-      guard let trial = workbench.hub.injection.trial else {
-        throw .usage("no trial is running", hint: "Use \\trial start RUNS.")
-      }
-      return trial
-    }
-    switch (words.first, words.count) {
-    case ("start", 2...):
-      workbench.hub.injection.trial = try start(call)
-      return "again"
-    case ("poll", 1), ("busy", 1):
-      let busy = try words[0] == "busy" ? Set(0..<trial().processes.programCount) : []
-      return switch try trial().poll(busy: busy) {
-      case .launch(let index)?: "launch \(index)"
-      case .crash?: "crash"
-      case nil: "wait"
-      }
-    case ("disconnect", 1):
-      try trial().disconnectProgram()
-      return "disconnected"
-    case ("exit", 3):
-      guard let process = Int(words[1]), let status = Int(words[2]),
-        try (0..<trial().processes.programCount).contains(process)
-      else { throw call.usageError() }
-      return try trial().noteExit(of: process, hasFailed: status != 0) ? "restart" : "exited"
-    case ("end", 1): return try trial().endRun() ? "ended" : "failed"
-    case ("passed", 1), ("failed", 1):
-      let trial = try trial()
-      guard let verdict = try trial.finishRun(hasPassed: words[0] == "passed") else {
-        return "again"
-      }
-      workbench.hub.injection.trial = nil
-      let isIncomplete = trial.settings.repliesIncomplete && verdict == .incomplete
-      let word = verdict == .passed ? "passed" : isIncomplete ? "incomplete" : "failed"
-      return ([word] + trial.report).joined(separator: "\n")
-    default: throw call.usageError()
+  case start(ApplicationShake.Settings, ApplicationProcesses)
+  case poll(isBusy: Bool)
+  case disconnect
+  case exit(process: Int, hasFailed: Bool)
+  case end
+  case finish(hasPassed: Bool)
+
+  init(_ arguments: CommandArguments) throws(EngineError) {
+    if arguments.has("start") {
+      self = try Self.start(arguments)
+    } else if arguments.has("exit") {
+      let numbers = arguments.words.dropFirst().compactMap { Int($0) }
+      guard numbers.count == 2 else { throw arguments.usageError() }
+      self = .exit(process: numbers[0], hasFailed: numbers[1] != 0)
+    } else if arguments.has("poll") || arguments.has("busy") {
+      self = .poll(isBusy: arguments.has("busy"))
+    } else if arguments.has("disconnect") {
+      self = .disconnect
+    } else {
+      self = arguments.has("end") ? .end : .finish(hasPassed: arguments.has("passed"))
     }
   }
 
-  private static func start(_ call: MetaCall) throws(EngineError) -> ApplicationTrial {
-    guard let count = Int(call.arguments[1]), count > 0 else { throw call.usageError() }
-    var (settings, actorCount, hasCheck) = (ApplicationShake.Settings(runCount: count), 0, true)
-    for word in call.arguments.dropFirst(2) {
+  private static func start(_ arguments: CommandArguments) throws(EngineError) -> TrialCommand {
+    var settings = ApplicationShake.Settings(runCount: try arguments.count("RUNS") ?? 1)
+    var (actorCount, hasCheck) = (0, true)
+    for word in arguments.all("SETTING") {
       let value = NamedValue(word).value
       switch NamedValue(word).name {
       case "faults": settings.faults = value
@@ -57,10 +39,47 @@ enum TrialCommand {
       case "max-faults" where Int(value) ?? 0 > 0: settings.faultCountMax = Int(value)
       case "incomplete" where value == "on": settings.repliesIncomplete = true
       case "check" where value == "off": hasCheck = false
-      default: throw call.usageError()
+      default: throw arguments.usageError()
       }
     }
-    let processes = ApplicationProcesses(actorCount: actorCount, hasCheck: hasCheck)
-    return try ApplicationTrial(call.workbench, settings, processes)
+    return .start(settings, ApplicationProcesses(actorCount: actorCount, hasCheck: hasCheck))
+  }
+
+  /// - Returns: the reply.
+  func run(on workbench: Workbench) throws(EngineError) -> String {
+    func trial() throws(EngineError) -> ApplicationTrial {
+      guard let trial = workbench.hub.injection.trial else {
+        throw .usage("no trial is running", hint: "Use \\trial start RUNS.")
+      }
+      return trial
+    }
+    switch self {
+    case .start(let settings, let processes):
+      workbench.hub.injection.trial = try ApplicationTrial(workbench, settings, processes)
+      return "again"
+    case .poll(let isBusy):
+      let busy = try isBusy ? Set(0..<trial().processes.programCount) : []
+      return switch try trial().poll(busy: busy) {
+      case .launch(let index)?: "launch \(index)"
+      case .crash?: "crash"
+      case nil: "wait"
+      }
+    case .disconnect:
+      try trial().disconnectProgram()
+      return "disconnected"
+    case .exit(let process, let hasFailed):
+      guard try (0..<trial().processes.programCount).contains(process) else {
+        throw .usage("the trial has no process \(process)")
+      }
+      return try trial().noteExit(of: process, hasFailed: hasFailed) ? "restart" : "exited"
+    case .end: return try trial().endRun() ? "ended" : "failed"
+    case .finish(let hasPassed):
+      let trial = try trial()
+      guard let verdict = try trial.finishRun(hasPassed: hasPassed) else { return "again" }
+      workbench.hub.injection.trial = nil
+      let isIncomplete = trial.settings.repliesIncomplete && verdict == .incomplete
+      let word = verdict == .passed ? "passed" : isIncomplete ? "incomplete" : "failed"
+      return ([word] + trial.report).joined(separator: "\n")
+    }
   }
 }

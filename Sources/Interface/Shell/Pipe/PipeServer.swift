@@ -129,8 +129,8 @@ public final class PipeServer {
     var statements = statements
     do throws(EngineError) {
       while let range = try statements.next(in: hostedSession) {
-        let outcome = try workbench.execute(
-          statements.text.span.extracting(range), in: hostedSession, files,
+        let outcome = try StatementFiles(files, workbench).execute(
+          statements.text.span.extracting(range), in: hostedSession,
           parameters: statements.parameters)
         if try !add(outcome, to: &result) { return statements }
       }
@@ -216,9 +216,8 @@ public final class PipeServer {
     }
     for line in String(decoding: text, as: UTF8.self).split(whereSeparator: \.isNewline) {
       do throws(EngineError) {
-        let call = try MetaCall(
-          parsing: String(line), workbench: workbench, console: nil, files: files)
-        let outcome = try call.run()
+        let arguments = try CommandArguments(parsing: String(line), in: workbench, files: files)
+        let outcome = try ParsedCommand(arguments).run(on: workbench, at: nil, files: files)
         try flushChanges()
         if let outcome { try result.add(outcome, workbench.budget) }
       } catch {

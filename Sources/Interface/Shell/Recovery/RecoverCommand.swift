@@ -3,19 +3,21 @@ import Workbench
 
 /// `\recover`.
 enum RecoverCommand {
-  static func run(_ call: MetaCall) throws(EngineError) -> Outcome {
-    let drops = call.arguments.first == "drop"
-    let words = call.arguments.dropFirst(drops ? 1 : 0)
-    let number = words.isEmpty ? 1 : words.count == 1 ? Int(words[words.startIndex]) : nil
-    guard number != nil || call.arguments == ["list"] else { throw call.usageError() }
-    guard let console = call.console, let recovery = console.hooks.recovery else {
-      throw .usage("there is nothing to recover: only a prompt with a history file keeps copies")
+  static func action(_ arguments: CommandArguments) throws(EngineError) -> Action {
+    let (lists, drops) = (arguments.has("list"), arguments.has("drop"))
+    guard let number = Int(arguments["NUMBER"] ?? "1") else { throw arguments.usageError() }
+    return Action(
+      effect: lists || drops ? .files : .storage, needs: .allEngines, recording: .omitted
+    ) { context throws(EngineError) in
+      guard let console = context.console, let recovery = console.hooks.recovery else {
+        throw .usage("there is nothing to recover: only a prompt with a history file keeps copies")
+      }
+      if lists { return list(recovery, at: console) }
+      let stored = try session(numbered: number, of: recovery)
+      guard drops else { return try recover(stored, with: recovery, at: console) }
+      stored.remove()
+      return .message("deleted \(stored.path)")
     }
-    guard let number else { return list(recovery, at: console) }
-    let stored = try session(numbered: number, of: recovery)
-    guard drops else { return try recover(stored, with: recovery, at: console) }
-    stored.remove()
-    return .message("deleted \(stored.path)")
   }
 
   /// The other sessions are unlocked again.
@@ -72,8 +74,7 @@ enum RecoverCommand {
   private static func list(_ recovery: SessionRecovery, at console: Console) -> Outcome {
     let sessions = recovery.storage.endedSessions()
     recovery.listedPaths = sessions.map(\.path)
-    var batch = RowBatch(columnCount: 5)
-    for (index, stored) in sessions.enumerated() {
+    let rows = sessions.enumerated().map { index, stored -> [String?] in
       let copy = SessionCopy(stored)
       var summary = copy?.summary
       if case .log(let hasExited) = stored.content {
@@ -82,16 +83,13 @@ enum RecoverCommand {
         summary?.hasExited = hasExited
       }
       let state = summary.map { $0.hasExited ? "unsaved" : "ended unexpectedly" } ?? "unreadable"
-      batch.append("\(index + 1)")
-      batch.append(age(of: stored))
-      batch.append(copy?.store.isOutdated == true ? "lacks its last changes" : state)
-      batch.append(summary?.contents ?? "")
-      batch.append(summary?.lastChange ?? "")
+      return [
+        "\(index + 1)", age(of: stored),
+        copy?.store.isOutdated == true ? "lacks its last changes" : state,
+        summary?.contents ?? "", summary?.lastChange ?? "",
+      ]
     }
-    let columns = ["number", "age", "state", "data", "last change"].map {
-      Column($0, type: "text", kind: .text)
-    }
-    return .rows(RowList(columns: columns, batch: batch))
+    return .table(["number", "age", "state", "data", "last change"], rows: rows)
   }
 
   private static func age(of stored: any StoredSession) -> String {

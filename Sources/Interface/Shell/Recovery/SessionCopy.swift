@@ -99,7 +99,7 @@ extension SessionCopy.ConsoleState {
       else { continue }
       script.operations[name]?.append(.init(condition: condition, family: family, text: text))
     }
-    console.tools = TerminalTools(listeners: listeners)
+    console.tools.restore(listeners)
   }
 
   fileprivate func encode(to bytes: inout [UInt8]) {

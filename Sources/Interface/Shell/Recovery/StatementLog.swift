@@ -174,7 +174,7 @@ struct StatementLog {
 
   /// - Returns: whether it succeeded.
   private func run(_ line: Line, by runner: Console) -> Bool {
-    if let (family, name) = runner.session(labelled: line.session) {
+    if let (family, name) = runner.workbench.address(labelled: line.session) {
       runner.workbench.engines.returnTo(family: family, session: name)
     }
     guard line.kind != .command else { return runner.runText(line.text) == .ok }
@@ -182,12 +182,12 @@ struct StatementLog {
       // A script would release the clock at its end.
       if line.kind == .directive, let directive = Directive(line.text) {
         if case .start = directive, !runner.workbench.isUnused { return true }
-        try runner.apply(directive)
+        try directive.apply(to: runner)
         return true
       }
       // Its variables have been substituted, and its files are attached or read again.
       let (text, hosted) = (Array(line.text.utf8), try runner.workbench.currentSession())
-      _ = try runner.workbench.execute(text.span, in: hosted, runner.files)
+      _ = try StatementFiles(runner.files, runner.workbench).execute(text.span, in: hosted)
       runner.showEvents(of: hosted)
       return true
     } catch {

@@ -1,6 +1,7 @@
 import Demos
 import EngineAPI
 import Rendering
+import Samples
 import Workbench
 
 /// Tours and demos, which open the panes by themselves.
@@ -17,7 +18,7 @@ extension Console {
     player.pause()
     switchTo(family: family, session: Workbench.mainSession)
     _ = runText("\\panes")
-    for line in tour.setup where !workbench.holdsSample(loadedBy: line) {
+    for line in tour.setup where !Sample.isLoaded(by: line, in: workbench) {
       screen.begin(line, shownAs: [prompt + line])
       // The script would otherwise change the user's own tables of the same names.
       guard runText(line) == .ok else {

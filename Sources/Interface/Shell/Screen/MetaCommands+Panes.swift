@@ -8,6 +8,7 @@ extension MetaCommand {
       name: "panes", group: .views,
       syntax: "[data | sessions NAME NAME … | off | (VIEW [ARGUMENT …] [@NODE]) …]",
       summary: "open the full-screen workbench, with live views beside the prompt",
+      useCase: "split the screen, browse your data, and watch the internals change as you type",
       details: [
         "The default panes depend on the current family and its topology. `+` marks a row "
           + "that the last statement added, `~` one that it changed, `-` one that it removed, and "
@@ -28,8 +29,17 @@ extension MetaCommand {
         .init("\\panes data", "browses tables in a grid: scroll, sort, filter and copy"),
         .init("\\panes ring wal memtable", "follows one write through a cql cluster"),
         .init("\\panes sessions A B", "shows two prompts, plus locks and row versions"),
-      ]
-    ) { (call) throws(EngineError) in try PaneCommand.panes(call) },
+      ],
+      nearMiss: {
+        $0.first == "ring" && (try? $0.workbench.views.findTopic("ring")) == nil
+          ? "The ring is a view of a cluster. `\\topology cql cluster` starts one." : nil
+      }
+    ) { arguments in
+      let words = arguments.words
+      return Action(effect: .settings, needs: .oneEngine) { context throws(EngineError) in
+        try PaneCommand.panes(words, context)
+      }
+    },
     MetaCommand(
       name: "pane", group: .views, syntax: "(VIEW [ARGUMENT …] [@NODE]) … | close VIEW",
       summary: "add a view to the full-screen workbench, or close its pane",
@@ -37,17 +47,31 @@ extension MetaCommand {
         "VIEW is any name that `\\view` lists. During a \\compare, the view replaces the "
           + "current pane on each side of the comparison."
       ],
-      examples: [.init("\\pane wal", "shows the WAL beside the prompt")]
-    ) { (call) throws(EngineError) in try PaneCommand.pane(call) },
+      examples: [.init("\\pane wal", "shows the WAL beside the prompt")],
+      nearMiss: { $0.first == "off" ? "`\\panes off` closes all panes." : nil }
+    ) { arguments throws(EngineError) in
+      let isClosing = arguments.has("close")
+      let words = Array(arguments.words.dropFirst(isClosing ? 1 : 0))
+      guard words != ["close"] else { throw arguments.usageError("\\pane close needs VIEW") }
+      return Action(effect: .settings, needs: .oneEngine) { context throws(EngineError) in
+        try PaneCommand.pane(words, isClosing: isClosing, context)
+      }
+    },
     MetaCommand(
       name: "screenshot", group: .views, syntax: "FILE.svg",
       summary: "save the screen as an SVG image",
+      useCase: "export a picture or diagram for slides",
       details: [
         "If the full-screen workbench is not open, the image shows only the watched views, "
           + "or the default panes if no views are being watched. `loupe run FILE --svg "
           + "FILE.svg` renders a script's entire session."
       ]
-    ) { (call) throws(EngineError) in try PaneCommand.screenshot(call) },
+    ) { arguments throws(EngineError) in
+      let path = try arguments.required("FILE.svg")
+      return Action(effect: .settings, needs: .allEngines) { context throws(EngineError) in
+        try PaneCommand.screenshot(path, context)
+      }
+    },
   ]
 }
 
@@ -55,22 +79,22 @@ extension MetaCommand {
 private enum PaneCommand {
   private static let paneCountMax = 12
 
-  static func panes(_ call: MetaCall) throws(EngineError) -> Outcome? {
-    let console = try call.requireConsole()
-    let family = try call.family(at: .max)
+  static func panes(_ words: [String], _ context: CommandContext) throws(EngineError) -> Outcome? {
+    let console = try context.requireConsole()
+    let family = try context.family()
     var defaults = Watch.Defaults.family
     var names: [String] = []
-    switch call.arguments.first {
+    switch words.first {
     case nil: break
-    case "off" where call.arguments.count == 1:
+    case "off" where words.count == 1:
       console.screen?.closePanes()
       console.watch = Watch()
       return nil
-    case "data" where call.arguments.count == 1:
+    case "data" where words.count == 1:
       try console.browseData()
       return nil
     case "sessions":
-      (defaults, names) = (.sessions, Array(call.arguments.dropFirst()))
+      (defaults, names) = (.sessions, Array(words.dropFirst()))
       guard (2...4).contains(names.count), Set(names).count == names.count,
         names.allSatisfy(RoutingTable.isName)
       else {
@@ -81,10 +105,10 @@ private enum PaneCommand {
       guard console.comparison == nil else {
         throw .usage("a comparison has no session columns", hint: "End it with \\compare off.")
       }
-      if !names.contains(call.workbench.current.sessionName) {
-        call.workbench.current.switchTo(family: family, session: names[0])
+      if !names.contains(context.workbench.current.sessionName) {
+        context.workbench.current.switchTo(family: family, session: names[0])
       }
-    default: return try show(Array(call.arguments), in: console)
+    default: return try show(Array(words), in: console)
     }
     guard let screen = console.screen else {
       console.watch = Watch(defaults: defaults, runDepth: console.script.runDepth)
@@ -129,12 +153,11 @@ private enum PaneCommand {
     return nil
   }
 
-  static func pane(_ call: MetaCall) throws(EngineError) -> Outcome? {
-    let console = try call.requireConsole()
-    let isClosing = call.arguments.first == "close"
-    let words = call.arguments.dropFirst(isClosing ? 1 : 0)
-    guard !words.isEmpty else { throw call.usageError("\\pane close needs VIEW") }
-    let workbench = console.comparison?.sides.first?.console.workbench ?? call.workbench
+  static func pane(_ words: [String], isClosing: Bool, _ context: CommandContext)
+    throws(EngineError) -> Outcome?
+  {
+    let console = try context.requireConsole()
+    let workbench = console.comparison?.sides.first?.console.workbench ?? context.workbench
     let named = try Watch.views(named: Array(words), in: workbench, prefersArguments: true)
     var views = console.watch.views
     if let screen = console.screen, screen.showsPanes, console.comparison == nil {
@@ -177,9 +200,9 @@ private enum PaneCommand {
     }
   }
 
-  static func screenshot(_ call: MetaCall) throws(EngineError) -> Outcome? {
-    let console = try call.requireConsole()
-    let path = call.arguments[0]
+  static func screenshot(_ path: String, _ context: CommandContext) throws(EngineError) -> Outcome?
+  {
+    let console = try context.requireConsole()
     guard path.lowercased().hasSuffix(".svg") else {
       throw .usage("a screenshot is an SVG file, so its name must end in .svg")
     }

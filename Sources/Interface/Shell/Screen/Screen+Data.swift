@@ -187,7 +187,9 @@ extension Console {
 
   /// Shows the catalog and the rows of the table that the last `\import` has filled.
   package func showImportedData() {
-    guard let screen, let name = importedTarget.take(), (try? browseData()) != nil else { return }
+    guard let screen, let name = script.importedTarget.take(), (try? browseData()) != nil else {
+      return
+    }
     let family = screen.data.tree.roots.first { $0.name == workbench.current.family?.name }
     guard
       let entry = family?.children.filter({ name.contains($0.name) }).max(by: {

@@ -87,10 +87,9 @@ extension Screen {
 
   /// Esc leaves a mode only if that loses nothing. A lesson's comparison is a part of it.
   private var modeAndExit: (name: String, exit: String)? {
-    let mode = console.innermostMode
-    guard mode == nil || mode == .comparison || mode == .race else {
-      // A pane's border shows that it has the focus.
-      return mode == .pane && !focus.isZoomed ? nil : mode.map { ($0.name, "Esc") }
+    let mode = console.modes.top
+    if let mode {
+      return (mode.name, "quit")
     }
     return (lessonLines == nil ? mode?.name : "lesson").map { ($0, "quit") }
   }

@@ -73,7 +73,7 @@ extension Screen {
     if frame.mode == .panes { hints.append(("\\panes data", "catalog")) }
     let leave = console.player.playback == nil ? ("\\panes off", "leave") : ("Esc", "close")
     return hints + [
-      leave, ("Ctrl-D", console.innermostMode == nil && lessonLines == nil ? "quit" : "leave"),
+      leave, ("Ctrl-D", console.modes.isEmpty && lessonLines == nil ? "quit" : "leave"),
     ]
   }
 

@@ -64,12 +64,12 @@ extension Screen {
       console.player.unloadPlayback()
       refresh()
       return .handled
-    case .escape where frame.mode == .data && console.innermostMode == .data:
+    case .escape where frame.mode == .data:
       guard data.layout != .overPlainPrompt else { return .run("\\panes off", isSilent: true) }
       leaveData()
       return .handled
-    case .escape where console.canEscape:
-      return .run(console.innermostMode == .race ? "\\race off" : "\\compare off", isSilent: false)
+    case .escape where console.comparison?.nextStepNumber == 1:
+      return .run("\\compare off", isSilent: false)
     // A playback changes no data, so its keys are safe at the prompt.
     case .left, .right, .character(" "), .character("+"), .character("-"), .character("."):
       return console.player.playback == nil ? .ignored : timeCommand(for: key) ?? .ignored

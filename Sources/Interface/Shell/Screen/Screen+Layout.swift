@@ -123,7 +123,9 @@ extension Screen {
 
   /// Shows the verdict without its witness if the whole of it would take too much of the window.
   func refreshVerdict() {
-    guard frame.mode == .comparison, let (whole, brief) = console.comparison?.verdictPanels else {
+    guard frame.mode == .comparison,
+      let (whole, brief) = console.comparison?.verdictPanels(screenRows: size.rows)
+    else {
       return verdict = nil
     }
     let body = layout(frame.mode, need: nil).body

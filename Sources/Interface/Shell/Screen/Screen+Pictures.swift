@@ -16,7 +16,7 @@ extension Screen {
     console.printer.presentation = picturePresentation(format: console.printer.presentation.format)
     console.printer.presentation.fit(width: columns, height: transcriptRowsMax)
     console.printer.errorRenderer = Renderer(console.printer.presentation)
-    console.echo = { [unowned screen] in screen.echo($0, at: $1) }
+    console.hooks.echo = { [unowned screen] in screen.echo($0, at: $1) }
     return screen
   }
 

@@ -133,6 +133,6 @@ extension Console {
     if let tour = Tour.all.first(where: { $0.name == path }), (try? files.open(path)) == nil {
       return try play(tour, on: screen)
     }
-    try screen.play(try openScript(path), named: path)
+    try screen.play(try ScriptFile(path, at: self).open(), named: path)
   }
 }

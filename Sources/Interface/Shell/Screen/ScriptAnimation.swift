@@ -23,8 +23,8 @@ public final class ScriptAnimation {
   /// - Parameter screen: from ``Screen/forPicture(of:rows:columns:)``.
   public init(_ screen: Screen) {
     self.screen = screen
-    let echo = screen.console.echo
-    screen.console.echo = { [weak self] text, label in
+    let echo = screen.console.hooks.echo
+    screen.console.hooks.echo = { [weak self] text, label in
       self?.endLine(milliseconds: Self.lineMilliseconds)
       echo?(text, label)
       self?.watchCluster()

@@ -38,17 +38,18 @@ public final class ScriptPage {
   /// - Parameter screen: from ``Screen/forPicture(of:rows:columns:)``.
   public init(_ screen: Screen) {
     (self.screen, sizes) = (screen, [screen.size, Self.phoneSize])
-    let (console, echo) = (screen.console, screen.console.echo)
+    let (console, echo) = (screen.console, screen.console.hooks.echo)
     console.showDefaultPanes()
-    console.echo = { [weak self] text, label in
+    console.hooks.echo = { [weak self] text, label in
       self?.endStep()
       echo?(text, label)
       self?.beginStep(text.trimmed, label: label)
     }
-    console.observer = { [weak self] event in
-      if case .comment(let text) = event { self?.comments.append(text) }
-      if case .verdict(let text) = event { self?.page.append(verdict: text) }
-    }
+    console.observers.append(
+      EventHandler { [weak self] event in
+        if case .comment(let text) = event { self?.comments.append(text) }
+        if case .verdict(let text) = event { self?.page.append(verdict: text) }
+      })
   }
 
   private var isFull: Bool { page.steps.count > Self.stepCountMax }
@@ -59,7 +60,8 @@ public final class ScriptPage {
     if console.comparison != nil { _ = console.runText("\\compare off") }
     try checkLength()
     try Screen.save(
-      try html(named: path, script: try console.sitting(as: .script).0), to: path, of: console)
+      try html(named: path, script: try console.sittingLog.script(as: .script, at: console).0),
+      to: path, of: console)
   }
 
   func html(named path: String, script: String) throws(EngineError) -> String {

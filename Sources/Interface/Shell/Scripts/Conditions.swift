@@ -8,6 +8,10 @@ import Workbench
 ///     \else
 ///     \endif
 struct Conditions {
+  enum Keyword: String {
+    case `if`, elif, `else`, endif
+  }
+
   private struct Branch {
     /// Whether the lines of the current branch run.
     var isActive: Bool
@@ -25,10 +29,6 @@ struct Conditions {
 
   /// Closes the blocks that a file left open.
   mutating func close(to depth: Int) { branches.removeLast(max(0, branches.count - depth)) }
-
-  static func isCondition(_ word: Substring) -> Bool {
-    ["\\if", "\\elif", "\\else", "\\endif"].contains(word)
-  }
 
   mutating func begin(_ holds: Bool) {
     let isReached = isActive
@@ -67,13 +67,16 @@ struct Conditions {
 extension ScriptRunner {
   /// Handles `\if`, `\elif`, `\else` and `\endif`.
   mutating func runConditional(
-    _ word: Substring, _ line: String, at location: ScriptLocation?
+    _ keyword: Conditions.Keyword, _ line: String, at location: ScriptLocation?
   ) -> Bool {
     let conditions = console.script.conditions
     var truth: Bool? = true
-    if word == "\\if" && conditions.isActive || word == "\\elif" && conditions.isUndecided {
+    if keyword == .if && conditions.isActive || keyword == .elif && conditions.isUndecided {
       do throws(EngineError) {
-        let text = try console.parse(command: line).arguments.joined(separator: " ")
+        var arguments = try CommandArguments(
+          parsing: line, in: console.workbench, files: console.files)
+        _ = try arguments.substituteVariables(of: line, at: console)
+        let text = arguments.words.joined(separator: " ")
         truth = Conditions.boolean(of: text)
         if truth == nil {
           console.printer.warn([
@@ -86,14 +89,16 @@ extension ScriptRunner {
       }
     }
     let isPlaced: Bool
-    switch word {
-    case "\\if":
+    switch keyword {
+    case .if:
       console.script.conditions.begin(truth ?? false)
       isPlaced = true
-    case "\\endif": isPlaced = console.script.conditions.end()
-    default: isPlaced = console.script.conditions.else(truth ?? false, isLast: word == "\\else")
+    case .endif: isPlaced = console.script.conditions.end()
+    case .elif, .else:
+      isPlaced = console.script.conditions.else(truth ?? false, isLast: keyword == .else)
     }
     guard !isPlaced else { return true }
-    return recordFailure(console.report(.usage("\(word): no matching \\if"), in: "", at: location))
+    return recordFailure(
+      console.report(.usage("\\\(keyword): no matching \\if"), in: "", at: location))
   }
 }

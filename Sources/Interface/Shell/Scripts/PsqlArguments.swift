@@ -15,12 +15,22 @@ import Workbench
 /// **Source:** PostgreSQL 15, `psqlscanslash.l`. **Differs:** backquotes run no program, `\set`
 /// keeps the spaces in unquoted text, and a file name can also be written as `"name"` or `:'name'`.
 struct PsqlArguments {
-  private static let textCommands: Set = ["set", "echo", "qecho", "warn"]
-  private static let otherCommands: Set = [
-    "unset", "if", "elif", "else", "endif", "g", "gx", "gset", "gexec", "gdesc", "o", "run", "ir",
-    "cd", "pset", "x", "t", "timing", "encoding",
-  ]
-  private static let ignoringSemicolon: Set = ["o", "run", "ir", "cd", "x", "t"]
+  /// How psql reads a command's arguments.
+  enum Style: Sendable {
+    case words
+    /// A semicolon at the end of a word is ignored.
+    case wordsIgnoringSemicolon
+    /// Words, which follow psql's rules only in a family with its dialect.
+    case setting
+    case text
+    /// A name, and text that is joined into one value.
+    case assignment
+    /// Loupe reads them by its own rules.
+    case own
+
+    fileprivate var takesText: Bool { self == .text || self == .assignment }
+  }
+
   private static let quoting = VariableSite.Quoting(
     literal: { ($0.utf8.contains(UInt8(ascii: "\\")) ? " E" : "") + quoted($0) },
     identifier: VariableSite.Quoting.doubled.identifier)
@@ -32,7 +42,8 @@ struct PsqlArguments {
   private var isBare: [Bool] = []
   private var followsPsql: Bool
   private let prefersPsql: Bool
-  private let takesText: Bool
+  private let style: Style
+  private var takesText: Bool { style.takesText }
   private var rest: ArraySlice<UInt8> = []
 
   /// The number of bytes of the line that belong to the command.
@@ -51,21 +62,22 @@ struct PsqlArguments {
   /// - Returns: nil if the line's command has other rules.
   init?(_ line: [UInt8], isPsql: Bool, _ variables: Variables = Variables()) {
     let typed = Self.typedName(in: line[...])
-    guard let name = MetaCommand.named(String(decoding: typed, as: UTF8.self))?.name else {
-      return nil
-    }
-    takesText = Self.textCommands.contains(name)
-    guard takesText || Self.otherCommands.contains(name) else { return nil }
-    prefersPsql = isPsql || !takesText && name != "pset"
+    guard let style = MetaCommand.named(String(decoding: typed, as: UTF8.self))?.psql, style != .own
+    else { return nil }
+    self.style = style
+    prefersPsql = isPsql || !style.takesText && style != .setting
     followsPsql = prefersPsql
-    read(line, from: typed.endIndex, of: name, variables)
-    if followsPsql, hasOpenQuote || takesText && (!isAtPsqlCommand || hasBackquote && name != "set")
+    read(line, from: typed.endIndex, variables)
+    if followsPsql,
+      hasOpenQuote || takesText && (!isAtPsqlCommand || hasBackquote && style == .text)
     {
-      (followsPsql, hasBackquote, words, isBare) = (false, false, [], [])
-      read(line, from: typed.endIndex, of: name, variables)
+      followsPsql = false
+      hasBackquote = false
+      (words, isBare) = ([], [])
+      read(line, from: typed.endIndex, variables)
     }
     if rest.starts(with: "\\\\".utf8) { rest = rest.dropFirst(2) }
-    if name == "set", words.count > 2 { joinValues() }
+    if style == .assignment, words.count > 2 { joinValues() }
   }
 
   private static func typedName(in line: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
@@ -76,9 +88,8 @@ struct PsqlArguments {
   private var isAtPsqlCommand: Bool {
     if rest.isEmpty || rest.starts(with: "\\\\".utf8) { return true }
     let typed = String(decoding: Self.typedName(in: rest), as: UTF8.self)
-    guard typed != "run", let command = MetaCommand.named(typed) else { return false }
-    return Self.textCommands.contains(command.name) || Self.otherCommands.contains(command.name)
-      || command.group == .catalog || ["quit", "connect", "copy"].contains(command.name)
+    // psql knows that command only as `\i`.
+    return typed != "run" && MetaCommand.named(typed)?.psql != nil
   }
 
   /// psql scripts concatenate strings and variables. Two bare words in a row are text instead, as
@@ -91,14 +102,12 @@ struct PsqlArguments {
 
   private var isAtEnd: Bool { rest.isEmpty || followsPsql && rest.first == UInt8(ascii: "\\") }
 
-  private mutating func read(
-    _ line: [UInt8], from offset: Int, of name: String, _ variables: Variables
-  ) {
+  private mutating func read(_ line: [UInt8], from offset: Int, _ variables: Variables) {
     rest = line[offset...].drop(while: ASCII.isSpace)
     while !isAtEnd {
       let start = rest.startIndex
       var bytes = followsPsql ? takeWord(of: line, variables) : takePlainWord(of: line, variables)
-      if Self.ignoringSemicolon.contains(name), line[rest.startIndex - 1] == UInt8(ascii: ";") {
+      if style == .wordsIgnoringSemicolon, line[rest.startIndex - 1] == UInt8(ascii: ";") {
         bytes.removeLast()
       }
       words.append(String(decoding: bytes, as: UTF8.self))

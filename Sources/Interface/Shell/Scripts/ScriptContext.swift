@@ -1,4 +1,5 @@
 import EngineAPI
+import EngineHost
 import Workbench
 
 /// The state that scripts share: variables, `\if` blocks, error handling and the stack of files.
@@ -9,10 +10,6 @@ public final class ScriptContext {
   public var variables = Variables()
   /// The definitions of `\operation`, by name.
   var operations: [String: [OperationStep]] = [:]
-  /// Set between `\race` and `\race end`.
-  var race: RaceDraft?
-  /// Set from a refused `\race` or `\compare` to the end of its lines.
-  var refusedBlock: RefusedBlock?
   /// The `\if` stack, which determines whether script lines are run or skipped.
   var conditions = Conditions()
   /// Set while a line that is marked with `!` runs.
@@ -36,10 +33,15 @@ public final class ScriptContext {
   var stopsOnError: Bool? { variables["ON_ERROR_STOP"].flatMap(Conditions.boolean) }
   /// The statement that `\g` sends if no text precedes it.
   var previous = PreviousStatement()
-  /// The labels of the sessions that hold a savepoint for `ON_ERROR_ROLLBACK`.
-  var guardedSessions: Set<String> = []
-  /// By session label.
-  var autocommits: [String: AutocommitSetting] = [:]
+  /// The last statement typed, which `\watch 2` repeats.
+  var lastTyped: (text: [UInt8], session: HostedSession)?
+  let transactions = TransactionSettings()
+  /// What the last `\import` has filled, such as `table trips`.
+  package var importedTarget: String?
+  /// Set by the start menu's entry for a file, until an `\import` has succeeded.
+  package var showsNextImport = false
+  /// Whether errors reach the user. Those of a file that `\compare here vs there` runs do not.
+  var showsErrors = true
   /// The entry that is running, if the user typed it at a terminal.
   public var typedEntry: String?
   /// Whether a script's file extension selects its family; `--family` turns that off.
@@ -52,6 +54,23 @@ public final class ScriptContext {
 
   /// The number of running scripts; 0 at the prompt.
   var runDepth: Int { paths.count }
+
+  /// Sets or deletes a variable, and applies it if it is a setting.
+  func set(variable name: String, to text: String?, in workbench: Workbench) throws(EngineError) {
+    guard name == "ON_ERROR_STOP" || TransactionSettings.names.contains(name) else {
+      return variables[name] = text
+    }
+    let value = text == "" ? "on" : text ?? "off"
+    let isOn = Conditions.boolean(of: value)
+    guard isOn != nil || name == TransactionSettings.rollback && value.lowercased() == "interactive"
+    else {
+      throw .usage("unrecognized value \"\(value)\" for \"\(name)\": Boolean expected")
+    }
+    if name == TransactionSettings.autocommit {
+      try transactions.setAutocommit(isOn == true, in: workbench)
+    }
+    variables[name] = value
+  }
 
   func continues(after failure: ExitStatus) -> Bool {
     failure.allowsContinuing && stopsOnError.map { !$0 } ?? keepsGoing

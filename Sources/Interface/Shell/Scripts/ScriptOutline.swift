@@ -138,9 +138,11 @@ struct ScriptOutline {
         offset = first + (PsqlArguments(line, isPsql: dialect != nil)?.length ?? line.count)
         let command = text(first..<offset)
         let name = command.prefix { !$0.isWhitespace }
-        depth += name == "\\if" ? 1 : name == "\\endif" ? -1 : 0
-        if Console.sends(command) { isOpen = false }
-        if name == "\\copy", let copy = dialect?.streamCopy(String(command.dropFirst(name.count))),
+        let role = MetaCommand.named(by: name)?.role
+        depth += role == .branch(.if) ? 1 : role == .branch(.endif) ? -1 : 0
+        if case .sending = role { isOpen = false }
+        if role == .inlineCopy,
+          let copy = dialect?.streamCopy(String(command.dropFirst(name.count))),
           copy.direction == .intoSession, !copy.path.hasPrefix("p")
         {
           offset = rowsEnd(from: offset)

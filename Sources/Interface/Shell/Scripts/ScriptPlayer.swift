@@ -95,7 +95,7 @@ final class ScriptPlayer {
   }
 
   private var timedWorkbench: Workbench {
-    console.comparison?.sides.first?.console.workbench ?? console.workbench
+    console.shownWorkbench
   }
 
   private var forks: [String] {
@@ -165,7 +165,7 @@ final class ScriptPlayer {
     guard workbench.families.indices.allSatisfy({ workbench.servers.chosen(of: $0) == nil }) else {
       throw .usage("Cannot go back while connected to a real server.")
     }
-    if run.timeline === workbench, console.comparison != nil { return "\\compare off" }
+    if run.timeline === workbench, let mode = console.modes.runner { return mode.endingCommand }
     if run.timeline === timedWorkbench {
       let (count, change) = history(after: run.start)
       if change == run.previousChange {

@@ -5,12 +5,39 @@ import Workbench
 /// What a line can have besides statements and commands.
 extension ScriptRunner {
   /// Whether the user's engines only split the input, for a comparison or a race.
-  var runsElsewhere: Bool { console.comparison != nil || console.script.race != nil }
+  var runsElsewhere: Bool { console.modes.router != nil }
+  var isCollecting: Bool { console.modes.collectsStatements }
 
   func unroutedSession() throws(EngineError) -> HostedSession {
-    guard console.script.race != nil else { return try console.workbench.currentSession() }
+    guard let mode = console.modes.router, mode.collectsStatements else {
+      return try console.workbench.currentSession()
+    }
     return try console.workbench.hostedSession(
-      family: console.raceAddress.family, session: Workbench.mainSession)
+      family: mode.address.family, session: Workbench.mainSession)
+  }
+
+  /// The statement that a sending command runs again if no text precedes the command.
+  var previousStatement: (text: [UInt8], session: HostedSession)? {
+    let (workbench, previous) = (console.workbench, console.script.previous)
+    if isCollecting { return (try? workbench.currentSession()).map { ([], $0) } }
+    guard !previous.text.isEmpty,
+      let family = try? workbench.families.requireIndex(named: previous.family),
+      let session = try? workbench.hostedSession(family: family, session: previous.session)
+    else { return nil }
+    return (previous.text, session)
+  }
+
+  /// The statement for a `\copy` whose rows follow it in the script, or go to the query output.
+  func inlineCopy(_ line: String, hasData: Bool) -> (text: [UInt8], session: HostedSession)? {
+    guard let session = try? console.workbench.currentSession(),
+      let copy = console.psqlDialect(of: session)?.streamCopy(
+        String(line.drop { !$0.isWhitespace }))
+    else { return nil }
+    let isScriptStream = !copy.path.hasPrefix("p")
+    let isInline =
+      copy.direction == .intoSession
+      ? isScriptStream && hasData : isScriptStream || console.printer.redirection == nil
+    return isInline ? (Array("\(copy.statement)\n".utf8), session) : nil
   }
 
   /// Prepares for a read that may block. A server's load goes on until input arrives.
@@ -35,7 +62,7 @@ extension ScriptRunner {
   mutating func suspend(_ range: Range<Int>, of session: HostedSession) -> Bool {
     let text = Array(reader.buffer[range])
     // The command may change a variable that the text before it has used.
-    let replaced = console.script.race == nil ? console.substituting(text.span, in: session) : nil
+    let replaced = isCollecting ? nil : console.substituting(text.span, in: session)
     pending = (replaced ?? text, session)
     consume(to: range.upperBound)
     return true
@@ -53,12 +80,12 @@ extension ScriptRunner {
       return nil
     }
     return TrailingCommand.start(
-      in: text, of: session, console, isAlwaysCommand: console.script.race != nil)
+      in: text, of: session, console, isAlwaysCommand: isCollecting)
   }
 
   /// In a race, a statement also ends where the next line has a command or names a session.
   mutating func endsRaceStatement(at end: inout Int, in session: HostedSession) -> Bool {
-    guard console.script.race != nil, case let window = Array(reader.buffer[reader.start..<end]),
+    guard isCollecting, case let window = Array(reader.buffer[reader.start..<end]),
       session.session.extent(of: window.span, isAtEnd: false) == .incomplete
     else { return false }
     let next = reader.extend(beyond: end, byAtLeast: 1)

@@ -7,6 +7,8 @@ extension ScriptRunner {
   /// Whether the input is an entry of the prompt.
   private var isTyped: Bool { name == nil && console.printer.presentation.hasPrompt }
 
+  var refusedBlock: RefusedBlock? { console.modes.isEmpty ? nil : console.modes.first() }
+
   /// A real server has no `\undo`, so a failure ends a pasted entry there.
   var stopsForServer: Bool { isTyped && !console.workbench.servers.connected.isEmpty }
 
@@ -15,7 +17,9 @@ extension ScriptRunner {
     let continues = recordFailure(failure)
     if expectsFailure, console.script.unmetExpectations.isEmpty { return continues }
     if let block = RefusedBlock(refusing: line, at: console) {
-      (console.script.refusedBlock, hasRefusedBlock) = (block, true)
+      if let earlier = refusedBlock { console.modes.remove(earlier) }
+      console.modes.push(block)
+      hasRefusedBlock = true
       // The rest of an entry shows whether the block has ended.
       stopsAfterBlock = !continues
       return continues || isTyped
@@ -32,15 +36,15 @@ extension ScriptRunner {
   /// Handles a command inside a refused block.
   /// - Returns: whether the script continues; nil if the command should run.
   mutating func skipInRefusedBlock(command line: String) -> Bool? {
-    guard let block = console.script.refusedBlock else { return nil }
+    guard let block = refusedBlock else { return nil }
     let reading = block.reading(ofCommand: line, at: console)
     switch reading {
     case .run where !stopsAfterBlock: return nil
     case .run, .skip:
-      console.script.refusedBlock?.skippedCount += 1
+      block.skippedCount += 1
       return true
     case .end, .reopen:
-      console.script.refusedBlock = nil
+      console.modes.remove(block)
       console.printer.warn([block.notice(isOpen: false)].compactMap(\.self))
       return stopsAfterBlock ? false : reading == .end ? true : nil
     }
@@ -55,7 +59,7 @@ extension ScriptRunner {
     {
       console.printer.warn(["the rest of the input was not run, because a server is connected"])
     }
-    guard let block = console.script.refusedBlock, hasRefusedBlock || block.skippedCount > 0 else {
+    guard let block = refusedBlock, hasRefusedBlock || block.skippedCount > 0 else {
       return
     }
     let staysOpen = staysOpen(block)
@@ -63,8 +67,8 @@ extension ScriptRunner {
     if isTyped, block.isMisspelled, console.hooks.discardQueuedLines() {
       console.printer.warn(["the rest of the input was not run"])
     }
-    console.script.refusedBlock?.skippedCount = 0
-    if !staysOpen { console.script.refusedBlock = nil }
+    block.skippedCount = 0
+    if !staysOpen { console.modes.remove(block) }
   }
 
   /// Whether later input still belongs to a block.
@@ -74,7 +78,7 @@ extension ScriptRunner {
     if isTyped, block.isMisspelled { return false }
     // A comparison on the built-in engines is let go, because its error usually asks for other
     // commands first.
-    return block.name == "race" || !console.workbench.servers.connected.isEmpty
+    return block.holdsPrompt || !console.workbench.servers.connected.isEmpty
       || !isTyped && console.script.keepsGoing
   }
 }

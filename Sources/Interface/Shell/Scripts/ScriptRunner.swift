@@ -91,14 +91,11 @@ public struct ScriptRunner {
       lineNumber += 1
       return true
     }
-    if pending == nil {
-      console.comparison?.endLine()
-      console.script.race?.route = nil
-    }
+    if pending == nil { console.modes.router?.endLine() }
     let byte = reader.buffer[first]
     if byte == UInt8(ascii: "\\") { return runCommand(first..<lineEnd) }
-    guard console.script.conditions.isActive, console.script.refusedBlock == nil else {
-      console.script.refusedBlock?.skippedCount += 1
+    guard console.script.conditions.isActive, refusedBlock == nil else {
+      refusedBlock?.skippedCount += 1
       skipToCommand(before: lineEnd, in: console.workbench.current.family)
       return true
     }
@@ -108,7 +105,7 @@ public struct ScriptRunner {
       return beginExpectedFailure(mark, at: first) && runLine(to: lineEnd)
     }
     if byte == UInt8(ascii: "?"), let search = PlainWord(search: text(first..<lineEnd).trimmed) {
-      let status: ExitStatus = console.runCommand(search.command, at: location)
+      let status = Dispatcher(console: console, location: location).run(search.command)
       consume(to: lineEnd)
       return status == .ok || recordFailure(status)
     }
@@ -207,31 +204,32 @@ public struct ScriptRunner {
   }
 
   private mutating func runCommand(_ line: String, at location: ScriptLocation?) -> Bool {
-    let word = line.prefix { !$0.isWhitespace }
-    let isAllowed = console.script.restriction == nil
-    if Conditions.isCondition(word) { return runConditional(word, line, at: location) }
+    let role = MetaCommand.named(by: line)?.role
+    let (use, isAllowed) = (Sending.use(of: line), console.script.restriction == nil)
+    if case .branch(let keyword) = role { return runConditional(keyword, line, at: location) }
     guard console.script.conditions.isActive else { return true }
     if let continues = skipInRefusedBlock(command: line) { return continues }
-    if console.script.race != nil, !Console.sends(line), let (text, session) = pending.take(),
-      let failure = console.run(text.span, in: session, at: location), !recordFailure(failure)
+    if isCollecting, use == nil, let (text, session) = pending.take(),
+      let failure = console.run(text.span, StatementOrigin(session: session, location: location)),
+      !recordFailure(failure)
     {
       return false
     }
-    if isAllowed, Console.sends(line),
-      let (text, session) = pending.take() ?? (word == "\\watch" ? nil : console.previousStatement)
+    if isAllowed, let use,
+      let (text, session) = pending.take() ?? (use == .repeat ? nil : previousStatement)
     {
       if exchange(&skipsStatement, with: false) { return true }
       var (session, start) = (session, location)
       guard session.isOpen || reopen(&session) else { return recordFailure(.statementFailed) }
       start?.line = max(1, (location?.line ?? 0) - text.count { $0 == 0x0A })
-      let failure = console.send(text.span, as: line, in: session, at: start)
+      let failure = Sending(text, in: session, at: console, from: start).send(use, as: line)
       return failure.map { recordFailure($0) } ?? true
     }
-    if isAllowed, word == "\\copy", pending == nil, console.script.race == nil {
-      pending = console.inlineCopy(line, hasData: name != nil || reader.start < reader.end)
+    if isAllowed, role == .inlineCopy, pending == nil, !isCollecting {
+      pending = inlineCopy(line, hasData: name != nil || reader.start < reader.end)
       if pending != nil { return resumePending(to: reader.start) }
     }
-    switch console.runCommand(line, at: location) {
+    switch Dispatcher(console: console, location: location).run(line) {
     case .ok: return true
     case let failure: return recordFailure(failure, ofCommand: line)
     }
@@ -268,16 +266,16 @@ public struct ScriptRunner {
     let workbench = console.workbench
     let session = try sessionName(of: route)
     if isBlank(route.bodyStart..<lineEnd) {
-      if console.script.race == nil {
-        console.switchTo(family: route.familyIndex, session: session)
+      if let mode = console.modes.router {
+        mode.select((route.familyIndex, session))
+      } else {
+        workbench.current.switchTo(family: route.familyIndex, session: session)
       }
-      console.script.race?.selected = (route.familyIndex, session)
       reader.consume(to: lineEnd)
       lineNumber += 1
       return nil
     }
-    console.comparison?.route = (route.familyIndex, session)
-    console.script.race?.route = (route.familyIndex, session)
+    console.modes.router?.route = (route.familyIndex, session)
     let hostedSession = try workbench.hostedSession(
       family: route.familyIndex, session: runsElsewhere ? Workbench.mainSession : session)
     reader.consume(to: route.bodyStart)
@@ -301,8 +299,8 @@ public struct ScriptRunner {
     -> Bool
   {
     let (workbench, session) = (console.workbench, try sessionName(of: route))
-    if let comparison = console.comparison {
-      comparison.route = (route.familyIndex, session)
+    if let mode = console.modes.runner {
+      mode.route = (route.familyIndex, session)
       return runCommand(route.bodyStart..<lineEnd)
     }
     if let node = route.node {
@@ -353,7 +351,7 @@ public struct ScriptRunner {
       let (bytes, start) = (reader.buffer, reader.start)
       let text = bytes.span.extracting(start..<(trailing ?? windowEnd))
       // In a race, each line can end the statement, so none is skipped.
-      if console.script.race != nil { extensionCount = min(extensionCount, 1) }
+      if isCollecting { extensionCount = min(extensionCount, 1) }
       let isLong = extensionCount > Self.singleLineCountMax
       switch extent(of: text, in: hostedSession, isAtEnd: isAtEnd, isLong: isLong, windowEnd) {
       case .statement(let count), .statementUnlessContinued(let count):
@@ -393,7 +391,8 @@ public struct ScriptRunner {
   }
 
   private mutating func run(_ statement: Span<UInt8>, in session: HostedSession) -> ExitStatus? {
-    exchange(&skipsStatement, with: false) ? nil : console.run(statement, in: session, at: location)
+    exchange(&skipsStatement, with: false)
+      ? nil : console.run(statement, StatementOrigin(session: session, location: location))
   }
 
   /// - Returns: false if the session cannot be opened. Then the rest of the line is skipped.

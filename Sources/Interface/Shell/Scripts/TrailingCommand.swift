@@ -33,8 +33,10 @@ enum TrailingCommand {
       Whitespace.contains(text[slash - 1]) || text[slash - 1] == UInt8(ascii: ";")
     else { return nil }
     let (word, rest) = String(decoding: text[slash...], as: UTF8.self).trimmed.splitAtFirstWord
+    let use = Sending.use(of: word)
     guard
-      word == "\\gset" && (rest.isEmpty || Variables.isName(rest)) || word == "\\g" && rest.isEmpty
+      use == .setVariables && (rest.isEmpty || Variables.isName(rest))
+        || use == .show && rest.isEmpty
     else { return nil }
     // Inside a string or a bracket that is still open, the words are text.
     let isClosed = [";\n", "\n"].contains { ending in

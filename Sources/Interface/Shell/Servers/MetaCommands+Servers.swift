@@ -7,9 +7,10 @@ extension MetaCommand {
   static let serverCommands: [MetaCommand] = [
     MetaCommand(
       name: "connect", aliases: ["c"], group: .session,
-      syntax: "ADDRESS | here | there | [DATABASE | - [ROLE]]", readsItsText: true,
-      laterLines: .redirected,
+      syntax: "ADDRESS | here | there | [DATABASE | - [ROLE]]", text: .words,
+      psql: .own, laterLines: .redirected,
       summary: "connect to a real server, or switch to another database",
+      useCase: "query your own remote or production database",
       details: [
         "ADDRESS is SCHEME://[USER[:PASSWORD]@]HOST[:PORT][,HOST…][/DATABASE][?OPTION=VALUE&…]. "
           + "The scheme selects the family: postgresql, mongodb, redis, cassandra, bolt, http, "
@@ -51,46 +52,53 @@ extension MetaCommand {
         .init("\\connect redis://localhost:7000", "connects to a cluster through any node"),
         .init("\\connect shop", "switches to the database shop"),
       ]
-    ) { (call) throws(EngineError) in
-      let (workbench, word) = (call.workbench, call.arguments.first ?? "")
-      if let address = serverAddress(in: call) {
-        let connection = try workbench.servers.connect(to: address)
-        return .message(
-          "\(workbench.current.family?.name ?? "") is connected to \(connection.summary)")
-      }
-      // Without a server connection, `here` and `there` are ordinary database names.
-      if ["here", "there"].contains(call.rest),
-        workbench.servers.server(of: try call.family(at: .max)) != nil
-      {
-        if word == "here", workbench.loads.serverLoad?.isRunning == true {
-          workbench.notices.append(Notice("the load on the server goes on until \\load off"))
+    ) { arguments throws(EngineError) in
+      if let address = serverAddress(in: arguments) {
+        return Action(effect: .session, needs: .allEngines) { context throws(EngineError) in
+          let connection = try context.workbench.servers.connect(to: address)
+          return .message(
+            "\(context.workbench.current.family?.name ?? "") is connected to \(connection.summary)")
         }
-        try workbench.servers.choose(server: word == "there")
-        return try connectionInfo(workbench)
       }
-      if workbench.current.family?.shellSupport.connectsToDatabases != true {
-        throw call.usageError()
+      let choosesServer = ["here": false, "there": true][arguments.text]
+      let (words, refusal) = (arguments.words.compactMap(databaseWord), arguments.usageError())
+      return Action(effect: .session, needs: .allEngines) { context throws(EngineError) in
+        let workbench = context.workbench
+        // Without a server connection, `here` and `there` are ordinary database names.
+        if let choosesServer, workbench.servers.server(of: try context.family()) != nil {
+          if !choosesServer, workbench.loads.serverLoad?.isRunning == true {
+            workbench.notices.append(Notice("the load on the server goes on until \\load off"))
+          }
+          try workbench.servers.choose(server: choosesServer)
+          return try connectionInfo(workbench)
+        }
+        guard workbench.current.family?.shellSupport.connectsToDatabases == true else {
+          throw refusal
+        }
+        let text = Array("\\connect \(words.joined(separator: " "))".utf8)
+        return try workbench.execute(text.span, in: try workbench.currentSession())
       }
-      let words = call.arguments.compactMap(databaseWord)
-      let text = Array("\\connect \(words.joined(separator: " "))".utf8)
-      return try workbench.execute(text.span, in: try workbench.currentSession())
     },
     MetaCommand(
       name: "disconnect", group: .session, syntax: "[FAMILY]", laterLines: .redirected,
       summary: "disconnect from a real server and return to the built-in engine"
-    ) { (call) throws(EngineError) in
-      let family = try call.family()
-      guard let server = call.workbench.servers.server(of: family) else {
-        throw .notConnected(call.workbench.families[family].name)
+    ) { arguments throws(EngineError) in
+      let named = try arguments.family()
+      return Action(effect: .session, needs: .allEngines) { context throws(EngineError) in
+        let family = try context.family(named)
+        guard let server = context.workbench.servers.server(of: family) else {
+          throw .notConnected(context.workbench.families[family].name)
+        }
+        context.workbench.servers.disconnect(family)
+        return .message("disconnected from \(server.engine.connection.endpoint)")
       }
-      call.workbench.servers.disconnect(family)
-      return .message("disconnected from \(server.engine.connection.endpoint)")
     },
     MetaCommand(
       name: "conninfo", group: .session, summary: "show the current session and its connection"
-    ) {
-      (call) throws(EngineError) in
-      return try connectionInfo(call.workbench)
+    ) { _ in
+      Action(effect: .session, needs: .allEngines) { context throws(EngineError) in
+        try connectionInfo(context.workbench)
+      }
     },
   ]
 
@@ -103,14 +111,14 @@ extension MetaCommand {
   }
 
   /// A URL or a connection string. `dbname=shop` by itself names a database of the same server.
-  private static func serverAddress(in call: MetaCall) -> String? {
-    let arguments = call.arguments
+  private static func serverAddress(in typed: CommandArguments) -> String? {
+    let arguments = typed.words
     guard let first = arguments.first else { return nil }
     guard case let text = String(first.trimmingPrefix("\"")), KeywordAddress.isOne(text) else {
       return AddressSecret.start(in: first[...]) == nil ? nil : first
     }
     // The shell does not know libpq's way to escape a quote.
-    if KeywordAddress.isOne(call.rest), call.rest.contains("\\'") { return call.rest }
+    if KeywordAddress.isOne(typed.text), typed.text.contains("\\'") { return typed.text }
     // The shell has removed the quotes around each value, or around the whole string.
     let address =
       arguments.count == 1

@@ -5,7 +5,7 @@ import Rendering
 import Workbench
 
 /// The results of one side while `\compare here vs there` runs a file.
-final class ComparedRun {
+final class ComparedRun: Mode, ConsoleObserver {
   struct Step: Equatable, Sendable {
     var line: Int
     var statement: String
@@ -13,6 +13,7 @@ final class ComparedRun {
     var output: [String] = []
   }
 
+  let name = "comparison"
   let output = TextBuffer()
   private let family: String
   /// Whether this side runs the statements of other families. Only the first side does.
@@ -22,19 +23,22 @@ final class ComparedRun {
 
   init(family: String, runsOthers: Bool) { (self.family, self.runsOthers) = (family, runsOthers) }
 
-  /// - Returns: whether the statement should run.
-  func begin(_ statement: String, in session: HostedSession, at location: ScriptLocation?) -> Bool {
+  /// Begins a step, and leaves the statement to the engine, unless this side skips it.
+  func receive(_ statement: Span<UInt8>, _ origin: StatementOrigin, at console: Console) -> Receipt
+  {
     endStep()
-    isCompared = session.host.family.name == family
-    guard isCompared else { return runsOthers }
-    let blanks = statement.prefix(while: \.isWhitespace)
-    let line = (location?.line ?? 0) + blanks.count(where: \.isNewline)
-    steps.append(Step(line: line, statement: String(statement[blanks.endIndex...])))
-    return true
+    isCompared = origin.session.host.family.name == family
+    guard isCompared else { return runsOthers ? .passed : .taken(.ok) }
+    let text = statement.statementText
+    let blanks = text.prefix(while: \.isWhitespace)
+    let line = (origin.location?.line ?? 0) + blanks.count(where: \.isNewline)
+    steps.append(Step(line: line, statement: String(text[blanks.endIndex...])))
+    return .passed
   }
 
   /// Records an error without its hint and position, which are not compared between sides.
-  func note(_ error: EngineError) {
+  func observe(_ event: ConsoleEvent) {
+    guard case .threw(let error) = event else { return }
     let isCoded = error.message.hasPrefix(error.code)
     output.write("error: " + (isCoded ? "" : "\(error.code) ") + error.message + "\n")
   }
@@ -82,10 +86,13 @@ struct ServerComparison: ViewModel {
       let player = Console(
         workbench: workbench, presentation: Presentation(), output: run.output,
         errors: TextBuffer(), files: console.files, timeLimit: console.timeLimit)
-      (player.comparedRun, player.script.variables) = (run, console.script.variables)
-      (player.script.keepsGoing, player.hooks.sleep) = (true, console.hooks.sleep)
+      player.modes.push(run)
+      player.observers = [run]
+      player.hooks.sleep = console.hooks.sleep
+      player.script.variables = console.script.variables
+      player.script.keepsGoing = true
+      player.script.showsErrors = false
       player.script.picksFamilyByExtension = false
-      player.sittingLog = console.sittingLog
       defer {
         workbench.current.switchTo(family: family, session: session)
         try? workbench.servers.choose(server: connected.isChosen)

@@ -79,56 +79,50 @@ enum Directive: Equatable {
   }
 }
 
-extension Console {
+extension Directive {
   private static let replayFolder = "the replay's folder"
 
   /// The caller must have pinned the clock before a start.
-  func apply(_ directive: Directive) throws(EngineError) {
-    switch directive {
+  func apply(to console: Console) throws(EngineError) {
+    let workbench = console.workbench
+    switch self {
     case .start(let seed, let milliseconds):
-      let seed = script.keepsSeed ? workbench.options.seed : seed
+      let seed = console.script.keepsSeed ? workbench.options.seed : seed
       workbench.startOver(seed: seed, nowMilliseconds: milliseconds)
-      sittingLog.noteStart()
+      console.sittingLog.noteStart()
     case .pause(let milliseconds):
       try workbench.pause(milliseconds: milliseconds)
-      show(workbench.takeEvents(), beside: nil)
+      console.show(workbench.takeEvents(), beside: nil)
     case .cancel(let label):
-      let (family, name) = (workbench.current.familyIndex, workbench.current.sessionName)
-      let address = comparison?.address ?? (family: family, session: name)
-      guard let target = session(labelled: label) else { return }
-      switchTo(family: target.family, session: target.name)
-      defer { switchTo(family: address.family, session: address.session) }
+      let address = console.modes.runner?.address ?? workbench.currentAddress
+      guard let target = workbench.address(labelled: label) else { return }
+      console.switchTo(family: target.family, session: target.session)
+      defer { console.switchTo(family: address.family, session: address.session) }
       let hosted = workbench.currentSessionIfOpen
-      guard comparison == nil, let hosted, !hosted.isWaiting, hosted.isInTransaction else {
-        return cancelCurrentWait()
+      guard console.modes.runner == nil, let hosted, !hosted.isWaiting, hosted.isInTransaction
+      else {
+        return console.cancelCurrentWait()
       }
       // The statement that Ctrl-C has stopped is left out, but it has aborted its transaction.
-      _ = runSilently("COPY;", in: hosted)
-      sittingLog.append(SittingLine(.directive, directive.text))
-    case .failure(let label): script.lateFailureCounts[label, default: 0] -= 1
+      _ = TransactionSettings.runSilently("COPY;", in: hosted, workbench)
+      console.sittingLog.append(SittingLine(.directive, text))
+    case .failure(let label): console.script.lateFailureCounts[label, default: 0] -= 1
     case .step(let name):
       let (family, session) = (workbench.current.familyIndex, workbench.current.sessionName)
       defer { workbench.current.switchTo(family: family, session: session) }
       workbench.current.switchTo(family: try workbench.families.requireIndex(named: name))
       workbench.timeline.addPlaceholderStep(named: "(not recorded)", isIdle: false)
-      sittingLog.append(SittingLine(.directive, directive.text))
+      console.sittingLog.append(SittingLine(.directive, text))
     case .save:
       // Data that a user goes on with must not seem to be saved, or leave a real folder.
-      guard !printer.presentation.hasPrompt, !workbench.options.servesClients,
+      guard !console.printer.presentation.hasPrompt, !workbench.options.servesClients,
         workbench.store.isInMemory || workbench.store.folderPath == Self.replayFolder
-      else { return printer.warn(["the recording's \\save is not repeated"]) }
+      else { return console.printer.warn(["the recording's \\save is not repeated"]) }
       _ = try workbench.folders.save(
         into: DataFolder(path: Self.replayFolder, tree: MemoryFolder()))
       workbench.notices.take()
-      sittingLog.append(SittingLine(.directive, directive.text))
+      console.sittingLog.append(SittingLine(.directive, text))
     }
-  }
-
-  func session(labelled label: String) -> (family: Int, name: String)? {
-    let family = label.prefix { $0 != "/" && $0 != "@" }
-    guard let index = workbench.familyNames.firstIndex(of: String(family)) else { return nil }
-    let name = label.dropFirst(family.count).drop { $0 == "/" }
-    return (index, name.isEmpty ? Workbench.mainSession : String(name))
   }
 }
 
@@ -147,7 +141,7 @@ extension ScriptRunner {
       let pin = console.workbench.clock.pin()
       if earlierPin == nil { earlierPin = .some(pin) }
     }
-    do throws(EngineError) { try console.apply(directive) } catch {
+    do throws(EngineError) { try directive.apply(to: console) } catch {
       _ = recordFailure(console.report(error, in: "", at: location))
     }
   }

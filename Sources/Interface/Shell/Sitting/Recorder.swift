@@ -3,9 +3,8 @@ import Workbench
 
 /// `\record FILE`: writes the lines of the sitting to a file as they happen. A draft lesson also
 /// gets their results.
-final class Recorder {
+final class Recorder: SittingReader {
   let path: String
-  /// The number of commands that were running when it began, such as a `\run`.
   let depth: Int
   private let file: any TextOutput
   private var script: SittingScript
@@ -16,7 +15,9 @@ final class Recorder {
   private var isOmitting = true
 
   init(_ form: SittingScript.Form, file: any TextOutput, path: String, of console: Console) {
-    (self.path, self.file, script) = (path, file, SittingScript(form))
+    self.path = path
+    self.file = file
+    script = SittingScript(form)
     depth = console.sittingLog.depth
     let workbench = console.workbench
     if form == .lesson {
@@ -46,9 +47,10 @@ final class Recorder {
   }
 
   func write(_ line: SittingLine) {
+    let isLeftOut = script.stepCount(of: line) == 0
     file.write(script.add(line))
     guard [.statement, .command, .typo, .secret, .stopped].contains(line.kind) else { return }
-    isOmitting = line.kind != .statement && line.kind != .command
+    isOmitting = isLeftOut || line.kind != .statement && line.kind != .command
     writeOutput()
   }
 

@@ -1,6 +1,7 @@
 import EngineAPI
 import Simulation
 import Topologies
+import Workbench
 
 /// Something that has happened in a sitting, as a recording needs it.
 struct SittingLine {
@@ -27,6 +28,13 @@ struct SittingLine {
     }
   }
 
+  /// A move by a number of steps. A script has other steps, because it lacks the mistakes.
+  struct Move {
+    let passedSteps: [UInt64]
+    /// The command for another number.
+    let text: (Int) -> String
+  }
+
   var kind: Kind
   var text: String
   /// The session's label; empty if the line does the same in every session.
@@ -42,9 +50,40 @@ struct SittingLine {
   /// The time that has played, and whether it has extended the step before it.
   var duration: Tick = 0
   var continuesStep = false
+  /// The steps of the undo history that it has taken.
+  var steps: Range<UInt64> = 0..<0
+  /// Set for a command that counts steps.
+  var move: Move?
 
   init(_ kind: Kind, _ text: String, in session: String = "", at milliseconds: Int64? = nil) {
-    (self.kind, self.text, self.session, self.milliseconds) = (kind, text, session, milliseconds)
+    self.kind = kind
+    self.text = text
+    self.session = session
+    self.milliseconds = milliseconds
+  }
+
+  /// - Parameter command: the `\gset` or `\gx` after the statement.
+  init(statement: String, in label: String, sentBy command: String?, _ session: any Session) {
+    let text = statement.trimmed
+    guard !session.hasPassword(in: text) else {
+      self.init(.secret, "")
+      return
+    }
+    if let command {
+      let hasComment = text.split(separator: "\n").last?.contains("--") == true
+      self.init(.statement, text + (hasComment ? "\n" : " ") + command, in: label)
+      return
+    }
+    // A statement of `-c`, or one before `\g`, needs no semicolon. In a script it does.
+    let ending = ["", ";", "\n;", "\n"].first { ending in
+      session.extent(of: Array((text + ending + "\n").utf8).span, isAtEnd: false) != .incomplete
+    }
+    self.init(.statement, text + (ending ?? ""), in: label)
+  }
+
+  mutating func noteFailure(_ failure: LineFailure?) {
+    hasFailed = true
+    failureCode = failure?.requiredCode
   }
 
   /// Adds the time that has played next, if both are one step.

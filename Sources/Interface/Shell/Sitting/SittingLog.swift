@@ -1,13 +1,19 @@
-import EngineAPI
 import EngineHost
+import EngineAPI
 import Simulation
-import Topologies
 import Workbench
 
-/// The log of a sitting: its seed, what has run, and the time that has passed.
+/// Receives the lines of a sitting as they enter its log.
+protocol SittingReader: AnyObject {
+  /// The number of commands that were running when it began, such as a `\run`.
+  var depth: Int { get }
+  func write(_ line: SittingLine)
+}
+
+/// The one record of a sitting: its seed, what has run, and the time that has passed.
 ///
 ///     after a line has run ─► line ─┬─► memory ─► \record all
-///                                   └─► listeners: \record FILE, and the open comparison
+///                                   └─► readers: \record FILE, and the open comparison
 ///
 /// Invariants:
 /// 1. Only the copy in memory is bounded.
@@ -27,35 +33,36 @@ public final class SittingLog {
   /// The number of running commands.
   var depth = 0
   /// Each receives the lines up to its own depth.
-  var recorder: Recorder?
-  var experiment: (depth: Int, lines: [SittingLine])?
-  /// The `\gset` or `\gx` that sends the running statement.
-  var sendingCommand: String?
+  private(set) var readers: [any SittingReader] = [] {
+    didSet { readerDepthMax = readers.map(\.depth).max() ?? -1 }
+  }
+  private var readerDepthMax = -1
+  /// The reader of `\record FILE`.
+  private(set) var recorder: Recorder?
+  /// Whether a `\record` file is incomplete because a write failed.
+  public internal(set) var hasLostRecording = false
+  /// The lines that stand for the running command: the whole experiment that it ends or repeats.
+  var replacement: [SittingLine]?
   var lastError: EngineError?
-  /// The number of steps that a script takes for a step of the sitting, if that is not 1.
-  var stepWeights: [UInt64: Int] = [:]
   /// Time that has played, and is not logged yet.
-  private var played: (line: SittingLine, step: UInt64?)?
-  private var endsWithPlayedTime = false
+  private var played: SittingLine?
 
   init(_ workbench: Workbench) { self.workbench = workbench }
 
-  var wantsLines: Bool {
-    depth == 0 && lines != nil || depth <= recorder?.depth ?? -1
-      || depth <= experiment?.depth ?? -1
+  var wantsLines: Bool { depth == 0 && lines != nil || depth <= readerDepthMax }
+
+  func add(_ reader: any SittingReader) {
+    assert(!readers.contains { $0 === reader }, "a reader would get each line twice")
+    readers.append(reader)
   }
+
+  func remove(_ reader: any SittingReader) { readers.removeAll { $0 === reader } }
 
   /// The last statement or command, unless it went to a real server or had a password.
   var lastLocalLine: String? {
     guard let line = lines?.last, [.statement, .command].contains(line.kind) else { return nil }
     if case .server = line.dependency { return nil }
     return line.text
-  }
-
-  /// Other sending commands are logged as a plain statement.
-  func note(sendingCommand command: String, _ argument: String?) {
-    guard command == "\\gset" || command == "\\gx" && argument == nil else { return }
-    sendingCommand = "\(command) \(argument ?? "")".trimmed
   }
 
   /// Keeps the lines from here on, for `\record all`.
@@ -73,10 +80,19 @@ public final class SittingLog {
   /// Called when the workbench has started over with the seed of a recording.
   func noteStart() { if depth == 0 { append(startLine) } }
 
-  func append(_ line: SittingLine) {
-    if line.kind != .typo { endsWithPlayedTime = line.kind == .played }
-    if depth <= recorder?.depth ?? -1 { recorder?.write(line) }
-    if depth <= experiment?.depth ?? -1 { experiment?.lines.append(line) }
+  /// Logs that Ctrl-C has canceled the wait of a session.
+  func noteCancel(in label: String) {
+    appendPlayedTime()
+    let text = Directive.cancel(session: label).text
+    append(SittingLine(.directive, text, at: workbench.clock.passedMilliseconds))
+  }
+
+  /// - Parameter witnesses: the readers that were there when the line began; nil for all.
+  func append(_ line: SittingLine, for witnesses: [any SittingReader]? = nil) {
+    for reader in readers
+    where depth <= reader.depth && witnesses?.contains(where: { $0 === reader }) != false {
+      reader.write(line)
+    }
     guard depth == 0, let count = lines?.count else { return }
     if lines?[count - 1].merge(line) == true { return }
     lines?.append(line)
@@ -91,17 +107,70 @@ public final class SittingLog {
     if !continuesStep { appendPlayedTime() }
     if played == nil {
       let time = step == nil ? nil : workbench.clock.passedMilliseconds
-      played = (SittingLine(.played, "", in: session, at: time), step)
-      played?.line.continuesStep = continuesStep
+      played = SittingLine(.played, "", in: session, at: time)
+      played?.continuesStep = continuesStep
+      if let step { played?.steps = step..<step + 1 }
     }
-    played?.line.duration += duration
-    if played?.line.duration ?? 0 >= Ticks.second { appendPlayedTime() }
+    played?.duration += duration
+    if played?.duration ?? 0 >= Ticks.second { appendPlayedTime() }
   }
 
   /// Logs the time that has been collected.
-  func appendPlayedTime() {
-    guard let (line, step) = played.take() else { return }
-    if let step, line.continuesStep, !endsWithPlayedTime { stepWeights[step, default: 1] += 1 }
-    append(line)
+  func appendPlayedTime() { if let line = played.take() { append(line) } }
+
+  // MARK: - Recordings
+
+  func start(_ recorder: Recorder, at console: Console) {
+    assert(self.recorder == nil, "the earlier recording was not closed")
+    self.recorder = recorder
+    add(recorder)
+    console.printer.tee = recorder.tee
+    guard recorder.form == .script else { return }
+    workbench.hub.recordClient = { [unowned workbench] in recorder.record($1, of: $0, in: workbench)
+    }
+  }
+
+  /// `\record off`.
+  func stopRecorder(at console: Console) throws(EngineError) -> Outcome {
+    guard recorder != nil else { throw .usage("nothing is being recorded") }
+    return .message("recording ended" + (try closeRecorder(at: console).map { ": \($0)" } ?? ""))
+  }
+
+  /// - Returns: how a draft lesson has replayed.
+  func closeRecorder(at console: Console) throws(EngineError) -> String? {
+    guard let recorder else { return nil }
+    appendPlayedTime()
+    remove(recorder)
+    self.recorder = nil
+    console.printer.tee = nil
+    workbench.hub.recordClient = nil
+    try recorder.end(with: closingLines(at: console))
+    return recorder.form == .lesson ? try console.hooks.finalizeDraft?(recorder.path) : nil
+  }
+
+  /// A script shows a verdict only at the end of a comparison, and must not end in a wait.
+  private func closingLines(at console: Console) -> [SittingLine] {
+    let waiting = workbench.engines.activeHosts.flatMap(\.hostedSessions).filter {
+      $0.isWaiting && $0.listener == nil
+    }
+    return (console.modes.runner.map { [SittingLine(.command, $0.endingCommand)] } ?? [])
+      + waiting.map { SittingLine(.directive, Directive.cancel(session: $0.label).text) }
+  }
+
+  /// The sitting so far, as a script or the block of a lesson.
+  func script(as form: SittingScript.Form, at console: Console) throws(EngineError) -> (
+    String, SittingScript
+  ) {
+    guard var lines else {
+      throw .usage(
+        "this session is too long to be kept in memory",
+        hint: "\\record FILE writes a session of any length as it happens.")
+    }
+    if workbench.hub.hasHadClients {
+      lines.insert(SittingLine(.comment, "This lacks the requests of other programs."), at: 1)
+    }
+    var script = SittingScript(form)
+    let text = (lines + closingLines(at: console)).map { script.add($0) }.joined() + script.finish()
+    return (text, script)
   }
 }

@@ -23,6 +23,8 @@ struct SittingScript {
   private var milliseconds: Int64?
   /// It is written once no more time can be added to it.
   private var played: SittingLine?
+  /// The number of steps that a replay takes for a step of the sitting, where that is not 1.
+  private var replayedSteps: [UInt64: Int] = [:]
 
   init(_ form: Form) { self.form = form }
 
@@ -55,6 +57,12 @@ struct SittingScript {
   /// - Returns: the text that is now complete.
   mutating func add(_ line: SittingLine) -> String {
     if played?.merge(line) == true { return "" }
+    var line = line
+    if let count = stepCount(of: line), let move = line.move {
+      guard count > 0 else { return "" }
+      line.text = move.text(count)
+    }
+    countSteps(of: line)
     counts[line.kind, default: 0] += 1
     guard line.kind != .typo else { return "" }
     var text = finish()
@@ -81,10 +89,30 @@ struct SittingScript {
     }
   }
 
+  /// The number of steps that a move must pass in a replay; nil if that is as it was typed.
+  func stepCount(of line: SittingLine) -> Int? {
+    guard let passed = line.move?.passedSteps else { return nil }
+    let count = passed.reduce(0) { $0 + (replayedSteps[$1] ?? 1) }
+    return count == passed.count ? nil : count
+  }
+
+  private mutating func countSteps(of line: SittingLine) {
+    for step in line.steps {
+      switch line.kind {
+      case .typo, .stopped, .secret: replayedSteps[step] = 0
+      case .directive: replayedSteps[step] = nil
+      // Each `\advance` is a step of its own.
+      case .played where line.continuesStep: replayedSteps[step, default: 1] += 1
+      case .start, .statement, .command, .played, .comment: return
+      }
+    }
+  }
+
   /// - Returns: the text that has been held back.
   mutating func finish() -> String {
     guard var line = played.take() else { return "" }
-    (line.kind, line.text) = (.command, "\\advance \(Ticks.argumentText(line.duration)) played")
+    line.kind = .command
+    line.text = "\\advance \(Ticks.argumentText(line.duration)) played"
     return typed(line)
   }
 

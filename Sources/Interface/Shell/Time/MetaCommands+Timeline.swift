@@ -7,22 +7,28 @@ import Workbench
 extension MetaCommand {
   static let timelineCommands: [MetaCommand] = [
     MetaCommand(
-      name: "timeline", group: .time, isBuiltInOnly: true,
+      name: "timeline", group: .time,
       summary: "list recent statements and faults, and mark the current position",
+      useCase: "review what has happened so far",
       details: [
         "Each statement, fault or clock advance counts as one step, also in a script. Use "
           + "`\\back` and `\\forward` to move between steps."
       ]
-    ) { (call) throws(EngineError) in
-      let count = TimelineViewModel.entryCountMax
-      let timeline =
-        call.console?.player.timeline(entryCountMax: count)
-        ?? Timeline(call.workbench, entryCountMax: count)
+    ) { _ in
+      Action(effect: .reads, needs: .allEngines) { context throws(EngineError) in
+        try context.workbench.servers.expectLocalEngine(
+          context.workbench.current.familyIndex, for: "\\timeline")
+        let count = TimelineViewModel.entryCountMax
+        let timeline =
+          context.console?.player.timeline(entryCountMax: count)
+          ?? Timeline(context.workbench, entryCountMax: count)
 
-      let viewModel = TimelineViewModel(
-        subject: call.console?.player.playback?.playback.title ?? "all families", timeline: timeline
-      )
-      return .view(name: "timeline", viewModel)
+        let viewModel = TimelineViewModel(
+          subject: context.console?.player.playback?.playback.title ?? "all families",
+          timeline: timeline
+        )
+        return .view(name: "timeline", viewModel)
+      }
     },
     MetaCommand(
       name: "back", group: .time, syntax: "[N [to TIME] | event]",
@@ -39,7 +45,11 @@ extension MetaCommand {
         "During a demo or other playback in the full-screen workbench, `\\back` goes to an "
           + "earlier frame instead.",
       ], examples: [.init("\\back 3", "goes back three steps")]
-    ) { (call) throws(EngineError) in try TimelineCommand.move(call, isForward: false) },
+    ) { arguments throws(EngineError) in
+      let distance = try TimelineCommand.distance(arguments)
+      return TimelineCommand.move(
+        distance, isForward: false, to: arguments["TIME"].flatMap { Ticks.parse($0) })
+    },
     MetaCommand(
       name: "forward", group: .time, syntax: "[N | event]",
       summary: "go forward N steps on the timeline (default 1)",
@@ -50,10 +60,14 @@ extension MetaCommand {
         "In a cluster, `\\forward event` goes to the next message or action of a node. At the end "
           + "of the timeline, it runs the cluster if an event is due within two minutes.",
       ]
-    ) { (call) throws(EngineError) in try TimelineCommand.move(call, isForward: true) },
+    ) { arguments throws(EngineError) in
+      TimelineCommand.move(try TimelineCommand.distance(arguments), isForward: true)
+    },
     MetaCommand(
       name: "play", group: .time, syntax: "[FILE | off | last]",
       summary: "step through a script, or start or pause the cluster's clock",
+      useCase: "animate a cluster, replay a step in slow motion, or present a script to a class",
+      explainsUseCase: true,
       details: [
         "`\\play FILE` shows a script one line at a time, with its comments as captions. Enter "
           + "runs the next line, Left goes back, and Esc leaves. You can type anything in between.",
@@ -67,11 +81,14 @@ extension MetaCommand {
           + "`\\step`.",
         "`\\play last` replays the last step in slow motion, without changing anything. Use it to "
           + "watch the messages of one statement, such as a two-phase commit.",
-      ]
-    ) { (call) throws(EngineError) in try TimelineCommand.play(call) },
+      ], argument: .tours
+    ) { arguments in
+      TimelineCommand.play(arguments)
+    },
     MetaCommand(
       name: "speed", group: .time, syntax: "[faster | slower | FACTOR | auto]",
       summary: "show or set the speed of \\play",
+      useCase: "make an animation slower or faster",
       details: [
         "FACTOR is the ratio of cluster time to real time, from 0.001 to 100. During a demo "
           + "or other playback, FACTOR is the number of frames per second, from 0.1 to 20.",
@@ -80,34 +97,56 @@ extension MetaCommand {
           + "Other topologies slow down for every message except heartbeats, and run at up to "
           + "10 times real time while nothing happens. A load runs in real time.",
       ], examples: [.init("\\speed 0.01", "runs 10 ms of cluster time per second")]
-    ) { (call) throws(EngineError) in try TimelineCommand.speed(call) },
+    ) { arguments throws(EngineError) in
+      try TimelineCommand.speed(arguments)
+    },
   ]
 }
 
 /// The commands of the time controls.
 enum TimelineCommand {
+  fileprivate static func distance(_ arguments: CommandArguments) throws(EngineError)
+    -> Effect.Distance
+  {
+    arguments.has("event") ? .event : .steps(try arguments.count() ?? 1)
+  }
+
   /// `\back` and `\forward`.
-  static func move(_ call: MetaCall, isForward: Bool) throws(EngineError) -> Outcome {
-    let isByEvent = call.arguments == ["event"]
-    guard let count = isByEvent ? 1 : call.arguments.first.map({ Int($0) }) ?? 1, count > 0 else {
-      throw call.usageError()
+  /// - Parameter time: a moment inside the step, at which the move ends.
+  static func move(_ distance: Effect.Distance, isForward: Bool, to time: Tick? = nil) -> Action {
+    // A playback has its frames also beside a real server.
+    Action(
+      effect: .time(isForward ? .forward(distance) : .back(distance)), needs: .allEngines,
+      subject: .builtIn, recording: .lineUnlessPlayback
+    ) { context throws(EngineError) in
+      var stepCount: Int?
+      if case .steps(let count) = distance { stepCount = count }
+      return try move(stepCount: stepCount, isForward: isForward, to: time, context)
     }
-    guard !call.workbench.families.isEmpty else { throw .noFamilies() }
-    call.console?.player.pause()
-    if let console = call.console, let (playback, index) = console.player.playback {
+  }
+
+  /// - Parameter stepCount: nil for one event.
+  private static func move(
+    stepCount: Int?, isForward: Bool, to time: Tick?, _ context: CommandContext
+  )
+    throws(EngineError) -> Outcome
+  {
+    let count = stepCount ?? 1
+    guard !context.workbench.families.isEmpty else { throw .noFamilies() }
+    context.console?.player.pause()
+    if let console = context.console, let (playback, index) = console.player.playback {
       let last = playback.frames.count - 1
       let next = isForward ? index + min(count, last - index) : max(0, index - count)
       console.player.show(
         frame: next, isAnimated: next == index + 1 && console.printer.presentation.hasPrompt)
       return .message("frame \(next + 1) of \(last + 1): \(playback.frames[next].caption)")
     }
-    let time = call.arguments.count == 3 ? Ticks.parse(call.arguments[2]) : nil
-    var steps = try steps(call.workbench, isByEvent ? nil : count, isForward)
-    if let time, call.workbench.clusters.time != nil {
-      try call.workbench.events.preview(to: time)
+    var steps = try steps(context.workbench, stepCount, isForward)
+    if let time, context.workbench.clusters.time != nil {
+      try context.workbench.events.preview(to: time)
       steps = []
     }
-    if steps.isEmpty, let time = call.workbench.clusters.time {
+    if steps.isEmpty, let time = context.workbench.clusters.time {
       return .message(
         "\(Ticks.clockText(time.now))  \(time.eventText ?? ClusterTime.noEventsMessage)")
     }
@@ -145,60 +184,93 @@ enum TimelineCommand {
   }
 
   /// `\step`: the next frame of a playback, or the next event of the cluster.
-  static func step(_ call: MetaCall) throws(EngineError) -> Outcome {
-    if call.console?.player.playback != nil { return try move(call, isForward: true) }
-    call.console?.player.pause()
-    return try call.runClusterCommand(named: "step")
+  static func step(count: Int?) -> Action {
+    Action(
+      effect: .time(.clock), needs: .oneEngine, recording: .lineUnlessPlayback,
+      compared: .init(destination: .sides)
+    ) { context throws(EngineError) in
+      guard context.console?.player.playback == nil else {
+        return try move(stepCount: count, isForward: true, to: nil, context)
+      }
+      context.console?.player.pause()
+      return try context.workbench.clusters.run(.step(count: count))
+    }
   }
 
-  fileprivate static func play(_ call: MetaCall) throws(EngineError) -> Outcome? {
-    let console = try call.requireConsole()
-    if call.arguments == ["last"] { return try playLastStep(in: console) }
-    if call.arguments.count == 1, !["on", "off"].contains(call.arguments[0]) {
-      try console.playLineByLine(call.arguments[0])
-      return nil
+  fileprivate static func play(_ arguments: CommandArguments) -> Action {
+    if let path = arguments["FILE"], path != "on" {
+      return Action(effect: .script, needs: .allEngines, recording: .omitted) {
+        context throws(EngineError) in
+        try context.requireConsole().playLineByLine(path)
+        return nil
+      }
     }
-    guard try call.flag(now: false) else {
+    let (pauses, repeats) = (arguments.has("off"), arguments.has("last"))
+    return Action(effect: .time(.play), needs: .allEngines, recording: .omitted) {
+      context throws(EngineError) in
+      let console = try context.requireConsole()
+      if repeats { return try playLastStep(in: console) }
+      guard pauses else {
+        try console.player.start(hasPrompt: console.printer.presentation.hasPrompt)
+        return .message("playing at \(speedWords(console.player, console.workbench))")
+      }
       console.player.pause()
       let time = console.player.playback == nil ? console.workbench.clusters.time : nil
       return .message("paused" + (time.map { " at \($0.text)" } ?? ""))
     }
-    try console.player.start(hasPrompt: console.printer.presentation.hasPrompt)
-    return .message("playing at \(speedWords(console))")
   }
 
-  fileprivate static func speed(_ call: MetaCall) throws(EngineError) -> Outcome {
-    let console = try call.requireConsole()
-    let hasPlayback = console.player.playback != nil
+  private enum SpeedChange {
+    case faster, slower, automatic
+    case factor(Double)
+  }
+
+  fileprivate static func speed(_ arguments: CommandArguments) throws(EngineError) -> Action {
+    var change: SpeedChange? =
+      arguments.has("faster")
+      ? .faster : arguments.has("slower") ? .slower : arguments.has("auto") ? .automatic : nil
+    if let word = arguments["FACTOR"] {
+      let digits = word.hasSuffix("x") || word.hasSuffix("×") ? word.dropLast() : word[...]
+      guard let factor = Double(digits) else { throw arguments.usageError() }
+      change = .factor(factor)
+    }
+    return Action(effect: .time(.play), needs: .allEngines, recording: .omitted) {
+      context throws(EngineError) in
+      let player = try context.requireConsole().player
+      if let change { try apply(change, to: player, at: context.workbench.clusters.time) }
+      return .message("speed \(speedWords(player, context.workbench))")
+    }
+  }
+
+  private static func apply(_ change: SpeedChange, to player: Player, at time: ClusterTime?)
+    throws(EngineError)
+  {
+    let hasPlayback = player.playback != nil
     let range = hasPlayback ? Player.frameSpeedRange : Player.speedRange
     let current =
       hasPlayback
-      ? console.player.frameSpeed : console.player.baseSpeed(at: call.workbench.clusters.time)
+      ? player.frameSpeed : player.baseSpeed(at: time)
     let speeds = Player.speeds.filter(range.contains)
     var speed: Double?
-    switch call.arguments.first {
-    case nil: return .message("speed \(speedWords(console))")
-    case "faster": speed = speeds.first { $0 > current } ?? range.upperBound
-    case "slower": speed = speeds.last { $0 < current } ?? range.lowerBound
-    case "auto": if !hasPlayback { console.player.slowsForMessages = true }
-    case let word?:
-      let digits = word.hasSuffix("x") || word.hasSuffix("×") ? word.dropLast() : word[...]
-      guard let factor = Double(digits) else { throw call.usageError() }
+    switch change {
+    case .faster: speed = speeds.first { $0 > current } ?? range.upperBound
+    case .slower: speed = speeds.last { $0 < current } ?? range.lowerBound
+    case .automatic: if !hasPlayback { player.slowsForMessages = true }
+    case .factor(let factor):
       guard range.contains(factor) else {
         let (low, high) = (range.lowerBound, range.upperBound)
         throw .usage(
           "the speed must be from \(Player.text(ofSpeed: low)) to \(Player.text(ofSpeed: high))")
       }
       speed = factor
-      if !hasPlayback { console.player.slowsForMessages = false }
+      if !hasPlayback { player.slowsForMessages = false }
     }
-    if hasPlayback { console.player.frameSpeed = speed ?? 1 } else { console.player.speed = speed }
-    console.player.scheduleTick()
-    return .message("speed \(speedWords(console))")
+    if hasPlayback { player.frameSpeed = speed ?? 1 } else { player.speed = speed }
+    player.scheduleTick()
   }
 
-  private static func speedWords(_ console: Console) -> String {
-    let (player, time) = (console.player, console.workbench.clusters.time)
+  private static func speedWords(_ player: Player, _ workbench: Workbench) -> String {
+    let time = workbench.clusters.time
     guard player.playback == nil else { return player.speedText }
     let text = Player.text(ofSpeed: player.baseSpeed(at: time))
     if player.followsEvents(at: time) {

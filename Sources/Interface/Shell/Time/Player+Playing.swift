@@ -64,15 +64,6 @@ extension Player {
     playback = nil
   }
 
-  /// Whether a command only controls the display. Recordings and recovery logs omit it.
-  func isControl(_ call: MetaCall) -> Bool {
-    switch call.command.name {
-    case "play", "speed": true
-    case "back", "forward", "step": playback != nil
-    default: false
-    }
-  }
-
   // Playing and pausing.
 
   /// - Throws: `usage` if nothing would call ``tick()``, or if there is nothing to play.

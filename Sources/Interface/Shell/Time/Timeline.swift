@@ -60,7 +60,10 @@ extension Timeline.Entry {
     if kind == .clock, let time = Ticks.parse(argument.drop { $0 == "+" }) {
       return time < Ticks.millisecond ? "" : "+" + Ticks.text(time)
     }
-    let nodes = first == "\\start" ? String(argument) : label
+    var nodes = label
+    if case .inject(let fault)? = try? ClusterCommand(line: text), case .start = fault.pattern {
+      nodes = String(argument)
+    }
     return String(first.dropFirst()) + (nodes.isEmpty ? "" : " " + nodes)
   }
 

@@ -5,10 +5,10 @@ import Workbench
 
 /// The list of views that `\view` and `\view FAMILY` show.
 struct ViewList {
-  private let call: MetaCall
-  private var workbench: Workbench { call.workbench }
+  private let context: CommandContext
+  private var workbench: Workbench { context.workbench }
 
-  init(_ call: MetaCall) { self.call = call }
+  init(_ context: CommandContext) { self.context = context }
 
   /// The current family's views come first. On a terminal, the other open families follow by name
   /// only, and only if that scrolls nothing out of the window. The last line names all other
@@ -20,7 +20,7 @@ struct ViewList {
     let pointer =
       otherNames.isEmpty
       ? [] : ["\\view FAMILY lists the views of \(otherNames.joined(separator: ", "))."]
-    guard call.showsListsAsPages else { return rows(all, notices: pointer) }
+    guard context.showsListsAsPages else { return rows(all, notices: pointer) }
     let own =
       try workbench.engines.viewedHost(workbench.current.familyIndex).engine.topics
       + workbench.views.sharedTopics
@@ -30,14 +30,14 @@ struct ViewList {
     let others = all.dropFirst(own.count).map(\.name).joined(separator: ", ")
     let long: [HelpBlock] =
       [block(own), .blank, .paragraph("Other open families: \(others)")] + advice
-    let presentation: Presentation? = call.console?.printer.presentation
+    let presentation: Presentation? = context.console?.printer.presentation
     let fits = HelpPage(long, for: presentation).lines.count <= presentation?.linesShownMax ?? .max
-    return call.page(fits && !others.isEmpty ? long : [block(own)] + advice)
+    return context.page(fits && !others.isEmpty ? long : [block(own)] + advice)
   }
 
   func list(family familyIndex: Int) throws(EngineError) -> Outcome {
     let topics = try workbench.engines.viewedHost(familyIndex).engine.topics
-    return call.showsListsAsPages ? call.page([block(topics)]) : rows(topics)
+    return context.showsListsAsPages ? context.page([block(topics)]) : rows(topics)
   }
 
   private func block(_ topics: [Topic]) -> HelpBlock {
@@ -46,15 +46,8 @@ struct ViewList {
   }
 
   private func rows(_ topics: [Topic], notices: [String] = []) -> Outcome {
-    var batch = RowBatch(columnCount: 3)
-    for topic in topics {
-      batch.append(topic.name)
-      batch.append(topic.syntax)
-      batch.append(topic.summary)
-    }
-    let columns = ["view", "arguments", "what"].map { Column($0, type: "text", kind: .text) }
-    let list = RowList(columns: columns, batch: batch)
-    list.notices = notices.map { Notice($0) }
-    return .rows(list)
+    .table(
+      ["view", "arguments", "what"], notices: notices.map { Notice($0) },
+      rows: topics.map { [$0.name, $0.syntax, $0.summary] })
   }
 }

@@ -117,7 +117,7 @@ extension Console {
 
   /// Redraws the watched views that have changed.
   func showWatched() {
-    observer?(.willShowWatched)
+    notify(.willShowWatched)
     guard script.runDepth <= watch.runDepth, screen?.isOpen != true else { return }
     if let defaults = watch.defaults {
       let old = watch.views

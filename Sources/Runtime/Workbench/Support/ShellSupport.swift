@@ -34,6 +34,8 @@ package struct ShellSupport: Sendable {
   package var tools: [String] = []
   /// Recognizes a statement that goes on running at a terminal.
   package var terminalTool: (@Sendable (_ statement: String) -> TerminalTool?)?
+  /// Whether some of those tools poll, which they also do in a script.
+  package var hasPolledTools = false
   /// Glob patterns of statements that belong to this family, although their first word is
   /// ambiguous.
   package var typicalStatements: [String] = []

@@ -90,7 +90,9 @@ final class HostedConnection: ExperimentConnection, SteppingClient {
 
   private func execute(_ statement: [UInt8]) throws(EngineError) -> Outcome {
     let outcome =
-      if let files { try workbench.execute(statement.span, in: session, files) } else {
+      if let files {
+        try StatementFiles(files, workbench).execute(statement.span, in: session)
+      } else {
         try workbench.execute(statement.span, in: session)
       }
     didExecute?()

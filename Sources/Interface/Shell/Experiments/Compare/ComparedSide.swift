@@ -25,8 +25,9 @@ final class ComparedSide {
   private(set) var sessionSetup: [SideSetting.Statement] = []
   /// What the database has said about those statements, such as a refusal.
   private(set) var settingNotices: [String] = []
-  /// The times of the commands whose loads may change the data that typed statements use.
-  private var sharedLoadTimes: Set<Int> = []
+  /// For the time of each command that has started a load, whether that may change the data that
+  /// typed statements use.
+  private var loadSharesData: [Int: Bool] = [:]
   private var checkedRevision = -1
   private var lostWrites = LostWrites()
   private var checkedLostTimes: Set<Int> = []
@@ -52,9 +53,9 @@ final class ComparedSide {
     var origin = try Self.reference(for: console)
     if let topology = parsed.topology, topology != "standalone" {
       try console.workbench.replicate(
-        family, on: try Topology(parsing: MetaCall.words(of: topology)))
+        family, on: try Topology(parsing: CommandArguments.words(of: topology)))
       // One node would refuse a schema that names the data centers of a ring.
-      let hasDataCenters = MetaCall.words(of: topology.lowercased()).contains {
+      let hasDataCenters = CommandArguments.words(of: topology.lowercased()).contains {
         $0.hasPrefix("dcs=") || $0.hasPrefix("regions=")
       }
       if hasDataCenters, console.workbench.families[family].shellSupport.namedSettings["all"] != nil
@@ -149,7 +150,7 @@ final class ComparedSide {
       let transactions = RecordedTransaction.all(in: operations)
       // The reference runs no load, so it cannot predict results that a load may have changed.
       let end =
-        inheritsLoad ? 0 : operations.first { sharedLoadTimes.contains($0.time) }?.time ?? .max
+        inheritsLoad ? 0 : operations.first { loadSharesData[$0.time] == true }?.time ?? .max
       check.update(transactions.filter { $0.end < end })
       (checkedRevision, checkedLostTimes) = (history.revision, lostTimes)
       checkedVerdict = ComparisonVerdict(operations, transactions, check, lostTimes: lostTimes)
@@ -178,7 +179,9 @@ final class ComparedSide {
       }
     }
     if inheritsLoad { verdict.notChecked.append(ComparisonVerdict.loadReason) }
-    if let load, inheritsLoad || operations.contains(where: \.startsLoad) { verdict.add(load) }
+    if let load, inheritsLoad || operations.contains(where: { loadSharesData[$0.time] != nil }) {
+      verdict.add(load)
+    }
     return verdict
   }
 
@@ -323,12 +326,19 @@ final class ComparedSide {
     Excerpt.line(of: ArraySlice(workbench.passwords.hiding(text).utf8), lengthMax: 60)
   }
 
-  /// Records a command that has run.
+  /// Records a command.
+  /// - Parameter compared: nil if it has failed or was skipped.
   func record(
-    _ kind: RecordedOperation.Kind, _ line: String, step: Int, sharesDataWithLoad: Bool = false
+    _ kind: RecordedOperation.Kind, _ line: String, step: Int, _ compared: ComparedCommand? = nil,
+    isMixed: Bool = false
   ) {
     append(RecordedOperation(kind, line), step: step)
-    if sharesDataWithLoad { sharedLoadTimes.insert(history.time) }
+    if let closing = compared?.closes { history.noteClosing(closing) }
+    if compared?.cutsPower == true { lostWrites.crashTimes.insert(history.time) }
+    if case .start(let load, _)? = compared?.load {
+      loadSharesData[history.time] =
+        !load.title.isEmpty || !isMixed && workbench.samples.load() != nil
+    }
     complete(.init(RecordedResult { .message("") }), in: nil, step: step)
   }
 

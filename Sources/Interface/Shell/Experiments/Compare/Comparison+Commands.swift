@@ -5,146 +5,111 @@ import Rendering
 import Topologies
 import Workbench
 
+/// The commands of a comparison. Each side runs the same action.
 extension Comparison {
-  /// Where a backslash command runs during a comparison.
-  private enum Destination {
-    /// At the user's console, as usual.
-    case console
-    /// On every side. It only shows something or moves through time, so it is not a step.
-    case sides
-    /// On every side, as a step of the history.
-    case step(RecordedOperation.Kind)
-    case refused
-  }
-
-  /// Runs a command on the sides.
-  /// - Returns: false if the console should run it instead.
-  func run(_ call: MetaCall, at location: ScriptLocation?) throws(EngineError) -> Bool {
-    let name = call.command.name
-    if name == "session", call.arguments.count == 1, RoutingTable.isName(call.rest) {
-      switchTo(family: address.family, session: call.rest)
-      return true
-    }
-    let line = call.rest.isEmpty ? "\\\(name)" : "\\\(name) \(call.rest)"
-    // Typed, `\watch` would show nothing; the panes do its job.
-    switch name == "watch" && collected == nil ? .refused : Self.destination(of: call, line) {
-    case .console: return false
-    case .refused:
+  func receive(_ command: ParsedCommand, at console: Console) throws(EngineError) -> Receipt {
+    let action = command.action
+    switch action.compared.destination ?? action.effect.destination {
+    case .console: return .passed
+    case .session(let name): select((address.family, name))
+    case .sidesOfFile where collected == nil, .refused:
       throw .usage(
-        "\\\(name) is not available during a comparison", hint: "\\compare off ends the comparison."
-      )
-    case .sides: try run(try lineForSides(call), of: call, as: nil, at: location)
-    case .step(let kind): try run(line, of: call, as: kind, at: location)
+        "\\\(command.command.name) is not available during a comparison",
+        hint: "\\compare off ends the comparison.")
+    case .sides, .sidesOfFile:
+      let (command, line) = try inLockstep(command)
+      try run(command, shownAs: line, as: nil, at: console)
+    case .step:
+      let line = command.arguments.line
+      var kind = RecordedOperation.Kind.event
+      if case .data = action.effect, action.compared.load == nil { kind = .command(line) }
+      try run(
+        command, shownAs: line, as: action.compared.reference.map { .command($0) } ?? kind,
+        at: console)
     }
-    if name == "close", call.arguments.first ?? address.session == address.session {
-      switchTo(family: address.family, session: Workbench.mainSession)
+    if case .session(let name) = action.compared.closes, name ?? address.session == address.session
+    {
+      select((address.family, Workbench.mainSession))
     }
-    return true
-  }
-
-  private static func destination(of call: MetaCall, _ line: String) -> Destination {
-    switch call.command.name {
-    case "help", "quit", "families", "compare", "demo", "shake", "replay", "guide", "pane", "panes",
-      "screenshot", "session":
-      return .console
-    case "play" where !["on", "off", "last"].contains(call.arguments.first ?? "on"): return .console
-    case "set" where ["AUTOCOMMIT", "ON_ERROR_ROLLBACK"].contains(call.arguments.first):
-      return .refused
-    case "advance" where call.arguments.last == "played": return .sides
-    case "learn", "last", "baseline": return .refused
-    case "fork" where !call.arguments.isEmpty: return .step(.command(line))
-    case "nodes", "sessions", "step", "fault": return .sides
-    case "topology" where call.arguments.isEmpty: return .sides
-    case "clock" where call.arguments.isEmpty: return .sides
-    case "copy" where call.arguments.contains { $0.lowercased() == "to" }: return .refused
-    case "import", "copy", "sample", "reset", "close": return .step(.command(line))
-    case "load": return call.rest.isEmpty ? .sides : .step(.event)
-    case "clock": return .step(.event)
-    // A correct system keeps every acknowledged write, as it does in a clean restart.
-    case "crash", "restart": return .step(.command("\\restart \(call.rest)"))
-    case "skew", "drift": return .step(.command(RecordedOperation.clockFault))
-    default: break
-    }
-    switch call.command.group {
-    case .results, .scripts: return .console
-    case .views, .catalog, .time: return .sides
-    case .faults, .engine: return .step(.event)
-    case .session, .data, .cluster: return .refused
-    }
+    return .taken(.ok)
   }
 
   /// Moves through time by steps, because `\undo` would skip a statement that failed on only one
   /// side. Going back stops at the start of the comparison, where the settings were applied.
-  private func lineForSides(_ call: MetaCall) throws(EngineError) -> String {
-    let name = call.command.name
-    guard ["undo", "redo", "rewind", "back"].contains(name) else {
-      return "\\\(name)\(call.isLong ? "+" : "") \(call.rest)".trimmed
+  private func inLockstep(_ command: ParsedCommand) throws(EngineError) -> (
+    ParsedCommand, line: String
+  ) {
+    var (count, isForward) = (1, false)
+    switch command.action.effect {
+    case .time(.back(.steps(let steps))): count = steps
+    case .time(.back): break
+    case .time(.forward(.change)): isForward = true
+    default: return (command, command.arguments.line)
     }
-    guard let count = call.rest.isEmpty ? 1 : Int(call.rest), count > 0 else {
-      throw .usage("in a comparison, \\\(name) takes only a number of steps")
+    guard command.arguments.words.allSatisfy({ Int($0) != nil }) else {
+      throw .usage("in a comparison, \\\(command.command.name) takes only a number of steps")
     }
-    if name == "redo" { return "\\forward \(count)" }
-    let counts = sides.map { side in
-      side.workbench.timeline.pastSteps(countMax: count).steps.count {
-        $0.number > side.firstUndoStep
+    if !isForward {
+      let counts = sides.map { side in
+        side.workbench.timeline.pastSteps(countMax: count).steps.count {
+          $0.number > side.firstUndoStep
+        }
       }
+      count = counts.min() ?? 0
+      guard count > 0 else { throw .usage("cannot go back: this is the start of the comparison") }
     }
-    guard let possible = counts.min(), possible > 0 else {
-      throw .usage("cannot go back: this is the start of the comparison")
-    }
-    return "\\back \(possible)"
+    var move = command
+    move.action = TimelineCommand.move(.steps(count), isForward: isForward)
+    return (move, "\\\(isForward ? "forward" : "back") \(count)")
   }
 
-  /// Runs a command on one side.
-  /// - Parameter load: the load that the command starts, if any.
-  private func result(of line: String, load: LoadDefinition?, on side: Side) -> RecordedResult {
+  private func result(of command: ParsedCommand, on side: Side, files: any FileStore)
+    -> RecordedResult
+  {
     func run() -> RecordedResult {
       RecordedResult { () throws(EngineError) in
-        let call = try MetaCall(
-          parsing: line, workbench: side.workbench, console: side.console, files: console.files)
         // The samples' loads differ between families, and the simple ones do not.
-        if load != nil, isMixed {
-          return .message(try LoadExperiment(side.workbench).start(call.rest))
+        if isMixed, case .start(let load, let typed) = command.action.compared.load {
+          return .message(try LoadExperiment(side.workbench).start(load, typed: typed))
         }
-        let outcome = try call.run()
+        let outcome = try command.run(on: side.workbench, at: side.console, files: files)
         return side.written.bytes.isEmpty
           ? outcome ?? .printed("", then: nil) : .printed(side.written.take(), then: outcome)
       }
     }
     // A load's clients copy the settings of the current session.
-    return load == nil ? run() : side.withSessionSetup(for: line, run)
+    guard case .start = command.action.compared.load else { return run() }
+    return side.withSessionSetup(for: command.arguments.line, run)
   }
 
+  /// - Parameter kind: nil if it is not a step.
   private func run(
-    _ line: String, of call: MetaCall, as kind: RecordedOperation.Kind?,
-    at location: ScriptLocation?
+    _ command: ParsedCommand, shownAs line: String, as kind: RecordedOperation.Kind?,
+    at console: Console
   )
     throws(EngineError)
   {
     prepareSides()
-    let isLoad = call.command.name == "load"
-    var load: LoadDefinition?
-    if isLoad, kind != nil, call.rest != "off" { load = try LoadDefinition(parsing: call.rest) }
-    let hasStatement = load?.title.isEmpty == false
-    var flags = sides.map { _ in true }
-    if hasStatement || call.command.name == "copy" { flags = try recipients() }
+    let (compared, location) = (command.action.compared, command.location)
+    let flags = compared.isInFamilyLanguage ? try recipients() : sides.map { _ in true }
     let loadTimes = sides.map(\.workbench.loads.time)
     let undoSteps = sides.map(\.workbench.newestUndoStep)
-    let results = zip(sides, flags).map { $1 ? result(of: line, load: load, on: $0) : nil }
+    let results = zip(sides, flags).map {
+      $1 ? result(of: command, on: $0, files: console.files) : nil
+    }
     let failures = results.compactMap(\.self).map(\.failure)
     if let failure = failures[0], failures.allSatisfy({ $0 == failure }) { throw failure }
     let number = kind.map { _ in nextStepNumber }
     for (index, (side, result)) in zip(sides, results).enumerated() {
-      let hasRun = result != nil && result?.failure == nil
+      let (hasRun, isLoad) = (result != nil && result?.failure == nil, compared.load != nil)
       if kind != nil, !hasRun || isLoad, side.workbench.newestUndoStep == undoSteps[index] {
         side.addEmptyUndoStep(named: line)
       }
       side.syncAfterTimeTravel()
       guard let kind, let number else { continue }
-      let sharesData =
-        hasRun && load != nil && (hasStatement || !isMixed && side.workbench.samples.load() != nil)
-      let recorded = isLoad && !hasRun ? "" : line
-      side.record(hasRun ? kind : .event, recorded, step: number, sharesDataWithLoad: sharesData)
+      side.record(
+        hasRun ? kind : .event, isLoad && !hasRun ? "" : line, step: number,
+        hasRun ? compared : nil, isMixed: isMixed)
     }
     if kind != nil { alignLoads(since: loadTimes) }
     let viewModels = results.map { result -> (any ViewModel)? in
@@ -154,7 +119,8 @@ extension Comparison {
       let showsLoad = viewModels.allSatisfy { $0 is LoadViewModel } && viewModel.hasLoad
       let views = Figure.columns(
         showsLoad ? viewModel.strips : viewModels.compactMap { $0?.figure() })
-      return show(step(line, number: nil, results: results), body: views, at: location)
+      return show(
+        step(line, number: nil, results: results), body: views, from: location, at: console)
     }
     let shown = zip(results, viewModels).map { result, viewModel -> RecordedResult? in
       guard kind != nil, result?.failure == nil else { return result }
@@ -165,6 +131,6 @@ extension Comparison {
       }
         ?? result
     }
-    show(step(line, number: number, results: shown), at: location)
+    show(step(line, number: number, results: shown), from: location, at: console)
   }
 }

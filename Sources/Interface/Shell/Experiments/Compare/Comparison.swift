@@ -14,7 +14,7 @@ import Workbench
 /// 1. The user's own engines only split the input into statements. They run none of them.
 /// 2. Every side has the same seed, and a virtual clock.
 /// 3. Under a load, a step takes the same time on every side, to within a millisecond.
-final class Comparison {
+final class Comparison: RoutingMode, SittingReader {
   typealias Side = ComparedSide
   typealias Step = ComparisonViewModel.Step
 
@@ -24,31 +24,41 @@ final class Comparison {
   private static let tallScreenRows = 28
   private static let frameCountMax = 200
 
+  let name = "comparison"
+  let endingCommand = "\\compare off"
+  let collectsStatements = false
   let sides: [Side]
-  unowned let console: Console
+  /// The user's own.
+  let workbench: Workbench
+  let printer: ResultPrinter
   /// The family and session that were current before the comparison.
-  private let origin: (family: Int, session: String)
+  private let origin: SessionAddress
   /// The session that lines without a prefix go to, while its family is the current one.
-  private var chosen: (family: Int, session: String)
-  /// The session that the prefix of the current line names.
-  var route: (family: Int, session: String)?
-  /// The argument of the `\gset` that ends the current statement.
-  var variablePrefix: String?
+  private var chosen: SessionAddress
+  var route: SessionAddress?
   /// The command that has opened it.
-  var line = ""
+  private let line: String
+  let depth: Int
+  /// Its part of the sitting's log, for `last` and `\e`.
+  private var lines: [SittingLine] = []
   /// While a file is compared, its steps are collected here instead of being shown.
   var collected: ComparisonViewModel?
   /// The clusters that the settings imply, as `FAMILY TOPOLOGY`.
   private let impliedClusters: [String]
   private let omitsLoad: Bool
 
-  init(_ settings: [String], at console: Console) throws(EngineError) {
+  init(_ settings: [String], line: String, at console: Console) throws(EngineError) {
     let workbench = console.workbench
     _ = try workbench.engines.host(workbench.current.familyIndex)
     let settings = try SideSetting.all(settings, in: workbench)
     let sides = try Side.all(settings, of: console)
-    (self.sides, self.console) = (sides, console)
-    origin = (workbench.current.familyIndex, workbench.current.sessionName)
+    self.sides = sides
+    self.workbench = workbench
+    self.line = line
+    printer = console.printer
+    // The opening command is still running.
+    depth = console.sittingLog.depth - 1
+    origin = workbench.currentAddress
     chosen = origin
     omitsLoad = workbench.loads.isRunning
     let implied = settings.filter(\.isTopologyImplied)
@@ -62,9 +72,9 @@ final class Comparison {
         let nodes = $0.workbench.engines.nodeNames(of: family)
         return nodes.isEmpty || client.node.map { nodes.contains("n\($0 + 1)") } != false
       }
-      switchTo(family: family, session: isServed ? origin.session : client.owner)
+      select((family, isServed ? origin.session : client.owner))
     } else {
-      switchTo(family: sides[0].family, session: Workbench.mainSession)
+      select((sides[0].family, Workbench.mainSession))
     }
   }
 
@@ -75,7 +85,7 @@ final class Comparison {
   func recipients() throws(EngineError) -> [Bool] {
     let flags = sides.map { !isMixed || $0.family == address.family }
     guard flags.contains(true) else {
-      let names = console.workbench.familyNames
+      let names = workbench.familyNames
       throw .usage(
         "no side of this comparison runs \(names[address.family])",
         hint: "Begin the line with a side's family, such as `\(names[sides[0].family])`.")
@@ -83,8 +93,16 @@ final class Comparison {
     return flags
   }
 
-  /// The sides play in lockstep, so the first one that can play speaks for all.
-  func logPlayedTime() {
+  var shownWorkbench: Workbench { sides[0].workbench }
+
+  // Beginning and end.
+
+  /// Begins to take the input of a prompt or a script.
+  func open(at console: Console) {
+    let log = console.sittingLog
+    console.modes.push(self)
+    log.add(self)
+    // The sides play in lockstep, so the first one that can play speaks for all.
     for (index, side) in sides.enumerated() {
       side.console.player.didPlay = { [weak self] duration, _, continuesStep in
         guard let self,
@@ -92,32 +110,51 @@ final class Comparison {
             !$0.workbench.loads.isRunning && $0.workbench.clusters.time == nil
           })
         else { return }
-        console.sittingLog.note(
-          played: duration, in: console.addressedLabel, step: nil, continuesStep: continuesStep)
+        log.note(
+          played: duration, in: workbench.label(of: address), step: nil,
+          continuesStep: continuesStep)
       }
     }
   }
 
-  /// Returns the console to the user's own data.
-  func close() {
-    console.workbench.current.switchTo(family: origin.family, session: origin.session)
-    console.comparison = nil
+  func write(_ line: SittingLine) { lines.append(line) }
+
+  /// `\compare` and `\compare off`. In a compared file, they do nothing.
+  func verdict(ends: Bool, at console: Console) -> Outcome? {
+    prepareSides()
+    guard collected == nil else { return nil }
+    defer { if ends { close(at: console) } }
+    if ends, nextStepNumber > 1 {
+      console.experiments.comparedLines = lines
+      console.experiments.compared = (Array(SittingScript.text(of: lines).utf8), nil)
+      console.experiments.offerVariation(startingWith: line)
+    }
+    return .view(name: "compare", viewModel(finalRead: ends ? .original : .copy))
   }
+
+  /// Returns the console to the user's own data.
+  func close(at console: Console) {
+    workbench.current.switchTo(family: origin.family, session: origin.session)
+    console.sittingLog.remove(self)
+    console.modes.remove(self)
+  }
+
+  func leave(_ console: Console) { _ = console.runText(endingCommand) }
 
   // Sessions.
 
-  var address: (family: Int, session: String) {
-    let family = console.workbench.current.familyIndex
+  var address: SessionAddress {
+    let family = workbench.current.familyIndex
     return route ?? (family, chosen.family == family ? chosen.session : Workbench.mainSession)
   }
 
-  func switchTo(family: Int, session: String) {
-    (chosen, route) = ((family, session), nil)
-    console.workbench.current.switchTo(family: family)
+  func select(_ address: SessionAddress) {
+    chosen = address
+    route = nil
+    workbench.current.switchTo(family: address.family)
     prepareSides()
   }
 
-  /// Ends the effect of a line's prefix.
   func endLine() {
     guard route.take() != nil else { return }
     prepareSides()
@@ -131,20 +168,20 @@ final class Comparison {
   }
 
   /// `sql~compare/A(TX)> `, with the marks of the first side that has any.
-  var prompt: String {
+  func prompt(at console: Console) -> String? {
     endLine()
     let sessions = sides.compactMap(\.workbench.currentSessionIfOpen)
     let mark = sessions.compactMap { $0.session.promptSupport?.promptMark }.first { !$0.isEmpty }
     let text =
-      console.workbench.familyNames[address.family] + "~compare"
+      workbench.familyNames[address.family] + "~compare"
       + HostedSession.suffix(of: address.session) + (mark ?? "")
       + (sessions.contains(where: \.isWaiting) ? "…" : "")
     return TerminalText.escaped(text, keepsColors: false) + "> "
   }
 
   /// Ctrl-C: cancels the current session's blocked statement on each side.
-  /// - Returns: whether there was any.
-  func cancelWaits() -> Bool {
+  func interrupt(at console: Console) -> Receipt {
+    console.sittingLog.appendPlayedTime()
     var hasCanceled = false
     for side in sides {
       guard let session = side.workbench.currentSessionIfOpen, session.isWaiting else { continue }
@@ -153,19 +190,37 @@ final class Comparison {
       _ = side.workbench.takeEvents()
       hasCanceled = true
     }
-    return hasCanceled
+    guard hasCanceled else { return .passed }
+    console.sittingLog.append(
+      SittingLine(.directive, Directive.cancel(session: console.addressedLabel).text))
+    return .taken(.ok)
   }
 
   // Statements.
 
   /// Runs a statement on every side. An error there is a result, and does not stop a script.
-  func run(_ statement: String, at location: ScriptLocation?) -> ExitStatus? {
+  func receive(_ statement: Span<UInt8>, _ origin: StatementOrigin, at console: Console) -> Receipt
+  {
+    console.script.variables.status = StatementStatus()
+    do throws(EngineError) {
+      if let dialect = console.psqlDialect(of: origin.session),
+        StatementFiles(console.files, workbench).copy(in: statement, of: dialect, origin.session)?
+          .direction == .intoFile
+      {
+        throw .severalResults()
+      }
+      try run(statement.statementText, origin, at: console)
+      return .taken(.ok)
+    } catch { return .taken(console.report(error, in: "", at: origin.location)) }
+  }
+
+  func refusal(ofSending name: String) -> EngineError { .severalResults() }
+
+  private func run(_ statement: String, _ origin: StatementOrigin, at console: Console)
+    throws(EngineError)
+  {
     prepareSides()
-    let number = nextStepNumber
-    let flags: [Bool]
-    do throws(EngineError) { flags = try recipients() } catch {
-      return console.report(error, in: "", at: location)
-    }
+    let (number, flags) = (nextStepNumber, try recipients())
     let loadTimes = sides.map(\.workbench.loads.time)
     var processorTimes = sides.map { _ in 0 }
     let results = sides.enumerated().map { index, side -> RecordedResult? in
@@ -187,22 +242,23 @@ final class Comparison {
     step.timings = sides.indices.map {
       flags[$0] ? timing(step.latencies[$0], among: step.latencies, processorTimes[$0]) : ""
     }
-    show(step, at: location)
-    do throws(EngineError) {
-      if console.workbench.interrupt.isSet { throw .interrupted() }
-      if let variablePrefix { try setVariables(from: results, prefix: variablePrefix) }
-      return nil
-    } catch { return console.report(error, in: "", at: location) }
+    show(step, from: origin.location, at: console)
+    if workbench.interrupt.isSet { throw .interrupted() }
+    if let prefix = origin.variablePrefix {
+      try setVariables(from: results, prefix: prefix, in: console.script)
+    }
   }
 
   /// A value on which all sides agree is an ordinary variable. Otherwise, each side has its own.
-  private func setVariables(from results: [RecordedResult?], prefix: String) throws(EngineError) {
+  private func setVariables(
+    from results: [RecordedResult?], prefix: String, in script: ScriptContext
+  ) throws(EngineError) {
     var values = sides.map { _ in [String: VariableValue?]() }
     let own = results.enumerated().compactMap { side, result in result.map { (side, $0) } }
     let found = own.map { side, result in
       Result { () throws(EngineError) in
         let family = try sides[side].workbench.currentSession().host.family
-        return try Console.variables(in: result, prefix: prefix, of: family)
+        return try Sending.variables(in: result, prefix: prefix, of: family)
       }
     }
     for case ((let side, _), .success(let pairs)) in zip(own, found) {
@@ -212,7 +268,7 @@ final class Comparison {
     if values.allSatisfy(\.isEmpty), own[0].1.failure == nil { _ = try found[0].get() }
     for name in Set(values.flatMap(\.keys)) {
       let all = own.map { values[$0.0][name] ?? nil }
-      console.script.variables.set(name, to: Set(all).count == 1 ? all[0] : nil)
+      script.variables.set(name, to: Set(all).count == 1 ? all[0] : nil)
       for (side, _) in own { sides[side].variables.set(name, to: values[side][name] ?? nil) }
     }
   }
@@ -232,7 +288,7 @@ final class Comparison {
   /// The line under a side's result; empty if there is nothing to report.
   private func timing(_ latency: Tick?, among all: [Tick?], _ processorTime: Tick) -> FigureText {
     var parts: [FigureText] = []
-    let showsTiming = console.printer.showsTiming
+    let showsTiming = printer.showsTiming
     if let latency, showsTiming || all.contains(where: { $0 ?? 0 >= Self.noticeableLatency }) {
       parts.append(
         FigureText(
@@ -246,9 +302,9 @@ final class Comparison {
 
   /// - Parameter results: nil for a side that has nothing to show.
   func step(_ line: String, number: Int?, results: [RecordedResult?]) -> Step {
-    let presentation = console.printer.presentation
+    let presentation = printer.presentation
     let results = results.map { result in
-      guard let error = result?.thrownError, console.workbench.passwords.isIn(line) else {
+      guard let error = result?.thrownError, workbench.passwords.isIn(line) else {
         return result
       }
       return RecordedResult { () throws(EngineError) in throw error.hidingStatement }
@@ -272,7 +328,7 @@ final class Comparison {
       $0.takeEvents(step: number ?? $0.history.stepCount, usesASCII: presentation.usesASCII)
     }
     return Step(
-      number: number, line: console.workbench.passwords.hiding(line),
+      number: number, line: workbench.passwords.hiding(line),
       results: zip(own, events).map { $0 + $1 },
       failures: results.map { $0?.failure != nil },
       isDifferent: events.contains { $0 != events[0] },
@@ -292,7 +348,7 @@ final class Comparison {
       settings: sides.map(\.setting), verdicts: sides.map { $0.verdict(finalRead: finalRead) },
       settingNotices: sides.flatMap(\.settingNotices), differingStep: differingStep,
       impliedClusters: impliedClusters, omitsLoad: omitsLoad,
-      width: console.printer.presentation.figureWidth)
+      width: printer.presentation.figureWidth)
   }
 
   private var differingStep: Int? {
@@ -307,9 +363,9 @@ final class Comparison {
   }
 
   /// The verdicts and witnesses. The strips of a load are in the sides' own panes.
-  var verdictPanels: (whole: Figure, brief: Figure) {
+  func verdictPanels(screenRows: Int) -> (whole: Figure, brief: Figure) {
     for side in sides { side.syncAfterTimeTravel() }
-    let (isShort, model) = (console.screen?.size.rows ?? .max < Self.tallScreenRows, viewModel)
+    let (isShort, model) = (screenRows < Self.tallScreenRows, viewModel)
     return (
       model.figure(with: [], namesSides: !isShort || sides.count > 2),
       model.figure(with: [], namesSides: sides.count > 2, showsWitness: false)
@@ -324,21 +380,22 @@ final class Comparison {
   }
 
   /// - Parameter body: replaces the step's results.
-  func show(_ step: Step, body: Figure? = nil, at location: ScriptLocation?) {
+  func show(_ step: Step, body: Figure? = nil, from location: ScriptLocation?, at console: Console)
+  {
     let known = sides.map(\.shownAnomaly)
     var viewModel = viewModel
     viewModel.steps = [step]
     for (side, verdict) in zip(sides, viewModel.verdicts) {
       side.shownAnomaly = verdict.violation.map { "\($0.name) \(verdict.wrongStep ?? 0)" }
     }
-    if collected != nil { return collect(viewModel) }
-    if [.json, .jsonl].contains(console.printer.presentation.format) {
-      try? console.printer.renderer.render(
-        .view(name: "compare", viewModel), to: console.printer.target)
+    if collected != nil { return collect(viewModel, keepsFrame: console.screen != nil) }
+    if [.json, .jsonl].contains(printer.presentation.format) {
+      try? printer.renderer.render(
+        .view(name: "compare", viewModel), to: printer.target)
       return
     }
     // A script does not echo its statements.
-    let heading = location == nil || console.echo != nil ? [] : [step.heading]
+    let heading = location == nil || console.hooks.echo != nil ? [] : [step.heading]
     var parts: [Figure] = []
     for (index, verdict) in viewModel.verdicts.enumerated()
     where known[index] != sides[index].shownAnomaly {
@@ -349,7 +406,7 @@ final class Comparison {
       let name = FigureText("✗ \(violation.name) under \(sides[index].setting)", .bad)
       parts.append(.notes([FigureNote("", "\(name)\(hint, .dim)")]))
     }
-    let (settings, width) = (viewModel.settings, console.printer.presentation.figureWidth)
+    let (settings, width) = (viewModel.settings, printer.presentation.figureWidth)
     console.write { [parts] columns in
       .stack(
         heading + [
@@ -358,12 +415,16 @@ final class Comparison {
     }
   }
 
-  private func collect(_ viewModel: ComparisonViewModel) {
+  private func collect(_ viewModel: ComparisonViewModel, keepsFrame: Bool) {
     collected?.steps += viewModel.steps
-    guard console.screen != nil, collected?.frames.count ?? 0 < Self.frameCountMax,
+    guard keepsFrame, collected?.frames.count ?? 0 < Self.frameCountMax,
       let line = viewModel.steps.first?.line
     else { return }
     let figure = viewModel.figure(with: viewModel.hasLoad ? viewModel.strips : sides.map(\.state))
     collected?.frames.append(Playback.Frame(line, figure, isFault: line.hasPrefix("\\")))
   }
+}
+
+extension Console {
+  var comparison: Comparison? { modes.runner as? Comparison }
 }

@@ -7,10 +7,12 @@ extension MetaCommand {
   static let compareCommand = MetaCommand(
     name: "compare", group: .cluster,
     syntax: "[\"SETTING\" (vs \"SETTING\") … [FILE | last] | off | here vs there FILE]",
-    laterLines: .block(endings: ["off"]) { words, console in
-      console.comparison == nil && !words.isEmpty && console.mayHaveMeantSetting(words.last)
+    laterLines: .block(endings: ["off"], holdsPrompt: false) { words, console in
+      console.comparison == nil && !words.isEmpty
+        && ScriptArgument(words.last, console.files).mayBeSetting(in: console.workbench)
     },
     summary: "run the same statements under several settings, side by side",
+    useCase: "see the difference between two isolation levels, consistency levels or databases",
     details: [
       "Each setting is tested on a separate copy of your data, so your original data is not "
         + "changed. "
@@ -44,66 +46,67 @@ extension MetaCommand {
       .init("\\compare w:2 vs w:majority last", "repeats a comparison with other settings"),
       .init("\\compare \"doc w:majority\" vs \"cql ONE\"", "compares MongoDB with Cassandra"),
       .init("\\compare here vs there schema.sql", "compares the results with PostgreSQL's"),
-    ]
-  ) { (call) throws(EngineError) in try CompareCommand.run(call) }
+    ],
+    nearMiss: { call in
+      guard call.words.count == 1 else { return nil }
+      return CommandArguments.endings.contains(call.first)
+        ? "Did you mean `\\compare off`?"
+        : "Name a second setting, as in `\\compare \(call.first) vs SETTING`."
+    }
+  ) { arguments throws(EngineError) in
+    try CompareCommand.action(arguments)
+  }
 }
 
-/// Implements `\compare`.
-private enum CompareCommand {
+/// A `\compare` that begins a comparison.
+private struct CompareCommand {
   private static let sideCountMax = 4
 
-  static func run(_ call: MetaCall) throws(EngineError) -> Outcome? {
-    let (console, words) = (try call.requireConsole(), call.arguments)
-    if words.isEmpty || words == ["off"] {
-      guard let comparison = console.comparison else {
-        throw .usage(
-          "no comparison is open", hint: "\\compare \"SETTING\" vs \"SETTING\" starts one.")
+  let settings: [String]
+  /// The command without its file.
+  let line: String
+  let console: Console
+
+  static func action(_ arguments: CommandArguments) throws(EngineError) -> Action {
+    let words = arguments.words
+    guard !words.isEmpty, words != ["off"] else {
+      return Action(effect: .experiment, needs: .allEngines) { context throws(EngineError) in
+        let console = try context.requireConsole()
+        guard let comparison = console.comparison else {
+          throw .usage(
+            "no comparison is open", hint: "\\compare \"SETTING\" vs \"SETTING\" starts one.")
+        }
+        return comparison.verdict(ends: !words.isEmpty, at: console)
       }
-      comparison.prepareSides()
-      defer { if !words.isEmpty, comparison.collected == nil { comparison.close() } }
-      guard comparison.collected == nil else { return nil }
-      if !words.isEmpty { remember(comparison, at: console) }
-      return .view(
-        name: "compare", comparison.viewModel(finalRead: words.isEmpty ? .copy : .original))
     }
     let path = words.count.isMultiple(of: 2) ? words.last : nil
     let list = path == nil ? words : words.dropLast()
-    guard list.count >= 3, path != "vs",
-      list.indices.allSatisfy({ $0.isMultiple(of: 2) != (list[$0] == "vs") })
-    else { throw call.usageError() }
     let settings = list.filter { $0 != "vs" }
-    guard console.comparison == nil else {
-      throw .usage("a comparison is already open", hint: "\\compare off ends it.")
-    }
+    let usesServer = settings.sorted() == ["here", "there"]
+    guard list.count >= 3, path != "vs", path != nil || !usesServer,
+      list.indices.allSatisfy({ $0.isMultiple(of: 2) != (list[$0] == "vs") })
+    else { throw arguments.usageError() }
     guard settings.count <= sideCountMax else {
       throw .usage("\\compare takes at most \(sideCountMax) settings")
     }
-    if settings.sorted() == ["here", "there"] {
-      guard let path else { throw call.usageError() }
-      let comparison = try ServerComparison(playing: path, at: console)
-      if !comparison.differences.isEmpty {
-        console.script.noteVerdict(.violation)
-        console.script.fileFailure.status = .statementFailed
+    let line = path == nil ? arguments.line : arguments.lineWithoutLastWord
+    let repeats = ScriptArgument(path, arguments.files).meansLast
+    return Action(effect: .experiment, needs: .allEngines, inputs: path.map { [.file($0)] } ?? []) {
+      context throws(EngineError) in
+      let command = CompareCommand(
+        settings: settings, line: line, console: try context.requireConsole())
+      guard command.console.comparison == nil else {
+        throw .usage("a comparison is already open", hint: "\\compare off ends it.")
       }
-      return .view(name: "compare", comparison)
+      guard let path else { return try command.open() }
+      return try usesServer
+        ? command.compareServer(on: path) : command.compare(repeats ? nil : path)
     }
-    if let path {
-      if !console.meansLast(path) {
-        console.experiments.comparison = (try console.openScript(path).readAll(), path)
-      }
-      guard let last = console.experiments.comparison else {
-        throw .usage("there is no last comparison", hint: "Leave out `last` to start one.")
-      }
-      let outcome = try play(last.script, named: last.path ?? "last", under: settings, at: console)
-      offerVariation(startingWith: call.lineWithoutLastWord, at: console)
-      if console.meansLast(path) { logRepetition(of: call, at: console) }
-      return outcome
-    }
-    let comparison = try Comparison(settings, at: console)
-    (console.comparison, comparison.line) = (comparison, "\\compare \(call.rest)")
-    // This command is still running.
-    console.sittingLog.experiment = (console.sittingLog.depth - 1, [])
-    comparison.logPlayedTime()
+  }
+
+  private func open() throws(EngineError) -> Outcome? {
+    let comparison = try Comparison(settings, line: line, at: console)
+    comparison.open(at: console)
     console.offerScreen()
     if ![.json, .jsonl].contains(console.printer.presentation.format) {
       console.printer.renderer.render(comparison.viewModel.header, to: console.printer.target)
@@ -111,72 +114,91 @@ private enum CompareCommand {
     return nil
   }
 
-  private static func remember(_ comparison: Comparison, at console: Console) {
-    guard let lines = console.sittingLog.experiment.take()?.lines, comparison.nextStepNumber > 1
-    else { return }
-    console.experiments.comparedLines = lines
-    console.experiments.comparison = (Array(SittingScript.text(of: lines).utf8), nil)
-    offerVariation(startingWith: comparison.line, at: console)
+  private func compareServer(on path: String) throws(EngineError) -> Outcome {
+    let comparison = try ServerComparison(playing: path, at: console)
+    if !comparison.differences.isEmpty {
+      console.script.noteVerdict(.violation)
+      console.script.fileFailure.status = .statementFailed
+    }
+    return .view(name: "compare", comparison)
+  }
+
+  /// - Parameter path: nil for the steps of the last comparison.
+  private func compare(_ path: String?) throws(EngineError) -> Outcome {
+    let experiments = console.experiments
+    if let path {
+      experiments.compared = (try ScriptFile(path, at: console).open().readAll(), path)
+    }
+    guard let last = experiments.compared else {
+      throw .usage("there is no last comparison", hint: "Leave out `last` to start one.")
+    }
+    let outcome = try play(last.script, named: last.path ?? "last")
+    experiments.offerVariation(startingWith: line)
+    if path == nil { logRepetition() }
+    return outcome
   }
 
   /// A recording may lack the last comparison, so it gets its steps again.
-  private static func logRepetition(of call: MetaCall, at console: Console) {
+  private func logRepetition() {
     var first = SittingLine(
-      .command, call.lineWithoutLastWord, in: console.addressedLabel,
-      at: console.workbench.clock.passedMilliseconds)
+      .command, line, in: console.addressedLabel, at: console.workbench.clock.passedMilliseconds)
     var last = SittingLine(.command, "\\compare off")
     (first.leavesSession, last.leavesSession) = (true, true)
-    if let path = console.experiments.comparison?.path {
-      (first.text, first.dependency) = (first.text + " '\(path)'", .file(path))
-      return console.experiments.unloggedLines = [first]
+    if let path = console.experiments.compared?.path {
+      first.text += " '\(path)'"
+      first.dependency = .file(path)
+      return console.sittingLog.replacement = [first]
     }
-    console.experiments.unloggedLines = [first] + console.experiments.comparedLines + [last]
+    console.sittingLog.replacement = [first] + console.experiments.comparedLines + [last]
   }
 
-  private static func offerVariation(startingWith line: String, at console: Console) {
-    guard let last = console.experiments.comparison else { return }
-    console.experiments.editableText =
-      last.path != nil
-      ? nil : "\(line)\n\(String(decoding: last.script, as: UTF8.self))\\compare off"
-    console.experiments.hint = "\\compare A vs B"
-  }
-
-  private static func play(
-    _ head: [UInt8], named path: String, under settings: [String], at console: Console
-  ) throws(EngineError) -> Outcome {
-    let workbench = console.workbench
-    let (family, session) = (workbench.current.familyIndex, workbench.current.sessionName)
-    let keepsGoing = console.script.keepsGoing
+  private func play(_ head: [UInt8], named path: String) throws(EngineError) -> Outcome {
+    let (workbench, script, printer) = (console.workbench, console.script, console.printer)
     // The file runs on copies, so its settings, and `\quit`, end with it.
-    let saved = (
-      console.script.variables, console.printer.redirection, console.printer.presentation,
-      console.printer.showsTiming
-    )
     defer {
-      console.script.keepsGoing = keepsGoing
-      if console.printer.redirection !== saved.1 { _ = console.endRedirection() }
-      (
-        console.script.variables, console.printer.redirection, console.printer.presentation,
-        console.printer.showsTiming
-      ) = saved
       console.isQuitting = false
       console.screen?.fitPresentation()
-      workbench.current.switchTo(family: family, session: session)
     }
-    if console.script.picksFamilyByExtension,
+    let (origin, keepsGoing, variables) = (
+      workbench.currentAddress, script.keepsGoing, script.variables
+    )
+    let (redirection, presentation, showsTiming) = (
+      printer.redirection, printer.presentation, printer.showsTiming
+    )
+    defer {
+      script.keepsGoing = keepsGoing
+      script.variables = variables
+      if printer.redirection !== redirection { _ = console.endRedirection() }
+      printer.redirection = redirection
+      printer.presentation = presentation
+      printer.showsTiming = showsTiming
+      workbench.current.switchTo(family: origin.family, session: origin.session)
+    }
+    if script.picksFamilyByExtension,
       let implied = ScriptFamily(workbench).index(for: path, head: { head[...] })
     {
       workbench.current.switchTo(family: implied)
     }
-    let comparison = try Comparison(settings, at: console)
+    let comparison = try Comparison(settings, line: line, at: console)
     comparison.collected = comparison.viewModel
-    (console.comparison, console.script.keepsGoing) = (comparison, true)
-    let status = console.play(MemoryInput(head), named: path)
-    if status != .ok { console.script.fileFailure.status = status }
+    console.modes.push(comparison)
+    script.keepsGoing = true
+    let status = ScriptFile(path, at: console).play(MemoryInput(head))
+    if status != .ok { script.fileFailure.status = status }
     var viewModel = comparison.collected ?? comparison.viewModel
     viewModel.verdicts = comparison.viewModel(finalRead: .original).verdicts
-    comparison.close()
+    comparison.close(at: console)
     console.offerScreen()
     return .view(name: "compare", viewModel)
+  }
+}
+
+extension LastExperiments {
+  func offerVariation(startingWith line: String) {
+    guard let last = compared else { return }
+    editableText =
+      last.path != nil
+      ? nil : "\(line)\n\(String(decoding: last.script, as: UTF8.self))\\compare off"
+    hint = "\\compare A vs B"
   }
 }

@@ -10,6 +10,8 @@ struct SideHistory {
   /// Earlier values of `all` that ended in undone operations. A read after going back starts a new
   /// branch, and `\forward` returns to the old one.
   private var branches: [(operations: [RecordedOperation], newestUndoStep: UInt64)] = []
+  /// The sessions that commands have closed, by the time of the operation.
+  private var closings: [Int: ComparedCommand.Closing] = [:]
   private var appliedCount = 0
   /// The highest step number that the side's undo history has had.
   private var newestUndoStep: UInt64 = 0
@@ -43,8 +45,14 @@ struct SideHistory {
     time += 1
     all.append(operation)
     all[all.count - 1].time = time
-    (appliedCount, revision) = (all.count, revision + 1)
+    appliedCount = all.count
+    revision += 1
     noteNewest(operation.undoStep)
+  }
+
+  /// Notes that the newest operation has closed sessions.
+  mutating func noteClosing(_ closing: ComparedCommand.Closing) {
+    if let time = all.last?.time { closings[time] = closing }
   }
 
   /// - Parameter session: nil for the newest operation.
@@ -55,7 +63,8 @@ struct SideHistory {
       $0.completion == nil && (session == nil || $0.session == session)
     }
     guard let index else { return }
-    (time, revision) = (time + 1, revision + 1)
+    time += 1
+    revision += 1
     all[index].completion = completion
     all[index].completion?.time = time
     guard all[index].kind == .statement, !all[index].wasDisrupted else { return }
@@ -81,8 +90,11 @@ struct SideHistory {
     if let branch, lastStep(of: branch) > lastStep(of: all) { (all, hasLeft) = (branch, true) }
     let count = all.firstIndex { $0.undoStep > undoStep } ?? all.count
     guard hasLeft || count != appliedCount else { return false }
-    defer { (appliedCount, revision, clusterMilliseconds) = (count, revision + 1, 0) }
-    return hasLeft || count < appliedCount
+    let wasUndone = hasLeft || count < appliedCount
+    appliedCount = count
+    revision += 1
+    clusterMilliseconds = 0
+    return wasUndone
   }
 
   private mutating func leaveBranch() {
@@ -97,11 +109,10 @@ struct SideHistory {
       if operation.kind == .statement, operation.step > 0, operation.session == session {
         return true
       }
-      guard case .command(let line) = operation.kind else { continue }
-      let words = MetaCall.words(of: line)
-      if words.first == "\\restart" || words.first == "\\reset" { return false }
-      if words.first == "\\close", words.dropFirst().first ?? operation.session == session {
-        return false
+      switch closings[operation.time] {
+      case .all?: return false
+      case .session(let name)? where name ?? operation.session == session: return false
+      default: continue
       }
     }
     return false

@@ -19,7 +19,9 @@ extension MetaCommand {
         .init("\\operation price kv GET price:$id", "reads a cache"),
         .init("\\operation price else sql SELECT price FROM t WHERE id = $id", "handles a miss"),
       ]
-    ) { (call) throws(EngineError) in try defineOperation(call) },
+    ) { arguments throws(EngineError) in
+      try operation(arguments)
+    },
     MetaCommand(
       name: "judge", group: .scripts, syntax: "FILE [SEED]",
       summary: "test and measure your operations under a workload",
@@ -40,56 +42,66 @@ extension MetaCommand {
           + "read|written|nodes|messages N`, `nodes N`, `capacity ROWS`, `rowsize BYTES`, "
           + "`tolerate PERCENT` and `advice TEXT`.",
       ]
-    ) { (call) throws(EngineError) in
-      let (script, path) = (try call.requireConsole().script, call.arguments[0])
-      guard let seed = UInt64(call.arguments.dropFirst().first ?? "0") else {
-        throw call.usageError()
+    ) { arguments throws(EngineError) in
+      let (path, seed) = (try arguments.required("FILE"), arguments.seed ?? 0)
+      return Action(effect: .experiment, needs: .allEngines, inputs: [.file(path)]) {
+        context throws(EngineError) in
+        let script = try context.requireConsole().script
+        let bytes = try context.files.contents(of: path, context.workbench.budget)
+        let workload = try DesignWorkload(parsing: String(fileContents: bytes), path: path) {
+          line, family in
+          guard !script.variables.isEmpty,
+            let index = context.workbench.families.index(named: family),
+            let session = try? context.workbench.hostedSession(
+              family: index, session: Workbench.mainSession)
+          else { return line }
+          let text = Array(line.utf8)
+          return context.console?.substituting(text.span, in: session).map {
+            String(decoding: $0, as: UTF8.self)
+          } ?? line
+        }
+        let report = try DesignJudge(
+          workload, operations: script.operations, on: context.workbench, seed: seed
+        ).run()
+        context.workbench.views.publish(report.load, as: .capacity)
+        if !report.hasPassed { script.noteVerdict(.violation) }
+        return .view(name: "judge", report)
       }
-      let bytes = try call.files.contents(of: path, call.workbench.budget)
-      let workload = try DesignWorkload(parsing: String(fileContents: bytes), path: path) {
-        line, family in
-        guard !script.variables.isEmpty, let index = call.workbench.families.index(named: family),
-          let session = try? call.workbench.hostedSession(
-            family: index, session: Workbench.mainSession)
-        else { return line }
-        let text = Array(line.utf8)
-        return call.console?.substituting(text.span, in: session).map {
-          String(decoding: $0, as: UTF8.self)
-        } ?? line
-      }
-      let report = try DesignJudge(
-        workload, operations: script.operations, on: call.workbench, seed: seed
-      ).run()
-      call.workbench.views.publish(report.load, as: .capacity)
-      if !report.hasPassed { script.noteVerdict(.violation) }
-      return .view(name: "judge", report)
     },
   ]
 
-  private static func defineOperation(_ call: MetaCall) throws(EngineError) -> Outcome? {
-    let (script, families) = (try call.requireConsole().script, call.workbench.familyNames)
-    guard !call.rest.isEmpty else {
-      let lines = script.operations.sorted { $0.key < $1.key }.flatMap { name, steps in
-        steps.enumerated().map {
-          "\(name) \($0 == 0 ? "" : "\($1.condition.rawValue) ")\(families[$1.family]) "
-            + call.workbench.passwords.hiding($1.text)
+  private static func operation(_ arguments: CommandArguments) throws(EngineError) -> Action {
+    guard !arguments.text.isEmpty else {
+      return Action(effect: .script, needs: .noEngine) { context throws(EngineError) in
+        let (script, families) = (
+          try context.requireConsole().script, context.workbench.familyNames
+        )
+        let lines = script.operations.sorted { $0.key < $1.key }.flatMap { name, steps in
+          steps.enumerated().map {
+            "\(name) \($0 == 0 ? "" : "\($1.condition.rawValue) ")\(families[$1.family]) "
+              + context.workbench.passwords.hiding($1.text)
+          }
         }
+        return .message(
+          lines.isEmpty ? "No operations are defined." : lines.joined(separator: "\n"))
       }
-      return .message(lines.isEmpty ? "No operations are defined." : lines.joined(separator: "\n"))
     }
-    var (name, text) = call.rest.splitAtFirstWord
+    var (name, text) = arguments.text.splitAtFirstWord
     let condition = OperationStep.Condition(rawValue: text.splitAtFirstWord.word)
     if condition != nil { text = text.splitAtFirstWord.rest }
-    let named = call.workbench.families.index(named: text.splitAtFirstWord.word)
+    let named = arguments.workbench.families.index(named: text.splitAtFirstWord.word)
     if named != nil { text = text.splitAtFirstWord.rest }
-    guard Variables.isName(name), !text.isEmpty else { throw call.usageError() }
-    guard let earlier = condition == nil ? [] : script.operations[name] else {
-      throw .usage(
-        "\(name) has no first statement", hint: "Start with \\operation \(name) STATEMENT.")
+    guard Variables.isName(name), !text.isEmpty else { throw arguments.usageError() }
+    return Action(effect: .script, needs: .oneEngine) { context throws(EngineError) in
+      let script = try context.requireConsole().script
+      guard let earlier = condition == nil ? [] : script.operations[name] else {
+        throw .usage(
+          "\(name) has no first statement", hint: "Start with \\operation \(name) STATEMENT.")
+      }
+      let step = OperationStep(
+        condition: condition ?? .then, family: try context.family(named), text: text)
+      script.operations[name] = earlier + [step]
+      return nil
     }
-    let current = try call.family(at: .max)
-    let step = OperationStep(condition: condition ?? .then, family: named ?? current, text: text)
-    script.operations[name] = earlier + [step]
-    return nil
   }
 }

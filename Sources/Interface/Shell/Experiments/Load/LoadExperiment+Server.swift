@@ -8,8 +8,10 @@ import Workbench
 extension LoadExperiment {
   /// Starts a load on the current family's server.
   /// - Returns: a message for the user.
-  func startAtServer(_ arguments: String, at console: Console?) throws(EngineError) -> String {
-    var definition = try LoadDefinition(parsing: arguments)
+  func startAtServer(_ definition: LoadDefinition, at console: Console?) throws(EngineError)
+    -> String
+  {
+    var definition = definition
     let index = workbench.current.familyIndex
     guard let server = workbench.servers.server(of: index) else {
       throw .notConnected(workbench.current.family?.name ?? "")

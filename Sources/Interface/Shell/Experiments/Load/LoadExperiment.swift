@@ -17,10 +17,13 @@ struct LoadExperiment {
   ///   - mix: the requests if that has no statement; nil for the family's simple ones.
   ///   - console: needed for `\gset`.
   /// - Returns: a message for the user.
-  func start(_ arguments: String, mix: LoadMix? = nil, at console: Console? = nil)
+  func start(
+    _ definition: LoadDefinition, typed arguments: String, mix: LoadMix? = nil,
+    at console: Console? = nil
+  )
     throws(EngineError) -> String
   {
-    var definition = try LoadDefinition(parsing: arguments)
+    var definition = definition
     let (current, host) = (
       try workbench.currentSession(), try workbench.engines.host(workbench.current.familyIndex)
     )

@@ -6,8 +6,9 @@ import Workbench
 extension MetaCommand {
   static let loadCommand = MetaCommand(
     name: "load", group: .cluster, syntax: "[[there] RATE [OPTION=VALUE …] [STATEMENT] | off]",
-    readsItsText: true,
+    text: .rateAndStatement,
     summary: "send requests in the background as time passes",
+    useCase: "generate traffic for a benchmark or stress test, and measure throughput and latency",
     details: [
       "RATE is a number of requests per second, such as `50/s`. In STATEMENT, `:n` counts from 1 "
         + "and `:key` is a random key. Without a statement, the load runs the sample's own reads "
@@ -26,52 +27,86 @@ extension MetaCommand {
     examples: [
       .init("\\load 50/s", "sends 50 reads and writes a second"),
       .init("\\load 200/s skew=zipf INCR :key", "increments counters, a few of which are hot"),
-    ], argument: .words(LoadDefinition.optionWords)
-  ) { (call) throws(EngineError) in
-    let workbench = call.workbench
-    switch call.rest {
-    case "":
-      let lines = (workbench.loads.viewModel()?.loads ?? []).filter(\.isSending).map {
-        "\($0.options) \($0.title)"
+    ], argument: .words(LoadDefinition.optionWords),
+    nearMiss: {
+      CommandArguments.endings.contains($0.first) ? "Did you mean `\\load off`?" : $0.importHint
+    }
+  ) { arguments throws(EngineError) in
+    try LoadCommand.action(arguments.text)
+  }
+}
+
+/// Implements `\load`.
+private enum LoadCommand {
+  static func action(_ text: String) throws(EngineError) -> Action {
+    guard !text.isEmpty else {
+      return Action(effect: .reads, needs: .allEngines) { context in
+        let lines = (context.workbench.loads.viewModel()?.loads ?? []).filter(\.isSending).map {
+          "\($0.options) \($0.title)"
+        }
+        return .message(
+          lines.isEmpty
+            ? "No load is running. `\\load 50/s` starts one." : lines.joined(separator: "\n"))
       }
-      return .message(
-        lines.isEmpty
-          ? "No load is running. `\\load 50/s` starts one." : lines.joined(separator: "\n"))
-    case "off":
-      if let server = workbench.servers.server(of: workbench.current.familyIndex),
-        let load = server.load,
-        server.isChosen || load.isRunning || load.data != nil
-      {
-        try LoadExperiment(workbench).stop()
-        return .message(try LoadExperiment(workbench).stop(load))
+    }
+    guard text != "off" else {
+      return Action(effect: .data(onServer: true), needs: .allEngines, compared: .init(load: .stop))
+      { context throws(EngineError) in
+        .message(try stopLoad(of: context.workbench))
       }
-      guard workbench.loads.isRunning else { return .message("No load is running.") }
-      try LoadExperiment(workbench).stop()
-      return .message("The load is off. `\\view load` shows its results.")
-    case let rest where rest.prefix(while: { !$0.isWhitespace }) == "there":
-      return .message(
-        try LoadExperiment(workbench).startAtServer(String(rest.dropFirst(5)), at: call.console))
-    default:
+    }
+    if text.splitAtFirstWord.word == "there" {
+      let definition = try LoadDefinition(parsing: String(text.dropFirst("there".count)))
+      return Action(
+        effect: .data(onServer: true), needs: .allEngines, compared: .init(destination: .refused)
+      ) { context throws(EngineError) in
+        .message(
+          try LoadExperiment(context.workbench).startAtServer(definition, at: context.console))
+      }
+    }
+    let definition = try LoadDefinition(parsing: text)
+    let compared = ComparedCommand(
+      isInFamilyLanguage: !definition.title.isEmpty, load: .start(definition, typed: text))
+    return Action(effect: .data(onServer: true), needs: .allEngines, compared: compared) {
+      context throws(EngineError) in
+      let workbench = context.workbench
       do throws(EngineError) {
         try workbench.servers.expectLocalEngine(workbench.current.familyIndex)
       } catch {
-        let isValid = call.rest.first?.isNumber == true
-        throw error.suggestingThere("\\load there \(isValid ? call.rest : "RATE …")")
+        throw error.suggestingThere("\\load there \(text)")
       }
-      let words = try LoadDefinition(parsing: call.rest).title.split(separator: " ")
-      if words.count > 1,
-        LoadDefinition.optionWords.contains(where: {
-          $0.hasPrefix(words[0].drop { $0 == "-" } + "=")
-        })
-      {
-        workbench.notices.append(
-          Notice(
-            "`\(words[0]) …` is sent as a statement; "
-              + "the option is `\(words[0].drop { $0 == "-" })=\(words[1])`"
-          ))
-      }
-      let mix = words.isEmpty ? workbench.samples.load() : nil
-      return .message(try LoadExperiment(workbench).start(call.rest, mix: mix, at: call.console))
+      workbench.notices.append(contentsOf: optionNotices(for: definition.title))
+      let mix = definition.title.isEmpty ? workbench.samples.load() : nil
+      return .message(
+        try LoadExperiment(workbench).start(definition, typed: text, mix: mix, at: context.console))
     }
   }
+
+  private static func stopLoad(of workbench: Workbench) throws(EngineError) -> String {
+    if let server = workbench.servers.server(of: workbench.current.familyIndex),
+      let load = server.load,
+      server.isChosen || load.isRunning || load.data != nil
+    {
+      try LoadExperiment(workbench).stop()
+      return try LoadExperiment(workbench).stop(load)
+    }
+    guard workbench.loads.isRunning else { return "No load is running." }
+    try LoadExperiment(workbench).stop()
+    return "The load is off. `\\view load` shows its results."
+  }
+
+  /// Warns of a statement that looks like an option without its `=`.
+  private static func optionNotices(for statement: String) -> [Notice] {
+    let words = statement.split(separator: " ")
+    guard words.count > 1, case let name = words[0].drop(while: { $0 == "-" }),
+      LoadDefinition.optionWords.contains(where: { $0.hasPrefix(name + "=") })
+    else { return [] }
+    return [Notice("`\(words[0]) …` is sent as a statement; the option is `\(name)=\(words[1])`")]
+  }
+}
+
+/// What `\load` does to the loads of a comparison's sides.
+enum LoadChange {
+  case start(LoadDefinition, typed: String)
+  case stop
 }

@@ -310,7 +310,7 @@ struct RaceExploration {
         let known = Set(queries.map(\.text))
         queries += try workbench.families[family].raceSupport.dataQueries(
           of: try workbench.engines.host(family).engine,
-          named: texts.flatMap { MetaCall.words(of: $0) }
+          named: texts.flatMap { CommandArguments.words(of: $0) }
         ).filter { !known.contains($0.text) }
       }
       for (name, text) in queries {

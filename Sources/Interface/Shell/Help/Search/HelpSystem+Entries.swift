@@ -24,8 +24,9 @@ extension HelpSystem {
     let body: [String] = [command.syntax] + command.details + command.examples.map(\.effect)
     let own = HelpEntry(
       kind: .command, input: input, name: command.name, summary: command.summary,
-      subjects: command.keywords, body: body.joined(separator: " "))
-    guard command.name != "help" else { return [own] }
+      subjects: command.useCase, body: body.joined(separator: " "))
+    // The examples of `\help` are searches, which would find themselves.
+    if case .help = command.argument { return [own] }
     return [own]
       + command.examples.map { example in
         HelpEntry(
@@ -97,6 +98,13 @@ extension HelpSystem {
   }
 
   /// Reads only the front matter and the introduction, since parsing every lesson would be slow.
+  /// The built-in lessons, for completion.
+  var lessons: [CompletionList.Candidate] {
+    hooks.library.lessons().compactMap(Self.entry(ofLesson:)).map {
+      .init($0.input.splitAtFirstWord.rest, summary: $0.summary)
+    }
+  }
+
   private static func entry(ofLesson text: String) -> HelpEntry? {
     let lines: [String] = text.utf8.prefix(1200).split(separator: 0x0A).dropLast().map {
       String(decoding: $0, as: UTF8.self)

@@ -10,6 +10,8 @@ struct LostWrites {
   private var untrackedTime = 0
   /// By the operation's time: its writes in a cluster.
   var receipts: [Int: Topologies.WriteReceipt] = [:]
+  /// The times of the operations that were power failures.
+  var crashTimes: Set<Int> = []
   /// By the operation's time: the undo step at which a cluster lost its writes.
   private var lossSteps: [Int: UInt64] = [:]
   private var undoStep: UInt64 = 0
@@ -43,7 +45,7 @@ struct LostWrites {
       lossSteps[operation.time] = receipts[operation.time]?.isLost == true ? step : nil
     }
     return Set(lossSteps.filter { $0.value <= undoStep }.keys).union(
-      Self.unsyncedAtCrashes(operations))
+      unsyncedAtCrashes(operations))
   }
 
   /// Whether a fault may have destroyed writes that are not tracked.
@@ -58,13 +60,13 @@ struct LostWrites {
   }
 
   /// On one node, a crash loses the operations that have added log records since the last fsync.
-  private static func unsyncedAtCrashes(_ operations: [RecordedOperation]) -> [Int] {
+  private func unsyncedAtCrashes(_ operations: [RecordedOperation]) -> [Int] {
     var (lost, unsynced, count) = ([Int](), [Int](), 0)
     let ordered = operations.sorted { $0.completion?.time ?? 0 < $1.completion?.time ?? 0 }
     for operation in ordered {
       guard let next = operation.completion?.unsyncedCount, next != count else { continue }
       if next < count {
-        if operation.verb == "\\crash" { lost += unsynced }
+        if crashTimes.contains(operation.time) { lost += unsynced }
         unsynced = []
       }
       // A command that moves time can hide an fsync between a load's writes.

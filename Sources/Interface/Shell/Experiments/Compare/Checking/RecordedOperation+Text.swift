@@ -16,8 +16,6 @@ extension RecordedOperation {
   /// Whether the operation is a command that does more than move time or start a load.
   var isFault: Bool { text.hasPrefix("\\") && !["advance", "load"].contains(words.first) }
 
-  var startsLoad: Bool { text.hasPrefix("\\load ") && text != "\\load off" }
-
   /// The statement's words in lowercase, without punctuation.
   var words: [Substring] { text.lowercased().split { !$0.isLetter } }
 

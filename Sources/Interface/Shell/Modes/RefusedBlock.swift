@@ -8,14 +8,20 @@ enum LaterLines: Sendable {
   /// the script stops.
   case redirected
   /// They would have formed a block, up to the command with one of these words. They are skipped.
-  /// - Parameter isOpening: whether the arguments were meant to open a block.
-  case block(endings: [String], isOpening: @Sendable (_ arguments: [String], Console) -> Bool)
+  /// - Parameters:
+  ///   - holdsPrompt: whether typed entries are skipped too, even without a real server.
+  ///   - isOpening: whether the arguments were meant to open a block.
+  case block(
+    endings: [String], holdsPrompt: Bool,
+    isOpening: @Sendable (_ arguments: [String], Console) -> Bool)
 }
 
 /// A block, such as a race, whose opening line was refused.
-struct RefusedBlock {
+final class RefusedBlock: Mode {
+  let name = "refused block"
   /// The name of the command that opens and ends it.
-  let name: String
+  private let opener: String
+  let holdsPrompt: Bool
   /// Whether the line only resembles that command.
   let isMisspelled: Bool
   private let endings: [String]
@@ -24,14 +30,18 @@ struct RefusedBlock {
 
   /// - Returns: nil unless the line was meant to open a block.
   init?(refusing line: String, at console: Console) {
-    guard let command = MetaCommand.meant(by: line), console.script.race == nil,
-      case .block(let endings, let isOpening) = command.laterLines,
-      case let arguments = MetaCall.words(of: line.trimmed.splitAtFirstWord.rest),
+    guard let command = MetaCommand.meant(by: line), !console.modes.collectsStatements,
+      case .block(let endings, let holdsPrompt, let isOpening) = command.laterLines,
+      case let arguments = CommandArguments.words(of: line.trimmed.splitAtFirstWord.rest),
       !endings.contains(arguments.first ?? ""), isOpening(arguments, console)
     else { return nil }
-    (name, self.endings) = (command.name, endings)
+    opener = command.name
+    self.endings = endings
+    self.holdsPrompt = holdsPrompt
     isMisspelled = MetaCommand.named(by: line) == nil
   }
+
+  func prompt(at console: Console) -> String? { "\(opener) (refused)> " }
 
   enum Reading {
     case skip, end
@@ -41,34 +51,30 @@ struct RefusedBlock {
   }
 
   func reading(ofCommand line: String, at console: Console) -> Reading {
-    let (word, rest) = line.trimmed.splitAtFirstWord
-    guard let command = MetaCommand.named(String(word.dropFirst())) else { return .skip }
-    guard command.name == name else { return command.runsInsideBlocks ? .run : .skip }
+    let rest = line.trimmed.splitAtFirstWord.rest
+    guard MetaCommand.named(by: line)?.name == opener else {
+      return console.effect(ofCommand: line)?.runsInsideBlocks == true ? .run : .skip
+    }
     if endings.contains(rest) { return .end }
     // Without arguments, `\compare` belongs to the block, whose verdict it shows.
-    return rest.isEmpty && Self(refusing: line, at: console) == nil ? .skip : .reopen
+    return rest.isEmpty && RefusedBlock(refusing: line, at: console) == nil ? .skip : .reopen
   }
 
   /// - Parameter isOpen: whether further lines will be skipped.
   func notice(isOpen: Bool) -> Notice? {
     let lines = counted(skippedCount, "line was", "lines were")
-    let past = skippedCount == 0 ? nil : "\(lines) not run, because the \\\(name) was refused"
+    let past = skippedCount == 0 ? nil : "\(lines) not run, because the \\\(opener) was refused"
     guard isOpen else { return past.map { Notice($0) } }
     return Notice(
       (past ?? "the lines of this block will not run")
-        + "; type a corrected \\\(name), or \\\(name) off")
+        + "; type a corrected \\\(opener), or \\\(opener) off")
   }
 }
 
 extension MetaCommand {
-  static func named(by line: String) -> MetaCommand? { named(name(in: line)) }
-
   /// The command that a line names, or probably misspells.
   fileprivate static func meant(by line: String) -> MetaCommand? {
-    named(by: line) ?? NearestName.find(name(in: line), among: names).flatMap(named(_:))
-  }
-
-  private static func name(in line: String) -> String {
-    String(line.trimmed.splitAtFirstWord.word.dropFirst())
+    let name = String(line.trimmed.splitAtFirstWord.word.dropFirst())
+    return named(name) ?? NearestName.find(name, among: names).flatMap(named(_:))
   }
 }
