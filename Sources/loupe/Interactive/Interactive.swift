@@ -7,8 +7,8 @@ import Shell
 import Workbench
 
 /// The interactive prompt: reads and runs the user's statements, and shows output that arrives
-/// between them.
-struct Interactive {
+/// between them. It has the only input loop. A mode, such as a lesson, can take the entries.
+final class Interactive {
   private let console: Console
   private let progressIndicator: ProgressIndicator
   private let options: Arguments
@@ -19,6 +19,10 @@ struct Interactive {
   private let source: any LineSource
   /// Nil if the terminal does not support cursor movement.
   private let terminal: ScreenTerminal?
+  /// The arguments of each `\learn` in the last entry. A lesson begins once that entry has ended.
+  private var requestedLessons: [[String]] = []
+  /// Set by the start menu's entry for a file, until an `\import` has succeeded.
+  private var showsNextImport = false
 
   /// - Parameter streams: the outputs that are connected to the terminal.
   init(
@@ -66,12 +70,13 @@ struct Interactive {
   /// Runs `loupe learn`, which shows only lessons and no regular prompt.
   func learn() throws(EngineError) {
     defer { terminal?.screen.close() }
-    try LessonLoop(console, source, terminal).run(options.lessons, options)
+    try beginLesson(options.lessons, options)
+    readEntries { nil }
   }
 
   /// - Parameter gateway: serves network clients while the prompt is open.
   func run(_ gateway: Gateway? = nil) -> ExitStatus {
-    terminal?.screen.followsClients = gateway != nil
+    if gateway != nil { terminal?.screen.followClients() }
     defer {
       terminal?.screen.close()
       endSessionRecovery()
@@ -82,13 +87,8 @@ struct Interactive {
     installTerminalCallbacks()
     setUpSessionRecovery()
     let (console, terminal) = (console, terminal)
-    console.hooks.learn = { (arguments) throws(EngineError) in
-      var options = options
-      options.seed = nil
-      console.workbench.servers.background.settle()
-      try LessonLoop(console, source, terminal).run(arguments, options)
-    }
-    let assistant = AssistantBridge(rewriter) { menuEntry(for: $0) != nil }
+    console.hooks.learn = { [unowned self] in requestedLessons.append($0) }
+    let assistant = AssistantBridge(rewriter) { [unowned self] in menuEntry(for: $0) != nil }
     let idle = idleWork(gateway)
     let sleep = console.hooks.sleep
     console.hooks.sleep = { milliseconds in
@@ -100,27 +100,66 @@ struct Interactive {
     console.hooks.repaintServerPanes = { terminal?.repaintServerPanes() }
     gateway?.didServeBetweenSlices = { terminal?.repaintRequestsIfDue() }
     console.workbench.engines.scheduler?.mayWait = false
-    while !console.isQuitting, !console.printer.output.isClosed {
-      Signals.interrupt.clear()
+    readEntries {
       console.flushBeforeWaiting()
       gateway?.serve()
-      if Signals.interrupt.isFinal { break }
+      guard !Signals.interrupt.isFinal else { return nil }
       console.hooks.recovery?.update()
       terminal?.screen.followLoads()
       terminal?.refresh()
-      let entry = source.readStatement(
-        prompt: rewriter.prompt, continuationPrompt: console.continuationPrompt,
-        assistant: assistant, idle: idle)
-      switch entry {
-      case .statement(let text): terminal.run(text) { run(text) }
+      return PromptRequest(
+        prompt: rewriter.prompt, continuation: console.continuationPrompt, assistant: assistant,
+        idle: idle)
+    }
+    return .ok
+  }
+
+  /// The input loop. Entries go down the stack of modes, and run at the console if none takes them.
+  /// - Parameter prepareOwnPrompt: called unless a mode has its own; returns nil to end the loop.
+  private func readEntries(prepareOwnPrompt: () -> PromptRequest?) {
+    // The input can end while a mode still has something to say.
+    defer { promptingMode?.leave(console) }
+    while !console.isQuitting, !console.printer.output.isClosed {
+      Signals.interrupt.clear()
+      if Signals.interrupt.isFinal, promptingMode != nil { return }
+      beginRequestedLesson()
+      guard let request = promptingMode?.preparePrompt(at: console) ?? prepareOwnPrompt() else {
+        return
+      }
+      switch source.readStatement(
+        prompt: request.prompt, continuationPrompt: request.continuation,
+        assistant: request.assistant, idle: request.idle)
+      {
+      case .statement(let text):
+        terminal.run(text) {
+          if console.modes.offer({ $0.receive(entry: text, at: console) }) == .passed { run(text) }
+        }
       case .interrupted: interrupt()
       case .endOfInput:
         var hasLeft = false
-        if TerminalState.isInteractive { terminal.run(nil) { hasLeft = console.leaveMode() } }
-        guard hasLeft else { return .ok }
+        // Ctrl-D is echoed as a blank entry is.
+        if TerminalState.isInteractive { terminal.run("") { hasLeft = console.leaveMode() } }
+        guard hasLeft else { return }
       }
     }
-    return .ok
+  }
+
+  private var promptingMode: (any PromptingMode)? { console.modes.first() }
+
+  private func beginLesson(_ arguments: [String], _ options: Arguments) throws(EngineError) {
+    try LessonMode(at: console, source, terminal, options: options).begin(arguments, at: console)
+  }
+
+  private func beginRequestedLesson() {
+    while promptingMode == nil, !requestedLessons.isEmpty {
+      var options = options
+      options.seed = nil
+      console.flushBeforeWaiting()
+      console.workbench.servers.background.settle()
+      do { try beginLesson(requestedLessons.removeFirst(), options) } catch {
+        console.report(error, in: "", at: nil)
+      }
+    }
   }
 
   /// What goes on while the prompt waits for input.
@@ -144,14 +183,15 @@ struct Interactive {
 
   /// Ctrl-C at the prompt.
   private func interrupt() {
-    let hadText = rewriter.hasDraft || (source as? LineEditor)?.hasDiscardedText == true
     Signals.interrupt.clear()
+    if let promptingMode { return terminal.run(nil) { _ = promptingMode.interrupt(at: console) } }
+    let hadText = rewriter.hasDraft || (source as? LineEditor)?.hasDiscardedText == true
     terminal.run(nil) {
       rewriter.discardDraft()
       if !hadText { console.endTool() }
     }
     if !hadText { console.cancelCurrentWait() }
-    console.script.showsNextImport = false
+    showsNextImport = false
   }
 
   /// Installs the console callbacks that need a terminal: prompts, paging and the progress line.
@@ -189,11 +229,11 @@ struct Interactive {
   /// Installs the callbacks that give the terminal to another program, or turn its echo off.
   private func installLendingCallbacks() {
     let background = console.workbench.servers.background
-    console.hooks.page = { (write) throws(EngineError) in
+    console.hooks.page = { [self] (write) throws(EngineError) in
       background.settle()
       try lendTerminal { () throws(EngineError) in try Pager().show(write) }
     }
-    console.workbench.servers.askPassword = { prompt in
+    console.workbench.servers.askPassword = { [self] prompt in
       // Highlighting may open the current session, while the editor has the terminal.
       guard (source as? LineEditor)?.isEditing != true else { return nil }
       background.settle()
@@ -202,13 +242,13 @@ struct Interactive {
       return password
     }
     let program = ForegroundProgram(files: console.files, background: background)
-    console.hooks.edit = { (path) throws(EngineError) in
+    console.hooks.edit = { [self] (path) throws(EngineError) in
       try lendTerminal { () throws(EngineError) in
         if let path { return rewriter.editedText = try program.edit(file: path) }
         rewriter.editedText = try program.edit(text: rewriter.editableText)
       }
     }
-    console.hooks.runShell = { (command) throws(EngineError) in
+    console.hooks.runShell = { [self] (command) throws(EngineError) in
       try lendTerminal { () throws(EngineError) in
         _ = try program.run(command.isEmpty ? "exec \"${SHELL:-/bin/sh}\"" : command)
         // The panes would hide the command's output at once.
@@ -252,12 +292,11 @@ struct Interactive {
   }
 
   private func run(_ text: String, isEdited: Bool = false) {
-    if console.modes.offer({ $0.receive(entry: text, at: console) }) != .passed { return }
     guard !text.utf8.allSatisfy({ $0 <= 0x20 }) else { return }
     // A command from a pane's key binding is not appended to a partial statement or added to the
     // history.
     let isFromKey = (source as? LineEditor)?.isEntryFromKey ?? false
-    if !text.hasPrefix("\\import") { console.script.showsNextImport = false }
+    if !Console.importsFile(text) { showsNextImport = false }
     guard let text = isFromKey ? text : rewriter.take(menuCommand(for: text) ?? text) else {
       return
     }
@@ -274,8 +313,8 @@ struct Interactive {
     // separately.
     console.workbench.engines.scheduler?.mayWait = true
     // The import's report belongs in the transcript beside the data.
-    if console.script.showsNextImport, text.hasPrefix("\\import"), terminal?.isOpen == false,
-      (try? console.browseData()) != nil
+    if showsNextImport, Console.importsFile(text), terminal?.isOpen == false,
+      terminal?.screen.browseData() == true
     {
       terminal?.screen.begin(
         text, shownAs: [console.prompt + TerminalText.escaped(text, keepsColors: false)])
@@ -283,10 +322,10 @@ struct Interactive {
     console.script.typedEntry = isFromKey || isEdited ? nil : text
     progressIndicator.showWhileRunning { _ = console.runText(text, keepsGoing: true) }
     console.script.typedEntry = nil
-    if console.script.showsNextImport, console.script.importedTarget != nil {
-      console.script.showsNextImport = false
-      console.showImportedData()
-    } else if console.script.showsNextImport {
+    if showsNextImport, let target = console.script.importedTarget.take() {
+      showsNextImport = false
+      terminal?.screen.browseData(in: target)
+    } else if showsNextImport {
       (source as? LineEditor)?.setDraft("\\import ")
     }
     console.workbench.engines.scheduler?.mayWait = false
@@ -310,7 +349,8 @@ struct Interactive {
     guard let entry = menuEntry(for: text) else { return nil }
     guard let family = entry.draftFamily else { return entry.command }
     console.printer.output.write("Type the file's name. Tab completes it.\n")
-    (console.script.showsNextImport, console.script.importedTarget) = (true, nil)
+    showsNextImport = true
+    console.script.importedTarget = nil
     return family
   }
 
@@ -347,7 +387,8 @@ private final class AssistantBridge: LineAssistant {
   private let isMenuNumber: (String) -> Bool
 
   init(_ rewriter: InputRewriter, isMenuNumber: @escaping (String) -> Bool) {
-    (self.rewriter, self.isMenuNumber) = (rewriter, isMenuNumber)
+    self.rewriter = rewriter
+    self.isMenuNumber = isMenuNumber
   }
 
   func isComplete(_ text: String) -> Bool { isMenuNumber(text) || rewriter.isComplete(text) }

@@ -49,7 +49,9 @@ final class ScreenTerminal: EditorSurface {
       }
     }
     for line in firstLines() { screen.scrollback.append(line) }
-    (prompt, painted, isStale) = (nil, nil, true)
+    prompt = nil
+    painted = nil
+    isStale = true
     paintedNanoseconds = SystemClock().monotonicNanoseconds
     fitToWindow()
     AlternateScreen.enter()
@@ -84,8 +86,9 @@ final class ScreenTerminal: EditorSurface {
   func run(_ text: String?, _ work: () -> Void) {
     if screen.isOpen {
       AlternateScreen.stopEcho()
-      screen.begin(text ?? "", shownAs: entered)
-      (entered, prompt) = ([], nil)
+      screen.begin(text ?? "", shownAs: text.map(screen.echoes) == false ? [] : entered)
+      entered = []
+      prompt = nil
       paint()
     }
     let start = SystemClock().monotonicNanoseconds
@@ -98,9 +101,6 @@ final class ScreenTerminal: EditorSurface {
     if SystemClock().monotonicNanoseconds - start > 900_000_000 { painted = nil }
     isStale = true
   }
-
-  /// Discards a lesson entry, such as a bare Enter, without echoing it.
-  func dropEntry() { entered = [] }
 
   /// Refreshes the panes if the engines may have changed. Called before the prompt waits for keys.
   func refresh() {
@@ -208,7 +208,9 @@ final class ScreenTerminal: EditorSurface {
     screen.resize(rows: size.height, columns: size.width)
     let signalCount = TerminalSignals.resizeCount + TerminalSignals.continuationCount
     if signalCount != seenSignalCount {
-      (painted, seenSignalCount, isStale) = (nil, signalCount, true)
+      seenSignalCount = signalCount
+      painted = nil
+      isStale = true
     }
   }
 

@@ -7,6 +7,11 @@ import Testing
 
 /// Lessons on a screen without a terminal.
 @Suite struct PaneTests {
+  private final class NarratedMode: Mode {
+    let name = "lesson"
+    let narration: Narration? = Narration(title: "lesson")
+  }
+
   private let output = TextBuffer()
 
   private func start(_ body: String, rowsMax: Int? = nil) throws -> (LessonPlayer, Screen) {
@@ -15,7 +20,7 @@ import Testing
     let configuration = LessonFixture().configuration
     let screen = Screen(
       LessonSandbox(for: lesson, with: configuration).console, rows: 35, columns: 120)
-    screen.lessonLines = []
+    screen.console.modes.push(NarratedMode())
     screen.open()
     let page = Page(output, width: 56, rowsMax: rowsMax)
     page.attach = screen.attach

@@ -158,7 +158,7 @@ struct GoingBackTests {
     let engine = try sitting.host.engine
     _ = screen.moveFocus(to: 0)
     _ = screen.respond(to: .left, isLineEmpty: true)
-    #expect(try screen.isBrowsingPictures && sitting.host.engine === engine)
+    #expect(try screen.keyLine.plain.contains("later picture") && sitting.host.engine === engine)
     _ = screen.moveFocus(to: nil)
     guard case .run(let command, _) = screen.respond(to: .enter, isLineEmpty: true) else {
       throw EngineError.abandoned

@@ -131,7 +131,7 @@ extension LessonPlayer {
 
   private func replay() {
     hasOpenedScreen = screen == nil
-    sandbox.console.attachedScreen?.open()
+    sandbox.console.screen?.open()
     showPanes([])
     let answer = sandbox.run("\\replay")
     page.refit()

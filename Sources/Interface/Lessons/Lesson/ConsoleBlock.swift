@@ -60,23 +60,13 @@ struct Input: Equatable, Sendable {
   var isCommand: Bool { text.hasPrefix("\\") }
 
   /// Whether the input is a command that only displays state.
-  var isInspection: Bool {
-    let names = [
-      "view", "why", "prove", "help", "watch", "nodes", "panes", "last", "format", "timing", "x",
-      "d", "dt", "di",
-    ]
-    return isCommand(in: names)
-  }
+  var isInspection: Bool { [.inspection, .view].contains(LessonUse(of: text)) }
 
   /// Whether the input is a command that leaves the learner's databases as they were.
-  var hasNoEffect: Bool { isInspection || isCommand(in: ["judge", "shake", "echo", "sessions"]) }
+  var hasNoEffect: Bool { isInspection || LessonUse(of: text) == .observation }
 
   /// Whether the input is a command that goes back to an earlier state.
-  var goesBack: Bool { isCommand(in: ["undo", "rewind", "back", "reset"]) }
-
-  private func isCommand(in names: [String]) -> Bool {
-    isCommand && names.contains(String(text.dropFirst().prefix(while: \.isLetter)))
-  }
+  var goesBack: Bool { LessonUse(of: text) == .goingBack }
 
   func isAsMarked(_ output: LessonSandbox.StatementOutput) -> Bool {
     guard !mayFail else { return true }

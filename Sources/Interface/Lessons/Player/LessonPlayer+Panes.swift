@@ -4,7 +4,7 @@ import Shell
 
 extension LessonPlayer {
   /// Nil unless the screen is open.
-  var screen: Screen? { sandbox.console.attachedScreen.flatMap { $0.isOpen ? $0 : nil } }
+  var screen: Screen? { sandbox.console.screen.flatMap { $0.isOpen ? $0 : nil } }
 
   /// The format of prose. It leaves room for panes that appear later in the step, because text
   /// that has been shown cannot be wrapped again.
@@ -17,7 +17,7 @@ extension LessonPlayer {
 
   func showPanes(_ views: [String]) {
     panes = views
-    sandbox.console.attachedScreen?.showPanes(views, families: lesson.families)
+    sandbox.console.screen?.showPanes(views, families: lesson.families)
     page.refit()
   }
 
@@ -31,7 +31,7 @@ extension LessonPlayer {
   /// The line that replaces the output of a `\view` whose view is in a pane.
   func paneNote(for text: String) -> [String]? {
     let words = text.split(whereSeparator: \.isWhitespace)
-    guard words.first == "\\view", words.count > 1,
+    guard LessonUse(of: text) == .view, words.count > 1,
       screen?.reveal(words.dropFirst().joined(separator: " ")) == true
     else { return nil }
     return [painted("(shown in the pane)", .dim)]

@@ -272,7 +272,7 @@ final class LessonPlayer {
   /// Whether a fault has printed only the table of nodes, which the cluster pane shows too.
   func repeatsPicture(_ text: String, _ lines: [String]) -> Bool {
     screen != nil && panes.contains { $0.hasSuffix("cluster") }
-      && ["\\stop", "\\start", "\\partition", "\\heal", "\\pause"].contains(where: text.hasPrefix)
+      && LessonUse(of: text) == .nodeChange
       && lines.first?.contains("nodes") == true && lines.count > 2
       && !lines.contains { $0.contains("> ") || $0.contains("ERROR") }
   }

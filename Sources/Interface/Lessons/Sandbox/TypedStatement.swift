@@ -39,7 +39,7 @@ extension [TypedStatement] {
   /// The statements without each `\undo` and the statement that it reversed.
   var withoutUndone: [TypedStatement] {
     reduce(into: []) { kept, typed in
-      let reports = typed.input.text.hasPrefix("\\undo") ? typed.output : []
+      let reports = typed.input.goesBack ? typed.output : []
       var isMatched = false
       for line in reports where line.hasPrefix("undone: ") {
         let text = line.dropFirst("undone: ".count).trimmingSuffix(while: "…;".contains)

@@ -80,7 +80,8 @@ struct LessonTest {
       for part in step.parts {
         try run(part, on: stage)
         missingPanes = missingPanes.compactMap { view, line, _ in
-          stage.console.problem(withPane: view, families: lesson.families).map { (view, line, $0) }
+          Narration.problem(withPane: view, families: lesson.families, in: stage.console.workbench)
+            .map { (view, line, $0) }
         }
       }
       reportMissingPanes()

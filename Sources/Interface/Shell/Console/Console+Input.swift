@@ -8,12 +8,19 @@ extension Console {
   /// Whether there is a backslash command with this name or alias.
   package static func hasCommand(named name: String) -> Bool { MetaCommand.named(name) != nil }
 
+  /// Whether a line is the command that loads a data file.
+  package static func importsFile(_ line: String) -> Bool {
+    if case .importedFile? = MetaCommand.named(by: line)?.argument { true } else { false }
+  }
+
   /// What a typed command would do; nil if the line is none, or does not parse. Nothing runs.
-  package func effect(ofCommand line: String) -> Effect? {
+  package func effect(ofCommand line: String) -> Effect? { action(ofCommand: line)?.effect }
+
+  func action(ofCommand line: String) -> Action? {
     guard var arguments = try? CommandArguments(parsing: line, in: workbench, files: files),
       (try? arguments.substituteVariables(of: line, at: self)) != nil
     else { return nil }
-    return (try? ParsedCommand(arguments))?.action.effect
+    return (try? ParsedCommand(arguments))?.action
   }
 
   /// Runs a script file; `-` means standard input.

@@ -16,6 +16,12 @@ extension Console {
     modes.runner.map { workbench.label(of: $0.address) } ?? workbench.current.label
   }
 
+  /// The session that a statement is for, if its line has named one with a prefix.
+  func label(of session: HostedSession) -> String? {
+    if let runner = modes.runner { return runner.route.map(workbench.label(of:)) }
+    return session.label == workbench.current.label ? nil : session.label
+  }
+
   /// The workbench on which statements run.
   var shownWorkbench: Workbench { modes.runner?.shownWorkbench ?? workbench }
 

@@ -29,7 +29,7 @@ public final class Console {
   package var observers: [any ConsoleObserver] = []
 
   /// The full-screen workbench, open or not; nil where there is neither a terminal nor a picture.
-  weak var screen: Screen?
+  package internal(set) weak var screen: Screen?
   var watch = Watch()
   let itemRecorders = ItemRecorders()
   let experiments = LastExperiments()
@@ -213,7 +213,7 @@ public final class Console {
     if printer.quietRun == nil, screen?.intercepts(outcome) == true { return }
     guard let screen, screen.isOpen else { return try printer.render(outcome, to: output) }
     try screen.transcript.write(
-      outcome, with: printer, to: output, isKept: screen.lessonLines == nil)
+      outcome, with: printer, to: output, isKept: screen.narration == nil)
   }
 
   /// Tells the observers. The event is built only if there are any.

@@ -44,6 +44,13 @@ extension FileStore {
 
   public func replace(_ path: String) throws(EngineError) -> any TextOutput { try create(path) }
 
+  /// Replaces a file with a text.
+  func save(_ text: String, to path: String) throws(EngineError) {
+    let file = try replace(path)
+    file.write(text)
+    try file.finish()
+  }
+
   public func hasContent(_ path: String) -> Bool { false }
 
   public func realPath(_ path: String) -> String? { nil }

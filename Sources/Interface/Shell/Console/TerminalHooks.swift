@@ -26,8 +26,8 @@ public struct TerminalHooks {
   var keepDraft: ((_ text: String) -> Void)?
   /// Runs a shell command, or an interactive shell if it is empty, for `\!`.
   public var runShell: ((_ command: String) throws(EngineError) -> Void)?
-  /// Runs lessons until the learner quits, for `\learn`.
-  public var learn: ((_ arguments: [String]) throws(EngineError) -> Void)?
+  /// Requests a lesson, for `\learn`. It begins when the current entry has ended.
+  public var learn: ((_ arguments: [String]) -> Void)?
   /// Replays a recorded lesson draft to update its results, and returns a summary of the outcome.
   public var finalizeDraft: ((_ path: String) throws(EngineError) -> String)?
   /// Receives each statement and command of a script, with its session label, for rendering a

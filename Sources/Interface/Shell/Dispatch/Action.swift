@@ -35,6 +35,8 @@ package struct Action {
 
   package let effect: Effect
   let needs: Needs
+  /// Set if it differs from that of the effect.
+  var onScreen: ScreenUse?
   var subject = Subject.family(nil)
   var recording = Recording.line
   /// What a replay needs. A file counts if it exists.

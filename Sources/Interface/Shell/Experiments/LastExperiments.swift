@@ -16,7 +16,7 @@ final class LastExperiments {
   /// Called after each command, when its result has been shown.
   func showHint(at console: Console) {
     guard let hint = hint.take(), console.isOwnPrompt, console.script.runDepth == 0,
-      console.screen?.playing.script == nil
+      console.screen?.playedScript == nil
     else { return }
     let edit = editableText == nil ? "" : "  Edit: \\e"
     console.printer.showHint("Vary: \(hint) last\(edit)  Keep: \\record all FILE")

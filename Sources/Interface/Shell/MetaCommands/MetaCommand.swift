@@ -95,6 +95,9 @@ struct MetaCommand: Sendable {
   var group: Group
   /// No hint suggests such a command, because users tend to run whatever a hint suggests.
   var destroysData = false
+  /// Whether it stops or cuts something off. A pane's key then waits for Enter before it runs it.
+  var disrupts = false
+  var inLesson = LessonUse.change
   /// The declaration of its parameters, such as `[FAMILY]`; see ``CommandGrammar``.
   var syntax: String = ""
   /// Further forms that only programs send, and that completion does not offer.

@@ -85,7 +85,7 @@ extension MetaCommand {
     after beginning: String? = CommandCompletion.beforeRelation, useCase: String = ""
   ) -> MetaCommand {
     MetaCommand(
-      name: name, aliases: [name + "+"], group: .catalog, syntax: syntax,
+      name: name, aliases: [name + "+"], group: .catalog, inLesson: .inspection, syntax: syntax,
       psql: .own, summary: "list \(what)", useCase: useCase,
       argument: beginning.map { .name(after: $0) } ?? .none
     ) { arguments in

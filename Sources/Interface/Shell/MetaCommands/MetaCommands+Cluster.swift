@@ -85,7 +85,7 @@ extension MetaCommand {
       try TopologyCommand.action(arguments)
     },
     MetaCommand(
-      name: "nodes", group: .cluster,
+      name: "nodes", group: .cluster, inLesson: .inspection,
       summary: "show each node's role, state and reachability",
       useCase: "check a cluster's status and health, and see which node is the leader"
     ) { _ in
@@ -133,7 +133,7 @@ extension MetaCommand {
       return try demonstration(name, arguments, playsStory: true)
     },
     MetaCommand(
-      name: "shake", group: .cluster,
+      name: "shake", group: .cluster, inLesson: .observation,
       syntax: "[COUNT] [FAMILY [KIND] [SETTING …] | PROTOCOL [DEFECT] | FILE.js [SETTING …]]",
       summary: "test a cluster's guarantees under random faults",
       useCase: "run a chaos test in the style of Jepsen, and find consistency bugs",
@@ -208,7 +208,7 @@ extension MetaCommand {
       return Action(effect: .experiment, needs: .allEngines, inputs: path.map { [.file($0)] } ?? [])
       { context throws(EngineError) in
         if path == nil, var report = context.console?.lastLabReport, report.canReplay {
-          context.console?.offerScreen()
+          context.console?.screen?.offer()
           report.isReplay = true
           return .view(name: "replay", report)
         }
@@ -221,7 +221,7 @@ extension MetaCommand {
             "there is no schedule to replay",
             hint: "Name a file, or run a \\shake that finds a violation.")
         }
-        if path == nil { context.console?.offerScreen() }
+        if path == nil { context.console?.screen?.offer() }
         let report = try SimulationControl.run(until: context.workbench.interrupt) {
           () throws(EngineError) in
           try Shake.replay(
@@ -279,7 +279,9 @@ private enum TopologyCommand {
     let named = arguments.workbench.families.index(named: first)
     let words = Array(arguments.words.dropFirst(named == nil ? 0 : 1))
     let topology = words == ["standalone"] || words == ["off"] ? nil : try Topology(parsing: words)
-    return Action(effect: .storage, needs: .allEngines, subject: .family(named)) {
+    return Action(
+      effect: .storage, needs: .allEngines, onScreen: .clusterStep, subject: .family(named)
+    ) {
       context throws(EngineError) in
       let (workbench, family) = (context.workbench, try context.family(named))
       if let topology {

@@ -10,7 +10,8 @@ extension MetaCommand {
     if form.name == advanceCommand.name { return advanceCommand }
     let help = FaultHelp.all.first { $0.name == form.name }
     return MetaCommand(
-      name: form.name, group: .faults, syntax: form.syntax, summary: form.summary,
+      name: form.name, group: .faults, disrupts: help?.disrupts ?? false,
+      inLesson: help?.inLesson ?? .change, syntax: form.syntax, summary: form.summary,
       useCase: help?.useCase ?? "", details: help?.details ?? [], nearMiss: help?.nearMiss,
       parse: fault)
   }
@@ -29,7 +30,10 @@ extension MetaCommand {
       }
     default: break
     }
-    return Action(effect: .fault, needs: .oneEngine, subject: .builtIn, compared: compared) {
+    return Action(
+      effect: .fault, needs: .oneEngine, onScreen: .clusterStep, subject: .builtIn,
+      compared: compared
+    ) {
       context throws(EngineError) in
       try context.workbench.clusters.run(command)
     }
@@ -39,6 +43,8 @@ extension MetaCommand {
 /// The help of a cluster command, beyond its syntax and summary.
 private struct FaultHelp {
   var name: String
+  var disrupts = false
+  var inLesson = LessonUse.change
   var useCase = ""
   var details: [String] = []
   var nearMiss: (@Sendable (NearMiss) -> String?)?
@@ -49,14 +55,16 @@ private struct FaultHelp {
 
   static let all = [
     FaultHelp(
-      name: "partition",
+      name: "partition", disrupts: true, inLesson: .nodeChange,
       useCase: "cut a node off from the others, as in a network split or split brain",
       details: ["`clients` is an endpoint too, as in `\\partition clients n2 n3 | n1`."],
       nearMiss: healHint),
     FaultHelp(
-      name: "heal", useCase: "end a network partition and reconnect the nodes"),
+      name: "heal", inLesson: .nodeChange,
+      useCase: "end a network partition and reconnect the nodes"),
     FaultHelp(
-      name: "start", useCase: "bring a crashed node back"),
+      name: "start", inLesson: .nodeChange,
+      useCase: "bring a crashed node back"),
     FaultHelp(
       name: "slow", useCase: "add network latency, or make a replica lag",
       nearMiss: healHint),
@@ -69,7 +77,8 @@ private struct FaultHelp {
       ],
       nearMiss: healHint),
     FaultHelp(
-      name: "stop", useCase: "kill the leader, and watch the failover and the election",
+      name: "stop", disrupts: true, inLesson: .nodeChange,
+      useCase: "kill the leader, and watch the failover and the election",
       details: [
         "NODE is a name such as n2, or a role: `primary` or `leader`, or `replica` for the first "
           + "running replica. Roles work wherever a node is named.",
@@ -112,7 +121,7 @@ private struct FaultHelp {
       name: "duplicate",
       nearMiss: healHint),
     FaultHelp(
-      name: "pause",
+      name: "pause", disrupts: true, inLesson: .nodeChange,
       nearMiss: {
         $0.first.isEmpty
           ? "`\\play off` pauses time, and `\\pause NODE` freezes a node."

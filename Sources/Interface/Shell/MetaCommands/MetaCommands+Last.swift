@@ -5,7 +5,7 @@ import Workbench
 extension MetaCommand {
   /// `\last`: shows a result that did not fit the window.
   static let lastCommand = MetaCommand(
-    name: "last", group: .results, syntax: "[format=FORMAT] [--pager]",
+    name: "last", group: .results, inLesson: .inspection, syntax: "[format=FORMAT] [--pager]",
     summary: "show the last table or list again, in full",
     useCase: "scroll through a long result, or read values that were truncated",
     explainsUseCase: true,
@@ -24,6 +24,7 @@ extension MetaCommand {
     let format = try arguments.option("format").map(OutputFormat.named)
     let inPager = arguments.has("--pager")
     return Action(effect: .session, needs: .noEngine) { context throws(EngineError) in
+      if format == nil, !inPager { context.console?.screen?.data.isCurrent = true }
       try showLast(as: format, inPager: inPager, context)
       return nil
     }

@@ -38,7 +38,9 @@ extension MetaCommand {
         demonstration.play(seed: seed, families: context.workbench.families)
       }
       let demo = Outcome.view(name: "demo", DemonstrationViewModel(report, of: demonstration))
-      guard playsStory, try context.console?.playStory(of: demo) == true else { return demo }
+      guard playsStory, try context.console?.screen?.playStory(of: demo) == true else {
+        return demo
+      }
       return nil
     }
   }

@@ -5,7 +5,7 @@ import Workbench
 extension MetaCommand {
   static let resultCommands: [MetaCommand] = [
     MetaCommand(
-      name: "format", group: .results, syntax: "[FORMAT]",
+      name: "format", group: .results, inLesson: .inspection, syntax: "[FORMAT]",
       summary: "show or set the output format",
       useCase: "print results as JSON, CSV, Markdown or a table",
       details: [
@@ -22,7 +22,7 @@ extension MetaCommand {
       }
     },
     MetaCommand(
-      name: "x", group: .results, syntax: "[on | off | auto]",
+      name: "x", group: .results, inLesson: .inspection, syntax: "[on | off | auto]",
       psql: .wordsIgnoringSemicolon,
       summary: "toggle expanded output (one line per column) for wide rows",
       useCase: "read rows vertically when a table is too wide for the screen",
@@ -42,7 +42,7 @@ extension MetaCommand {
     },
     lastCommand,
     MetaCommand(
-      name: "timing", group: .results, syntax: "[on | off]",
+      name: "timing", group: .results, inLesson: .inspection, syntax: "[on | off]",
       psql: .words, summary: "toggle the display of each statement's execution time",
       useCase: "measure how long a query takes"
     ) { arguments in

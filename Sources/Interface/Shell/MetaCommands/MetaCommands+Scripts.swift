@@ -75,7 +75,7 @@ extension MetaCommand {
         guard let learn = context.console?.hooks.learn else {
           throw .usage("\\learn needs a prompt", hint: "loupe run plays a lesson without one")
         }
-        try learn(words)
+        learn(words)
         return nil
       }
     },
@@ -107,7 +107,7 @@ extension MetaCommand {
       assignment(of: nil, to: try arguments.required("NAME"))
     },
     MetaCommand(
-      name: "echo", group: .scripts, syntax: "[-n] [TEXT]", text: .words,
+      name: "echo", group: .scripts, inLesson: .observation, syntax: "[-n] [TEXT]", text: .words,
       psql: .text, summary: "print a line of text",
       details: ["`-n` omits the line break."]
     ) { arguments in

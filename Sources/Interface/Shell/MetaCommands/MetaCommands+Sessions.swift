@@ -5,7 +5,8 @@ import Workbench
 extension MetaCommand {
   static let sessionCommands: [MetaCommand] = [
     MetaCommand(
-      name: "help", aliases: ["?", "h"], group: .session, syntax: "[TOPIC | WORDS]",
+      name: "help", aliases: ["?", "h"], group: .session, inLesson: .inspection,
+      syntax: "[TOPIC | WORDS]",
       summary: "show a help page, or search all help",
       details: [
         "TOPIC can be a backslash command, a family, a statement, a group of statements, or a term "
@@ -21,7 +22,7 @@ extension MetaCommand {
       ], argument: .help
     ) { arguments in
       let words = arguments.words
-      return Action(effect: .display, needs: .noEngine, recording: .omitted) {
+      return Action(effect: .display, needs: .noEngine, onScreen: .display, recording: .omitted) {
         context throws(EngineError) in
         context.page(try HelpSystem(context.workbench, context.console).page(words))
       }
@@ -37,7 +38,7 @@ extension MetaCommand {
       }
     },
     MetaCommand(
-      name: "sessions", group: .session, summary: "list the open sessions"
+      name: "sessions", group: .session, inLesson: .observation, summary: "list the open sessions"
     ) { _ in
       Action(effect: .reads, needs: .allEngines) { SessionList.outcome($0.workbench) }
     },
@@ -58,7 +59,8 @@ extension MetaCommand {
         throw .usage("a session name can contain only letters, digits, '_', '-' and '.'")
       }
       return Action(
-        effect: .session, needs: .oneEngine, compared: .init(destination: .session(name))
+        effect: .session, needs: .oneEngine, onScreen: .display,
+        compared: .init(destination: .session(name))
       ) { context throws(EngineError) in
         context.warn(ifOff: name, "`\\session main` returns to the first session")
         context.workbench.current.switchTo(family: try context.family(), session: name)
@@ -66,7 +68,7 @@ extension MetaCommand {
       }
     },
     MetaCommand(
-      name: "close", group: .session, syntax: "[NAME]",
+      name: "close", group: .session, disrupts: true, syntax: "[NAME]",
       summary: "close a session, ending any transaction, subscription or blocked statement",
       examples: [.init("\\close B", "closes kv/B")], argument: .session
     ) { arguments in

@@ -7,7 +7,7 @@ import Workbench
 extension MetaCommand {
   static let timeCommands: [MetaCommand] = [
     MetaCommand(
-      name: "undo", group: .time, syntax: "[FAMILY]",
+      name: "undo", group: .time, inLesson: .goingBack, syntax: "[FAMILY]",
       summary: "undo the last statement or command that changed something",
       useCase: "take back a mistake, such as deleted rows or a dropped table",
       details: [
@@ -55,7 +55,7 @@ extension MetaCommand {
       }
     },
     MetaCommand(
-      name: "rewind", group: .time, syntax: "N [FAMILY]",
+      name: "rewind", group: .time, inLesson: .goingBack, syntax: "N [FAMILY]",
       isListed: false, summary: "revert the last N statements, including ones that changed nothing",
       examples: [.init("\\rewind 3", "reverts the last three statements")]
     ) { arguments throws(EngineError) in
@@ -123,7 +123,7 @@ extension MetaCommand {
       }
     },
     MetaCommand(
-      name: "reset", group: .time, destroysData: true, syntax: "[FAMILY]",
+      name: "reset", group: .time, destroysData: true, inLesson: .goingBack, syntax: "[FAMILY]",
       summary: "delete all of a family's data and close its sessions",
       useCase: "start over with a clean, empty database"
     ) { arguments throws(EngineError) in
@@ -260,7 +260,7 @@ private enum ClockCommand {
     guard let duration = try arguments.duration() else { throw arguments.usageError() }
     let wasPlayed = arguments.has("played")
     return Action(
-      effect: .time(.clock), needs: .oneEngine,
+      effect: .time(.clock), needs: .oneEngine, onScreen: .clusterStep,
       compared: .init(destination: wasPlayed ? .sides : nil)
     ) { context throws(EngineError) in
       try advance(by: duration, wasPlayed: wasPlayed, context)

@@ -7,7 +7,7 @@ import Workbench
 extension MetaCommand {
   static let viewCommands: [MetaCommand] = [
     MetaCommand(
-      name: "view", aliases: ["inspect"], group: .views,
+      name: "view", aliases: ["inspect"], group: .views, inLesson: .view,
       syntax: "[VIEW [ARGUMENT …] [@NODE]] [--json] [--live] [OPTION=VALUE …]",
       summary: "show an engine's internal state; with no argument, list the views",
       useCase: "look inside a database, at how its data is stored in memory and on disk",
@@ -27,7 +27,8 @@ extension MetaCommand {
       try ViewCommand(arguments).action
     },
     MetaCommand(
-      name: "watch", group: .views, syntax: "[off | SECONDS | (VIEW [ARGUMENT …]) …]",
+      name: "watch", group: .views, inLesson: .inspection,
+      syntax: "[off | SECONDS | (VIEW [ARGUMENT …]) …]",
       role: .sending(.repeat), summary: "redraw views after each statement and mark the changes",
       useCase: "see what each statement changes, or repeat a query every few seconds",
       explainsUseCase: true,
@@ -46,7 +47,7 @@ extension MetaCommand {
       ViewCommand.watch(arguments)
     },
     MetaCommand(
-      name: "why", group: .views,
+      name: "why", group: .views, inLesson: .inspection,
       summary: "explain how the last statement was executed, in any family",
       useCase: "find out why a query was slow, failed or returned nothing, and if it used an index",
       explainsUseCase: true
@@ -68,7 +69,7 @@ extension MetaCommand {
       }
     },
     MetaCommand(
-      name: "prove", group: .views,
+      name: "prove", group: .views, inLesson: .inspection,
       summary: "run an experiment to verify the conclusion of the last view or \\why",
       details: [
         "A view ends with a conclusion (`so: …`). `\\prove` runs an experiment to check it, "

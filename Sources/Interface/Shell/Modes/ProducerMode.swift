@@ -14,6 +14,8 @@ final class ProducerMode: Mode {
     self.commandLine = commandLine
   }
 
+  var heading: ModeHeading? { ModeHeading(name, exitKey: "Ctrl-C") }
+
   func prompt(at console: Console) -> String? { "> " }
 
   /// Commands and other sessions' lines are no records.

@@ -17,37 +17,25 @@ struct DataBrowser {
     case catalog, result
   }
 
-  /// What leaving `\panes data` returns to.
-  enum Layout {
-    case overPanes, overPlainPrompt
-  }
-
   /// In a narrower window, the two parts are tabs.
   private static let wideColumnsMin: Int = 100
 
   let tree = CatalogTree()
   var grid: ResultGrid?
-  /// Nil while the prompt or a pane has the focus.
-  var focus: Part?
-  /// Set while the catalog and the result replace the panes, after `\panes data`.
-  var layout: Layout?
-  var isTypingFilter: Bool = false
   /// Whether the grid has the last statement's result, so that it may cover panes.
   var isCurrent: Bool = false
   /// The last typed text, for the grid's title.
   var statement: String = ""
-  /// Whether a query from the catalog is running.
-  var awaitsResult: Bool = false
 
-  var filter: String {
-    get { focus == .catalog ? tree.filter : grid?.filter ?? "" }
-    nonmutating set {
-      if focus == .catalog { tree.filter = newValue } else { grid?.filter = newValue }
-    }
+  func filter(of part: Part) -> String { part == .catalog ? tree.filter : grid?.filter ?? "" }
+
+  func setFilter(_ text: String, of part: Part) {
+    if part == .catalog { tree.filter = text } else { grid?.filter = text }
   }
 
   /// Nil for a part that is hidden.
-  func box(of part: Part, in screen: ScreenLayout) -> Area? {
+  /// - Parameter focus: nil while the prompt or a pane has the focus.
+  static func box(of part: Part, in screen: ScreenLayout, focus: Part?) -> Area? {
     if screen.catalog != nil || screen.isForData && focus == nil {
       return part == .catalog ? screen.catalog : screen.result
     }
@@ -58,11 +46,11 @@ struct DataBrowser {
     return part == .catalog ? left : right
   }
 
-  func draw(in screen: ScreenLayout, on canvas: inout Canvas) {
-    if let box = box(of: .catalog, in: screen) {
+  func draw(in screen: ScreenLayout, focus: Part?, on canvas: inout Canvas) {
+    if let box = Self.box(of: .catalog, in: screen, focus: focus) {
       tree.draw(in: box, on: &canvas, isFocused: focus == .catalog)
     }
-    guard let box = box(of: .result, in: screen) else { return }
+    guard let box = Self.box(of: .result, in: screen, focus: focus) else { return }
     if let grid {
       return grid.draw(in: box, on: &canvas, as: focus == .result ? .focused : .unfocused)
     }

@@ -15,14 +15,13 @@ final class KeptPictures {
     var frame: Playback.Frame
   }
 
-  static let title = "earlier"
+  /// A replay that takes longer than this is put off.
+  private static let quickReplayNanoseconds: UInt64 = 50_000_000
   private static let countMax = 64
 
   private var pictures: [Picture] = []
   private var lineage: Int?
   private var watcher: EventWatcher?
-  /// For each frame of the last playback, the command that goes there; nil for the present.
-  private(set) var commands: [String?] = []
 
   /// Takes the pictures of what has happened since the last call.
   func record(_ workbench: Workbench, isPlaying: Bool = false) {
@@ -50,18 +49,22 @@ final class KeptPictures {
       .suffix(Self.countMax)
   }
 
-  /// - Returns: nil if there is no picture of the past.
-  func playback(of workbench: Workbench) -> Playback? {
+  /// The pictures, each with the command that goes there, or with nil for the present.
+  /// - Returns: nil if going back is quick, or if there is no picture of the past.
+  func playback(of workbench: Workbench) -> (playback: Playback, commands: [String?])? {
+    guard let host = try? workbench.clusters.host(),
+      host.replayNanoseconds > Self.quickReplayNanoseconds || host.journal.endsAfterRestartImage
+    else { return nil }
     record(workbench)
     let steps = workbench.timeline.pastSteps(countMax: 4 * Self.countMax).steps.map(\.number)
     let kept = pictures.compactMap { picture in
       steps.firstIndex(of: picture.step).map { (picture, $0) }
     }
-    commands = kept.map { picture, later in
+    let commands: [String?] = kept.map { picture, later in
       picture.endsStep
         ? (later == 0 ? nil : "\\back \(later)")
         : "\\back \(later + 1) to \(Ticks.argumentText(Ticks.wholeMicroseconds(picture.time)))"
     }
-    return kept.count > 1 ? Playback(Self.title, frames: kept.map(\.0.frame)) : nil
+    return kept.count > 1 ? (Playback("earlier", frames: kept.map(\.0.frame)), commands) : nil
   }
 }

@@ -5,7 +5,7 @@ import Workbench
 extension MetaCommand {
   static let paneCommands: [MetaCommand] = [
     MetaCommand(
-      name: "panes", group: .views,
+      name: "panes", group: .views, inLesson: .inspection,
       syntax: "[data | sessions NAME NAME … | off | (VIEW [ARGUMENT …] [@NODE]) …]",
       summary: "open the full-screen workbench, with live views beside the prompt",
       useCase: "split the screen, browse your data, and watch the internals change as you type",
@@ -22,7 +22,7 @@ extension MetaCommand {
         "`\\panes sessions A B` shows up to four sessions side by side, each with its own "
           + "prompt. `\\panes off` returns to the scrolling prompt. If Loupe is not running "
           + "in a terminal, it prints the views after each statement, as `\\watch` does.",
-        "Keys: " + Screen.keys.map { "`\($0.keys)`: \($0.effect)." }.joined(separator: " ")
+        "Keys: " + PaneMode.help.map { "`\($0.keys)`: \($0.effect)." }.joined(separator: " ")
           + " In a pane, `?` also lists the view's own keys.",
       ],
       examples: [
@@ -34,10 +34,11 @@ extension MetaCommand {
         $0.first == "ring" && (try? $0.workbench.views.findTopic("ring")) == nil
           ? "The ring is a view of a cluster. `\\topology cql cluster` starts one." : nil
       }
-    ) { arguments in
-      let words = arguments.words
+    ) { arguments throws(EngineError) in
+      let choice = try PaneCommand.Choice(arguments.words)
       return Action(effect: .settings, needs: .oneEngine) { context throws(EngineError) in
-        try PaneCommand.panes(words, context)
+        try PaneCommand.panes(choice, context)
+        return nil
       }
     },
     MetaCommand(
@@ -68,7 +69,11 @@ extension MetaCommand {
       ]
     ) { arguments throws(EngineError) in
       let path = try arguments.required("FILE.svg")
-      return Action(effect: .settings, needs: .allEngines) { context throws(EngineError) in
+      guard path.lowercased().hasSuffix(".svg") else {
+        throw .usage("a screenshot is an SVG file, so its name must end in .svg")
+      }
+      return Action(effect: .settings, needs: .allEngines, onScreen: .unseen) {
+        context throws(EngineError) in
         try PaneCommand.screenshot(path, context)
       }
     },
@@ -77,54 +82,75 @@ extension MetaCommand {
 
 /// Implements `\panes`, `\pane` and `\screenshot`.
 private enum PaneCommand {
+  /// What `\panes` shows.
+  enum Choice {
+    case defaults, off, data
+    case sessions([String])
+    case views([String])
+
+    init(_ words: [String]) throws(EngineError) {
+      switch words.first {
+      case nil: self = .defaults
+      case "off" where words.count == 1: self = .off
+      case "data" where words.count == 1: self = .data
+      case "sessions":
+        let names = Array(words.dropFirst())
+        guard (2...4).contains(names.count), Set(names).count == names.count,
+          names.allSatisfy(RoutingTable.isName)
+        else {
+          throw .usage(
+            "\\panes sessions needs two to four different session names",
+            hint: "For example: \\panes sessions A B")
+        }
+        self = .sessions(names)
+      default: self = .views(words)
+      }
+    }
+  }
+
   private static let paneCountMax = 12
 
-  static func panes(_ words: [String], _ context: CommandContext) throws(EngineError) -> Outcome? {
+  static func panes(_ choice: Choice, _ context: CommandContext) throws(EngineError) {
     let console = try context.requireConsole()
     let family = try context.family()
-    var defaults = Watch.Defaults.family
-    var names: [String] = []
-    switch words.first {
-    case nil: break
-    case "off" where words.count == 1:
+    var sessions: (familyIndex: Int, names: [String])?
+    switch choice {
+    case .defaults: break
+    case .off:
       console.screen?.closePanes()
-      console.watch = Watch()
-      return nil
-    case "data" where words.count == 1:
-      try console.browseData()
-      return nil
-    case "sessions":
-      (defaults, names) = (.sessions, Array(words.dropFirst()))
-      guard (2...4).contains(names.count), Set(names).count == names.count,
-        names.allSatisfy(RoutingTable.isName)
-      else {
-        throw .usage(
-          "\\panes sessions needs two to four different session names",
-          hint: "For example: \\panes sessions A B")
-      }
-      guard console.comparison == nil else {
+      return console.stopWatching()
+    case .data:
+      guard console.screen?.browseData() != true else { return }
+      throw .usage("\\panes data needs a terminal, outside of a comparison")
+    case .sessions(let names):
+      guard console.modes.runner == nil else {
         throw .usage("a comparison has no session columns", hint: "End it with \\compare off.")
       }
       if !names.contains(context.workbench.current.sessionName) {
         context.workbench.current.switchTo(family: family, session: names[0])
       }
-    default: return try show(Array(words), in: console)
+      sessions = (family, names)
+    case .views(let words):
+      let views = try views(named: words, context)
+      console.watch = Watch(views: views, runDepth: console.script.runDepth)
+      console.screen?.focus.lastPane = 0
+      console.screen?.showPanes(beside: nil)
+      return
     }
     guard let screen = console.screen else {
-      console.watch = Watch(defaults: defaults, runDepth: console.script.runDepth)
-      return nil
+      let defaults: Watch.Defaults = sessions == nil ? .family : .sessions
+      return console.watch = Watch(defaults: defaults, runDepth: console.script.runDepth)
     }
     // Watched views, such as those that a lesson names, become the first panes.
-    if screen.showsPanes || !names.isEmpty { console.watch = Watch() }
-    screen.sessions = names.isEmpty ? nil : (family, names)
-    console.player.unloadPlayback()
-    screen.open()
-    return nil
+    if screen.showsPanes || sessions != nil { console.stopWatching() }
+    screen.showPanes(beside: sessions)
   }
 
-  /// Shows exactly these views, or the one that combines them.
-  private static func show(_ words: [String], in console: Console) throws(EngineError) -> Outcome? {
-    let workbench = console.comparison?.sides.first?.console.workbench ?? console.workbench
+  /// Exactly these views, or the one that combines them.
+  private static func views(named words: [String], _ context: CommandContext) throws(EngineError)
+    -> [Watch.View]
+  {
+    let workbench = try context.requireConsole().shownWorkbench
     var views = try Watch.views(named: words, in: workbench)
     guard views.count <= paneCountMax else {
       throw .usage("there can be at most \(paneCountMax) panes")
@@ -145,22 +171,17 @@ private enum PaneCommand {
       views.insert(contentsOf: try Watch.views(named: [whole.name], in: workbench), at: 0)
     }
     for view in views { try check(view, in: workbench) }
-    console.watch = Watch(views: views, runDepth: console.script.runDepth)
-    console.player.unloadPlayback()
-    console.screen?.focus.lastPane = 0
-    console.screen?.sessions = nil
-    console.screen?.open()
-    return nil
+    return views
   }
 
   static func pane(_ words: [String], isClosing: Bool, _ context: CommandContext)
     throws(EngineError) -> Outcome?
   {
     let console = try context.requireConsole()
-    let workbench = console.comparison?.sides.first?.console.workbench ?? context.workbench
-    let named = try Watch.views(named: Array(words), in: workbench, prefersArguments: true)
+    let workbench = console.shownWorkbench
+    let named = try Watch.views(named: words, in: workbench, prefersArguments: true)
     var views = console.watch.views
-    if let screen = console.screen, screen.showsPanes, console.comparison == nil {
+    if let screen = console.screen, screen.showsPanes, screen.split == nil {
       views = screen.views
     }
     for view in named where isClosing {
@@ -181,7 +202,7 @@ private enum PaneCommand {
     }
     console.watch = Watch(views: views, runDepth: console.script.runDepth)
     console.player.unloadPlayback()
-    if views.isEmpty, console.comparison == nil {
+    if views.isEmpty, console.screen?.split == nil {
       console.screen?.closePanes()
     } else if let screen = console.screen {
       screen.focus.lastPane = max(0, views.count - 1)
@@ -203,14 +224,11 @@ private enum PaneCommand {
   static func screenshot(_ path: String, _ context: CommandContext) throws(EngineError) -> Outcome?
   {
     let console = try context.requireConsole()
-    guard path.lowercased().hasSuffix(".svg") else {
-      throw .usage("a screenshot is an SVG file, so its name must end in .svg")
-    }
     if let screen = console.screen, screen.isOpen || screen.isPicture {
       try screen.savePicture(to: path)
       if screen.isPicture { return nil }
     } else {
-      try Screen.saveViews(of: console, to: path)
+      try console.files.save(console.watch.picture(in: console.workbench).svg, to: path)
     }
     return .message("saved \(path)")
   }

@@ -14,28 +14,30 @@ extension Screen {
     canvas.clipboard = frame.clipboard.take()
     let lastRow = size.split(rows: size.rows - 1).1
     guard frame.layout.panes != nil else {
-      (data.focus, data.isTypingFilter) = (nil, false)
+      remove(gridMode)
       drawTranscript(prompt, on: &canvas)
-      drawCard(prompt, footer: scrollNote, on: &canvas)
+      playedScript?.drawCard(prompt, footer: scrollNote, of: self, on: &canvas)
       let note = FigureText("Panes need a window of 40 by 16.", .dim)
-      canvas.write(playing.script == nil ? note : keyLine, in: lastRow)
+      canvas.write(playedScript == nil ? note : keyLine, in: lastRow)
       return canvas
     }
     drawHeading(on: &canvas)
-    if let overlay = focus.showsKeys ? Pane(keysFigure, title: "keys") : focus.picker {
-      overlay.layOut(in: frame.layout.body, usesASCII: console.printer.presentation.usesASCII)
+    if let overlay = focus.overlay?.pane {
+      overlay.layOut(in: frame.layout.body, usesASCII: usesASCII)
       overlay.draw(in: frame.layout.body, on: &canvas, isFocused: true)
-    } else if data.focus != nil || frame.mode == .data {
-      if frame.layout.catalog != nil || data.focus == nil { drawTranscript(prompt, on: &canvas) }
-      data.draw(in: frame.layout, on: &canvas)
+    } else if gridMode != nil || frame.mode == .data {
+      if frame.layout.catalog != nil || gridMode == nil { drawTranscript(prompt, on: &canvas) }
+      data.draw(in: frame.layout, focus: gridMode?.part, on: &canvas)
     } else {
-      if !focus.isZoomed || focus.pane == nil { drawTranscript(prompt, on: &canvas) }
+      if zoomedPane == nil { drawTranscript(prompt, on: &canvas) }
       drawPanes(on: &canvas)
     }
-    drawCard(prompt, footer: frame.layout.framesTranscript ? "" : scrollNote, on: &canvas)
+    playedScript?.drawCard(
+      prompt, footer: frame.layout.framesTranscript ? "" : scrollNote, of: self, on: &canvas)
     // A lesson's history includes its hidden setup, such as the cause of an incident.
     let hidesTimeline =
-      console.player.playback == nil && (lessonPanes != nil && focus.pane == nil || showsServer)
+      console.player.playback == nil
+      && (narration?.panes != nil && focusedPane == nil || showsServer)
     frame.timelineBar =
       hidesTimeline
       ? TimelineBar()
@@ -50,8 +52,9 @@ extension Screen {
   /// names, except for visible panes.
   private func drawHeading(on canvas: inout Canvas) {
     var heading = frame.heading
-    if let (name, exit) = modeAndExit {
-      heading = "\(name, .warning) \("(\(exit) leaves)", .dim) · \(heading)"
+    if let mode = modeHeading {
+      let exit = "(\(mode.exitKey ?? "quit") leaves)"
+      heading = "\(mode.title, .warning) \(exit, .dim) · \(heading)"
     }
     var line: FigureText = " \("loupe", .dim)  \(heading) "
     func width(_ text: FigureText) -> Int { TextWidth.columns(of: text.plain) }
@@ -60,7 +63,7 @@ extension Screen {
     func labels(namingAll: Bool) -> [(key: Character, text: FigureText)] {
       zip("123456789", panes.indices).map { key, index in
         let isShown =
-          data.focus == nil && index < frame.layout.boxes.count && frame.layout.boxes[index] != nil
+          gridMode == nil && index < frame.layout.boxes.count && frame.layout.boxes[index] != nil
         let topic = index < slots.count ? slots[index].view?.topic : nil
         let name = topic?.split(separator: ".").last.map(String.init) ?? panes[index].panel.title
         let label = namingAll || isShown ? "\(key) \(name)" : "\(key)"
@@ -68,7 +71,7 @@ extension Screen {
       } + dataTabs + viewsTab
     }
     let room = size.columns - width(playing.clock.text) - 2
-    var shown = frame.mode == .playback || frame.mode == .comparison ? [] : labels(namingAll: true)
+    var shown = frame.mode == .playback || frame.mode == .split ? [] : labels(namingAll: true)
     if shown.reduce(width(line), { $0 + width($1.text) + 1 }) > room, !shown.isEmpty {
       (line, shown) = (" \(heading) ", labels(namingAll: false))
     }
@@ -76,22 +79,13 @@ extension Screen {
     // At the prompt, the tabs' keys type letters.
     let fitsFirst = shown.first.map { width(line) + width($0.text) + 3 <= room } ?? false
     if !fitsFirst { shown = [] }
-    if fitsFirst, focus.pane == nil, data.focus == nil { line.append("^O", .dim) }
+    if fitsFirst, focusMode == nil { line.append("^O", .dim) }
     for (key, text) in shown where width(line) + width(text) + 1 <= room {
       frame.tabs.append((width(line) + 1..<width(line) + 1 + width(text), key))
       line.append(" \(text)" as FigureText)
     }
     canvas.write(line, in: playing.clock.isPresent ? Area(rows: 1, columns: max(1, room)) : size)
     canvas.write("\(playing.clock.text) ", in: size, alignsRight: true)
-  }
-
-  /// Esc leaves a mode only if that loses nothing. A lesson's comparison is a part of it.
-  private var modeAndExit: (name: String, exit: String)? {
-    let mode = console.modes.top
-    if let mode {
-      return (mode.name, "quit")
-    }
-    return (lessonLines == nil ? mode?.name : "lesson").map { ($0, "quit") }
   }
 
   private var dataTabs: [(key: Character, text: FigureText)] {
@@ -103,16 +97,16 @@ extension Screen {
         isShown ? FigureText("[\(key) \(name)]", .accent) : FigureText(" \(key) \(name) ", .dim)
       )
     }
-    let showsResult: Bool = data.focus == nil ? frame.layout.result != nil : data.focus == .result
+    let showsResult: Bool = gridMode.map { $0.part == .result } ?? (frame.layout.result != nil)
     return (data.grid == nil ? [] : [tab("R", "result", isShown: showsResult)])
-      + [tab("T", "catalog", isShown: data.focus == .catalog || frame.layout.catalog != nil)]
+      + [tab("T", "catalog", isShown: gridMode?.part == .catalog || frame.layout.catalog != nil)]
   }
 
   func drawPanes(on canvas: inout Canvas) {
     let panes = panes
     for (index, box) in frame.layout.boxes.enumerated() {
       guard let box else { continue }
-      panes[index].draw(in: box, on: &canvas, isFocused: focus.pane == index)
+      panes[index].draw(in: box, on: &canvas, isFocused: focusedPane == index)
     }
     if let box = frame.layout.result { data.grid?.draw(in: box, on: &canvas, as: .preview) }
   }
@@ -123,23 +117,23 @@ extension Screen {
   private func drawTranscript(_ prompt: PromptRows?, on canvas: inout Canvas) {
     let areas = frame.layout.transcripts.map(frame.layout.text(in:))
     let current = min(currentColumn, areas.count - 1)
-    let lesson = lessonLines ?? []
+    let lesson = narration?.footer ?? []
     let lessonRows = Canvas.rowCount(ofColored: lesson, columns: areas[current].columns)
     let promptRows =
-      playing.script != nil ? 0 : min(areas[current].rows, max(1, prompt?.rows.count ?? 1))
+      playedScript != nil ? 0 : min(areas[current].rows, max(1, prompt?.rows.count ?? 1))
     let free = max(0, areas[current].rows - promptRows - lessonRows)
     let used = scrollback.draw(in: areas.map { $0.split(rows: free).0 }, on: &canvas)
     for (index, area) in areas.enumerated() {
       var rest = area.split(rows: used).1
-      if playing.script == nil, index == current {
+      if playedScript == nil, index == current {
         let (above, below) = rest.split(rows: min(lessonRows, rest.rows - promptRows))
         canvas.write(colored: lesson, in: above)
         rest = below
         canvas.write(colored: prompt?.rows ?? [], in: rest)
-        if let prompt, focus.pane == nil, data.focus == nil {
+        if let prompt, focusMode == nil {
           canvas.cursor = (rest.top + prompt.cursorRow, rest.left + prompt.cursorColumn)
         }
-      } else if playing.script == nil, index < transcript.columns.count {
+      } else if playedScript == nil, index < transcript.columns.count {
         canvas.write(FigureText(transcript.columns[index].prompt, .dim), in: rest)
       }
       guard frame.layout.framesTranscript else { continue }
@@ -147,7 +141,7 @@ extension Screen {
       canvas.box(
         frame.layout.transcripts[index], title: title, facts: facts,
         footer: scrollNote,
-        isFocused: focus.pane == nil && data.focus == nil && index == current)
+        isFocused: focusMode == nil && index == current)
     }
   }
 
@@ -158,7 +152,7 @@ extension Screen {
 
   private func frame(ofColumn index: Int) -> (title: FigureText, facts: [String]) {
     guard index < transcript.columns.count else {
-      return (lessonLines == nil ? "prompt" : "lesson", [])
+      return (FigureText(narration?.title ?? "prompt"), [])
     }
     let column = transcript.columns[index]
     var title = FigureText("session \(column.name)", .participant(column.name))

@@ -18,15 +18,15 @@ extension Screen {
   /// The room that the transcript asks for. A table asks for none, because the grid shows it. A
   /// pane that has the focus comes first.
   var transcriptNeed: ScreenLayout.Need? {
-    guard focus.pane == nil else { return nil }
-    if focus.isZoomed { return .everything }
+    guard focusedPane == nil else { return nil }
+    if focus.isPromptMaximized { return .everything }
     if frame.mode == .lesson { return lessonNeed }
     // The picture shows the events that these commands list.
     if transcript.runsClusterCommand, showsNodeStates, !showsRequests { return nil }
     let usual = layout(frame.mode, need: nil).textArea
     guard frame.mode == .panes, let columnsMin = scrollback.entryFigureColumns else {
       let columns = frame.mode == .data ? usual.columns : size.inner.columns
-      return transcript.showsStatement && frame.mode != .comparison && !showsFewRows
+      return transcript.showsStatement && frame.mode != .split && !showsFewRows
         ? .init(columns: columns, rows: 1 + ownPromptRowCount) : need(columns: columns)
     }
     // The narrowest transcript in which the figure is whole, and not much taller than at its best.
@@ -49,7 +49,7 @@ extension Screen {
     slots.contains(where: \.isCombined) && scrollback.entryRowCount(columns: size.columns) <= 9
   }
 
-  private var ownPromptRowCount: Int { playing.script == nil ? transcript.promptRowCount : 0 }
+  private var ownPromptRowCount: Int { playedScript == nil ? transcript.promptRowCount : 0 }
 
   private func need(columns: Int) -> ScreenLayout.Need {
     ScreenLayout.Need(
@@ -58,14 +58,14 @@ extension Screen {
 
   func layOut() -> ScreenLayout {
     var layout = layout(frame.mode, need: transcriptNeed)
-    let usesASCII = console.printer.presentation.usesASCII
     let states = slots.map(\.pane)
     guard let room = layout.panes, frame.mode != .data else { return layout }
-    let named = frame.mode == .panes ? namedPanes : []
-    if focus.isZoomed, let index = focus.pane {
+    let named =
+      frame.mode == .panes && focusedPane == nil ? playedScript?.namedPanes(among: slots) ?? [] : []
+    if let index = zoomedPane {
       panes[index].layOut(in: layout.body, usesASCII: usesASCII)
       layout.boxes = panes.indices.map { $0 == index ? layout.body : nil }
-    } else if let verdict {
+    } else if let verdict = frame.verdict {
       // Under a load, the charts of the sides are the answer.
       let hasLoad = slots.first?.view?.shared == .load
       let half = layout.body.split(rows: layout.body.rows / 3).0
@@ -87,53 +87,32 @@ extension Screen {
         states, in: upper, preferred: focus.lastPane, usesASCII: usesASCII)
     } else if leadsWithLoad {
       layout.boxes = boxesUnderLoad(in: room, usesASCII: usesASCII)
-    } else if let index = lessonPanes?.enlarged, index < states.count, focus.pane == nil {
+    } else if let index = narration?.panes?.enlarged, index < states.count, focusedPane == nil {
       let box = PaneStack.stacked([states[index]], in: room, preferred: 0, usesASCII: usesASCII)[0]
       layout.boxes = states.indices.map { $0 == index ? box : nil }
     } else if named.count > 1, room.rows < 7 * states.count {
       layout.boxes = PaneStack.compact(states, chosen: named, in: room, usesASCII: usesASCII)
     } else if frame.mode == .panes {
       layout.boxes = PaneStack.steady(
-        states, in: room, preferred: focus.pane ?? named.first ?? focus.lastPane,
+        states, in: room, preferred: focusedPane ?? named.first ?? focus.lastPane,
         usesASCII: usesASCII)
     } else {
       // A preferred cluster picture would leave no room for a lesson's second pane.
       let showsBoth =
-        lessonPanes != nil && states.count == 2 && clusterPane === states[0] && room.rows >= 28
+        narration?.panes != nil && states.count == 2 && clusterPane === states[0] && room.rows >= 28
       layout.boxes = PaneStack.stacked(
-        states, in: room, preferred: focus.pane ?? (showsBoth ? 1 : focus.lastPane),
+        states, in: room, preferred: focusedPane ?? (showsBoth ? 1 : focus.lastPane),
         usesASCII: usesASCII)
     }
     return layout
   }
 
-  /// The panes that a played script's captions name, those of the next line first.
-  private var namedPanes: [Int] {
-    guard let player = playing.script?.player, focus.pane == nil else { return [] }
-    return [player.position, max(0, player.position - 1)].reduce(into: []) { named, position in
-      let text = player.lines[position].caption.joined(separator: " ").lowercased().filter {
-        $0 != "-"
-      }
-      let words = text.split { !$0.isLetter }
-      named += slots.indices.filter {
-        !named.contains($0) && words.contains(slots[$0].pane.panel.title[...])
-      }
-    }
-  }
-
-  /// Shows the verdict without its witness if the whole of it would take too much of the window.
   func refreshVerdict() {
-    guard frame.mode == .comparison,
-      let (whole, brief) = console.comparison?.verdictPanels(screenRows: size.rows)
-    else {
-      return verdict = nil
-    }
-    let body = layout(frame.mode, need: nil).body
-    let rows = Pane(whole, title: "").layOut(in: body, usesASCII: false)
-    let figure =
-      rows <= max(body.rows * 2 / 5, body.rows - 13) || focus.isZoomed && focus.pane == slots.count
-      ? whole : brief
-    verdict?.update(figure, title: "verdict", startsStep: false)
-    verdict = verdict ?? Pane(figure, title: "verdict")
+    guard frame.mode == .split, let split else { return frame.verdict = nil }
+    let figure = split.verdict(
+      in: layout(frame.mode, need: nil).body, windowRows: size.rows,
+      isZoomed: zoomedPane == slots.count)
+    frame.verdict?.update(figure, title: "verdict", startsStep: false)
+    frame.verdict = frame.verdict ?? Pane(figure, title: "verdict")
   }
 }

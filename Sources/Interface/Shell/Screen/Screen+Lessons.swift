@@ -2,19 +2,8 @@ import EngineAPI
 import Rendering
 import Workbench
 
-/// The panes and animations that a lesson directs.
+/// The panes and animations that a lesson directs through its ``Narration``.
 extension Screen {
-  struct LessonPanes {
-    /// Each view with its arguments. They are resolved at every refresh, because a view such as
-    /// `cluster` exists only after some of the step's statements.
-    var names: [String]
-    var families: [String]
-    /// The panes that the last statements referred to instead of printing a view.
-    var revealed: [Int] = []
-    /// A revealed pane that needs the room of the other one.
-    var enlarged: Int?
-  }
-
   /// A longer animation is played faster.
   private static let animationMillisecondsMax = 20_000.0
 
@@ -28,11 +17,12 @@ extension Screen {
 
   /// A comparison prints its sides next to each other, so it needs the whole window, too.
   var showsOnlyText: Bool {
-    if playing.script?.hidesPanes == true {
-      return console.watch.views.isEmpty && console.comparison == nil
+    if playedScript?.hidesPanes == true {
+      return console.watch.views.isEmpty && split == nil
     }
-    guard let lessonPanes, console.watch.views.isEmpty, sessions == nil else { return false }
-    return lessonPanes.names.isEmpty || console.comparison != nil
+    guard let named = narration?.panes, console.watch.views.isEmpty, transcript.sessions == nil
+    else { return false }
+    return named.names.isEmpty || split != nil
   }
 
   /// Panes above the text shrink for a question or an exercise that must be seen whole.
@@ -40,32 +30,25 @@ extension Screen {
     let columns = lessonColumns
     let rows =
       scrollback.entryRowCount(columns: columns) + transcript.promptRowCount
-      + Canvas.rowCount(ofColored: lessonLines ?? [], columns: columns)
+      + Canvas.rowCount(ofColored: narration?.footer ?? [], columns: columns)
     return ScreenLayout.Need(columns: columns, rows: rows)
   }
 
   /// Replaces the panes, including those that the learner has added.
   package func showPanes(_ names: [String], families: [String]) {
-    (lessonPanes, focus.lastPane) = (LessonPanes(names: names, families: families), 0)
+    narration?.panes = Narration.Panes(names: names, families: families)
+    focus.lastPane = 0
     if isOpen { console.stopWatching() }
     console.player.unloadPlayback()
     console.player.isDriven = true
     fitPresentation()
   }
 
-  func views(of panes: LessonPanes) -> [Watch.View] {
-    panes.names.map { name in
-      (try? console.view(named: name, families: panes.families))
-        ?? Watch.View(
-          familyIndex: console.workbench.current.familyIndex, topic: name, arguments: [])
-    }
-  }
-
   /// Makes the whole of a view visible, if it has a pane.
   /// - Returns: false if the view must be printed.
   package func reveal(_ name: String) -> Bool {
-    guard let earlier = lessonPanes?.revealed,
-      let view = try? console.view(named: name, families: [])
+    guard let earlier = narration?.panes?.revealed,
+      let view = try? Watch.View(named: name, families: [], in: console.workbench)
     else { return false }
     let playback = console.player.playback
     console.player.playback = nil
@@ -74,15 +57,14 @@ extension Screen {
     guard let index = slots.firstIndex(where: { $0.view?.name == view.name }) else { return false }
     func fits() -> Bool {
       guard let box = layOut().boxes.dropFirst(index).first ?? nil else { return false }
-      let (pane, usesASCII) = (slots[index].pane, console.printer.presentation.usesASCII)
-      return pane.layOut(in: box, usesASCII: usesASCII) <= box.rows
+      return slots[index].pane.layOut(in: box, usesASCII: usesASCII) <= box.rows
     }
     if !fits(), earlier.isEmpty {
-      lessonPanes?.enlarged = index
-      if !fits() { lessonPanes?.enlarged = nil }
+      narration?.panes?.enlarged = index
+      if !fits() { narration?.panes?.enlarged = nil }
     }
     guard fits() else { return false }
-    lessonPanes?.revealed.append(index)
+    narration?.panes?.revealed.append(index)
     return true
   }
 
@@ -98,13 +80,14 @@ extension Screen {
       player.playback?.playback ?? shown.first
       ?? Playback("cluster", frames: (try? workbench.events.framesOfLastStep()) ?? [])
     guard playback.frames.count > 1 else { return false }
-    player.load(playback)
+    show(playback)
     let milliseconds = playback.frames.reduce(0) {
       $0 + $1.readingMilliseconds + $1.motion.count * Player.tickMilliseconds
     }
     player.frameSpeed = min(
       3, max(1, (Double(milliseconds) / Self.animationMillisecondsMax).rounded()))
-    (player.closesAtEnd, player.isPlaying) = (true, true)
+    player.closesAtEnd = true
+    player.isPlaying = true
     player.show(frame: 0, isAnimated: true)
     fitPresentation()
     return true
@@ -115,38 +98,14 @@ extension Screen {
     fitPresentation()
   }
 
+  /// Whether an entry goes into the transcript. One that only moves a narration on does not.
+  package func echoes(_ text: String) -> Bool {
+    narration == nil || !text.trimmed.isEmpty && !controlsPlayback(text)
+  }
+
   /// Whether a text only moves through the current playback.
   package func controlsPlayback(_ text: String) -> Bool {
-    let name = String(text.dropFirst().prefix(while: \.isLetter))
-    return console.player.playback != nil && text.hasPrefix("\\") && !text.contains("\n")
-      && (Self.timeCommands.contains(name) || name == "speed")
-  }
-}
-
-extension Console {
-  /// The screen that shows this console when it is open; nil without a terminal.
-  package var attachedScreen: Screen? { screen }
-
-  /// The view that a lesson names, from the current family or else from one of `families`.
-  func view(named text: String, families: [String]) throws(EngineError) -> Watch.View {
-    let words = text.split(separator: " ").map(String.init)
-    let name = words.first ?? ""
-    let known = ([name] + families.map { "\($0).\(name)" }).first {
-      (try? workbench.views.findTopic($0)) != nil
-    }
-    let found = try workbench.views.findTopic(known ?? name)
-    return Watch.View(
-      familyIndex: found.familyIndex, topic: found.topic.name,
-      arguments: try workbench.views.arguments(Array(words.dropFirst()), of: found))
-  }
-
-  /// Why a lesson's pane cannot be drawn now; nil if it can.
-  package func problem(withPane text: String, families: [String]) -> String? {
-    do throws(EngineError) {
-      let view = try view(named: text, families: families)
-      _ = try workbench.views.viewModel(
-        of: view.topic, arguments: view.arguments, family: view.familyIndex)
-      return nil
-    } catch { return error.message }
+    console.player.playback != nil && text.hasPrefix("\\") && !text.contains("\n")
+      && console.action(ofCommand: text)?.controlsPlayback == true
   }
 }

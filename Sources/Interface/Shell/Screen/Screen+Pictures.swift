@@ -20,7 +20,7 @@ extension Screen {
     return screen
   }
 
-  private static func picturePresentation(format: OutputFormat) -> Presentation {
+  fileprivate static func picturePresentation(format: OutputFormat) -> Presentation {
     Presentation(format: format == .tsv ? .box : format, isTerminal: true, palette: .dark)
   }
 
@@ -30,7 +30,7 @@ extension Screen {
     refresh()
     let prefix = label.map { $0 + " " } ?? ""
     let typed = prefix + text.trimmed
-    guard !typed.hasPrefix("\\screenshot") else { return }
+    guard use(of: typed) != .unseen else { return }
     let assistant = PromptAssistant(console)
     let palette = console.printer.presentation.palette
     let prompt = label.map { $0 + "> " } ?? console.prompt
@@ -38,7 +38,7 @@ extension Screen {
     let shown =
       assistant.isSensitive(typed) || console.workbench.passwords.isIn(typed)
       ? palette.painted(PasswordText.placeholder, as: .dim)
-      : Self.colored(typed, from: prefix.utf8.count, assistant, palette)
+      : assistant.colored(typed, from: prefix.utf8.count, palette)
     let lines = shown.split(separator: "\n", omittingEmptySubsequences: false)
     let continuation = "...> "
     begin(
@@ -51,7 +51,7 @@ extension Screen {
   /// The error to show for a line with a password; nil if there is nothing to hide. A user at the
   /// prompt still needs the message.
   func hidingPassword(in error: EngineError, of statement: String) -> EngineError? {
-    guard isPicture || isOpen && lessonLines == nil,
+    guard isPicture || isOpen && narration == nil,
       transcript.hidesTypedLine || console.workbench.passwords.isIn(statement)
     else { return nil }
     var shown = isPicture ? error.hidingStatement : error
@@ -59,35 +59,9 @@ extension Screen {
     return shown
   }
 
-  private static func colored(
-    _ text: String, from start: Int, _ assistant: PromptAssistant, _ palette: ResultPalette
-  ) -> String {
-    let bytes = Array(text.utf8)
-    var (result, offset) = ("", start)
-    func add(upTo end: Int, _ role: Figure.Role) {
-      let end = max(offset, min(end, bytes.count))
-      let part = TerminalText.escaped(
-        String(decoding: bytes[offset..<end].filter { $0 != 0x0D }, as: UTF8.self),
-        keepsColors: false)
-      result += part.split(separator: "\n", omittingEmptySubsequences: false)
-        .map { palette.painted(String($0), as: role) }.joined(separator: "\n")
-      offset = end
-    }
-    let roles: [Token.Kind: Figure.Role] = [
-      .keyword: .participant1, .function: .participant5, .string: .good, .number: .participant3,
-      .comment: .dim,
-    ]
-    for token in assistant.tokens(in: text) {
-      add(upTo: token.range.lowerBound, .plain)
-      add(upTo: token.range.upperBound, roles[token.kind] ?? .plain)
-    }
-    add(upTo: bytes.count, .plain)
-    return result
-  }
-
   /// Writes the screen to an SVG file. If no panes are open, it shows only the transcript.
   public func savePicture(to path: String) throws(EngineError) {
-    try Self.save(picture().svg, to: path, of: console)
+    try console.files.save(picture().svg, to: path)
   }
 
   /// - Parameter rows: the height of a transcript without panes; nil to fit its text.
@@ -108,11 +82,12 @@ extension Screen {
     }
     return canvas
   }
+}
 
-  /// Where no screen is open there is no transcript, so the picture has only the views.
-  static func saveViews(of console: Console, to path: String) throws(EngineError) {
-    let workbench = console.workbench
-    var views = console.watch.views
+extension Watch {
+  /// A picture of only the views, for a console without an open screen and so without a transcript.
+  func picture(in workbench: Workbench) -> Canvas {
+    var views = views
     if views.isEmpty {
       views = Watch.defaultViews(of: workbench.current.familyIndex, .family, in: workbench)
     }
@@ -120,21 +95,43 @@ extension Screen {
     let room = Area(rows: 24, columns: 100)
     let heights = panes.map { $0.layOut(in: room, usesASCII: false) }
     var canvas = Canvas(
-      rows: heights.reduce(0, +), columns: room.columns, like: picturePresentation(format: .box))
+      rows: heights.reduce(0, +), columns: room.columns,
+      like: Screen.picturePresentation(format: .box))
     var rest = canvas.area
     for (pane, rows) in zip(panes, heights) {
       let (box, below) = rest.split(rows: rows)
       pane.draw(in: box, on: &canvas, isFocused: false)
       rest = below
     }
-    try save(canvas.svg, to: path, of: console)
+    return canvas
   }
+}
 
-  static func save(_ text: String, to path: String, of console: Console)
-    throws(EngineError)
-  {
-    let file = try console.files.replace(path)
-    file.write(text)
-    try file.finish()
+extension PromptAssistant {
+  /// A statement with the colors of its tokens, from a byte offset.
+  fileprivate func colored(
+    _ text: String, from start: Int, _ palette: ResultPalette
+  ) -> String {
+    let bytes = Array(text.utf8)
+    var (result, offset) = ("", start)
+    func add(upTo end: Int, _ role: Figure.Role) {
+      let end = max(offset, min(end, bytes.count))
+      let part = TerminalText.escaped(
+        String(decoding: bytes[offset..<end].filter { $0 != 0x0D }, as: UTF8.self),
+        keepsColors: false)
+      result += part.split(separator: "\n", omittingEmptySubsequences: false)
+        .map { palette.painted(String($0), as: role) }.joined(separator: "\n")
+      offset = end
+    }
+    let roles: [Token.Kind: Figure.Role] = [
+      .keyword: .participant1, .function: .participant5, .string: .good, .number: .participant3,
+      .comment: .dim,
+    ]
+    for token in tokens(in: text) {
+      add(upTo: token.range.lowerBound, .plain)
+      add(upTo: token.range.upperBound, roles[token.kind] ?? .plain)
+    }
+    add(upTo: bytes.count, .plain)
+    return result
   }
 }

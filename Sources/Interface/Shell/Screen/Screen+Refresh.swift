@@ -1,30 +1,28 @@
 import EngineAPI
 import EngineHost
 import Rendering
-import Simulation
 import Workbench
 
 /// Reading the engines' state for the screen.
 extension Screen {
   var currentMode: ScreenLayout.Mode {
     if console.player.playback != nil {
-      return lessonLines == nil || showsOnlyText && !fitsLesson ? .playback : .lesson
+      return narration == nil || showsOnlyText && !fitsLesson ? .playback : .lesson
     }
     if showsOnlyText { return .text }
-    if console.comparison != nil { return .comparison }
-    if let sessions { return .sessions(sessions.names.count) }
-    return lessonLines != nil ? .lesson : data.layout != nil ? .data : .panes
+    if split != nil { return .split }
+    if let sessions = transcript.sessions { return .sessions(sessions.names.count) }
+    return narration != nil ? .lesson : dataMode != nil ? .data : .panes
   }
 
   /// Reads the state of the engines. Must not be called while a statement runs.
   public func refresh() {
     guard isOpen else { return }
-    if followsClients { noteClientChanges() }
-    if let player = playing.script?.player {
-      playing.script?.card = ScriptCard(player, in: console)
-    }
+    noteClientChanges()
+    if let playedScript { playedScript.card = ScriptCard(playedScript.player, in: console) }
     if frame.mode != currentMode {
-      (frame.mode, focus.pane, focus.isZoomed) = (currentMode, nil, false)
+      frame.mode = currentMode
+      leavePane()
     }
     fitPresentation()
     refreshResult()
@@ -35,31 +33,32 @@ extension Screen {
     if slots.contains(where: \.isCombined), console.workbench.store.isInMemory {
       console.player.holdClock()
     }
-    if console.comparison == nil, lessonPanes == nil, !followsClients, !isPicture {
+    if split == nil, narration?.panes == nil, !followsClients, !isPicture {
       playing.pictures.record(console.workbench, isPlaying: console.player.isPlaying)
     }
     refreshRequests()
     if frame.mode == .data, startsStep { data.readCatalog(of: console.workbench) }
-    if let index = focus.pane, index >= panes.count {
-      (focus.pane, focus.isZoomed, focus.filterDraft) = (nil, false, nil)
-    }
+    if let index = focusedPane, index >= panes.count { leavePane() }
     startsStep = false
-    let timed = timedConsoles.first ?? console
-    (playing.timeline, playing.clock, frame.heading) = (
-      timed.player.timeline, clockState(of: timed), currentHeading
-    )
-    transcript.columns = sessionColumns
+    playing.read(timedPlayers.first ?? console.player, isPlayingLoad: isPlayingLoad)
+    frame.heading = currentHeading
+    if case .sessions = frame.mode {
+      transcript.readColumns(in: console.workbench)
+    } else {
+      transcript.columns = []
+    }
   }
 
   private func refreshSlots() {
     guard frame.mode != .text, frame.mode != .data else { return slots = [] }
     let old = slots
-    func slot(_ name: String, _ view: Watch.View?) -> Slot {
+    func slot(_ name: String, _ view: Watch.View?) -> PaneSlot {
       old.first { $0.name == name }
-        ?? Slot(
-          name: name, pane: Pane(.text(""), title: ""), view: view, showsFigure: lessonPanes != nil)
+        ?? PaneSlot(
+          name: name, pane: Pane(.text(""), title: ""), view: view,
+          showsFigure: narration?.panes != nil)
     }
-    func show(_ figure: Figure, title: String, in slot: Slot) {
+    func show(_ figure: Figure, title: String, in slot: PaneSlot) {
       let isKnown = old.contains { $0.pane === slot.pane }
       slot.pane.update(figure, title: title, startsStep: startsStep && isKnown)
     }
@@ -67,11 +66,12 @@ extension Screen {
       slots = [slot("playback", nil)]
       return show(figure, title: playback.title, in: slots[0])
     }
+    let split = split
     slots =
-      console.comparison?.sides.enumerated().map { index, side in
-        let view = view(ofSide: side.console.workbench)
-        var slot = slot("\(index) \(side.setting) \(view?.name ?? "")", view)
-        slot.side = (side.setting, side.console.workbench)
+      split?.sides.enumerated().map { index, side in
+        let view = split?.view(ofSide: index, chosen: console.watch.views)
+        var slot = slot("\(index) \(side.title) \(view?.name ?? "")", view)
+        slot.side = (side.title, side.console.workbench)
         return slot
       }
       ?? views.map { view in
@@ -85,24 +85,23 @@ extension Screen {
     if leadsWithLoad, old.first?.view?.shared != .load { focus.lastPane = 0 }
     refreshHistories()
     for (index, slot) in slots.enumerated() where slot.view?.shared != .requests {
-      if startsStep { slots[index].browser.browser.beginStep() }
+      if startsStep { slots[index].items.beginStep() }
       // Clients' statements must not move the rows that the user is reading.
-      let follows = startsStep && !(followsClients && focus.pane == index)
+      let follows = startsStep && !(followsClients && focusedPane == index)
       guard !loadItems(follows ? .touched : .same, inPane: index), let view = slot.view else {
         continue
       }
       if old.map(\.name) == slots.map(\.name), isHiddenViewOfServer(view, index) { continue }
-      var figure =
+      let figure =
         loadFigure(inPane: index)
         ?? view.figure(
-          in: slot.side?.workbench ?? console.workbench, isAwaited: lessonPanes != nil,
+          in: slot.side?.workbench ?? console.workbench, isAwaited: narration?.panes != nil,
           mayWait: isPicture)
-      if case .panel(let panel) = figure { figure = .panel(slot.titled(panel)) }
-      show(figure, title: slot.side?.setting ?? view.topic, in: slot)
+      show(slot.titled(figure), title: slot.side?.title ?? view.topic, in: slot)
     }
     if followsClients {
       console.itemRecorders.clearMarksAtNextReport()
-    } else if startsStep, frame.mode != .comparison, !leadsWithLoad {
+    } else if startsStep, frame.mode != .split, !leadsWithLoad {
       revealMarkedPane()
     }
   }
@@ -115,13 +114,12 @@ extension Screen {
   /// Reads the panes of real servers, which is safe while a statement waits for one.
   public func refreshServerPanes() {
     let workbench = console.workbench
-    guard isOpen, frame.mode != .comparison, console.player.playback == nil else { return }
+    guard isOpen, frame.mode != .split, console.player.playback == nil else { return }
     for (index, slot) in slots.enumerated() {
       guard let view = slot.view, workbench.servers.chosen(of: view.familyIndex) != nil,
         view.shared == nil || view.shared == .load, !isHiddenViewOfServer(view, index)
       else { continue }
-      var figure = loadFigure(inPane: index) ?? view.figure(in: workbench, mayWait: false)
-      if case .panel(let panel) = figure { figure = .panel(slot.titled(panel)) }
+      let figure = loadFigure(inPane: index) ?? view.figure(in: workbench, mayWait: false)
       slot.pane.update(figure, title: view.topic, startsStep: false)
     }
   }
@@ -135,12 +133,12 @@ extension Screen {
   /// Whether a pane's engine has a paused statement. The panes then keep their last picture.
   var showsBusyFamily: Bool {
     guard console.workbench.engines.hasPausedStatements, console.player.playback == nil,
-      console.comparison == nil
+      split == nil
     else { return false }
     guard console.watch.views.isEmpty else {
       return console.watch.views.contains { $0.shared != .requests && isBusy($0.familyIndex) }
     }
-    let index = sessions?.familyIndex ?? console.workbench.current.familyIndex
+    let index = transcript.sessions?.familyIndex ?? console.workbench.current.familyIndex
     return isBusy(index) && (!showsRequests || console.workbench.engines.isReplicated(index))
   }
 
@@ -150,36 +148,29 @@ extension Screen {
   }
 
   /// All panes that can have the focus.
-  var panes: [Pane] { slots.map(\.pane) + [verdict].compactMap { $0 } }
+  var panes: [Pane] { slots.map(\.pane) + [frame.verdict].compactMap { $0 } }
 
   /// The views that the panes show: those that the user chose, or the defaults.
-  var views: [Watch.View] { views(in: console.workbench) }
-
-  private func views(in workbench: Workbench) -> [Watch.View] {
+  var views: [Watch.View] {
+    let (workbench, sessions) = (console.workbench, transcript.sessions)
     guard console.watch.views.isEmpty else { return console.watch.views }
-    if let lessonPanes, sessions == nil { return views(of: lessonPanes) }
+    if let named = narration?.panes, sessions == nil { return named.views(in: workbench) }
     if showsRequests { return servingViews }
     return Watch.defaultViews(
       of: sessions?.familyIndex ?? workbench.current.familyIndex,
       sessions == nil ? .family : .sessions, in: workbench)
   }
 
-  private func view(ofSide workbench: Workbench) -> Watch.View? {
-    let index = workbench.current.familyIndex
-    let kind: Watch.Defaults =
-      workbench.engines.isReplicated(index) || workbench.loads.hasLoad ? .family : .sessions
-    return console.watch.views.last ?? Watch.defaultViews(of: index, kind, in: workbench).first
-  }
-
   /// A client's write begins a step, as a typed statement does, so that the panes mark it.
   private func noteClientChanges() {
+    guard let changeCounts = clientChangeCounts else { return }
     let workbench = console.workbench
     let counts = workbench.families.indices.map { index -> Int? in
       if isBusy(index) { return index < changeCounts.count ? changeCounts[index] : nil }
       return workbench.engines.isOpen(index)
         ? (try? workbench.engines.localHost(index))?.engine.changeCount : nil
     }
-    defer { changeCounts = counts }
+    clientChangeCounts = counts
     guard !startsStep, counts.count == changeCounts.count else { return }
     startsStep = counts.indices.contains { counts[$0] ?? 0 != changeCounts[$0] ?? 0 }
   }
@@ -190,8 +181,8 @@ extension Screen {
     let index = workbench.current.familyIndex
     var parts = [FigureText(workbench.families[index].name, .accent)]
     let fork = workbench.engines.forks(of: index).current
-    if let comparison = console.comparison {
-      parts.append(FigureText(comparison.sides.map(\.setting).joined(separator: " vs ")))
+    if let split {
+      parts.append(FigureText(split.sides.map(\.title).joined(separator: " vs ")))
     } else if let server = workbench.servers.chosen(of: index) {
       parts.append("server \(server.engine.connection.endpoint)")
     } else if fork.hasPrefix("@") {
@@ -205,40 +196,5 @@ extension Screen {
     if followsClients { parts.append(FigureText(counted(workbench.hub.clients.count, "client"))) }
     if showsBusyFamily { parts.append(FigureText("panes wait for a statement", .warning)) }
     return FigureText(joining: parts, separator: " · ")
-  }
-
-  private func clockState(of console: Console) -> ScreenPlayback.ClockState {
-    var milliseconds = console.player.playback == nil ? console.player.clusterTimeMilliseconds : nil
-    let hasEvents = milliseconds != nil || console.player.playback != nil
-    if !hasEvents, console.player.hasLoad {
-      milliseconds = console.workbench.loads.time.map { Int64($0 / Ticks.millisecond) }
-    }
-    guard milliseconds != nil || console.player.playback != nil else { return .init() }
-    let decimals = isPlayingLoad ? 1 : 3
-    let time =
-      milliseconds.map { "t=\(Math.format(Double($0) / 1000, decimals: decimals)) s  " } ?? ""
-    let isPlaying = console.player.isPlaying
-    var state: FigureText =
-      isPlaying ? "\("▶ playing", .good) \(console.player.speedText)" : "\("‖ paused", .warning)"
-    if isPlaying, let speed = playing.pacer?.reducedSpeed {
-      state = FigureText("▶ slowed to \(Player.text(ofMeasuredSpeed: speed))", .warning)
-    }
-    return .init(
-      isPresent: true, hasEvents: hasEvents, isPlaying: isPlaying, text: "\(time)\(state)")
-  }
-
-  private var sessionColumns: [ScreenTranscript.SessionColumn] {
-    guard case .sessions = frame.mode, let (familyIndex, names) = sessions else { return [] }
-    let workbench = console.workbench
-    return names.map { name in
-      let label = workbench.families[familyIndex].name + HostedSession.suffix(of: name)
-      let session = (try? workbench.engines.activeHost(familyIndex))?.existingSession(named: name)
-      let isWaiting = session?.isWaiting ?? false
-      return ScreenTranscript.SessionColumn(
-        name: name, label: label,
-        prompt:
-          "\(label)\(session?.session.promptSupport?.promptMark ?? "")\(isWaiting ? "…" : "")>",
-        isCurrent: label == workbench.current.label, isWaiting: isWaiting)
-    }
   }
 }

@@ -42,14 +42,12 @@ extension Screen {
       scrollback.beginEntry()
       transcript.showsGreeting = false
     }
-    let isBeingRead = focus.pane == index || isNested(index) || slots[index].isScrolledByWheel
+    let isBeingRead = focusedPane == index || isNested(index) || slots[index].isScrolledByWheel
     if !loadItems(isBeingRead ? .same : .start, inPane: index), let view = slots[index].view {
       slots[index].pane.update(
         view.figure(in: console.workbench), title: view.topic, startsStep: false)
     }
     // The details of an unfinished request close when it ends.
-    if focus.pane == index, focus.isZoomedForItem, !isNested(index) {
-      (focus.isZoomed, focus.isZoomedForItem) = (false, false)
-    }
+    if focusedPane == index, !isNested(index) { paneMode?.endItemZoom() }
   }
 }

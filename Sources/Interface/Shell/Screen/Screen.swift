@@ -1,4 +1,5 @@
 import EngineAPI
+import EngineHost
 import Rendering
 import Workbench
 
@@ -14,32 +15,11 @@ import Workbench
 /// 1. Drawing never reads an engine, so the screen can be drawn in the middle of a statement.
 ///    ``refresh()`` and the keys that browse read one window of rows, however large the data is.
 /// 2. A key never changes an engine. It returns a command, which runs as if it had been typed.
+/// 3. A ``ScreenMode`` is only on the shown console's stack, and only while the screen is open.
 public final class Screen {
-  /// A pane with the view that it shows.
-  struct Slot {
-    var name: String
-    var pane: Pane
-    /// Nil for a playback.
-    var view: Watch.View?
-    /// The side of a comparison that the view is of.
-    var side: (setting: String, workbench: Workbench)?
-    var browser = ViewBrowser()
-    /// Whether the pane shows the figure that `\view` prints, although the view can list items.
-    var showsFigure = false
-    /// Whether the view combines several others, and so takes the room of all of them.
-    var isCombined = false
-    /// Whether the mouse wheel has scrolled the pane away from its first row.
-    var isScrolledByWheel = false
-
-    /// A side's panel is titled with its setting.
-    func titled(_ panel: Figure.Panel) -> Figure.Panel {
-      guard let side else { return panel }
-      var panel = panel
-      (panel.title, panel.subject) = (side.setting, panel.title)
-      return panel
-    }
-  }
-
+  /// The user's own console.
+  let home: Console
+  /// The console that is shown.
   public private(set) var console: Console
   public private(set) var isOpen = false
   /// Called after the screen has opened or closed.
@@ -52,29 +32,26 @@ public final class Screen {
   var playing = ScreenPlayback()
   var data = DataBrowser()
 
-  /// A lesson's goal and commands, which stay above the prompt; nil outside of lessons.
-  public var lessonLines: [String]? { didSet { fitPresentation() } }
-  /// The panes that a lesson has named; nil for the defaults.
-  var lessonPanes: LessonPanes?
-  /// Whether the panes mark the changes of external clients, too.
-  public var followsClients = false
+  /// Set if the panes mark the changes of external clients, too: each family's last change count.
+  var clientChangeCounts: [Int?]?
   /// Whether the screen is drawn for a picture, which has a transcript even while no panes are
   /// open.
   var isPicture = false
-  /// The names of the sessions that have columns, and their family.
-  var sessions: (familyIndex: Int, names: [String])?
 
   // The state captured by `refresh()`.
-  var slots: [Slot] = []
-  var verdict: Pane?
-  var changeCounts: [Int?] = []
+  var slots: [PaneSlot] = []
   /// A statement has run since the last refresh, so the highlights must be recomputed.
   var startsStep = false
 
   /// The text of the transcript. The terminal redirects its output here.
   public var scrollback: Scrollback { transcript.scrollback }
 
+  var followsClients: Bool { clientChangeCounts != nil }
+  var usesASCII: Bool { console.printer.presentation.usesASCII }
+  var showsPanes: Bool { isOpen && playedScript?.hidesPanes != true }
+
   public init(_ console: Console, rows: Int, columns: Int) {
+    home = console
     self.console = console
     size = Area(rows: rows, columns: columns)
     console.screen = self
@@ -83,20 +60,28 @@ public final class Screen {
   /// Shows another console, such as that of a lesson's step.
   public func attach(_ other: Console) {
     guard other !== console else { return }
+    removeModes()
     console.screen = nil
     console.itemRecorders.detachAll()
     // A lesson's stopwatch is virtual, but its animations run in real time.
     other.player.stopwatch = console.player.stopwatch
-    (console, other.screen) = (other, self)
-    (slots, sessions, lessonPanes, playing, data) = ([], nil, nil, ScreenPlayback(), DataBrowser())
-    focus.reset()
+    console = other
+    other.screen = self
+    slots = []
+    transcript.sessions = nil
+    narration?.panes = nil
+    playing = ScreenPlayback()
+    data = DataBrowser()
     fitPresentation()
   }
 
+  /// Makes the panes mark the changes of external clients, too.
+  public func followClients() { clientChangeCounts = [] }
+
   /// Opens the screen, unless it is open.
   public func open() {
-    playing.script?.hidesPanes = false
-    data.layout = nil
+    playedScript?.hidesPanes = false
+    remove(dataMode)
     if !isOpen {
       isOpen = true
       // An earlier result can be browsed, but must not cover the panes.
@@ -107,32 +92,54 @@ public final class Screen {
     fitPresentation()
   }
 
+  /// Opens the screen for a command that is best seen there, unless a script or a lesson runs it.
+  func offer() {
+    if narration?.panes == nil, console.script.runDepth == 0 || isPicture { open() }
+  }
+
+  /// Opens the screen with its panes, beside the prompt or beside the columns of some sessions.
+  func showPanes(beside sessions: (familyIndex: Int, names: [String])?) {
+    transcript.sessions = sessions
+    console.player.unloadPlayback()
+    open()
+  }
+
   /// `\view --live`: adds a pane and zooms it.
   func showLive(_ view: Watch.View) {
     let others = showsPanes ? views.filter { $0.name != view.name } : []
-    let wasOpen = showsPanes
+    let mode = showsPanes ? PaneMode(0, isZoomed: true) : LiveViewMode(0, isZoomed: true)
     console.watch = Watch(views: [view] + others, runDepth: console.script.runDepth)
     console.player.unloadPlayback()
     open()
     refresh()
-    (focus.pane, focus.isZoomed, focus.closesScreen) = (0, true, !wasOpen)
+    remove(focusMode)
+    focus.isPromptMaximized = false
+    push(mode)
   }
 
   /// Returns to the scrolling prompt.
   public func close() {
     guard isOpen else { return }
-    (isOpen, playing.script) = (false, nil)
     removePanes()
+    isOpen = false
     fit(to: size)
     didToggle()
   }
 
-  func removePanes() {
-    (slots, sessions) = ([], nil)
-    (data.focus, data.isCurrent, data.statement, data.layout) = (nil, false, "", nil)
-    focus.reset()
+  /// `\panes off`. A played script keeps the screen open.
+  func closePanes() {
+    guard let playedScript else { return close() }
+    playedScript.hidesPanes = true
+    removePanes(keeping: playedScript)
+  }
+
+  private func removePanes(keeping mode: (any ScreenMode)? = nil) {
+    removeModes(except: mode)
+    slots = []
+    transcript.sessions = nil
+    data.isCurrent = false
+    data.statement = ""
     console.itemRecorders.detachAll()
-    console.player.unloadPlayback()
     console.watch = Watch()
   }
 
@@ -150,12 +157,11 @@ public final class Screen {
 
   /// Makes text as wide as the transcript usually is. Tables are laid out for the whole window,
   /// where the maximized prompt shows them.
-  func fitPresentation() {
+  package func fitPresentation() {
     guard isOpen else { return }
     // Output stays in the transcript, so it keeps the last legible layout for a larger window.
     guard size.columns >= Self.legibleColumnsMin else { return }
-    let isMaximized = focus.isZoomed && focus.pane == nil
-    var area = layout(currentMode, need: isMaximized ? .everything : nil).textArea
+    var area = layout(currentMode, need: focus.isPromptMaximized ? .everything : nil).textArea
     guard currentMode == .panes || currentMode == .data else {
       fit(to: area)
       // With this limit, long values wrap instead of being truncated.
@@ -183,53 +189,50 @@ public final class Screen {
   public func begin(_ text: String, shownAs lines: [String]) {
     console.printer.output.flush()
     let typed = text.trimmed
-    // A lesson's passwords are examples. A picture's lines arrive hidden, with their own prompt.
-    transcript.hidesTypedLine = lessonLines == nil && console.workbench.passwords.isIn(typed)
+    transcript.hidesTypedLine = narration == nil && console.workbench.passwords.isIn(typed)
+    // A picture's lines arrive hidden, with their own prompt.
     let shown =
       transcript.hidesTypedLine && !isPicture ? [console.prompt + PasswordText.placeholder] : lines
     transcript.begin(typed, shownAs: shown, in: console.workbench.current.label)
-    let name = typed.hasPrefix("\\") ? typed.dropFirst().prefix { !$0.isWhitespace } : ""
-    let command = MetaCommand.named(String(name))?.name ?? ""
-    transcript.runsClusterCommand =
-      Self.timeCommands.contains(command) || command == "topology" && typed.contains(" ")
-      || MetaCommand.named(command)?.group == .faults
-    data.isCurrent = typed == "\\last"
+    let use = use(of: typed)
+    transcript.runsClusterCommand = use == .clusterStep || use == .timeControl
+    data.isCurrent = false
     data.statement =
-      transcript.hidesTypedLine || !name.isEmpty
+      transcript.hidesTypedLine || typed.hasPrefix("\\")
       ? "" : typed.prefix(200).split(whereSeparator: \.isWhitespace).joined(separator: " ")
-    guard !typed.isEmpty, !Self.screenCommands.contains(command), PlainWord(typed) != .quit else {
-      return
-    }
-    beginStep(keepsPlayback: Self.timeCommands.contains(command))
+    guard !typed.isEmpty, use != .display, use != .unseen, PlainWord(typed) != .quit else { return }
+    beginStep(keepsPlayback: use == .timeControl)
+  }
+
+  /// That of the command with which a typed text begins.
+  func use(of typed: String) -> ScreenUse {
+    guard typed.hasPrefix("\\") else { return .step }
+    return console.action(ofCommand: String(typed.prefix { !$0.isNewline }))?.screenUse ?? .step
   }
 
   /// Clears the marks of the previous statement.
   package func beginStep(keepsPlayback: Bool = false) {
-    lessonPanes?.revealed = []
-    lessonPanes?.enlarged = nil
+    narration?.panes?.revealed = []
+    narration?.panes?.enlarged = nil
     startsStep = true
     console.itemRecorders.clearMarks()
     if !keepsPlayback { console.player.unloadPlayback() }
   }
-
-  /// These commands change only the display, so the last statement's changes stay highlighted.
-  private static let screenCommands: Set = [
-    "pane", "panes", "screenshot", "session", "speed", "timeline", "help",
-  ]
-  static let timeCommands: Set = ["back", "forward", "step", "play"]
 
   /// Inspects a result before it is written.
   /// - Returns: whether the screen shows it instead of the transcript.
   func intercepts(_ outcome: Outcome) -> Bool {
     guard isOpen else { return false }
     if case .blocked(let holder) = outcome { transcript.blockers[scrollback.session] = holder }
-    transcript.showsStatement = !data.statement.isEmpty && playing.script == nil
+    transcript.showsStatement = !data.statement.isEmpty && playedScript == nil
     switch outcome {
     case .plan, .view: transcript.showsStatement = false
     case .rows(let source) where source.isQueryPlan: transcript.showsStatement = false
     case .value(.array), .response:
       // A thousand indented documents would push everything else out of the transcript.
-      guard data.awaitsResult, console.recorder == nil, let table = ResultTable(outcome) else {
+      guard gridMode?.awaitsResult == true, console.recorder == nil,
+        let table = ResultTable(outcome)
+      else {
         break
       }
       _ = console.printer.last.retaining(outcome, nil)
@@ -237,23 +240,23 @@ public final class Screen {
       return true
     default: break
     }
-    guard case .view(let name, let viewModel) = outcome, console.printer.redirection == nil,
+    guard case .view(let view, let viewModel) = outcome, console.printer.redirection == nil,
       ![.json, .jsonl].contains(console.printer.presentation.format)
     else { return false }
     // A lesson's text refers to the printed figure, and a recorded lesson must contain it.
-    let needsFigure = lessonLines != nil || console.recorder?.form == .lesson
+    let needsFigure = narration != nil || console.recorder?.form == .lesson
     let workbench = console.workbench
     let showsNodes =
       showsNodeStates
       || console.watch.views.isEmpty
         && workbench.engines.isReplicated(workbench.current.familyIndex)
-    if name == "nodes", currentMode != .data, transcript.runsClusterCommand, showsNodes, showsPanes,
+    if view == "nodes", currentMode != .data, transcript.runsClusterCommand, showsNodes, showsPanes,
       !needsFigure
     {
       return true
     }
     guard let playback = viewModel.playback, playback.frames.count > 1 else { return false }
-    console.player.load(playback)
+    show(playback)
     console.player.show(frame: 0, isAnimated: console.printer.presentation.hasPrompt)
     guard !needsFigure else { return false }
     console.printer.output.write(
@@ -275,10 +278,29 @@ public final class Screen {
     clusterPane != nil || slots.contains { $0.side == nil && $0.isCombined }
   }
 
-  /// The consoles whose time the keys control.
-  var timedConsoles: [Console] {
-    console.player.playback == nil
-      ? console.comparison?.sides.map(\.console) ?? [console] : [console]
+  /// The players that the time keys control.
+  var timedPlayers: [Player] {
+    let sides = console.player.playback == nil ? split?.sides.map(\.console.player) : nil
+    return sides ?? [console.player]
+  }
+
+  /// Whether time is playing under a load.
+  public var isPlayingLoad: Bool { timedPlayers.playsLoad }
+
+  /// Starts or pauses the clock of a load. Called before each prompt.
+  public func followLoads() {
+    playing.load.follow(
+      timedPlayers, mayStart: playedScript == nil, isInPlayback: console.player.playback != nil)
+    resumeLoad()
+  }
+
+  /// Called before a typed statement, during which the clock follows the system time.
+  public func suspendLoad() { console.workbench.clock.release() }
+
+  /// Called after a typed statement.
+  public func resumeLoad() {
+    let players = timedPlayers
+    playing.load.resume(players, at: console.player.stopwatch.monotonicNanoseconds)
   }
 
   /// The real time until ``tick()`` is due; nil while paused.
@@ -286,18 +308,20 @@ public final class Screen {
 
   private var millisecondsToPlay: Int? {
     isPlayingLoad
-      ? millisecondsToSlice : timedConsoles.compactMap(\.player.millisecondsToTick).min()
+      ? playing.load.millisecondsToSlice(at: console.player.stopwatch.monotonicNanoseconds)
+      : timedPlayers.compactMap(\.millisecondsToTick).min()
   }
 
   /// Continues a filter, and advances cluster time or a playback if that is due.
   public func tick() {
     if isSearching { continueSearch() }
     guard millisecondsToPlay == 0 else { return }
-    for slot in slots { slot.browser.browser.noteChange() }
-    if isPlayingLoad {
-      runLoadSlice()
+    for slot in slots { slot.items.noteChange() }
+    let players = timedPlayers
+    if players.playsLoad {
+      playing.load.runSlice(players, shown: console.player)
     } else {
-      for console in timedConsoles { console.player.tick() }
+      for player in players { player.tick() }
     }
     // Timers change in every tick, and marking them would hide the changes that matter.
     if console.player.playback == nil {

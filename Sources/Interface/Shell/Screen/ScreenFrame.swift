@@ -8,6 +8,8 @@ struct ScreenFrame {
   var heading: FigureText = ""
   /// The columns of each tab, with the key that selects it.
   var tabs: [(columns: Range<Int>, key: Character)] = []
+  /// The pane under the sides of a split screen.
+  var verdict: Pane?
   var timelineBar = TimelineBar()
   /// Text to copy with the next frame.
   var clipboard: [UInt8]?

@@ -2,7 +2,7 @@ import Rendering
 
 /// The positions of the screen's regions.
 ///
-///     from 120 columns       narrower               comparison
+///     from 120 columns       narrower               split
 ///     ┌────────┬───────┐     ┌────────────────┐     ┌───────┬────────┐
 ///     │ prompt │ pane  │     │ pane           │     │ side  │ side   │
 ///     │        ├───────┤     ├────────────────┤     ├───────┴────────┤
@@ -17,7 +17,9 @@ import Rendering
 /// prompt to a card at the bottom.
 struct ScreenLayout {
   enum Mode: Equatable {
-    case panes, lesson, playback, comparison
+    case panes, lesson, playback
+    /// The sides of a ``SplitScreen``, and its verdict.
+    case split
     /// A page of a lesson that has no panes.
     case text
     /// The catalog, the result and the prompt.
@@ -87,7 +89,7 @@ struct ScreenLayout {
       let (upper, lower) = right.split(rows: right.rows - rows)
       (result, text) = (upper, lower)
       (panes, catalog, isForData) = (result, left.columns > 0 ? left : nil, true)
-    } else if mode == .comparison {
+    } else if mode == .split {
       let (upper, lower) = body.split(rows: body.rows - min(verdictRows, body.rows - 4))
       let free = upper.rows - (need?.rows ?? 0) - (framesTranscript ? 2 : 0)
       let rows = min(paneRows, upper.rows / 2, free)
@@ -135,7 +137,7 @@ struct ScreenLayout {
     case .sessions(let count): count > 2 ? columns * 2 / 3 : columns * 11 / 20
     case .lesson: min(84, columns / 2)
     case .playback: columns * 3 / 10
-    case .panes, .comparison, .text, .data: columns * 2 / 5
+    case .panes, .split, .text, .data: columns * 2 / 5
     }
   }
 
@@ -144,7 +146,7 @@ struct ScreenLayout {
     case .sessions: rows / 2 + 1
     case .lesson: rows * 3 / 5 + 1
     case .playback: 5
-    case .panes, .comparison, .text, .data: max(rows > 18 ? 8 : 6, rows / 3)
+    case .panes, .split, .text, .data: max(rows > 18 ? 8 : 6, rows / 3)
     }
   }
 

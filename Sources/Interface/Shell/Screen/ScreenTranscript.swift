@@ -1,4 +1,5 @@
 import EngineAPI
+import EngineHost
 import Rendering
 import Topologies
 import Workbench
@@ -18,6 +19,8 @@ final class ScreenTranscript {
   private static let tableSizeBytesMax = 4 << 20
 
   let scrollback = Scrollback()
+  /// The names of the sessions that have columns, and their family.
+  var sessions: (familyIndex: Int, names: [String])?
   var columns: [SessionColumn] = [] { didSet { scrollback.sessions = columns.map(\.label) } }
   /// For each session's label, the session that last blocked it.
   var blockers: [String: String] = [:]
@@ -38,8 +41,25 @@ final class ScreenTranscript {
   func begin(_ typed: String, shownAs lines: [String], in session: String) {
     scrollback.session = scrollback.sessions.first { typed.hasPrefix($0 + " ") } ?? session
     scrollback.beginEntry()
-    (showsGreeting, resultLines, showsStatement) = (false, nil, false)
+    showsGreeting = false
+    showsStatement = false
+    resultLines = nil
     for line in lines { scrollback.append(line) }
+  }
+
+  /// Reads the state of the sessions that have columns.
+  func readColumns(in workbench: Workbench) {
+    guard let (familyIndex, names) = sessions else { return columns = [] }
+    columns = names.map { name in
+      let label = workbench.families[familyIndex].name + HostedSession.suffix(of: name)
+      let session = (try? workbench.engines.activeHost(familyIndex))?.existingSession(named: name)
+      let isWaiting = session?.isWaiting ?? false
+      return SessionColumn(
+        name: name, label: label,
+        prompt:
+          "\(label)\(session?.session.promptSupport?.promptMark ?? "")\(isWaiting ? "…" : "")>",
+        isCurrent: label == workbench.current.label, isWaiting: isWaiting)
+    }
   }
 
   /// Prints a result, and keeps it for other widths. The grid can replace its lines, except for
@@ -79,9 +99,8 @@ final class ScreenTranscript {
         columns in
         var fitted = presentation
         let buffer = TextBuffer()
-        (fitted.width, fitted.tableWidthMax) = (
-          columns, presentation.tableWidthMax.map { _ in columns }
-        )
+        fitted.width = columns
+        fitted.tableWidthMax = presentation.tableWidthMax.map { _ in columns }
         // Rows that were read completely once cannot fail.
         try? Renderer(fitted).render(.rows(replay()), to: buffer)
         return buffer.text.split(separator: "\n", omittingEmptySubsequences: false).dropLast().map(

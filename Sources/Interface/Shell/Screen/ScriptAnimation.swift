@@ -41,7 +41,7 @@ public final class ScriptAnimation {
         hint: "Shorten the script, or open its panes later.")
     }
     endLine(milliseconds: 4 * Self.lineMilliseconds)
-    try Screen.save(animation.svg, to: path, of: screen.console)
+    try screen.console.files.save(animation.svg, to: path)
   }
 
   private func endLine(milliseconds: Int) {

@@ -14,11 +14,11 @@ public final class ScriptPage {
 
   /// The pictures of one cluster during the running line.
   private final class Film {
-    let slot: Screen.Slot
+    let slot: PaneSlot
     let camera: ClusterCamera
     var views: [ClusterViewModel] = []
 
-    init(_ slot: Screen.Slot, _ engine: ClusterEngine) {
+    init(_ slot: PaneSlot, _ engine: ClusterEngine) {
       (self.slot, camera) = (slot, ClusterCamera(engine))
       camera.develop = { [unowned self] in views.append($0.view) }
     }
@@ -57,11 +57,11 @@ public final class ScriptPage {
   /// Writes the page of the script that the console has run.
   public func save(to path: String) throws(EngineError) {
     let console = screen.console
-    if console.comparison != nil { _ = console.runText("\\compare off") }
+    screen.leaveSplit()
     try checkLength()
-    try Screen.save(
+    try console.files.save(
       try html(named: path, script: try console.sittingLog.script(as: .script, at: console).0),
-      to: path, of: console)
+      to: path)
   }
 
   func html(named path: String, script: String) throws(EngineError) -> String {
@@ -136,9 +136,8 @@ public final class ScriptPage {
 
   private func draw(_ films: [Film], at time: Tick) -> Canvas {
     for film in films {
-      guard var figure = film.views.last(where: { $0.time <= time })?.figure() else { continue }
-      if case .panel(let panel) = figure { figure = .panel(film.slot.titled(panel)) }
-      film.slot.pane.update(figure, title: "", startsStep: false)
+      guard let figure = film.views.last(where: { $0.time <= time })?.figure() else { continue }
+      film.slot.pane.update(film.slot.titled(figure), title: "", startsStep: false)
     }
     screen.playing.clock.text = "t=\(Ticks.clockText(time))  \("▶ playing", .good)"
     screen.scrollback.privateLinesNote = Screen.privateLinesNote

@@ -38,8 +38,6 @@ public final class ScriptContext {
   let transactions = TransactionSettings()
   /// What the last `\import` has filled, such as `table trips`.
   package var importedTarget: String?
-  /// Set by the start menu's entry for a file, until an `\import` has succeeded.
-  package var showsNextImport = false
   /// Whether errors reach the user. Those of a file that `\compare here vs there` runs do not.
   var showsErrors = true
   /// The entry that is running, if the user typed it at a terminal.

@@ -38,7 +38,7 @@ final class ScriptPlayer {
   private static let stepCountMax = 1000
 
   let path: String
-  private let console: Console
+  private unowned let console: Console
   private let outline: ScriptOutline
   private(set) var lines: [ScriptOutline.Line]
   private(set) var position = 0
@@ -142,7 +142,7 @@ final class ScriptPlayer {
     let conditionDepth = console.script.enter(path)
     work()
     console.script.leave(closingConditionsTo: conditionDepth)
-    guard console.screen?.playing.script?.player === self else { return }
+    guard console.screen?.playedScript?.player === self else { return }
     run.after = state
     run.step =
       timedWorkbench.timeline.pastSteps(countMax: 1).steps.first { $0.number > start }?.number
@@ -195,7 +195,7 @@ final class ScriptPlayer {
   func follow(_ work: () -> Void) {
     let before = Set(futureSteps)
     work()
-    guard console.screen?.playing.script?.player === self else { return }
+    guard console.screen?.playedScript?.player === self else { return }
     let after = Set(futureSteps)
     guard after != before else { return }
     let undone = after.subtracting(before)

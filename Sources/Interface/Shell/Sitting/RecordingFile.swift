@@ -56,11 +56,11 @@ struct RecordingFile {
     } else if script.form == .lesson {
       let head = SittingScript.head(
         ofLessonAt: path, families: workbench.familyNames, seed: workbench.options.seed)
-      try Screen.save(head + text + "```\n", to: path, of: console)
+      try console.files.save(head + text + "```\n", to: path)
       remark = (try console.hooks.finalizeDraft?(path)).map { $0 + "." } ?? ""
       remark = remark.replacingPrefix("\(path) was written, and", with: "It")
     } else {
-      try Screen.save(text, to: path, of: console)
+      try console.files.save(text, to: path)
     }
     let typos = script.counts[.typo].map { ", without \(counted($0, "mistake"))" } ?? ""
     let lacks = [
@@ -102,7 +102,7 @@ struct RecordingFile {
     let page = ScriptPage(screen)
     let status = replay.runText(text)
     if workbench.interrupt.isSet { throw .interrupted() }
-    try Screen.save(try page.html(named: path, script: text), to: path, of: console)
+    try console.files.save(try page.html(named: path, script: text), to: path)
     guard status == .ok else { return "The page's replay had other errors than the session." }
     guard let verdict = console.experiments.verdict, console.modes.runner == nil else {
       return "Open it in a browser."

@@ -1,3 +1,4 @@
+import Demos
 import EngineAPI
 import Rendering
 import Simulation
@@ -15,7 +16,8 @@ extension MetaCommand {
           + "`\\back` and `\\forward` to move between steps."
       ]
     ) { _ in
-      Action(effect: .reads, needs: .allEngines) { context throws(EngineError) in
+      Action(effect: .reads, needs: .allEngines, onScreen: .display) {
+        context throws(EngineError) in
         try context.workbench.servers.expectLocalEngine(
           context.workbench.current.familyIndex, for: "\\timeline")
         let count = TimelineViewModel.entryCountMax
@@ -31,7 +33,7 @@ extension MetaCommand {
       }
     },
     MetaCommand(
-      name: "back", group: .time, syntax: "[N [to TIME] | event]",
+      name: "back", group: .time, inLesson: .goingBack, syntax: "[N [to TIME] | event]",
       summary: "go back N steps on the timeline (default 1)",
       details: [
         "`\\back` restores data, sessions, open transactions and cluster state in every "
@@ -172,13 +174,13 @@ enum TimelineCommand {
   /// Without a screen, the events are listed.
   private static func playLastStep(in console: Console) throws(EngineError) -> Outcome {
     let frames = try console.workbench.events.framesOfLastStep()
-    console.offerScreen()
-    guard console.screen?.isOpen == true else {
+    console.screen?.offer()
+    guard let screen = console.screen, screen.isOpen else {
       let captions = frames.dropFirst().dropLast().map(\.caption)
       return .message(
         captions.isEmpty ? ClusterTime.noEventsMessage : captions.joined(separator: "\n"))
     }
-    console.player.load(Playback("last step", frames: frames))
+    screen.show(Playback("last step", frames: frames))
     if console.printer.presentation.hasPrompt { try console.player.start(hasPrompt: true) }
     return .message("replaying the last step; Esc returns to the cluster")
   }
@@ -201,7 +203,14 @@ enum TimelineCommand {
     if let path = arguments["FILE"], path != "on" {
       return Action(effect: .script, needs: .allEngines, recording: .omitted) {
         context throws(EngineError) in
-        try context.requireConsole().playLineByLine(path)
+        guard let screen = try context.requireConsole().screen, screen.canBeTakenOver, path != "-"
+        else {
+          let isTour = Tour.all.contains { $0.name == path }
+          throw .usage(
+            "\\play FILE needs a terminal's prompt, outside of a lesson",
+            hint: isTour ? nil : "`\\run \(path)` runs the whole file.")
+        }
+        try screen.play(named: path)
         return nil
       }
     }
@@ -234,7 +243,8 @@ enum TimelineCommand {
       guard let factor = Double(digits) else { throw arguments.usageError() }
       change = .factor(factor)
     }
-    return Action(effect: .time(.play), needs: .allEngines, recording: .omitted) {
+    return Action(effect: .time(.play), needs: .allEngines, onScreen: .display, recording: .omitted)
+    {
       context throws(EngineError) in
       let player = try context.requireConsole().player
       if let change { try apply(change, to: player, at: context.workbench.clusters.time) }

@@ -62,6 +62,7 @@ extension Player {
     pause()
     if closesAtEnd { (closesAtEnd, frameSpeed) = (false, 1) }
     playback = nil
+    didUnload.take()?()
   }
 
   // Playing and pausing.

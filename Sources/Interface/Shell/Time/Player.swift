@@ -44,6 +44,8 @@ public final class Player {
   var frameSpeed = 1.0
   /// The loaded playback, with the index of the frame to show.
   var playback: (playback: Playback, index: Int)?
+  /// Called once, when the playback is unloaded.
+  var didUnload: (() -> Void)?
   /// Whether the playback gives the panes back after its last frame.
   var closesAtEnd = false
   /// Which picture of the frame's motion is shown; nil once it has ended.

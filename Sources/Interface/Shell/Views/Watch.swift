@@ -115,6 +115,11 @@ struct Watch {
 extension Console {
   package func stopWatching() { watch = Watch() }
 
+  /// `--panes`: opens the screen, or watches the default views where there is none.
+  public func showDefaultPanes() {
+    if let screen { screen.open() } else { watch = Watch(defaults: .family, runDepth: 1) }
+  }
+
   /// Redraws the watched views that have changed.
   func showWatched() {
     notify(.willShowWatched)

@@ -20,8 +20,6 @@ final class Comparison: RoutingMode, SittingReader {
 
   /// A statement that takes this long on some side shows its latency even without `\timing`.
   private static let noticeableLatency = 100 * Ticks.millisecond
-  /// On a shorter screen, the verdict pane has no room to repeat the settings.
-  private static let tallScreenRows = 28
   private static let frameCountMax = 200
 
   let name = "comparison"
@@ -362,23 +360,6 @@ final class Comparison: RoutingMode, SittingReader {
     }.keys.max()
   }
 
-  /// The verdicts and witnesses. The strips of a load are in the sides' own panes.
-  func verdictPanels(screenRows: Int) -> (whole: Figure, brief: Figure) {
-    for side in sides { side.syncAfterTimeTravel() }
-    let (isShort, model) = (screenRows < Self.tallScreenRows, viewModel)
-    return (
-      model.figure(with: [], namesSides: !isShort || sides.count > 2),
-      model.figure(with: [], namesSides: sides.count > 2, showsWitness: false)
-    )
-  }
-
-  /// A side's pane under a load; nil without a load.
-  func loadPanel(of side: Int, in room: Area) -> Figure? {
-    viewModel.strip(of: side, columns: room.columns, rows: room.rows).map {
-      .panel(Figure.Panel(title: "load", subject: "", body: $0, claim: nil))
-    }
-  }
-
   /// - Parameter body: replaces the step's results.
   func show(_ step: Step, body: Figure? = nil, from location: ScriptLocation?, at console: Console)
   {
@@ -407,7 +388,7 @@ final class Comparison: RoutingMode, SittingReader {
       parts.append(.notes([FigureNote("", "\(name)\(hint, .dim)")]))
     }
     let (settings, width) = (viewModel.settings, printer.presentation.figureWidth)
-    console.write { [parts] columns in
+    write(at: console) { [parts] columns in
       .stack(
         heading + [
           body ?? (columns < width ? step.figure(columns: columns, settings) : step.columns)

@@ -107,7 +107,7 @@ private struct CompareCommand {
   private func open() throws(EngineError) -> Outcome? {
     let comparison = try Comparison(settings, line: line, at: console)
     comparison.open(at: console)
-    console.offerScreen()
+    console.screen?.offer()
     if ![.json, .jsonl].contains(console.printer.presentation.format) {
       console.printer.renderer.render(comparison.viewModel.header, to: console.printer.target)
     }
@@ -188,7 +188,7 @@ private struct CompareCommand {
     var viewModel = comparison.collected ?? comparison.viewModel
     viewModel.verdicts = comparison.viewModel(finalRead: .original).verdicts
     comparison.close(at: console)
-    console.offerScreen()
+    console.screen?.offer()
     return .view(name: "compare", viewModel)
   }
 }

@@ -23,7 +23,7 @@ extension MetaCommand {
       try operation(arguments)
     },
     MetaCommand(
-      name: "judge", group: .scripts, syntax: "FILE [SEED]",
+      name: "judge", group: .scripts, inLesson: .observation, syntax: "FILE [SEED]",
       summary: "test and measure your operations under a workload",
       details: [
         "The workload calls each \\operation on a copy of your databases and injects faults. The "

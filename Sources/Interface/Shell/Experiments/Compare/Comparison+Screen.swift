@@ -1,0 +1,45 @@
+import EngineAPI
+import Rendering
+
+/// A comparison on the screen: a pane for each side, and the verdict.
+extension Comparison {
+  /// In a shorter window, the verdict pane has no room to repeat the settings.
+  private static let tallWindowRows = 28
+
+  /// Esc leaves only while there is nothing to lose.
+  var keys: [ModeKey] {
+    let hint = ModeKey.hints { [self] in
+      $0.frame.mode == .split && $0.playedScript == nil ? [KeyHint(endingCommand, "end")] : []
+    }
+    return [hint] + (nextStepNumber == 1 ? [.escape(from: self, typing: endingCommand)] : [])
+  }
+
+  func splitScreen(at console: Console) -> SplitScreen? {
+    SplitScreen(sides: sides.map { ($0.setting, $0.console) }) { [self] rows in
+      for side in sides { side.syncAfterTimeTravel() }
+      // The strips of a load are in the sides' own panes.
+      let model = viewModel
+      return (
+        model.figure(with: [], namesSides: rows >= Self.tallWindowRows || sides.count > 2),
+        model.figure(with: [], namesSides: sides.count > 2, showsWitness: false)
+      )
+    } loadPanel: { [self] side, room in
+      viewModel.strip(of: side, columns: room.columns, rows: room.rows).map {
+        .panel(Figure.Panel(title: "load", subject: "", body: $0, claim: nil))
+      }
+    }
+  }
+
+  /// Prints a figure for the width at which it is shown. The screen keeps it for other widths.
+  func write(at console: Console, figure: @escaping (_ columns: Int) -> Figure) {
+    let printer = console.printer
+    printer.output.flush()
+    let start = console.screen?.scrollback.mark
+    printer.renderer.render(figure(printer.presentation.figureWidth), to: printer.target)
+    guard let screen = console.screen, let start, screen.isOpen, screen.narration == nil else {
+      return
+    }
+    printer.output.flush()
+    screen.scrollback.keep(ScreenTranscript.kept(printer.presentation, figure), after: start)
+  }
+}
