@@ -238,9 +238,8 @@ struct Program {
       output: output, errors: errors, files: files,
       stopwatch: SystemClock(), timeLimit: Signals.timeLimit)
     console.printer.errorRenderer = Renderer(TerminalState.presentation(of: STDERR_FILENO))
-    (console.script.keepsGoing, console.script.keepsSeed) = (
-      options.keepsGoing, options.seed != nil
-    )
+    console.script.keepsGoing = options.keepsGoing
+    console.script.keepsSeed = options.seed != nil
     console.sittingLog.keepLines()
     console.sittingLog.lineCountMax = Self.scriptLineCountMax
     for variable in options.variables { console.script.variables[variable.name] = variable.value }

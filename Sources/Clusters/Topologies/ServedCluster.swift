@@ -44,7 +44,8 @@ package struct ServedCluster {
     let (cluster, network) = (engine.cluster, engine.cluster.network)
     timeMode = network.followsClock ? .real : network.holdsClocks ? .frozen : .virtual
     guard cluster.hasNodePorts else { return }
-    (addresses, settings) = (network.addresses, cluster.topology.settings)
+    addresses = network.addresses
+    settings = cluster.topology.settings
     hasSinglePrimary = cluster.capabilities.primary != nil
     primary = cluster.capabilities.primary?.primaryNode
     nodes = cluster.nodes.map {

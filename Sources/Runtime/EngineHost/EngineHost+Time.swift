@@ -37,13 +37,15 @@ extension EngineHost {
     guard !configuration.hasCheapImages else {
       return try reopen(cause: "\\reset", seed: configuration.seed) { (disk) throws(DiskError) in
         try disk.restore(DiskImage())
-        (holdsChanges, load) = (false, nil)
+        holdsChanges = false
+        load = nil
       }
     }
     configuration.clock.set(clock)
     try openEmptyEngine()
     dropSessions()
-    (holdsChanges, load) = (false, nil)
+    holdsChanges = false
+    load = nil
     let empty = Self.imageBeforeOpening(MemoryDisk(), configuration)
     beginHistory(after: "\\reset", from: empty, seed: configuration.seed)
   }
@@ -97,7 +99,8 @@ extension EngineHost {
   private func beginHistory(
     after cause: String, from image: Result<DiskImage, DiskError>?, seed: UInt64
   ) {
-    (redoStack, stepAwaitingImage) = ([], nil)
+    redoStack = []
+    stepAwaitingImage = nil
     beginJournal(
       from: image,
       seed: seed, cause: UndoHistory.Cause(description: cause, step: configuration.steps.next()))

@@ -57,7 +57,8 @@ public final class Connection {
   ) {
     self.client = client
     self.cancellations = cancellations
-    (self.serverAddress, socketAddress) = (advertisedAddress ?? serverAddress, serverAddress)
+    self.serverAddress = advertisedAddress ?? serverAddress
+    socketAddress = serverAddress
     self.notes = notes
     protocolName = service.protocolName
     handler = service.makeHandler(self)
@@ -87,7 +88,8 @@ public final class Connection {
   func note(unsentSizeBytes: Int) -> Bool {
     self.unsentSizeBytes = unsentSizeBytes
     guard isPaused, output.count + unsentSizeBytes <= Self.outputPauseSize else { return false }
-    (isPaused, isReady) = (false, true)
+    isPaused = false
+    isReady = true
     return true
   }
 
@@ -116,7 +118,8 @@ public final class Connection {
     guard !isInCall, let handler else { return }
     isInCall = true
     work(handler)
-    (isInCall, client.isCancelRequested) = (false, false)
+    isInCall = false
+    client.isCancelRequested = false
     // Other fibers may have removed it from the active list or seen its socket close in the
     // meantime.
     if !hasActivity { markReady(self) }
@@ -195,12 +198,17 @@ public final class Connection {
   /// Closes the connection because its node is gone. Output that was still held back is lost.
   func drop() {
     if isHeld() { output = [] }
-    (isClosing, isFrozen, heldUntilNanoseconds) = (true, false, nil)
+    isClosing = true
+    isFrozen = false
+    heldUntilNanoseconds = nil
     client.isResponseHeld = false
   }
 
   /// Discards the output and closes the connection, after a failed log write or for `\fault`.
-  func withholdOutput() { (output, isClosing) = ([], true) }
+  func withholdOutput() {
+    output = []
+    isClosing = true
+  }
 
   /// Called when the socket has closed or is about to. The sessions stay open until the request in
   /// progress has ended, if its ``DisconnectRule`` says so.
@@ -210,7 +218,8 @@ public final class Connection {
     let hasWork = (client.isWaiting || isReady && !isFrozen) && !isClosing && !client.isLost
     // Without work, the rule may refer to an engine that a rewind has replaced.
     if hasWork, client.heldRequest != nil || handler?.disconnectRule == .finish { return }
-    (isClosing, isInCall) = (true, true)
+    isClosing = true
+    isInCall = true
     willClose(self)
     client.leave()
     handler = nil

@@ -20,7 +20,8 @@ extension Workbench {
     let startMilliseconds = clock.nowMilliseconds
     let steps = steps.copied()
     var options = options
-    (options.keepsJournal, options.expectsGoingBack) = (true, false)
+    options.keepsJournal = true
+    options.expectsGoingBack = false
     var snapshot = try snapshots.take(forCopy: snapshots.takeForCopy)
     snapshot.clockMovedMilliseconds = 0
     let last = current.lastSession.map { (lineage: $0.host.lineage, name: $0.name) }
@@ -51,7 +52,9 @@ extension Workbench {
   /// A workbench like this one, but in memory, empty, and without a network.
   package func emptyCopy() -> Workbench {
     var options = options
-    (options.keepsJournal, options.expectsGoingBack, options.servesClients) = (true, false, false)
+    options.keepsJournal = true
+    options.expectsGoingBack = false
+    options.servesClients = false
     let own = clock.isVirtual ? WorkbenchClock(virtual: VirtualClock()) : .init(clock.stopwatch)
     return Workbench(HostFactory(families, own, budget, options))
   }

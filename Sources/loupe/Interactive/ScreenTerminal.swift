@@ -220,7 +220,8 @@ final class ScreenTerminal: EditorSurface {
     if prompt == nil { canvas.cursor = (canvas.area.rows - 1, 0) }
     terminal.write(unescaped: canvas.controls(replacing: painted))
     terminal.flush()
-    (painted, paintedNanoseconds) = (canvas, SystemClock().monotonicNanoseconds)
+    painted = canvas
+    paintedNanoseconds = SystemClock().monotonicNanoseconds
   }
 
   // The editor's surface.

@@ -43,8 +43,12 @@ final class Gateway {
     connectionManager = ConnectionManager(
       workbench, secret: .random(in: 0...UInt64.max), nonceSecret: .random(in: 0...UInt128.max),
       offersTLS: tls != nil)
-    (self.workbench, self.host, self.control, self.errors) = (workbench, host, control, errors)
-    (self.fibers, self.advertisement) = (fibers, advertisement)
+    self.workbench = workbench
+    self.host = host
+    self.control = control
+    self.errors = errors
+    self.fibers = fibers
+    self.advertisement = advertisement
     let cancellations = connectionManager.cancellations
     TerminalSignals.install()
     server = SocketServer(

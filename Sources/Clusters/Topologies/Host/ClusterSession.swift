@@ -18,7 +18,8 @@ final class ClusterSession: Session {
   private var lastOrdered: PendingStatement?
 
   init(_ client: ClientIdentity, of engine: ClusterEngine) throws(EngineError) {
-    (self.client, self.engine) = (client, engine)
+    self.client = client
+    self.engine = engine
     if let node = client.node {
       let typed = client.name.drop { $0 != "@" }.dropFirst()
       _ = try engine.cluster.node(named: node < 0 ? typed : "n\(node + 1)")
@@ -58,7 +59,8 @@ final class ClusterSession: Session {
     -> PendingStatement
   {
     let pending = PendingStatement(statement, of: client)
-    (pending.done, pending.isConcurrent) = (done, isConcurrent)
+    pending.done = done
+    pending.isConcurrent = isConcurrent
     pending.start = cluster.network.now
     pending.receipt = cluster.ledger.nextReceipt.take() ?? cluster.makeReceipt()
     pending.ledger = cluster.ledger
@@ -107,7 +109,8 @@ final class ClusterSession: Session {
   }
 
   private func execute(_ statement: ClientStatement) throws(EngineError) -> Outcome {
-    (lastTrip, waitNotice) = (nil, nil)
+    lastTrip = nil
+    waitNotice = nil
     if !client.isDriver {
       if cluster.hasNodePorts, let command = nodeCommand(for: statement) {
         return try FaultConsole(engine).run(command)
@@ -151,7 +154,10 @@ final class ClusterSession: Session {
     network.observer = cluster.pacing.listsAllMessages ? activity : nil
     lastTrip = client.isDriver ? nil : StatementTrip(from: client.node, activity, on: cluster)
     cluster.typedTrip = lastTrip
-    defer { (network.observer, cluster.typedTrip) = (nil, nil) }
+    defer {
+      network.observer = nil
+      cluster.typedTrip = nil
+    }
     // An idle node responds at once, because some steps of a wire protocol cannot block.
     let driverTimeout = Self.driverTimeout + cluster.deployment.serviceTime
     let pending = submit(statement, isConcurrent: false) { result = $0 }

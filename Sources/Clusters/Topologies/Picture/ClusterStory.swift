@@ -52,10 +52,9 @@ package final class ClusterStory {
     let budget = StatementBudget(interrupt: SimulationControl.interrupt ?? InterruptFlag())
     let environment = Environment(
       time: VirtualClock(), disk: MemoryDisk(), budget: budget, seed: settings.seed)
-    (engine, title) = (
-      try ClusterEngine(Cluster(family, parsed, own, environment, runsSchedule: true), makeModel),
-      topology
-    )
+    engine = try ClusterEngine(
+      Cluster(family, parsed, own, environment, runsSchedule: true), makeModel)
+    title = topology
     for statement in setup { _ = try execute(statement) }
     pass(50 * Ticks.millisecond)
   }
@@ -85,9 +84,8 @@ package final class ClusterStory {
     }
     guard let last = figures.last else { return }
     var frame = Playback.Frame(caption, last, isFault: isFault)
-    (frame.label, frame.motion) = (
-      label, Array(figures.dropLast()).thinned(to: Self.motionCountMax)
-    )
+    frame.label = label
+    frame.motion = Array(figures.dropLast()).thinned(to: Self.motionCountMax)
     scenes.append(frame)
   }
 
@@ -124,7 +122,8 @@ package final class ClusterStory {
     requests = requests.filter { $0.client.name != client } + [request]
     try session(client, at: node).submit(ClientStatement(Array(statement.utf8))) {
       [network] result in
-      (request.result, request.duration) = (result, network.now - start)
+      request.result = result
+      request.duration = network.now - start
       switch result {
       case .success: request.client.status = FigureText("✓ \(request.value ?? "")", .good)
       case .failure(let error): request.client.status = FigureText("✗ \(error.message)", .bad)

@@ -81,7 +81,8 @@ final class Trial {
     }
     closeSessions()
     var result = try clients.check()
-    (result.violations[.responsiveness], result.frames) = (waiting, recorder?.finish() ?? [])
+    result.violations[.responsiveness] = waiting
+    result.frames = recorder?.finish() ?? []
     result.operations = clients.operations
     result.eventCount = cluster.network.eventCount
     result.totals.add(totals)
@@ -205,6 +206,8 @@ final class Trial {
 
   private func closeSessions() {
     for own in busy + idle { own.client.close() }
-    (busy, idle, ready) = ([], [], [])
+    busy = []
+    idle = []
+    ready = []
   }
 }

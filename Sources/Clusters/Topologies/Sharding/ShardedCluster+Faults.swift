@@ -64,7 +64,8 @@ extension ShardedCluster {
       clients[name]?.hasLostTransaction = true
     }
     for client in clients.values where client.queue?.node == node {
-      (client.queue, client.hasLostTransaction) = (nil, true)
+      client.queue = nil
+      client.hasLostTransaction = true
     }
     _ = shards[node].disk.takeOperations()
   }

@@ -26,7 +26,8 @@ final class ApplicationJudge {
   init(_ program: NodeProgram, harness: NodeProgram, on workbench: Workbench)
     throws(EngineError)
   {
-    (self.workbench, self.program) = (try workbench.copied(), program)
+    self.workbench = try workbench.copied()
+    self.program = program
     var (lines, names) = (harness.lines, [String: String]())
     for name in ["setup", "main", "check"] {
       let unique = "\(name)_\(StableHash.hash(program.text, seed: 0))"
@@ -101,7 +102,8 @@ final class ApplicationJudge {
       // As in Node.js, the process runs until it has no timer left.
       var timerCount: Int = 0
       while let (id, time) = dueTimes.min(by: { ($0.value, $0.key) < ($1.value, $1.key) }) {
-        (dueTimes[id], timerCount) = (nil, timerCount + 1)
+        dueTimes[id] = nil
+        timerCount += 1
         clock.advance(byMilliseconds: time - clock.nowMilliseconds)
         guard timerCount <= Self.timerCountMax else {
           return LabViolation("limit", "the program's timers never end", stack: [])

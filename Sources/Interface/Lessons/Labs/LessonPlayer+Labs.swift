@@ -90,7 +90,8 @@ extension LessonPlayer {
 
   private func judgeFile(of stage: LabStage, listsAllEvents: Bool = false) throws(EngineError) {
     let bytes = try configuration.learnerFiles.open(stage.fileName).readAll()
-    (judgedBytes, hasPassedJudge) = (bytes, false)
+    judgedBytes = bytes
+    hasPassedJudge = false
     let program = try NodeProgram(path: stage.fileName, bytes: bytes)
     page.showAtOnce([painted("Judging \(stage.fileName). Ctrl-C interrupts.", .dim)])
     var report = try stage.report(

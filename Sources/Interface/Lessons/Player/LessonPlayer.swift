@@ -96,7 +96,8 @@ final class LessonPlayer {
     sandbox = LessonSandbox(for: lesson, before: stepNumber, part: index, with: configuration)
     sandbox.console.printer.presentation.width = size.width
     sandbox.console.printer.presentation.height = size.height
-    (partIndex, exploration) = (index, .none)
+    partIndex = index
+    exploration = .none
     page.attach(sandbox.console)
     if lesson.namesPanes || lesson.kind == .quiz || lesson.isLab {
       let isClosing = step.title == LessonParser.closingTitle

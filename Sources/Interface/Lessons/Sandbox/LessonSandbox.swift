@@ -102,7 +102,10 @@ final class LessonSandbox {
     guard input.isRestricted, let files = console.files as? LessonFiles else { return work() }
     let variables = console.script.variables
     files.isLocked = true
-    defer { (files.isLocked, console.script.variables) = (false, variables) }
+    defer {
+      files.isLocked = false
+      console.script.variables = variables
+    }
     return work()
   }
 
@@ -193,7 +196,8 @@ final class LessonSandbox {
       entry.statements += statements
       entry.output.lines += answer.lines
       if answer.hasFailed {
-        (entry.output.hasFailed, entry.output.failure) = (true, answer.failure)
+        entry.output.hasFailed = true
+        entry.output.failure = answer.failure
       }
     }
     let (open, label) = (openTransactions, entry.statements.first?.input.address?.label)

@@ -68,7 +68,10 @@ struct LessonTest {
   /// The stages whose solutions have passed. Variants often share them.
   var acceptedStages: [LabStage] = []
 
-  init(_ lesson: Lesson, isBrief: Bool = false) { (self.lesson, self.isBrief) = (lesson, isBrief) }
+  init(_ lesson: Lesson, isBrief: Bool = false) {
+    self.lesson = lesson
+    self.isBrief = isBrief
+  }
 
   mutating func run(with configuration: SandboxConfiguration) throws(EngineError) {
     let stage = LessonSandbox(for: lesson, with: configuration)

@@ -66,7 +66,10 @@ public final class ControlServer {
   public init(
     _ workbench: Workbench,
     makeConsole: @escaping (_ output: any TextOutput, _ errors: any TextOutput) -> Console
-  ) { (self.workbench, self.makeConsole) = (workbench, makeConsole) }
+  ) {
+    self.workbench = workbench
+    self.makeConsole = makeConsole
+  }
 
   private func makeTerminal() -> Terminal {
     let terminal = Terminal(makeConsole)
@@ -74,7 +77,8 @@ public final class ControlServer {
     terminal.console.printer.hints.familyHints = FamilyHints()
     terminal.output.willFlush = { [unowned workbench, unowned terminal] in
       do throws(EngineError) { try workbench.engines.flushChanges() } catch {
-        (terminal.output.bytes, terminal.logFailure) = ([], error)
+        terminal.output.bytes = []
+        terminal.logFailure = error
       }
     }
     terminal.console.hooks.sleep = { [unowned self, unowned terminal] milliseconds in
@@ -105,7 +109,8 @@ public final class ControlServer {
     guard let request = ControlRequest(line: call.input) else {
       return reject(call, "this socket accepts only the requests of `loupe control`")
     }
-    (call.request, call.input) = (request, [])
+    call.request = request
+    call.input = []
     if let width = request.width {
       call.presentation = Presentation(format: .box, isTerminal: true, width: width)
     }
@@ -120,7 +125,9 @@ public final class ControlServer {
 
   private func reject(_ call: Call, _ message: String) {
     call.response.errors = Array("loupe: \(message)\n".utf8)
-    (call.response.status, call.isFinished, call.input) = (.usage, true, [])
+    call.response.status = .usage
+    call.isFinished = true
+    call.input = []
   }
 
   /// Ends a connection, and cancels the statements that it waits for.
@@ -187,7 +194,8 @@ public final class ControlServer {
   /// Runs one command of a request on a borrowed console.
   private func step(_ call: Call, on terminal: Terminal) {
     let (console, output, errors) = (terminal.console, terminal.output, terminal.errors)
-    (terminal.call, call.isRunning) = (call, true)
+    terminal.call = call
+    call.isRunning = true
     call.presentation.isRedirected = console.printer.redirection != nil
     console.printer.presentation = call.presentation
     console.script.keepsGoing = call.request?.keepsGoing == true
@@ -211,7 +219,10 @@ public final class ControlServer {
     call.presentation = console.printer.presentation
     call.response.output += output.bytes
     call.response.errors += errors.bytes
-    (output.bytes, errors.bytes, terminal.call, call.isRunning) = ([], [], nil, false)
+    output.bytes = []
+    errors.bytes = []
+    terminal.call = nil
+    call.isRunning = false
   }
 
   private func runNextCommand(of call: Call, in console: Console) {
@@ -272,7 +283,8 @@ public final class ControlServer {
       fail(call, "the session ended before its statement", in: console)
     }
     for session in call.waits { session.listener = nil }
-    (call.waits, call.events) = ([], [])
+    call.waits = []
+    call.events = []
   }
 
   private func fail(_ call: Call, _ message: String, hint: String? = nil, in console: Console) {

@@ -27,7 +27,8 @@ package struct CopiedText {
   private var workbench: Workbench { console.workbench }
 
   package init(_ console: Console) {
-    (self.console, assistant) = (console, PromptAssistant(console))
+    self.console = console
+    assistant = PromptAssistant(console)
   }
 
   /// - Returns: nil if the text has no prompt, and no prefix of a tool.
@@ -40,7 +41,8 @@ package struct CopiedText {
       let (body, last) = (line.drop { $0 == " " || $0 == "\t" }, parts.last?.text ?? "")
       if !parts.isEmpty, let rest = continuation(body, of: last, in: family, promptedCount > 0) {
         parts[parts.count - 1].text += "\n" + rest
-        (promptedCount, hasChanged) = (parts[parts.count - 1].text.count, true)
+        promptedCount = parts[parts.count - 1].text.count
+        hasChanged = true
         continue
       }
       if var part = part(body, in: family), case let output = String(last.dropFirst(promptedCount)),
@@ -52,7 +54,8 @@ package struct CopiedText {
         family = part.label.map { String($0.prefix(while: \.isLetter)) } ?? family
         part.text = withoutToolPrefix(part.text[...], in: family) ?? part.text
         parts.append(part)
-        (promptedCount, hasChanged) = (max(1, part.text.count), true)
+        promptedCount = max(1, part.text.count)
+        hasChanged = true
       } else if !parts.isEmpty {
         parts[parts.count - 1].text += "\n" + line
       } else if !body.isEmpty {

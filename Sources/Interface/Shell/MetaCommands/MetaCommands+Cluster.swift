@@ -264,7 +264,10 @@ extension Console {
   /// The verdict on a JavaScript node that `\replay` plays.
   package var lastLabReport: LabReport? {
     get { player.lastLabReport }
-    set { (player.lastLabReport, player.lastSchedule) = (newValue, nil) }
+    set {
+      player.lastLabReport = newValue
+      player.lastSchedule = nil
+    }
   }
 }
 

@@ -50,7 +50,8 @@ extension MetaCommand {
         throw .usage("no pager is available here")
       }
       whole.width = Self.pagerWidth
-      (whole.isRedirected, whole.isPaged) = (false, true)
+      whole.isRedirected = false
+      whole.isPaged = true
       let renderer = Renderer(whole, interrupt: workbench.interrupt)
       try page { (output) throws(EngineError) in try renderer.render(result, to: output) }
     } else {

@@ -28,7 +28,8 @@ final class SessionCopy {
   /// Fails for the log of release 0.4.0.
   init?(_ stored: any StoredSession) {
     guard case .copy(let disk) = stored.content else { return nil }
-    (self.stored, store) = (stored, ImageStore(disk))
+    self.stored = stored
+    store = ImageStore(disk)
   }
 
   /// Nil if the manifest is damaged, or was written by a newer release.

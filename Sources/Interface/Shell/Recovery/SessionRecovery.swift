@@ -26,7 +26,8 @@ public final class SessionRecovery {
   public var didUpdate: (_ hasCopy: Bool) -> Void = { _ in }
 
   public init(of console: Console, in storage: any RecoveryStorage) {
-    (self.console, self.storage) = (console, storage)
+    self.console = console
+    self.storage = storage
     version = WorkbenchImage.Version(of: console.workbench)
   }
 
@@ -75,7 +76,8 @@ public final class SessionRecovery {
         stored.remove()
         return false
       }
-      (count, sizeBytes) = (count + 1, sizeBytes + stored.sizeBytes)
+      count += 1
+      sizeBytes += stored.sizeBytes
       return true
     }
   }
@@ -109,7 +111,9 @@ public final class SessionRecovery {
     }
     if workbench.folders.hasUnsavedForks, let copy, let image {
       // The new folder lacks the forks, so the copy stays as it is.
-      (self.copy, self.image, summary.hasExited) = (nil, nil, true)
+      self.copy = nil
+      self.image = nil
+      summary.hasExited = true
       try? copy.write(image, .init(of: console), summary)
       return console.printer.warn([
         Notice("the forks are not in the folder; in a later session, \\recover has them as of now")
@@ -148,7 +152,8 @@ public final class SessionRecovery {
 
   private func removeCopy() {
     copy.take()?.stored.remove()
-    (image, hasFailed) = (nil, false)
+    image = nil
+    hasFailed = false
   }
 
   // Opening.
@@ -165,7 +170,9 @@ public final class SessionRecovery {
     try ImageOpening(image, in: workbench).run()
     state.apply(to: console)
     let isKept = copy != nil && !hasFailed
-    (copy, self.image, hasFailed) = (source, nil, false)
+    copy = source
+    self.image = nil
+    hasFailed = false
     summary.lastChange = source?.summary?.lastChange ?? ""
     version = WorkbenchImage.Version(of: workbench)
     var line = SittingLine(.comment, "Here, \\recover replaced the data.")

@@ -30,7 +30,10 @@ final class KeptPictures {
       let now = workbench.clusters.time?.now,
       let step = workbench.timeline.pastSteps(countMax: 1).steps.first
     else { return watcher = nil }
-    if lineage != host.lineage { (pictures, lineage) = ([], host.lineage) }
+    if lineage != host.lineage {
+      pictures = []
+      lineage = host.lineage
+    }
     if watcher?.engine !== engine { watcher = EventWatcher(engine) }
     let events = watcher?.take() ?? []
     guard

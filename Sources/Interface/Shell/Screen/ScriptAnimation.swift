@@ -45,9 +45,13 @@ public final class ScriptAnimation {
   }
 
   private func endLine(milliseconds: Int) {
-    defer { (camera, motion) = (nil, []) }
+    defer {
+      camera = nil
+      motion = []
+    }
     if screen.isOpen, !hasShownPanes {
-      (animation, hasShownPanes) = (Animation(), true)
+      animation = Animation()
+      hasShownPanes = true
       // Earlier results were laid out for the whole width.
       screen.console.printer.output.flush()
       screen.scrollback.take()

@@ -19,7 +19,8 @@ public final class ScriptPage {
     var views: [ClusterViewModel] = []
 
     init(_ slot: PaneSlot, _ engine: ClusterEngine) {
-      (self.slot, camera) = (slot, ClusterCamera(engine))
+      self.slot = slot
+      camera = ClusterCamera(engine)
       camera.develop = { [unowned self] in views.append($0.view) }
     }
   }
@@ -37,7 +38,8 @@ public final class ScriptPage {
 
   /// - Parameter screen: from ``Screen/forPicture(of:rows:columns:)``.
   public init(_ screen: Screen) {
-    (self.screen, sizes) = (screen, [screen.size, Self.phoneSize])
+    self.screen = screen
+    sizes = [screen.size, Self.phoneSize]
     let (console, echo) = (screen.console, screen.console.hooks.echo)
     console.showDefaultPanes()
     console.hooks.echo = { [weak self] text, label in

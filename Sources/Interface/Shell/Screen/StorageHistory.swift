@@ -23,7 +23,8 @@ struct StorageHistory {
     guard isChanged || now != lastInterval || subject != self.subject else { return }
     if subject != self.subject { series = [] }
     let distance = min(now - lastInterval, Self.valueCountMax)
-    (self.subject, lastInterval) = (subject, now)
+    self.subject = subject
+    lastInterval = now
     for index in series.indices {
       // Going back forgets the later values. A single skipped interval repeats the one before it.
       let kept = series[index].values.dropLast(max(0, 1 - distance))

@@ -46,7 +46,8 @@ struct ScriptFamily {
         unprefixed.append(text)
         continue
       }
-      (hasRoute, startsWithRoute) = (true, startsWithRoute || isFirst)
+      hasRoute = true
+      startsWithRoute = startsWithRoute || isFirst
       if route.bodyStart == bytes.count { break }
     }
     guard hasRoute else { return false }

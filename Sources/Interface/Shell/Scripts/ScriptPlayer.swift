@@ -47,7 +47,8 @@ final class ScriptPlayer {
 
   init(_ source: any InputSource, named path: String, in console: Console) throws(EngineError) {
     let (workbench, bytes) = (console.workbench, try Self.read(source, named: path))
-    (self.path, self.console) = (path, console)
+    self.path = path
+    self.console = console
     address = (workbench.current.familyIndex, workbench.current.sessionName)
     if console.script.picksFamilyByExtension,
       let implied = ScriptFamily(workbench).index(for: path, head: { bytes[...] })
@@ -109,7 +110,8 @@ final class ScriptPlayer {
   }
 
   private func move(to index: Int, _ state: State) {
-    (position, address) = (index, lines[index].selection ?? state.address)
+    position = index
+    address = lines[index].selection ?? state.address
     console.script.variables = state.variables
     console.switchTo(family: address.family, session: address.session)
   }

@@ -21,7 +21,10 @@ final class ComparedRun: Mode, ConsoleObserver {
   private var steps: [Step] = []
   private var isCompared = false
 
-  init(family: String, runsOthers: Bool) { (self.family, self.runsOthers) = (family, runsOthers) }
+  init(family: String, runsOthers: Bool) {
+    self.family = family
+    self.runsOthers = runsOthers
+  }
 
   /// Begins a step, and leaves the statement to the engine, unless this side skips it.
   func receive(_ statement: Span<UInt8>, _ origin: StatementOrigin, at console: Console) -> Receipt

@@ -60,7 +60,10 @@ extension Player {
   func unloadPlayback() {
     guard playback != nil else { return }
     pause()
-    if closesAtEnd { (closesAtEnd, frameSpeed) = (false, 1) }
+    if closesAtEnd {
+      closesAtEnd = false
+      frameSpeed = 1
+    }
     playback = nil
     didUnload.take()?()
   }
@@ -87,7 +90,8 @@ extension Player {
   func pause() {
     isPlaying = false
     workbench.clock.release()
-    (playedStep, motionIndex) = (nil, nil)
+    playedStep = nil
+    motionIndex = nil
   }
 
   /// The real time until ``tick()`` is due; nil while paused.

@@ -119,7 +119,8 @@ public final class Player {
     var (microseconds, speed) = (duration(at: base), base)
     if let slow = messageSpeed(at: time), let untilEvent = time.untilEvent {
       if time.untilArrival ?? .max <= Self.messageTimeMax {
-        (microseconds, speed) = (duration(at: slow), slow)
+        microseconds = duration(at: slow)
+        speed = slow
       } else {
         // The next event may send messages, which must not arrive within the same tick.
         microseconds = min(microseconds, untilEvent / Ticks.microsecond + 1)

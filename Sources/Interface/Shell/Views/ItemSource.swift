@@ -24,7 +24,8 @@ struct ItemSource {
     else { return nil }
     recorders?.attach(to: engine)
     guard let list = try engine.itemList(of: view.topic, arguments: arguments) else { return nil }
-    (self.list, recorder) = (list, engine.itemRecorder)
+    self.list = list
+    recorder = engine.itemRecorder
     if let node = workbench.views.shownNode(
       of: view.topic, arguments: view.arguments, family: view.familyIndex)
     {

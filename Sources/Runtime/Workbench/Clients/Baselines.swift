@@ -16,7 +16,8 @@ final class Baseline {
   var rewoundMilliseconds: Int64 = 0
 
   init(_ snapshot: Snapshot, takenMilliseconds: Int64) {
-    (self.snapshot, self.takenMilliseconds) = (snapshot, takenMilliseconds)
+    self.snapshot = snapshot
+    self.takenMilliseconds = takenMilliseconds
   }
 }
 
@@ -31,7 +32,8 @@ package final class Baselines {
 
   init(_ saved: [String: Baseline], _ snapshots: Snapshots, _ hub: ClientHub) {
     self.saved = saved
-    (self.snapshots, self.hub) = (snapshots, hub)
+    self.snapshots = snapshots
+    self.hub = hub
   }
 
   private var engines: Engines { hub.engines }

@@ -67,8 +67,11 @@ public final class Client {
   /// - Parameter address: the client's address in display form.
   package init(number: Int, address: String, familyIndex: Int, node: Int? = nil, of hub: ClientHub)
   {
-    (self.number, self.address, self.familyIndex) = (number, address, familyIndex)
-    (self.node, self.hub) = (node, hub)
+    self.number = number
+    self.address = address
+    self.familyIndex = familyIndex
+    self.node = node
+    self.hub = hub
     hub.add(self)
     if let node, let cluster = servedCluster, node < cluster.nodes.count {
       attachment = (cluster.engine, cluster.nodes[node].generation)
@@ -209,7 +212,8 @@ public final class Client {
     heldRequest = nil
     hub.remove(self)
     for name in copyNames { hub.leaveCopy(named: name, of: familyIndex) }
-    (copyNames, copyName) = ([], nil)
+    copyNames = []
+    copyName = nil
   }
 
   /// Rebinds the client's sessions, which an undo may have replaced.

@@ -19,7 +19,8 @@ extension ClientFault {
       Self.actionNames.contains(rest[1]) || !Self.isCode(rest[0], of: workbench.families[family])
         || rest[0].count < 5 && Self.isCode(rest[1], of: workbench.families[family])
     {
-      (rest, number) = (Array(rest.dropFirst()), given)
+      rest = Array(rest.dropFirst())
+      number = given
     }
     let lagging = rest[0] == "lag" && rest.count == 3 ? rest.remove(at: 1) : nil
     let action = try Self.action(rest, workbench.families[family])

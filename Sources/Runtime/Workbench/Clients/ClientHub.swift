@@ -41,7 +41,9 @@ package final class ClientHub {
   private var servedClusters: [Int: ServedCluster] = [:]
 
   init(_ engines: Engines, _ flows: Flows, _ samples: SampleTracker) {
-    (self.engines, self.flows, self.samples) = (engines, flows, samples)
+    self.engines = engines
+    self.flows = flows
+    self.samples = samples
   }
 
   func add(_ client: Client) {

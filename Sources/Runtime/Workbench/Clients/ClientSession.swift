@@ -28,8 +28,11 @@ public final class ClientSession {
   init(_ identity: ClientIdentity, _ suffix: String, of client: Client, at host: EngineHost)
     throws(EngineError)
   {
-    (name, self.suffix, copyName) = (identity.name, suffix, client.copyName)
-    (self.client, self.host) = (client, host)
+    name = identity.name
+    self.suffix = suffix
+    copyName = client.copyName
+    self.client = client
+    self.host = host
     tracker = client.hub.monitor.map { RequestTracker($0, of: client) }
     hosted = try client.hub.engines.hostedSession(for: identity, at: host)
     listen()

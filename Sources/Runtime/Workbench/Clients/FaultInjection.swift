@@ -28,7 +28,12 @@ package final class FaultInjection {
   private var engines: Engines { hub.engines }
 
   /// Drops all faults, because the data that they affected has been replaced.
-  func reset() { (faults, failovers, lags, requestLog) = ([], [], [], nil) }
+  func reset() {
+    faults = []
+    failovers = []
+    lags = []
+    requestLog = nil
+  }
 
   /// Counts an event toward every pending fault that matches it, and returns the action of the
   /// first one triggered.

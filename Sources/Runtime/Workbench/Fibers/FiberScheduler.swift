@@ -57,7 +57,8 @@ public final class FiberScheduler: StatementScheduler {
   /// Installs itself in a workbench's engines and their budget.
   package init(_ engines: Engines, source: any FiberHost) {
     assert(engines.scheduler == nil, "one thread has one scheduler")
-    (self.engines, self.source) = (engines, source)
+    self.engines = engines
+    self.source = source
     engines.scheduler = self
     engines.budget.scheduler = self
   }
@@ -79,12 +80,15 @@ public final class FiberScheduler: StatementScheduler {
   /// Lets a statement be paused until ``endPausable(_:)``.
   /// - Parameter client: the client that can cancel it.
   func beginPausable(_ hosted: HostedSession, for client: Client?) {
-    (context.running, context.client) = (hosted, client)
-    (context.firstRequestMilliseconds, context.refusedMilliseconds) = (nil, nil)
+    context.running = hosted
+    context.client = client
+    context.firstRequestMilliseconds = nil
+    context.refusedMilliseconds = nil
   }
 
   func endPausable(_ hosted: HostedSession) {
-    (context.running, context.client) = (nil, nil)
+    context.running = nil
+    context.client = nil
     hosted.host.endPausable(hosted)
   }
 
@@ -131,7 +135,8 @@ public final class FiberScheduler: StatementScheduler {
     if context.refusedMilliseconds == nil { context.refusedMilliseconds = now }
     if hosted.resumeEntry == nil {
       let entry = host.enqueue(work)
-      (entry.wasRefused, entry.closesQueue) = (true, true)
+      entry.wasRefused = true
+      entry.closesQueue = true
       hosted.resumeEntry = entry
     }
     return false

@@ -27,7 +27,10 @@ package final class Flows {
   }
 
   /// Runs the flows of another history. An empty one ends them all, and changes no data.
-  func restore(_ snapshot: FlowHistory) { (history, running) = (snapshot, snapshot.running) }
+  func restore(_ snapshot: FlowHistory) {
+    history = snapshot
+    running = snapshot.running
+  }
 
   /// A new fork has the stale writes of its source.
   func noteFork(_ fork: EngineHost, of source: EngineHost) {

@@ -10,7 +10,9 @@ final class HostedDatabases: ShardedDatabases {
 
   /// - Parameter host: receives all statements, even if it is not the current fork.
   init(_ engines: Engines, _ live: LiveFlow, only host: EngineHost? = nil) {
-    (self.engines, self.live, onlyHost) = (engines, live, host)
+    self.engines = engines
+    self.live = live
+    onlyHost = host
   }
 
   /// Why the flow cannot use a family's current data; nil if it can.

@@ -39,7 +39,10 @@ struct ClusterStore {
   private var name: String { "\(family.name).cluster" }
   private var own: Subfolder { Subfolder(name, .replaced(#"topology\.(?:json|spare)"#), in: tree) }
 
-  init(_ family: Family, in tree: any FolderTree) { (self.tree, self.family) = (tree, family) }
+  init(_ family: Family, in tree: any FolderTree) {
+    self.tree = tree
+    self.family = family
+  }
 
   /// False if there are certainly no clusters. Creates and locks nothing.
   var exists: Bool { hasList || inventory.lists(name) || !storedNumbers.isEmpty }

@@ -27,7 +27,8 @@ package final class DataStore {
 
   init(_ factory: HostFactory, disks: DiskProvider, folderPath: String?) {
     self.factory = factory
-    (self.disks, self.folderPath) = (disks, folderPath)
+    self.disks = disks
+    self.folderPath = folderPath
   }
 
   /// Whether all data is in memory and is lost on exit.
@@ -46,7 +47,8 @@ package final class DataStore {
 
   /// Continues in another folder.
   func move(to folder: DataFolder) {
-    (disks, folderPath) = (DiskProvider(folder.tree), folder.path)
+    disks = DiskProvider(folder.tree)
+    folderPath = folder.path
     didChangeFolder?()
   }
 

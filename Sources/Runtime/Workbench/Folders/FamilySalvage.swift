@@ -57,7 +57,8 @@ struct FamilySalvage {
       try recover(family, on: disk, salvage)
     } catch {
       guard !Self.stopsSalvage(error) else { throw error }
-      (disk.salvage, disk.original) = (nil, nil)
+      disk.salvage = nil
+      disk.original = nil
       try opening { () throws(DiskError) in try disk.restore(DiskImage()) }
       try openCopy(of: family, on: disk).closeEngine()
       return Self.report("nothing could be copied", of: family.name, [error.message])

@@ -30,7 +30,8 @@ struct RequestReport {
 
   init(_ monitor: RequestMonitor, of hub: ClientHub) {
     let now = monitor.clock.monotonicNanoseconds
-    (self.monitor, self.now) = (monitor, now)
+    self.monitor = monitor
+    self.now = now
     families = hub.engines.families
     nowMilliseconds = monitor.clock.nowMilliseconds
     sessions = hub.clients.flatMap(\.sessions)
@@ -125,8 +126,10 @@ struct RequestReport {
       var row = row(
         fold.origin, fold.familyIndex, at: fold.end,
         nanoseconds: fold.totalNanoseconds / UInt64(fold.count))
-      (row.count, row.hasSeveralClients) = (fold.count, fold.hasSeveralClients)
-      (row.result, row.isBackground) = (fold.result.text, fold.isBackground)
+      row.count = fold.count
+      row.hasSeveralClients = fold.hasSeveralClients
+      row.result = fold.result.text
+      row.isBackground = fold.isBackground
       row.state = fold.result.error == nil ? .done : .failed
       return row
     }
@@ -209,7 +212,8 @@ struct RequestReport {
           + (sampled.line == row.statement ? "." : ": \(sampled.line)")
     }
     if hasSecret || why?.texts.contains(where: { RedactedText($0).hasSecret }) == true {
-      (why, caption) = (nil, "The explanation is hidden, because it may contain a password.")
+      why = nil
+      caption = "The explanation is hidden, because it may contain a password."
     }
     let client = "#\(row.client) \(row.program)".trimmed
     notes.append(FigureNote("duration", FigureText(duration)))

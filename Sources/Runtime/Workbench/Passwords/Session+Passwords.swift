@@ -33,7 +33,8 @@ extension Session {
         if facts == nil, PasswordText.isLogin(String(decoding: statement, as: UTF8.self)) {
           return true
         }
-        (start, isParsed) = (start + statement.count, isParsed && facts != nil)
+        start += statement.count
+        isParsed = isParsed && facts != nil
       }
       return isParsed ? false : nil
     }

@@ -43,8 +43,11 @@ final class ApplicationRace {
     _ workbench: Workbench, from baseline: Baseline, _ processes: ApplicationProcesses,
     runCount: Int, replay: RaceSchedule?
   ) throws(EngineError) {
-    (self.workbench, self.baseline, self.processes) = (workbench, baseline, processes)
-    (runCountMax, self.replay) = (runCount, replay)
+    self.workbench = workbench
+    self.baseline = baseline
+    self.processes = processes
+    runCountMax = runCount
+    self.replay = replay
     try workbench.baselines.restoreForRun(baseline)
     gate = RequestGate(workbench, RaceRun(), processes, profile, isWarmUp: true)
   }

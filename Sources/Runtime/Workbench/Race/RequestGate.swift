@@ -55,8 +55,11 @@ final class RequestGate {
     _ workbench: Workbench, _ run: RaceRun, _ processes: ApplicationProcesses,
     _ profile: ProgramProfile, isWarmUp: Bool
   ) {
-    (self.workbench, self.run, self.processes) = (workbench, run, processes)
-    (self.profile, self.isWarmUp) = (profile, isWarmUp)
+    self.workbench = workbench
+    self.run = run
+    self.processes = processes
+    self.profile = profile
+    self.isWarmUp = isWarmUp
     actors = (0..<processes.programCount).map {
       ProgramActor(processes.actorCount > 0 ? .launched : .inferred, process: $0, index: $0)
     }
@@ -88,7 +91,11 @@ final class RequestGate {
 
   /// Notes which processes use the processor, and ends the grace periods of the others.
   func poll(busy: Set<Int>) {
-    if !hasBegun { (hasBegun, stepMilliseconds, polledMilliseconds) = (true, now, now) }
+    if !hasBegun {
+      hasBegun = true
+      stepMilliseconds = now
+      polledMilliseconds = now
+    }
     let elapsed = now - exchange(&polledMilliseconds, with: now)
     let busy = now - stepMilliseconds < Self.computingMillisecondsMax ? busy : []
     if busy.contains(0) { gathering.extend(by: elapsed) }
@@ -96,7 +103,8 @@ final class RequestGate {
       if busy.contains(member.process) {
         member.activeMilliseconds = min(now, member.activeMilliseconds + elapsed)
       } else if now - member.activeMilliseconds > member.graceMilliseconds {
-        (member.phase, member.isFirstStepDue) = (.silent, false)
+        member.phase = .silent
+        member.isFirstStepDue = false
         if member.kind == .launched { dependsOnTiming = true }
       }
     }
@@ -175,9 +183,12 @@ final class RequestGate {
       previous?.lastEntry?.isBeforeForcedSwitch = true
     }
     if !member.isPolling { for other in actors where other !== member { other.endPolling() } }
-    (previous, stepCount, stepMilliseconds) = (member, stepCount + 1, now)
+    previous = member
+    stepCount += 1
+    stepMilliseconds = now
     if member.phase == .unstarted {
-      (dueLaunch, member.isFirstStepDue) = (member.process, true)
+      dueLaunch = member.process
+      member.isFirstStepDue = true
       wake(member)
     } else {
       releaseStep(of: member)
@@ -202,7 +213,9 @@ final class RequestGate {
     for entry in step.leadingEntries + [step.entry] { entry.column = member.name }
     connections[step.client.number]?.owner = member
     step.client.heldRequest?.dueMilliseconds = 0
-    (member.runningStep, member.isFirstStepDue, stepMilliseconds) = (step, false, now)
+    member.runningStep = step
+    member.isFirstStepDue = false
+    stepMilliseconds = now
   }
 
   func completeStep(of member: ProgramActor) {
@@ -227,7 +240,8 @@ final class RequestGate {
 
   func wake(_ member: ProgramActor) {
     guard member.phase != .ended else { return }
-    (member.phase, member.activeMilliseconds) = (.running, now)
+    member.phase = .running
+    member.activeMilliseconds = now
     member.graceMilliseconds = profile.graceMilliseconds(of: member.kind, isWarmUp: isWarmUp)
   }
 

@@ -9,7 +9,8 @@ package struct ImageOpening {
   private let image: WorkbenchImage
 
   package init(_ image: WorkbenchImage, in workbench: Workbench) {
-    (self.image, self.workbench) = (image, workbench)
+    self.image = image
+    self.workbench = workbench
   }
 
   /// After an error, nothing has changed. What does not return is in ``Workbench/notices``.

@@ -196,7 +196,8 @@ extension WorkbenchImage {
     package let data: [Int?]
 
     package init(of workbench: Workbench) {
-      (step, isBusy) = (workbench.steps.last, workbench.engines.hasPausedStatements)
+      step = workbench.steps.last
+      isBusy = workbench.engines.hasPausedStatements
       data = workbench.engines.openHosts.filter(\.holdsChanges).flatMap {
         [$0.engineNumber, $0.engine.changeCount]
       }

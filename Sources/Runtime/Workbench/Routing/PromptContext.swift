@@ -44,7 +44,10 @@ package final class PromptContext {
 
   /// Clears all references into engines, because one is no longer current.
   func forgetEngines() {
-    (cachedSession, lastSession, lastFailure, lastView) = (nil, nil, nil, nil)
+    cachedSession = nil
+    lastSession = nil
+    lastFailure = nil
+    lastView = nil
   }
 
   /// The explanation of the last statement; nil if there was none.

@@ -30,7 +30,9 @@ package final class ServerConnections {
   private let notices: NoticeQueue
 
   init(_ factory: HostFactory, _ current: PromptContext, _ notices: NoticeQueue) {
-    (self.factory, self.current, self.notices) = (factory, current, notices)
+    self.factory = factory
+    self.current = current
+    self.notices = notices
   }
 
   private var budget: StatementBudget { factory.budget }

@@ -27,7 +27,8 @@ package final class ApplicationShake {
     let failsOnlyWrites: Bool
 
     package init(runCount: Int, failsOnlyWrites: Bool = false) {
-      (self.runCount, self.failsOnlyWrites) = (runCount, failsOnlyWrites)
+      self.runCount = runCount
+      self.failsOnlyWrites = failsOnlyWrites
     }
   }
 
@@ -69,7 +70,8 @@ package final class ApplicationShake {
       throw .usage(
         "each run sets its own faults, so none may be configured", hint: "Use \\fault off.")
     }
-    (self.workbench, self.settings) = (workbench, settings)
+    self.workbench = workbench
+    self.settings = settings
     plan = FaultPlan(
       try FaultKind.parse(settings.faults, for: workbench), settings,
       seed: settings.seed ?? workbench.options.seed)
@@ -105,8 +107,10 @@ package final class ApplicationShake {
 
   private func begin(_ faults: [ClientFault]) throws(EngineError) {
     try workbench.baselines.restoreForRun(baseline)
-    (schedule, log) = (faults, RequestLog())
-    (injection.faults, injection.requestLog) = (faults, log)
+    schedule = faults
+    log = RequestLog()
+    injection.faults = faults
+    injection.requestLog = log
   }
 
   // MARK: - Crashes and outages
@@ -149,7 +153,8 @@ package final class ApplicationShake {
     }
     schedule = zip(schedule, injection.faults).filter { isInjected($1) }.map(\.0)
     missed = injection.faults.filter { !isInjected($0) }
-    (injection.faults, injection.requestLog) = ([], RequestLog())
+    injection.faults = []
+    injection.requestLog = RequestLog()
     // A cluster that the setup has left broken cannot settle, and the check decides what that
     // means.
     try? injection.endLags(dueBy: .max)
@@ -170,7 +175,8 @@ package final class ApplicationShake {
       try begin(faults)
     case .switchClock:
       baseline.rewindsClock?.toggle()
-      (failure, hasSwitchedClock) = (nil, true)
+      failure = nil
+      hasSwitchedClock = true
       try begin(planned)
     case .verdict(let found):
       verdict = found

@@ -47,7 +47,9 @@ extension RequestLog {
     private let support: MonitorSupport
 
     init(_ statement: ClientStatement, of client: Client) {
-      (familyIndex, clientNumber, node) = (client.familyIndex, client.number, client.node)
+      familyIndex = client.familyIndex
+      clientNumber = client.number
+      node = client.node
       support =
         client.family.support(MonitorSupport.self) ?? MonitorSupport()
       if let request = statement.request {

@@ -74,7 +74,8 @@ final class RequestLog {
 
   func noteStart(of entry: Entry) {
     guard entry.isListed, !entry.isWatched, !entry.isQueued || entry.fault != nil else { return }
-    (count, sequence) = (count + 1, sequence + 1)
+    count += 1
+    sequence += 1
     entry.startSequence = sequence
     if entries.count < Self.entryCountMax { entries.append(entry) }
   }

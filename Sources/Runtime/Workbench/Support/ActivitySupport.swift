@@ -10,7 +10,9 @@ package struct ActivitySupport: Sendable {
   package let gauges: [Gauge]
 
   package init(_ sampleLoads: [SampleLoad], pane: String? = nil, gauges: [Gauge]) {
-    (self.sampleLoads, self.pane, self.gauges) = (sampleLoads, pane, gauges)
+    self.sampleLoads = sampleLoads
+    self.pane = pane
+    self.gauges = gauges
   }
 }
 
@@ -26,6 +28,8 @@ package struct SampleLoad: Sendable {
 
   /// - Parameter words: the names, separated by spaces, that the view's JSON must contain.
   package init(_ mix: LoadMix, ifView view: String..., mentions words: String = "") {
-    (self.mix, self.view, self.words) = (mix, view, words.split(separator: " "))
+    self.mix = mix
+    self.view = view
+    self.words = words.split(separator: " ")
   }
 }

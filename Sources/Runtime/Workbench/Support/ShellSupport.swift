@@ -11,7 +11,9 @@ package struct ShellSupport: Sendable {
     package var isMiss: Bool
 
     package init(_ error: EngineError, status: Int? = nil, isMiss: Bool = false) {
-      (self.error, self.status, self.isMiss) = (error, status, isMiss)
+      self.error = error
+      self.status = status
+      self.isMiss = isMiss
     }
   }
 

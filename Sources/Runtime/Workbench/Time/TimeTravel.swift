@@ -16,7 +16,9 @@ package final class TimeTravel {
   private var undoCount: UInt64 = 0
 
   init(_ snapshots: Snapshots) {
-    (engines, flows, self.snapshots) = (snapshots.engines, snapshots.flows, snapshots)
+    engines = snapshots.engines
+    flows = snapshots.flows
+    self.snapshots = snapshots
     timeline = StepTimeline(engines: engines, timekeeper: snapshots.timekeeper)
   }
 

@@ -41,7 +41,9 @@ package final class ApplicationTrial {
     var settings = settings
     // Saved schedules may begin with this word, which has no effect.
     settings.replay?.trimPrefix("jobs;")
-    (self.workbench, self.settings, self.processes) = (workbench, settings, processes)
+    self.workbench = workbench
+    self.settings = settings
+    self.processes = processes
     workerTraffic = WorkerTraffic(processes)
     let order = settings.replay.flatMap { RaceSchedule(parsing: $0) }
     let kinds = settings.replay == nil ? settings.faults?.split(separator: ",") ?? [] : []
@@ -199,7 +201,8 @@ package final class ApplicationTrial {
       shakeVerdict = try shake.finishRun(hasPassed: hasPassed)
       isReportedRun = shake.isReportedRun
       guard let shakeVerdict else { return nil }
-      (report, gaps) = (shake.report, shake.gaps)
+      report = shake.report
+      gaps = shake.gaps
       // A race may explain a failure that needs no fault.
       guard raceBaseline != nil, shakeVerdict != .failed else { return shakeVerdict }
       try startRace(nil)

@@ -26,7 +26,11 @@ package final class WorkerTraffic {
 
   /// Whether the program has yet to start.
   package var isStarting = false {
-    didSet { (started, working, hasStartedOnce) = ([], [], hasStartedOnce || oldValue) }
+    didSet {
+      started = []
+      working = []
+      hasStartedOnce = hasStartedOnce || oldValue
+    }
   }
   private var hasStartedOnce = false
   /// Rises with each request of a job, and with each new kind of request during startup.
@@ -94,7 +98,8 @@ package final class WorkerTraffic {
       // A job repeats in each run, but a heartbeat's random text does not.
       if !jobTemplates.insert(template).inserted { hasSeenJob = true }
     } else if entry.shape.kind == .application {
-      (progress, hasSeenJob) = (progress + 1, true)
+      progress += 1
+      hasSeenJob = true
     }
     working.insert(client.number)
     return false

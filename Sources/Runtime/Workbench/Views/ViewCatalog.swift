@@ -11,7 +11,10 @@ package final class ViewCatalog {
   /// The views that experiments have published.
   private var reports: [WorkbenchView: (model: any ViewModel, isListed: Bool)] = [:]
 
-  init(_ engines: Engines, _ hub: ClientHub) { (self.engines, self.hub) = (engines, hub) }
+  init(_ engines: Engines, _ hub: ClientHub) {
+    self.engines = engines
+    self.hub = hub
+  }
 
   private var families: [Family] { engines.families }
   private var current: PromptContext { engines.current }

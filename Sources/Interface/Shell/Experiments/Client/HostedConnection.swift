@@ -25,7 +25,9 @@ final class HostedConnection: ExperimentConnection, SteppingClient {
   init(
     _ session: HostedSession, on workbench: Workbench, files: (any FileStore)?, isStepwise: Bool
   ) {
-    (self.session, self.workbench, self.files) = (session, workbench, files)
+    self.session = session
+    self.workbench = workbench
+    self.files = files
     let canStep = isStepwise && session.host.family.raceSupport.canStep(on: session.host.engine)
     fiber = canStep ? FiberGroup(callDepthMax: workbench.callDepthMax).makeFiber() : nil
   }
@@ -38,7 +40,8 @@ final class HostedConnection: ExperimentConnection, SteppingClient {
   }
 
   func send(_ statement: [UInt8], for client: ExperimentClient) {
-    (self.client, hasWritten) = (client, false)
+    self.client = client
+    hasWritten = false
     // A stepper does not attach files.
     guard let fiber, session.session.importExport?.filesRead(by: statement.span).isEmpty != false
     else {

@@ -38,7 +38,8 @@ final class ComparedSide {
   var workbench: Workbench { console.workbench }
 
   init(_ parsed: SideSetting, of original: Console) throws(EngineError) {
-    (setting, family) = (parsed.text, parsed.family)
+    setting = parsed.text
+    family = parsed.family
     console = try original.copied(output: written, errors: written)
     console.printer.presentation = Presentation(format: .aligned)
     console.watch = Watch()
@@ -113,7 +114,8 @@ final class ComparedSide {
       let empty = workbench.blank()
       empty.current.switchTo(family: family)
       if let setup = try? classify(statements, on: empty), settingNotices.isEmpty { return setup }
-      (sessionSetup, settingNotices) = ([], [])
+      sessionSetup = []
+      settingNotices = []
     }
     return try classify(statements, on: try workbench.copied())
   }
@@ -152,7 +154,8 @@ final class ComparedSide {
       let end =
         inheritsLoad ? 0 : operations.first { loadSharesData[$0.time] == true }?.time ?? .max
       check.update(transactions.filter { $0.end < end })
-      (checkedRevision, checkedLostTimes) = (history.revision, lostTimes)
+      checkedRevision = history.revision
+      checkedLostTimes = lostTimes
       checkedVerdict = ComparisonVerdict(operations, transactions, check, lostTimes: lostTimes)
       checkedVerdict.isCluster = workbench.engines.isReplicated(family)
     }
@@ -345,7 +348,8 @@ final class ComparedSide {
   private func append(_ operation: RecordedOperation, step: Int) {
     var own = operation
     (own.family, own.session) = (workbench.current.familyIndex, workbench.current.sessionName)
-    (own.step, own.undoStep) = (step, workbench.newestUndoStep)
+    own.step = step
+    own.undoStep = workbench.newestUndoStep
     own.clockMilliseconds = workbench.clock.nowMilliseconds
     own.hasPassword = workbench.passwords.isIn(own.text)
     history.append(own)
@@ -357,7 +361,8 @@ final class ComparedSide {
   ) {
     let single = workbench.engines.isReplicated(family) ? nil : try? workbench.engines.host(family)
     var own = completion
-    (own.step, own.unsyncedCount) = (step, single?.engine.unsyncedWrites.recordCount ?? 0)
+    own.step = step
+    own.unsyncedCount = single?.engine.unsyncedWrites.recordCount ?? 0
     own.latencyNanoseconds = session.flatMap { StatementTime($0.session)?.duration }
     history.complete(
       own, in: session?.name, clusterMilliseconds: console.player.clusterTimeMilliseconds ?? 0)

@@ -87,7 +87,10 @@ struct SideHistory {
     let branch = branches.filter { undoStep <= $0.newestUndoStep }.map(\.operations)
       .max { lastStep(of: $0) < lastStep(of: $1) }
     var hasLeft = false
-    if let branch, lastStep(of: branch) > lastStep(of: all) { (all, hasLeft) = (branch, true) }
+    if let branch, lastStep(of: branch) > lastStep(of: all) {
+      all = branch
+      hasLeft = true
+    }
     let count = all.firstIndex { $0.undoStep > undoStep } ?? all.count
     guard hasLeft || count != appliedCount else { return false }
     let wasUndone = hasLeft || count < appliedCount

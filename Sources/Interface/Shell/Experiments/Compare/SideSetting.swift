@@ -43,7 +43,8 @@ struct SideSetting {
     guard workbench.current.family != nil else { throw .noFamilies() }
     let first = text.trimmed.prefix { !$0.isWhitespace && $0 != ";" }
     let named = try? workbench.families.requireIndex(named: String(first))
-    (self.text, family) = (text, named ?? workbench.current.familyIndex)
+    self.text = text
+    family = named ?? workbench.current.familyIndex
     // This also resumes a saved cluster.
     _ = try workbench.engines.host(family)
     try workbench.servers.expectLocalEngine(family)

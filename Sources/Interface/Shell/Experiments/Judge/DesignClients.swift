@@ -34,7 +34,8 @@ final class DesignClients {
 
   func copied() throws(EngineError) -> DesignClients {
     let copy = try DesignClients(try workbench.copied(), families: [])
-    (copy.settings, copy.hasHadFault) = (settings, hasHadFault)
+    copy.settings = settings
+    copy.hasHadFault = hasHadFault
     return copy
   }
 
@@ -86,7 +87,8 @@ final class DesignClients {
         guard !clients.allSatisfy(\.isFinished), try idle.advance(workbench) else { break }
       } else {
         guard let next = choose(actors) else { return }
-        (turn, idle) = ((next, next == turn.actorIndex ? turn.stepCount + 1 : 1), IdleWait())
+        turn = (next, next == turn.actorIndex ? turn.stepCount + 1 : 1)
+        idle = IdleWait()
         if next < clients.count { clients[next].step() } else { try wait(waitSeconds.take() ?? 0) }
       }
       try workbench.deliverResults { session in

@@ -39,7 +39,8 @@ final class DesignJudge {
         "the workload calls operations that are not defined: \(missing.joined(separator: ", "))",
         hint: "Define each with \\operation NAME STATEMENT.")
     }
-    (self.workload, self.operations) = (workload, operations)
+    self.workload = workload
+    self.operations = operations
     families = Set(workload.operations.flatMap { operations[$0.name] ?? [] }.map(\.family)).sorted()
     design = try DesignClients(try original.copied(), families: families)
     reference = try DesignReference(workload, like: original, seed: seed)
@@ -65,7 +66,8 @@ final class DesignJudge {
         let isOpen = verdict.status == .held
         guard let reason = try violation(at: index, of: requirement, searches: isOpen), isOpen
         else { continue }
-        (verdict.status, verdict.reason) = (.violated, "\(reason). \(requirement.advice)".trimmed)
+        verdict.status = .violated
+        verdict.reason = "\(reason). \(requirement.advice)".trimmed
       }
       report.verdicts.append(verdict)
     }

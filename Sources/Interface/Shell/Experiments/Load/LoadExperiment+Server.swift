@@ -70,7 +70,8 @@ extension LoadExperiment {
       keyCount: definition.keyCount ?? LoadRunner.newKeyCountMax,
       connectionCount: definition.connectionCountMax, through: background)
     let simple = family.support(LoadSupport.self)?.simple
-    (definition.title, definition.check) = (simple?.name ?? "", simple?.check)
+    definition.title = simple?.name ?? ""
+    definition.check = simple?.check
     definition.requests = [(nil, [data.requests.write]), (nil, [data.requests.read])]
   }
 

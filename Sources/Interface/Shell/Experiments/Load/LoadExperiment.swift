@@ -41,7 +41,8 @@ struct LoadExperiment {
         "a load cannot copy the settings of a session that has an open transaction or cursor",
         hint: "Start the load first, or in another session.")
     }
-    (definition.title, definition.node) = (mix.name, current.client.node)
+    definition.title = mix.name
+    definition.node = current.client.node
     definition.check = mix.check
     if mix.check == nil { definition.untracked = support?.untracked }
     let nodeCount = (host.engine as? ClusterEngine)?.writableNodeCount ?? 1

@@ -25,7 +25,9 @@ struct RaceCheck {
 
   /// - Parameter origin: the state before the race.
   init(_ play: RacePlay, clients: [String], origin: Console) throws(EngineError) {
-    (self.origin, self.clients, self.play) = (origin, clients, play)
+    self.origin = origin
+    self.clients = clients
+    self.play = play
     context = SerialRun.Context(origin: try ReferenceEngine.Origin(origin))
     // A client that has found nothing may have written before, so its earlier results count.
     let empty = play.operations.filter { play.emptyTimes.contains($0.time) }

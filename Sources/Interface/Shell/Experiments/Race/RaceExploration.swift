@@ -48,7 +48,9 @@ struct RaceExploration {
   init(_ script: RaceScript, on side: ComparedSide, variables: Variables, server: RaceServer?)
     throws(EngineError)
   {
-    (self.script, clients, self.server) = (script, script.clients, server)
+    self.script = script
+    clients = script.clients
+    self.server = server
     guard clients.count > 1 else {
       let family = side.workbench.familyNames[side.family]
       throw .usage(
@@ -111,7 +113,8 @@ struct RaceExploration {
       }
       try count(play, of: run, isStepwise: false)
     }
-    (result.isExhaustive, result.forcedSwitchBound) = (search.isExhaustive, search.completedBound)
+    result.isExhaustive = search.isExhaustive
+    result.forcedSwitchBound = search.completedBound
     if result.anomalies.isEmpty { try switchInsideStatements() }
     return result
   }

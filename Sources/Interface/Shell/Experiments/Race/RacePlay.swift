@@ -41,7 +41,9 @@ final class RacePlay {
   private(set) var interruptedTimes: Set<Int> = []
 
   init(on workbench: Workbench, of console: Console, isStepwise: Bool = false) {
-    (self.workbench, files, variables) = (workbench, console.files, console.script.variables)
+    self.workbench = workbench
+    files = console.files
+    variables = console.script.variables
     self.isStepwise = isStepwise
   }
 
@@ -130,7 +132,9 @@ final class RacePlay {
     var operation = own.client.operation
     time += 1
     (operation.family, operation.session) = (statement.family, statement.client)
-    (operation.time, operation.step, operation.completion) = (time, operations.count + 1, nil)
+    operation.time = time
+    operation.step = operations.count + 1
+    operation.completion = nil
     operation.clockMilliseconds = start
     if bytes != nil { templates[time] = statement.text }
     operation.hasPassword = session.session.hasPassword(in: operation.text)
@@ -146,7 +150,8 @@ final class RacePlay {
         continue
       }
       time += 1
-      (completion.time, completion.step) = (time, operations.count)
+      completion.time = time
+      completion.step = operations.count
       operations[index].completion = completion
       // The statements that it has unblocked may have written too.
       if completion.status.hasWritten == true, completion.failure == nil,

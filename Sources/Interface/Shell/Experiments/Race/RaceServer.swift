@@ -34,7 +34,8 @@ final class RaceServer {
     guard (race.setup + race.racing + race.checks).allSatisfy({ $0.family == family }) else {
       throw .usage("a race on a server takes the statements of one family")
     }
-    (self.workbench, self.connected) = (workbench, connected)
+    self.workbench = workbench
+    self.connected = connected
     summary = connected.engine.connection.summary
     database = try connected.engine.makeScratchDatabase()
     try workbench.servers.choose(server: false, of: family)

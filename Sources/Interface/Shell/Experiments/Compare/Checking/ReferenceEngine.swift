@@ -31,13 +31,15 @@ final class ReferenceEngine {
     let stopwatch: any TimeSource
 
     init(_ console: Console) throws(EngineError) {
-      (copy, stopwatch) = (try console.copier(), console.stopwatch)
+      copy = try console.copier()
+      stopwatch = console.stopwatch
     }
   }
 
   init(from origin: Origin, variant: Int) throws(EngineError) {
     console = try origin.copy(TextBuffer(), TextBuffer())
-    (self.variant, sideClockMilliseconds) = (variant, console.workbench.clock.nowMilliseconds)
+    self.variant = variant
+    sideClockMilliseconds = console.workbench.clock.nowMilliseconds
   }
 
   /// A counter that increases when data changes.
