@@ -60,6 +60,13 @@ struct TimelineTests {
     #expect(steps == [command, #"\import parts.csv"#])
   }
 
+  @Test func `in a comparison, undo and redo take a number of steps`() {
+    run("kv", #"\compare default vs default"#, "INCRBY a 1", "INCRBY a 20", "INCRBY a 300")
+    #expect(run(#"\undo 2"#).contains("went back 2 steps"))
+    #expect(run(#"\redo 2"#, "GET a").contains("321"))
+    #expect(run(#"\compare off"#, #"\undo 2"#).contains(#"\rewind 2"#))
+  }
+
   @Test func `a repeated delivery keeps the redo`() {
     run("kv", "CONFIG SET appendfsync always", #"\topology sharded"#)
     startFlow()

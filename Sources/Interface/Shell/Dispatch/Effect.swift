@@ -48,8 +48,8 @@ package enum Effect: Equatable, Sendable {
 
   /// How far a move goes.
   package enum Distance: Equatable, Sendable {
-    /// To the next step that has changed something.
-    case change
+    /// Over steps that have changed something. Only a comparison takes more than one.
+    case changes(Int)
     case steps(Int)
     /// To the next event of a cluster.
     case event

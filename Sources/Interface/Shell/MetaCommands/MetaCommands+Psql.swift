@@ -13,11 +13,13 @@ extension MetaCommand {
         examples: [.init("\\encoding LATIN1", "reads scripts that are encoded in Latin-1")]
       ) { arguments in
         let name = arguments["NAME"].map { $0.filter { $0 != "'" } }
-        return Action(effect: .data(onServer: true), needs: .oneEngine) {
+        return Action(effect: name == nil ? .reads : .data(onServer: true), needs: .oneEngine) {
           context throws(EngineError) in
           let text = name.map { "SET client_encoding = '\($0)'" } ?? "SHOW client_encoding"
           let session = try context.workbench.currentSession()
-          let outcome = try context.workbench.execute(Array(text.utf8).span, in: session)
+          let outcome = try context.asOneStep { () throws(EngineError) in
+            try context.workbench.execute(Array(text.utf8).span, in: session)
+          }
           return name == nil ? outcome : nil
         }
       },

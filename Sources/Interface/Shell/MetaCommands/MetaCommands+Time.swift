@@ -26,9 +26,7 @@ extension MetaCommand {
         Int($0.first) == nil ? nil : "`\\rewind \($0.first)` reverts that many statements."
       }
     ) { arguments throws(EngineError) in
-      let family = try arguments.family()
-      return Action(effect: .time(.back(.change)), needs: .allEngines, subject: .family(family)) {
-        context throws(EngineError) in
+      return try changeMove(arguments, Effect.Move.back) { family, context throws(EngineError) in
         let undone = try context.workbench.time.undo(in: family)
         let names = undone.map(context.workbench.time.name(of:))
         if context.console?.player.isPlaying == true, context.workbench.loads.isRunning {
@@ -46,9 +44,7 @@ extension MetaCommand {
           + "reverted changes."
       ]
     ) { arguments throws(EngineError) in
-      let family = try arguments.family()
-      return Action(effect: .time(.forward(.change)), needs: .allEngines, subject: .family(family))
-      { context throws(EngineError) in
+      return try changeMove(arguments, Effect.Move.forward) { family, context throws(EngineError) in
         let families = try context.workbench.time.redo(in: family)
         let names = families.map { context.workbench.families[$0].name }.joined(separator: " and ")
         return .message("reapplied the reverted steps in \(names)")
@@ -156,6 +152,19 @@ extension MetaCommand {
       }
     },
   ]
+
+  /// `\undo` and `\redo`. A number in place of the family is for a comparison, which moves by steps.
+  private static func changeMove(
+    _ arguments: CommandArguments, _ move: (Effect.Distance) -> Effect.Move,
+    _ run: @escaping (_ family: Int?, CommandContext) throws(EngineError) -> Outcome
+  ) throws(EngineError) -> Action {
+    let count = try? arguments.count("FAMILY")
+    let family = Result { () throws(EngineError) in try arguments.family() }
+    return Action(
+      effect: .time(move(.changes(count ?? 1))), needs: .allEngines,
+      subject: .family(count == nil ? try family.get() : nil)
+    ) { context throws(EngineError) in try run(try family.get(), context) }
+  }
 
   /// It belongs to the faults, because in a cluster it is a step that `\undo` reverts.
   static let advanceCommand = MetaCommand(

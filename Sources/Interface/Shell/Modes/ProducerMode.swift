@@ -18,8 +18,9 @@ final class ProducerMode: Mode {
 
   func prompt(at console: Console) -> String? { "> " }
 
-  /// Commands and other sessions' lines are no records.
+  /// Commands and other sessions' lines are no records, nor are the statements of an experiment.
   func takes(entry text: String, at console: Console) -> Bool {
+    guard console.modes.router == nil else { return false }
     let (word, workbench) = (String(text.prefix { !$0.isWhitespace }), console.workbench)
     if word.hasPrefix("\\") { return MetaCommand.named(by: word) == nil }
     // A record can begin with a path, such as `doc/readme.md`.

@@ -41,9 +41,11 @@ extension Comparison {
   ) {
     var (count, isForward) = (1, false)
     switch command.action.effect {
-    case .time(.back(.steps(let steps))): count = steps
+    case .time(.back(.steps(let steps))), .time(.back(.changes(let steps))): count = steps
     case .time(.back): break
-    case .time(.forward(.change)): isForward = true
+    case .time(.forward(.changes(let steps))):
+      count = steps
+      isForward = true
     default: return (command, command.arguments.line)
     }
     guard command.arguments.words.allSatisfy({ Int($0) != nil }) else {
