@@ -32,9 +32,10 @@ struct Dispatcher {
       }
       running.end(status: status, hasThrown: hasThrown)
     } catch {
-      console.sittingLog.recorder?.willRun(isSecret: false, at: .max, of: console)
+      let (log, isSecret) = (console.sittingLog, PasswordText.removed(fromCommand: line) == nil)
+      log.recorder?.willRun(isSecret: isSecret, at: .max, of: console)
       status = report(error, of: line)
-      console.sittingLog.append(SittingLine(.typo, ""))
+      log.append(SittingLine(isSecret ? .secret : .typo, ""))
     }
     console.experiments.showHint(at: console)
     console.tools.poll(at: console, to: printer.target)
