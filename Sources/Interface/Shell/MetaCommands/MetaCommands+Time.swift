@@ -153,7 +153,7 @@ extension MetaCommand {
     },
   ]
 
-  /// `\undo` and `\redo`. A number in place of the family is for a comparison, which moves by steps.
+  /// `\undo` and `\redo`. A number instead of the family is for a comparison, which counts steps.
   private static func changeMove(
     _ arguments: CommandArguments, _ move: (Effect.Distance) -> Effect.Move,
     _ run: @escaping (_ family: Int?, CommandContext) throws(EngineError) -> Outcome
