@@ -250,6 +250,11 @@ struct Program {
         $0.path.hasSuffix(".lesson.md") && $0.path.split(separator: "/").count == 2
       }.map(\.text.description)
     }
+    console.hooks.library.paths = {
+      BundledLessons.files.compactMap {
+        $0.path.firstMatch(of: #//paths/(.+)\.md$/#).map { String($0.1) }
+      }
+    }
     console.hooks.finalizeDraft = { [unowned console, output, errors] (path) throws(EngineError) in
       try LessonRunner(with: SandboxConfiguration(of: console), output: output, errors: errors)
         .finalizeDraft(path)

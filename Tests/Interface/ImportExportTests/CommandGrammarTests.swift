@@ -92,12 +92,14 @@ import Workbench
 
   @Test(arguments: [
     ("\\compare seriali", "serializable"), ("\\race default vs rep", "replicas"),
-    ("\\compare \"read c", "\"read committed\""), ("\\learn eveni", "evening-class"),
+    ("\\compare \"read c", "\"read committed\""), ("\\learn mv", "mvcc"),
+    ("\\learn eveni", "evening"),
     ("\\load 5/s cli", "clients="), ("\\play fail", "failover"),
   ])
   func `tab offers the values of a parameter's type`(line: String, value: String) {
     _ = harness.reply("sql")
-    harness.console.hooks.library.lessons = { ["---\nlesson: evening-class\ntitle: A\n---\n"] }
+    harness.console.hooks.library.paths = { ["evening"] }
+    harness.console.hooks.library.lessons = { ["---\nlesson: mvcc\ntitle: A\n---\n"] }
     let list = CommandCompletion(harness.console).completions(in: line, at: line.utf8.count)
     #expect(list.candidates.map(\.text).contains(value))
   }

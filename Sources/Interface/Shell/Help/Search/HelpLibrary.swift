@@ -5,5 +5,7 @@ public final class HelpLibrary {
   public var articles: () -> [HelpArticle] = { [] }
   /// The text of each built-in lesson.
   public var lessons: () -> [String] = { [] }
+  /// The names of the built-in learning paths.
+  public var paths: () -> [String] = { [] }
   var index: HelpIndex?
 }

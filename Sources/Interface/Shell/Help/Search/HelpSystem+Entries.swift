@@ -98,11 +98,12 @@ extension HelpSystem {
   }
 
   /// Reads only the front matter and the introduction, since parsing every lesson would be slow.
-  /// The built-in lessons, for completion.
+  /// The built-in learning paths and lessons, for completion.
   var lessons: [CompletionList.Candidate] {
-    hooks.library.lessons().compactMap(Self.entry(ofLesson:)).map {
-      .init($0.input.splitAtFirstWord.rest, summary: $0.summary)
-    }
+    hooks.library.paths().map { .init($0, summary: "a path of lessons") }
+      + hooks.library.lessons().compactMap(Self.entry(ofLesson:)).map {
+        .init($0.input.splitAtFirstWord.rest, summary: $0.summary)
+      }
   }
 
   private static func entry(ofLesson text: String) -> HelpEntry? {
