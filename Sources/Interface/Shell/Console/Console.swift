@@ -93,15 +93,15 @@ public final class Console {
       printer.warnAboutEncoding(statement, in: session, at: location)
     }
     printer.beginStatement()
-    let dialect = psqlDialect(of: session)
-    if dialect == nil { script.previous.clear() }
-    if !origin.isVerbatim, dialect != nil || !script.variables.isEmpty {
+    let supports = supports(of: session)
+    if !supports.isPsql { script.previous.clear() }
+    if !origin.isVerbatim, supports.isPsql || !script.variables.isEmpty {
       if let replaced = substituting(statement, in: session) {
-        return run(substituted: replaced, in: dialect, origin)
+        return run(substituted: replaced, supports, origin)
       }
-      if dialect != nil { remember(statement, in: session) }
+      if supports.isPsql { remember(statement, in: session) }
     }
-    return runObserved(statement, in: dialect, origin)
+    return runObserved(statement, supports, origin)
   }
 
   private func remember(_ statement: Span<UInt8>, in session: HostedSession) {
@@ -110,14 +110,14 @@ public final class Console {
 
   /// Runs text after variable substitution, which may have produced several statements.
   private func run(
-    substituted text: [UInt8], in dialect: (any PsqlDialect)?, _ origin: StatementOrigin
+    substituted text: [UInt8], _ supports: FamilySupports, _ origin: StatementOrigin
   )
     -> ExitStatus?
   {
-    if dialect != nil { remember(text.span, in: origin.session) }
+    if supports.isPsql { remember(text.span, in: origin.session) }
     var worst: ExitStatus?
     for range in origin.session.session.statementRanges(in: text.span) {
-      if let status = runObserved(text.span.extracting(range), in: dialect, origin) {
+      if let status = runObserved(text.span.extracting(range), supports, origin) {
         worst = status
         guard script.continues(after: status) else { break }
       }
@@ -127,7 +127,7 @@ public final class Console {
 
   /// Runs a statement in sight of the observers, the log and the tools.
   private func runObserved(
-    _ statement: Span<UInt8>, in dialect: (any PsqlDialect)?, _ origin: StatementOrigin
+    _ statement: Span<UInt8>, _ supports: FamilySupports, _ origin: StatementOrigin
   )
     -> ExitStatus?
   {
@@ -135,7 +135,7 @@ public final class Console {
     if hooks.echo != nil { announce(statement.statementText, at: label(of: session)) }
     notify(.started(statement.statementText, label: session.label))
     var copy: FileTransfer?
-    if let dialect {
+    if supports.isPsql, let dialect = supports.dialect {
       copy = StatementFiles(files, workbench).copy(in: statement, of: dialect, session)
     }
     let failure: ExitStatus?
@@ -146,7 +146,7 @@ public final class Console {
     } else {
       failure = execute(statement, as: copy, origin)
     }
-    if failure == nil { tools.note(statement, in: session, at: self) }
+    if failure == nil { tools.note(statement, in: session, supports, at: self) }
     tools.poll(at: self, to: printer.target)
     return failure
   }

@@ -54,10 +54,13 @@ final class TerminalTools {
   }
 
   /// Starts or ends a tool, after its statement has succeeded.
-  func note(_ statement: Span<UInt8>, in session: HostedSession, at console: Console) {
-    let (shell, isTyped) = (console.supports(of: session).shell, isTyped(at: console))
-    guard isTyped || shell.hasPolledTools || !listeners.isEmpty, console.modes.router == nil,
-      let recognize = shell.terminalTool
+  func note(
+    _ statement: Span<UInt8>, in session: HostedSession, _ supports: FamilySupports,
+    at console: Console
+  ) {
+    let isTyped = isTyped(at: console)
+    guard isTyped || supports.hasPolledTools || !listeners.isEmpty, console.modes.router == nil,
+      let recognize = supports.shell.terminalTool
     else { return }
     let (text, label) = (statement.statementText, session.label)
     listeners.removeAll { $0.label == label && $0.stop.lowercased() == text.lowercased() }
