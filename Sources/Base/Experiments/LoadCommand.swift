@@ -1,3 +1,8 @@
+/// The nodes to which a client sends its reads.
+package enum ReadRoute: String, CaseIterable, Sendable {
+  case leader, replicas
+}
+
 /// The settings and statements of one load, as the undo journal stores them.
 package struct LoadDefinition: Sendable {
   package var rate = 0

@@ -1,5 +1,6 @@
 import EngineAPI
 import EngineHost
+import Experiments
 import ServerKit
 import TestKit
 import Testing

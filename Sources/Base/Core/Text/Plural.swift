@@ -12,3 +12,11 @@ public func agreeing(_ count: some BinaryInteger, _ singular: String, _ plural: 
 {
   count == 1 ? singular : plural ?? singular + "s"
 }
+
+extension [String] {
+  /// Joins the names as in `n1, n2 and n3`.
+  public var inProse: String {
+    guard count > 1, let last else { return first ?? "none" }
+    return dropLast().joined(separator: ", ") + " and " + last
+  }
+}

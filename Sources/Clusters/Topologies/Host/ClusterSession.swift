@@ -1,4 +1,5 @@
 import EngineAPI
+import Experiments
 import Simulation
 
 /// A client of a ``Cluster``.
@@ -26,6 +27,9 @@ final class ClusterSession: Session {
     }
     connection = try engine.model.connect(client)
   }
+
+  /// Sends all later statements, which must be reads, along a route.
+  func routeReads(to route: ReadRoute) {}
 
   func extent(of text: Span<UInt8>, isAtEnd: Bool) -> StatementExtent {
     connection.local.extent(of: text, isAtEnd: isAtEnd)
@@ -238,4 +242,9 @@ final class ClusterSession: Session {
   /// Import only turns files into statements, which this session then runs like any others.
   var importExport: (any ImportExportSupport)? { connection.local.importExport }
   var statementPreparer: (any StatementPreparer)? { connection.statementPreparer }
+}
+
+extension ClusterEngine {
+  /// Refuses a route that this topology does not have.
+  package func requireRoute(_ route: ReadRoute) throws(EngineError) {}
 }

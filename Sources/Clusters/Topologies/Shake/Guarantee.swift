@@ -1,36 +1,6 @@
 import EngineAPI
+import Experiments
 import Simulation
-
-/// A property that `\shake` checks in each schedule.
-enum Guarantee: String, Sendable {
-  case durability, staleness, monotonicity, validity, linearizability, convergence
-  case uniqueness, agreement, recovery, responsiveness
-  case balance, snapshotBalance, atomicity, isolation, strictSerializability
-  case retention, resolution, conflictFreedom
-
-  var title: String {
-    switch self {
-    case .durability: "no acknowledged write is lost"
-    case .staleness: "no read is stale"
-    case .monotonicity: "reads never go back in time"
-    case .validity: "refused writes never appear"
-    case .linearizability: "compare-and-set is linearizable"
-    case .convergence: "replicas converge after repair"
-    case .uniqueness: "no duplicate or unknown values appear"
-    case .agreement: "all nodes agree after healing"
-    case .recovery: "writes and reads work after healing"
-    case .responsiveness: "every client gets a response"
-    case .retention: "versions last until overwritten"
-    case .resolution: "overwritten versions never return"
-    case .conflictFreedom: "no conflict remains"
-    case .balance: "the final balances add up"
-    case .snapshotBalance: "every read's balances add up"
-    case .atomicity: "no transaction is applied in part"
-    case .isolation: "the isolation level holds"
-    case .strictSerializability: "the history is strictly serializable"
-    }
-  }
-}
 
 /// The evidence for a violation.
 struct Witness: Equatable, Sendable, ExpressibleByStringInterpolation {

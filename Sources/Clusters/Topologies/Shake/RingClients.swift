@@ -1,5 +1,6 @@
 import ConsistencyCheckers
 import EngineAPI
+import Experiments
 import Simulation
 
 /// The clients of a ``RegisterWorkload``. After healing, hint delivery and repair, they read every

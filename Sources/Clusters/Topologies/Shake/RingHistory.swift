@@ -1,5 +1,6 @@
 import ConsistencyCheckers
 import EngineAPI
+import Experiments
 import Simulation
 
 /// The requests of one run and their results, and the checkers' verdicts on them.

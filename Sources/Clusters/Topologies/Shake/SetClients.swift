@@ -1,4 +1,5 @@
 import EngineAPI
+import Experiments
 import Simulation
 
 /// The clients of a ``SetWorkload``. After healing, one writes again and reads the whole set.

@@ -1,4 +1,5 @@
 import EngineAPI
+import Experiments
 import Simulation
 
 /// `\shake` and `\replay`. It tests a family's real engines in their cluster, and passes a protocol

@@ -1,4 +1,5 @@
 import EngineAPI
+import Experiments
 import Simulation
 
 /// Counts of the faults' effects on requests and replicas.

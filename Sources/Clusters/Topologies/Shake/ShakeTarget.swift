@@ -1,4 +1,5 @@
 import EngineAPI
+import Experiments
 import Simulation
 
 /// The arguments of `\shake` after the count.

@@ -1,4 +1,5 @@
 import EngineAPI
+import Experiments
 import Simulation
 
 /// The clients of a ``TransactionWorkload``. They transfer money and read all balances, or they

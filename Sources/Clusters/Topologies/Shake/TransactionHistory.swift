@@ -1,5 +1,6 @@
 import ConsistencyCheckers
 import EngineAPI
+import Experiments
 import Simulation
 
 /// The transactions of a ``TransactionWorkload`` and their results, and the checkers for them.

@@ -1,4 +1,5 @@
 import EngineAPI
+import Experiments
 import Simulation
 
 /// A model in which several nodes accept writes to one key, and keep the concurrent versions.

@@ -125,11 +125,3 @@ extension Experiment.Step {
   /// A cluster command, such as `\stop n1`.
   static func command(_ text: String) -> Self { .run(text, in: ClusterCommand.sessionName) }
 }
-
-extension [String] {
-  /// Joins the names as in `n1, n2 and n3`.
-  package var inProse: String {
-    guard count > 1, let last else { return first ?? "none" }
-    return dropLast().joined(separator: ", ") + " and " + last
-  }
-}

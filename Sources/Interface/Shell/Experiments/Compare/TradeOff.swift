@@ -1,4 +1,5 @@
 import EngineAPI
+import Experiments
 import Topologies
 
 /// What one side of a comparison under a load got, and what it paid, beside the other sides.
