@@ -1,5 +1,6 @@
 import EngineAPI
 import EngineHost
+import Experiments
 import KeyValueFamily
 import ServerKit
 import TestKit
