@@ -17,8 +17,16 @@ package struct ConnectionStatus: Sendable {
   package let transaction: TransactionStatus
   /// Whether the last statement wrote; nil if its writes cannot be told from those of others.
   package let hasWritten: Bool?
+  /// Whether the last statement got a new session on the server, which has only the settings of the
+  /// earlier one.
+  package let hasReconnected: Bool
 
-  package init(_ transaction: TransactionStatus = TransactionStatus(), hasWritten: Bool? = nil) {
-    (self.transaction, self.hasWritten) = (transaction, hasWritten)
+  package init(
+    _ transaction: TransactionStatus = TransactionStatus(), hasWritten: Bool? = nil,
+    hasReconnected: Bool = false
+  ) {
+    self.transaction = transaction
+    self.hasWritten = hasWritten
+    self.hasReconnected = hasReconnected
   }
 }

@@ -17,12 +17,13 @@ final class SessionConnection: ExperimentConnection {
         client.receive(.success(try session.execute(statement.span, parameters: .none)))
         return
       }
-      try remote.requireReachableNode()
       remote.submit(ClientStatement(statement)) { [weak client] in client?.receive($0) }
     } catch { client.receive(.failure(error)) }
   }
 
-  var status: ConnectionStatus { ConnectionStatus(session.transactionStatus) }
+  var status: ConnectionStatus {
+    ConnectionStatus(session.transactionStatus, hasReconnected: remote?.isOnNewSession == true)
+  }
 
   func close() { if let remote { remote.disconnect() } else { session.close() } }
 }

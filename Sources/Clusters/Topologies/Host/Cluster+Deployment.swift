@@ -119,12 +119,14 @@ extension Cluster {
     let distance = distance(from: pending.client.node, to: node)
     pending.trip?.visit(node, at: network.now, travelTime: 2 * distance)
     after(exchange(&pending.returnDelay, with: distance) + distance) { [self] in
-      func queue() { after(isRouter ? 0 : enqueue(on: node, for: pending.trip), arrive) }
-      guard pending.isLoad, deployment.capacity != nil, network.state(of: node) == .paused else {
-        return queue()
+      pending.position.deliver(pending, to: node) { [self] in
+        func queue() { after(isRouter ? 0 : enqueue(on: node, for: pending.trip), arrive) }
+        guard pending.isLoad, deployment.capacity != nil, network.state(of: node) == .paused else {
+          return queue()
+        }
+        // A paused node serves nothing, so its queue begins when it resumes.
+        heldRequests[node, default: []].append(queue)
       }
-      // A paused node serves nothing, so its queue begins when it resumes.
-      heldRequests[node, default: []].append(queue)
     }
   }
 
@@ -149,7 +151,8 @@ extension Cluster {
           }
           after(delay) {
             openCount -= 1
-            if openCount == 0 { done(result) }
+            guard openCount == 0 else { return }
+            pending.position.receive(pending, from: targets) { done(result) }
           }
         }
       }

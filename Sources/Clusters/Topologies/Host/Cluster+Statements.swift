@@ -19,13 +19,15 @@ extension Cluster {
       pending.timeout = 0
       return queue.append((pending, connection, earlier))
     }
-    let scope = exchange(&strictness.scope, with: .enforced)
-    defer { strictness.scope = scope }
-    do throws(EngineError) { try connection.execute(pending) } catch { pending.fail(error) }
+    pending.position.admit(pending) { [self] in
+      let scope = exchange(&strictness.scope, with: .enforced)
+      defer { strictness.scope = scope }
+      do throws(EngineError) { try connection.execute(pending) } catch { pending.fail(error) }
+    }
   }
 
   /// Hands a client's statement to a node. It fails if the node is stopped or stops before the
-  /// statement finishes, and it waits while the node is paused.
+  /// statement finishes, and it waits while the node is paused or cut off from the clients.
   /// - Parameter work: an error that it throws finishes the statement.
   package func deliver(
     _ statement: PendingStatement, to node: Int, isRouter: Bool = false,

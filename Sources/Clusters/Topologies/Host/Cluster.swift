@@ -117,9 +117,9 @@ package final class Cluster {
   }
 
   /// The next of the nodes among which a driver spreads its requests. It takes turns among those
-  /// within 15 ms of the fastest, as MongoDB's drivers and Cassandra's latency-aware policy do.
+  /// within 15 ms of the nearest, as MongoDB's drivers do. `\slow` is no distance from a client.
   package func spread(among candidates: [Int], from origin: Int?) -> Int? {
-    let trips = candidates.map { 2 * (distance(from: origin, to: $0) + network.links.delays[$0]) }
+    let trips = candidates.map { 2 * distance(from: origin, to: $0) }
     guard let least = trips.min() else { return nil }
     let near = zip(candidates, trips).filter { $1 <= least + 15 * Ticks.millisecond }
     routedCount += 1
@@ -130,7 +130,9 @@ package final class Cluster {
   /// Breaks the reference cycles through pending work.
   func shutDown() {
     isShutDown = true
-    for statement in pending { (statement.done, statement.onCancel) = (nil, nil) }
+    for statement in pending {
+      (statement.done, statement.onCancel, statement.heldPacket) = (nil, nil, nil)
+    }
     for node in nodes { node.detachEngines() }
     fibers.abandon()
     model?.release()
@@ -226,7 +228,7 @@ package final class Cluster {
     case .start(let node) where network.state(of: node) == .stopped: try start(node)
     default: network.apply(fault)
     }
-    if fault == .heal { for node in nodes { node.isCutFromClients = false } }
+    if fault == .heal { reconnectClients() }
     capabilities.faults.didApply(fault)
   }
 

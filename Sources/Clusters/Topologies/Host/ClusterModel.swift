@@ -1,9 +1,11 @@
 import EngineAPI
+import Experiments
 
 /// A replication or sharding protocol that runs on the nodes of a ``Cluster``.
 ///
 /// A node's code may use only that node's memory and disk, and the messages that reach it. The
-/// members that describe the whole cluster are for views and for clients that name no node.
+/// members that describe the whole cluster are for views. A client asks the nodes that its
+/// ``ClientPosition`` reaches.
 ///
 /// This is what every model has. ``ClusterCapabilities`` lists the optional parts.
 package protocol ClusterModel: AnyObject {
@@ -34,8 +36,10 @@ package protocol ClusterModel: AnyObject {
   func connect(_ client: ClientIdentity) throws(EngineError) -> any ClusterConnection
   /// The nodes that users see.
   var memberNodes: [Int] { get }
-  /// The node that serves clients and views that name none.
+  /// The node of views and commands that name none.
   var defaultNode: Int { get }
+  /// The routes that a client can choose for its reads; empty if every copy serves them.
+  var readRoutes: [ReadRoute] { get }
 
   /// A node's engine, for its views and events; nil while the node is stopped.
   func engine(of node: Int) -> (any Engine)?
@@ -54,6 +58,7 @@ package protocol ClusterModel: AnyObject {
 }
 
 extension ClusterModel {
+  package var readRoutes: [ReadRoute] { [.leader] }
   package func release() {}
   package func rebuild(_ node: Int) throws(EngineError) { try wipe(node) }
   package func othersHaveData(of node: Int) -> Bool { cluster.capabilities.hasReplicas }

@@ -11,16 +11,20 @@ final class ClusterSession: Session {
   private let engine: ClusterEngine
   private let client: ClientIdentity
   private let connection: any ClusterConnection
+  private var position: ClientPosition
   private var cluster: Cluster { engine.cluster }
   /// The record of the last statement; nil for a driver.
   private(set) var lastTrip: StatementTrip?
   private var waitNotice: String?
   /// The statement that the next one has to wait for, unless it has finished.
   private var lastOrdered: PendingStatement?
+  private var lastSubmitted: PendingStatement?
+  private var statementCount = 0
 
   init(_ client: ClientIdentity, of engine: ClusterEngine) throws(EngineError) {
     self.client = client
     self.engine = engine
+    position = ClientPosition(of: client, in: engine.cluster)
     if let node = client.node {
       let typed = client.name.drop { $0 != "@" }.dropFirst()
       _ = try engine.cluster.node(named: node < 0 ? typed : "n\(node + 1)")
@@ -29,7 +33,10 @@ final class ClusterSession: Session {
   }
 
   /// Sends all later statements, which must be reads, along a route.
-  func routeReads(to route: ReadRoute) {}
+  func routeReads(to route: ReadRoute) { position.route = route }
+
+  /// The first statement has no earlier session to lose.
+  var isOnNewSession: Bool { statementCount > 1 && lastSubmitted?.hasReconnected == true }
 
   func extent(of text: Span<UInt8>, isAtEnd: Bool) -> StatementExtent {
     connection.local.extent(of: text, isAtEnd: isAtEnd)
@@ -62,7 +69,10 @@ final class ClusterSession: Session {
   )
     -> PendingStatement
   {
-    let pending = PendingStatement(statement, of: client)
+    position.isPooled = isConcurrent && !cluster.runsSchedule
+    let pending = PendingStatement(statement, of: client, at: position)
+    lastSubmitted = pending
+    statementCount += 1
     pending.done = done
     pending.isConcurrent = isConcurrent
     pending.start = cluster.network.now
@@ -83,7 +93,6 @@ final class ClusterSession: Session {
   }
 
   private func prepareTiming(of pending: PendingStatement) {
-    pending.isLoad = pending.isConcurrent && !cluster.runsSchedule
     if pending.isConcurrent {
       cluster.typedTrip?.isOverlapped = true
     } else {
@@ -115,11 +124,8 @@ final class ClusterSession: Session {
   private func execute(_ statement: ClientStatement) throws(EngineError) -> Outcome {
     lastTrip = nil
     waitNotice = nil
-    if !client.isDriver {
-      if cluster.hasNodePorts, let command = nodeCommand(for: statement) {
-        return try FaultConsole(engine).run(command)
-      }
-      try requireReachableNode()
+    if !client.isDriver, cluster.hasNodePorts, let command = nodeCommand(for: statement) {
+      return try FaultConsole(engine).run(command)
     }
     let result = Result { () throws(EngineError) in try perform(statement) }
     guard let (node, mode) = cluster.requestedStop.take() else { return try result.get() }
@@ -138,15 +144,6 @@ final class ClusterSession: Session {
     case .start: return .fault(.start(node))
     case nil: return nil
     }
-  }
-
-  /// A driver's packets are held at the port instead, so that its own timeouts apply. Behind a
-  /// single port, the model checks the nodes that it chooses.
-  func requireReachableNode() throws(EngineError) {
-    guard cluster.hasNodePorts || client.node != nil,
-      cluster.nodes.contains(where: \.isCutFromClients)
-    else { return }
-    try cluster.nodes[client.node ?? engine.model.defaultNode].requireLinkToClients()
   }
 
   private func perform(_ statement: ClientStatement) throws(EngineError) -> Outcome {
@@ -244,7 +241,7 @@ final class ClusterSession: Session {
   var statementPreparer: (any StatementPreparer)? { connection.statementPreparer }
 }
 
-extension ClusterEngine {
-  /// Refuses a route that this topology does not have.
-  package func requireRoute(_ route: ReadRoute) throws(EngineError) {}
+extension Session {
+  /// Whether a cluster gave the last statement a new session, as it does after a failover.
+  package var hasReconnected: Bool { (self as? ClusterSession)?.isOnNewSession == true }
 }

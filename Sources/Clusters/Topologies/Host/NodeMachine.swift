@@ -28,16 +28,9 @@ package final class NodeMachine: TimeSource {
 
   package var name: String { "n\(id + 1)" }
   /// Whether packets pass between the node and the clients.
-  package var isReachable: Bool { hasPower && !isCutFromClients }
+  var isReachable: Bool { hasPower && !isCutFromClients }
   package var nowMilliseconds: Int64 { network.milliseconds(at: id) }
   package var monotonicNanoseconds: UInt64 { stopwatch.monotonicNanoseconds }
-
-  func requireLinkToClients() throws(EngineError) {
-    guard isCutFromClients else { return }
-    throw EngineError(
-      "timeout", .conflict, "the connection to \(name) timed out",
-      hint: "It is cut off from the clients. Name another node, or use \\settle or \\heal.")
-  }
 
   /// The part of ``disk`` for the node's engine. It refuses writes after the node has stopped, and
   /// after ``replaceData(with:)`` or ``detachEngines()``.

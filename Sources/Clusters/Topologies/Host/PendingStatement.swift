@@ -9,6 +9,7 @@ import Simulation
 package final class PendingStatement {
   package let statement: ClientStatement
   package let client: ClientIdentity
+  package let position: ClientPosition
   var start: Tick = 0
   /// If it is set, the model enters the statement's writes in the ``WriteLedger``.
   package internal(set) var receipt: WriteReceipt?
@@ -16,7 +17,7 @@ package final class PendingStatement {
   /// Whether other statements are in flight, so that this one should not run the network.
   var isConcurrent = false
   /// Whether it is a request of a load, which waits only for what a real client waits for.
-  package internal(set) var isLoad = false
+  package var isLoad: Bool { position.isPooled }
   package internal(set) var trip: StatementTrip?
   /// How long the response of the last contacted node takes to reach the client.
   var returnDelay: Tick = 0
@@ -33,6 +34,12 @@ package final class PendingStatement {
   package var onCancel: (() -> Void)?
   /// The node that has the client's connection. If it stops, the statement fails.
   package internal(set) var node: Int?
+  /// The node to which the client sent its last request, and whose reply it needs.
+  var peer: Int?
+  /// Sends the request or the reply that a partition of the clients holds back.
+  var heldPacket: (() -> Void)?
+  /// The model sets it when it replaces the client's session, unless a transaction moves along.
+  package var hasReconnected = false
   package private(set) var isFinished = false
   var done: Completion<Outcome>?
   /// Runs the statement's code, which is unwound if the statement ends first.
@@ -42,20 +49,26 @@ package final class PendingStatement {
   /// Called with the first result. If it returns true, it delivers that result later.
   var postpone: ((PendingStatement, Result<Outcome, EngineError>) -> Bool)?
 
-  init(_ statement: ClientStatement, of client: ClientIdentity) {
-    (self.statement, self.client) = (statement, client)
+  init(_ statement: ClientStatement, of client: ClientIdentity, at position: ClientPosition) {
+    self.statement = statement
+    self.client = client
+    self.position = position
   }
 
   /// Delivers the result. Only the first call has an effect.
   package func finish(_ result: Result<Outcome, EngineError>) {
     guard !isFinished, postpone.take()?(self, result) != true else { return }
     (isFinished, onCancel) = (true, nil)
+    heldPacket = nil
     waiter.take()?.abandon()
     guard returnDelay > 0, done != nil, let afterReturn else { return deliver(result) }
     afterReturn(returnDelay) { self.deliver(result) }
   }
 
   private func deliver(_ result: Result<Outcome, EngineError>) {
+    if done != nil, let peer, !position.isOpen(peer) {
+      return position.receive(self, from: [peer]) { self.deliver(result) }
+    }
     guard let done = done.take() else { return }
     if let receipt, case .success = result { ledger?.acknowledge(receipt) }
     trip?.finish(hasFailed: (try? result.get()) == nil)
@@ -72,6 +85,7 @@ package final class PendingStatement {
   package func fail(_ error: EngineError) { finish(.failure(error)) }
 
   func cancel() {
+    heldPacket = nil
     if done.take() != nil { trip?.finish(hasFailed: true) }
     guard !isFinished else { return }
     isFinished = true

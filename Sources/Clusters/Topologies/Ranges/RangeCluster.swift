@@ -174,11 +174,13 @@ package final class RangeCluster: FamilyClusterModel {
     return try database.connect(client)
   }
 
+  package var defaultNode: Int { gateway(for: ClientPosition(in: cluster)) }
+
   /// The first node that reaches the most nodes, as a load balancer with health checks would find.
-  package var defaultNode: Int {
+  package func gateway(for position: ClientPosition) -> Int {
     let nodes = memberNodes
     var best = (node: nodes.first ?? 0, count: 0)
-    for node in nodes where best.count < nodes.count && cluster.nodes[node].isReachable {
+    for node in nodes where best.count < nodes.count && position.reaches(node) {
       let count = cluster.isRunning(node) ? nodes.count { reaches($0, from: node) } : 0
       if count > best.count { best = (node, count) }
     }

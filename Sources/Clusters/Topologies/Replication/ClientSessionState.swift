@@ -114,11 +114,12 @@ extension LogShippingCluster {
     for statement in rollback + replication.discardStatements {
       _ = try? session.execute(statement)
     }
-    let restoreStatements = session.restoreStatements
+    // Recovery restores a transaction mode, but not the work that was done in it.
+    let isRecovered = !replication.recoveryStatements(session).isEmpty
     return ClientSessionState.SessionSetup(
-      restoreStatements: restoreStatements ?? [],
-      savedState: restoreStatements == nil ? [] : session.savedState,
-      hasLostTransaction: hasTransaction)
+      restoreStatements: family.reconnectionStatements(of: session),
+      savedState: session.restoreStatements == nil ? [] : session.savedState,
+      hasLostTransaction: hasTransaction || isRecovered && session.transactionStatus.isOpen)
   }
 
   /// Discards a node's engine. Its sessions are saved for another engine, and their waits fail.

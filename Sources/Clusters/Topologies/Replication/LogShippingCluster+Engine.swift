@@ -1,9 +1,13 @@
 import EngineAPI
+import Experiments
 import Simulation
 
 /// The nodes' engines and views.
 extension LogShippingCluster {
   var defaultNode: Int { raft.leader ?? memberNodes[0] }
+  var readRoutes: [ReadRoute] {
+    readsOnFollowers && memberNodes.count > 1 ? [.leader, .replicas] : [.leader]
+  }
   var unsyncedWrites: UnsyncedWrites { .none }
 
   func connect(_ client: ClientIdentity) throws(EngineError) -> any ClusterConnection {

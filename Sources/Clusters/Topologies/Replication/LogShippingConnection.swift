@@ -10,6 +10,8 @@ final class LogShippingConnection: ClusterConnection {
   private let model: LogShippingCluster
   /// The session that ran the last statement. Its node may have discarded its engine.
   private var last: ReplicaMachine.BoundSession
+  /// The follower that served the last read of the route `replicas`.
+  private var reader: Int?
 
   private var cluster: Cluster { model.cluster }
   private var raft: ProtocolGroup<RaftNode> { model.raft }
@@ -40,13 +42,38 @@ final class LogShippingConnection: ClusterConnection {
         model.waitForFollowers(wait, of: leader) { pending.finish(.reply(.integer(Int64($0)))) }
       }
     }
-    guard let node = client.node else { return send(pending, retryCount: Self.leaderCountMax - 1) }
+    guard let node = client.node ?? follower(for: pending.position) else {
+      return send(pending, retryCount: Self.leaderCountMax - 1)
+    }
     guard cluster.isRunning(node) else { throw ReplicationErrors.down(node) }
     guard model.readsOnFollowers, !raft[node].isLeader else { return send(pending, retryCount: 0) }
     cluster.deliver(pending, to: node) { [self] () throws(EngineError) in
       guard !raft[node].isLeader else { return send(pending, retryCount: 0) }
-      pending.finish(try read(pending.statement, at: node))
+      pending.finish(try read(pending, at: node))
     }
+  }
+
+  /// The follower for a read; nil for the leader. A transaction stays on its node.
+  private func follower(for position: ClientPosition) -> Int? {
+    guard position.readsFromReplicas, model.readsOnFollowers else { return nil }
+    if !local.transactionStatus.isOpen {
+      reader = position.choose(among: model.memberNodes.filter { !raft[$0].isLeader })
+    }
+    return reader
+  }
+
+  private func leader(knownAt position: ClientPosition) -> Int? {
+    position.leader { node in
+      let member = raft[node]
+      return (member.isLeader ? node : member.leader.flatMap { $0 == node ? nil : $0 })
+        .map { ($0, member.currentTerm) }
+    }
+  }
+
+  private func bindSession(for pending: PendingStatement, at node: Int) throws(EngineError) {
+    let bound = try model.bindSession(of: client, at: node)
+    if bound.session !== last.session { pending.hasReconnected = true }
+    last = bound
   }
 
   /// Waits for a leader.
@@ -56,7 +83,7 @@ final class LogShippingConnection: ClusterConnection {
     _ work: @escaping (Int) throws(EngineError) -> Void
   ) {
     func leader() -> Int? {
-      guard let node else { return raft.leader }
+      guard let node else { return self.leader(knownAt: pending.position) }
       return raft[node].leader.flatMap {
         raft[$0].isLeader && cluster.isRunning($0) && model.network.areLinked(node, $0) ? $0 : nil
       }
@@ -68,7 +95,6 @@ final class LogShippingConnection: ClusterConnection {
         guard self.raft[leader].isLeader else {
           return self.withLeader(for: pending, knownTo: node, work)
         }
-        if pending.client.node == nil { try self.cluster.nodes[leader].requireLinkToClients() }
         try work(leader)
       }
     }
@@ -79,8 +105,8 @@ final class LogShippingConnection: ClusterConnection {
       let term = raft[leader].currentTerm
       try run(pending, at: leader) { [self] in
         // Retry if the leader was replaced. A read is safe to repeat unless it ended a transaction.
-        guard retryCount > 0, let next = raft.leader, raft[next].currentTerm != term,
-          replication.isRetryable(pending.statement)
+        guard retryCount > 0, let next = self.leader(knownAt: pending.position),
+          raft[next].currentTerm != term, replication.isRetryable(pending.statement)
         else { return pending.fail(replication.errors.uncertainRead()) }
         send(pending, retryCount: retryCount - 1)
       }
@@ -98,7 +124,7 @@ final class LogShippingConnection: ClusterConnection {
   private func run(_ pending: PendingStatement, at leader: Int, onStaleRead: @escaping () -> Void)
     throws(EngineError)
   {
-    last = try model.bindSession(of: client, at: leader)
+    try bindSession(for: pending, at: leader)
     let (statement, running) = (pending.statement, last.running)
     assert(running.term == raft[leader].currentTerm, "a deposed leader's engine is discarded")
     // Earlier background writes are replicated with the next write.
@@ -113,7 +139,7 @@ final class LogShippingConnection: ClusterConnection {
     switch outcome {
     case nil where requirement?.wantsFollower == true:
       guard let follower = model.replicaNodes(with: leader).readable.first else { break }
-      return pending.finish(try read(statement, at: follower - 1))
+      return pending.finish(try read(pending, at: follower - 1))
     case .blocked(let other)?:
       try model.replicate(statement.label, from: leader, isAboutData: false) { _ in }
       return cluster.block(pending, on: other, in: last.session, of: running.engine) {
@@ -148,14 +174,14 @@ final class LogShippingConnection: ClusterConnection {
   }
 
   /// Runs a read on a follower. A write only touches the engine's copy of the disk and is rejected.
-  private func read(_ statement: ClientStatement, at node: Int) throws(EngineError) -> Outcome {
-    last = try model.bindSession(of: client, at: node)
+  private func read(_ pending: PendingStatement, at node: Int) throws(EngineError) -> Outcome {
+    try bindSession(for: pending, at: node)
     var nodes = model.replicaNodes(with: raft.leader ?? node)
     nodes.isFollower = true
     (last.session as? any Replicable)?.replicaNodes = nodes
     _ = last.running.disk.takeOperations()
     let changeCount = last.running.engine.changeCount
-    let result = result(of: statement)
+    let result = result(of: pending.statement)
     if case .success(.blocked) = result {
       last.session.cancelWait()
       throw EngineError(

@@ -29,12 +29,20 @@ package struct ReplicationSupport: Sendable {
   package var followerWait: @Sendable (ClientStatement) -> FollowerWait? = { _ in nil }
   /// The name of the setting that a statement changed, if ``Session/restoreStatements`` omits it.
   package var changedSetting: @Sendable (ClientStatement, Outcome) -> String? = { _, _ in nil }
+  /// Statements that restore the settings that the engine keeps for a session, and that
+  /// ``Session/restoreStatements`` therefore omits.
+  package var recoveryStatements: @Sendable (any Session) -> [String] = { _ in [] }
 
   package init() {}
 }
 
 extension Family {
   var replication: ReplicationSupport { support(ReplicationSupport.self) ?? ReplicationSupport() }
+
+  /// The statements that give a new session the settings that a client keeps when it reconnects.
+  package func reconnectionStatements(of session: any Session) -> [String] {
+    (session.restoreStatements ?? []) + replication.recoveryStatements(session)
+  }
 }
 
 /// What one of the real system's tools does to a node.

@@ -20,9 +20,10 @@ final class RingClient: ClusterConnection {
     lastRun = nil
     // A repair or a long scan can take longer than a minute. Each request has its own timeout.
     pending.timeout = 3600 * Ticks.second
-    let isRouted = pending.isLoad && pending.client.node == nil
-    let spread = isRouted ? cluster.nextCoordinator(besides: nil) : nil
-    send(pending, to: pending.client.node ?? spread ?? cluster.defaultNode, mayRetry: isRouted)
+    if let node = pending.client.node { return send(pending, to: node, mayRetry: false) }
+    // If no node responds, the attempt on any of them gives the reason.
+    let node = cluster.coordinator(for: pending.position) ?? cluster.defaultNode
+    send(pending, to: node, mayRetry: pending.position.isPooled)
   }
 
   /// - Parameter mayRetry: like a driver, it tries one more coordinator after Unavailable.
@@ -52,7 +53,7 @@ final class RingClient: ClusterConnection {
         cluster.finish(run)
         if mayRetry, run.operations.isEmpty, case .failure(let error) = result,
           error.hint?.hasSuffix(RingCluster.notSentNote) == true,
-          let next = cluster.nextCoordinator(besides: node)
+          let next = cluster.coordinator(for: pending.position, besides: node)
         {
           return send(pending, to: next, mayRetry: false)
         }

@@ -1,4 +1,5 @@
 import EngineAPI
+import Experiments
 import Simulation
 
 /// A leaderless cluster in the style of Dynamo and Cassandra. Each node is a real engine that
@@ -184,22 +185,22 @@ package final class RingCluster: ClusterModel, FaultHandling, ShakeConfiguring, 
     members[try cluster.presentNode(node).id]
   }
 
-  /// The coordinator of a client that names no node. Like a driver, it skips nodes that are down.
   package var defaultNode: Int {
-    let serving = members.lazy.filter { self.acceptsClients(on: $0.id) }
-    let live = serving.filter { self.isRunning($0.id) && self.cluster.nodes[$0.id].isReachable }
-    let local = live.first { self.cluster.distance(from: nil, to: $0.id) == 0 }
-    return (local ?? live.first ?? serving.first)?.id ?? 0
+    let serving = servingNodes
+    return ClientPosition(in: cluster).nearest(among: serving) ?? serving.first ?? 0
   }
 
-  /// The coordinator of a load's request: any live node in the data center of the ``defaultNode``.
-  func nextCoordinator(besides failed: Int?) -> Int? {
-    let dataCenter = members[defaultNode].location.dataCenter
-    let local = members.filter {
-      $0.id != failed && $0.location.dataCenter == dataCenter && acceptsClients(on: $0.id)
-        && isRunning($0.id) && cluster.nodes[$0.id].isReachable
-    }
-    return cluster.spread(among: local.map(\.id), from: nil)
+  package var readRoutes: [ReadRoute] { [] }
+
+  private var servingNodes: [Int] { members.indices.filter { acceptsClients(on: $0) } }
+
+  /// The coordinator of a client that names no node: a live node in the nearest data center.
+  func coordinator(for position: ClientPosition, besides failed: Int? = nil) -> Int? {
+    let serving = servingNodes
+    guard let nearest = position.nearest(among: serving) else { return nil }
+    let dataCenter = members[nearest].location.dataCenter
+    return position.choose(
+      among: serving.filter { $0 != failed && members[$0].location.dataCenter == dataCenter })
   }
 
   private func environment(time: any TimeSource, disk: any Disk, salt: String = "") -> Environment {

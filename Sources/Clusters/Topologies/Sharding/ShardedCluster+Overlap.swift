@@ -14,8 +14,8 @@ extension ShardedCluster {
     _ nodes: [Int], _ words: String, for client: ShardClient,
     _ work: (Int) throws(EngineError) -> Value
   ) -> ShardResults<Value> {
-    var round = Round(nodes: nodes)
-    if nodes.contains(where: { network.state(of: $0) == .paused }) {
+    var round = Round(nodes: nodes.filter(routerPosition.reaches))
+    if round.nodes != nodes || nodes.contains(where: { network.state(of: $0) == .paused }) {
       round.delay = Self.clientTimeout
     } else if let last = pastSplits.last, nodes.contains(where: last.involves), let end = last.end {
       round.delay = max(0, end - network.now)

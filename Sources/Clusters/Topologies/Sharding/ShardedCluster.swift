@@ -158,11 +158,14 @@ package final class ShardedCluster: ClusterModel, CommandHandling, EngineHosting
   /// The shards that own data, including those whose nodes are down.
   package var serving: [Int] { shards.indices.filter { shards[$0].status == .serving } }
 
+  /// The router is on the clients' side of a partition.
+  var routerPosition: ClientPosition { ClientPosition(in: cluster) }
+
   /// The first running shard, which handles statements that need no sharded rows.
   package func homeShard() throws(EngineError) -> Int {
     func isUp(_ node: Int) -> Bool { shards[node].running != nil && cluster.isRunning(node) }
     let home =
-      serving.first { isUp($0) && cluster.nodes[$0].isReachable } ?? serving.first(where: isUp)
+      serving.first { isUp($0) && routerPosition.reaches($0) } ?? serving.first(where: isUp)
     guard let home else { throw ReplicationErrors.down(0) }
     return home
   }
@@ -174,8 +177,7 @@ package final class ShardedCluster: ClusterModel, CommandHandling, EngineHosting
     guard let running = shards[node].running, network.state(of: node) == .running else {
       throw ReplicationErrors.down(node)
     }
-    // The router is on the clients' side of a partition.
-    if isExecuting { try cluster.nodes[node].requireLinkToClients() }
+    if isExecuting { try routerPosition.requireLink(to: node) }
     set(running.clock, of: node)
     return running
   }

@@ -1,5 +1,6 @@
 import DocumentEngine
 import EngineAPI
+import Experiments
 import Simulation
 import Topologies
 
@@ -234,6 +235,10 @@ final class DocumentCluster: FamilyClusterModel, PrimaryBased {
   var hasSinglePrimary: Bool { !isSharded }
 
   var primaryNode: Int? { primary(of: 0)?.id }
+
+  var readRoutes: [ReadRoute] {
+    cluster.present.count > shards.count ? [.leader, .replicas] : [.leader]
+  }
 
   var defaultNode: Int { freshestMember(of: 0)?.id ?? cluster.present.first?.id ?? 0 }
 

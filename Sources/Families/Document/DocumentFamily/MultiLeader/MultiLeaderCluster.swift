@@ -1,5 +1,6 @@
 import DocumentEngine
 import EngineAPI
+import Experiments
 import Simulation
 import Topologies
 
@@ -86,15 +87,12 @@ final class MultiLeaderCluster: FamilyClusterModel, MultiLeader {
     return try DocumentConnection(client, shells)
   }
 
-  private var available: [Int] {
-    cluster.present.filter { cluster.isRunning($0.id) && $0.isReachable }.map(\.id)
-  }
-
   /// The nearest node that responds.
   var defaultNode: Int {
-    available.first { cluster.distance(from: nil, to: $0) == 0 } ?? available.first
-      ?? cluster.present.first?.id ?? 0
+    ClientPosition(in: cluster).nearest(among: memberNodes) ?? cluster.present.first?.id ?? 0
   }
+
+  var readRoutes: [ReadRoute] { [] }
 }
 
 extension MultiLeaderCluster: DocumentServers {
@@ -137,8 +135,7 @@ extension MultiLeaderCluster: DocumentServers {
   ) {
     if let node = statement.connection.client.node { return run(request, on: node, done: done) }
     // A load's clients use all nearby leaders, as they would behind a load balancer.
-    let node =
-      (statement.pending.isLoad ? cluster.spread(among: available, from: nil) : nil) ?? defaultNode
+    let node = statement.pending.position.choose(among: memberNodes) ?? defaultNode
     cluster.deliver(statement.pending, to: node) { [self] in run(request, on: node, done: done) }
   }
 

@@ -51,6 +51,14 @@ package final class ReplicaSession {
     }
   }
 
+  /// Whether a statement begins or ends a transaction.
+  package static func isTransactionCommand(_ text: [UInt8]) -> Bool {
+    switch ShellCommand(text) ?? GraphSession.transactionCommand(text) {
+    case .begin?, .commit?, .rollBack?: true
+    default: false
+    }
+  }
+
   /// Whether a statement is `:rollback` or `ROLLBACK`.
   package static func isRollback(_ text: [UInt8]) -> Bool {
     if case .rollBack? = ShellCommand(text) ?? GraphSession.transactionCommand(text) {

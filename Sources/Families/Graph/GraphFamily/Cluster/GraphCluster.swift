@@ -1,4 +1,5 @@
 import EngineAPI
+import Experiments
 import GraphEngine
 import Simulation
 import Topologies
@@ -38,12 +39,21 @@ final class GraphCluster: FamilyClusterModel, PrimaryBased, RaftBased {
   var network: ClusterNetwork { cluster.network }
   var primaries: [Int] { cluster.present.map(\.id).filter(settings.isPrimary) }
 
-  /// The leader, if it is running and connected to a majority. Only clients and views use this.
-  var writer: Int? {
-    guard let leader = raft.leader, raft.isReadyLeader(leader), cluster.isRunning(leader),
-      spareCount(of: leader) >= 0
-    else { return nil }
-    return leader
+  /// The leader, if it is running and connected to a majority. Only commands and views use this.
+  var writer: Int? { raft.leader.flatMap { canWrite($0) ? $0 : nil } }
+
+  /// The writer in the routing tables that a client can fetch. It may be beyond a partition.
+  func writer(knownAt position: ClientPosition) -> Int? {
+    let leader = position.leader { node in
+      raft[node].flatMap { member in
+        (member.isLeader ? node : member.leader).map { ($0, member.currentTerm) }
+      }
+    }
+    return leader.flatMap { !position.reaches($0) || canWrite($0) ? $0 : nil }
+  }
+
+  private func canWrite(_ leader: Int) -> Bool {
+    raft.isReadyLeader(leader) && cluster.isRunning(leader) && spareCount(of: leader) >= 0
   }
 
   /// How many more voters a leader can lose and still commit.
@@ -177,6 +187,8 @@ final class GraphCluster: FamilyClusterModel, PrimaryBased, RaftBased {
     let empty = try GraphReplica(cluster.environment(of: node, disk: MemoryDisk()))
     return GraphConnection(client, on: empty, of: self)
   }
+
+  var readRoutes: [ReadRoute] { cluster.present.count > 1 ? [.leader, .replicas] : [.leader] }
 
   var hasSinglePrimary: Bool { true }
 

@@ -1,4 +1,5 @@
 import EngineAPI
+import Experiments
 import GraphEngine
 import Simulation
 import Topologies
@@ -15,6 +16,8 @@ final class GraphConnection: ClusterConnection {
   private var session: ReplicaSession
   /// The node that ran the last statement.
   private var node: Int?
+  /// Whether a load has inherited the read mode. It then applies only to the load's reads.
+  private var hasPooledReadMode = false
 
   init(_ client: ClientIdentity, on replica: GraphReplica, of model: GraphCluster) {
     (self.client, self.model) = (client, model)
@@ -36,7 +39,12 @@ final class GraphConnection: ClusterConnection {
   func execute(_ pending: PendingStatement) throws(EngineError) {
     let statement = pending.statement
     if let text = statement.text, ReplicaSession.isClientCommand(text) {
-      return pending.finish(interruptibly { Self.result(of: statement, in: local) })
+      let result = interruptibly { Self.result(of: statement, in: local) }
+      if pending.position.isPooled, session.isInReadMode {
+        hasPooledReadMode = true
+        _ = try local.execute(":access-mode write")
+      }
+      return pending.finish(result)
     }
     // A driver sends its bookmarks with each transaction. The prompt uses the session's bookmark.
     var (isReading, required) = (session.isInReadMode, client.isDriver ? 0 : session.transactionID)
@@ -46,6 +54,10 @@ final class GraphConnection: ClusterConnection {
           try CypherRequest(storedWords: statement.allWords).options
         }
       (isReading, required) = (options.isReadOnly, options.requiredTransactionID)
+    }
+    if let route = pending.position.route ?? inheritedRoute(of: statement) {
+      // The requests of a pool are separate sessions, which share no bookmark.
+      (isReading, required) = (route == .replicas, 0)
     }
     pending.timeout = 2 * model.settings.failoverTimeout + 2 * GraphClusterSettings.bookmarkTimeout
     route(pending, RoutingRequirement(isReading: isReading, transactionID: required))
@@ -59,6 +71,14 @@ final class GraphConnection: ClusterConnection {
     let transactionID: Int
   }
 
+  /// A transaction may write later, so only a single query that reads can go to a follower.
+  private func inheritedRoute(of statement: ClientStatement) -> ReadRoute? {
+    guard hasPooledReadMode, let text = statement.text, !ReplicaSession.isTransactionCommand(text),
+      statement.withSubmission({ local.facts(of: $0) })?.isDisjoint(with: .unknown) == true
+    else { return nil }
+    return .replicas
+  }
+
   private func route(
     _ pending: PendingStatement, _ requirement: RoutingRequirement, waited: Tick = 0
   ) {
@@ -67,7 +87,11 @@ final class GraphConnection: ClusterConnection {
       return endLostTransaction(pending)
     }
     let fixed = client.node ?? (session.isInTransaction ? node : nil)
-    guard let target = fixed ?? (requirement.isReading ? nextReader : model.writer) else {
+    let position = pending.position
+    let target =
+      fixed
+      ?? (requirement.isReading ? nextReader(from: position) : model.writer(knownAt: position))
+    guard let target else {
       let (timeout, delay) = (model.settings.failoverTimeout, model.settings.heartbeatInterval / 10)
       guard waited < timeout else {
         return pending.fail(.noServer(forWriting: !requirement.isReading))
@@ -81,11 +105,14 @@ final class GraphConnection: ClusterConnection {
     }
   }
 
-  private var nextReader: Int? {
-    let writer = model.writer
-    let readers = model.cluster.present.map(\.id).filter {
-      $0 != writer && model.isReachable($0, from: writer ?? $0)
+  /// A routing table omits the servers that have lost contact with the server that it comes from.
+  private func nextReader(from position: ClientPosition) -> Int? {
+    let writer = model.writer(knownAt: position)
+    let source = writer.flatMap { position.reaches($0) ? $0 : nil }
+    let readers = model.memberNodes.filter {
+      $0 != writer && position.reaches($0) && model.isReachable($0, from: source ?? $0)
     }
+    if position.isPooled { return position.choose(among: readers) ?? writer }
     return readers.first { $0 > node ?? -1 } ?? readers.first ?? writer
   }
 
@@ -129,6 +156,7 @@ final class GraphConnection: ClusterConnection {
     if session.replica !== server.replica {
       guard !session.isInTransaction else { return endLostTransaction(pending) }
       session = ReplicaSession(name: client.name, on: server.replica, replacing: session)
+      pending.hasReconnected = true
     }
     node = server.node
     guard !session.takeAbort() else { return fail(pending, unlessRollback: .leaseExpired()) }

@@ -1,3 +1,4 @@
+import QueueEngine
 import Topologies
 
 extension ReplicationSupport {
@@ -13,6 +14,7 @@ extension ReplicationSupport {
       "rabbitmqctl stop": .shutDown, "rabbitmqctl shutdown": .shutDown,
       "rabbitmqctl stop_app": .shutDown, "rabbitmqctl start_app": .start,
     ]
+    support.recoveryStatements = { ChannelRecovery.statements(for: $0) }
     return support
   }
 }

@@ -129,7 +129,7 @@ final class RabbitCluster: FamilyClusterModel, RaftBased {
 
   /// How many nodes a node can reach, itself included; 0 if it does not serve clients.
   func reachableCount(of node: Int) -> Int {
-    guard cluster.isRunning(node), cluster.nodes[node].isReachable, nodes[node]?.broker != nil
+    guard ClientPosition(in: cluster).getsResponse(from: node), nodes[node]?.broker != nil
     else { return 0 }
     return nodes.keys.count { cluster.isRunning($0) && cluster.network.areLinked(node, $0) }
   }

@@ -68,6 +68,7 @@ final class RabbitConnection: ClusterConnection {
     pending.timeout = DistributionLink.tickTime + 15 * Ticks.second
     let target = target
     cluster.deliver(pending, to: target) { [self] () throws(EngineError) in
+      if let current = model.nodes[target]?.broker { pending.hasReconnected = current !== broker }
       try attach(to: target)
       afterSettling(pending, isBeforeRequest: true) { [self] in
         run(pending, QueueRun(receipt: pending.receipt), since: nil)

@@ -1,4 +1,5 @@
 import EngineAPI
+import Experiments
 import SQLEngine
 import Simulation
 import Topologies
@@ -63,9 +64,11 @@ final class StreamingCluster: FamilyClusterModel, PrimaryBased, ShakeConfiguring
     return connectionCount
   }
 
+  var primary: StreamingServer? { primary(among: sortedServers) }
+
   /// The primary that a driver should use: the lease holder, or the one on the newest timeline.
-  var primary: StreamingServer? {
-    let primaries = sortedServers.filter { !$0.isStandby }
+  func primary(among servers: [StreamingServer]) -> StreamingServer? {
+    let primaries = servers.filter { !$0.isStandby }
     if let store { return primaries.first { $0.id == store.holder } }
     let running = primaries.filter { cluster.isRunning($0.id) }
     return (running.isEmpty ? primaries : running).max { $0.history.current < $1.history.current }
@@ -235,6 +238,8 @@ final class StreamingCluster: FamilyClusterModel, PrimaryBased, ShakeConfiguring
   func connect(_ client: ClientIdentity) throws(EngineError) -> any ClusterConnection {
     try StreamingConnection(client, to: self)
   }
+
+  var readRoutes: [ReadRoute] { members.count > 1 ? [.leader, .replicas] : [.leader] }
 
   var hasSinglePrimary: Bool { true }
 

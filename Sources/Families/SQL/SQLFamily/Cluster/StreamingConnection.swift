@@ -6,6 +6,7 @@ import Topologies
 
 /// A client of a ``StreamingCluster``. Unless it is pinned to a node, it connects to the primary,
 /// as libpq does with `target_session_attrs=read-write`, and waits out an automatic failover.
+/// The route `replicas` corresponds to `prefer-standby`, with a new choice for each transaction.
 final class StreamingConnection: ClusterConnection {
   private static let retryInterval = 250 * Ticks.millisecond
   private static let cancelWarning =
@@ -75,29 +76,50 @@ final class StreamingConnection: ClusterConnection {
 
   // MARK: - Finding a node
 
-  private var target: Int? {
+  private func target(from position: ClientPosition) -> Int? {
     if let node = client.node { return node }
-    if let server {
-      let isUsable = model.store == nil && !server.isStandby && cluster.isRunning(server.id)
-      if isInTransaction || isUsable { return server.id }
+    let current = server
+    if let current, isInTransaction { return current.id }
+    if position.readsFromReplicas,
+      let standby = position.choose(among: model.sortedServers.filter(\.isStandby).map(\.id))
+    {
+      return standby
     }
+    if let current, model.store == nil, !current.isStandby, position.getsResponse(from: current.id)
+    {
+      return current.id
+    }
+    let primary = model.primary(among: model.sortedServers.filter { position.reaches($0.id) })
     // Without automatic failover, a client can only wait for a paused primary.
-    return model.primary.flatMap { cluster.isRunning($0.id) || model.store == nil ? $0.id : nil }
+    return primary.flatMap { cluster.isRunning($0.id) || model.store == nil ? $0.id : nil }
+  }
+
+  /// The primary beyond a partition that the reachable standbys follow.
+  private func unreachablePrimary(from position: ClientPosition) -> Int? {
+    position.leader { node in
+      guard let standby = model.servers[node], standby.isStandby else { return nil }
+      return standby.receiver.upstream.map { ($0, standby.history.current) }
+    }
   }
 
   private func route(_ pending: PendingStatement, deadline: Tick) {
     guard !pending.isFinished else { return }
-    if let node = target {
+    let awaitsFailover = model.store != nil && cluster.network.now < deadline
+    let position = pending.position
+    if let node = target(from: position)
+      ?? (awaitsFailover ? nil : unreachablePrimary(from: position))
+    {
       if Self.isBookkeeping(pending.statement), let server, server.id == node {
         return run(pending, on: server)
       }
       return cluster.deliver(pending, to: node) { [self] () throws(EngineError) in
         guard let server = model.servers[node] else { throw ReplicationErrors.down(node) }
+        if server.database !== database { pending.hasReconnected = true }
         try move(to: server)
         run(pending, on: server)
       }
     }
-    guard model.store != nil, cluster.network.now < deadline else {
+    guard awaitsFailover else {
       return pending.fail(
         EngineError(
           .sqlclientUnableToEstablishSqlconnection, .conflict,

@@ -90,7 +90,7 @@ final class GatewayConnection: ClusterConnection {
     if StreamingConnection.isBookkeeping(pending.statement) {
       return pending.finish(try pending.statement.run(in: local))
     }
-    if client.node == nil, gateway.isIdle { node = gateways.ranges.defaultNode }
+    if client.node == nil, gateway.isIdle { node = gateways.ranges.gateway(for: pending.position) }
     let (start, schema) = (cluster.network.now, gateways.currentSchema())
     cluster.deliver(pending, to: node, isRouter: true) { [self] () throws(EngineError) in
       if exchange(&hasLostTransaction, with: false) {

@@ -1,4 +1,5 @@
 import EngineAPI
+import Experiments
 import SearchEngine
 import Simulation
 import Topologies
@@ -161,13 +162,17 @@ final class SearchCluster: FamilyClusterModel, RaftBased {
     return node.master == leader ? node : nil
   }
 
-  /// The running node that reaches the most nodes, preferably the master.
-  var defaultNode: Int {
+  var defaultNode: Int { coordinator(for: ClientPosition(in: cluster)) }
+
+  var readRoutes: [ReadRoute] { [] }
+
+  /// The responding node that reaches the most nodes, preferably the master.
+  func coordinator(for position: ClientPosition) -> Int {
     let running = cluster.present.map(\.id).filter(cluster.isRunning)
     let preferred = master?.id
     func rank(_ node: Int) -> Int {
       let linkedCount = running.count(where: { cluster.network.areLinked(node, $0) })
-      return cluster.nodes[node].isReachable ? 2 * linkedCount + (node == preferred ? 1 : 0) : 0
+      return position.reaches(node) ? 2 * linkedCount + (node == preferred ? 1 : 0) : 0
     }
     return running.max { rank($0) < rank($1) } ?? cluster.present.first?.id ?? 0
   }

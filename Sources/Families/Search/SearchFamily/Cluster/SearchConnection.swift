@@ -27,7 +27,7 @@ final class SearchConnection: ClusterConnection {
     last = nil
     let parsed = try parse(pending.statement)
     let request = DistributedRequest(parsed)
-    let node = node
+    let node = client.node ?? model.coordinator(for: pending.position)
     pending.timeout = 150 * Ticks.second
     model.cluster.deliver(pending, to: node, isRouter: true) { [weak self, model] in
       guard let process = model.nodes[node] else { return }

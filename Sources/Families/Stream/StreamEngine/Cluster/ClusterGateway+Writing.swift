@@ -118,7 +118,7 @@ extension ClusterGateway {
     try validate(changes, placement)
     propose(.topics(TopicChanges(changes: changes, placement: placement)))
     for change in changes { applyLocally(change) }
-    link(as: current?.linkedNode)
+    link(as: current)
   }
 
   // MARK: - Statements
@@ -127,23 +127,29 @@ extension ClusterGateway {
     refresh()
     session.effects = StatementEffects()
     current = session
-    if let node = session.linkedNode { link(as: node) }
+    if session.hasOwnLinks { link(as: session) }
   }
 
   func end(_ session: StreamSession) {
     current = nil
-    if session.linkedNode != nil { link(as: nil) }
+    if session.hasOwnLinks { link(as: nil) }
     if !session.isDriver { shareFocus() }
   }
 
   // MARK: - Acknowledgment
 
   /// The status of all appends that a statement waits for.
-  /// - Parameter followsLeader: whether the client checks with a new leader, or only with the
-  ///   broker that accepted the records.
-  package func status(of effects: StatementEffects, followsLeader: Bool) -> ReplicationStatus {
+  /// - Parameters:
+  ///   - followsLeader: whether the client checks with a new leader, or only with the broker that
+  ///     accepted the records.
+  ///   - reached: the brokers on the client's side of a partition; nil for all.
+  package func status(
+    of effects: StatementEffects, followsLeader: Bool, among reached: [Int]? = nil
+  )
+    -> ReplicationStatus
+  {
     let statuses = effects.receipts.filter { effects.waitsForReplicas || $0.isInternal }.map {
-      status(of: $0, followsLeader: followsLeader)
+      status(of: $0, followsLeader: followsLeader, among: reached)
     }
     if statuses.contains(.pending) { return .pending }
     for case .failed(let error) in statuses { return .failed(error) }
@@ -152,11 +158,13 @@ extension ClusterGateway {
     return isPartial ? .failed(.partiallyLost) : .lost
   }
 
-  func status(of receipt: AppendReceipt, followsLeader: Bool = true) -> ReplicationStatus {
+  func status(of receipt: AppendReceipt, followsLeader: Bool = true, among reached: [Int]? = nil)
+    -> ReplicationStatus
+  {
     guard metadata[receipt.partitionID] != nil else { return .committed }
     let log =
       followsLeader
-      ? leaderLog(at: receipt.partitionID)
+      ? leaderLog(at: receipt.partitionID, among: reached)
       : member(receipt.node)?.broker.partition(at: receipt.partitionID)
     guard let log, let replica = log.replica else { return .pending }
     let moved: EngineError =

@@ -7,9 +7,9 @@ import EngineAPI
 ///                                  └─ topic changes ─────► MetadataRecord ─► controller
 ///
 /// Each partition of the engine is linked to its leader's log, or to a placeholder that rejects
-/// requests. Like any client, the gateway reaches every running broker, regardless of partitions in
-/// the network between brokers. A topic change takes effect here immediately, and is undone if the
-/// controller does not commit it.
+/// requests. The gateway reaches every running broker, regardless of partitions in the network
+/// between brokers, but a client's command uses only those that the client reaches. A topic change
+/// takes effect here immediately, and is undone if the controller does not commit it.
 ///
 /// **Differs:** in Kafka each coordinator keeps its tables in its own broker's memory. Here there
 /// is one copy, which is reloaded from the internal topic whenever that gets a new leader.
@@ -181,17 +181,21 @@ package final class ClusterGateway {
     }
   }
 
-  /// Links every partition to its leader's log, or to the log of one node.
-  func link(as node: Int?) {
+  /// Links every partition to its leader's log, or to the log that one session can use.
+  func link(as session: StreamSession?) {
     for topic in broker.topicsByNumber.values {
       for index in topic.partitions.indices {
         let partitionID = PartitionID(topicNumber: topic.number, partition: index)
         let leader = leaderLog(at: partitionID)
-        guard let node else {
+        guard let node = session?.linkedNode else {
+          let known =
+            session?.reachedBrokers.map { leaderLog(at: partitionID, among: $0) } ?? leader
+          // The coordinators' tables belong to the current leader.
+          let usable = !topic.isInternal || known === leader ? known : nil
           let name = TopicPartition(topic.name, index)
           let refusal: EngineError =
             topic.isInternal ? .coordinatorNotAvailable : .leaderNotAvailable(name)
-          topic.link(leader ?? placeholder(partitionID, topic, refusal), at: index)
+          topic.link(usable ?? placeholder(partitionID, topic, refusal), at: index)
           continue
         }
         let own = member(node)?.broker.partition(at: partitionID)
@@ -207,8 +211,14 @@ package final class ClusterGateway {
     }
   }
 
-  func leaderLog(at partitionID: PartitionID) -> PartitionLog? {
-    guard let state = metadata[partitionID], let leader = state.leader,
+  /// - Parameter reached: the only brokers that a client can ask for metadata and send records to.
+  func leaderLog(at partitionID: PartitionID, among reached: [Int]? = nil) -> PartitionLog? {
+    var state = metadata[partitionID]
+    if let reached {
+      state = reached.compactMap { member($0)?.metadata[partitionID] }
+        .max { $0.leaderEpoch < $1.leaderEpoch }
+    }
+    guard let state, let leader = state.leader, reached?.contains(leader) != false,
       let log = member(leader)?.broker.partition(at: partitionID), log.isLeader,
       log.replica?.state.leaderEpoch == state.leaderEpoch
     else { return nil }

@@ -56,6 +56,10 @@ package final class GatewaySession {
     return (last, broker.stream)
   }
 
+  /// Lets later commands use only the leaders that some brokers report, and that are among them.
+  /// - Parameter brokers: nil for all.
+  package func limit(to brokers: [Int]?) { engineSession.reachedBrokers = brokers }
+
   /// Returns and clears the writes of the last statement.
   package func takeEffects() -> StatementEffects {
     defer { last.effects = StatementEffects() }
@@ -87,4 +91,6 @@ package final class GatewaySession {
 extension StreamSession {
   /// The node whose logs the session's commands use; nil for the leaders' logs.
   var linkedNode: Int? { isDriver ? nil : node }
+  /// Whether the session's commands use other logs than those of the current leaders.
+  var hasOwnLinks: Bool { linkedNode != nil || reachedBrokers != nil }
 }

@@ -22,6 +22,8 @@ final class StreamSession: Session {
   /// The cluster broker that the session is connected to; nil if there is none.
   var node: Int?
   var isDriver = false
+  /// The brokers on the client's side of a partition; nil if it reaches all.
+  var reachedBrokers: [Int]?
   var effects = StatementEffects()
   /// Whether the producer's last transaction has committed.
   var hasCommitted = false

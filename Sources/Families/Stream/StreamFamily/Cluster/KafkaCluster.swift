@@ -61,7 +61,7 @@ final class KafkaCluster: FamilyClusterModel, RaftBased {
 
   var sortedNodes: [KafkaNode] { nodes.keys.sorted().compactMap { nodes[$0] } }
 
-  /// The active controller, if a client can reach it.
+  /// The active controller, if it is running.
   var controller: KafkaNode? {
     shared?.quorum.leader.flatMap { cluster.isRunning($0) ? nodes[$0] : nil }
   }
@@ -165,9 +165,11 @@ final class KafkaCluster: FamilyClusterModel, RaftBased {
     return KafkaConnection(client, of: self, gateway)
   }
 
-  var defaultNode: Int {
-    cluster.present.first { cluster.isRunning($0.id) && $0.isReachable }?.id ?? cluster.present
-      .first?.id ?? 0
+  var defaultNode: Int { bootstrapBroker(for: ClientPosition(in: cluster)) }
+
+  /// The first broker that responds to a client.
+  func bootstrapBroker(for position: ClientPosition) -> Int {
+    (cluster.present.first { position.getsResponse(from: $0.id) } ?? cluster.present.first)?.id ?? 0
   }
 
   func engine(of node: Int) -> (any Engine)? { nodes[node]?.broker.engine }

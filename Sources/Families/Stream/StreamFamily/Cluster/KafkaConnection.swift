@@ -45,8 +45,13 @@ final class KafkaConnection: ClusterConnection {
 
   var local: any Session { session.session }
   private var network: ClusterNetwork { model.network }
+  private var position: ClientPosition { ClientPosition(of: client, in: model.cluster) }
   /// The broker for a driver's request.
-  private var node: Int { client.node ?? model.defaultNode }
+  private var node: Int { client.node ?? model.bootstrapBroker(for: position) }
+  /// The brokers among which a command looks for leaders; nil for all of them.
+  private var reachedBrokers: [Int]? {
+    client.node == nil && !client.isDriver ? position.side : nil
+  }
 
   func peek(_ statement: ClientStatement) throws(EngineError) -> Outcome? {
     guard let request = statement.request as? KafkaRequest, model.cluster.isRunning(node) else {
@@ -138,8 +143,10 @@ final class KafkaConnection: ClusterConnection {
   )
     throws(EngineError) -> Outcome?
   {
-    let statuses = { [gateway, client] in
-      attempts.map { gateway.status(of: $0.effects, followsLeader: client.node == nil) }
+    let statuses = { [self] in
+      attempts.map {
+        gateway.status(of: $0.effects, followsLeader: client.node == nil, among: reachedBrokers)
+      }
     }
     let isDecided = try wait(waiter, atMost: deadline - network.now) {
       !statuses().contains(.pending)
@@ -149,10 +156,10 @@ final class KafkaConnection: ClusterConnection {
       if let receipt = pending.receipt { note(attempts[index].effects, for: receipt) }
       if client.node == nil {
         // The records are committed, so a leader that stops now does not fail the command.
+        // If it is beyond a partition, its successor has confirmed them.
+        let senders = brokers(of: attempts[index]).filter(position.reaches)
         try waiter.wait { (done: @escaping Completion<Void>) in
-          model.cluster.chargeRequests(of: pending, to: brokers(of: attempts[index])) { _ in
-            done(.success(()))
-          }
+          model.cluster.chargeRequests(of: pending, to: senders) { _ in done(.success(())) }
         }
       }
       try awaitBackground(pending, waiter)
@@ -209,6 +216,8 @@ final class KafkaConnection: ClusterConnection {
     _ pending: PendingStatement, _ request: KafkaRequest?, _ done: @escaping Completion<Attempt>
   ) {
     let (target, engine) = session.route(request, at: node)
+    let reached = reachedBrokers
+    session.limit(to: reached)
     // Timers can send buffered records, which a retry must not bring back.
     try? engine.advance()
     let savepoint = session.savepoint
@@ -221,7 +230,8 @@ final class KafkaConnection: ClusterConnection {
       if case .success = result {
         for broker in brokers(of: attempt) { pending.trip?.visit(broker, at: network.now) }
       }
-      model.propose(attempt.effects.records, via: client.node) { failure in
+      // In a partition, the client cannot count on reaching the controller itself.
+      model.propose(attempt.effects.records, via: reached == nil ? client.node : node) { failure in
         done(failure.map { .failure($0) } ?? .success(attempt))
       }
     }

@@ -36,7 +36,8 @@ final class HostedConnection: ExperimentConnection, SteppingClient {
   var status: ConnectionStatus {
     ConnectionStatus(
       session.isOpen ? session.session.transactionStatus : TransactionStatus(),
-      hasWritten: session.host.engine is ClusterEngine ? nil : hasWritten)
+      hasWritten: session.host.engine is ClusterEngine ? nil : hasWritten,
+      hasReconnected: session.isOpen && session.session.hasReconnected)
   }
 
   func send(_ statement: [UInt8], for client: ExperimentClient) {

@@ -49,9 +49,10 @@ extension DocumentCluster: DocumentServers {
     _ request: MemberRequest, _ command: InterceptedCommand, _ session: DriverSession,
     of statement: ShellStatement, done: @escaping (MemberResponse) -> Void
   ) throws(EngineError) {
-    let preference = try ReadPreference.forSelecting(request.command)
+    let position = statement.pending.position
+    let preference = try ReadPreference.forSelecting(request.command, along: position.route)
     if isSharded {
-      let node = statement.connection.client.node ?? bestRouter
+      let node = statement.connection.client.node ?? bestRouter(for: position)
       let router = MongosCommand(command, session, on: node, preference, of: statement, in: self)
       cluster.deliver(statement.pending, to: node, isRouter: true) { router.start(done: done) }
     } else if let node = statement.connection.client.node {
@@ -70,14 +71,14 @@ extension DocumentCluster: DocumentServers {
     for id in members.keys.sorted() where cluster.isRunning(id) { members[id]?.resumeWaiters() }
   }
 
-  /// The running node that can reach the most primaries, or else the most nodes.
-  private var bestRouter: Int {
+  /// The responding node that can reach the most primaries, or else the most nodes.
+  private func bestRouter(for position: ClientPosition) -> Int {
     let running = cluster.present.map(\.id).filter(cluster.isRunning)
     let primaries = shards.compactMap { primary(of: $0)?.id }
     func reach(_ node: Int) -> (Int, Int) {
       let linked = running.filter { cluster.network.areLinked(node, $0) }
       return (primaries.count(where: linked.contains), linked.count)
     }
-    return running.max { reach($0) < reach($1) } ?? defaultNode
+    return running.filter(position.reaches).max { reach($0) < reach($1) } ?? defaultNode
   }
 }

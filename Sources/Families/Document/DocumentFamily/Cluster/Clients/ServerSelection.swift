@@ -17,7 +17,7 @@ struct ServerSelection {
   private static let silentSecondsMax = 10
 
   unowned let model: DocumentCluster
-  /// The node of the router; nil for a shell, which can reach every node.
+  /// The node of the router; nil for a shell.
   let router: Int?
   /// Whether the client has stopped waiting. Nothing more is sent then.
   let isAbandoned: () -> Bool
@@ -34,10 +34,10 @@ struct ServerSelection {
     let mayRetry = command.isRetryableWrite || command.isReadCommand && command["autocommit"] == nil
     // Only a router's request has a deadline: a driver's wait does not count toward `maxTimeMS`.
     let deadline = request.deadline ?? Tick.max
+    let position = request.pending?.position ?? ClientPosition(in: model.cluster)
     func attempt(_ retryCount: Int, after earlier: MemberResponse?) {
       let end = min(network.now + Self.timeout, deadline)
-      select(in: shard, preference, spreads: request.pending?.isLoad == true, until: end) {
-        member in
+      select(in: shard, preference, from: position, until: end) { member in
         guard let member else {
           let error: EngineError =
             network.now < deadline ? Self.noMemberError(in: shard, preference) : .timeLimitExceeded
@@ -61,19 +61,21 @@ struct ServerSelection {
       hint: "A primary needs a majority of the members. \\nodes shows the state of each node.")
   }
 
-  /// - Parameter spreads: false to take the first suitable member, so that a user can follow it.
+  /// A pool spreads its reads. A single client takes the first suitable member.
   private func select(
-    in shard: Int, _ preference: ReadPreference, spreads: Bool, until end: Tick,
+    in shard: Int, _ preference: ReadPreference, from position: ClientPosition, until end: Tick,
     done: @escaping (ReplicaMember?) -> Void
   ) {
     guard !isAbandoned() else { return done(nil) }
     let reachable = model.members(of: shard).filter { member in
-      model.cluster.isRunning(member.id) && router.map { network.areLinked($0, member.id) } != false
+      guard let router else { return position.getsResponse(from: member.id) }
+      return model.cluster.isRunning(member.id) && network.areLinked(router, member.id)
     }
     let primary = reachable.filter { $0.isPrimary && !$0.isSteppingDown }.max { $0.term < $1.term }
     let near = reachable.filter { model.cluster.distance(from: router, to: $0.id) == 0 }
     func spread(_ members: [ReplicaMember]) -> ReplicaMember? {
-      let id = spreads ? model.cluster.spread(among: members.map(\.id), from: router) : nil
+      guard position.isPooled else { return nil }
+      let id = model.cluster.spread(among: members.map(\.id), from: router)
       return members.first { $0.id == id }
     }
     let secondaries = reachable.filter { $0.state == .secondary }
@@ -92,7 +94,7 @@ struct ServerSelection {
       }
     guard member == nil, network.now < end else { return done(member) }
     network.after(Self.pollInterval, on: router) {
-      select(in: shard, preference, spreads: spreads, until: end, done: done)
+      select(in: shard, preference, from: position, until: end, done: done)
     }
   }
 

@@ -97,7 +97,9 @@ final class ShellHost {
       return MemberResponse(.failure(error))
     }
     var response = MemberResponse(.failure(.hostUnreachable(node)))
-    if model.cluster.isRunning(node) {
+    // A router reads from its shards, wherever the client is.
+    let isReached = model.isSharded || ClientPosition(in: model.cluster).reaches(node)
+    if isReached, model.cluster.isRunning(node) {
       let document = session.addingSessionFields(command.document, isCausal: false)
       model.run(session.request(document, in: command.database), on: node) { response = $0 }
     }

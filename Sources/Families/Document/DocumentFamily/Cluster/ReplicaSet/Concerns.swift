@@ -1,5 +1,6 @@
 import DocumentEngine
 import EngineAPI
+import Experiments
 
 /// A write concern: the condition under which a write is acknowledged.
 ///
@@ -104,7 +105,10 @@ extension ReadPreference {
   }
 
   /// The preference by which the shell or a router selects a member for a command.
-  static func forSelecting(_ command: BSONDocument) throws(EngineError) -> ReadPreference {
+  /// - Parameter route: replaces the preference of a read outside a transaction.
+  static func forSelecting(_ command: BSONDocument, along route: ReadRoute?) throws(EngineError)
+    -> ReadPreference
+  {
     let mode = try of(command)
     let options = command["$readPreference"]?.document ?? [:]
     let hasTags = options["tags"]?.array?.contains { $0.document?.isEmpty != true } == true
@@ -119,6 +123,7 @@ extension ReadPreference {
       return .primary
     }
     if command.isWriteCommand || command.firstName == "replSetStepDown" { return .primary }
+    if let route, command.isReadCommand { return route == .leader ? .primary : .secondaryPreferred }
     // Status commands should work even while there is no primary.
     return mode ?? (command.isReadCommand ? .primary : .primaryPreferred)
   }

@@ -6,42 +6,45 @@ import Topologies
 /// The commands that a client without a node sends to several nodes, as cluster drivers do.
 extension RedisConnection {
   /// - Returns: nil if the command still has to run on one node.
-  func replyFromAllNodes(to description: CommandDescription) throws(EngineError) -> Reply? {
+  func replyFromAllNodes(to description: CommandDescription, from position: ClientPosition)
+    throws(EngineError) -> Reply?
+  {
     guard let name = description.name, let session, session.queuedCommands == nil,
       !session.isSubscriber
     else { return nil }
     let command = RedisCommand(description.words)
     if name == "config", command[1] == "set" {
-      for server in deployment.running { try server.node.run(command.words) }
+      for server in deployment.responding(to: position) { try server.node.run(command.words) }
       return nil
     }
     guard server.bus != nil else { return nil }
+    func replies() throws(EngineError) -> [Reply] {
+      var replies: [Reply] = []
+      for primary in try deployment.shardPrimaries(for: position) {
+        replies.append(try primary.node.run(command.words))
+      }
+      return replies
+    }
     switch name {
-    case "dbsize": return .integer(try replies(to: command).reduce(0) { $0 + ($1.count ?? 0) })
-    case "keys": return .array(try replies(to: command).flatMap(\.elements))
+    case "dbsize": return .integer(try replies().reduce(0) { $0 + ($1.count ?? 0) })
+    case "keys": return .array(try replies().flatMap(\.elements))
     case "randomkey":
-      let keys = try replies(to: command).filter { $0.stringValue != nil }
+      let keys = try replies().filter { $0.stringValue != nil }
       return keys.isEmpty ? .null : keys[deployment.network.random.below(keys.count)]
-    case "scan": return try scan(command)
-    case "flushall", "flushdb": return try replies(to: command).first
+    case "scan": return try scan(command, from: position)
+    case "flushall", "flushdb": return try replies().first
     case "script", "function":
       guard ["load", "delete", "flush", "restore"].contains(command[1]) else { return nil }
-      return try replies(to: command).first
+      return try replies().first
     default: return nil
     }
   }
 
-  private func replies(to command: RedisCommand) throws(EngineError) -> [Reply] {
-    var replies: [Reply] = []
-    for server in try deployment.shardPrimaries() {
-      replies.append(try server.node.run(command.words))
-    }
-    return replies
-  }
-
   /// Scans one primary after another. The last two digits of the cursor are the primary's index.
-  private func scan(_ command: RedisCommand) throws(EngineError) -> Reply {
-    let primaries = try deployment.shardPrimaries()
+  private func scan(_ command: RedisCommand, from position: ClientPosition) throws(EngineError)
+    -> Reply
+  {
+    let primaries = try deployment.shardPrimaries(for: position)
     guard let cursor = UInt64(command[1]), cursor % 100 < primaries.count else {
       throw .redis("ERR invalid cursor")
     }

@@ -53,9 +53,10 @@ final class RedisConnection: ClusterConnection {
   /// Published messages reach every node, so a subscriber can continue on any of them.
   func resubscribe() {
     guard !isClosed, server.isStopped, session?.isSubscriber == true,
-      let target = deployment.newestView
+      let target = deployment.newestView(
+        among: deployment.responding(to: ClientPosition(in: cluster)))
     else { return }
-    try? move(to: target)
+    try? move(to: target, for: nil)
   }
 
   func execute(_ pending: PendingStatement) throws(EngineError) {
@@ -70,7 +71,9 @@ final class RedisConnection: ClusterConnection {
     // A blocked session stays on its server, which refuses further commands.
     if session.isBlocked, !server.isStopped { return run(attempt, on: server.id) }
     pending.timeout += timeout
-    if let reply = try replyFromAllNodes(to: command) { return pending.finish(.reply(reply)) }
+    if let reply = try replyFromAllNodes(to: command, from: pending.position) {
+      return pending.finish(.reply(reply))
+    }
     route(attempt)
   }
 
@@ -94,13 +97,23 @@ final class RedisConnection: ClusterConnection {
     if isBound { return run(attempt, on: server.id) }
     let slot = Self.slot(of: command, keys: attempt.command.keys)
     let needsPrimary = server.bus == nil ? command[0] != "sentinel" : slot != nil
-    guard let fallback = deployment.newestView?.id else {
+    let position = attempt.pending.position
+    let sources = deployment.responding(to: position)
+    guard let fallback = deployment.newestView(among: sources)?.id else {
       return attempt.pending.fail(ReplicationErrors.down(deployment.defaultNode))
     }
-    guard needsPrimary, let primary = deployment.primary(ofSlot: slot ?? 0) else {
-      return run(attempt, on: cluster.isRunning(server.id) ? server.id : fallback)
+    guard needsPrimary, let primary = deployment.primary(ofSlot: slot ?? 0, among: sources) else {
+      return run(attempt, on: position.getsResponse(from: server.id) ? server.id : fallback)
     }
-    if cluster.isRunning(primary), deployment.servers[primary]?.primary == nil {
+    if position.readsFromReplicas, !attempt.command.isWrite,
+      let replica = position.choose(among: sources.filter { $0.primary == primary }.map(\.id))
+    {
+      return run(attempt, on: replica)
+    }
+    // The client cannot see the state of a primary beyond a partition.
+    if !position.reaches(primary)
+      || sources.contains(where: { $0.id == primary && $0.primary == nil })
+    {
       return run(attempt, on: primary)
     }
     guard !retryLater(attempt) else { return }
@@ -149,7 +162,8 @@ final class RedisConnection: ClusterConnection {
         return endpoint == "\(address.host):\(address.port)"
       })
     else { return false }
-    guard attempt.redirectCount < Self.redirectCountMax, cluster.isRunning(target.id) else {
+    let isKnownDown = attempt.pending.position.reaches(target.id) && !cluster.isRunning(target.id)
+    guard attempt.redirectCount < Self.redirectCountMax, !isKnownDown else {
       return retryLater(attempt)
     }
     network.detail("\(error.code) redirects the client to \(target.name)", at: server.id)
@@ -166,7 +180,7 @@ final class RedisConnection: ClusterConnection {
       guard let target = deployment.servers[node] else { throw ReplicationErrors.down(node) }
       let command = RedisCommand(attempt.command.words)
       let hadWritten = lastOffset != nil && target !== server
-      try move(to: target)
+      try move(to: target, for: attempt.pending)
       // WAIT on a new connection would not cover this client's earlier writes.
       if hadWritten, command[0] == "wait" { throw deployment.lostConnection(to: node) }
       let work = { [self] in
@@ -184,12 +198,16 @@ final class RedisConnection: ClusterConnection {
   }
 
   /// Moves the session. A transaction that has used no key yet moves with it.
-  private func move(to target: RedisServer) throws(EngineError) {
+  private func move(to target: RedisServer, for pending: PendingStatement?) throws(EngineError) {
     guard target !== server else { return }
     let queued = server.isStopped || isBound ? nil : session?.queuedCommands
     if queued != nil { _ = try local.execute("DISCARD") }
     (server, lastOffset) = (target, nil)
+    if queued == nil { pending?.hasReconnected = true }
     let moved = try moving.session(in: target.node.engine)
+    if target.bus != nil, pending?.position.readsFromReplicas == true {
+      _ = try moved.execute("READONLY")
+    }
     guard let queued else { return }
     for words in [[Array("MULTI".utf8)]] + queued { _ = try moved.execute(words: words) }
   }

@@ -1,12 +1,13 @@
 import EngineAPI
+import Experiments
 import KeyValueEngine
 import Simulation
 import Topologies
 
 /// Redis on several nodes: one primary with replicas and sentinels, or a Redis Cluster.
 ///
-/// Each running node has a ``RedisServer``. The members that inspect all servers are for views and
-/// for clients that name no node. The servers themselves communicate only by messages.
+/// Each running node has a ``RedisServer``. The members that inspect all servers are for views. A
+/// client asks the servers that it reaches. The servers themselves communicate only by messages.
 final class RedisDeployment: FamilyClusterModel, PrimaryBased {
   unowned let cluster: Cluster
   let network: ClusterNetwork
@@ -225,8 +226,15 @@ final class RedisDeployment: FamilyClusterModel, PrimaryBased {
 
   var running: [RedisServer] { servers.compactMap { $0 }.filter { cluster.isRunning($0.id) } }
 
-  /// The running server whose sentinel or slot map is the most recent.
-  var newestView: RedisServer? {
+  /// The servers that a client can ask.
+  func responding(to position: ClientPosition) -> [RedisServer] {
+    running.filter { position.reaches($0.id) }
+  }
+
+  var newestView: RedisServer? { newestView(among: running) }
+
+  /// The server whose sentinel or slot map is the most recent.
+  func newestView(among running: [RedisServer]) -> RedisServer? {
     func age(_ server: RedisServer) -> (Int, Int) {
       let owners = server.configuration.slots.owners
       let epochs = owners.map { server.configuration.roles[$0].configEpoch }
@@ -235,9 +243,11 @@ final class RedisDeployment: FamilyClusterModel, PrimaryBased {
     return running.max { age($0) < age($1) }
   }
 
-  /// The primary according to the sentinels, or the owner of a slot.
-  func primary(ofSlot slot: Int) -> Int? {
-    guard options.shardCount != nil else { return newestView?.sentinel?.primary }
+  func primary(ofSlot slot: Int) -> Int? { primary(ofSlot: slot, among: running) }
+
+  /// The primary according to some servers' sentinels, or the owner of a slot in their maps.
+  func primary(ofSlot slot: Int, among running: [RedisServer]) -> Int? {
+    guard options.shardCount != nil else { return newestView(among: running)?.sentinel?.primary }
     let claims = running.map { server -> (epoch: Int, owner: Int) in
       let owner = server.configuration.slots.owner(of: slot)
       return (server.configuration.roles[owner].configEpoch, owner)
@@ -246,10 +256,14 @@ final class RedisDeployment: FamilyClusterModel, PrimaryBased {
   }
 
   /// The primaries that have slots, which must all be running.
-  func shardPrimaries() throws(EngineError) -> [RedisServer] {
-    guard let view = newestView else { throw ReplicationErrors.down(defaultNode) }
+  /// - Parameter position: the client that has to find and reach them, if any.
+  func shardPrimaries(for position: ClientPosition? = nil) throws(EngineError) -> [RedisServer] {
+    guard let view = newestView(among: position.map(responding) ?? running) else {
+      throw ReplicationErrors.down(defaultNode)
+    }
     var primaries: [RedisServer] = []
     for owner in view.configuration.slots.owners {
+      try position?.requireLink(to: owner)
       guard cluster.isRunning(owner), let server = servers[owner] else {
         throw ReplicationErrors.down(owner)
       }
@@ -261,6 +275,11 @@ final class RedisDeployment: FamilyClusterModel, PrimaryBased {
   /// How many replicas a primary should have, whether or not they are connected.
   func replicaCount(of server: RedisServer) -> Int {
     server.bus?.replicas(of: server.id).count ?? cluster.present.count - 1
+  }
+
+  var readRoutes: [ReadRoute] {
+    let primaryCount = options.shardCount.map { newestView?.configuration.slots.owners.count ?? $0 }
+    return cluster.present.count > primaryCount ?? 1 ? [.leader, .replicas] : [.leader]
   }
 
   var hasSinglePrimary: Bool { options.shardCount == nil }
