@@ -92,8 +92,8 @@ package struct ClientPosition {
     deliver(pending, to: first, start)
   }
 
-  /// Runs work when a request arrives at a node. A request that is sent beyond a partition waits.
-  /// Only the prompt, which nothing else could wake, gets its timeout at once.
+  /// Runs work when a request arrives at a node. Beyond a partition, a concurrent request waits.
+  /// Any other one times out at once, because no command can heal the partition while it runs.
   func deliver(_ pending: PendingStatement, to target: Int, _ arrive: @escaping () -> Void) {
     guard !pending.isFinished else { return arrive() }
     let peer = node ?? target
@@ -123,9 +123,14 @@ package struct ClientPosition {
 }
 
 extension Cluster {
-  /// Ends the partition of the clients, and lets the held requests and replies continue.
+  /// Ends the partition of the clients, and lets the held packets continue.
   func reconnectClients() {
-    for node in nodes { node.isCutFromClients = false }
+    for node in nodes {
+      node.isCutFromClients = false
+      for case .pushed(let push, let session) in exchange(&node.heldPushes, with: []) {
+        events.append(push, to: session)
+      }
+    }
     guard pending.contains(where: { $0.heldPacket != nil }) else { return }
     network.after(0, on: nil) { [unowned self] in
       for statement in pending { statement.heldPacket.take()?() }

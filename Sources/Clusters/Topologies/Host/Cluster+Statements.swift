@@ -124,7 +124,13 @@ extension Cluster {
       for node in nodes {
         guard let engine = model.engine(of: node.id), !engine.events.isEmpty else { continue }
         hasFound = true
-        for event in engine.events.take() { deliver(event, from: ObjectIdentifier(engine)) }
+        for event in engine.events.take() {
+          if node.isCutFromClients, case .pushed = event {
+            node.heldPushes.append(event)
+          } else {
+            deliver(event, from: ObjectIdentifier(engine))
+          }
+        }
       }
     }
   }

@@ -260,6 +260,7 @@ package final class Cluster {
     let engines = engines(of: node)
     network.apply(.stop(node))
     busyUntil[node] = nil
+    nodes[node].heldPushes = []
     nodes[node].detachEngines()
     for engine in engines { fibers.abandon(ownedBy: engine) }
     model?.stop(node)

@@ -15,6 +15,8 @@ package final class NodeMachine: TimeSource {
   package internal(set) var connectionEpoch = 0
   /// Whether `\partition` has separated the node from the clients.
   var isCutFromClients = false
+  /// The messages for subscribers that wait for the end of that partition.
+  var heldPushes: [EngineEvent] = []
   var hasPower = true
   private var engineEpoch = 0
   private var isGenerationChecked = false
