@@ -23,6 +23,8 @@ package enum Disposition: Equatable, Sendable {
 package struct OutcomeSupport: Sendable {
   /// The codes of the conflicts after which nothing has taken effect.
   package var conflictCodes: Set<String>
+  /// The codes with which the database aborts a transaction to break a cycle of waits.
+  package var deadlockCodes: Set<String>
   /// The codes with which a cluster refuses to route a statement that one node would run.
   package var routingCodes: Set<String>
   /// The error that a result reports, such as an HTTP status. Its category decides its disposition.
@@ -32,8 +34,12 @@ package struct OutcomeSupport: Sendable {
   /// The variable for a value whose text alone would lose its type; nil for other values.
   package var variable: @Sendable (Value) -> VariableValue? = { _ in nil }
 
-  package init(conflictCodes: Set<String> = [], routingCodes: Set<String> = []) {
-    (self.conflictCodes, self.routingCodes) = (conflictCodes, routingCodes)
+  package init(
+    conflictCodes: Set<String> = [], deadlockCodes: Set<String> = [], routingCodes: Set<String> = []
+  ) {
+    self.conflictCodes = conflictCodes.union(deadlockCodes)
+    self.deadlockCodes = deadlockCodes
+    self.routingCodes = routingCodes
   }
 
   package func failure(in outcome: Outcome) -> EngineError? {

@@ -17,6 +17,8 @@ package struct RecordedOperation {
     /// Whether the failure came in place of a result.
     package let wasThrown: Bool
     package let disposition: Disposition
+    /// Whether the statement was refused to break a deadlock.
+    package let isDeadlock: Bool
     package var status: ConnectionStatus
 
     // The history that keeps the operation sets the remaining properties.
@@ -33,6 +35,7 @@ package struct RecordedOperation {
     package init(_ result: RecordedResult, _ status: ConnectionStatus = ConnectionStatus()) {
       (value, failure, wasThrown) = (result.value, result.failure, result.thrownError != nil)
       (disposition, self.status) = (result.disposition, status)
+      isDeadlock = result.isDeadlock
     }
 
     /// Whether the session is in an explicit transaction afterward.

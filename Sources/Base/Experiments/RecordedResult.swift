@@ -17,6 +17,8 @@ package struct RecordedResult {
   /// The error that was thrown, or that the outcome reports.
   package private(set) var failure: EngineError?
   package private(set) var disposition = Disposition.succeeded
+  /// Whether the statement was refused to break a deadlock.
+  package private(set) var isDeadlock = false
   package private(set) var isBlocked = false
   /// Recreates the outcome; nil if an error was thrown instead, or the outcome was discarded.
   package private(set) var makeOutcome: (() -> Outcome)?
@@ -42,7 +44,9 @@ package struct RecordedResult {
       (failure, makeOutcome) = (error, nil)
       value = .sequence([.scalar("error"), .scalar(error.code)])
     }
-    if let failure { disposition = support.disposition(of: failure) }
+    guard let failure else { return }
+    disposition = support.disposition(of: failure)
+    isDeadlock = support.deadlockCodes.contains(failure.code)
   }
 
   /// The result of a command or a message, which belongs to no family.

@@ -22,7 +22,7 @@ public var sqlFamily: Family {
     .adding { LoadSupport.postgres }
     .adding { RaceSupport.postgres }
     // A serialization failure and a deadlock always roll back.
-    .adding { OutcomeSupport(conflictCodes: ["40001", "40P01"]) }
+    .adding { OutcomeSupport(conflictCodes: ["40001"], deadlockCodes: ["40P01"]) }
     .adding { ShardingSupport { SQLRouter(by: $0) } }
     .adding { RangeSupport.postgres }
     .adding { SQLSample() as any SampleWriter }
