@@ -16,7 +16,7 @@ import Topologies
   ])
   func `the conclusion of a cluster view holds after faults`(name: String, topology: String) throws
   {
-    let workload = try #require(Workload.all.first { $0.family == name })
+    let workload = try #require(TestKit.Workload.all.first { $0.family == name })
     let property = try Self.property(name, topology, workload)
     Fuzzing.onLargeStack {
       forAll(
@@ -32,7 +32,7 @@ import Topologies
   }
 
   @Test func `one replica's copy of a key does not imply that a read succeeds`() throws {
-    let workload = try #require(Workload.all.first { $0.family == "kv" })
+    let workload = try #require(TestKit.Workload.all.first { $0.family == "kv" })
     let property = try Self.property("kv", "quorum", workload)
     let (cluster, main) = (ClusterCommand.sessionName, HostedSession.mainName)
     let steps: [ReplayProperty.Step] = [
@@ -45,7 +45,7 @@ import Topologies
   }
 
   @Test func `without a primary, an explanation predicts no later read`() throws {
-    let workload = try #require(Workload.all.first { $0.family == "kv" })
+    let workload = try #require(TestKit.Workload.all.first { $0.family == "kv" })
     let property = try Self.property("kv", "replicas", workload)
     let cluster = ClusterCommand.sessionName
     let steps: [ReplayProperty.Step] = [
@@ -57,7 +57,8 @@ import Topologies
     }
   }
 
-  private static func property(_ name: String, _ topology: String, _ workload: Workload) throws
+  private static func property(_ name: String, _ topology: String, _ workload: TestKit.Workload)
+    throws
     -> ClaimProperty
   {
     let single = try #require(ReplayTests.families.first { $0.name == name })

@@ -12,7 +12,7 @@ package struct RecordedResult {
     case deferred
   }
 
-  /// The data to compare; ``RecordedValue/any`` unless it was recorded.
+  /// The data to compare; ``RecordedValue/any`` if it was discarded or deferred.
   package private(set) var value = RecordedValue.any
   /// The error that was thrown, or that the outcome reports.
   package private(set) var failure: EngineError?
@@ -37,7 +37,9 @@ package struct RecordedResult {
       if case .blocked = outcome { isBlocked = true }
       switch reading {
       case .recorded: try record(outcome, support)
-      case .discarded(let readsCursors): try Self.discard(outcome, readsCursors: readsCursors)
+      case .discarded(let readsCursors):
+        if case .value(let data) = outcome { value = RecordedValue(data) }
+        try Self.discard(outcome, readsCursors: readsCursors)
       case .deferred: makeOutcome = { outcome }
       }
     } catch {

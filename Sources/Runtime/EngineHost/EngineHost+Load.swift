@@ -31,6 +31,20 @@ extension EngineHost {
     if journal.needsImage || isImageDue { takeImage() }
   }
 
+  /// The number of steps from one until now.
+  /// - Returns: nil if that step is forgotten, or if a statement has changed data after it.
+  package func stepCount(withoutWritesFrom step: UInt64) -> Int? {
+    for (index, segment) in journal.segments.enumerated() where segment.newestStep ?? 0 > step {
+      for number in segment.offsets.indices {
+        guard let event = journal.event(at: .init(segment: index, event: number)) else { continue }
+        let isFault = journal.clients[event.session]?.kind == .control
+        if event.step > step, event.kind != .load, event.isWrite, !isFault { return nil }
+      }
+    }
+    let steps = journal.stepNumbers(countMax: .max, skipsIdle: false)
+    return steps.contains(step) ? steps.count { $0 >= step } : nil
+  }
+
   func countLoadRequests() {
     guard let load, journal.isRecording else { return }
     let last = journal.segments.count - 1

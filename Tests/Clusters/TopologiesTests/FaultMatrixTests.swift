@@ -30,20 +30,21 @@ struct FaultMatrixTests {
   func `a cluster takes each fault and then recovers`(_ index: Int, _ topology: String) throws {
     let family = Self.families[index]
     guard (try? Topology(parsing: [topology]).replicating(family)) != nil else { return }
-    let mix = try #require(family.support(LoadSupport.self)).simple
+    let workload = try family.workload(named: nil)
+    let requests = workload.operations.map { $0.statements.joined(separator: "\n") }
     let bench = try ClusterBench(family, topology)
     var count = 0
     func send(_ text: String) -> String {
       count += 1
-      let bound = text.replacing(":replicas", with: "1").replacing(":key", with: "\(count)")
+      let bound = text.replacing(":key", with: "\(count)")
       return bench.run(bound.replacing(":n", with: "\(count)").replacing(":partition", with: "0"))
     }
-    for statement in mix.setup { _ = send(statement) }
+    for statement in workload.schemaStatements() { _ = send(statement) }
     for fault in Self.faults {
       var results: [String] = [bench.run("\\" + fault)]
-      _ = send(mix.requests[0])
+      _ = send(requests[0])
       results += ["\\heal", "\\disk n2 ok", "\\stop n2", "\\start n2", "\\settle"].map(bench.run)
-      results += mix.requests.map(send)
+      results += requests.map(send)
       #expect(results.filter { $0.hasPrefix("error") } == [], "\(family.name): \(fault)")
     }
   }

@@ -164,7 +164,7 @@ def test_evicted_keys_are_not_called_lost_writes(loupe, machine):
     url = machine.redis("--maxmemory-policy", "allkeys-lru")
     squeeze = "CONFIG SET maxmemory 1\nCONFIG SET maxmemory 0\n\\load off"
     text = loupe.text(url, DEFAULT.replace("\\load off", squeeze))
-    assert "not checked: lost writes, because the server has evicted keys" in text
+    assert "not checked: the server has evicted keys" in text
     assert " lost " not in text.partition("so:")[2] + " "
 
 

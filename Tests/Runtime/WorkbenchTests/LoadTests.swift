@@ -71,6 +71,15 @@ struct LoadTests {
       try view().claim?.words.hasPrefix("in the latest load, 0 of 20 requests failed") == true)
   }
 
+  @Test func `a new load is apart from a request that is still in flight`() throws {
+    run(
+      "kv", #"\topology raft regions=a,b,c rtt=200ms"#, #"\load 10/s SET a :n"#, #"\advance 1s"#,
+      #"\load off"#)
+    #expect(try view().waiting > 0)
+    run(#"\load 10/s GET a b"#, #"\advance 2s"#)
+    #expect(try view().latest?.acknowledged == 0 && view().loads.count == 1)
+  }
+
   @Test func `slices of time are one step`() throws {
     run("kv", #"\load 100/s INCR a"#, #"\advance 1s"#)
     try run.workbench.timekeeper.advance(by: 50_000_000, stopsAtEvent: false)

@@ -98,32 +98,32 @@ struct LoadVerdictTests {
   }
 
   @Test func `the history orders only operations that did not overlap`() {
-    var history = LoadHistory(LoadCheck(.registers), after: 0)
+    var history = WorkloadHistory(.register(schema: [], write: "", read: ""))
     func isStale(_ value: Int, from start: Int) -> Bool {
-      history.finish(history.beginRead(key: 1, at: start), with: .scalar("\(value)"), at: start + 1)
+      let count = history.findings.staleReads
+      history.read(value, at: start)
+      return history.findings.staleReads > count
     }
-    history.beginWrite(1, key: 1, at: 0)
-    history.beginWrite(2, key: 1, at: 5)
-    history.acknowledge(1, at: 10)
-    history.acknowledge(2, at: 11)
+    let (first, second) = (history.beginWrite(at: 0), history.beginWrite(at: 5))
+    history.finish(first, at: 10)
+    history.finish(second, at: 11)
     #expect(!isStale(1, from: 20))
     // That read has shown which of the concurrent writes came last.
     #expect(!isStale(2, from: 30) && history.findings.nonMonotonicReads == 1)
-    history.beginWrite(3, key: 1, at: 40)
+    let third = history.beginWrite(at: 40)
     #expect(!isStale(1, from: 45))
-    history.acknowledge(3, at: 50)
+    history.finish(third, at: 50)
     #expect(!isStale(1, from: 49) && isStale(1, from: 51) && !isStale(3, from: 52))
   }
 
   @Test func `a queue's history finds repeated and reordered messages`() {
-    var history = LoadHistory(LoadCheck(.queue, listing: ""), after: 0)
-    for value in 1...3 {
-      history.beginWrite(value, key: value, at: 10 * value)
-      history.acknowledge(value, at: 10 * value + 1)
+    var history = WorkloadHistory(
+      Topologies.Workload(.queue, "", operations: [.write([""]), .read([""])]))
+    for time in [10, 20, 30] {
+      let request = history.beginWrite(at: time)
+      history.finish(request, at: time + 1)
     }
-    for value in [2, 1, 2, 3] {
-      _ = history.finish(history.beginRead(key: 1, at: 50), with: .scalar("\(value)"), at: 50)
-    }
+    for (index, value) in [2, 1, 2, 3].enumerated() { history.read(value, at: 50 + 2 * index) }
     #expect([history.findings.repeatedMessages, history.findings.reorderedMessages] == [1, 1])
   }
 
@@ -219,5 +219,18 @@ struct LoadVerdictTests {
       run("cql", #"\topology cluster nodes=4 dcs=2"#, #"\stop datacenter2"#, #"\nodes"#).ranges(
         of: "stopped"
       ).count == 2)
+  }
+}
+
+extension WorkloadHistory {
+  fileprivate mutating func beginWrite(at time: Int) -> WorkloadRequest {
+    begin(workload.operations[0], key: 1, at: time)
+  }
+
+  fileprivate mutating func read(_ value: Int, at time: Int) {
+    var request = begin(workload.operations[1], key: 1, at: time)
+    _ = request.nextStatement()
+    take(.scalar("\(value)"), for: &request, at: time + 1)
+    finish(request, at: time + 1)
   }
 }

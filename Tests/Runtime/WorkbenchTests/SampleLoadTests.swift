@@ -20,7 +20,7 @@ struct SampleLoadTests {
   private let run = TimelineTests.Prompt()
 
   @Test(arguments: samples)
-  func `every sample has a load whose requests succeed`(words: [String]) throws {
+  func `every sample has a load whose requests succeed and are checked`(words: [String]) throws {
     run(words[0])
     #expect(run.workbench.samples.load() == nil)
     run(#"\sample \#(words[1])"#)
@@ -28,6 +28,8 @@ struct SampleLoadTests {
     run(#"\load 20/s"#, #"\advance 1s"#)
     let view = try #require(run.workbench.loads.viewModel())
     #expect(view.failed == 0 && view.acknowledged >= 18)
+    let rows = try JSON(parsing: Array(run(#"\view load --json"#).utf8)).values(at: "verdicts")
+    #expect(rows.count > 1 && rows.allSatisfy { $0["judgment"]?["verdict"] == "holds" })
   }
 
   @Test(arguments: effects)

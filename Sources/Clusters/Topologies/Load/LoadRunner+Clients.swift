@@ -8,9 +8,11 @@ final class LoadClient {
     let attempt: LoadAttempt
     let deadline: Tick
     let receipt = WriteReceipt()
-    /// The statements that have not been sent. The first ``setupCount`` prepare the session.
-    var statements: ArraySlice<[UInt8]>
-    var setupCount = 0
+    /// The statements that have yet to prepare the session.
+    var setup: ArraySlice<String>
+    var work: WorkloadRequest
+    /// See ``CustomRequests/Success/results``.
+    var results: [RecordedValue] = []
   }
 
   let identity: ClientIdentity
@@ -20,7 +22,7 @@ final class LoadClient {
   var connected: (client: ExperimentClient, session: any Session)?
   var request: Request?
   /// The end of the statement in flight, once it has one.
-  var result: (error: EngineError?, isFinal: Bool, time: Tick)?
+  var result: (error: EngineError?, disposition: Disposition, time: Tick)?
 
   init(_ identity: ClientIdentity, load: Int, pool: Int) {
     (self.identity, self.load, self.pool) = (identity, load, pool)
@@ -120,7 +122,7 @@ extension LoadRunner {
   private func drain(_ pool: Int, of load: Int) {
     while !state.loads[load].backlogs[pool].isEmpty {
       // A result that has arrived frees its client, so that the pool need not grow.
-      guard clients.finished.isEmpty else { return }
+      guard clients.finished.isEmpty || state.loads[load].groupSize > 1 else { return }
       guard let client = clients.take(from: pool, of: load, state.loads[load]) else { break }
       begin(state.loads[load].backlogs[pool].removeFirst(), on: client)
     }
@@ -143,15 +145,15 @@ extension LoadRunner {
   }
 
   private func proceed(_ client: LoadClient) {
-    guard let request = client.request, let (error, isFinal, time) = client.result.take() else {
+    guard let request = client.request, let (error, disposition, time) = client.result.take() else {
       return
     }
-    if let error { return fail(request.attempt, of: client, error, isFinal: isFinal) }
-    guard request.statements.isEmpty else { return sendStatement(of: client) }
+    if let error { return fail(request.attempt, of: client, error, disposition) }
+    guard request.work.isComplete else { return sendStatement(of: client) }
     if let error = client.connected?.client.uncommittedFailure {
-      return fail(request.attempt, of: client, error, isFinal: true)
+      return fail(request.attempt, of: client, error, .refused(.invalid))
     }
-    acknowledge(request, at: time)
+    acknowledge(request, of: client.load, at: time)
     if request.attempt.kind == .write, let node = server?.newPrimary(client.identity.name) {
       state.statistics.mark(.failover, node)
     }
@@ -160,23 +162,25 @@ extension LoadRunner {
   }
 
   private func begin(_ attempt: LoadAttempt, on client: LoadClient) {
-    var attempt = attempt
-    let definition = state.loads[client.load].definition
-    // A register's write can take effect after its retry, so each attempt has its own value.
-    if attempt.kind == .write, !attempt.hasValue || definition.check?.model == .registers {
-      attempt.value = state.history?.makeValue(for: attempt.number) ?? attempt.number
-      attempt.hasValue = true
-    }
+    let (definition, history) = (
+      state.loads[client.load].definition, state.loads[client.load].history
+    )
     do throws(EngineError) {
       let setup = try connect(client, definition)
       let deadline =
         definition.timeout.map { attempt.start + $0 }
         ?? now + ExperimentClient.timeoutSeconds * Ticks.second
-      let statements = setup.map { Array($0.utf8) } + definition.statements(of: attempt)
-      client.request = .init(
-        attempt: attempt, deadline: deadline, statements: statements[...], setupCount: setup.count)
+      let (workload, time) = (definition.workload, now)
+      let work = state.checks.entries[history].history.begin(
+        workload.operations[attempt.operation], of: workload, key: attempt.key,
+        number: attempt.number, repeating: attempt.arguments, at: time)
+      if attempt.arguments == nil, state.checks.custom?.add(attempt) == false {
+        state.checks.custom = nil
+      }
+      if attempt.kind == .write, server != nil { writtenKeys.insert(attempt.key) }
+      client.request = .init(attempt: attempt, deadline: deadline, setup: setup[...], work: work)
       sendStatement(of: client)
-    } catch { fail(attempt, of: client, error, isFinal: false) }
+    } catch { fail(attempt, of: client, error, .unknown) }
   }
 
   /// - Returns: the statements that a new session needs.
@@ -194,8 +198,11 @@ extension LoadRunner {
     if server?.hasLostConnection(client.identity.name) == true { disconnect(client) }
     guard client.connected == nil, let session = try engine?.openSession(for: client.identity)
     else { return [] }
+    if client.pool == 1, let route = definition.readRoute {
+      (session as? ClusterSession)?.routeReads(to: route)
+    }
     let reading: RecordedResult.Reading =
-      definition.check == nil && definition.variablePrefixes.isEmpty
+      !definition.statement.isEmpty && definition.variablePrefixes.isEmpty
       ? .discarded(readsCursors: clusterEngine == nil) : .recorded
     client.connected = (
       ExperimentClient(SessionConnection(session), state.support, reading: reading), session
@@ -205,70 +212,58 @@ extension LoadRunner {
   }
 
   private func sendStatement(of client: LoadClient) {
-    guard let engine, let sender = client.connected?.client, let request = client.request,
-      let text = client.request?.statements.popFirst()
+    let setup = client.request?.setup.popFirst()
+    guard let engine, let sender = client.connected?.client,
+      let text = setup ?? client.request?.work.nextStatement(), let request = client.request
     else { return }
-    let (attempt, position) = (request.attempt, request.statements.startIndex - request.setupCount)
-    let (receipt, start) = (position < 0 || attempt.kind == .read ? nil : request.receipt, now)
-    if position == 0, attempt.kind == .write {
-      state.history?.beginWrite(attempt.value, key: attempt.key, at: start)
-      if server != nil { writtenKeys.insert(attempt.key) }
-    }
-    let read =
-      position == 0 && attempt.kind == .read
-      ? state.history?.beginRead(key: attempt.key, at: start) : nil
+    let receipt = setup != nil || request.attempt.kind == .read ? nil : request.receipt
     clients.deadline = min(clients.deadline, request.deadline)
     if clusterEngine == nil { ledger.observe(engine) } else { ledger.nextReceipt = receipt }
-    sender.submit(text) { [weak self, weak client] result in
+    sender.submit(Array(text.utf8)) { [weak self, weak client] result in
       guard let self, let client else { return }
       followNetwork()
-      let end = now
-      if let read, result.failure == nil,
-        state.history?.finish(read, with: result.value, at: end) == true
-      {
-        state.statistics.addStaleRead()
+      state.statistics.addRefusal(of: result)
+      client.result = (result.failure, result.disposition, now)
+      if result.failure == nil, setup == nil, let error = take(result, for: client) {
+        client.result = (error, .refused(.invalid), now)
       }
-      let failure = result.failure ?? setVariables(of: client, from: result, at: position)
-      let isFinal = ![.unknown, .refused(.conflict)].contains(result.disposition)
-      client.result = (failure, isFinal, end)
       clients.finished.append(client)
     }
     guard clusterEngine == nil else { return followNetwork() }
     if !sender.isWaiting { ledger.observe(engine, writtenFor: receipt) }
   }
 
-  /// Puts the values of a `\gset` into the request's remaining statements.
-  private func setVariables(of client: LoadClient, from result: RecordedResult, at position: Int)
-    -> EngineError?
-  {
-    guard let prefix = state.loads[client.load].definition.variablePrefixes[position],
-      let rest = client.request?.statements
-    else { return nil }
+  /// - Returns: the error of a `\gset`.
+  private func take(_ result: RecordedResult, for client: LoadClient) -> EngineError? {
+    guard var request = client.request.take() else { return nil }
+    defer { client.request = request }
+    let (history, time) = (state.loads[client.load].history, now)
+    state.checks.entries[history].history.take(result.value, for: &request.work, at: time)
+    let position = request.work.sentCount - 1
+    guard state.loads[client.load].definition.variablePrefixes[position] != nil else {
+      if state.checks.custom != nil, result.value != .any { request.results.append(result.value) }
+      return nil
+    }
+    let definition = state.loads[client.load].definition
     do throws(EngineError) {
-      guard let found = try result.namedValues(prefix: prefix, in: state.family) else {
-        throw .cluster("no rows returned for \\gset")
-      }
-      if let own = found.first(where: { ["n", "key"].contains($0.name) }) {
-        throw .cluster("\\gset cannot set :\(own.name), which is the load's own; add a prefix")
-      }
-      let definition = state.loads[client.load].definition
-      let values = found.map { ($0.name, $0.value?.text(in: state.family.name) ?? "NULL") }
-      let next = definition.variablePrefixes.keys.filter { $0 > position }.min() ?? .max
-      for index in rest.indices {
-        let known =
-          index - (client.request?.setupCount ?? 0) <= next
-          ? values + definition.variables.map { ($0, $1) } : values
-        client.request?.statements[index] = LoadDefinition.filling(
-          String(decoding: rest[index], as: UTF8.self), with: known)
-      }
+      try definition.setVariables(of: &request.work, from: result, in: state.family)
       return nil
     } catch { return error }
   }
 
-  private func acknowledge(_ request: LoadClient.Request, at time: Tick) {
-    let attempt = request.attempt
-    state.statistics.acknowledge(attempt.kind, after: time - attempt.arrival)
-    if attempt.kind == .write { state.history?.acknowledge(attempt.value, at: time) }
+  private func acknowledge(_ request: LoadClient.Request, of load: Int, at time: Tick) {
+    let (attempt, history) = (request.attempt, state.loads[load].history)
+    state.statistics.acknowledge(attempt, after: time - attempt.arrival)
+    let staleCount = state.checks.entries[history].history.findings.staleReads
+    state.checks.entries[history].history.finish(request.work, at: time)
+    if state.checks.entries[history].history.findings.staleReads > staleCount {
+      state.statistics.addStaleRead()
+    }
+    // Several leaders share no log, so their requests have no receipts.
+    let hasWrites =
+      request.receipt.hasWrites || clusterEngine?.cluster.topology.kind == .multileader
+    state.checks.custom?.acknowledged.append(
+      .init(hasWrites: hasWrites, results: request.results))
     let interval = state.statistics.currentInterval
     request.receipt.interval = interval
     didAcknowledge?(attempt.number)
@@ -277,8 +272,14 @@ extension LoadRunner {
 
   /// As in `\shake`, a client closes its connection after an error, which ends its transaction.
   private func fail(
-    _ attempt: LoadAttempt, of client: LoadClient, _ error: EngineError, isFinal: Bool
+    _ attempt: LoadAttempt, of client: LoadClient, _ error: EngineError, _ disposition: Disposition
   ) {
+    var attempt = attempt
+    if let work = client.request?.work {
+      let history = state.loads[client.load].history
+      attempt.arguments = state.checks.entries[history].history.fail(work, disposition)
+    }
+    let isFinal = ![.unknown, .refused(.conflict)].contains(disposition)
     if error.category == .interrupted, budget.interrupt.cause != nil { abort(with: error) }
     fail(attempt, in: client.load, error.message, isFinal: isFinal || failure != nil)
     disconnect(client)
@@ -293,7 +294,7 @@ extension LoadRunner {
     if !isFinal, state.loads[load].retry(attempt, at: now, &random) {
       state.statistics.addRetry(after: message)
     } else {
-      state.statistics.fail(attempt.kind, message)
+      state.statistics.fail(attempt, message)
     }
   }
 

@@ -5,7 +5,7 @@ import Simulation
 /// Sends the loads of one engine, which may be a cluster.
 ///
 ///     LoadSchedule ─► LoadPools: clients, one request each ─┬─► statistics ◄─ WriteLedger
-///           ▲                                               ├─► LoadHistory
+///           ▲                                               ├─► LoadChecks
 ///           └─────────────── retries ───────────────────────┘
 ///
 /// The model is open: requests arrive whether or not earlier ones have ended, and latency counts
@@ -21,10 +21,7 @@ package final class LoadRunner: HostedLoad {
   /// The part of a runner that is stored with a disk image.
   struct State: SavedLoad {
     var loads: [LoadSchedule] = []
-    /// Nil until a default load starts.
-    var history: LoadHistory?
-    /// The statement with which that load reads a key.
-    var registerRead = ""
+    var checks = LoadChecks()
     var statistics = LoadStatistics()
     /// The requests that were sent before the ``statistics`` began.
     var forgottenCount = 0
@@ -90,6 +87,7 @@ package final class LoadRunner: HostedLoad {
   }
 
   package var now: Tick { state.statistics.now }
+  package var checks: LoadChecks { state.checks }
   package var isEmpty: Bool { state.loads.isEmpty }
   package var requestCount: Int { state.requestCount }
   package var sendingCount: Int { state.loads.count(where: \.isSending) }
@@ -99,20 +97,8 @@ package final class LoadRunner: HostedLoad {
   package func perform(_ command: LoadCommand) throws(EngineError) {
     followNetwork()
     switch command {
-    case .start(let definition):
-      if !isRunning {
-        disconnect()
-        state.loads = []
-        state.statistics.endLoads()
-      }
-      let schedule = LoadSchedule(definition, at: now, &state.random)
-      state.loads.append(schedule)
-      if let check = definition.check, state.history == nil {
-        state.history = LoadHistory(check, after: definition.lastValue)
-        state.registerRead = definition.requests[1].statements[0]
-      }
-      if let writes = definition.untracked { ledger.noteUntracked(writes) }
-      hasWork = true
+    case .start(let definition): if let own = definition as? LoadDefinition { start(own) }
+    case .abandon: abandonRequests()
     case .stop:
       stopSending()
       for client in clients.all where client.request == nil { disconnect(client) }
@@ -124,6 +110,27 @@ package final class LoadRunner: HostedLoad {
         support: state.support)
     case .run(let milliseconds): try run(for: Int(milliseconds) * Ticks.millisecond)
     }
+  }
+
+  private func start(_ definition: LoadDefinition) {
+    let isAlone = !isRunning
+    if sendingCount == 0 { state.statistics.endLoads() }
+    if isAlone {
+      disconnect()
+      state.loads = []
+      state.checks.endLoads()
+    }
+    // The ledger finds all losses of single statements that one leader runs.
+    let canReplace =
+      clusterEngine?.resolvesConflicts == true
+      || clusterEngine != nil && definition.workload.operations[0].statements.count > 1
+    let history = state.checks.add(
+      definition, mayReplay: isAlone && server == nil && (canReplace || state.family.sendsMessages))
+    let schedule = LoadSchedule(
+      definition, history: history, generation: state.statistics.generation, at: now, &state.random)
+    state.loads.append(schedule)
+    if let writes = definition.untracked { ledger.noteUntracked(writes) }
+    hasWork = true
   }
 
   func stopSending() { for index in state.loads.indices { state.loads[index].isSending = false } }
@@ -152,11 +159,7 @@ package final class LoadRunner: HostedLoad {
 
   private func attach(to engine: any Engine) {
     (self.engine, clusterEngine) = (engine, engine as? ClusterEngine)
-    let queued = queuedAttempts
-    for kind in LoadAttempt.Kind.allCases {
-      let count = state.statistics.tallies[kind.rawValue].waiting - queued.count { $0.kind == kind }
-      for _ in 0..<count { state.statistics.fail(kind, "the connection was lost") }
-    }
+    state.statistics.failWaiting(except: queuedAttempts, "the connection was lost")
     hasWork = true
     guard let clusterEngine else { return }
     let cluster = clusterEngine.cluster
@@ -286,14 +289,17 @@ package final class LoadRunner: HostedLoad {
     }
     if !ledger.isExact { statistics.isLostExact = false }
     let waiting = queuedAttempts + clients.all.compactMap(\.request?.attempt)
-    var view = LoadViewModel(statistics, state.loads, state.history, waiting: waiting)
+    var view = LoadViewModel(
+      statistics, state.loads, waiting: waiting, sendsMessages: state.family.sendsMessages)
     view.hasConflictingWriters = clusterEngine?.resolvesConflicts == true
     let dataCenters = Set(clusterEngine?.cluster.network.links.dataCenters ?? [])
     view.hasRemoteWriters =
-      view.hasConflictingWriters && dataCenters.count > 1 && state.loads.count == 1
+      view.hasConflictingWriters && dataCenters.count > 1 && view.loads.count == 1
     if let writes = statistics.untracked, !view.marks.isEmpty {
       (view.untracked, view.isLostExact) = (writes, false)
     }
+    view.server = server?.description
+    view.complete(with: state.checks)
     return view
   }
 }

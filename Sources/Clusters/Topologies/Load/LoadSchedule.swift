@@ -4,21 +4,22 @@ import Simulation
 
 /// One attempt to get a request's result.
 struct LoadAttempt: Sendable {
-  /// Only the requests of a default load are known to be reads or writes.
-  enum Kind: Int, CaseIterable, Sendable { case write, read, other }
+  typealias Kind = Workload.Operation.Role
 
   let number: Int
   let key: Int
+  /// The index of its operation in the workload.
+  let operation: Int
   let kind: Kind
+  /// The ``LoadStatistics/generation`` of its load.
+  let generation: Int
   /// When the request's first attempt was due.
   let arrival: Tick
   /// When this attempt was due.
   var start: Tick
   var retryCount = 0
-  /// The value of `:n`.
-  var value: Int
-  /// Whether the history has made that value unique.
-  var hasValue = false
+  /// Those of the previous attempt.
+  var arguments: WorkloadRequest.Arguments?
   /// Whether it has had to wait for a client.
   var hasWaited = false
 }
@@ -29,24 +30,44 @@ struct LoadSchedule: Sendable {
   private static let retryCountMax = 100_000
 
   let definition: LoadDefinition
+  /// The index of its history in the ``LoadChecks``.
+  let history: Int
+  let generation: Int
   private let start: Tick
   var isSending = true
   private var arrivedCount = 0
   private var dueTime: Tick
+  /// When the next request would arrive if it were not in a group.
+  private var ownTime: Tick
   /// By pool: the attempts that wait for a client, oldest first.
   var backlogs: [[LoadAttempt]]
   /// The attempts that wait for the end of their backoff, the next one last.
   private(set) var retries: [LoadAttempt] = []
 
-  init(_ definition: LoadDefinition, at time: Tick, _ random: inout SeededRandom) {
-    (self.definition, start, dueTime) = (definition, time, time)
+  init(
+    _ definition: LoadDefinition, history: Int, generation: Int, at time: Tick,
+    _ random: inout SeededRandom
+  ) {
+    self.definition = definition
+    self.history = history
+    self.generation = generation
+    start = time
+    dueTime = time
+    ownTime = time
     // With pools of their own, writes that wait for a replica do not hold up the reads.
-    backlogs = definition.clientCount == nil && definition.check != nil ? [[], []] : [[]]
+    let isSplit = definition.clientCount == nil || definition.readRoute != nil
+    backlogs = isSplit && definition.workload.read != nil ? [[], []] : [[]]
     scheduleArrival(&random)
   }
 
   /// The most clients of each pool.
-  var poolSize: Int { definition.clientCount ?? definition.connectionCountMax / backlogs.count }
+  var poolSize: Int { (definition.clientCount ?? definition.connectionCountMax) / backlogs.count }
+
+  /// The number of requests that arrive together. On one node, a statement takes no time, so only
+  /// such requests can interleave.
+  var groupSize: Int {
+    definition.workload.hasStepwiseWrites ? 2 * definition.workload.operations.count : 1
+  }
 
   /// The next arrival, retry or timeout in a backlog.
   var nextTime: Tick {
@@ -55,25 +76,20 @@ struct LoadSchedule: Sendable {
     return backlogs.reduce(time) { min($0, $1.first.map { $0.start + timeout } ?? .max) }
   }
 
-  /// Whether no write has replaced another one.
-  var hasOnlyNewKeys: Bool {
-    definition.writesNewKeys && (arrivedCount + 1) / 2 <= LoadRunner.newKeyCountMax
-  }
-
   mutating func dropWaiting() { (backlogs, retries) = (backlogs.map { _ in [] }, []) }
 
-  func pool(of attempt: LoadAttempt) -> Int { backlogs.count == 1 ? 0 : attempt.kind.rawValue }
+  func pool(of attempt: LoadAttempt) -> Int { backlogs.count > 1 && attempt.kind == .read ? 1 : 0 }
 
   mutating func takeArrival(until time: Tick, _ random: inout SeededRandom) -> LoadAttempt? {
     guard isSending, dueTime <= time else { return nil }
     arrivedCount += 1
-    let kind: LoadAttempt.Kind =
-      definition.check == nil ? .other : arrivedCount.isMultiple(of: 2) ? .read : .write
+    let operation = definition.operation(ofRequest: arrivedCount)
+    let kind = definition.workload.operations[operation].role
     defer { scheduleArrival(&random) }
     let key = definition.writesNewKeys ? nextKey(for: kind, &random) : definition.drawKey(&random)
     return LoadAttempt(
-      number: arrivedCount, key: key, kind: kind, arrival: dueTime,
-      start: dueTime, value: arrivedCount)
+      number: arrivedCount, key: key, operation: operation, kind: kind, generation: generation,
+      arrival: dueTime, start: dueTime)
   }
 
   /// The writes go around a ring of keys, and a read takes one of the last ten.
@@ -84,10 +100,12 @@ struct LoadSchedule: Sendable {
   }
 
   private mutating func scheduleArrival(_ random: inout SeededRandom) {
-    guard definition.hasRandomArrivals else {
-      return dueTime = start + (2 * arrivedCount + 1) * (Ticks.second / 2) / definition.rate
+    if definition.hasRandomArrivals {
+      ownTime += Latency.exponential(mean: Ticks.second / definition.rate).draw(&random)
+    } else {
+      ownTime = start + (2 * arrivedCount + 1) * (Ticks.second / 2) / definition.rate
     }
-    dueTime += Latency.exponential(mean: Ticks.second / definition.rate).draw(&random)
+    if arrivedCount.isMultiple(of: groupSize) { dueTime = ownTime }
   }
 
   mutating func takeRetry(until time: Tick) -> LoadAttempt? {

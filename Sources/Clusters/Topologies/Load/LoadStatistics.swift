@@ -1,4 +1,5 @@
 import EngineAPI
+import Experiments
 import Simulation
 
 /// The totals of a family's loads, and their last two minutes. Its size is bounded.
@@ -10,8 +11,12 @@ struct LoadStatistics: Sendable {
   /// The time for which loads have run.
   private(set) var now: Tick = 0
   private(set) var total = RequestTally()
-  /// The requests since the last time that no load was running; nil if there were none before.
+  /// The requests since the last time that no load was sending; nil if there were none before.
   private(set) var latest: RequestTally?
+  /// The number of such times.
+  private(set) var generation = 0
+  /// The attempts that the database has refused, by ``LoadViewModel/Refusal/Kind``.
+  private(set) var refusalCounts: [LoadViewModel.Refusal.Kind: Int] = [:]
   /// By ``LoadAttempt/Kind``.
   private(set) var tallies = LoadAttempt.Kind.allCases.map { _ in RequestTally() }
   private(set) var (lost, retryCount) = (0, 0)
@@ -52,27 +57,49 @@ struct LoadStatistics: Sendable {
     tallies[kind.rawValue].arrive(at: now)
   }
 
-  mutating func acknowledge(_ kind: LoadAttempt.Kind, after latency: Tick) {
+  mutating func acknowledge(_ attempt: LoadAttempt, after latency: Tick) {
     total.acknowledge(after: latency, at: now)
-    latest?.acknowledge(after: latency, at: now)
-    tallies[kind.rawValue].acknowledge(after: latency, at: now)
+    if attempt.generation == generation { latest?.acknowledge(after: latency, at: now) }
+    tallies[attempt.kind.rawValue].acknowledge(after: latency, at: now)
     lastAcknowledgment = now
     let (microseconds, last) = (latency / Ticks.microsecond, intervals.count - 1)
     intervals[last].acknowledged += 1
     intervals[last].slowestMicroseconds = max(intervals[last].slowestMicroseconds, microseconds)
   }
 
-  mutating func fail(_ kind: LoadAttempt.Kind, _ message: String) {
+  mutating func fail(_ attempt: LoadAttempt, _ message: String) {
+    if attempt.generation == generation { latest?.fail() }
+    fail(attempt.kind, message)
+  }
+
+  /// Fails all requests that have no result, but these.
+  mutating func failWaiting(except queued: [LoadAttempt], _ message: String) {
+    for kind in LoadAttempt.Kind.allCases {
+      let count = tallies[kind.rawValue].waiting - queued.count { $0.kind == kind }
+      for _ in 0..<count { fail(kind, message) }
+    }
+    let count = queued.count { $0.generation == generation }
+    while latest?.waiting ?? 0 > count { latest?.fail() }
+  }
+
+  mutating func addRefusal(of result: RecordedResult) {
+    guard case .refused(let cause) = result.disposition else { return }
+    refusalCounts[
+      result.isDeadlock ? .deadlock : cause == .conflict ? .conflict : .rejection, default: 0] += 1
+  }
+
+  private mutating func fail(_ kind: LoadAttempt.Kind, _ message: String) {
     total.fail()
-    latest?.fail()
     tallies[kind.rawValue].fail()
     lastError = message
     intervals[intervals.count - 1].failed += 1
   }
 
-  /// Ends the earlier loads, which have no requests left.
+  /// Ends the earlier loads. Their remaining requests count only in the totals.
   mutating func endLoads() {
+    generation += 1
     if total.sent > 0 { latest = RequestTally() }
+    guard waiting == 0 else { return }
     total.endGap(at: now)
     for index in tallies.indices { tallies[index].endGap(at: now) }
   }

@@ -1,36 +1,19 @@
+import EngineAPI
 import Experiments
+import Simulation
 
-/// The requests that `\load` sends if it is given no statement.
-package struct LoadMix: Sendable {
-  /// A noun phrase for views: `orders and lookups in the shop`.
-  package var name: String
-  /// Statements that run once, before the first request. A failure is only a notice.
-  /// `:replicas` is the replication factor that suits the topology.
-  /// They must be idempotent, because each new load runs them again.
-  package var setup: [String] = []
-  /// Statements that run in each client's session.
-  package var sessionSetup: [String] = []
-  /// A sentence about the settings that ``setup`` changes.
-  package var note: String?
-  /// The default of `keys=`.
-  package var keyCount: Int = 1000
-  /// The requests, which are sent in turn. Each is one or more statements with `:n` and `:key`.
-  package var requests: [String]
-  /// Requests that replace every `interval`-th one.
-  package var periodic: [(interval: Int, request: String)] = []
-
-  /// Set for a family's own write and read.
-  package fileprivate(set) var check: LoadCheck?
-
-  package init(_ name: String, requests: [String]) { (self.name, self.requests) = (name, requests) }
-}
-
-/// A family's part of `\load`.
+/// A family's workloads, and its part of `\load`.
 package struct LoadSupport: Sendable {
-  /// The load without a sample. In every family, it writes and reads random keys in turn.
-  package let simple: LoadMix
+  /// Those that the family can express.
+  package var workloads: [Workload.Name: Workload]
   /// Statements that run in the sessions of every load, so that writes are acknowledged.
   package var sessionSetup: [String] = []
+  /// Statements after which a session's reads return every write that the database has.
+  package var finalReadSetup: [String] = []
+  /// The field of a result that `total=` reads, if the result has more than one number.
+  package var countField: String?
+  /// The query that returns the messages of a queue, if the catalog has none.
+  package var messageQuery: (@Sendable (_ name: String) -> String)?
   /// The kinds of write whose loss is not detected, such as those that are never logged.
   package var untracked: String?
   /// The part of a session's saved state that several clients can share.
@@ -39,13 +22,35 @@ package struct LoadSupport: Sendable {
   /// The connections that a node accepts from the loads.
   package var connectionCountMax = 1000
 
-  /// - Parameter read: its first statement returns the value.
-  package init(
-    setup: [String], write: String, read: String, check: LoadCheck = LoadCheck(.registers)
-  ) {
-    var mix = LoadMix("reads and writes", requests: [write, read])
-    (mix.setup, mix.check) = (setup, check)
-    simple = mix
+  package init(_ workloads: [Workload.Name: Workload]) { self.workloads = workloads }
+
+  /// The workloads in their usual order. The first is the default.
+  package var names: [Workload.Name] { Workload.Name.allCases.filter { workloads[$0] != nil } }
+}
+
+extension Family {
+  /// Whether the family stores messages instead of keys.
+  package var sendsMessages: Bool { support(LoadSupport.self)?.names.first == .queue }
+
+  /// The queries that read all data of a disposable copy.
+  package func dataQueries(of engine: any Engine) throws(EngineError) -> [String] {
+    guard let query = support(LoadSupport.self)?.messageQuery else {
+      return try raceSupport.dataQueries(of: engine).map(\.text)
+    }
+    let engines = (engine as? ClusterEngine)?.cluster.allEngines ?? [engine]
+    let entries = engines.flatMap { ($0 as? any DataListing)?.dataEntries ?? [] }
+    return Set(entries.map(\.name)).sorted().map(query)
+  }
+
+  /// - Parameter name: nil for the default.
+  package func workload(named name: Workload.Name?) throws(EngineError) -> Workload {
+    guard let support = support(LoadSupport.self), let first = support.names.first else {
+      throw .cluster("\(self.name) has no workloads", hint: "Give the load a statement.")
+    }
+    if let workload = support.workloads[name ?? first] { return workload }
+    throw .cluster(
+      "\(self.name) cannot express the workload \((name ?? first).rawValue)",
+      hint: "It has \(support.names.map(\.rawValue).inProse).")
   }
 }
 

@@ -56,11 +56,23 @@ package struct LoadViewModel: ViewModel {
   package struct Server: Equatable, Sendable {
     package var endpoint: String
     /// The time in which Loupe was too busy to run the clients.
-    package var skippedMilliseconds: Int
-    /// Whether the final read can find every write, because none has replaced another.
-    package var keepsEveryWrite: Bool
+    package var skippedMilliseconds = 0
     /// Why a missing value proves no fault, if that is so.
     package var uncheckedReason: String?
+  }
+
+  /// The attempts that the database has refused for one reason.
+  package struct Refusal: Equatable, Sendable {
+    package enum Kind: String, CaseIterable, Sendable {
+      case deadlock
+      /// Another client got in its way, as with a serialization failure.
+      case conflict
+      /// The statement was invalid, or the data did not allow it.
+      case rejection
+    }
+
+    package let kind: Kind
+    package let count: Int
   }
 
   package internal(set) var server: Server?
@@ -74,11 +86,11 @@ package struct LoadViewModel: ViewModel {
   package var isLostExact: Bool
   /// The acknowledged writes that a final read did not find; nil without one.
   package private(set) var missingWrites: Int?
-  /// Nil unless a default load has read keys.
+  /// Nil unless a workload reads keys.
   package private(set) var staleReads: Int?
-  /// Nil without a default load.
+  /// Nil without a checked workload.
   package private(set) var findings: LoadFindings?
-  /// Whether that load sends messages, instead of writing keys.
+  /// Whether the family sends messages, instead of writing keys.
   package let sendsMessages: Bool
   /// Whether one node's write can discard another's, which only a final read shows.
   package internal(set) var hasConflictingWriters = false
@@ -87,7 +99,7 @@ package struct LoadViewModel: ViewModel {
   package let requests: LoadSummary
   /// Those of ``loads`` alone; nil unless the totals also cover earlier loads.
   package let latest: LoadSummary?
-  /// The requests of a default load, and those of the others; nil if there were none.
+  /// The requests of a checked workload, and those of the others; nil if there were none.
   package let reads: LoadSummary?
   package let writes: LoadSummary?
   package let unchecked: LoadSummary?
@@ -111,31 +123,40 @@ package struct LoadViewModel: ViewModel {
   /// The number of intervals that came before ``intervals``.
   package var firstInterval: Int
   package var intervals: [Interval]
+  package let refusals: [Refusal]
+  /// Durability first, and then the guarantees of the workloads' reads.
+  package private(set) var verdicts: [GuaranteeVerdict] = []
+  private let latestCount: Int
   private var columns = 76
   /// Nil outside a pane.
   private var rows: Int?
   private(set) var gauges: [GaugeRow] = []
 
   init(
-    _ statistics: LoadStatistics, _ loads: [LoadSchedule], _ history: LoadHistory?,
-    waiting open: [LoadAttempt]
+    _ statistics: LoadStatistics, _ all: [LoadSchedule], waiting open: [LoadAttempt],
+    sendsMessages: Bool
   ) {
+    let loads = all.filter { $0.generation == statistics.generation }
     let (total, period) = (statistics.total, 1000 / (loads.map(\.definition.rate).min() ?? 1))
     func summary(of kind: LoadAttempt.Kind) -> LoadSummary? {
       let tally = statistics.tallies[kind.rawValue]
-      let own = kind == .other ? period : 2 * period
+      let own = period * (loads.map(\.definition.workload.operations.count).max() ?? 1)
       let arrivals = open.filter { $0.kind == kind }.map(\.arrival)
       return tally.sent > 0
         ? tally.summary(at: statistics.now, period: own, waitingSince: arrivals) : nil
     }
     requests = total.summary(at: statistics.now, period: period, waitingSince: open.map(\.arrival))
     latest = statistics.latest?.summary(
-      at: statistics.now, period: period, waitingSince: open.map(\.arrival))
+      at: statistics.now, period: period,
+      waitingSince: open.filter { $0.generation == statistics.generation }.map(\.arrival))
+    latestCount = statistics.latest?.sent ?? 0
     (reads, writes, unchecked) = (summary(of: .read), summary(of: .write), summary(of: .other))
     (sent, acknowledged, failed) = (total.sent, total.acknowledged, total.failed)
     (waiting, lost, isLostExact) = (statistics.waiting, statistics.lost, statistics.isLostExact)
-    (findings, sendsMessages) = (history?.findings, history?.check.listing != nil)
-    staleReads = sendsMessages ? nil : findings?.staleReads
+    self.sendsMessages = sendsMessages
+    refusals = Refusal.Kind.allCases.compactMap { kind in
+      statistics.refusalCounts[kind].map { Refusal(kind: kind, count: $0) }
+    }
     (retried, waitedForClient) = (statistics.retryCount, statistics.pooledCount)
     clientCountMax = loads.map { $0.poolSize * $0.backlogs.count }.min() ?? 0
     restartCount = statistics.restartCount
@@ -145,28 +166,48 @@ package struct LoadViewModel: ViewModel {
     self.loads = loads.map {
       Load(
         rate: $0.definition.rate, options: $0.definition.options,
-        title: SecretWords.truncating($0.definition.title), isSending: $0.isSending)
+        title: SecretWords.truncating($0.definition.workload.title), isSending: $0.isSending)
     }
     (marks, firstInterval) = (statistics.marks, statistics.firstInterval)
     intervals = statistics.intervals
   }
 
-  /// Adds the result of a final read.
-  package mutating func complete(with final: LoadFindings) {
-    missingWrites = final.missingWrites
-    // The requests that finished only on the copy are not part of this view.
-    if sendsMessages { return findings = final }
-    findings?.missingWrites = missingWrites
-    findings?.missingWitness = final.missingWitness
+  /// Draws the verdicts from the loads' histories, which may have had their final read.
+  /// - Parameter lostAfterHealing: the ledger's count at that read.
+  package mutating func complete(with checks: LoadChecks, lostAfterHealing: Int = 0) {
+    findings = checks.findings
+    missingWrites = findings?.missingWrites
+    staleReads = checks.hasReads ? findings?.staleReads : nil
+    var known = LossKnowledge(hasLedger: server == nil)
+    if server == nil { known.lostCount = max(lost, lostAfterHealing) } else { isLostExact = false }
+    known.isExact = isLostExact
+    known.isPartial = !isLostExact
+    known.hasConflictingWriters = hasConflictingWriters
+    known.unreadReason =
+      server == nil
+      ? "\\view load makes the final read"
+      : findings == nil ? "a real server's log is not followed" : "\\load off makes the final read"
+    verdicts = checks.verdicts(known, sendsMessages: sendsMessages)
   }
 
   /// The acknowledged writes that are known to be gone.
-  package var lostCount: Int { max(lost, missingWrites ?? 0) }
+  package var lostCount: Int {
+    verdicts.first?.judgment.anomalies.reduce(0) { $0 + ($1.count ?? 1) } ?? 0
+  }
 
   /// Whether no write can be gone without being counted.
   package var countsAllLosses: Bool {
-    missingWrites != nil && unchecked == nil && server?.keepsEveryWrite != false
-      || isLostExact && !hasConflictingWriters
+    verdicts.first.map {
+      $0.judgment.reason == nil && $0.judgment.anomalies.allSatisfy(\.isCountExact)
+    } == true
+  }
+
+  package var deadlockCount: Int { refusals.first { $0.kind == .deadlock }?.count ?? 0 }
+
+  /// Such as `3 deadlocks, 40 conflicts`; nil if nothing was refused.
+  package var refusalText: String? {
+    refusals.isEmpty
+      ? nil : refusals.map { counted($0.count, $0.kind.rawValue) }.joined(separator: ", ")
   }
 
   /// The same view, drawn for a pane of this inner size, or without `rows` for a transcript.
@@ -200,18 +241,15 @@ package struct LoadViewModel: ViewModel {
     } else {
       parts.append("no request has failed")
     }
+    if deadlockCount > 0 { parts.append("\(counted(deadlockCount, "deadlock")) occurred") }
     if restartCount > 0 { parts.append("the time of a restart is not counted") }
-    parts += anomalies
-    if lostCount > 0 {
-      let writes = counted(lostCount, "acknowledged write")
-      parts.append(
-        "\(countsAllLosses ? "" : "at least ")\(writes) \(lostCount == 1 ? "was" : "were") lost")
-    } else if countsAllLosses, !marks.isEmpty || missingWrites != nil {
+    parts += anomalies.map(Self.clause)
+    if verdicts.first?.judgment.evidence != nil {
       parts.append(server == nil ? "no write is lost so far" : "no acknowledged write was lost")
     }
     let totals = parts.joined(separator: "; ")
     guard let latest else { return Claim(totals, .observation) }
-    let count = counted(latest.acknowledged + latest.failed + waiting, "request")
+    let count = counted(latestCount, "request")
     let latency =
       latest.p99Milliseconds > 0 ? ", with p99 \(Self.text(latest.p99Milliseconds))" : ""
     return Claim(
@@ -219,15 +257,26 @@ package struct LoadViewModel: ViewModel {
         + "With earlier loads, as in the totals above: \(totals)", .observation)
   }
 
-  /// What the checks have found besides lost writes, such as `3 reads were stale`.
-  private var anomalies: [String] {
-    guard let findings else { return [] }
-    let counts = [
-      (findings.staleReads, "read", "stale"), (findings.nonMonotonicReads, "read", "non-monotonic"),
-      (findings.repeatedMessages, "message", "repeated"),
-      (findings.reorderedMessages, "message", "reordered"),
-    ]
-    return counts.filter { $0.0 > 0 }.map { "\(counted($0, $1)) \($0 == 1 ? "was" : "were") \($2)" }
+  /// One anomaly of each kind, and the losses last.
+  private var anomalies: [Anomaly] {
+    var found = verdicts.first?.judgment.anomalies ?? []
+    let lossCount = found.count
+    for anomaly in verdicts.dropFirst().flatMap(\.judgment.anomalies)
+    where !found.contains(where: { $0.name == anomaly.name }) {
+      found.insert(anomaly, at: found.count - lossCount)
+    }
+    return found
+  }
+
+  /// Such as `3 reads were stale`, from the adjective and the noun of an anomaly's name.
+  private static func clause(for anomaly: Anomaly) -> String {
+    guard let count = anomaly.count else { return "the check found: \(anomaly.name)" }
+    let words =
+      anomaly.name == Anomaly.readSkew
+      ? ["unbalanced", "read"] : anomaly.name.split(separator: " ")
+    let noun = (words[0] == "lost" ? "acknowledged " : "") + (words.last ?? "")
+    return "\(anomaly.isCountExact ? "" : "at least ")\(counted(count, noun)) "
+      + "\(count == 1 ? "was" : "were") \(words[0])"
   }
 
   /// The sentence for a pool that has been the limit; nil if it has not.
@@ -240,6 +289,13 @@ package struct LoadViewModel: ViewModel {
   /// The lines under the chart, the most important first.
   private var details: [FigureNote] {
     var notes = poolLimit.map { [FigureNote("", FigureText($0, .warning))] } ?? []
+    // Their labels are longer than the chart's, which must keep its width.
+    notes += verdicts.map { verdict in
+      let label = verdict.guarantee.row.label
+      let gap = String(repeating: " ", count: max(1, 14 - label.count))
+      return FigureNote("", "\(label + gap, .dim)\(verdict.text)")
+    }
+    if let refusalText { notes.append(FigureNote("refused", FigureText(refusalText, .warning))) }
     if let lastError {
       notes.append(
         FigureNote("error", FigureText(Self.shortened(lastError, to: columns - 15), .dim)))
@@ -249,30 +305,14 @@ package struct LoadViewModel: ViewModel {
       let counts = "\(own.acknowledged) ok, \(counted(own.failed, "error"))"
       notes.append(FigureNote(label, FigureText("\(counts), \(own.latencyText)")))
     }
-    let witnesses = [findings?.missingWitness, findings?.staleWitness, findings?.orderWitness]
-    notes += witnesses.compactMap { $0.map { FigureNote("witness", FigureText($0)) } }
-    let gaps =
-      [
-        unchecked == nil ? nil : "the values that are read",
-        hasConflictingWriters && (unchecked != nil || missingWrites == nil)
-          ? "writes that a conflicting write discards" : nil,
-        findings?.isPartial == true ? LoadFindings.partialReason : nil,
-      ].compactMap(\.self) + serverGaps
-    guard !gaps.isEmpty else { return notes }
-    return notes + [FigureNote("", "\("not checked: " + gaps.joined(separator: "; "), .dim)")]
-  }
-
-  private var serverGaps: [String] {
-    guard let server else { return [] }
-    let losses =
-      findings == nil
-      ? "lost writes" + (server.uncheckedReason.map { ", because \($0)" } ?? "")
-      : missingWrites == nil
-        ? "lost writes, until \\load off"
-        : server.keepsEveryWrite ? nil : "lost writes whose keys were written again"
-    let skipped = Self.text(Double(server.skippedMilliseconds))
-    return [losses, server.skippedMilliseconds > 0 ? "\(skipped) in which Loupe was busy" : nil]
-      .compactMap(\.self)
+    var witnesses: [String] = []
+    for text in anomalies.reversed().map(\.witness) where !witnesses.contains(text) {
+      witnesses.append(text)
+    }
+    notes += witnesses.map { FigureNote("witness", FigureText($0)) }
+    guard let skipped = server?.skippedMilliseconds, skipped > 0 else { return notes }
+    let gap = "not checked: \(Self.text(Double(skipped))) in which Loupe was busy"
+    return notes + [FigureNote("", FigureText(gap, .dim))]
   }
 
   package func figure() -> Figure {
@@ -283,14 +323,16 @@ package struct LoadViewModel: ViewModel {
     let details = Array(details.prefix(max(0, spareRows ?? .max)))
     var notes = chart.notes(height: spareRows.map { max(1, min(3, 1 + $0 - details.count)) } ?? 3)
     notes += details
-    if let untracked, !countsAllLosses {
+    if let untracked, missingWrites == nil {
       notes.append(FigureNote("", "\("not tracked: \(untracked)", .warning)"))
     }
     let title =
       (server.map { "@\($0.endpoint) " } ?? "")
       + (loads.count == 1 ? loads[0].title : counted(loads.count, "load"))
+    let own = latest ?? requests
     let facts = [
-      isSending ? nil : "off", p99Milliseconds > 0 ? "p50 \(Self.text(p50Milliseconds))" : nil,
+      isSending ? nil : "off",
+      own.p99Milliseconds > 0 ? "p50 \(Self.text(own.p50Milliseconds))" : nil,
       Self.text(Double(elapsedMilliseconds)),
     ]
     let titleColumns = columns - (isSending && p99Milliseconds == 0 ? 30 : 48)

@@ -5,10 +5,10 @@ import Workbench
 /// Each load updates and reads the sample's documents by `_id`.
 let activitySupport = ActivitySupport(
   [
-    load("products", "name category price stock", keys: 10, "{$inc: {stock: 1}}"),
-    load("posts", "author at text likes", keys: 20, "{$inc: {views: 1}}"),
-    load("readings", "room at temperature humidity", keys: 1440, "{$inc: {checks: 1}}"),
-    load("messages", "room author at text", keys: 60, "{$inc: {views: 1}}"),
+    load("products", "name category price stock", keys: 10, setting: "stock"),
+    load("posts", "author at text likes", keys: 20, setting: "views"),
+    load("readings", "room at temperature humidity", keys: 1440, setting: "checks"),
+    load("messages", "room author at text", keys: 60, setting: "views"),
   ], gauges: [.replicationLag(.seconds, lagsInSeconds)])
 
 /// Compares the members' last optimes, as `rs.printSecondaryReplicationInfo()` does.
@@ -20,14 +20,15 @@ let activitySupport = ActivitySupport(
   }
 }
 
-private func load(_ collection: String, _ fields: String, keys: Int, _ update: String) -> SampleLoad
+private func load(_ collection: String, _ fields: String, keys: Int, setting field: String)
+  -> SampleLoad
 {
-  var mix = LoadMix(
-    "updates and lookups of \(collection)",
-    requests: [
-      "db.\(collection).updateOne({_id: :key}, \(update))",
-      "db.\(collection).findOne({_id: :key})",
-    ])
-  mix.keyCount = keys
-  return SampleLoad(mix, ifView: "collection", collection, mentions: fields)
+  var workload = Workload(
+    .registers, "updates and lookups of \(collection)",
+    operations: [
+      .write(["db.\(collection).updateOne({_id: :key}, {$set: {\(field): :n}})"]),
+      .read(["db.\(collection).findOne({_id: :key})"]),
+    ], format: .field(field))
+  workload.useExistingRows(count: keys)
+  return SampleLoad(workload, ifView: "collection", collection, mentions: fields)
 }

@@ -14,12 +14,12 @@ let activitySupport = ActivitySupport(
   ], gauges: [.replicationLag(.entries) { [$0.spread(at: "servers.transactionID")] }])
 
 private func load(_ subject: String, _ schema: String, keys: Int, _ node: String) -> SampleLoad {
-  var mix = LoadMix(
-    "updates and traversals of \(subject)",
-    requests: [
-      "MATCH (a:\(node)) SET a.visits = coalesce(a.visits, 0) + 1;",
-      "MATCH (a:\(node))--(b) RETURN count(b);",
-    ])
-  mix.keyCount = keys
-  return SampleLoad(mix, ifView: "schema", mentions: schema)
+  var workload = Workload(
+    .registers, "updates and traversals of \(subject)",
+    operations: [
+      .write(["MATCH (a:\(node)) SET a.visits = :n;"]),
+      .read(["MATCH (a:\(node)) OPTIONAL MATCH (a)--(b) RETURN a.visits, count(b);"]),
+    ], format: .column(0))
+  workload.useExistingRows(count: keys)
+  return SampleLoad(workload, ifView: "schema", mentions: schema)
 }

@@ -29,14 +29,18 @@ private func load(
   _ name: String, _ cache: String, _ read: String, _ key: String, _ range: String
 ) -> SampleLoad {
   let value = String(repeating: "x", count: 400)
-  var mix = LoadMix(
-    name,
-    requests: [
-      "SET \(cache)::{key} \(value) EX 3600", "GET \(cache)::{key}", "\(read) \(key) \(range)",
+  // The cache cannot be checked, because it forgets its keys.
+  let latest = "\(cache)-latest::{key}"
+  var workload = Workload(
+    .registers, name, schema: ["CONFIG SET maxmemory-policy volatile-lru maxmemory 48kb"],
+    operations: [
+      .other(["SET \(cache)::{key} \(value) EX 3600"]), .other(["GET \(cache)::{key}"]),
+      .other(["\(read) \(key) \(range)"]), .write(["SET \(latest) v:{n}"]),
+      .read(["GET \(latest)"]),
     ])
-  mix.setup = ["CONFIG SET maxmemory-policy volatile-lru maxmemory 48kb"]
-  mix.note =
+  workload.checkedKeyCount = 10
+  workload.note =
     "To show eviction, the load sets maxmemory to 48kb with the volatile-lru policy. "
     + "CONFIG SET maxmemory 0 removes the limit."
-  return SampleLoad(mix, ifView: "encoding", key)
+  return SampleLoad(workload, ifView: "encoding", key)
 }

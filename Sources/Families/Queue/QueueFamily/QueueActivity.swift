@@ -18,8 +18,9 @@ let activitySupport = ActivitySupport(
 private func load(_ subject: String, exchange: String, key: String, queue: String) -> SampleLoad {
   let publish =
     #"basic.publish '{"id": :n}' exchange=\#(exchange) routing_key=\#(key) delivery_mode=2"#
-  var mix = LoadMix(
-    "new \(subject) and a slow worker", requests: [publish, publish, "basic.get \(queue) no_ack"])
-  mix.note = "To show a backlog, a worker takes one message from \(queue) after every two new ones."
-  return SampleLoad(mix, ifView: "broker", mentions: "\(exchange) \(queue)")
+  var workload = Workload.rabbitMQ(
+    "new \(subject) and a slow worker", queue: queue, publishing: [publish, publish])
+  workload.note =
+    "To show a backlog, a worker takes one message from \(queue) after every two new ones."
+  return SampleLoad(workload, ifView: "broker", mentions: "\(exchange) \(queue)")
 }

@@ -16,10 +16,13 @@ let activitySupport = ActivitySupport(
   ])
 
 private func load(_ topic: String, group: String, _ value: String) -> SampleLoad {
-  let produce = "produce \(topic) key=:{key} \(value)"
-  var mix = LoadMix(
-    "new \(topic) and a slow consumer group",
-    requests: [produce, produce, "consume \(topic) group=\(group) from=beginning max=1"])
-  mix.note = "To show lag, the group \(group) polls for one record after every two new ones."
-  return SampleLoad(mix, ifView: "topic", topic)
+  let produce = Workload.Operation.write(["produce \(topic) key=:{key} \(value)"])
+  // The group's poll also commits its offset, so it is no pure read.
+  var workload = Workload.kafka(
+    "new \(topic) and a slow consumer group", topic: topic,
+    operations: [
+      produce, produce, .other(["consume \(topic) group=\(group) from=beginning max=1"]),
+    ])
+  workload.note = "To show lag, the group \(group) polls for one record after every two new ones."
+  return SampleLoad(workload, ifView: "topic", topic)
 }

@@ -12,7 +12,7 @@ let activitySupport = ActivitySupport(
       "new posts and reads of timelines", "social", "posts_by_author", set: "text = 'Post :n'",
       partition: "author = 'user:{key}'", row: "at = '2025-01-01'"),
     load(
-      "new readings and lookups", "sensors", "readings", set: "humidity = 50",
+      "new readings and lookups", "sensors", "readings", set: "humidity = :n",
       partition: "room = 'room:{key}' AND day = '2025-01-01'", row: "at = '2025-01-01'"),
     load(
       "new messages and reads of rooms", "chat", "messages_by_room", set: "text = 'Message :n'",
@@ -26,15 +26,16 @@ let activitySupport = ActivitySupport(
 private func load(
   _ name: String, _ keyspace: String, _ table: String, set: String, partition: String, row: String
 ) -> SampleLoad {
-  var mix = LoadMix(
-    name,
-    requests: [
-      "UPDATE \(keyspace).\(table) SET \(set) WHERE \(partition) AND \(row);",
-      "SELECT * FROM \(keyspace).\(table) WHERE \(partition) LIMIT 3;",
+  let (path, column) = ("\(keyspace).\(table)", set.prefix { $0 != " " })
+  var workload = Workload(
+    .registers, name,
+    operations: [
+      .write(["UPDATE \(path) SET \(set) WHERE \(partition) AND \(row);"]),
+      .read(["SELECT \(column) FROM \(path) WHERE \(partition) AND \(row);"]),
+      .other(["nodetool flush \(keyspace) \(table)"], every: 120),
     ])
-  mix.periodic = [(120, "nodetool flush \(keyspace) \(table)")]
-  mix.note =
+  workload.note =
     "To show compaction, the load runs nodetool flush every 120 requests, long before the "
     + "memtable is full."
-  return SampleLoad(mix, ifView: "lsm", "\(keyspace).\(table)")
+  return SampleLoad(workload, ifView: "lsm", path)
 }

@@ -1,4 +1,5 @@
 import EngineAPI
+import Topologies
 import Workbench
 
 /// Variables in a command's arguments.
@@ -46,10 +47,8 @@ extension CommandArguments {
 
   /// After its rate and options, `\load` has a statement, in which `:n` and `:key` are its own.
   private func loadSites(in text: [UInt8], at console: Console) -> [VariableSite] {
-    let first = text.split(whereSeparator: ASCII.isSpace).dropFirst().first { word in
-      word.drop(while: ASCII.isWord).first != UInt8(ascii: "=")
-    }
-    let start = first?.startIndex ?? text.count
+    let start = min(
+      text.count, LoadArguments.statementOffset(in: String(decoding: text, as: UTF8.self)))
     var sites = WordSyntax(.doubled).sites(in: text[..<start])
     guard start < text.count, let session = try? workbench.currentSession() else { return sites }
     let statement = Array(text[start...])

@@ -90,7 +90,7 @@ extension Sample {
       return false
     }
     // A load is named after its sample, and is never found for the user's own tables.
-    return workbench.samples.load()?.name.contains(sample.rawValue) == true
+    return workbench.samples.load()?.title.contains(sample.rawValue) == true
   }
 
   private static func isLoaded(_ probe: String, in session: HostedSession, _ workbench: Workbench)

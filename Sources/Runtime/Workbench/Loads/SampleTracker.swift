@@ -68,17 +68,18 @@ package final class SampleTracker {
     }
   }
 
-  /// The mix of the first sample that `\sample` has added and the current family still holds. Names
+  /// The workload of the first sample that `\sample` has added and the current family still holds. Names
   /// are not enough, because the user's own data can have the same ones.
-  package func load() -> LoadMix? {
+  package func load() -> Workload? {
     let added = engines.currentHost?.addedSamples ?? []
     let loads = engines.current.family?.support(ActivitySupport.self)?.sampleLoads ?? []
     let found = loads.enumerated().first {
       added.contains($0.offset) && holds($0.element, in: engines.current.familyIndex)
     }
-    guard var mix = found?.element.mix else { return nil }
-    mix.note = "The requests change the sample's data." + (mix.note.map { "\n\($0)" } ?? "")
-    return mix
+    guard var workload = found?.element.workload else { return nil }
+    workload.note =
+      "The requests change the sample's data." + (workload.note.map { "\n\($0)" } ?? "")
+    return workload
   }
 }
 

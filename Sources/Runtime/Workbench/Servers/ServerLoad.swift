@@ -21,14 +21,12 @@ package final class ServerLoad {
   private let runner: LoadRunner
   private let endpoint: String
   private var lastMilliseconds: Int64
-  private var skippedMilliseconds: Int64 = 0
   /// The connections that further loads may take; nil if the server does not reveal its limit.
   private var connectionBudget: Int?
   /// The default load's data, while it exists.
   package private(set) var data: (any LoadData)?
-  private var findings: LoadFindings?
-  /// Why the default load's values are no longer checked.
-  private var uncheckedReason: String?
+  /// Whether the default load needs no further final read.
+  private var isChecked = false
 
   package init(on server: any BackgroundServer, at endpoint: String, of family: Family)
     throws(EngineError)
@@ -39,17 +37,14 @@ package final class ServerLoad {
     runner = LoadRunner(
       server, of: family, clock: StatementClock(),
       budget: StatementBudget(interrupt: InterruptFlag()), seed: UInt64(abs(lastMilliseconds)))
-    runner.server = .init(newPrimary: server.newPrimary, hasLostConnection: server.isLost)
+    runner.server = .init(
+      endpoint: endpoint, newPrimary: server.newPrimary, hasLostConnection: server.isLost)
   }
 
   package var isRunning: Bool { runner.isRunning }
   package var sendingCount: Int { runner.sendingCount }
 
-  package var viewModel: LoadViewModel {
-    runner.viewModel(
-      ofServer: endpoint, findings: findings, skippedMilliseconds: Int(skippedMilliseconds),
-      uncheckedReason: uncheckedReason)
-  }
+  package var viewModel: LoadViewModel { runner.viewModel(audits: false) }
 
   /// The connections that a new load may open.
   /// - Parameter wanted: the value of `clients=`.
@@ -86,7 +81,9 @@ package final class ServerLoad {
     let now = server.nowMilliseconds
     guard now > lastMilliseconds else { return }
     let step = now - exchange(&lastMilliseconds, with: now)
-    if step > Self.stepMillisecondsMax { skippedMilliseconds += step }
+    if step > Self.stepMillisecondsMax {
+      runner.server?.description.skippedMilliseconds += Int(step)
+    }
     if data?.mayHaveExpired == true { stopChecking(because: "keys have expired") }
     runner.serve(afterMilliseconds: step > Self.stepMillisecondsMax ? 0 : Int(step))
   }
@@ -100,8 +97,8 @@ package final class ServerLoad {
   }
 
   private func stopChecking(because reason: String) {
-    uncheckedReason = reason
-    runner.stopChecking()
+    isChecked = true
+    runner.stopChecking(because: reason)
   }
 
   /// Stops sending, reads the default load's keys once more, and removes them. If it fails, it can
@@ -119,7 +116,7 @@ package final class ServerLoad {
     try server.close()
     guard let data else { return }
     do throws(EngineError) {
-      if findings == nil, uncheckedReason == nil { try check(data) }
+      if !isChecked { try check(data) }
       try data.remove(keys: runner.writtenKeys.sorted(), isLeaving: false)
       self.data = nil
     } catch {
@@ -135,7 +132,8 @@ package final class ServerLoad {
     guard let values = try data.values(of: runner.checkedKeys) else {
       return stopChecking(because: "the server has evicted keys")
     }
-    findings = runner.markLosses(in: values)
+    runner.markLosses(in: values)
+    isChecked = true
   }
 
   /// Ends the loads, because the user is leaving the server.

@@ -16,10 +16,10 @@ package struct ActivitySupport: Sendable {
   }
 }
 
-/// A sample's mix of requests, and the view that shows whether the sample is loaded. Unlike a
+/// A sample's workload, and the view that shows whether the sample is loaded. Unlike a
 /// query, a view adds no step, cannot wait, and cannot abort the user's transaction.
 package struct SampleLoad: Sendable {
-  let mix: LoadMix
+  let workload: Workload
   let view: [String]
   let words: [Substring]
 
@@ -27,8 +27,8 @@ package struct SampleLoad: Sendable {
   var names: [String] { view.count > 1 ? [view[1]] : words.map { $0.lowercased() } }
 
   /// - Parameter words: the names, separated by spaces, that the view's JSON must contain.
-  package init(_ mix: LoadMix, ifView view: String..., mentions words: String = "") {
-    self.mix = mix
+  package init(_ workload: Workload, ifView view: String..., mentions words: String = "") {
+    self.workload = workload
     self.view = view
     self.words = words.split(separator: " ")
   }

@@ -340,7 +340,7 @@ final class ComparedSide {
     if compared?.cutsPower == true { lostWrites.crashTimes.insert(history.time) }
     if case .start(let load, _)? = compared?.load {
       loadSharesData[history.time] =
-        !load.title.isEmpty || !isMixed && workbench.samples.load() != nil
+        !load.statement.isEmpty || load.name == nil && !isMixed && workbench.samples.load() != nil
     }
     complete(.init(RecordedResult { .message("") }), in: nil, step: step)
   }

@@ -21,7 +21,14 @@ extension LoadExperiment {
     guard running?.sendingCount ?? 0 < LoadRunner.loadCountMax else {
       throw .usage("at most \(LoadRunner.loadCountMax) loads can run at once")
     }
-    let typed = definition.title
+    let typed = definition.statement
+    guard [nil, .register].contains(definition.name), definition.total == nil,
+      definition.readRoute == nil
+    else {
+      throw .usage(
+        "a real server takes only the register workload or a statement, without total= and reads=",
+        hint: "`\\connect here` returns to the built-in engine, which takes all of them.")
+    }
     guard !typed.isEmpty || running?.data == nil else {
       throw .usage("the server has a default load already", hint: "`\\load off` ends it.")
     }
@@ -47,8 +54,9 @@ extension LoadExperiment {
     if typed.isEmpty {
       try addDefaultRequests(to: &definition, of: load, server.host.family, through: background)
     } else {
-      try add(LoadMix(typed, requests: [typed]), to: &definition, in: current, console)
+      try addStatement(to: &definition, in: current, console)
     }
+    if let count = definition.keyCount { definition.workload.keyCount = count }
     workbench.servers.set(load, ofServer: index)
     try load.start(definition)
     let data = load.data.map {
@@ -65,14 +73,12 @@ extension LoadExperiment {
     to definition: inout LoadDefinition, of load: ServerLoad, _ family: Family,
     through background: any BackgroundServer
   ) throws(EngineError) {
+    definition.workload = try family.workload(named: .register)
     definition.writesNewKeys = definition.keyCount == nil && !definition.isSkewed
     let data = try load.makeData(
       keyCount: definition.keyCount ?? LoadRunner.newKeyCountMax,
       connectionCount: definition.connectionCountMax, through: background)
-    let simple = family.support(LoadSupport.self)?.simple
-    definition.title = simple?.name ?? ""
-    definition.check = simple?.check
-    definition.requests = [(nil, [data.requests.write]), (nil, [data.requests.read])]
+    definition.workload.operations = [.write([data.requests.write]), .read([data.requests.read])]
   }
 
   /// - Returns: a message for the user.

@@ -1,6 +1,7 @@
 import EngineAPI
 import EngineHost
 import Experiments
+import Simulation
 import Topologies
 import Workbench
 
@@ -14,11 +15,11 @@ struct LoadExperiment {
   /// Starts a load whose clients have the current session's settings and node.
   /// - Parameters:
   ///   - arguments: the text after `\load`.
-  ///   - mix: the requests if that has no statement; nil for the family's simple ones.
+  ///   - sample: the workload if that names none and has no statement; nil for the family's.
   ///   - console: needed for `\gset`.
   /// - Returns: a message for the user.
   func start(
-    _ definition: LoadDefinition, typed arguments: String, mix: LoadMix? = nil,
+    _ definition: LoadDefinition, typed arguments: String, sample: Workload? = nil,
     at console: Console? = nil
   )
     throws(EngineError) -> String
@@ -28,81 +29,134 @@ struct LoadExperiment {
       try workbench.currentSession(), try workbench.engines.host(workbench.current.familyIndex)
     )
     let support = host.family.support(LoadSupport.self)
-    let typed = definition.title
-    guard let mix = typed.isEmpty ? mix ?? support?.simple : LoadMix(typed, requests: [typed])
-    else {
-      throw .usage("\(host.family.name) has no default load, so give a statement")
+    if !definition.statement.isEmpty {
+      try addStatement(to: &definition, in: current, console)
+      definition.untracked = support?.untracked
+    } else if let sample, definition.name == nil {
+      definition.workload = sample
+    } else {
+      definition.workload = try host.family.workload(named: definition.name)
     }
-    guard workbench.loads.runner?.sendingCount ?? 0 < LoadRunner.loadCountMax else {
-      throw .usage("at most \(LoadRunner.loadCountMax) loads can run at once")
-    }
+    try check(definition, on: host)
     guard let settings = current.session.restoreStatements else {
       throw .usage(
         "a load cannot copy the settings of a session that has an open transaction or cursor",
         hint: "Start the load first, or in another session.")
     }
-    definition.title = mix.name
     definition.node = current.client.node
-    definition.check = mix.check
-    if mix.check == nil { definition.untracked = support?.untracked }
-    let nodeCount = (host.engine as? ClusterEngine)?.writableNodeCount ?? 1
+    let cluster = host.engine as? ClusterEngine
     definition.connectionCountMax = min(
-      definition.connectionCountMax, nodeCount * (support?.connectionCountMax ?? 100))
-    definition.keyCount = definition.keyCount ?? mix.keyCount
-    definition.sessionSetup = settings + (support?.sessionSetup ?? []) + mix.sessionSetup
+      definition.connectionCountMax,
+      (cluster?.writableNodeCount ?? 1) * (support?.connectionCountMax ?? 100))
+    if let count = definition.keyCount { definition.workload.keyCount = count }
+    let workload = definition.workload
+    definition.sessionSetup = settings + (support?.sessionSetup ?? []) + workload.sessionSetup
     let state = current.session.savedState
     definition.sessionState = support?.settings(state) ?? state
-    try add(mix, to: &definition, in: current, console)
+    if definition.total != nil { definition.initial = try initialTotal(of: definition) }
     workbench.steps.hold(as: "\\load \(arguments)")
     defer { workbench.steps.release() }
-    if !mix.setup.isEmpty { try prepare(host, with: settings + mix.setup) }
-    if let check = mix.check, let listing = check.listing {
-      let hosted = try host.hostedSession(named: "(setup)")
-      let own = HostedClient(hosted, on: workbench)
-      definition.lastValue = own.submit(listing).flatMap { check.values(in: $0.value).max() } ?? 0
-      own.client.close()
+    let schema = workload.schemaStatements(replicaCount: cluster?.usualReplicationFactor ?? 1)
+    if !schema.isEmpty { try prepare(host, with: settings + schema) }
+    if definition.statement.isEmpty, workload.model != .registers {
+      definition.initial = initialData(of: definition)
     }
-    try host.perform(loadCommand: LoadCommand.start(definition))
+    definition.step = workbench.steps.last
+    definition.startMilliseconds = workbench.elapsedMilliseconds
+    try host.perform(loadCommand: .start(definition))
     return "Sending \(counted(definition.rate, "request")) a second"
       + (definition.clientCount.map { " from " + counted($0, "client") } ?? "")
-      + (typed.isEmpty ? ": \(mix.name)." : ".")
-      + (mix.note.map { "\n\($0)" } ?? "")
+      + (definition.statement.isEmpty ? ": \(workload.title)." : ".")
+      + (workload.note.map { "\n\($0)" } ?? "")
   }
 
-  func add(
-    _ mix: LoadMix, to definition: inout LoadDefinition, in current: HostedSession,
-    _ console: Console?
+  /// Refuses the options that do not suit the workload or the topology.
+  private func check(_ definition: LoadDefinition, on host: EngineHost) throws(EngineError) {
+    guard workbench.loads.runner?.sendingCount ?? 0 < LoadRunner.loadCountMax else {
+      throw .usage("at most \(LoadRunner.loadCountMax) loads can run at once")
+    }
+    let workload = definition.workload
+    if let count = definition.keyCount, let name = definition.name {
+      guard workload.model != .bank || count == Workload.accounts.count else {
+        throw .usage("the bank has \(Workload.accounts.count) accounts", hint: "Remove keys=.")
+      }
+      guard workload.model != .counters && workload.model != .sets || count <= 1000 else {
+        throw .usage("the workload \(name.rawValue) takes at most 1000 keys")
+      }
+    }
+    guard let route = definition.readRoute else { return }
+    guard workload.read != nil, workload.model != .queue else {
+      throw .usage(
+        "reads= needs requests that only read, and this load has none that Loupe knows of",
+        hint: "The workloads register, counter, bank and set have them.")
+    }
+    guard let cluster = host.engine as? ClusterEngine else {
+      throw .usage("reads= needs replicas, and this is one node", hint: "See \\help topology.")
+    }
+    try cluster.requireRoute(route)
+  }
+
+  /// What earlier loads have left in a workload's data; nil if that is unknown.
+  private func initialData(of definition: LoadDefinition) -> [Int: [Int]]? {
+    guard let found = try? FinalRead(after: workbench, on: .copy).initialNumbers(for: definition)
+    else { return nil }
+    // An update of a row that the schema has failed to create succeeds, and looks lost.
+    let workload = definition.workload
+    let createsRows = workload.schema.contains { $0.contains(":key") }
+    return createsRows && found.values.contains { $0.values.isEmpty }
+      ? nil : found.mapValues(\.values)
+  }
+
+  private func initialTotal(of definition: LoadDefinition) throws(EngineError) -> [Int: [Int]]? {
+    guard let read = try? FinalRead(after: workbench, on: .copy) else { return nil }
+    guard let found = read.initialNumbers(for: definition)?[1] else {
+      throw .usage(
+        "the query of total= failed: \(read.failure?.message ?? "it is blocked")",
+        hint: "Put it in quotes, as in total=\"SELECT v FROM c\".")
+    }
+    guard found.values.count == (found.isFound ? 1 : 0) else {
+      throw .usage(
+        "the query of total= must return one number, but it returned \(found.values.count)")
+    }
+    return [1: found.values]
+  }
+
+  /// Makes the user's statement the workload.
+  func addStatement(
+    to definition: inout LoadDefinition, in current: HostedSession, _ console: Console?
   ) throws(EngineError) {
-    for request in mix.requests {
-      let (all, prefixes) = try statements(in: request, of: current, console)
-      definition.requests.append((nil, all))
-      definition.variablePrefixes.merge(prefixes) { $1 }
+    let (all, prefixes) = try statements(in: definition.statement, of: current, console)
+    definition.workload = Workload(nil, definition.statement, operations: [.other(all)])
+    definition.variablePrefixes = prefixes
+    let family = current.host.family
+    if !prefixes.isEmpty {
+      definition.variables = console?.script.variables.texts(in: family.name) ?? [:]
     }
-    if !definition.variablePrefixes.isEmpty {
-      definition.variables = console?.script.variables.texts(in: current.host.family.name) ?? [:]
-    }
-    for (interval, request) in mix.periodic {
-      definition.requests.append((interval, try statements(in: request, current.session)))
-    }
+    guard let total = definition.total else { return }
+    let query = try statements(in: total, current.session)
+    definition.workload.model = .counters
+    definition.workload.operations = [.write(all)]
+    definition.workload.finalRead = .read(query, at: query.count - 1..<query.count)
+    definition.workload.format = .total(field: family.support(LoadSupport.self)?.countField)
   }
 
   /// Stops sending. Requests that have arrived still run as time passes.
   func stop() throws(EngineError) {
-    guard workbench.loads.runner?.sendingCount ?? 0 > 0 else { return }
-    workbench.steps.hold(as: "\\load off")
-    defer { workbench.steps.release() }
-    try workbench.engines.host(workbench.current.familyIndex).perform(loadCommand: LoadCommand.stop)
+    if workbench.loads.runner?.sendingCount ?? 0 > 0 { try end(with: .stop) }
   }
 
   /// Drops the loads and their figures.
   /// - Returns: whether requests were waiting. Those that were sent can still take effect.
   func forget() throws(EngineError) -> Bool {
     guard let view = workbench.loads.viewModel() else { return false }
+    try end(with: .forget)
+    return view.waiting > 0
+  }
+
+  func end(with command: LoadCommand) throws(EngineError) {
     workbench.steps.hold(as: "\\load off")
     defer { workbench.steps.release() }
-    try workbench.engines.host(workbench.current.familyIndex).perform(
-      loadCommand: LoadCommand.forget)
-    return view.waiting > 0
+    try workbench.engines.host(workbench.current.familyIndex).perform(loadCommand: command)
   }
 
   /// The statements of a request, and by position the argument of each `\gset`.
@@ -151,10 +205,9 @@ struct LoadExperiment {
   private func prepare(_ host: EngineHost, with statements: [String]) throws(EngineError) {
     let hosted = try host.hostedSession(named: "(setup)")
     defer { host.close(hosted) }
-    let replicas = (host.engine as? ClusterEngine)?.usualReplicationFactor ?? 1
     var failure: String?
     for statement in statements where !hosted.isWaiting {
-      let text = LoadDefinition.filling(statement, with: [("replicas", replicas)])
+      let text = Array(statement.utf8)
       do throws(EngineError) { _ = try host.execute(text.span, in: hosted) } catch {
         if error.category == .interrupted { throw error }
         failure = failure ?? error.message
@@ -166,5 +219,15 @@ struct LoadExperiment {
       Notice(
         "the load's setup did not finish (\(failure)); "
           + "if requests keep failing, use \\load off and start it again"))
+  }
+}
+
+extension Workbench {
+  /// The current family's time, which in a cluster is that of its network.
+  var elapsedMilliseconds: Int64 {
+    (engines.currentEngine as? ClusterEngine).map {
+      Int64($0.cluster.network.now / Ticks.millisecond)
+    }
+      ?? clock.nowMilliseconds
   }
 }

@@ -5,39 +5,45 @@ import Workbench
 
 extension MetaCommand {
   static let loadCommand = MetaCommand(
-    name: "load", group: .cluster, syntax: "[[there] RATE [OPTION=VALUE …] [STATEMENT] | off]",
+    name: "load", group: .cluster,
+    syntax: "[[there] RATE [OPTION=VALUE …] [WORKLOAD | STATEMENT] | off]",
     text: .rateAndStatement,
     summary: "send requests in the background as time passes",
     useCase: "generate traffic for a benchmark or stress test, and measure throughput and latency",
     details: [
-      "RATE is a number of requests per second, such as `50/s`. In STATEMENT, `:n` counts from 1 "
-        + "and `:key` is a random key. Without a statement, the load runs the sample's own reads "
-        + "and writes, or simple ones on data of its own.",
-      "The options are `keys=1000`, `skew=zipf`, `arrivals=random`, `timeout=1s`, `retries=3` and "
-        + "`backoff=100ms`. The pool of clients grows as needed, unless `clients=N` fixes it. The "
-        + "clients start with the current session's settings.",
+      "RATE is a number of requests per second, such as `50/s`. WORKLOAD is `register`, `counter`, "
+        + "`counter rmw` (read-modify-write), `bank`, `set` or `queue`. It has its own data, its "
+        + "results are checked, and its rate is 20/s unless you give one. The default is the "
+        + "sample's own load, or else `register`, which in stream and queue is `queue`.",
+      "In STATEMENT, `:n` counts from 1 and `:key` is a random key. To have it checked, name a "
+        + "number that each success raises by one, as in `total=\"SELECT v FROM c\"`.",
+      "The other options are `keys=1000`, `skew=zipf`, `arrivals=random`, `timeout=1s`, "
+        + "`retries=3`, `backoff=100ms` and `reads=replicas`. The pool of clients grows as needed, "
+        + "unless `clients=N` fixes it. The clients start with the current session's settings.",
       "A load runs while you type at a terminal, and with `\\advance` in a script. `\\view load` "
-        + "shows throughput, errors, latency and lost writes, and stale reads for the simple load. "
-        + "`\\load off` stops the current "
-        + "family's loads, and `\\load` with no argument lists them.",
+        + "shows throughput, errors and latency, and verdicts on lost writes, lost updates and "
+        + "stale reads. `\\load off` stops the current family's loads, and `\\load` with no "
+        + "argument lists them.",
       "`\\load there` sends the requests to the server of \\connect, in real time, in sql, doc or "
-        + "kv. The simple load creates data under a new name. `\\load off` reads it once more to "
+        + "kv. The register load creates data under a new name. `\\load off` reads it once more to "
         + "find lost writes, and removes it.",
     ],
     examples: [
       .init("\\load 50/s", "sends 50 reads and writes a second"),
+      .init(
+        "\\load counter rmw keys=1", "reads a counter and stores one more, which can lose updates"),
       .init("\\load 200/s skew=zipf INCR :key", "increments counters, a few of which are hot"),
-    ], argument: .words(LoadDefinition.optionWords),
+    ], argument: .words(LoadArguments.workloadWords + LoadArguments.optionWords),
     nearMiss: {
       CommandArguments.endings.contains($0.first) ? "Did you mean `\\load off`?" : $0.importHint
     }
   ) { arguments throws(EngineError) in
-    try LoadCommand.action(arguments.text)
+    try LoadAction.action(arguments.text)
   }
 }
 
 /// Implements `\load`.
-private enum LoadCommand {
+private enum LoadAction {
   static func action(_ text: String) throws(EngineError) -> Action {
     guard !text.isEmpty else {
       return Action(effect: .reads, needs: .allEngines) { context in
@@ -56,7 +62,7 @@ private enum LoadCommand {
       }
     }
     if text.splitAtFirstWord.word == "there" {
-      let definition = try LoadDefinition(parsing: String(text.dropFirst("there".count)))
+      let definition = try LoadArguments.definition(in: String(text.dropFirst("there".count)))
       return Action(
         effect: .data(onServer: true), needs: .allEngines, compared: .init(destination: .refused)
       ) { context throws(EngineError) in
@@ -64,9 +70,9 @@ private enum LoadCommand {
           try LoadExperiment(context.workbench).startAtServer(definition, at: context.console))
       }
     }
-    let definition = try LoadDefinition(parsing: text)
+    let definition = try LoadArguments.definition(in: text)
     let compared = ComparedCommand(
-      isInFamilyLanguage: !definition.title.isEmpty, load: .start(definition, typed: text))
+      isInFamilyLanguage: !definition.statement.isEmpty, load: .start(definition, typed: text))
     return Action(effect: .data(onServer: true), needs: .allEngines, compared: compared) {
       context throws(EngineError) in
       let workbench = context.workbench
@@ -75,10 +81,11 @@ private enum LoadCommand {
       } catch {
         throw error.suggestingThere("\\load there \(text)")
       }
-      workbench.notices.append(contentsOf: optionNotices(for: definition.title))
-      let mix = definition.title.isEmpty ? workbench.samples.load() : nil
+      workbench.notices.append(contentsOf: optionNotices(for: definition.statement))
+      let sample = definition.statement.isEmpty ? workbench.samples.load() : nil
       return .message(
-        try LoadExperiment(workbench).start(definition, typed: text, mix: mix, at: context.console))
+        try LoadExperiment(workbench).start(
+          definition, typed: text, sample: sample, at: context.console))
     }
   }
 
@@ -99,7 +106,7 @@ private enum LoadCommand {
   private static func optionNotices(for statement: String) -> [Notice] {
     let words = statement.split(separator: " ")
     guard words.count > 1, case let name = words[0].drop(while: { $0 == "-" }),
-      LoadDefinition.optionWords.contains(where: { $0.hasPrefix(name + "=") })
+      LoadArguments.optionWords.contains(where: { $0.hasPrefix(name + "=") })
     else { return [] }
     return [Notice("`\(words[0]) …` is sent as a statement; the option is `\(name)=\(words[1])`")]
   }
