@@ -82,14 +82,14 @@ package struct LoadChecks: Sendable {
     return all.first.map { all.dropFirst().reduce($0) { $0.merged(with: $1) } }
   }
 
-  /// Durability first. The other guarantees have one row each, and extra writes one if there are any.
+  /// Durability first, and then one row for each guarantee. Extra writes appear only if found.
   func verdicts(_ known: LossKnowledge, sendsMessages: Bool) -> [GuaranteeVerdict] {
     var ledger = known
     let hasCustom = entries.count > checked.count && replayed == nil
     if hasCustom { ledger.skipped.append("those of custom statements") }
     if hasDroppedLoads { ledger.skipped.append("those of earlier loads") }
     if let reason = stopReason ?? unreadReason { ledger.unreadReason = reason }
-    if checked.isEmpty, stopReason == nil, ledger.hasLedger, !sendsMessages || custom == nil {
+    if checked.isEmpty, stopReason == nil, ledger.hasLedger, !sendsMessages || !needsFinalRead {
       ledger.unreadReason = CustomRequests.reason
     }
     var rows = [(findings ?? LoadFindings()).durability(hasMessages: sendsMessages, ledger)]

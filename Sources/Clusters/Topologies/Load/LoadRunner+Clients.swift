@@ -241,7 +241,10 @@ extension LoadRunner {
     state.checks.entries[history].history.take(result.value, for: &request.work, at: time)
     let position = request.work.sentCount - 1
     guard state.loads[client.load].definition.variablePrefixes[position] != nil else {
-      if state.checks.custom != nil, result.value != .any { request.results.append(result.value) }
+      // A long result belongs to a read, and would take much memory.
+      if state.checks.custom != nil, result.value != .any, result.value.rows.count <= 32 {
+        request.results.append(result.value)
+      }
       return nil
     }
     let definition = state.loads[client.load].definition

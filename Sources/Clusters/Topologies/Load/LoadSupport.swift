@@ -8,6 +8,8 @@ package struct LoadSupport: Sendable {
   package var workloads: [Workload.Name: Workload]
   /// Statements that run in the sessions of every load, so that writes are acknowledged.
   package var sessionSetup: [String] = []
+  /// Statements that let a session with the user's settings create a schema.
+  package var schemaSetup: [String] = []
   /// Statements after which a session's reads return every write that the database has.
   package var finalReadSetup: [String] = []
   /// The field of a result that `total=` reads, if the result has more than one number.

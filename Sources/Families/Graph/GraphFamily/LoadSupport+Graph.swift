@@ -4,7 +4,7 @@ extension LoadSupport {
   static var neo4j: LoadSupport {
     let readCounter = "MATCH (c:LoadCounter {id: :key}) RETURN c.n;"
     let balances = Workload.accounts.map { "MATCH (a:LoadAccount {id: \($0)}) RETURN a.n;" }
-    return LoadSupport([
+    var support = LoadSupport([
       .register: .register(
         schema: ["CREATE CONSTRAINT IF NOT EXISTS FOR (i:LoadItem) REQUIRE i.id IS UNIQUE;"],
         write: "MERGE (i:LoadItem {id: :key}) SET i.n = :n;",
@@ -27,6 +27,9 @@ extension LoadSupport {
         add: "CREATE (:LoadElement {id: :key, n: :n});",
         read: ["MATCH (e:LoadElement {id: :key}) RETURN e.n;"]),
     ])
+    support.schemaSetup = [":access-mode write"]
+    support.finalReadSetup = support.schemaSetup
+    return support
   }
 
   private static func zeros(_ label: String) -> [String] {

@@ -57,12 +57,12 @@ struct LoadExperiment {
     workbench.steps.hold(as: "\\load \(arguments)")
     defer { workbench.steps.release() }
     let schema = workload.schemaStatements(replicaCount: cluster?.usualReplicationFactor ?? 1)
-    if !schema.isEmpty { try prepare(host, with: settings + schema) }
+    if !schema.isEmpty { try prepare(host, with: settings + (support?.schemaSetup ?? []) + schema) }
     if definition.statement.isEmpty, workload.model != .registers {
       definition.initial = initialData(of: definition)
     }
     definition.step = workbench.steps.last
-    definition.startMilliseconds = workbench.elapsedMilliseconds
+    definition.startMilliseconds = workbench.familyMilliseconds
     try host.perform(loadCommand: .start(definition))
     return "Sending \(counted(definition.rate, "request")) a second"
       + (definition.clientCount.map { " from " + counted($0, "client") } ?? "")
@@ -224,10 +224,8 @@ struct LoadExperiment {
 
 extension Workbench {
   /// The current family's time, which in a cluster is that of its network.
-  var elapsedMilliseconds: Int64 {
-    (engines.currentEngine as? ClusterEngine).map {
-      Int64($0.cluster.network.now / Ticks.millisecond)
-    }
+  var familyMilliseconds: Int64 {
+    (engines.currentEngine as? ClusterEngine).map { $0.cluster.network.microseconds / 1000 }
       ?? clock.nowMilliseconds
   }
 }

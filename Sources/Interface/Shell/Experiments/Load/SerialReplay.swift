@@ -56,13 +56,14 @@ struct SerialReplay {
     guard let host = try? workbench.engines.host(index),
       requests.acknowledged.contains(where: \.hasWrites) || host.family.sendsMessages,
       let count = host.stepCount(withoutWritesFrom: requests.definition.step),
-      let copy = try? workbench.copied(), case let end = copy.elapsedMilliseconds,
+      let copy = try? workbench.copied(), case let end = copy.familyMilliseconds,
       (try? copy.time.rewind(index, stepCount: count)) != nil
     else { return nil }
     self.requests = requests
     family = host.family
     origin = copy
-    duration = max(0, end - requests.definition.startMilliseconds)
+    let loadMilliseconds = Int64(workbench.loads.viewModel()?.elapsedMilliseconds ?? 0)
+    duration = max(loadMilliseconds, end - requests.definition.startMilliseconds)
   }
 
   /// - Returns: nil unless a write is lost, or the load has only sent messages and all are there.
